@@ -1,11 +1,5 @@
 /* Slow, silent and vanished clients of a real node. Each costs only a descriptor for a
  * bounded time, and a well-behaved client is served meanwhile. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <errno.h>
 #include <netinet/in.h>
@@ -25,6 +19,7 @@
 #include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
 #include "tests/lib/process_state.h"
+#include "tests/lib/test.h"
 
 #define REQUEST_MS  1000
 #define LINKS_MAX   64
@@ -59,6 +54,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static void start(struct test *test, const char *setting)
 {
@@ -134,7 +131,7 @@ static size_t open_slow(struct test *test, size_t at)
 }
 
 /* A slow request times out after `request_ms` and not before; reads do not reset the timer. */
-static void a_request_that_is_sent_byte_by_byte_is_408(void **state)
+TEST(a_request_that_is_sent_byte_by_byte_is_408)
 {
     struct test *test = *state;
     size_t sent[SLOW];
@@ -168,7 +165,7 @@ static void a_request_that_is_sent_byte_by_byte_is_408(void **state)
 }
 
 /* A client that sends nothing is disconnected without a response. */
-static void a_client_that_says_nothing_is_let_go(void **state)
+TEST(a_client_that_says_nothing_is_let_go)
 {
     struct test *test = *state;
     start(test, "limits.request_ms=1000");
@@ -196,7 +193,7 @@ static bool vanish(struct link *link)
     return true;
 }
 
-static void a_client_that_vanished_is_let_go(void **state)
+TEST(a_client_that_vanished_is_let_go)
 {
     struct test *test = *state;
     start(test, "limits.request_ms=1000");
@@ -216,7 +213,7 @@ static void a_client_that_vanished_is_let_go(void **state)
 
 /* --- Through a proxy -------------------------------------------------------------------------- */
 
-static void a_local_proxy_is_no_administrator(void **state)
+TEST(a_local_proxy_is_no_administrator)
 {
     struct test *test = *state;
     start(test, "http.trusted_proxies=127.0.0.1");
@@ -270,7 +267,7 @@ static uint64_t go_on(struct test *test, uint64_t for_ms)
     return process_cpu_ms(&test->process) - cpu;
 }
 
-static void without_descriptors_old_clients_go_on_and_new_ones_wait(void **state)
+TEST(without_descriptors_old_clients_go_on_and_new_ones_wait)
 {
     struct test *test = *state;
     struct answer answer;
@@ -329,7 +326,7 @@ static bool claim_round(struct link *link, unsigned seq)
 }
 
 /* RocksDB opens a new file after a few megabytes. */
-static void a_store_without_descriptors_does_not_blame_the_disk(void **state)
+TEST(a_store_without_descriptors_does_not_blame_the_disk)
 {
     struct test *test = *state;
     /* Sanitizers need descriptors too: for the leak check, and for a type's first virtual call. */
@@ -348,7 +345,7 @@ static void a_store_without_descriptors_does_not_blame_the_disk(void **state)
 /* --- All at once ------------------------------------------------------------------------------ */
 
 /* Runs cairn-attack at full speed: every request must be rejected correctly. */
-static void an_attack_is_refused_altogether(void **state)
+TEST(an_attack_is_refused_altogether)
 {
     struct test *test = *state;
     char command[512];
@@ -371,19 +368,4 @@ static void an_attack_is_refused_altogether(void **state)
     json_decref(report);
     ask(test);
     wait_metric(test, CONNECTIONS, 1, 1);
-}
-
-int main(void)
-{
-#define ON_NODE(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-    const struct CMUnitTest tests[] = {
-        ON_NODE(a_request_that_is_sent_byte_by_byte_is_408),
-        ON_NODE(a_client_that_says_nothing_is_let_go),
-        ON_NODE(a_client_that_vanished_is_let_go),
-        ON_NODE(a_local_proxy_is_no_administrator),
-        ON_NODE(without_descriptors_old_clients_go_on_and_new_ones_wait),
-        ON_NODE(a_store_without_descriptors_does_not_blame_the_disk),
-        ON_NODE(an_attack_is_refused_altogether),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

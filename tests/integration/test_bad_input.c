@@ -1,11 +1,5 @@
 /* Sends every request of chaos/bad_requests to a real node. Each gets the documented error, a
  * well-behaved client is served meanwhile, no state changes, and memory does not grow. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -22,6 +16,7 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_players.h"
 #include "tests/lib/process_state.h"
+#include "tests/lib/test.h"
 
 #define PLAYER "4be0643f-1d98-573b-97cd-ca98a65347dd"
 #define OTHER  "0b7a2f6e-93e1-4f6e-9d8e-0c4f5a1b2c3d"
@@ -62,6 +57,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 /* --- The game --------------------------------------------------------------------------------- */
 
@@ -274,7 +271,7 @@ static void send_all(struct test *test)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-static void every_bad_request_is_refused_and_changes_nothing(void **state)
+TEST(every_bad_request_is_refused_and_changes_nothing)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -324,7 +321,7 @@ static void wait_published(struct test *test)
 }
 
 /* No epoch ends during this test, so any new log entry would be noticed. */
-static void no_bad_request_reaches_a_log(void **state)
+TEST(no_bad_request_reaches_a_log)
 {
     struct test *test = *state;
     process_launch(&test->process, (const char *const[]){"--set", "cluster.epoch_ms=600000", NULL});
@@ -336,14 +333,4 @@ static void no_bad_request_reaches_a_log(void **state)
     send_all(test);
 
     state_compare(before, state_applied(&test->good, &test->process));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(every_bad_request_is_refused_and_changes_nothing, setup,
-                                        teardown),
-        cmocka_unit_test_setup_teardown(no_bad_request_reaches_a_log, setup, teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

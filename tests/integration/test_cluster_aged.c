@@ -1,16 +1,11 @@
 /* The aged cluster grows, loses a disk, restarts, and is restored and recovered. It is built once,
  * and every test starts from a copy. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tests/lib/process_aged.h"
+#include "tests/lib/test.h"
 
 #define PLAY_MS      500
 #define OPTION_BYTES (PROCESS_PATH_BYTES + 32)
@@ -26,7 +21,9 @@ static struct fleet *start_under_load(void **state)
     return fleet;
 }
 
-static void a_node_joins(void **state)
+TEST_GROUP_FIXTURE(fleet_setup, fleet_teardown);
+
+TEST(a_node_joins)
 {
     struct fleet *fleet = start_under_load(state);
     fleet_add(fleet, AGED_SETTINGS);
@@ -34,7 +31,7 @@ static void a_node_joins(void **state)
     aged_check(fleet, AGED_NODES);
 }
 
-static void disks_are_replaced_with_and_without_the_system_group(void **state)
+TEST(disks_are_replaced_with_and_without_the_system_group)
 {
     struct fleet *fleet = start_under_load(state);
     const uint32_t numbers[] = {aged_find_node(fleet, false), aged_find_node(fleet, true)};
@@ -45,7 +42,7 @@ static void disks_are_replaced_with_and_without_the_system_group(void **state)
     }
 }
 
-static void all_nodes_are_killed_and_restarted(void **state)
+TEST(all_nodes_are_killed_and_restarted)
 {
     struct fleet *fleet = start_under_load(state);
     fleet_kill_all(fleet);
@@ -79,7 +76,7 @@ static void grow_from_first(struct fleet *fleet)
     aged_check(fleet, 4);
 }
 
-static void a_backup_is_restored_and_grows_to_five_nodes(void **state)
+TEST(a_backup_is_restored_and_grows_to_five_nodes)
 {
     struct fleet *fleet = start_under_load(state);
     char cairnctl[4 * PROCESS_PATH_BYTES], node[32], file[OPTION_BYTES];
@@ -154,7 +151,7 @@ static void choose_lost(struct fleet *fleet, uint32_t ret_lost[2])
     assert_int_equal(count, 2);
 }
 
-static void a_lost_quorum_is_recovered_and_grows_to_five_nodes(void **state)
+TEST(a_lost_quorum_is_recovered_and_grows_to_five_nodes)
 {
     struct fleet *fleet = start_under_load(state);
     char with[2][OPTION_BYTES], names[OPTION_BYTES];
@@ -173,16 +170,4 @@ static void a_lost_quorum_is_recovered_and_grows_to_five_nodes(void **state)
                    fleet->names[lost[1]]);
     run_on_first(fleet, (const char *const[]){"--recover", with[0], with[1], names, NULL});
     grow_from_first(fleet);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_joins),
-        cmocka_unit_test(disks_are_replaced_with_and_without_the_system_group),
-        cmocka_unit_test(all_nodes_are_killed_and_restarted),
-        cmocka_unit_test(a_backup_is_restored_and_grows_to_five_nodes),
-        cmocka_unit_test(a_lost_quorum_is_recovered_and_grows_to_five_nodes),
-    };
-    return cmocka_run_group_tests(tests, fleet_setup, fleet_teardown);
 }

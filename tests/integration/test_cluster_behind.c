@@ -1,17 +1,12 @@
 /* A node that was down until the others compacted the log catches up from snapshots, under load.
  * Killing any node during the transfer loses nothing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 /* With this threshold, every group takes two snapshots within a few seconds. */
 static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
@@ -57,7 +52,9 @@ static void run_until_dropped(struct trio *trio, uint32_t away)
     }
 }
 
-static void a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots)
 {
     struct trio *trio = *state;
     const uint32_t away = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
@@ -85,14 +82,4 @@ static void a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots
     trio_compare(trio);
     print_message("%s went on from %u snapshots of others\n", process->name,
                   process_count_said(process, adopts));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots, trio_setup,
-            trio_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

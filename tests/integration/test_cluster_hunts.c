@@ -1,16 +1,11 @@
 /* A hunt can be changed at any node, and the change takes effect in the same epoch everywhere. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define VERSIONS 6
 
@@ -116,7 +111,9 @@ static void wait_until_all_say_the_same_of_hunts(struct trio *trio)
     }
 }
 
-static void a_version_put_at_any_node_judges_from_one_epoch_on_everywhere(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(a_version_put_at_any_node_judges_from_one_epoch_on_everywhere)
 {
     struct trio *trio = *state;
     struct versions versions = {.count = 0};
@@ -133,22 +130,11 @@ static void a_version_put_at_any_node_judges_from_one_epoch_on_everywhere(void *
 }
 
 /* Checks pages, receipts, boards and retries at each node, without faults. */
-static void every_node_tells_of_every_claim(void **state)
+TEST(every_node_tells_of_every_claim)
 {
     struct trio *trio = *state;
     trio_begin(trio);
     trio_run_until_answered(trio, 40 * LOAD_CLIENTS);
     trio_compare(trio);
     assert_int_equal(trio->load.cut, 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            a_version_put_at_any_node_judges_from_one_epoch_on_everywhere, trio_setup,
-            trio_teardown),
-        cmocka_unit_test_setup_teardown(every_node_tells_of_every_claim, trio_setup, trio_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,12 +2,6 @@
  * claim exactly once.
  *
  * CAIRN_KILLS: the number of rounds, each of which kills one or two nodes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
@@ -17,6 +11,7 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_state.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define ROUNDS_DEFAULT 16
 #define ROUNDS_MIN     8 /* even on a slow machine */
@@ -86,7 +81,9 @@ static uint64_t kill_again_and_again(struct trio *trio, uint32_t *ret_kills)
     return longest_ms;
 }
 
-static void kill_9_of_any_nodes_loses_no_acknowledged_claim_and_counts_none_twice(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(kill_9_of_any_nodes_loses_no_acknowledged_claim_and_counts_none_twice)
 {
     struct trio *trio = *state;
     uint32_t kills = 0;
@@ -100,7 +97,7 @@ static void kill_9_of_any_nodes_loses_no_acknowledged_claim_and_counts_none_twic
 }
 
 /* The node is killed while all players are claiming the treasure. */
-static void three_win_a_treasure_for_three_though_a_node_is_killed(void **state)
+TEST(three_win_a_treasure_for_three_though_a_node_is_killed)
 {
     struct trio *trio = *state;
     struct gold gold;
@@ -118,7 +115,7 @@ static void three_win_a_treasure_for_three_though_a_node_is_killed(void **state)
     gold_fini(&gold);
 }
 
-static void kill_9_of_all_nodes_at_once_loses_nothing(void **state)
+TEST(kill_9_of_all_nodes_at_once_loses_nothing)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -186,7 +183,7 @@ static void wait_for_clock_offset(struct trio *trio, uint32_t at, uint32_t numbe
     }
 }
 
-static void a_killed_node_has_failed_for_the_others_until_it_is_back(void **state)
+TEST(a_killed_node_has_failed_for_the_others_until_it_is_back)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -214,7 +211,7 @@ static void await_leaderless(const struct process *process, double ranges)
 }
 
 /* The warning appears in /readyz, the log and the metrics. */
-static void a_node_that_is_left_alone_says_whom_its_ranges_wait_for(void **state)
+TEST(a_node_that_is_left_alone_says_whom_its_ranges_wait_for)
 {
     static const char text[] = "ranges 0-7 have no majority: their claims are refused until n2 or "
                                "n3 is back";
@@ -240,22 +237,4 @@ static void a_node_that_is_left_alone_says_whom_its_ranges_wait_for(void **state
     await_leaderless(&trio->nodes.list[0], 0);
     while (process_count_said(&trio->nodes.list[0], "this is over") == 0)
         assert_true(process_now_ms() < until + PROCESS_WAIT_MS);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            kill_9_of_any_nodes_loses_no_acknowledged_claim_and_counts_none_twice, trio_setup,
-            trio_teardown),
-        cmocka_unit_test_setup_teardown(a_killed_node_has_failed_for_the_others_until_it_is_back,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(a_node_that_is_left_alone_says_whom_its_ranges_wait_for,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(three_win_a_treasure_for_three_though_a_node_is_killed,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(kill_9_of_all_nodes_at_once_loses_nothing, trio_setup,
-                                        trio_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,20 +2,17 @@
  * this takes, so it needs the release build and the whole machine: ./dev soak nodes.
  *
  * CAIRN_NODES: how many; 24 by default. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/lib/environment.h"
 #include "tests/lib/process_fleet.h"
+#include "tests/lib/test.h"
 
 /* From the start of the first node until all are ready and all ranges led. A miss is only
  * reported, because all nodes share this machine's cores. The fleet's timeouts catch a hang. */
 #define TARGET_MS 10000
 
-static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **state)
+TEST_FIXTURE(fleet_setup, fleet_teardown);
+
+TEST(all_nodes_are_ready_and_all_ranges_led_after_a_full_restart)
 {
     struct fleet *fleet = *state;
     const uint32_t nodes = (uint32_t)environment_number("CAIRN_NODES", 24);
@@ -34,13 +31,4 @@ static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **s
                   (unsigned)nodes, (unsigned long long)took_ms, TARGET_MS);
     fleet_play(fleet, 300);
     fleet_compare(fleet, nodes - 1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(all_nodes_are_ready_and_all_ranges_led_after_a_full_restart,
-                                        fleet_setup, fleet_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

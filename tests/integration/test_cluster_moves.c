@@ -1,17 +1,12 @@
 /* A cluster grows from three nodes to six and shrinks to four under load. One node then loses its
  * disk and rejoins empty under its old name. No acknowledged claim is lost. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define JOINERS 3
 
@@ -147,7 +142,9 @@ static void drain_and_remove(struct scenario *scenario, uint32_t number)
     send_command(scenario, "DELETE", target); /* as soon as it is known to have stopped */
 }
 
-static void three_nodes_become_six_and_four(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(three_nodes_become_six_and_four)
 {
     static struct scenario scenario;
     struct trio *trio = *state;
@@ -177,12 +174,4 @@ static void three_nodes_become_six_and_four(void **state)
                   (unsigned long long)trio->load.slowest_ms);
     for (uint32_t i = 0; i < JOINERS; i++)
         process_fini(&scenario.more[i]);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(three_nodes_become_six_and_four, trio_setup, trio_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,12 +3,6 @@
  *
  * The test has its own network namespace and /etc/hosts. Needs root and ip(8); skipped (77)
  * without. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +12,7 @@
 
 #include "tests/lib/process_cluster.h"
 #include "tests/lib/process_network.h"
+#include "tests/lib/test.h"
 
 #define SKIPPED 77
 
@@ -86,9 +81,10 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void one_name_that_gains_addresses_makes_one_cluster(void **state)
+TEST_FIXTURE(NULL, tear_down);
+
+TEST(one_name_that_gains_addresses_makes_one_cluster)
 {
-    (void)state;
     configure("{ expect: 3, join: ['tcp://all.test:7900'], " SETTINGS " }");
     publish("127.1.0.1 all.test\n");
     launch(0, 1, false);
@@ -112,9 +108,8 @@ static void one_name_that_gains_addresses_makes_one_cluster(void **state)
         assert_int_equal(0, process_count_said(&nodes.list[i], "cluster.found"));
 }
 
-static void nodes_that_swap_addresses_find_each_other(void **state)
+TEST(nodes_that_swap_addresses_find_each_other)
 {
-    (void)state;
     configure("{ found: true, join: ['tcp://n1.test:7900', 'tcp://n2.test:7900', "
               "'tcp://n3.test:7900'], " SETTINGS " }");
     publish("127.1.0.1 n1.test\n127.1.0.2 n2.test\n127.1.0.3 n3.test\n");
@@ -136,9 +131,5 @@ int main(void)
         print_message("skipped: it needs root, ip(8), and network and mount namespaces\n");
         return SKIPPED;
     }
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(one_name_that_gains_addresses_makes_one_cluster, tear_down),
-        cmocka_unit_test_teardown(nodes_that_swap_addresses_find_each_other, tear_down),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -3,12 +3,6 @@
  *
  * The first node runs in its own network namespace, whose link to the others is taken down. Clients
  * have sockets in both. Needs root and ip(8); skipped (77) without. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -16,6 +10,7 @@
 #include "tests/lib/process_gold.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define SKIPPED 77
 #define ROUNDS  3
@@ -81,7 +76,9 @@ static void place_nodes(struct trio *trio, char *keys, size_t keys_bytes)
     (void)snprintf(keys, keys_bytes, "--set=peer.keys=%s", path);
 }
 
-static void an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing)
 {
     struct trio *trio = *state;
     struct gold gold;
@@ -125,10 +122,5 @@ int main(void)
         print_message("skipped: it needs root, ip(8) and network namespaces\n");
         return SKIPPED;
     }
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing, trio_setup,
-            trio_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,11 +1,5 @@
 /* One of three nodes is suspended or stopped gracefully under load, also while many players at all
  * nodes claim a treasure with a supply of three. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -13,6 +7,7 @@
 
 #include "tests/lib/process_gold.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define ROUNDS 3
 
@@ -23,7 +18,9 @@
 #define STOP_MS     20000
 #define ANSWERED_MS 10000
 
-static void a_node_that_stood_still_comes_back_and_nothing_is_lost_or_doubled(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(a_node_that_stood_still_comes_back_and_nothing_is_lost_or_doubled)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -41,7 +38,7 @@ static void a_node_that_stood_still_comes_back_and_nothing_is_lost_or_doubled(vo
     trio_compare(trio);
 }
 
-static void a_node_that_is_stopped_under_load_hands_over_first(void **state)
+TEST(a_node_that_is_stopped_under_load_hands_over_first)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -77,7 +74,7 @@ static void a_node_that_is_stopped_under_load_hands_over_first(void **state)
 
 /* --- A limited treasure ----------------------------------------------------------------------- */
 
-static void three_win_a_treasure_for_three_though_a_node_stands_still(void **state)
+TEST(three_win_a_treasure_for_three_though_a_node_stands_still)
 {
     struct trio *trio = *state;
     struct gold gold;
@@ -91,18 +88,4 @@ static void three_win_a_treasure_for_three_though_a_node_stands_still(void **sta
         gold_settle(&gold);
     }
     gold_fini(&gold);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            a_node_that_stood_still_comes_back_and_nothing_is_lost_or_doubled, trio_setup,
-            trio_teardown),
-        cmocka_unit_test_setup_teardown(a_node_that_is_stopped_under_load_hands_over_first,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(three_win_a_treasure_for_three_though_a_node_stands_still,
-                                        trio_setup, trio_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* A cluster accepts only peers with its key and its id. Three nodes run under load while strangers
  * connect to their peer ports. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <poll.h>
 #include <signal.h>
@@ -18,6 +12,7 @@
 
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 /* Time during which nothing must happen. */
 #define QUIET_MS 2000
@@ -81,7 +76,9 @@ static const char *keys_setting(const struct trio *trio, const char *letters)
     return setting;
 }
 
-static void a_node_with_another_key_stays_out_and_disturbs_nobody(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(a_node_with_another_key_stays_out_and_disturbs_nobody)
 {
     struct trio *trio = *state;
     char ours[3 * PROCESS_PATH_BYTES];
@@ -116,7 +113,7 @@ static void a_node_with_another_key_stays_out_and_disturbs_nobody(void **state)
 
 /* Rolling key rotation: all nodes accept the new key, then all encrypt with it, then the old one is
  * removed. */
-static void keys_are_exchanged_node_by_node(void **state)
+TEST(keys_are_exchanged_node_by_node)
 {
     struct trio *trio = *state;
     static const char *const steps[] = {"B", "BC", "CB", "C"};
@@ -150,7 +147,7 @@ static int run_with(struct process *process, const char *const *arguments)
     return process_wait(process, PROCESS_WAIT_MS);
 }
 
-static void a_peer_port_for_other_machines_needs_keys(void **state)
+TEST(a_peer_port_for_other_machines_needs_keys)
 {
     struct trio *trio = *state;
     struct process *process = &trio->nodes.list[0];
@@ -177,7 +174,7 @@ static void a_peer_port_for_other_machines_needs_keys(void **state)
 /* --- Strangers -------------------------------------------------------------------------------- */
 
 /* Another cluster has two nodes. The first dies, and one of ours takes its address. */
-static void a_node_of_another_cluster_that_calls_is_refused(void **state)
+TEST(a_node_of_another_cluster_that_calls_is_refused)
 {
     struct trio *trio = *state;
     struct process others[2];
@@ -249,7 +246,7 @@ static void send_garbage(struct trio *trio, const struct process *process)
     (void)close(fd);
 }
 
-static void garbage_on_the_peer_ports_disturbs_nobody(void **state)
+TEST(garbage_on_the_peer_ports_disturbs_nobody)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -262,18 +259,4 @@ static void garbage_on_the_peer_ports_disturbs_nobody(void **state)
     for (uint32_t i = 0; i < CLUSTER_NODES; i++)
         assert_false(process_ended(&trio->nodes.list[i]));
     trio_compare(trio);
-}
-
-#define TRIO_TEST(test) cmocka_unit_test_setup_teardown(test, trio_setup, trio_teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TRIO_TEST(a_node_with_another_key_stays_out_and_disturbs_nobody),
-        TRIO_TEST(keys_are_exchanged_node_by_node),
-        TRIO_TEST(a_peer_port_for_other_machines_needs_keys),
-        TRIO_TEST(a_node_of_another_cluster_that_calls_is_refused),
-        TRIO_TEST(garbage_on_the_peer_ports_disturbs_nobody),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,6 @@
 /* Scatter queries (awards, and a player's neighbours) on six nodes with three replicas per range.
  * All nodes give the same response, also while a dead node's replicas move, and report ranges that
  * have lost their quorum. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +9,7 @@
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_players.h"
+#include "tests/lib/test.h"
 
 #define NODES    6
 #define RANGES   8
@@ -81,6 +76,8 @@ static int close_cluster(void **state)
     json_decref(stage->rest);
     return 0;
 }
+
+TEST_FIXTURE(open_cluster, close_cluster);
 
 static void kill_node(struct stage *stage, uint32_t node)
 {
@@ -418,7 +415,7 @@ static void lose_a_majority(struct stage *stage, uint32_t asked)
     check_all(stage);
 }
 
-static void every_node_says_the_same_whatever_moves(void **state)
+TEST(every_node_says_the_same_whatever_moves)
 {
     struct stage *stage = *state;
     put_hunt(stage);
@@ -435,13 +432,4 @@ static void every_node_says_the_same_whatever_moves(void **state)
     process_start(&stage->nodes[NODES - 1]);
     check_all(stage);
     lose_a_majority(stage, 1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(every_node_says_the_same_whatever_moves, open_cluster,
-                                        close_cluster),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* Members without any replica, or without one of the system group, restart like any other, even if
  * their configuration names no live node. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -14,6 +8,7 @@
 
 #include "tests/lib/process_cluster.h"
 #include "tests/lib/process_http.h"
+#include "tests/lib/test.h"
 
 #define JOINED "in the cluster now"
 
@@ -52,9 +47,8 @@ static const char *const older[] = {"--set=cluster.level=2", NULL};
 
 static const char *const nobody_named[] = {"--set=cluster.join=[]", NULL};
 
-static void a_fourth_node_comes_back(void **state)
+TEST(a_fourth_node_comes_back)
 {
-    (void)state;
     struct nodes nodes;
     struct process fourth;
     char joins[PROCESS_PATH_BYTES + 16];
@@ -78,9 +72,8 @@ static void a_fourth_node_comes_back(void **state)
     nodes_fini(&nodes);
 }
 
-static void the_second_of_two_comes_back(void **state)
+TEST(the_second_of_two_comes_back)
 {
-    (void)state;
     struct process first, second;
     char joins[PROCESS_PATH_BYTES + 16];
     process_init(&first);
@@ -95,9 +88,8 @@ static void the_second_of_two_comes_back(void **state)
 }
 
 /* The others may have created hunts that it does not know. */
-static void one_that_hears_from_nobody_denies_no_hunt(void **state)
+TEST(one_that_hears_from_nobody_denies_no_hunt)
 {
-    (void)state;
     struct nodes nodes;
     struct link link;
     nodes_init(&nodes);
@@ -159,9 +151,8 @@ static uint16_t port_said(const struct process *process)
 }
 
 /* Its snapshot was taken when the hunt was proposed, and no peer is there to report the result. */
-static void one_that_has_not_read_all_takes_no_hunt_for_a_new_one(void **state)
+TEST(one_that_has_not_read_all_takes_no_hunt_for_a_new_one)
 {
-    (void)state;
     struct nodes nodes;
     struct link link;
     nodes_init(&nodes);
@@ -225,9 +216,8 @@ static void wait_until_said(const struct process *process, const char *what, uin
     }
 }
 
-static void one_that_was_replaced_deletes_what_it_held_and_gets_its_share(void **state)
+TEST(one_that_was_replaced_deletes_what_it_held_and_gets_its_share)
 {
-    (void)state;
     struct nodes nodes;
     struct process fourth;
     char joins[PROCESS_PATH_BYTES + 16];
@@ -256,16 +246,4 @@ static void one_that_was_replaced_deletes_what_it_held_and_gets_its_share(void *
     nodes_start(&nodes, 2, CLUSTER_PEER_PORT);
     process_fini(&fourth);
     nodes_fini(&nodes);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_fourth_node_comes_back),
-        cmocka_unit_test(the_second_of_two_comes_back),
-        cmocka_unit_test(one_that_hears_from_nobody_denies_no_hunt),
-        cmocka_unit_test(one_that_has_not_read_all_takes_no_hunt_for_a_new_one),
-        cmocka_unit_test(one_that_was_replaced_deletes_what_it_held_and_gets_its_share),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

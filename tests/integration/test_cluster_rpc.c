@@ -3,12 +3,6 @@
  * One node holds no range.
  *
  * Needs root and ip(8); skipped (77) without. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,6 +14,7 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_players.h"
+#include "tests/lib/test.h"
 
 #define SKIPPED      77
 #define NODES        4 /* three replicas of each range: the last one has none */
@@ -122,6 +117,8 @@ static int close_cluster(void **state)
         process_fini(&stage->nodes[i]);
     return 0;
 }
+
+TEST_FIXTURE(open_cluster, close_cluster);
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
@@ -358,7 +355,7 @@ static void claim_what_was_just_put(struct stage *stage)
     }
 }
 
-static void every_node_answers_everything(void **state)
+TEST(every_node_answers_everything)
 {
     struct stage *stage = *state;
     claim_what_was_just_put(stage);
@@ -371,7 +368,7 @@ static void every_node_answers_everything(void **state)
 }
 
 /* The others find new leaders for its ranges and for the requests that it served. */
-static void the_others_answer_when_one_is_killed(void **state)
+TEST(the_others_answer_when_one_is_killed)
 {
     struct stage *stage = *state;
     (void)put_hunt(&stage->nodes[NODES - 1], "park", park);
@@ -388,10 +385,5 @@ int main(void)
         print_message("skipped: it needs root, ip(8) and network namespaces\n");
         return SKIPPED;
     }
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(every_node_answers_everything, open_cluster, close_cluster),
-        cmocka_unit_test_setup_teardown(the_others_answer_when_one_is_killed, open_cluster,
-                                        close_cluster),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -3,18 +3,13 @@
  *
  * The nodes run in a network namespace, in which the third node's peer address is made unreachable.
  * Needs root and ip(8); skipped (77) without. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define SKIPPED 77
 #define STALE   2
@@ -160,27 +155,23 @@ static void miss_recreation(struct trio *trio, const char *epoch, bool beyond_le
     trio->nodes.arguments = NULL;
 }
 
-static void a_partition_within_the_lease_misleads_no_request(void **state)
+TEST_FIXTURE(trio_setup, trio_teardown);
+
+TEST(a_partition_within_the_lease_misleads_no_request)
 {
     miss_recreation(*state, "--set=cluster.epoch_ms=1500", false);
 }
 
-static void a_partition_beyond_the_lease_misleads_no_request(void **state)
+TEST(a_partition_beyond_the_lease_misleads_no_request)
 {
     miss_recreation(*state, "--set=cluster.epoch_ms=200", true);
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_partition_within_the_lease_misleads_no_request,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(a_partition_beyond_the_lease_misleads_no_request,
-                                        trio_setup, trio_teardown),
-    };
     if (network_new() < 0) {
         print_message("skipped: network namespaces need root and ip(8)\n");
         return SKIPPED;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,11 +1,6 @@
 /* Status reports about ranges of which a node holds no replica. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/lib/process_fleet.h"
+#include "tests/lib/test.h"
 
 static bool all_nodes_name_the_same_leaders(struct fleet *fleet)
 {
@@ -24,20 +19,13 @@ static bool all_nodes_name_the_same_leaders(struct fleet *fleet)
     return same;
 }
 
+TEST_FIXTURE(fleet_setup, fleet_teardown);
+
 /* No claim is forwarded, so no node learns a route. */
-static void five_idle_nodes_name_the_leader_of_every_range(void **state)
+TEST(five_idle_nodes_name_the_leader_of_every_range)
 {
     struct fleet *fleet = *state;
     fleet_found(fleet, 5, "ranges: 8");
     fleet_await(fleet, "replicas to spread", fleet_is_balanced);
     fleet_await(fleet, "all nodes to name the same leaders", all_nodes_name_the_same_leaders);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(five_idle_nodes_name_the_leader_of_every_range, fleet_setup,
-                                        fleet_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

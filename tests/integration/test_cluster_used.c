@@ -1,14 +1,9 @@
 /* Clusters of real processes whose members were removed or have failed. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "tests/lib/process_fleet.h"
+#include "tests/lib/test.h"
 
 #define SETTINGS "ranges: 8, epoch_ms: 400, players_max: 20000"
 
@@ -25,7 +20,9 @@ static bool has_only_links_to_members(struct fleet *fleet)
     return only;
 }
 
-static void links_to_removed_members_are_closed(void **state)
+TEST_FIXTURE(fleet_setup, fleet_teardown);
+
+TEST(links_to_removed_members_are_closed)
 {
     static const char settings[] = "ranges: 1, players_max: 1000";
     struct fleet *fleet = *state;
@@ -56,7 +53,7 @@ static bool misses_two(struct fleet *fleet)
 }
 
 /* Of four nodes, any two are the quorum of some range. */
-static void the_level_is_not_raised_without_nodes_that_a_quorum_needs(void **state)
+TEST(the_level_is_not_raised_without_nodes_that_a_quorum_needs)
 {
     struct fleet *fleet = *state;
     fleet_found(fleet, 4, SETTINGS ", level: 5");
@@ -71,15 +68,4 @@ static void the_level_is_not_raised_without_nodes_that_a_quorum_needs(void **sta
         assert_string_equal(json_text_of(problem, "code"), "too_few_nodes");
         json_decref(problem);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(links_to_removed_members_are_closed, fleet_setup,
-                                        fleet_teardown),
-        cmocka_unit_test_setup_teardown(the_level_is_not_raised_without_nodes_that_a_quorum_needs,
-                                        fleet_setup, fleet_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

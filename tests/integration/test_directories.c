@@ -1,11 +1,5 @@
 /* tests/integration/test_directories.c -- Starting nodes with lost, rolled-back or copied data
  * directories. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -16,6 +10,7 @@
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_cluster.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 static struct nodes nodes;
 
@@ -33,6 +28,8 @@ static int end(void **state)
     nodes_fini(&nodes);
     return 0;
 }
+
+TEST_FIXTURE(begin, end);
 
 static void run(const char *program, const char *option, const char *from, const char *to)
 {
@@ -60,9 +57,8 @@ static void stop(struct process *process)
     assert_int_equal(0, process_wait(process, PROCESS_WAIT_MS));
 }
 
-static void a_founder_without_its_directory_founds_no_second_cluster(void **state)
+TEST(a_founder_without_its_directory_founds_no_second_cluster)
 {
-    (void)state;
     struct process *founder = &nodes.list[0];
     stop(founder);
     move(founder, "data", "away");
@@ -78,9 +74,8 @@ static void a_founder_without_its_directory_founds_no_second_cluster(void **stat
 
 /* The node rejoins by itself, as a new member under its old name, and catches up from the
  * others. */
-static void a_directory_that_is_put_back_is_moved_aside(void **state)
+TEST(a_directory_that_is_put_back_is_moved_aside)
 {
-    (void)state;
     struct process *node = &nodes.list[1];
     stop(node);
     copy(node, "data", "backup");
@@ -98,9 +93,8 @@ static void a_directory_that_is_put_back_is_moved_aside(void **state)
     nodes_wait_whole(&nodes);
 }
 
-static void a_copy_of_a_running_node_stays_out(void **state)
+TEST(a_copy_of_a_running_node_stays_out)
 {
-    (void)state;
     struct process *node = &nodes.list[2];
     struct process twin;
     char data[PROCESS_PATH_BYTES + 16];
@@ -122,9 +116,8 @@ static void a_copy_of_a_running_node_stays_out(void **state)
 }
 
 /* Its replica has a number but no entry yet, so there is no stamp to compare the clock with. */
-static void a_node_that_was_killed_while_it_joined_starts_again(void **state)
+TEST_WITH(a_node_that_was_killed_while_it_joined_starts_again, NULL, NULL)
 {
-    (void)state;
     struct scratch scratch;
     struct identity identity;
     scratch_init(&scratch, "joined");
@@ -143,16 +136,4 @@ static void a_node_that_was_killed_while_it_joined_starts_again(void **state)
     stop(&node);
     process_fini(&node);
     (void)scratch_fini(&scratch);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_founder_without_its_directory_founds_no_second_cluster,
-                                        begin, end),
-        cmocka_unit_test_setup_teardown(a_directory_that_is_put_back_is_moved_aside, begin, end),
-        cmocka_unit_test_setup_teardown(a_copy_of_a_running_node_stays_out, begin, end),
-        cmocka_unit_test(a_node_that_was_killed_while_it_joined_starts_again),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

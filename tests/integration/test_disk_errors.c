@@ -4,12 +4,6 @@
  *
  * strace injects the errors, counting calls per thread; skipped (77) if it is missing or may not
  * trace. CAIRN_SEED determines delays and claims. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <pthread.h>
 #include <signal.h>
@@ -27,6 +21,7 @@
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define STORE_SMALL "--store-small"
 #define STORE_LARGE "--store-large"
@@ -168,9 +163,8 @@ static void assert_stores_large(const char *inject, enum status status, uint32_t
     assert_comes_to(&(struct stores){.what = STORE_LARGE, .inject = inject}, status, files);
 }
 
-static void a_snapshot_that_the_disk_refuses_leaves_nothing(void **state)
+TEST(a_snapshot_that_the_disk_refuses_leaves_nothing)
 {
-    (void)state;
     assert_stores("fdatasync:error=EIO:when=2", STATUS_OK, 1); /* there is no second one */
     assert_stores("fdatasync:error=EIO:when=1", STATUS_IO, 0);
     assert_stores("renameat,renameat2:error=EIO:when=1", STATUS_IO, 0);
@@ -180,17 +174,15 @@ static void a_snapshot_that_the_disk_refuses_leaves_nothing(void **state)
 }
 
 /* The log may refer to a snapshot only once its name is durable. */
-static void a_snapshot_fails_if_its_name_is_not_durable(void **state)
+TEST(a_snapshot_fails_if_its_name_is_not_durable)
 {
-    (void)state;
     const struct stores stores = {
         .what = STORE_SMALL, .inject = "fsync:error=EIO", .in_folder = true};
     assert_comes_to(&stores, STATUS_IO, 0);
 }
 
-static void a_snapshot_on_a_full_disk_leaves_nothing(void **state)
+TEST(a_snapshot_on_a_full_disk_leaves_nothing)
 {
-    (void)state;
     for (int call = 1; call <= 7; call++) { /* header, chunks, trailer */
         char inject[64];
         (void)snprintf(inject, sizeof inject, "write:error=ENOSPC:when=%d", call);
@@ -204,9 +196,8 @@ static void a_snapshot_on_a_full_disk_leaves_nothing(void **state)
 
 /* A writeback error is reported only once, so the final fsync would succeed. The first call starts
  * a portion; after that, calls alternate between starting and waiting. */
-static void a_portion_that_was_not_written_out_fails_the_snapshot(void **state)
+TEST(a_portion_that_was_not_written_out_fails_the_snapshot)
 {
-    (void)state;
     for (int call = 1; call <= 5; call++) {
         char inject[64];
         (void)snprintf(inject, sizeof inject, "sync_file_range:error=EIO:when=%d", call);
@@ -217,9 +208,8 @@ static void a_portion_that_was_not_written_out_fails_the_snapshot(void **state)
     assert_stores_large("sync_file_range:error=EROFS:when=3", STATUS_IO, 0);
 }
 
-static void a_file_system_that_writes_out_no_portions_is_no_failure(void **state)
+TEST(a_file_system_that_writes_out_no_portions_is_no_failure)
 {
-    (void)state;
     assert_stores_large("sync_file_range:error=ENOSYS", STATUS_OK, 1);
     assert_stores_large("sync_file_range:error=EINVAL", STATUS_OK, 1);
     assert_stores_large("sync_file_range:error=EOPNOTSUPP", STATUS_OK, 1);
@@ -261,9 +251,8 @@ static void find_log(char *path, size_t bytes, const char *folder)
 
 /* A truncated tail could reappear after a power loss, in front of later acknowledged writes. So
  * nothing is written until the truncation is durable, however often the node restarts. */
-static void a_torn_end_is_gone_for_good_before_the_store_opens(void **state)
+TEST(a_torn_end_is_gone_for_good_before_the_store_opens)
 {
-    (void)state;
     char folder[FOLDER_BYTES];
     char path[FOLDER_BYTES + 16], log[512];
     struct stat about;
@@ -319,7 +308,7 @@ static void check_that_nothing_is_lost(struct single *test)
 }
 
 /* A power loss would remove the directory and everything in it. */
-static void a_data_directory_whose_name_is_not_durable_is_not_used(void **state)
+TEST_WITH(a_data_directory_whose_name_is_not_durable_is_not_used, single_setup, single_teardown)
 {
     struct single *test = *state;
     const char *const strace[] = {"strace",
@@ -344,7 +333,8 @@ static void a_data_directory_whose_name_is_not_durable_is_not_used(void **state)
 
 /* One fsync fails and the next would succeed, so a retry would lose the pages that the kernel
  * dropped. */
-static void a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing(void **state)
+TEST_WITH(a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing, single_setup,
+          single_teardown)
 {
     struct single *test = *state;
     process_start(&test->process);
@@ -361,7 +351,8 @@ static void a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing(void **
 }
 
 /* Only the snapshot thread uses these rename calls. */
-static void a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing(void **state)
+TEST_WITH(a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing, single_setup,
+          single_teardown)
 {
     struct single *test = *state;
     process_start(&test->process);
@@ -379,7 +370,7 @@ static void a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing(vo
 }
 
 /* The snapshot is discarded and retried later; the log is kept. */
-static void a_snapshot_on_a_full_disk_is_retried(void **state)
+TEST_WITH(a_snapshot_on_a_full_disk_is_retried, single_setup, single_teardown)
 {
     struct single *test = *state;
     const char *const strace[] = {"strace",
@@ -429,27 +420,9 @@ int main(int argument_count, char **arguments)
     if (argument_count == 3)
         be_child(arguments[1], arguments[2]);
     own_path = arguments[0];
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_snapshot_that_the_disk_refuses_leaves_nothing),
-        cmocka_unit_test(a_snapshot_fails_if_its_name_is_not_durable),
-        cmocka_unit_test(a_snapshot_on_a_full_disk_leaves_nothing),
-        cmocka_unit_test(a_portion_that_was_not_written_out_fails_the_snapshot),
-        cmocka_unit_test(a_file_system_that_writes_out_no_portions_is_no_failure),
-        cmocka_unit_test(a_torn_end_is_gone_for_good_before_the_store_opens),
-        cmocka_unit_test_setup_teardown(a_data_directory_whose_name_is_not_durable_is_not_used,
-                                        single_setup, single_teardown),
-        cmocka_unit_test_setup_teardown(
-            a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing, single_setup,
-            single_teardown),
-        cmocka_unit_test_setup_teardown(
-            a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing, single_setup,
-            single_teardown),
-        cmocka_unit_test_setup_teardown(a_snapshot_on_a_full_disk_is_retried, single_setup,
-                                        single_teardown),
-    };
     if (!may_trace()) {
         (void)fprintf(stderr, "skipped: strace is missing or may not trace here\n");
         return EXIT_SKIPPED;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -4,12 +4,6 @@
  *
  * Needs permission to mount; skipped (77) without. The mounts are in a private namespace, so they
  * end with the process. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -29,6 +23,7 @@
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_single.h"
+#include "tests/lib/test.h"
 
 #define DISK_OPTIONS  "size=192m"
 #define RESERVE_BYTES (UINT64_C(48) << 20)
@@ -62,6 +57,8 @@ static int teardown(void **state)
     single_fini(&test->single);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static uint64_t free_bytes(const struct test *test)
 {
@@ -173,7 +170,7 @@ static void check_that_reading_goes_on(struct test *test)
     assert_true(metric(test, "cairn_epoch_lag_seconds") < lag + 2);
 }
 
-static void claims_are_refused_before_the_disk_is_full_and_taken_again(void **state)
+TEST(claims_are_refused_before_the_disk_is_full_and_taken_again)
 {
     struct test *test = *state;
     char digest[DIGEST_BYTES];
@@ -218,7 +215,7 @@ static void claims_are_refused_before_the_disk_is_full_and_taken_again(void **st
 }
 
 /* The operator restarts the node before freeing space. */
-static void a_node_starts_on_a_disk_that_is_nearly_full(void **state)
+TEST(a_node_starts_on_a_disk_that_is_nearly_full)
 {
     struct test *test = *state;
     char digest[DIGEST_BYTES];
@@ -241,7 +238,7 @@ static void a_node_starts_on_a_disk_that_is_nearly_full(void **state)
 }
 
 /* A compaction that ran out of space would stop the node. */
-static void a_purge_waits_for_free_space(void **state)
+TEST(a_purge_waits_for_free_space)
 {
     struct test *test = *state;
     /* With a reserve, the node would reject the deletion once it noticed the lack of space. */
@@ -310,7 +307,7 @@ static void put_until_it_ends(struct test *test)
 }
 
 /* Another process fills the disk before the node can react. */
-static void a_full_log_disk_stops_the_node_and_loses_nothing(void **state)
+TEST(a_full_log_disk_stops_the_node_and_loses_nothing)
 {
     struct test *test = *state;
     char digest[DIGEST_BYTES];
@@ -344,18 +341,9 @@ static bool may_mount(void)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(claims_are_refused_before_the_disk_is_full_and_taken_again,
-                                        setup, teardown),
-        cmocka_unit_test_setup_teardown(a_node_starts_on_a_disk_that_is_nearly_full, setup,
-                                        teardown),
-        cmocka_unit_test_setup_teardown(a_purge_waits_for_free_space, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_full_log_disk_stops_the_node_and_loses_nothing, setup,
-                                        teardown),
-    };
     if (!may_mount()) {
         (void)fprintf(stderr, "skipped: no right to mount here: %s\n", strerror(errno));
         return EXIT_SKIPPED;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,17 +1,13 @@
 /* tests/integration/test_engine_bench.c -- End-to-end tests of cairn-bench. They check its
  * deterministic results, and not its timings. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 
 #include <jansson.h>
+
+#include "tests/lib/test.h"
 
 /* Runs the program with these arguments, captures stdout and returns the exit code. */
 static int run(const char *words, char *output, size_t capacity)
@@ -57,9 +53,8 @@ static json_int_t all_outcomes(const json_t *page)
     return sum;
 }
 
-static void every_figure_of_the_contract_is_there(void **state)
+TEST(every_figure_of_the_contract_is_there)
 {
-    (void)state;
     static const char *const keys[] = {
         "claims_per_s", "ns_per_claim", "allocations",      "close_ms",          "merge_ms",
         "rank_ns",      "update_ns",    "bytes_per_player", "bytes_per_receipt", "rss_mb"};
@@ -77,9 +72,8 @@ static void every_figure_of_the_contract_is_there(void **state)
     json_decref(page);
 }
 
-static void judging_allocates_only_to_double_arrays_and_memory_is_what_the_budget_says(void **state)
+TEST(judging_allocates_only_to_double_arrays_and_memory_is_what_the_budget_says)
 {
-    (void)state;
     json_t *page = measure("--players 20000 --claims 100000 --json");
     assert_true(json_is_integer(json_object_get(page, "allocations")));
     assert_true(count_of(page, "allocations") <= 32); /* two in each of the 16 ranges */
@@ -89,9 +83,8 @@ static void judging_allocates_only_to_double_arrays_and_memory_is_what_the_budge
     json_decref(page);
 }
 
-static void the_claims_are_in_the_mix_of_the_contract(void **state)
+TEST(the_claims_are_in_the_mix_of_the_contract)
 {
-    (void)state;
     json_t *page = measure("--players 5000 --claims 100000 --json");
     assert_int_equal(count_of(page, "claims"), 100000);
     assert_int_equal(all_outcomes(page), 100000);
@@ -107,9 +100,8 @@ static void the_claims_are_in_the_mix_of_the_contract(void **state)
 }
 
 /* The mix holds only if the generator and the engine agree on every player's route. */
-static void a_hunt_with_routes_is_played_in_the_same_mix(void **state)
+TEST(a_hunt_with_routes_is_played_in_the_same_mix)
 {
-    (void)state;
     json_t *page = measure("--routes --players 500 --claims 50000 --json");
     assert_int_equal(count_of(page, "stations"), 64);
     const json_t *outcomes = json_object_get(page, "outcomes");
@@ -119,9 +111,8 @@ static void a_hunt_with_routes_is_played_in_the_same_mix(void **state)
     json_decref(page);
 }
 
-static void two_runs_play_the_same_game(void **state)
+TEST(two_runs_play_the_same_game)
 {
-    (void)state;
     json_t *first = measure("--players 300 --claims 5000 --treasures 20 --json");
     json_t *second = measure("--players 300 --claims 5000 --treasures 20 --json");
     assert_true(
@@ -131,9 +122,8 @@ static void two_runs_play_the_same_game(void **state)
     json_decref(second);
 }
 
-static void the_smallest_and_the_largest_hunts_are_measured(void **state)
+TEST(the_smallest_and_the_largest_hunts_are_measured)
 {
-    (void)state;
     json_t *page = measure("--players 1 --claims 10 --treasures 1 --json");
     assert_int_equal(all_outcomes(page), 10);
     json_decref(page);
@@ -143,9 +133,8 @@ static void the_smallest_and_the_largest_hunts_are_measured(void **state)
     json_decref(page);
 }
 
-static void people_get_a_table(void **state)
+TEST(people_get_a_table)
 {
-    (void)state;
     static char output[65536];
     assert_int_equal(run("--players 100 --claims 1000", output, sizeof output), 0);
     assert_non_null(strstr(output, "1000 claims of 100 players, 64 treasures"));
@@ -153,9 +142,8 @@ static void people_get_a_table(void **state)
     assert_non_null(strstr(output, "closing an epoch"));
 }
 
-static void version_and_help_are_printed_and_wrong_usage_exits_with_2(void **state)
+TEST(version_and_help_are_printed_and_wrong_usage_exits_with_2)
 {
-    (void)state;
     static char output[65536];
     assert_int_equal(run("--version", output, sizeof output), 0);
     assert_non_null(strstr(output, "cairn-bench " CAIRN_VERSION));
@@ -176,20 +164,4 @@ static void version_and_help_are_printed_and_wrong_usage_exits_with_2(void **sta
         assert_int_equal(run(wrong[i], output, sizeof output), 2);
         assert_string_equal(output, "");
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_figure_of_the_contract_is_there),
-        cmocka_unit_test(
-            judging_allocates_only_to_double_arrays_and_memory_is_what_the_budget_says),
-        cmocka_unit_test(the_claims_are_in_the_mix_of_the_contract),
-        cmocka_unit_test(a_hunt_with_routes_is_played_in_the_same_mix),
-        cmocka_unit_test(two_runs_play_the_same_game),
-        cmocka_unit_test(the_smallest_and_the_largest_hunts_are_measured),
-        cmocka_unit_test(people_get_a_table),
-        cmocka_unit_test(version_and_help_are_printed_and_wrong_usage_exits_with_2),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

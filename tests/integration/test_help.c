@@ -2,12 +2,6 @@
  *
  * No test reaches a node: CAIRN_NODE is an invalid URL, which cairnctl reports only after it has
  * accepted the command line. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +12,7 @@
 #include "cluster/values/levels.h"
 #include "node/ctl/command_table.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define EACH_COMMAND(command)                                                                      \
     for (const struct ctl_command_info *(command) = ctl_commands; (command)->name != NULL;         \
@@ -63,10 +58,9 @@ static void assert_fits(void)
     }
 }
 
-static void the_overview_lists_every_command_within_79_columns(void **state)
+TEST(the_overview_lists_every_command_within_79_columns)
 {
     static const char *const forms[] = {"--help", "-h", "'-?'", "help", "help all"};
-    (void)state;
     for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
         assert_int_equal(run("cairnctl %s", forms[i]), 0);
         assert_fits();
@@ -82,9 +76,8 @@ static void the_overview_lists_every_command_within_79_columns(void **state)
         assert_printed(ctl_options[i].name);
 }
 
-static void every_command_has_its_own_help(void **state)
+TEST(every_command_has_its_own_help)
 {
-    (void)state;
     EACH_COMMAND(command)
     {
         char usage[100];
@@ -125,10 +118,9 @@ static bool is_accepted(const struct ctl_command_info *command, const struct arg
     return true;
 }
 
-static void a_command_accepts_exactly_the_options_in_its_help(void **state)
+TEST(a_command_accepts_exactly_the_options_in_its_help)
 {
     unsigned unlisted = 0;
-    (void)state;
     EACH_COMMAND(command)
     {
         assert_int_equal(run("cairnctl help %s", command->name), 0);
@@ -148,7 +140,7 @@ static void a_command_accepts_exactly_the_options_in_its_help(void **state)
     }
 }
 
-static void an_unknown_command_suggests_the_nearest(void **state)
+TEST(an_unknown_command_suggests_the_nearest)
 {
     static const char *const cases[][2] = {
         {"stauts", "unknown command `stauts`; did you mean `status`?\n"},
@@ -160,7 +152,6 @@ static void an_unknown_command_suggests_the_nearest(void **state)
         {"hunts burn a", "unknown subcommand `burn`\n"},
         {"$(printf '\\377%09000d' 0)", "0000`\n"},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(run("cairnctl %s", cases[i][0]), 2);
         assert_printed(cases[i][1]);
@@ -178,19 +169,17 @@ static void assert_completes(const char *words, const char *expected)
     assert_string_equal(output, expected);
 }
 
-static void the_completion_understands_the_help(void **state)
+TEST(the_completion_understands_the_help)
 {
-    (void)state;
     assert_completes("hunts", "delete duplicate get import list put rerun usage\n");
     assert_completes("drain", "NODE\n");
     assert_completes("verify", "FILE\n");
     assert_completes("corrections", "HUNT\n");
 }
 
-static void the_version_has_the_commit_and_the_level(void **state)
+TEST(the_version_has_the_commit_and_the_level)
 {
     static const char *const programs[] = {"cairnd", "cairnctl", "cairn-load"};
-    (void)state;
     for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
         char commit[41] = "", expected[120];
         assert_int_equal(run("%s --version", programs[i]), 0);
@@ -206,10 +195,9 @@ static void the_version_has_the_commit_and_the_level(void **state)
     "cmake -DROOT=\"$PWD/" root "\" -DOUTPUT=commit.c -P "                                         \
     "\"$CAIRN_SOURCE/node/base/version.cmake\""
 
-static void the_commit_is_that_of_the_tree_itself(void **state)
+TEST(the_commit_is_that_of_the_tree_itself)
 {
     char folder[FOLDER_BYTES];
-    (void)state;
     folder_make(folder, "version");
     for (int commits = 0; commits < 2; commits++)
         assert_int_equal(run("cd %s && unset $(git rev-parse --local-env-vars) && git init -q && "
@@ -222,18 +210,4 @@ static void the_commit_is_that_of_the_tree_itself(void **state)
                      0);
     assert_printed("\"unknown\"");
     assert_int_equal(folder_remove(folder), 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_overview_lists_every_command_within_79_columns),
-        cmocka_unit_test(every_command_has_its_own_help),
-        cmocka_unit_test(a_command_accepts_exactly_the_options_in_its_help),
-        cmocka_unit_test(an_unknown_command_suggests_the_nearest),
-        cmocka_unit_test(the_completion_understands_the_help),
-        cmocka_unit_test(the_version_has_the_commit_and_the_level),
-        cmocka_unit_test(the_commit_is_that_of_the_tree_itself),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

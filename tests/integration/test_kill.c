@@ -3,12 +3,6 @@
  *
  * CAIRN_KILLS: the number of kills. CAIRN_SEED determines delays and claims, but not the machine's
  * timing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -17,6 +11,7 @@
 #include "tests/lib/environment.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
+#include "tests/lib/test.h"
 
 #define KILLS_DEFAULT 40
 #define KILLS_MIN     25 /* even on a slow machine */
@@ -62,7 +57,9 @@ static uint32_t kill_again_and_again(struct single *test)
     return kills;
 }
 
-static void kill_9_loses_no_acknowledged_claim_and_counts_none_twice(void **state)
+TEST_FIXTURE(single_setup, single_teardown);
+
+TEST(kill_9_loses_no_acknowledged_claim_and_counts_none_twice)
 {
     struct single *test = *state;
     char digest[DIGEST_BYTES];
@@ -97,13 +94,4 @@ static void kill_9_loses_no_acknowledged_claim_and_counts_none_twice(void **stat
     assert_true(players->finds > 0);
     assert_true(players->unheard > 0);
     assert_true(test->load.unanswered >= kills);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(kill_9_loses_no_acknowledged_claim_and_counts_none_twice,
-                                        single_setup, single_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -13,12 +13,6 @@
  *   requires, reactions                   unit/test_definition.c, unit/test_hunt_file.c
  *   epoch_ms, players_max                 unit/test_config.c, unit/test_system_state.c
  *   players in a range                    unit/test_engine.c, unit/test_range_state.c */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,6 +24,7 @@
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_players.h"
+#include "tests/lib/test.h"
 
 #define BODY_BYTES_MAX   ((size_t)1 << 20)
 #define HEADER_BYTES_MAX 8192
@@ -60,6 +55,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static void put(struct test *test, const char *hunt, const char *yaml, int status)
 {
@@ -123,7 +120,7 @@ static char *many_claims(size_t players, size_t each)
     return text;
 }
 
-static void values_at_their_limits_are_taken(void **state)
+TEST(values_at_their_limits_are_taken)
 {
     struct test *test = *state;
     static const char *const bodies[] = {
@@ -146,7 +143,7 @@ static void values_at_their_limits_are_taken(void **state)
         expect_taken(test, bodies[i], 1);
 }
 
-static void requests_at_their_limits_are_taken(void **state)
+TEST(requests_at_their_limits_are_taken)
 {
     static const char one[] = "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[{" PLAYER
                               ",\"seq\":1,\"x\":0,\"y\":0,\"time_ms\":1}]";
@@ -177,7 +174,7 @@ static void requests_at_their_limits_are_taken(void **state)
     free(text);
 }
 
-static void a_cluster_holds_64_hunts_and_no_more(void **state)
+TEST(a_cluster_holds_64_hunts_and_no_more)
 {
     struct test *test = *state;
     char hunt[NAME_LENGTH_MAX + 1];
@@ -199,7 +196,7 @@ static void a_cluster_holds_64_hunts_and_no_more(void **state)
 }
 
 /* With players_max 1, each range accepts one player; all others get `full`. */
-static void players_beyond_the_share_of_a_range_get_full(void **state)
+TEST(players_beyond_the_share_of_a_range_get_full)
 {
     struct test *test = *state;
     size_t all;
@@ -219,16 +216,4 @@ static void players_beyond_the_share_of_a_range_get_full(void **state)
     const struct answer again = http_ask(&test->link, test->process.port, "POST", "/hunt", text);
     assert_int_equal(count_outcomes(&again, "found", &all), RANGES);
     free(text);
-}
-
-int main(void)
-{
-#define ON_NODE(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-    const struct CMUnitTest tests[] = {
-        ON_NODE(values_at_their_limits_are_taken),
-        ON_NODE(requests_at_their_limits_are_taken),
-        ON_NODE(a_cluster_holds_64_hunts_and_no_more),
-        ON_NODE(players_beyond_the_share_of_a_range_get_full),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,4 @@
 /* A real node's metrics match the requests that it was sent. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +8,7 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
+#include "tests/lib/test.h"
 
 #define CLAIMS 40 /* of each player, one request each */
 #define ASKING 4  /* players */
@@ -44,6 +39,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 /* The caller frees it. */
 static char *scrape(struct test *test)
@@ -95,7 +92,7 @@ static void assert_grown(const char *before, const char *after, const char *seri
         fail_msg("%s grew by %f and not by %f", series, got, by);
 }
 
-static void the_counters_add_up_to_what_was_sent(void **state)
+TEST(the_counters_add_up_to_what_was_sent)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -135,7 +132,7 @@ static void the_counters_add_up_to_what_was_sent(void **state)
 }
 
 /* What is durable was written and synced, and what was applied was durable. */
-static void the_disk_and_the_process_are_seen(void **state)
+TEST(the_disk_and_the_process_are_seen)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -170,7 +167,7 @@ static void the_disk_and_the_process_are_seen(void **state)
 }
 
 /* Boards come at the pace of the epochs, soon after their ends. */
-static void epochs_are_timed(void **state)
+TEST(epochs_are_timed)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -194,16 +191,4 @@ static void epochs_are_timed(void **state)
     assert_true(page_value(after, "cairn_epoch_duration_seconds") < 10);
     free(before);
     free(after);
-}
-
-#define METRICS_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        METRICS_TEST(the_counters_add_up_to_what_was_sent),
-        METRICS_TEST(the_disk_and_the_process_are_seen),
-        METRICS_TEST(epochs_are_timed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

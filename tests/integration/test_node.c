@@ -1,11 +1,5 @@
 /* One cairnd from the operator's side: its messages, its exit codes and its durability after a
  * kill. Uses real processes, sockets and files, and port 0 throughout. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -22,6 +16,7 @@
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define OUT_BYTES 65536
 #define PLAYER    "4be0643f-1d98-573b-97cd-ca98a65347dd"
@@ -78,6 +73,8 @@ static int teardown(void **state)
     process_fini(&node->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static void start(struct node *node, const char *const *arguments)
 {
@@ -213,7 +210,7 @@ static void wait_until_open(struct node *node)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-static void what_was_acknowledged_is_there_after_kill_9(void **state)
+TEST(what_was_acknowledged_is_there_after_kill_9)
 {
     struct node *node = *state;
     char log_index[32];
@@ -245,7 +242,7 @@ static void what_was_acknowledged_is_there_after_kill_9(void **state)
     assert_says(process_said(&node->process), "cluster.found is ignored");
 }
 
-static void sigterm_finishes_and_ends_with_0(void **state)
+TEST(sigterm_finishes_and_ends_with_0)
 {
     struct node *node = *state;
     start(node, NULL);
@@ -255,7 +252,7 @@ static void sigterm_finishes_and_ends_with_0(void **state)
     start(node, NULL); /* it can restart from that directory */
 }
 
-static void a_second_sigterm_stops_at_once(void **state)
+TEST(a_second_sigterm_stops_at_once)
 {
     struct node *node = *state;
     struct link half;
@@ -272,7 +269,7 @@ static void a_second_sigterm_stops_at_once(void **state)
     link_fini(&half);
 }
 
-static void without_founding_it_waits_and_says_so(void **state)
+TEST(without_founding_it_waits_and_says_so)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=cluster.found=false", "--set=log.format=json",
@@ -290,7 +287,7 @@ static void without_founding_it_waits_and_says_so(void **state)
     assert_int_equal(wait_end(node), 0);
 }
 
-static void whoever_joins_says_by_which_address_and_that_nobody_answers(void **state)
+TEST(whoever_joins_says_by_which_address_and_that_nobody_answers)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=cluster.found=false",
@@ -300,7 +297,7 @@ static void whoever_joins_says_by_which_address_and_that_nobody_answers(void **s
     process_await_said(&node->process, "nobody answers at tcp://127.0.0.1:9: Connection refused");
 }
 
-static void a_wrong_configuration_ends_with_78_and_its_place(void **state)
+TEST(a_wrong_configuration_ends_with_78_and_its_place)
 {
     struct node *node = *state;
     static const char *const wrong[] = {"--set=cluster.ranges=1025", NULL};
@@ -321,7 +318,7 @@ static void a_wrong_configuration_ends_with_78_and_its_place(void **state)
     assert_int_equal(run_to_end(node, NULL), 78);
 }
 
-static void settings_that_only_found_are_noted_when_they_change(void **state)
+TEST(settings_that_only_found_are_noted_when_they_change)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=cluster.epoch_ms=5000", NULL};
@@ -334,7 +331,7 @@ static void settings_that_only_found_are_noted_when_they_change(void **state)
                 "key=cluster.epoch_ms configured=5000 valid=100");
 }
 
-static void check_and_print_start_nothing(void **state)
+TEST(check_and_print_start_nothing)
 {
     struct node *node = *state;
     static const char *const check[] = {"--check", NULL};
@@ -352,7 +349,7 @@ static void check_and_print_start_nothing(void **state)
     assert_int_equal(stat(process_path(&node->process, "here"), &about), -1);
 }
 
-static void wrong_usage_ends_with_2(void **state)
+TEST(wrong_usage_ends_with_2)
 {
     struct node *node = *state;
     static const char *const unknown[] = {"--colour=red", NULL};
@@ -363,7 +360,7 @@ static void wrong_usage_ends_with_2(void **state)
     assert_memory_equal(print(node, version), "cairnd ", 7);
 }
 
-static void a_data_directory_that_cannot_be_made_ends_with_74(void **state)
+TEST(a_data_directory_that_cannot_be_made_ends_with_74)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=node.data=/dev/null/data", NULL};
@@ -371,7 +368,7 @@ static void a_data_directory_that_cannot_be_made_ends_with_74(void **state)
     assert_says(process_said(&node->process), "cannot create the data directory");
 }
 
-static void a_data_directory_has_one_process(void **state)
+TEST(a_data_directory_has_one_process)
 {
     struct node *node = *state;
     start(node, NULL);
@@ -380,7 +377,7 @@ static void a_data_directory_has_one_process(void **state)
     assert_int_equal(get(node, "/readyz"), 200);
 }
 
-static void a_taken_address_is_named(void **state)
+TEST(a_taken_address_is_named)
 {
     struct node *node = *state;
     char setting[128];
@@ -392,7 +389,7 @@ static void a_taken_address_is_named(void **state)
 }
 
 /* A file-size limit makes the next write fail, as a full or broken disk does. */
-static void a_failed_write_ends_with_74_and_answers_nothing(void **state)
+TEST(a_failed_write_ends_with_74_and_answers_nothing)
 {
     struct node *node = *state;
     start(node, NULL);
@@ -411,7 +408,7 @@ static void a_failed_write_ends_with_74_and_answers_nothing(void **state)
     assert_says(node->body, "\"outcome\":\"found\",\"treasure\":\"oak\"");
 }
 
-static void sighup_reads_the_level_again(void **state)
+TEST(sighup_reads_the_level_again)
 {
     struct node *node = *state;
     start(node, NULL);
@@ -483,7 +480,7 @@ static void age_data(const struct node *node)
     assert_true(ageing.any);
 }
 
-static void a_clock_a_month_ahead_of_the_log_is_trusted_with_a_flag(void **state)
+TEST(a_clock_a_month_ahead_of_the_log_is_trusted_with_a_flag)
 {
     struct node *node = *state;
     static const char *const allow[] = {"--allow-clock-jump", NULL};
@@ -500,7 +497,7 @@ static void a_clock_a_month_ahead_of_the_log_is_trusted_with_a_flag(void **state
 }
 
 /* A downgrade after the cluster's level has risen. */
-static void a_directory_that_needs_a_newer_program_ends_with_78(void **state)
+TEST(a_directory_that_needs_a_newer_program_ends_with_78)
 {
     struct node *node = *state;
     struct store *store = NULL;
@@ -515,29 +512,4 @@ static void a_directory_that_needs_a_newer_program_ends_with_78(void **state)
     store_close(store);
     assert_int_equal(run_to_end(node, NULL), 78);
     assert_says(process_said(&node->process), "needs a program that knows level 255");
-}
-
-#define NODE_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        NODE_TEST(what_was_acknowledged_is_there_after_kill_9),
-        NODE_TEST(sigterm_finishes_and_ends_with_0),
-        NODE_TEST(a_second_sigterm_stops_at_once),
-        NODE_TEST(without_founding_it_waits_and_says_so),
-        NODE_TEST(whoever_joins_says_by_which_address_and_that_nobody_answers),
-        NODE_TEST(a_wrong_configuration_ends_with_78_and_its_place),
-        NODE_TEST(settings_that_only_found_are_noted_when_they_change),
-        NODE_TEST(check_and_print_start_nothing),
-        NODE_TEST(wrong_usage_ends_with_2),
-        NODE_TEST(a_data_directory_that_cannot_be_made_ends_with_74),
-        NODE_TEST(a_data_directory_has_one_process),
-        NODE_TEST(a_taken_address_is_named),
-        NODE_TEST(a_failed_write_ends_with_74_and_answers_nothing),
-        NODE_TEST(sighup_reads_the_level_again),
-        NODE_TEST(a_clock_a_month_ahead_of_the_log_is_trusted_with_a_flag),
-        NODE_TEST(a_directory_that_needs_a_newer_program_ends_with_78),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

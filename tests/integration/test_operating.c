@@ -1,17 +1,12 @@
 /* Operators at the limits: a cluster that cannot shrink further, a hunt near the size limit, and
  * nodes without a replica of the system group. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "tests/lib/process_fleet.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 #define NODES "/v1/cluster/nodes/"
 
@@ -32,7 +27,9 @@ static void await_answer(const struct process *process, const char *method, cons
     link_fini(&link);
 }
 
-static void a_rejected_drain_gives_advice_that_can_be_followed(void **state)
+TEST_FIXTURE(fleet_setup, fleet_teardown);
+
+TEST_WITH(a_rejected_drain_gives_advice_that_can_be_followed, trio_setup, trio_teardown)
 {
     struct trio *trio = *state;
     const struct process *first = &trio->nodes.list[0];
@@ -62,7 +59,7 @@ static void write_large_hunt(const char *path)
     assert_int_equal(fclose(file), 0);
 }
 
-static void a_large_hunt_is_printed_so_that_it_can_be_put_again(void **state)
+TEST_WITH(a_large_hunt_is_printed_so_that_it_can_be_put_again, trio_setup, trio_teardown)
 {
     static const char script[] =
         "cd \"$1\" && ctl() { \"$CAIRN_BIN/cairnctl\" --node \"$node\" \"$@\"; } && node=$2 && "
@@ -79,7 +76,7 @@ static void a_large_hunt_is_printed_so_that_it_can_be_put_again(void **state)
 }
 
 /* Two of five nodes ask the holders of the system group in turn. */
-static void every_node_reaches_the_leader_of_the_system_group_at_the_first_try(void **state)
+TEST(every_node_reaches_the_leader_of_the_system_group_at_the_first_try)
 {
     struct fleet *fleet = *state;
     struct link link;
@@ -116,30 +113,12 @@ static void remove_during_failover(struct fleet *fleet, uint32_t through)
     link_fini(&link);
 }
 
-static void a_removal_waits_for_the_failover(void **state)
+TEST(a_removal_waits_for_the_failover)
 {
     remove_during_failover(*state, 0);
 }
 
-static void a_forwarded_removal_waits_for_the_failover(void **state)
+TEST(a_forwarded_removal_waits_for_the_failover)
 {
     remove_during_failover(*state, 1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_rejected_drain_gives_advice_that_can_be_followed,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(a_large_hunt_is_printed_so_that_it_can_be_put_again,
-                                        trio_setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(
-            every_node_reaches_the_leader_of_the_system_group_at_the_first_try, fleet_setup,
-            fleet_teardown),
-        cmocka_unit_test_setup_teardown(a_removal_waits_for_the_failover, fleet_setup,
-                                        fleet_teardown),
-        cmocka_unit_test_setup_teardown(a_forwarded_removal_waits_for_the_failover, fleet_setup,
-                                        fleet_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

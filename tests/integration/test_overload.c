@@ -2,12 +2,6 @@
  * accepted, and recovers when the load ends.
  *
  * CAIRN_SEED determines the claims, but not the machine's timing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,6 +10,7 @@
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_single.h"
+#include "tests/lib/test.h"
 
 /* Far below the load: each of sixteen clients has up to six claims in flight. */
 #define WAITING_ACTIONS "limits.waiting_actions=4"
@@ -57,7 +52,9 @@ static void overload(struct single *test, struct link *link)
     }
 }
 
-static void too_much_is_turned_away_and_nothing_accepted_is_lost(void **state)
+TEST_FIXTURE(single_setup, single_teardown);
+
+TEST(too_much_is_turned_away_and_nothing_accepted_is_lost)
 {
     struct single *test = *state;
     static const char *const arguments[] = {"--set", WAITING_ACTIONS, NULL};
@@ -91,13 +88,4 @@ static void too_much_is_turned_away_and_nothing_accepted_is_lost(void **state)
                   (unsigned long long)test->load.answers, (unsigned long long)test->load.refused,
                   (unsigned long long)shed, (unsigned long long)test->load.slowest_ms);
     link_fini(&link);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(too_much_is_turned_away_and_nothing_accepted_is_lost,
-                                        single_setup, single_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,13 +2,6 @@
  * whatever was in flight, and rejects strangers.
  *
  * The peer is this program, run with arguments as an echo server. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <errno.h>
 #include <signal.h>
@@ -27,6 +20,7 @@
 #include "node/base/loop.h"
 #include "node/peers/peers.h"
 #include "node/peers/peers_parts.h"
+#include "tests/lib/test.h"
 
 #define US    UINT64_C(1001)
 #define THEM  UINT64_C(2002)
@@ -279,21 +273,18 @@ static void survives_kills(bool encrypted, size_t frame_bytes, uint32_t kills)
     close_side(&side);
 }
 
-static void a_link_is_back_after_each_of_a_hundred_kills(void **state)
+TEST(a_link_is_back_after_each_of_a_hundred_kills)
 {
-    (void)state;
     survives_kills(false, 200, KILLS);
 }
 
-static void a_saturated_encrypted_link_is_back_after_each_kill(void **state)
+TEST(a_saturated_encrypted_link_is_back_after_each_kill)
 {
-    (void)state;
     survives_kills(true, (size_t)64 << 10, KILLS);
 }
 
-static void a_peer_that_is_gone_is_reported_as_refusing(void **state)
+TEST(a_peer_that_is_gone_is_reported_as_refusing)
 {
-    (void)state;
     struct side side;
     open_side(&side, false, 200);
     start_child(&side);
@@ -311,9 +302,8 @@ static void a_peer_that_is_gone_is_reported_as_refusing(void **state)
 
 /* After two refused connections membership declares a node dead, seconds earlier than by
  * timeout. */
-static void a_refused_connection_is_reported_at_once(void **state)
+TEST(a_refused_connection_is_reported_at_once)
 {
-    (void)state;
     struct link link = {0};
     assert_true(peers_may_report(&link, PEER_DOWN, 1000));
     assert_false(peers_may_report(&link, PEER_DOWN, 1010));
@@ -324,9 +314,8 @@ static void a_refused_connection_is_reported_at_once(void **state)
 }
 
 /* Messages from a node with no key or a wrong key are not delivered. */
-static void a_stranger_is_counted_and_not_heard(void **state)
+TEST(a_stranger_is_counted_and_not_heard)
 {
-    (void)state;
     struct side side;
     open_side(&side, true, 200);
     side.encrypted = false; /* the peer has no key */
@@ -347,9 +336,8 @@ static void a_stranger_is_counted_and_not_heard(void **state)
 }
 
 /* A suspended process stays connected, so only the missing acknowledgements reveal it. */
-static void a_link_on_which_nothing_is_confirmed_is_replaced(void **state)
+TEST(a_link_on_which_nothing_is_confirmed_is_replaced)
 {
-    (void)state;
     struct side side;
     open_side(&side, false, 200);
     start_child(&side);
@@ -371,9 +359,8 @@ static void a_link_on_which_nothing_is_confirmed_is_replaced(void **state)
     close_side(&side);
 }
 
-static void what_waits_for_a_peer_is_bounded_and_grows_stale(void **state)
+TEST(what_waits_for_a_peer_is_bounded_and_grows_stale)
 {
-    (void)state;
     static uint8_t frame[ENVELOPE_BODY_MAX];
     struct side side;
     open_side(&side, false, 200);
@@ -396,9 +383,8 @@ static void what_waits_for_a_peer_is_bounded_and_grows_stale(void **state)
     close_side(&side);
 }
 
-static void peers_are_linked_up_to_the_limit(void **state)
+TEST(peers_are_linked_up_to_the_limit)
 {
-    (void)state;
     struct side side;
     open_side(&side, false, 200);
     for (uint64_t i = 0; i < PEERS_MAX; i++)
@@ -426,9 +412,8 @@ static void poke(uint16_t port, const void *bytes, size_t count)
     (void)close(fd);
 }
 
-static void garbage_on_the_port_disturbs_nobody(void **state)
+TEST(garbage_on_the_port_disturbs_nobody)
 {
-    (void)state;
     static const uint8_t greeting[16] = {0, 'S', 'P', 0,    0, 0x50, 0,    0,
                                          0, 0,   0,   0x04, 0, 0,    0x00, 0};
     static const char request[] = "GET / HTTP/1.1\r\n\r\n";
@@ -444,9 +429,8 @@ static void garbage_on_the_port_disturbs_nobody(void **state)
     close_side(&side);
 }
 
-static void temporary_links_do_not_displace_members(void **state)
+TEST(temporary_links_do_not_displace_members)
 {
-    (void)state;
     struct side side;
     open_side(&side, false, 200);
     for (uint32_t i = 0; i <= PEERS_TEMPORARY_MAX; i++) {
@@ -467,9 +451,8 @@ static void note_arrival(void *context, const struct peer_delivery *message)
 }
 
 /* It has no outbound link, so only the connection reveals its new boot. */
-static void a_peer_that_has_restarted_can_be_sent_a_first_contact(void **state)
+TEST(a_peer_that_has_restarted_can_be_sent_a_first_contact)
 {
-    (void)state;
     struct side side;
     struct peers *restarted;
     char listen[64];
@@ -511,18 +494,5 @@ int main(int argc, char **argv)
         return run_echo(argv + 2);
     if (readlink("/proc/self/exe", program, sizeof program - 1) < 0)
         return 1;
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_link_is_back_after_each_of_a_hundred_kills),
-        cmocka_unit_test(a_saturated_encrypted_link_is_back_after_each_kill),
-        cmocka_unit_test(a_peer_that_is_gone_is_reported_as_refusing),
-        cmocka_unit_test(a_refused_connection_is_reported_at_once),
-        cmocka_unit_test(a_stranger_is_counted_and_not_heard),
-        cmocka_unit_test(a_link_on_which_nothing_is_confirmed_is_replaced),
-        cmocka_unit_test(what_waits_for_a_peer_is_bounded_and_grows_stale),
-        cmocka_unit_test(peers_are_linked_up_to_the_limit),
-        cmocka_unit_test(garbage_on_the_port_disturbs_nobody),
-        cmocka_unit_test(temporary_links_do_not_displace_members),
-        cmocka_unit_test(a_peer_that_has_restarted_can_be_sent_a_first_contact),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,12 +1,5 @@
 /* Delivery rules for peer messages: which are accepted, when, and from whom. The other node is a
  * bare connection and listener, which send exactly what a test specifies. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,6 +18,7 @@
 #include "node/peers/peers.h"
 #include "node/peers/peers_parts.h"
 #include "node/peers/peer_listener.h"
+#include "tests/lib/test.h"
 
 #define US       UINT64_C(1001)
 #define THEM     UINT64_C(2002)
@@ -203,6 +197,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void send_as(struct side *side, const struct envelope *envelope)
 {
     const struct envelope_keys no_keys = {0};
@@ -235,7 +231,7 @@ static void run_until_come(struct side *side, uint64_t count)
     }
 }
 
-static void a_message_that_had_to_wait_is_taken_without_another(void **state)
+TEST(a_message_that_had_to_wait_is_taken_without_another)
 {
     struct side *side = *state;
     side->refusals = 1;
@@ -250,7 +246,7 @@ static void a_message_that_had_to_wait_is_taken_without_another(void **state)
     assert_int_equal(0, side->refusals);
 }
 
-static void a_message_that_names_no_start_of_this_node_is_not_to_us(void **state)
+TEST(a_message_that_names_no_start_of_this_node_is_not_to_us)
 {
     struct side *side = *state;
     struct envelope envelope = {
@@ -267,7 +263,7 @@ static void a_message_that_names_no_start_of_this_node_is_not_to_us(void **state
     assert_int_equal(1, side->taken_to_us);
 }
 
-static void a_message_is_taken_once_and_never_one_of_an_older_boot(void **state)
+TEST(a_message_is_taken_once_and_never_one_of_an_older_boot)
 {
     struct side *side = *state;
     static const struct {
@@ -290,7 +286,7 @@ static void a_message_is_taken_once_and_never_one_of_an_older_boot(void **state)
 }
 
 /* Bulk traffic has its own connection and its own sequence numbers. */
-static void bulk_may_overtake_the_rest_and_is_taken_once_too(void **state)
+TEST(bulk_may_overtake_the_rest_and_is_taken_once_too)
 {
     struct side *side = *state;
     static const uint64_t sent[] = {5, NUMBER_BULK | 6, NUMBER_BULK | 6, NUMBER_BULK | 3, 4, 7};
@@ -317,7 +313,7 @@ static int knock(const struct side *side)
 }
 
 /* Replaying a node's messages does not authenticate a connection, so it can still be evicted. */
-static void a_replayed_message_does_not_authenticate(void **state)
+TEST(a_replayed_message_does_not_authenticate)
 {
     struct side *side = *state;
     static const struct envelope envelope = {
@@ -370,7 +366,7 @@ static uint32_t count_kept_alive(uint16_t port)
     return count;
 }
 
-static void a_connection_whose_other_end_is_gone_does_not_stay(void **state)
+TEST(a_connection_whose_other_end_is_gone_does_not_stay)
 {
     struct side *side = *state;
     send_as(side, &(struct envelope){.cluster = CLUSTER, .node = THEM, .boot = 2, .number = 1});
@@ -378,7 +374,7 @@ static void a_connection_whose_other_end_is_gone_does_not_stay(void **state)
     assert_int_equal(1, count_kept_alive(peers_port(side->peers)));
 }
 
-static void a_port_that_is_taken_is_said_to_be(void **state)
+TEST(a_port_that_is_taken_is_said_to_be)
 {
     struct side *side = *state;
     char address[64];
@@ -465,7 +461,7 @@ static void confirm(struct side *side, uint64_t number)
                                      .heard = number});
 }
 
-static void bulk_leaves_in_order_and_in_portions(void **state)
+TEST(bulk_leaves_in_order_and_in_portions)
 {
     struct side *side = *state;
     link_other(side);
@@ -482,7 +478,7 @@ static void bulk_leaves_in_order_and_in_portions(void **state)
 }
 
 /* A joining node has no link on which to send acknowledgements. */
-static void bulk_does_not_wait_for_a_peer_that_never_acknowledges(void **state)
+TEST(bulk_does_not_wait_for_a_peer_that_never_acknowledges)
 {
     struct side *side = *state;
     link_other(side);
@@ -494,7 +490,7 @@ static void bulk_does_not_wait_for_a_peer_that_never_acknowledges(void **state)
 }
 
 /* Without acknowledgements, two bulk messages are in flight and the next has no bulk. */
-static void a_heartbeat_does_not_wait_behind_bulk(void **state)
+TEST(a_heartbeat_does_not_wait_behind_bulk)
 {
     struct side *side = *state;
     static const uint8_t heartbeat = 0xbe;
@@ -519,7 +515,7 @@ static void a_heartbeat_does_not_wait_behind_bulk(void **state)
 }
 
 /* No tick comes, and nothing else is sent. */
-static void a_confirmation_lets_the_next_bulk_go(void **state)
+TEST(a_confirmation_lets_the_next_bulk_go)
 {
     struct side *side = *state;
     static const uint8_t heartbeat = 0xbe;
@@ -539,7 +535,7 @@ static void a_confirmation_lets_the_next_bulk_go(void **state)
 }
 
 /* Nothing is acknowledged, and neither kind of traffic waits for the other. */
-static void bulk_uses_its_own_connection_if_supported(void **state)
+TEST(bulk_uses_its_own_connection_if_supported)
 {
     struct side *side = *state;
     static const uint8_t heartbeat = 0xbe;
@@ -576,7 +572,7 @@ static void bulk_uses_its_own_connection_if_supported(void **state)
 /* --- Another node at the address -------------------------------------------------------------- */
 
 /* As when a new node has a dead one's address: connections succeed, but nothing is acknowledged. */
-static void a_link_that_nobody_confirms_never_works(void **state)
+TEST(a_link_that_nobody_confirms_never_works)
 {
     struct side *side = *state;
     struct peers_measures measures = {0};
@@ -594,7 +590,7 @@ static void a_link_that_nobody_confirms_never_works(void **state)
 }
 
 /* No greeting comes from the first address, and handling that takes a while. */
-static void a_link_made_while_another_is_given_up_has_its_time(void **state)
+TEST(a_link_made_while_another_is_given_up_has_its_time)
 {
     struct side *side = *state;
     struct sockaddr_in silent = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
@@ -613,28 +609,10 @@ static void a_link_made_while_another_is_given_up_has_its_time(void **state)
     (void)close(fd);
 }
 
-#define SIDE_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
-
 int main(void)
 {
     if (sodium_init() < 0)
         return 1;
     log_setup(LOG_LEVEL_ERROR, LOG_FORMAT_TEXT);
-    const struct CMUnitTest tests[] = {
-        SIDE_TEST(a_message_that_had_to_wait_is_taken_without_another),
-        SIDE_TEST(a_message_that_names_no_start_of_this_node_is_not_to_us),
-        SIDE_TEST(a_message_is_taken_once_and_never_one_of_an_older_boot),
-        SIDE_TEST(bulk_may_overtake_the_rest_and_is_taken_once_too),
-        SIDE_TEST(a_replayed_message_does_not_authenticate),
-        SIDE_TEST(a_connection_whose_other_end_is_gone_does_not_stay),
-        SIDE_TEST(a_port_that_is_taken_is_said_to_be),
-        SIDE_TEST(bulk_leaves_in_order_and_in_portions),
-        SIDE_TEST(bulk_does_not_wait_for_a_peer_that_never_acknowledges),
-        SIDE_TEST(a_heartbeat_does_not_wait_behind_bulk),
-        SIDE_TEST(a_confirmation_lets_the_next_bulk_go),
-        SIDE_TEST(bulk_uses_its_own_connection_if_supported),
-        SIDE_TEST(a_link_that_nobody_confirms_never_works),
-        SIDE_TEST(a_link_made_while_another_is_given_up_has_its_time),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

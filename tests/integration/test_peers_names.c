@@ -1,12 +1,5 @@
 /* Peers with host names: each address is tried in turn, and the name is resolved again if none
  * works. The test replaces the resolver. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <dlfcn.h>
 #include <netdb.h>
 #include <stdatomic.h>
@@ -19,6 +12,7 @@
 #include "node/base/loop.h"
 #include "node/peers/peers.h"
 #include "node/peers/peers_parts.h"
+#include "tests/lib/test.h"
 
 #define US      UINT64_C(1001)
 #define THEM    UINT64_C(2002)
@@ -156,6 +150,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 /* Our node goes on sending. */
 static void run_a_little(struct side *side)
 {
@@ -184,7 +180,7 @@ static void link_by_name(struct side *side)
     assert_int_equal(STATUS_OK, peers_link(side->ours, THEM, address));
 }
 
-static void each_address_of_a_name_is_tried(void **state)
+TEST(each_address_of_a_name_is_tried)
 {
     struct side *side = *state;
     answer[0] = "127.0.0.9"; /* nobody listens there */
@@ -195,7 +191,7 @@ static void each_address_of_a_name_is_tried(void **state)
     assert_int_equal(0, side->refused);
 }
 
-static void a_name_that_nobody_knows_yet_is_looked_up_again(void **state)
+TEST(a_name_that_nobody_knows_yet_is_looked_up_again)
 {
     struct side *side = *state;
     link_by_name(side);
@@ -209,7 +205,7 @@ static void a_name_that_nobody_knows_yet_is_looked_up_again(void **state)
 }
 
 /* As when a container restarts with a new address. */
-static void a_peer_that_moved_is_found_by_its_name(void **state)
+TEST(a_peer_that_moved_is_found_by_its_name)
 {
     struct side *side = *state;
     char listen[64];
@@ -264,7 +260,7 @@ static void open_older(struct side *side)
     assert_int_equal(STATUS_OK, peer_listener_open(&side->older, &settings, side->base));
 }
 
-static void a_different_node_at_the_address_is_a_miss(void **state)
+TEST(a_different_node_at_the_address_is_a_miss)
 {
     struct side *side = *state;
     side->third = open_peers(side, THIRD, beside_theirs(side));
@@ -280,7 +276,7 @@ static void a_different_node_at_the_address_is_a_miss(void **state)
     run_until_more(side, &side->works);
 }
 
-static void the_next_address_is_tried_after_a_different_node(void **state)
+TEST(the_next_address_is_tried_after_a_different_node)
 {
     struct side *side = *state;
     side->third = open_peers(side, THIRD, beside_theirs(side));
@@ -291,7 +287,7 @@ static void the_next_address_is_tried_after_a_different_node(void **state)
     assert_int_equal(1, side->up);
 }
 
-static void the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is(void **state)
+TEST(the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is)
 {
     struct side *side = *state;
     open_older(side);
@@ -303,7 +299,7 @@ static void the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is(v
 }
 
 /* Replies to a starting node use such a link, on which nothing is ever acknowledged. */
-static void a_link_to_an_address_follows_its_name(void **state)
+TEST(a_link_to_an_address_follows_its_name)
 {
     struct side *side = *state;
     char address[64];
@@ -322,7 +318,7 @@ static void a_link_to_an_address_follows_its_name(void **state)
 }
 
 /* Many nodes may be looking for the same dead peer, which would load the resolver. */
-static void a_name_where_nobody_is_is_looked_up_once_a_second(void **state)
+TEST(a_name_where_nobody_is_is_looked_up_once_a_second)
 {
     struct side *side = *state;
     const uint64_t begin_ms = peers_now_ms();
@@ -335,7 +331,7 @@ static void a_name_where_nobody_is_is_looked_up_once_a_second(void **state)
 }
 
 /* The loop keeps running during a lookup. */
-static void a_link_may_end_while_its_name_is_looked_up(void **state)
+TEST(a_link_may_end_while_its_name_is_looked_up)
 {
     struct side *side = *state;
     link_by_name(side);
@@ -344,23 +340,10 @@ static void a_link_may_end_while_its_name_is_looked_up(void **state)
     assert_false(peers_send(side->ours, THEM, &byte, 1));
 }
 
-#define SIDE_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
-
 int main(void)
 {
     if (sodium_init() < 0)
         return 1;
     log_setup(LOG_LEVEL_ERROR, LOG_FORMAT_TEXT);
-    const struct CMUnitTest tests[] = {
-        SIDE_TEST(each_address_of_a_name_is_tried),
-        SIDE_TEST(a_name_that_nobody_knows_yet_is_looked_up_again),
-        SIDE_TEST(a_peer_that_moved_is_found_by_its_name),
-        SIDE_TEST(a_different_node_at_the_address_is_a_miss),
-        SIDE_TEST(the_next_address_is_tried_after_a_different_node),
-        SIDE_TEST(the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is),
-        SIDE_TEST(a_link_to_an_address_follows_its_name),
-        SIDE_TEST(a_name_where_nobody_is_is_looked_up_once_a_second),
-        SIDE_TEST(a_link_may_end_while_its_name_is_looked_up),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

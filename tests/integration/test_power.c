@@ -7,12 +7,6 @@
  *
  * Needs permission to mount, a loop device and mkfs.ext4; skipped (77) without. The mounts are in a
  * private namespace, so they end with the process. CAIRN_CUTS: the number of cuts; CAIRN_SEED. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <fcntl.h>
 #include <sched.h>
@@ -29,6 +23,7 @@
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
+#include "tests/lib/test.h"
 
 #define CUTS_DEFAULT 12
 #define DISK_BYTES   (INT64_C(192) << 20)
@@ -131,6 +126,8 @@ static int teardown(void **state)
     return 0;
 }
 
+TEST_FIXTURE(setup, teardown);
+
 static const char *const settings[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
 static void start(struct single *test)
@@ -151,7 +148,7 @@ static void cut_under_load(struct single *test)
     assert_true(disk_mount(&disk));
 }
 
-static void a_power_cut_loses_nothing_acknowledged(void **state)
+TEST(a_power_cut_loses_nothing_acknowledged)
 {
     struct single *test = *state;
     char digest[DIGEST_BYTES];
@@ -197,13 +194,10 @@ static bool may_cut(void)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_power_cut_loses_nothing_acknowledged, setup, teardown),
-    };
     if (!may_cut()) {
         (void)fprintf(stderr,
                       "skipped: no ext4 in a loop file can be mounted and shut down here\n");
         return EXIT_SKIPPED;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,11 +1,5 @@
 /* Validates /metrics with promtool, from build/tools or the PATH. Skipped without it, but ./dev
  * test always provides it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,6 +10,7 @@
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
+#include "tests/lib/test.h"
 
 #define COMMAND_BYTES 1024
 
@@ -32,9 +27,8 @@ static bool find_tool(void)
     return system("command -v promtool >/dev/null") == 0;
 }
 
-static void promtool_has_nothing_to_say_against_the_page(void **state)
+TEST(promtool_has_nothing_to_say_against_the_page)
 {
-    (void)state;
     static struct process process;
     struct link link;
     link_init(&link);
@@ -57,12 +51,9 @@ static void promtool_has_nothing_to_say_against_the_page(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(promtool_has_nothing_to_say_against_the_page),
-    };
     if (!find_tool()) {
         (void)puts("promtool is not installed");
         return EXIT_SKIPPED;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

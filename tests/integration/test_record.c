@@ -1,12 +1,6 @@
 /* tests/integration/test_record.c -- cairn-load --record against a real node. Despite faults, the
  * file has every action once, with the node's result. Each recorded action is then resent, and the
  * node must return the same result. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <jansson.h>
 #include <math.h>
@@ -24,6 +18,7 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
+#include "tests/lib/test.h"
 
 /* Enough players that hardly any exceeds the retry window (16), so all actions can be resent. */
 #define PLAYERS      "300"
@@ -67,6 +62,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 /* --- The run ---------------------------------------------------------------------------------- */
 
@@ -293,17 +290,17 @@ static void record_through_a_silence(struct test *test, const char *format)
     json_decref(report);
 }
 
-static void a_retried_action_is_recorded_once_in_json(void **state)
+TEST(a_retried_action_is_recorded_once_in_json)
 {
     record_through_a_silence(*state, "json");
 }
 
-static void a_retried_action_is_recorded_once_in_protobuf(void **state)
+TEST(a_retried_action_is_recorded_once_in_protobuf)
 {
     record_through_a_silence(*state, "protobuf");
 }
 
-static void an_action_without_an_answer_is_recorded_as_unknown(void **state)
+TEST(an_action_without_an_answer_is_recorded_as_unknown)
 {
     struct test *test = *state;
     char node[32];
@@ -324,16 +321,4 @@ static void an_action_without_an_answer_is_recorded_as_unknown(void **state)
     assert_true(counts.fresh > 0);
     json_decref(counts.outcomes);
     json_decref(report);
-}
-
-#define RECORD_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        RECORD_TEST(a_retried_action_is_recorded_once_in_json),
-        RECORD_TEST(a_retried_action_is_recorded_once_in_protobuf),
-        RECORD_TEST(an_action_without_an_answer_is_recorded_as_unknown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

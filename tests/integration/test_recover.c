@@ -1,11 +1,5 @@
 /* Three of five nodes are permanently lost under load. The other two keep serving stale reads, a
  * new cluster is recovered from them, and lost nodes that return stay out of it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
@@ -18,6 +12,7 @@
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
+#include "tests/lib/test.h"
 
 #define NODES  5
 #define LOST   3 /* the first ones */
@@ -71,6 +66,8 @@ static int end(void **state)
         process_fini(&five.list[i]);
     return 0;
 }
+
+TEST_FIXTURE(begin, end);
 
 /* Starts a node with an optional extra argument; does not wait. */
 static void launch(uint32_t number, const char *more)
@@ -306,9 +303,8 @@ static void the_other_joins(void)
     process_wait_ready(other);
 }
 
-static void two_of_five_go_on_as_a_new_cluster(void **state)
+TEST(two_of_five_go_on_as_a_new_cluster)
 {
-    (void)state;
     struct players *before = calloc(2, sizeof *before), *during = before + 1;
     struct load *load = calloc(1, sizeof *load);
     uint64_t seqs[FIELD_PLAYERS];
@@ -358,12 +354,4 @@ static void two_of_five_go_on_as_a_new_cluster(void **state)
     players_fini(during);
     free(load);
     free(before);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(two_of_five_go_on_as_a_new_cluster, begin, end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

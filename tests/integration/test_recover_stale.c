@@ -1,11 +1,5 @@
 /* `cairnd --recover` with real directories of four nodes: an up-to-date one that has neither the
  * system group nor a snapshot, and one that has missed a void. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +11,7 @@
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_fleet.h"
 #include "tests/lib/process_http.h"
+#include "tests/lib/test.h"
 
 #define NODES    4
 #define RANGES   4
@@ -142,7 +137,9 @@ static const char *recover(struct process *process, const char *with, const char
     return printed;
 }
 
-static void a_lost_void_is_reported_before_anything_is_written(void **state)
+TEST_FIXTURE(fleet_setup, fleet_teardown);
+
+TEST(a_lost_void_is_reported_before_anything_is_written)
 {
     struct fleet *fleet = *state;
     char with[PROCESS_PATH_BYTES + 16], lost[32];
@@ -188,13 +185,4 @@ static void a_lost_void_is_reported_before_anything_is_written(void **state)
     void_claim(fleet, fresh, &first);
     claim_until(fleet, fresh, &(struct player_text){"00000000-0000-4000-8000-000000000003"},
                 "sold_out");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_lost_void_is_reported_before_anything_is_written,
-                                        fleet_setup, fleet_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,12 +3,6 @@
  * lost nothing. Unreferenced files are not an error, and are deleted.
  *
  * CAIRN_SEED determines the claims and the damage. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <signal.h>
 #include <stdio.h>
@@ -19,6 +13,7 @@
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
+#include "tests/lib/test.h"
 
 #define FILES_MAX      16
 #define NAME_BYTES     64
@@ -46,6 +41,8 @@ static int teardown(void **state)
     single_fini(&test->single);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
@@ -170,7 +167,7 @@ static const char *any_name(struct test *test)
 
 /* --- The tests -------------------------------------------------------------------------------- */
 
-static void a_damaged_snapshot_refuses_to_start_and_stays_as_it_is(void **state)
+TEST(a_damaged_snapshot_refuses_to_start_and_stays_as_it_is)
 {
     struct test *test = *state;
     static struct file right;
@@ -192,7 +189,7 @@ static void a_damaged_snapshot_refuses_to_start_and_stays_as_it_is(void **state)
     start_and_compare(test);
 }
 
-static void a_missing_snapshot_refuses_to_start(void **state)
+TEST(a_missing_snapshot_refuses_to_start)
 {
     struct test *test = *state;
     static struct file right;
@@ -205,7 +202,7 @@ static void a_missing_snapshot_refuses_to_start(void **state)
     start_and_compare(test);
 }
 
-static void two_groups_snapshots_do_not_stand_for_each_other(void **state)
+TEST(two_groups_snapshots_do_not_stand_for_each_other)
 {
     struct test *test = *state;
     static struct file first;
@@ -223,7 +220,7 @@ static void two_groups_snapshots_do_not_stand_for_each_other(void **state)
 
 /* As from an old backup: intact, and of this node and group, but the log continues from a later
  * index. */
-static void an_older_snapshot_does_not_stand_for_the_one_referred_to(void **state)
+TEST(an_older_snapshot_does_not_stand_for_the_one_referred_to)
 {
     struct test *test = *state;
     static struct file old;
@@ -259,7 +256,7 @@ static void an_older_snapshot_does_not_stand_for_the_one_referred_to(void **stat
     assert_false(has_file(test, older));
 }
 
-static void what_nothing_refers_to_is_ignored_and_removed(void **state)
+TEST(what_nothing_refers_to_is_ignored_and_removed)
 {
     struct test *test = *state;
     static struct file file;
@@ -270,18 +267,4 @@ static void what_nothing_refers_to_is_ignored_and_removed(void **state)
     start_and_compare(test);
     assert_false(has_file(test, "00000000-00000000ffffffff.snapshot"));
     assert_false(has_file(test, "00000000-00000000fffffffe.snapshot.partial"));
-}
-
-#define DAMAGE_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        DAMAGE_TEST(a_damaged_snapshot_refuses_to_start_and_stays_as_it_is),
-        DAMAGE_TEST(a_missing_snapshot_refuses_to_start),
-        DAMAGE_TEST(two_groups_snapshots_do_not_stand_for_each_other),
-        DAMAGE_TEST(an_older_snapshot_does_not_stand_for_the_one_referred_to),
-        DAMAGE_TEST(what_nothing_refers_to_is_ignored_and_removed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,12 +4,6 @@
  * A thread detects these moments with inotify.
  *
  * CAIRN_KILLS: kills per moment. CAIRN_SEED determines the rest. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <poll.h>
 #include <pthread.h>
@@ -26,6 +20,7 @@
 #include "tests/lib/environment.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
+#include "tests/lib/test.h"
 
 #define KILLS_DEFAULT 5 /* of each moment */
 #define COMES_MS      30000
@@ -204,7 +199,9 @@ static void kill_at(struct single *test, const struct moment *moment)
     load_take_rest(&test->load);
 }
 
-static void kill_9_around_a_snapshot_loses_nothing(void **state)
+TEST_FIXTURE(single_setup, single_teardown);
+
+TEST(kill_9_around_a_snapshot_loses_nothing)
 {
     struct single *test = *state;
     char digest[DIGEST_BYTES];
@@ -235,13 +232,4 @@ static void kill_9_around_a_snapshot_loses_nothing(void **state)
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
     assert_true(test->players.finds > 0);
     assert_true(test->load.unanswered >= kills * MOMENTS);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(kill_9_around_a_snapshot_loses_nothing, single_setup,
-                                        single_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

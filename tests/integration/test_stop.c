@@ -2,12 +2,6 @@
  * is lost, and the exit code gives the cause. Also covers conditions that prevent a start.
  *
  * CAIRN_SEED determines delays and claims, but not the machine's timing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <errno.h>
 #include <netinet/in.h>
@@ -27,6 +21,7 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
+#include "tests/lib/test.h"
 
 #define STOPS          6
 #define SHUTDOWN_S     10   /* the node's own shutdown timeout */
@@ -66,6 +61,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static void assert_says(const char *text, const char *part)
 {
@@ -123,7 +120,7 @@ static uint64_t run_and_stop(struct test *test)
     return test->load.answers - answers;
 }
 
-static void sigterm_under_load_finishes_what_was_accepted(void **state)
+TEST(sigterm_under_load_finishes_what_was_accepted)
 {
     struct test *test = *state;
     uint64_t finished = 0;
@@ -158,7 +155,7 @@ static void wait_readable(const struct link *link)
 
 /* A request that is incomplete at the signal is rejected with an error, and idle connections do not
  * delay the stop. */
-static void a_request_half_sent_at_sigterm_is_answered_with_503(void **state)
+TEST(a_request_half_sent_at_sigterm_is_answered_with_503)
 {
     struct test *test = *state;
     char body[512];
@@ -246,7 +243,7 @@ static void wait_for_requests(const struct test *test, struct link *link, uint64
     }
 }
 
-static void large_bodies_that_wait_at_sigterm_are_read_and_judged(void **state)
+TEST(large_bodies_that_wait_at_sigterm_are_read_and_judged)
 {
     struct test *test = *state;
     struct link links[LARGE_LINKS];
@@ -276,7 +273,7 @@ static void large_bodies_that_wait_at_sigterm_are_read_and_judged(void **state)
     link_fini(&other);
 }
 
-static void a_second_sigterm_under_load_stops_at_once(void **state)
+TEST(a_second_sigterm_under_load_stops_at_once)
 {
     struct test *test = *state;
     static const char half[] = "POST /hunt HTTP/1.1\r\nHost: localhost\r\n";
@@ -302,7 +299,7 @@ static void a_second_sigterm_under_load_stops_at_once(void **state)
     start_and_compare(test);
 }
 
-static void the_shutdown_timeout_includes_time_without_cpu(void **state)
+TEST(the_shutdown_timeout_includes_time_without_cpu)
 {
     struct test *test = *state;
     static const char text[] = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n"
@@ -338,7 +335,7 @@ static void assert_ends_with_74(struct process *process)
 
 /* A file size limit simulates a full disk. The limit rises, because each start flushes the last log
  * into a table file, which must fit. */
-static void a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim(void **state)
+TEST(a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -368,7 +365,7 @@ static void a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim(void **s
 
 /* --- Two processes ---------------------------------------------------------------------------- */
 
-static void a_second_node_on_the_same_data_is_refused_and_disturbs_nothing(void **state)
+TEST(a_second_node_on_the_same_data_is_refused_and_disturbs_nothing)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -416,7 +413,7 @@ static const struct {
     {"node: { name: n1, data: x\n", "n.yaml:"},
 };
 
-static void check_names_the_line_and_the_field(void **state)
+TEST(check_names_the_line_and_the_field)
 {
     struct test *test = *state;
     static const char *const check[] = {"--check", NULL};
@@ -432,21 +429,4 @@ static void check_names_the_line_and_the_field(void **state)
         if (code != EXIT_CONFIGURATION)
             fail_msg("%d for: %s", code, bad[i].text);
     }
-}
-
-#define STOP_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        STOP_TEST(sigterm_under_load_finishes_what_was_accepted),
-        STOP_TEST(a_request_half_sent_at_sigterm_is_answered_with_503),
-        STOP_TEST(large_bodies_that_wait_at_sigterm_are_read_and_judged),
-        STOP_TEST(a_second_sigterm_under_load_stops_at_once),
-        STOP_TEST(the_shutdown_timeout_includes_time_without_cpu),
-        STOP_TEST(a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim),
-        STOP_TEST(a_second_node_on_the_same_data_is_refused_and_disturbs_nothing),
-        STOP_TEST(check_names_the_line_and_the_field),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,12 +4,6 @@
  * A child process fills a store with acknowledged turns, and copies its directory while it is open.
  * Other children damage copies of that and open them. The test program itself never opens a store,
  * since RocksDB's threads do not survive a fork. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -28,6 +22,7 @@
 #include "node/store/store_format.h"
 #include "node/store/store_framing.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define GROUPS        5
 #define WORKERS       2
@@ -538,21 +533,18 @@ static void on_each_story(void (*fn)(struct place *place, unsigned worker))
     }
 }
 
-static void a_flipped_bit_in_any_of_the_last_bytes_loses_nothing_silently(void **state)
+TEST(a_flipped_bit_in_any_of_the_last_bytes_loses_nothing_silently)
 {
-    (void)state;
     on_each_story(flip_each_byte);
 }
 
-static void any_damage_of_a_header_loses_nothing_silently(void **state)
+TEST(any_damage_of_a_header_loses_nothing_silently)
 {
-    (void)state;
     on_each_story(damage_each_header);
 }
 
-static void a_smashed_page_loses_nothing_silently(void **state)
+TEST(a_smashed_page_loses_nothing_silently)
 {
-    (void)state;
     on_each_story(smash_pages);
 }
 
@@ -617,9 +609,8 @@ static void tear_ends(struct place *place, unsigned worker)
     }
 }
 
-static void a_torn_end_leaves_every_whole_turn(void **state)
+TEST(a_torn_end_leaves_every_whole_turn)
 {
-    (void)state;
     struct place *place = place_filled(small_turns);
     run_children(tear_ends, place, WORKERS);
     place_free(place);
@@ -685,9 +676,8 @@ static void lose_of_last_write(struct place *place, unsigned worker)
     free(bytes);
 }
 
-static void a_last_write_with_sectors_missing_leaves_every_whole_turn(void **state)
+TEST(a_last_write_with_sectors_missing_leaves_every_whole_turn)
 {
-    (void)state;
     struct story story = large_end;
     story.filled = true;
     struct place *place = place_filled(story);
@@ -707,9 +697,8 @@ static void lose_each_sector(struct place *place, unsigned worker)
     patient_dismiss(&patient);
 }
 
-static void a_missing_sector_before_the_last_write_loses_nothing_silently(void **state)
+TEST(a_missing_sector_before_the_last_write_loses_nothing_silently)
 {
-    (void)state;
     struct place *place = place_filled(large_middle);
     run_children(lose_each_sector, place, WORKERS);
     place_free(place);
@@ -740,9 +729,8 @@ static void append_garbage(struct place *place, unsigned worker)
     }
 }
 
-static void garbage_behind_the_end_costs_no_turn(void **state)
+TEST(garbage_behind_the_end_costs_no_turn)
 {
-    (void)state;
     struct place *place = place_filled(large_end);
     run_children(append_garbage, place, 1);
     place_free(place);
@@ -789,9 +777,8 @@ static void flip_manifest(struct place *place, unsigned worker)
     flip_file(place, "CURRENT");
 }
 
-static void a_flipped_bit_in_the_manifest_loses_nothing_silently(void **state)
+TEST(a_flipped_bit_in_the_manifest_loses_nothing_silently)
 {
-    (void)state;
     struct place *place = place_filled((struct story){.first_turns = 30, .turns = 60});
     run_children(flip_manifest, place, 1);
     place_free(place);
@@ -878,9 +865,8 @@ static void mark_live(struct place *place, unsigned worker)
     mark_level(live);
 }
 
-static void no_acknowledged_turn_is_lost_by_kill_9(void **state)
+TEST(no_acknowledged_turn_is_lost_by_kill_9)
 {
-    (void)state;
     struct place *place = place_new((struct story){0});
     run_children(mark_live, place, 1);
     struct rng rng;
@@ -889,20 +875,4 @@ static void no_acknowledged_turn_is_lost_by_kill_9(void **state)
         kill_while_writing(place, &rng);
     (void)printf("%u kills, %llu turns\n", KILLS, (unsigned long long)acknowledged);
     place_free(place);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_flipped_bit_in_any_of_the_last_bytes_loses_nothing_silently),
-        cmocka_unit_test(any_damage_of_a_header_loses_nothing_silently),
-        cmocka_unit_test(a_smashed_page_loses_nothing_silently),
-        cmocka_unit_test(a_torn_end_leaves_every_whole_turn),
-        cmocka_unit_test(a_last_write_with_sectors_missing_leaves_every_whole_turn),
-        cmocka_unit_test(a_missing_sector_before_the_last_write_loses_nothing_silently),
-        cmocka_unit_test(garbage_behind_the_end_costs_no_turn),
-        cmocka_unit_test(a_flipped_bit_in_the_manifest_loses_nothing_silently),
-        cmocka_unit_test(no_acknowledged_turn_is_lost_by_kill_9),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,12 +2,6 @@
  * deleted range, and removes it when it merges the tables that hold it. Groups append after their
  * deleted ranges and never overwrite them, so that alone would let the directory grow without
  * limit. Memtables, levels and the retained log are scaled to 1/64 of a node's. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <stdio.h>
 #include <string.h>
@@ -16,6 +10,7 @@
 #include "cluster/base/rng.h"
 #include "node/store/store.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define GROUPS         17
 #define MEMTABLE_BYTES (STORE_MEMTABLE_BYTES / 64)
@@ -124,7 +119,7 @@ static enum status check_group(void *context, const struct store_group *group)
     return STATUS_OK;
 }
 
-static void compaction_frees_disk_space(void **state)
+TEST(compaction_frees_disk_space)
 {
     struct fixture *fixture = *state;
     struct store_error error = {.text = ""};
@@ -166,10 +161,4 @@ static int teardown(void **state)
     return scratch_fini(&fixture->scratch);
 }
 
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(compaction_frees_disk_space, setup, teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
-}
+TEST_FIXTURE(setup, teardown);

@@ -1,11 +1,5 @@
 /* tests/integration/test_tls.c -- A node that serves HTTPS, the tools that call it, and certificate
  * renewal with clients connected. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +12,7 @@
 #include "tests/lib/certificates.h"
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
+#include "tests/lib/test.h"
 
 #define PATH_BYTES (PROCESS_PATH_BYTES + 64)
 
@@ -60,6 +55,8 @@ static int teardown(void **state)
     process_fini(&test->process);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 /* --- Certificates ----------------------------------------------------------------------------- */
 
@@ -168,7 +165,7 @@ static int run_tool(const struct test *test, const char *name, const char *schem
 static const char hunt[] =
     "hunt: field\nplane: flat\ntreasures: [{ id: a, at: { x: 0, y: 0 }, radius: 9, points: 1 }]\n";
 
-static void the_tools_speak_https(void **state)
+TEST(the_tools_speak_https)
 {
     struct test *test = *state;
     make(test, "ca", NULL, 100);
@@ -198,7 +195,7 @@ static void the_tools_speak_https(void **state)
     process_await_said(&test->process, "the HTTPS certificate expires on ");
 }
 
-static void a_certificate_is_renewed_while_clients_are_there(void **state)
+TEST(a_certificate_is_renewed_while_clients_are_there)
 {
     struct test *test = *state;
     make(test, "ca", NULL, 100);
@@ -230,7 +227,7 @@ static void a_certificate_is_renewed_while_clients_are_there(void **state)
 }
 
 /* A wrong scheme, in either direction, gets a clear error. */
-static void plain_http_and_https_tell_each_other(void **state)
+TEST(plain_http_and_https_tell_each_other)
 {
     struct test *test = *state;
     struct link link;
@@ -248,16 +245,4 @@ static void plain_http_and_https_tell_each_other(void **state)
     struct caller *caller = call_as(test, 0, "ca.pem");
     assert_null(get(caller, "/healthz"));
     assert_non_null(strstr(caller->response.problem, "it does not speak HTTPS"));
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(the_tools_speak_https),
-        TEST(a_certificate_is_renewed_while_clients_are_there),
-        TEST(plain_http_and_https_tell_each_other),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

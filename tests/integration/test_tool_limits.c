@@ -1,11 +1,5 @@
 /* tests/integration/test_tool_limits.c -- The limits of cairnctl and cairn-relay, against a fake
  * node on loopback that returns responses of any size. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +13,7 @@
 #include "node/ctl/client.h"
 #include "node/http/http.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 static struct event_base *base;
 static struct http_server *server;
@@ -72,6 +67,8 @@ static int tear_down(void **state)
     return folder_remove(folder);
 }
 
+TEST_GROUP_FIXTURE(set_up, tear_down);
+
 /* Runs a shell command, whose output goes to the files `out` and `err`, and serves meanwhile.
  * `list N TEXT` prints TEXT N times, with commas. */
 static int run(const char *command)
@@ -109,34 +106,30 @@ static void assert_rejected(const char *command, const char *why)
         fail_msg("not '%s' but: %s", why, text);
 }
 
-static void a_long_list_of_winners_is_fetched_whole(void **state)
+TEST(a_long_list_of_winners_is_fetched_whole)
 {
     struct stat about;
-    (void)state;
     body_bytes = (size_t)40 << 20;
     assert_int_equal(run("cairnctl --node $NODE proof park"), 0);
     assert_int_equal(stat("out", &about), 0);
     assert_int_equal(about.st_size, body_bytes);
 }
 
-static void an_answer_beyond_the_limit_is_rejected_with_the_limit(void **state)
+TEST(an_answer_beyond_the_limit_is_rejected_with_the_limit)
 {
-    (void)state;
     body_bytes = CTL_BYTES_MAX + 1;
     assert_rejected("cairnctl --node $NODE hunts get park", "limit of 268435456 bytes");
 }
 
-static void cairnctl_rejects_too_many_files_and_too_long_a_token(void **state)
+TEST(cairnctl_rejects_too_many_files_and_too_long_a_token)
 {
-    (void)state;
     assert_rejected("cairnctl --node $NODE verify $(seq 33)", "unexpected argument '33'");
     assert_rejected("list 2048 x >token; cairnctl --node $NODE --token-file token proof park",
                     "more than 4094 bytes");
 }
 
-static void the_relay_rejects_arguments_beyond_its_limits(void **state)
+TEST(the_relay_rejects_arguments_beyond_its_limits)
 {
-    (void)state;
     if (run("command -v cairn-relay") != 0)
         skip();
     assert_rejected("cairn-relay --hunt park --from $(list 65 http://$NODE) --to nats://$NODE",
@@ -146,15 +139,4 @@ static void the_relay_rejects_arguments_beyond_its_limits(void **state)
     assert_rejected("CAIRN_RELAY_SECRET=$(list 2049 x) "
                     "cairn-relay --hunt park --from http://$NODE --to nats://$NODE",
                     "longer than 4095 bytes");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_long_list_of_winners_is_fetched_whole),
-        cmocka_unit_test(an_answer_beyond_the_limit_is_rejected_with_the_limit),
-        cmocka_unit_test(cairnctl_rejects_too_many_files_and_too_long_a_token),
-        cmocka_unit_test(the_relay_rejects_arguments_beyond_its_limits),
-    };
-    return cmocka_run_group_tests(tests, set_up, tear_down);
 }

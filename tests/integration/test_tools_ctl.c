@@ -1,10 +1,4 @@
 /* tests/integration/test_tools_ctl.c -- End-to-end tests of cairnctl, against a fake node. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +6,7 @@
 #include <unistd.h>
 
 #include "tests/lib/fake_node.h"
+#include "tests/lib/test.h"
 
 static struct run *ctl(struct fake *fake, const char *const *more)
 {
@@ -53,7 +48,9 @@ static void ctl_fails(struct fake *fake, int code, const char *const *words, con
     free(result);
 }
 
-static void the_status_says_why_a_node_is_not_ready(void **state)
+TEST_FIXTURE(fake_set_up, fake_tear_down);
+
+TEST(the_status_says_why_a_node_is_not_ready)
 {
     struct fake *fake = *state;
     status_says(fake, "n1 at http://127.0.0.1:");
@@ -67,7 +64,7 @@ static void the_status_says_why_a_node_is_not_ready(void **state)
     status_says(fake, "backup   as of 1970-01-01 00:16 UTC, 0 hours ago\n");
 }
 
-static void the_status_tells_overload_from_having_no_cluster(void **state)
+TEST(the_status_tells_overload_from_having_no_cluster)
 {
     struct fake *fake = *state;
     char expected[256];
@@ -85,7 +82,7 @@ static void the_status_tells_overload_from_having_no_cluster(void **state)
 }
 
 /* Ranges with the same leader and replicas share a row; unknown values are dashes. */
-static void the_status_shows_members_and_ranges(void **state)
+TEST(the_status_shows_members_and_ranges)
 {
     struct fake *fake = *state;
     status_says(fake, "NODE  STATE   LEADS  REPLICAS  CLOCK US  HTTP\n"
@@ -97,7 +94,7 @@ static void the_status_shows_members_and_ranges(void **state)
                       "4       n2      n1, n2, n3  n4           -        -\n");
 }
 
-static void tables_are_aligned(void **state)
+TEST(tables_are_aligned)
 {
     struct fake *fake = *state;
     ctl_says(fake, WORDS("shards"),
@@ -113,7 +110,7 @@ static void tables_are_aligned(void **state)
     ctl_says(fake, WORDS("epoch"), "ranges in  2 of 2\nsummaries  1, 100 bytes\n");
 }
 
-static void players_and_awards_are_shown_whole(void **state)
+TEST(players_and_awards_are_shown_whole)
 {
     struct fake *fake = *state;
     ctl_says(fake, WORDS("player", "harbour", PLAYER),
@@ -139,13 +136,13 @@ static void players_and_awards_are_shown_whole(void **state)
              "   -  " PLAYER "      0\n");
 }
 
-static void nothing_of_a_server_reaches_the_terminal_raw(void **state)
+TEST(nothing_of_a_server_reaches_the_terminal_raw)
 {
     struct fake *fake = *state;
     ctl_says(fake, WORDS("hunts"), "H\\u001bx");
 }
 
-static void options_and_words_reach_the_server(void **state)
+TEST(options_and_words_reach_the_server)
 {
     struct fake *fake = *state;
     ctl_says(fake, WORDS("board", "harbour", "--limit", "7"), "harbour");
@@ -181,7 +178,7 @@ static void remove_file(char *path)
     free(path);
 }
 
-static void a_hunt_is_put_under_the_id_in_its_file(void **state)
+TEST(a_hunt_is_put_under_the_id_in_its_file)
 {
     struct fake *fake = *state;
     char *yaml = write_file(".yaml", "# a hunt\nhunt: harbour\nwhatever: it says\n");
@@ -197,7 +194,7 @@ static void a_hunt_is_put_under_the_id_in_its_file(void **state)
     remove_file(json);
 }
 
-static void a_hunt_is_put_from_standard_input(void **state)
+TEST(a_hunt_is_put_from_standard_input)
 {
     struct fake *fake = *state;
     char *yaml = write_file("", "\xef\xbb\xbfhunt: harbour\n");
@@ -218,7 +215,7 @@ static void a_hunt_is_put_from_standard_input(void **state)
 }
 
 /* A typing error must not cost a player their prize. */
-static void corrections_show_the_player_and_ask_for_confirmation(void **state)
+TEST(corrections_show_the_player_and_ask_for_confirmation)
 {
     struct fake *fake = *state;
     const int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC);
@@ -250,7 +247,7 @@ static void corrections_show_the_player_and_ask_for_confirmation(void **state)
     (void)close(terminal);
 }
 
-static void each_fault_of_a_hunt_has_its_line(void **state)
+TEST(each_fault_of_a_hunt_has_its_line)
 {
     struct fake *fake = *state;
     char *path = write_file(".yaml", "hunt: harbour\nbad: yes\n");
@@ -263,7 +260,7 @@ static void each_fault_of_a_hunt_has_its_line(void **state)
     remove_file(path);
 }
 
-static void a_file_without_an_id_is_checked_here(void **state)
+TEST(a_file_without_an_id_is_checked_here)
 {
     struct fake *fake = *state;
     char *path = write_file(".yaml", "plane: flat\ntreasures: []\n");
@@ -275,7 +272,7 @@ static void a_file_without_an_id_is_checked_here(void **state)
     remove_file(path);
 }
 
-static void the_token_is_sent(void **state)
+TEST(the_token_is_sent)
 {
     struct fake *fake = *state;
     char *path = write_file("", "  s3cret \n");
@@ -297,7 +294,7 @@ static void the_token_is_sent(void **state)
     ctl_fails(fake, 1, WORDS("--token-file", "/nowhere/token", "hunts"), "No such file");
 }
 
-static void json_is_one_object_on_one_line(void **state)
+TEST(json_is_one_object_on_one_line)
 {
     struct fake *fake = *state;
     static const char *const commands[] = {"status", "members", "ranges", "epoch", "hunts"};
@@ -315,7 +312,7 @@ static void json_is_one_object_on_one_line(void **state)
     free(result);
 }
 
-static void watching_shows_one_status_after_another(void **state)
+TEST(watching_shows_one_status_after_another)
 {
     struct fake *fake = *state;
     struct run *result = ctl(fake, WORDS("watch", "--count", "2"));
@@ -337,7 +334,7 @@ static void watching_shows_one_status_after_another(void **state)
     free(result);
 }
 
-static void a_node_that_is_down_is_said_to_be(void **state)
+TEST(a_node_that_is_down_is_said_to_be)
 {
     struct fake *fake = *state;
     struct run *result = tool_run(fake, "cairnctl", WORDS("--node", fake->closed_url, "status"));
@@ -348,7 +345,7 @@ static void a_node_that_is_down_is_said_to_be(void **state)
     free(result);
 }
 
-static void wrong_words_exit_with_2(void **state)
+TEST(wrong_words_exit_with_2)
 {
     struct fake *fake = *state;
     static const char *const words[][6] = {
@@ -371,7 +368,7 @@ static void wrong_words_exit_with_2(void **state)
     ctl_fails(fake, 2, WORDS("--ca", "ca.pem", "status"), "--ca is for https://");
 }
 
-static void all_tell_their_version_and_help(void **state)
+TEST(all_tell_their_version_and_help)
 {
     struct fake *fake = *state;
     static const char *const programs[] = {"cairnctl", "cairn-load", "cairn-attack"};
@@ -388,29 +385,4 @@ static void all_tell_their_version_and_help(void **state)
         }
     }
     ctl_says(fake, WORDS("help"), "Exit code: 0");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        FAKE_TEST(the_status_says_why_a_node_is_not_ready),
-        FAKE_TEST(the_status_tells_overload_from_having_no_cluster),
-        FAKE_TEST(the_status_shows_members_and_ranges),
-        FAKE_TEST(tables_are_aligned),
-        FAKE_TEST(players_and_awards_are_shown_whole),
-        FAKE_TEST(nothing_of_a_server_reaches_the_terminal_raw),
-        FAKE_TEST(options_and_words_reach_the_server),
-        FAKE_TEST(a_hunt_is_put_under_the_id_in_its_file),
-        FAKE_TEST(a_hunt_is_put_from_standard_input),
-        FAKE_TEST(corrections_show_the_player_and_ask_for_confirmation),
-        FAKE_TEST(each_fault_of_a_hunt_has_its_line),
-        FAKE_TEST(a_file_without_an_id_is_checked_here),
-        FAKE_TEST(the_token_is_sent),
-        FAKE_TEST(json_is_one_object_on_one_line),
-        FAKE_TEST(watching_shows_one_status_after_another),
-        FAKE_TEST(a_node_that_is_down_is_said_to_be),
-        FAKE_TEST(wrong_words_exit_with_2),
-        FAKE_TEST(all_tell_their_version_and_help),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

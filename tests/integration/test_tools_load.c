@@ -1,10 +1,4 @@
 /* tests/integration/test_tools_load.c -- End-to-end tests of cairn-load, against a fake node. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +7,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/values/action.h"
 #include "tests/lib/fake_node.h"
+#include "tests/lib/test.h"
 
 static long long number(const json_t *object, const char *key)
 {
@@ -41,7 +36,9 @@ static json_t *load(struct fake *fake, const char *const *more)
     return object;
 }
 
-static void claims_come_at_the_rate_asked_for(void **state)
+TEST_FIXTURE(fake_set_up, fake_tear_down);
+
+TEST(claims_come_at_the_rate_asked_for)
 {
     struct fake *fake = *state;
 
@@ -59,7 +56,7 @@ static void claims_come_at_the_rate_asked_for(void **state)
     json_decref(report);
 }
 
-static void connect_first_opens_even_the_connections_that_no_claim_needs(void **state)
+TEST(connect_first_opens_even_the_connections_that_no_claim_needs)
 {
     struct fake *fake = *state;
 
@@ -72,7 +69,7 @@ static void connect_first_opens_even_the_connections_that_no_claim_needs(void **
 }
 
 /* Otherwise a busy client machine's delays would be blamed on the servers. */
-static void the_load_generator_tells_how_late_it_was_itself(void **state)
+TEST(the_load_generator_tells_how_late_it_was_itself)
 {
     struct fake *fake = *state;
     fake->mood.halts_ms = 150;
@@ -85,7 +82,7 @@ static void the_load_generator_tells_how_late_it_was_itself(void **state)
     json_decref(report);
 }
 
-static void batches_are_due_together(void **state)
+TEST(batches_are_due_together)
 {
     struct fake *fake = *state;
 
@@ -97,7 +94,7 @@ static void batches_are_due_together(void **state)
 }
 
 /* Avoids coordinated omission, by which a server looks better the longer it hangs. */
-static void a_claim_that_waits_to_be_sent_is_late_all_the_same(void **state)
+TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same)
 {
     struct fake *fake = *state;
     fake->mood.hangs_ms = 1000;
@@ -109,7 +106,7 @@ static void a_claim_that_waits_to_be_sent_is_late_all_the_same(void **state)
     json_decref(report);
 }
 
-static void what_could_not_be_sent_is_counted_in_claims(void **state)
+TEST(what_could_not_be_sent_is_counted_in_claims)
 {
     struct fake *fake = *state;
     fake->mood.silent = 8; /* so the only connection is never free again */
@@ -121,7 +118,7 @@ static void what_could_not_be_sent_is_counted_in_claims(void **state)
     json_decref(report);
 }
 
-static void claims_go_out_in_every_format(void **state)
+TEST(claims_go_out_in_every_format)
 {
     static const char *const formats[] = {"json", "protobuf", "protobuf+lz4"};
     struct fake *fake = *state;
@@ -152,7 +149,7 @@ static void claims_go_out_in_every_format(void **state)
     }
 }
 
-static void rate_0_is_as_fast_as_it_goes(void **state)
+TEST(rate_0_is_as_fast_as_it_goes)
 {
     struct fake *fake = *state;
 
@@ -164,7 +161,7 @@ static void rate_0_is_as_fast_as_it_goes(void **state)
     json_decref(report);
 }
 
-static void what_is_not_answered_is_sent_again_unchanged(void **state)
+TEST(what_is_not_answered_is_sent_again_unchanged)
 {
     struct fake *fake = *state;
     fake->mood = (struct mood){.busy = 5, .unavailable = 7, .silent = 2};
@@ -179,7 +176,7 @@ static void what_is_not_answered_is_sent_again_unchanged(void **state)
     json_decref(report);
 }
 
-static void of_a_batch_only_the_unavailable_are_sent_again(void **state)
+TEST(of_a_batch_only_the_unavailable_are_sent_again)
 {
     struct fake *fake = *state;
     fake->mood.unavailable = 3;
@@ -192,7 +189,7 @@ static void of_a_batch_only_the_unavailable_are_sent_again(void **state)
     json_decref(report);
 }
 
-static void what_is_never_answered_is_unknown(void **state)
+TEST(what_is_never_answered_is_unknown)
 {
     struct fake *fake = *state;
     fake->mood.unavailable = UINT32_MAX;
@@ -204,7 +201,7 @@ static void what_is_never_answered_is_unknown(void **state)
     json_decref(report);
 }
 
-static void a_refusal_is_not_repeated(void **state)
+TEST(a_refusal_is_not_repeated)
 {
     struct fake *fake = *state;
     fake->mood.refuses = true;
@@ -217,7 +214,7 @@ static void a_refusal_is_not_repeated(void **state)
     json_decref(report);
 }
 
-static void an_answer_of_somebody_else_does_not_count(void **state)
+TEST(an_answer_of_somebody_else_does_not_count)
 {
     struct fake *fake = *state;
     fake->mood.mixes_up = true;
@@ -229,7 +226,7 @@ static void an_answer_of_somebody_else_does_not_count(void **state)
     json_decref(report);
 }
 
-static void a_seed_goes_on_where_it_stopped(void **state)
+TEST(a_seed_goes_on_where_it_stopped)
 {
     struct fake *fake = *state;
     json_decref(load(fake, WORDS("--rate", "100", "--players", "4", "--seed", "5")));
@@ -244,7 +241,7 @@ static void a_seed_goes_on_where_it_stopped(void **state)
     assert_int_equal(fake->repeated, 0);
 }
 
-static void without_a_seed_the_players_are_new(void **state)
+TEST(without_a_seed_the_players_are_new)
 {
     struct fake *fake = *state;
     /* Each claim is by a random player, so with more players one might be left out. */
@@ -254,7 +251,7 @@ static void without_a_seed_the_players_are_new(void **state)
     assert_int_equal(fake->pages, 0);
 }
 
-static void the_record_has_a_line_for_each_claim(void **state)
+TEST(the_record_has_a_line_for_each_claim)
 {
     struct fake *fake = *state;
     char path[] = "/tmp/cairn-record-XXXXXX";
@@ -293,7 +290,7 @@ static void the_record_has_a_line_for_each_claim(void **state)
     assert_int_equal(retried, 1);
 }
 
-static void a_target_that_is_down_is_left_out(void **state)
+TEST(a_target_that_is_down_is_left_out)
 {
     struct fake *fake = *state;
     char targets[200];
@@ -325,7 +322,7 @@ static uint32_t players_of(const struct fake *fake, uint32_t range)
     "\"ranges\":[{\"range\":0,\"leader\":\"" first "\",\"term\":" term                             \
     "},{\"range\":1,\"leader\":\"" second "\",\"term\":" term "}]}"
 
-static void claims_go_to_the_leader_of_the_players_range(void **state)
+TEST(claims_go_to_the_leader_of_the_players_range)
 {
     static const char *const batches[] = {"1", "20"};
     struct fake *fake = *state;
@@ -348,7 +345,7 @@ static void claims_go_to_the_leader_of_the_players_range(void **state)
     fake_free(other);
 }
 
-static void claims_for_a_leader_that_is_down_go_to_another(void **state)
+TEST(claims_for_a_leader_that_is_down_go_to_another)
 {
     struct fake *fake = *state;
     char targets[200];
@@ -367,7 +364,7 @@ static void claims_for_a_leader_that_is_down_go_to_another(void **state)
     fake_free(other);
 }
 
-static void claims_follow_a_new_leader(void **state)
+TEST(claims_follow_a_new_leader)
 {
     struct fake *fake = *state;
     char targets[200];
@@ -388,7 +385,7 @@ static void claims_follow_a_new_leader(void **state)
 }
 
 /* Any node accepts any claim, whichever node is the leader. */
-static void claims_for_a_leader_that_is_no_target_go_to_another(void **state)
+TEST(claims_for_a_leader_that_is_no_target_go_to_another)
 {
     struct fake *fake = *state;
 
@@ -398,7 +395,7 @@ static void claims_for_a_leader_that_is_no_target_go_to_another(void **state)
     json_decref(report);
 }
 
-static void without_the_hunts_page_the_shown_places_must_do(void **state)
+TEST(without_the_hunts_page_the_shown_places_must_do)
 {
     struct fake *fake = *state;
     fake->mood.forbids = true;
@@ -410,7 +407,7 @@ static void without_the_hunts_page_the_shown_places_must_do(void **state)
     json_decref(report);
 }
 
-static void people_get_a_table(void **state)
+TEST(people_get_a_table)
 {
     struct fake *fake = *state;
     struct run *result = tool_run(
@@ -424,7 +421,7 @@ static void people_get_a_table(void **state)
     free(result);
 }
 
-static void a_run_that_cannot_take_place_exits_with_1(void **state)
+TEST(a_run_that_cannot_take_place_exits_with_1)
 {
     struct fake *fake = *state;
     struct run *result =
@@ -438,7 +435,7 @@ static void a_run_that_cannot_take_place_exits_with_1(void **state)
     free(result);
 }
 
-static void wrong_usage_exits_with_2(void **state)
+TEST(wrong_usage_exits_with_2)
 {
     struct fake *fake = *state;
     char other[96];
@@ -462,36 +459,4 @@ static void wrong_usage_exits_with_2(void **state)
         assert_string_equal(result->out.text, "");
         free(result);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        FAKE_TEST(claims_come_at_the_rate_asked_for),
-        FAKE_TEST(connect_first_opens_even_the_connections_that_no_claim_needs),
-        FAKE_TEST(the_load_generator_tells_how_late_it_was_itself),
-        FAKE_TEST(batches_are_due_together),
-        FAKE_TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same),
-        FAKE_TEST(what_could_not_be_sent_is_counted_in_claims),
-        FAKE_TEST(claims_go_out_in_every_format),
-        FAKE_TEST(rate_0_is_as_fast_as_it_goes),
-        FAKE_TEST(what_is_not_answered_is_sent_again_unchanged),
-        FAKE_TEST(of_a_batch_only_the_unavailable_are_sent_again),
-        FAKE_TEST(what_is_never_answered_is_unknown),
-        FAKE_TEST(a_refusal_is_not_repeated),
-        FAKE_TEST(an_answer_of_somebody_else_does_not_count),
-        FAKE_TEST(a_seed_goes_on_where_it_stopped),
-        FAKE_TEST(without_a_seed_the_players_are_new),
-        FAKE_TEST(the_record_has_a_line_for_each_claim),
-        FAKE_TEST(a_target_that_is_down_is_left_out),
-        FAKE_TEST(claims_go_to_the_leader_of_the_players_range),
-        FAKE_TEST(claims_for_a_leader_that_is_down_go_to_another),
-        FAKE_TEST(claims_follow_a_new_leader),
-        FAKE_TEST(claims_for_a_leader_that_is_no_target_go_to_another),
-        FAKE_TEST(without_the_hunts_page_the_shown_places_must_do),
-        FAKE_TEST(people_get_a_table),
-        FAKE_TEST(a_run_that_cannot_take_place_exits_with_1),
-        FAKE_TEST(wrong_usage_exits_with_2),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,5 @@
 /* Peer connections: senders survive peers that disconnect at any point, and receivers survive
  * strangers. Freed memory is overwritten, so that a use after free inside nng crashes too. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <errno.h>
 #include <malloc.h>
@@ -26,6 +19,7 @@
 #include "node/peers/peer_conn.h"
 #include "node/peers/peer_listener.h"
 #include "node/peers/sp.h"
+#include "tests/lib/test.h"
 
 /* Number of disconnects. Only some of them happen just after a send. */
 #define ENDS 300
@@ -143,9 +137,8 @@ static bool overflow_closer(struct bulk *bulk, const char *address)
     return rejected;
 }
 
-static void dials_are_rejected_until_unanswered_ones_are_closed(void **state)
+TEST(dials_are_rejected_until_unanswered_ones_are_closed)
 {
-    (void)state;
     struct peer peer;
     struct bulk *bulk;
     char address[64];
@@ -165,9 +158,8 @@ static void dials_are_rejected_until_unanswered_ones_are_closed(void **state)
     (void)close(peer.listener);
 }
 
-static void connections_for_bulk_may_end_while_messages_leave(void **state)
+TEST(connections_for_bulk_may_end_while_messages_leave)
 {
-    (void)state;
     struct peer peer;
     struct bulk *bulk;
     char address[64];
@@ -191,9 +183,8 @@ static void connections_for_bulk_may_end_while_messages_leave(void **state)
 }
 
 /* Closes during the greeting, the peer's notices, or a large message. */
-static void a_bulk_connection_can_be_closed_at_any_point(void **state)
+TEST(a_bulk_connection_can_be_closed_at_any_point)
 {
-    (void)state;
     static struct peer peer; /* its thread outlives a failure */
     struct bulk *bulk;
     char address[64];
@@ -244,9 +235,8 @@ static int accept_as(const struct peer *peer, uint8_t socket_type)
     return fd;
 }
 
-static void bulk_messages_arrive_intact_and_only_after_a_valid_greeting(void **state)
+TEST(bulk_messages_arrive_intact_and_only_after_a_valid_greeting)
 {
-    (void)state;
     struct peer peer;
     struct bulk *bulk;
     char address[64];
@@ -316,9 +306,8 @@ static void on_timer(void *context)
     go_on(caller);
 }
 
-static void connections_may_end_while_messages_leave(void **state)
+TEST(connections_may_end_while_messages_leave)
 {
-    (void)state;
     struct peer peer;
     struct caller caller = {.base = loop_new(), .peer = &peer};
     start_peer(&peer, end_one);
@@ -471,7 +460,7 @@ static void run_until_over(struct host *host, int fd)
     (void)close(fd);
 }
 
-static void another_protocol_is_disconnected(void **state)
+TEST_WITH(another_protocol_is_disconnected, open_host, close_host)
 {
     struct host *host = *state;
     uint8_t length[SP_LENGTH_BYTES];
@@ -485,7 +474,7 @@ static void another_protocol_is_disconnected(void **state)
     assert_int_equal(0, host->count);
 }
 
-static void stalled_connections_are_closed_and_idle_ones_are_not(void **state)
+TEST_WITH(stalled_connections_are_closed_and_idle_ones_are_not, open_host, close_host)
 {
     struct host *host = *state;
     const uint64_t now_ms = clock_monotonic_us() / 1000;
@@ -506,7 +495,7 @@ static void stalled_connections_are_closed_and_idle_ones_are_not(void **state)
     (void)close(silent);
 }
 
-static void strangers_are_evicted_and_nodes_are_not(void **state)
+TEST_WITH(strangers_are_evicted_and_nodes_are_not, open_host, close_host)
 {
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
@@ -528,7 +517,7 @@ static void strangers_are_evicted_and_nodes_are_not(void **state)
 }
 
 /* Otherwise the dialler would treat it as a peer, lose it and redial at once, for ever. */
-static void a_full_listener_sends_no_greeting(void **state)
+TEST_WITH(a_full_listener_sends_no_greeting, open_host, close_host)
 {
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
@@ -570,7 +559,7 @@ static bool begin_long_message(struct host *host, int fd, size_t bytes)
 }
 
 /* Unauthenticated connections may have 16 MiB of partial messages in total. */
-static void the_largest_partial_message_is_evicted(void **state)
+TEST_WITH(the_largest_partial_message_is_evicted, open_host, close_host)
 {
     struct host *host = *state;
     int large[32], small[8];
@@ -594,7 +583,7 @@ static void the_largest_partial_message_is_evicted(void **state)
 /* Messages that fit into the kernel's buffers. */
 #define FLOOD 24
 
-static void a_flood_does_not_starve_requests(void **state)
+TEST_WITH(a_flood_does_not_starve_requests, open_host, close_host)
 {
     struct host *host = *state;
     static uint8_t message[SP_LENGTH_BYTES + 8000];
@@ -611,7 +600,7 @@ static void a_flood_does_not_starve_requests(void **state)
 }
 
 /* The timer has the requests' priority: it would never fire. */
-static void catch_up_traffic_does_not_starve_requests(void **state)
+TEST_WITH(catch_up_traffic_does_not_starve_requests, open_host, close_host)
 {
     struct host *host = *state;
     host->feeds = knock_and_greet(host);
@@ -624,7 +613,7 @@ static void catch_up_traffic_does_not_starve_requests(void **state)
     host->feeds = 0;
 }
 
-static void connections_wait_while_there_are_no_descriptors(void **state)
+TEST_WITH(connections_wait_while_there_are_no_descriptors, open_host, close_host)
 {
     struct host *host = *state;
     struct rlimit before;
@@ -642,7 +631,7 @@ static void connections_wait_while_there_are_no_descriptors(void **state)
     (void)close(fd);
 }
 
-static void what_cannot_be_taken_yet_waits_in_its_order(void **state)
+TEST_WITH(what_cannot_be_taken_yet_waits_in_its_order, open_host, close_host)
 {
     struct host *host = *state;
     const int fd = knock_and_greet(host);
@@ -658,26 +647,8 @@ static void what_cannot_be_taken_yet_waits_in_its_order(void **state)
     (void)close(fd);
 }
 
-#define HOST_TEST(test) cmocka_unit_test_setup_teardown(test, open_host, close_host)
-
 int main(void)
 {
     (void)mallopt(M_PERTURB, 0xa5);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(connections_for_bulk_may_end_while_messages_leave),
-        cmocka_unit_test(dials_are_rejected_until_unanswered_ones_are_closed),
-        cmocka_unit_test(a_bulk_connection_can_be_closed_at_any_point),
-        cmocka_unit_test(bulk_messages_arrive_intact_and_only_after_a_valid_greeting),
-        cmocka_unit_test(connections_may_end_while_messages_leave),
-        HOST_TEST(another_protocol_is_disconnected),
-        HOST_TEST(stalled_connections_are_closed_and_idle_ones_are_not),
-        HOST_TEST(strangers_are_evicted_and_nodes_are_not),
-        HOST_TEST(a_full_listener_sends_no_greeting),
-        HOST_TEST(the_largest_partial_message_is_evicted),
-        HOST_TEST(a_flood_does_not_starve_requests),
-        HOST_TEST(catch_up_traffic_does_not_starve_requests),
-        HOST_TEST(connections_wait_while_there_are_no_descriptors),
-        HOST_TEST(what_cannot_be_taken_yet_waits_in_its_order),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

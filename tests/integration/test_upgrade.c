@@ -4,12 +4,6 @@
  *
  * CAIRN_FIRST_RELEASE: that release's cairnd, built by tests/earlier/build. The tests are skipped
  * without it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,6 +14,7 @@
 #include "tests/lib/process_gold.h"
 #include "tests/lib/process_single.h"
 #include "tests/lib/process_trio.h"
+#include "tests/lib/test.h"
 
 /* Maximum duration of the load between two changes. */
 #define BETWEEN_MAX_MS 600
@@ -40,6 +35,8 @@ static int setup(void **state)
     return status;
 }
 
+TEST_FIXTURE(setup, trio_teardown);
+
 /* Stops the node gracefully, and restarts it as `program`. */
 static void change_program(struct trio *trio, uint32_t number, const char *program)
 {
@@ -51,7 +48,7 @@ static void change_program(struct trio *trio, uint32_t number, const char *progr
     nodes_start(&trio->nodes, number, CLUSTER_PEER_PORT);
 }
 
-static void a_cluster_is_upgraded_node_by_node_while_people_play(void **state)
+TEST(a_cluster_is_upgraded_node_by_node_while_people_play)
 {
     struct trio *trio = *state;
     if (first_release() == NULL)
@@ -95,7 +92,7 @@ static void raise_level(struct trio *trio)
     }
 }
 
-static void once_the_level_has_risen_the_first_release_is_refused_its_directory(void **state)
+TEST(once_the_level_has_risen_the_first_release_is_refused_its_directory)
 {
     struct trio *trio = *state;
     if (first_release() == NULL)
@@ -118,7 +115,7 @@ static void once_the_level_has_risen_the_first_release_is_refused_its_directory(
     trio_compare(trio);
 }
 
-static void an_upgraded_node_goes_back_to_the_first_release(void **state)
+TEST(an_upgraded_node_goes_back_to_the_first_release)
 {
     struct trio *trio = *state;
     if (first_release() == NULL)
@@ -134,7 +131,7 @@ static void an_upgraded_node_goes_back_to_the_first_release(void **state)
 }
 
 /* Two of three nodes are permanently lost before any upgrade. */
-static void what_is_left_of_the_first_release_becomes_a_new_cluster(void **state)
+TEST(what_is_left_of_the_first_release_becomes_a_new_cluster)
 {
     struct trio *trio = *state;
     struct process *left = &trio->nodes.list[2];
@@ -158,7 +155,7 @@ static void what_is_left_of_the_first_release_becomes_a_new_cluster(void **state
 }
 
 /* The node is replaced while many players are claiming the treasure. */
-static void three_win_a_treasure_for_three_in_every_mix(void **state)
+TEST(three_win_a_treasure_for_three_in_every_mix)
 {
     struct trio *trio = *state;
     struct gold gold;
@@ -236,7 +233,7 @@ static void wait_for_level_2(const struct process *process)
     }
 }
 
-static void a_player_with_an_exhausted_seq_can_play_after_the_upgrade(void **state)
+TEST_WITH(a_player_with_an_exhausted_seq_can_play_after_the_upgrade, single_setup, single_teardown)
 {
     struct single *test = *state;
     struct process *process = &test->process;
@@ -264,24 +261,4 @@ static void a_player_with_an_exhausted_seq_can_play_after_the_upgrade(void **sta
         assert_int_equal(claim(test, 1, 1, "stale", &last_seq), 1);
     assert_int_equal(claim(test, (uint32_t)last_seq + 1, 1, "found", &last_seq), 1);
     assert_int_equal(claim(test, SEQ_MAX, 1, "found", &last_seq), 1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_cluster_is_upgraded_node_by_node_while_people_play, setup,
-                                        trio_teardown),
-        cmocka_unit_test_setup_teardown(
-            once_the_level_has_risen_the_first_release_is_refused_its_directory, setup,
-            trio_teardown),
-        cmocka_unit_test_setup_teardown(what_is_left_of_the_first_release_becomes_a_new_cluster,
-                                        setup, trio_teardown),
-        cmocka_unit_test_setup_teardown(an_upgraded_node_goes_back_to_the_first_release, setup,
-                                        trio_teardown),
-        cmocka_unit_test_setup_teardown(three_win_a_treasure_for_three_in_every_mix, setup,
-                                        trio_teardown),
-        cmocka_unit_test_setup_teardown(a_player_with_an_exhausted_seq_can_play_after_the_upgrade,
-                                        single_setup, single_teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,12 +4,6 @@
  *
  * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_5_RELEASE and CAIRN_LATEST_RELEASE: their cairnd, which
  * tests/earlier/build makes; without it a test is skipped. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +11,7 @@
 
 #include "cluster/values/levels.h"
 #include "tests/lib/process_aged.h"
+#include "tests/lib/test.h"
 
 #define PLAY_MS 200
 
@@ -64,8 +59,22 @@ static void finish_upgrade(struct fleet *fleet)
     aged_check(fleet, AGED_NODES);
 }
 
+TEST_FIXTURE(fleet_setup, fleet_teardown);
+
+static bool long_run; /* --long */
+
+static bool is_long(void)
+{
+    return long_run;
+}
+
+static bool is_short(void)
+{
+    return !long_run;
+}
+
 /* With this many hunts the release cannot restart the two nodes without the system group. */
-static void level_5_is_upgraded_while_two_nodes_are_stuck(void **state)
+TEST_IF(level_5_is_upgraded_while_two_nodes_are_stuck, is_long)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
@@ -107,7 +116,7 @@ static void run_features(struct fleet *fleet, const char *step)
         fail_msg("upgrade_features.py %s failed", step);
 }
 
-static void hunts_change_during_and_after_an_upgrade_from_the_latest_release(void **state)
+TEST_IF(hunts_change_during_and_after_an_upgrade_from_the_latest_release, is_short)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LATEST_RELEASE");
@@ -153,7 +162,7 @@ static void upgrade_and_use_the_new_features(struct fleet *fleet, const char *mi
     run_features(fleet, "check");
 }
 
-static void the_first_release_is_upgraded_and_gets_the_new_features(void **state)
+TEST_IF(the_first_release_is_upgraded_and_gets_the_new_features, is_long)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_FIRST_RELEASE");
@@ -161,7 +170,7 @@ static void the_first_release_is_upgraded_and_gets_the_new_features(void **state
     upgrade_and_use_the_new_features(fleet, "rejected");
 }
 
-static void level_5_is_upgraded_and_gets_the_new_features(void **state)
+TEST_IF(level_5_is_upgraded_and_gets_the_new_features, is_long)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
@@ -169,7 +178,7 @@ static void level_5_is_upgraded_and_gets_the_new_features(void **state)
     upgrade_and_use_the_new_features(fleet, "rejected");
 }
 
-static void the_latest_release_is_upgraded_and_keeps_its_features(void **state)
+TEST_IF(the_latest_release_is_upgraded_and_keeps_its_features, is_long)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LATEST_RELEASE");
@@ -177,20 +186,8 @@ static void the_latest_release_is_upgraded_and_keeps_its_features(void **state)
     upgrade_and_use_the_new_features(fleet, "change");
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, fleet_setup, fleet_teardown)
-
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {
-        TEST(hunts_change_during_and_after_an_upgrade_from_the_latest_release),
-    };
-    const struct CMUnitTest long_tests[] = {
-        TEST(the_first_release_is_upgraded_and_gets_the_new_features),
-        TEST(level_5_is_upgraded_while_two_nodes_are_stuck),
-        TEST(level_5_is_upgraded_and_gets_the_new_features),
-        TEST(the_latest_release_is_upgraded_and_keeps_its_features),
-    };
-    if (argc > 1 && strcmp(argv[1], "--long") == 0)
-        return cmocka_run_group_tests(long_tests, NULL, NULL);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    long_run = argc > 1 && strcmp(argv[1], "--long") == 0;
+    return test_run();
 }

@@ -1,5 +1,5 @@
 /* tests/lib/fake_node.h -- A fake node that can be slow, busy or lossy, and tools that run against
- * it. Include cmocka first. */
+ * it. */
 #ifndef CAIRN_TESTS_LIB_FAKE_NODE_H
 #define CAIRN_TESTS_LIB_FAKE_NODE_H
 
@@ -63,8 +63,7 @@ struct fake {
 struct fake *fake_new(struct event_base *base);
 void fake_free(struct fake *fake);
 
-/* A cmocka test whose state is a fake with an event base of its own. */
-#define FAKE_TEST(name) cmocka_unit_test_setup_teardown(name, fake_set_up, fake_tear_down)
+/* A fixture whose state is a fake with an event base of its own. */
 int fake_set_up(void **state);
 int fake_tear_down(void **state);
 

@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/lib/test.h"
+
 #define PAGE_NAME_BYTES   128
 #define PAGE_FAMILIES_MAX 160
 

@@ -1,5 +1,5 @@
 /* tests/sim/lib/asking.h -- Helpers for scatter queries on the rig. They keep the latest reply with
- * copies of its lists, which are otherwise freed with the turn. Include cmocka first. */
+ * copies of its lists, which are otherwise freed with the turn. */
 #ifndef CAIRN_TESTS_SIM_LIB_ASKING_H
 #define CAIRN_TESTS_SIM_LIB_ASKING_H
 

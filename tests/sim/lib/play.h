@@ -1,5 +1,5 @@
 /* tests/sim/lib/play.h -- Test fixture: a small hunt on the rig, with helpers to send claims and to
- * check winners and scores. Include cmocka first. */
+ * check winners and scores. */
 #ifndef CAIRN_TESTS_SIM_LIB_PLAY_H
 #define CAIRN_TESTS_SIM_LIB_PLAY_H
 
@@ -11,6 +11,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
 #define PLAY_HUNT       0 /* the first hunt that is defined */

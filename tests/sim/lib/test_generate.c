@@ -1,10 +1,4 @@
 /* Tests that generate.h is deterministic across compilers. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
 #include <stdlib.h>
 
 #include "cluster/base/bytes.h"
@@ -12,6 +6,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/values/action.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/generate.h"
 
 #define SEEDS   50
@@ -62,19 +57,10 @@ static uint64_t fold_play(uint64_t digest, uint64_t seed)
 
 /* A seed that fails must fail on every machine, so every compiler must produce this digest. It
  * changes only with the generator, which also changes the meaning of every regression seed. */
-static void a_seed_means_the_same_to_every_compiler(void **state)
+TEST(a_seed_means_the_same_to_every_compiler)
 {
-    (void)state;
     uint64_t digest = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++)
         digest = fold_play(digest, seed);
     assert_int_equal(digest, UINT64_C(0xd9293633e128345a));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_seed_means_the_same_to_every_compiler),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

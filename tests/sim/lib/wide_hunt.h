@@ -1,4 +1,4 @@
-/* tests/sim/lib/wide_hunt.h -- Test fixture: a hunt of about 600 kB. Include cmocka first. */
+/* tests/sim/lib/wide_hunt.h -- Test fixture: a hunt of about 600 kB. */
 #ifndef CAIRN_TESTS_SIM_LIB_WIDE_HUNT_H
 #define CAIRN_TESTS_SIM_LIB_WIDE_HUNT_H
 
@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster/hunt/definition.h"
+#include "tests/lib/test.h"
 
 /* `number` selects the hunt's id, and `version` its hints. */
 static inline struct definition *wide_hunt(uint32_t number, uint32_t version)

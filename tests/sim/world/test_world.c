@@ -3,12 +3,11 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
-#include <setjmp.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "cluster/system/system_state.h"
 #include "cluster/values/record.h"
+#include "tests/lib/test.h"
 #include "tests/sim/world/world.h"
 
 #define SEEDS 6
@@ -27,9 +26,8 @@ static struct world_report run(uint64_t seed, uint32_t nodes, enum world_mutatio
     return report;
 }
 
-static void a_world_without_mutations_passes(void **state)
+TEST(a_world_without_mutations_passes)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
             const struct world_report report = run(seed, nodes, WORLD_TRUE);
@@ -41,9 +39,8 @@ static void a_world_without_mutations_passes(void **state)
     }
 }
 
-static void misnumbered_actions_lock_no_player_out(void **state)
+TEST(misnumbered_actions_lock_no_player_out)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         const struct world_options options = {
             .seed = seed, .nodes = seed % 2 == 0 ? 1 : 3, .seconds = 10, .misnumbered = true};
@@ -57,9 +54,8 @@ static void misnumbered_actions_lock_no_player_out(void **state)
 
 /* Some of these clusters start at an older level, where such players are locked out until the level
  * rises. */
-static void a_player_who_reaches_the_last_seq_can_continue(void **state)
+TEST(a_player_who_reaches_the_last_seq_can_continue)
 {
-    (void)state;
     uint64_t seqs_wrapped = 0;
     /* In most worlds no player gets that far, and which worlds do changes with the core. */
     for (uint64_t seed = 1; seed <= SEEDS || seqs_wrapped <= 5 * SEEDS; seed++) {
@@ -76,9 +72,8 @@ static void a_player_who_reaches_the_last_seq_can_continue(void **state)
 
 /* In these worlds a range learns of a hunt's first version before it has closed the epochs of an
  * outage, and is sent a guarded seq in between. */
-static void a_guarded_seq_does_not_get_not_open_from_an_open_hunt(void **state)
+TEST(a_guarded_seq_does_not_get_not_open_from_an_open_hunt)
 {
-    (void)state;
     static const uint64_t seeds[] = {11, 36, 43, 45};
     for (size_t i = 0; i < sizeof seeds / sizeof seeds[0]; i++) {
         const struct world_options options = {
@@ -91,9 +86,8 @@ static void a_guarded_seq_does_not_get_not_open_from_an_open_hunt(void **state)
 }
 
 /* An organiser issues occasional corrections while faults are injected. */
-static void corrections_apply_once_and_are_durable(void **state)
+TEST(corrections_apply_once_and_are_durable)
 {
-    (void)state;
     uint64_t corrected = 0, returned = 0, events = 0, frozen = 0, forgotten = 0;
     /* Some of these events are rare. */
     for (uint64_t seed = 1; seed <= (returned > 0 && frozen > 0 && forgotten > 0 ? 4 : 40) * SEEDS;
@@ -117,9 +111,8 @@ static void corrections_apply_once_and_are_durable(void **state)
     assert_in_range(forgotten, 1, UINT64_MAX);
 }
 
-static void requests_in_doubt_take_effect_once(void **state)
+TEST(requests_in_doubt_take_effect_once)
 {
-    (void)state;
     uint64_t done = 0, refused = 0, in_doubt = 0;
     for (uint64_t seed = 1; done < 100 || refused < 20 || in_doubt < 5; seed++) {
         assert_true(seed <= 40);
@@ -133,9 +126,8 @@ static void requests_in_doubt_take_effect_once(void **state)
 }
 
 /* Some of these clusters start at an older level, which does not support codes. */
-static void codes_are_judged_alike_everywhere(void **state)
+TEST(codes_are_judged_alike_everywhere)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 4; seed++) {
         const struct world_options options = {
             .seed = seed, .nodes = seed % 2 == 0 ? 1 : 3, .seconds = 6, .codes = true};
@@ -148,9 +140,8 @@ static void codes_are_judged_alike_everywhere(void **state)
 }
 
 /* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
-static void worlds_age_their_clusters(void **state)
+TEST(worlds_age_their_clusters)
 {
-    (void)state;
     struct world_report sum = {0};
     for (uint64_t seed = 1;
          sum.recreated == 0 || sum.retired == 0 || sum.full_restarts == 0 || sum.outages == 0 ||
@@ -182,9 +173,8 @@ static void worlds_age_their_clusters(void **state)
 }
 
 /* The placement may not allow an outage of the wanted kind, and the world then holds another. */
-static void the_availability_table_holds_in_every_kind_of_outage(void **state)
+TEST(the_availability_table_holds_in_every_kind_of_outage)
 {
-    (void)state;
     for (enum world_outage kind = OUTAGE_R; kind < OUTAGE_KINDS; kind++) {
         struct world_report report = {0};
         for (uint64_t seed = 1; report.lasting[kind] == 0; seed++) {
@@ -200,9 +190,8 @@ static void the_availability_table_holds_in_every_kind_of_outage(void **state)
     }
 }
 
-static void a_seed_is_reproducible(void **state)
+TEST(a_seed_is_reproducible)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 3; seed++) {
         const struct world_report once = run(seed, 3, WORLD_TRUE);
         const struct world_report again = run(seed, 3, WORLD_TRUE);
@@ -214,9 +203,8 @@ static void a_seed_is_reproducible(void **state)
     }
 }
 
-static void different_seeds_are_different_worlds(void **state)
+TEST(different_seeds_are_different_worlds)
 {
-    (void)state;
     uint64_t digests[SEEDS];
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         digests[seed] = run(seed + 1, 1, WORLD_TRUE).digest;
@@ -263,137 +251,89 @@ static void assert_refused(enum world_mutation mutation)
     assert_true(injected > 0);
 }
 
-static void a_lost_acknowledged_claim_is_noticed(void **state)
+TEST(a_lost_acknowledged_claim_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_DROP_ACKNOWLEDGED);
     assert_noticed(3, WORLD_DROP_ACKNOWLEDGED);
 }
 
-static void a_claim_that_counts_twice_is_noticed(void **state)
+TEST(a_claim_that_counts_twice_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_DOUBLE_CLAIM);
 }
 
-static void a_receipt_with_another_ones_index_is_noticed(void **state)
+TEST(a_receipt_with_another_ones_index_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_SWAP_INDICES);
 }
 
-static void a_request_that_contradicts_its_answer_is_noticed(void **state)
+TEST(a_request_that_contradicts_its_answer_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_REPEAT_NAME);
     assert_noticed(1, WORLD_REFUSE_JUDGED);
 }
 
-static void a_wrong_score_is_noticed(void **state)
+TEST(a_wrong_score_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_ALTER_SCORE);
 }
 
-static void one_winner_too_many_is_noticed(void **state)
+TEST(one_winner_too_many_is_noticed)
 {
-    (void)state;
     /* Not every seed's players win something. */
     assert_true(count_noticed(1, WORLD_AWARD_TOO_MANY) > 0);
     assert_true(count_noticed(3, WORLD_AWARD_TOO_MANY) > 0);
 }
 
-static void a_clock_that_goes_back_or_runs_ahead_is_noticed(void **state)
+TEST(a_clock_that_goes_back_or_runs_ahead_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_TURN_BACK);
     /* Only worlds in which every node votes from the start are checked for this. */
     assert_true(count_noticed(3, WORLD_RUN_AHEAD) > 0);
 }
 
-static void a_diverged_replica_is_noticed(void **state)
+TEST(a_diverged_replica_is_noticed)
 {
-    (void)state;
     assert_noticed(3, WORLD_ALTER_STATE);
 }
 
-static void a_board_that_differs_is_noticed(void **state)
+TEST(a_board_that_differs_is_noticed)
 {
-    (void)state;
     assert_noticed(3, WORLD_ALTER_BOARD);
     assert_noticed(1, WORLD_ALTER_PLACE);
     assert_noticed(1, WORLD_ALTER_RANK);
 }
 
-static void a_disk_that_forgets_is_noticed(void **state)
+TEST(a_disk_that_forgets_is_noticed)
 {
-    (void)state;
     assert_noticed(1, WORLD_FORGET_SYNC);
 }
 
-static void a_damaged_snapshot_is_noticed(void **state)
+TEST(a_damaged_snapshot_is_noticed)
 {
-    (void)state;
     assert_refused(WORLD_DROP_CHUNK);
     assert_refused(WORLD_ALTER_CHUNK);
 }
 
-static void a_log_that_does_not_reach_its_snapshot_is_noticed(void **state)
+TEST(a_log_that_does_not_reach_its_snapshot_is_noticed)
 {
-    (void)state;
     assert_refused(WORLD_COMPACT_TOO_FAR);
 }
 
-static void a_snapshot_that_differs_is_noticed(void **state)
+TEST(a_snapshot_that_differs_is_noticed)
 {
-    (void)state;
     assert_noticed(3, WORLD_ALTER_SNAPSHOT);
 }
 
-static void an_undelivered_event_is_noticed(void **state)
+TEST(an_undelivered_event_is_noticed)
 {
-    (void)state;
     assert_noticed(3, WORLD_FORGET_EVENT);
     assert_noticed(1, WORLD_ALTER_SUM);
     assert_noticed(1, WORLD_ALTER_PLAYER);
 }
 
-static void a_leak_through_a_freeze_is_noticed(void **state)
+TEST(a_leak_through_a_freeze_is_noticed)
 {
-    (void)state;
     assert_true(count_noticed(1, WORLD_ALTER_FROZEN) > 0);
     assert_true(count_noticed(1, WORLD_THAW) > 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_world_without_mutations_passes),
-        cmocka_unit_test(misnumbered_actions_lock_no_player_out),
-        cmocka_unit_test(a_player_who_reaches_the_last_seq_can_continue),
-        cmocka_unit_test(a_guarded_seq_does_not_get_not_open_from_an_open_hunt),
-        cmocka_unit_test(corrections_apply_once_and_are_durable),
-        cmocka_unit_test(requests_in_doubt_take_effect_once),
-        cmocka_unit_test(codes_are_judged_alike_everywhere),
-        cmocka_unit_test(worlds_age_their_clusters),
-        cmocka_unit_test(the_availability_table_holds_in_every_kind_of_outage),
-        cmocka_unit_test(a_seed_is_reproducible),
-        cmocka_unit_test(different_seeds_are_different_worlds),
-        cmocka_unit_test(a_lost_acknowledged_claim_is_noticed),
-        cmocka_unit_test(a_claim_that_counts_twice_is_noticed),
-        cmocka_unit_test(a_receipt_with_another_ones_index_is_noticed),
-        cmocka_unit_test(a_request_that_contradicts_its_answer_is_noticed),
-        cmocka_unit_test(a_wrong_score_is_noticed),
-        cmocka_unit_test(one_winner_too_many_is_noticed),
-        cmocka_unit_test(a_clock_that_goes_back_or_runs_ahead_is_noticed),
-        cmocka_unit_test(a_diverged_replica_is_noticed),
-        cmocka_unit_test(a_board_that_differs_is_noticed),
-        cmocka_unit_test(a_disk_that_forgets_is_noticed),
-        cmocka_unit_test(a_damaged_snapshot_is_noticed),
-        cmocka_unit_test(a_log_that_does_not_reach_its_snapshot_is_noticed),
-        cmocka_unit_test(a_snapshot_that_differs_is_noticed),
-        cmocka_unit_test(an_undelivered_event_is_noticed),
-        cmocka_unit_test(a_leak_through_a_freeze_is_noticed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/unit/chaos/test_baseline.c -- Tests of cairn-rival's Redis and etcd drivers. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "chaos/bench/baseline_protocol.h"
+#include "tests/lib/test.h"
 
 static const struct baseline_claim claim = {
     .player = {{0x4b, 0xe0, 0x64, 0x3f, 0x1d, 0x98, 0x57, 0x3b, 0x97, 0xcd, 0xca, 0x98, 0xa6, 0x53,
@@ -43,9 +38,8 @@ static struct baseline_reply hear(struct talk *talk, const void *data, size_t by
 
 #define JUDGED(outcome) "*8\r\n" outcome "$2\r\nt3\r\n:13\r\n:13\r\n$1\r\n9\r\n:0\r\n:1\r\n:0\r\n"
 
-static void a_claim_and_the_wait_for_its_copy_leave_together(void **state)
+TEST(a_claim_and_the_wait_for_its_copy_leave_together)
 {
-    (void)state;
     struct talk talk;
     begin(&talk, &baseline_redis, 1);
     assert_true(baseline_redis.ask(&talk.driver, &claim, &talk.out));
@@ -59,9 +53,8 @@ static void a_claim_and_the_wait_for_its_copy_leave_together(void **state)
                         "*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$1\r\n0\r\n");
 }
 
-static void an_answer_of_redis_counts_when_it_and_its_copy_are_there(void **state)
+TEST(an_answer_of_redis_counts_when_it_and_its_copy_are_there)
 {
-    (void)state;
     static const char answer[] = JUDGED("$5\r\nfound\r\n") ":1\r\n";
     struct talk talk;
     begin(&talk, &baseline_redis, 1);
@@ -74,9 +67,8 @@ static void an_answer_of_redis_counts_when_it_and_its_copy_are_there(void **stat
     assert_int_equal(heard.outcome, OUTCOME_FOUND);
 }
 
-static void other_redis_replies_are_faults(void **state)
+TEST(other_redis_replies_are_faults)
 {
-    (void)state;
     static const char *const answers[] = {"-MOVED 5 127.0.0.1:1\r\n",
                                           JUDGED("$5\r\nfound\r\n") ":0\r\n",
                                           JUDGED("$4\r\nsold\r\n") ":1\r\n",
@@ -95,9 +87,8 @@ static void other_redis_replies_are_faults(void **state)
 }
 
 /* The check value of CRC-16/XMODEM is 0x31c3. */
-static void slots_are_those_of_the_specification(void **state)
+TEST(slots_are_those_of_the_specification)
 {
-    (void)state;
     assert_int_equal(baseline_redis_slot("123456789"), 0x31c3);
 }
 
@@ -122,9 +113,8 @@ static enum outcome outcome_of(const uint8_t *answer, size_t bytes)
 }
 
 /* TxnResponse: 2 is `succeeded`, 3 has a response, whose 2 is a put and 4 another TxnResponse. */
-static void outcomes_follow_from_which_branch_etcd_took(void **state)
+TEST(outcomes_follow_from_which_branch_etcd_took)
 {
-    (void)state;
     static const uint8_t nothing[] = {0, 0, 11, 0, 0,    0, 0,    0, 1,    0,
                                       0, 0, 0,  6, 0x10, 1, 0x1a, 2, 0x12, 0};
     static const uint8_t found[] = {0, 0, 13, 0,    0, 0,    0, 0,    1, 0,    0,
@@ -136,9 +126,8 @@ static void outcomes_follow_from_which_branch_etcd_took(void **state)
     assert_int_equal(outcome_of(already, sizeof already), OUTCOME_ALREADY);
 }
 
-static void etcd_gets_an_answer_to_its_settings_and_pings(void **state)
+TEST(etcd_gets_an_answer_to_its_settings_and_pings)
 {
-    (void)state;
     static const uint8_t settings[] = HEAD(0, 4, 0, 0);
     static const uint8_t ping[] = {0, 0, 8, 6, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8};
     struct talk talk;
@@ -150,9 +139,8 @@ static void etcd_gets_an_answer_to_its_settings_and_pings(void **state)
     assert_memory_equal(talk.data + sizeof settings + 9, ping + 9, 8);
 }
 
-static void an_ended_call_is_reported_with_its_claim(void **state)
+TEST(an_ended_call_is_reported_with_its_claim)
 {
-    (void)state;
     static const uint8_t end[] = HEAD(0, 1, 5, 3);
     struct talk talk;
     begin(&talk, &baseline_etcd, 0);
@@ -161,9 +149,8 @@ static void an_ended_call_is_reported_with_its_claim(void **state)
     assert_int_equal(heard.number, 2);
 }
 
-static void etcd_flow_control_is_respected(void **state)
+TEST(etcd_flow_control_is_respected)
 {
-    (void)state;
     static const uint8_t more[] = {0, 0, 4, 8, 0, 0, 0, 0, 0, 0, 1, 0, 0};
     struct talk talk;
     size_t bytes = 0;
@@ -173,19 +160,4 @@ static void etcd_flow_control_is_respected(void **state)
     assert_in_range(bytes, 60000, 80000);
     assert_int_equal(hear(&talk, more, sizeof more).news, BASELINE_NOTHING);
     assert_true(baseline_etcd.ask(&talk.driver, &claim, &talk.out));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_and_the_wait_for_its_copy_leave_together),
-        cmocka_unit_test(an_answer_of_redis_counts_when_it_and_its_copy_are_there),
-        cmocka_unit_test(other_redis_replies_are_faults),
-        cmocka_unit_test(slots_are_those_of_the_specification),
-        cmocka_unit_test(outcomes_follow_from_which_branch_etcd_took),
-        cmocka_unit_test(etcd_gets_an_answer_to_its_settings_and_pings),
-        cmocka_unit_test(an_ended_call_is_reported_with_its_claim),
-        cmocka_unit_test(etcd_flow_control_is_respected),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/unit/chaos/test_bench.c -- Tests that cairn-bench generates the workload that it documents.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "chaos/bench/bench_hunt.h"
 #include "chaos/bench/bench_players.h"
 #include "chaos/bench/bench_ranges.h"
 #include "node/base/allocations.h"
+#include "tests/lib/test.h"
 
 static int64_t square(const struct treasure *treasure, struct bench_place place)
 {
@@ -17,9 +12,8 @@ static int64_t square(const struct treasure *treasure, struct bench_place place)
     return x * x + y * y;
 }
 
-static void clicks_hit_the_treasure_that_is_meant_or_nothing(void **state)
+TEST(clicks_hit_the_treasure_that_is_meant_or_nothing)
 {
-    (void)state;
     static const uint16_t counts[] = {1, 64, 1024};
     for (uint32_t n = 0; n < 3; n++) {
         static struct bench_hunt hunt;
@@ -41,9 +35,8 @@ static void clicks_hit_the_treasure_that_is_meant_or_nothing(void **state)
     }
 }
 
-static void finds_are_recorded_and_seqs_increase(void **state)
+TEST(finds_are_recorded_and_seqs_increase)
 {
-    (void)state;
     static struct bench_hunt hunt;
     struct bench_players players;
     assert_int_equal(bench_hunt_init(&hunt, 64), STATUS_OK);
@@ -61,9 +54,8 @@ static void finds_are_recorded_and_seqs_increase(void **state)
 }
 
 /* A count of zero allocations is meaningful only if the counter works. */
-static void allocations_of_a_turn_are_seen(void **state)
+TEST(allocations_of_a_turn_are_seen)
 {
-    (void)state;
     static struct bench_hunt hunt;
     static struct bench_ranges ranges;
     struct bench_players players;
@@ -84,9 +76,8 @@ static void allocations_of_a_turn_are_seen(void **state)
     bench_hunt_fini(&hunt);
 }
 
-static void a_closed_epoch_is_merged_and_settled(void **state)
+TEST(a_closed_epoch_is_merged_and_settled)
 {
-    (void)state;
     enum { PLAYERS = 3000 };
     static struct bench_hunt hunt;
     static struct bench_ranges ranges;
@@ -123,15 +114,4 @@ static void a_closed_epoch_is_merged_and_settled(void **state)
     bench_ranges_fini(&ranges);
     bench_players_fini(&players);
     bench_hunt_fini(&hunt);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(clicks_hit_the_treasure_that_is_meant_or_nothing),
-        cmocka_unit_test(finds_are_recorded_and_seqs_increase),
-        cmocka_unit_test(allocations_of_a_turn_are_seen),
-        cmocka_unit_test(a_closed_epoch_is_merged_and_settled),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

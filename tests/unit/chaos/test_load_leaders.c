@@ -1,12 +1,7 @@
 /* tests/unit/chaos/test_load_leaders.c -- Tests of the load generator's leader map, including
  * elections reported by any node. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "chaos/load/load_leaders.h"
+#include "tests/lib/test.h"
 
 #define ANSWERS(leaders, target, page) learn(leaders, target, page, STATUS_OK)
 
@@ -26,9 +21,8 @@ static bool learn(struct load_leaders *leaders, uint32_t target, const char *pag
     return changed;
 }
 
-static void a_target_is_known_by_the_name_it_gives(void **state)
+TEST(a_target_is_known_by_the_name_it_gives)
 {
-    (void)state;
     struct load_leaders leaders = {0};
 
     ANSWERS(&leaders, 0,
@@ -45,9 +39,8 @@ static void a_target_is_known_by_the_name_it_gives(void **state)
     load_leaders_fini(&leaders);
 }
 
-static void the_higher_term_wins(void **state)
+TEST(the_higher_term_wins)
 {
-    (void)state;
     struct load_leaders leaders = {0};
     ANSWERS(&leaders, 0, "{'node':'n1','ranges':[{'range':0,'leader':'n1','term':4}]}");
     ANSWERS(&leaders, 1, "{'node':'n2','ranges':[{'range':0}]}");
@@ -64,9 +57,8 @@ static void the_higher_term_wins(void **state)
     load_leaders_fini(&leaders);
 }
 
-static void an_invalid_response_changes_nothing(void **state)
+TEST(an_invalid_response_changes_nothing)
 {
-    (void)state;
     static const char *const pages[] = {
         "{}",
         "{'node':'n2','ranges':[]}",
@@ -82,14 +74,4 @@ static void an_invalid_response_changes_nothing(void **state)
         assert_false(learn(&leaders, 1, pages[i], STATUS_INVALID));
     assert_int_equal(load_leaders_target(&leaders, 0), 0);
     load_leaders_fini(&leaders);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_target_is_known_by_the_name_it_gives),
-        cmocka_unit_test(the_higher_term_wins),
-        cmocka_unit_test(an_invalid_response_changes_nothing),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/chaos/test_load_players.c -- Tests that simulated players claim in the documented mix,
  * at matching positions. A small model stands in for the cluster. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +10,7 @@
 #include "chaos/load/load_players.h"
 #include "chaos/load/load_spelling.h"
 #include "cluster/base/hash.h"
+#include "tests/lib/test.h"
 
 /* gate is open to all, yard requires it, attic needs reactions (which nobody sends here), and night
  * is open for one second in 1970. */
@@ -121,9 +116,8 @@ static void play(struct world *world, uint32_t claims, bool *held, struct tally 
     }
 }
 
-static void the_mix_is_sixty_thirty_ten(void **state)
+TEST(the_mix_is_sixty_thirty_ten)
 {
-    (void)state;
     struct world *world = begin_world(10000, 1);
     bool *held = calloc(20000, sizeof *held);
     struct tally warm, tally;
@@ -138,9 +132,8 @@ static void the_mix_is_sixty_thirty_ten(void **state)
     free_world(world);
 }
 
-static void claims_return_already_once_all_is_found(void **state)
+TEST(claims_return_already_once_all_is_found)
 {
-    (void)state;
     struct world *world = begin_world(3, 1);
     bool held[6] = {false};
     struct tally tally;
@@ -155,9 +148,8 @@ static void claims_return_already_once_all_is_found(void **state)
     free_world(world);
 }
 
-static void a_treasure_is_sought_in_its_window(void **state)
+TEST(a_treasure_is_sought_in_its_window)
 {
-    (void)state;
     struct world *world = begin_world(1000, 1);
     uint32_t aimed = 0;
     for (uint32_t i = 0; i < 1000; i++) {
@@ -169,9 +161,8 @@ static void a_treasure_is_sought_in_its_window(void **state)
     free_world(world);
 }
 
-static void sold_out_treasures_are_not_claimed(void **state)
+TEST(sold_out_treasures_are_not_claimed)
 {
-    (void)state;
     struct world *world = begin_world(1000, 1);
     const struct load_claim claim = {.player = 0, .treasure = GATE};
     load_players_learn(&world->players, &claim, OUTCOME_SOLD_OUT, GATE);
@@ -184,9 +175,8 @@ static void sold_out_treasures_are_not_claimed(void **state)
     free_world(world);
 }
 
-static void seqs_go_up_by_one(void **state)
+TEST(seqs_go_up_by_one)
 {
-    (void)state;
     struct world *world = begin_world(1, 1);
     for (uint32_t i = 1; i <= 100; i++) {
         struct load_claim claim;
@@ -197,9 +187,8 @@ static void seqs_go_up_by_one(void **state)
     free_world(world);
 }
 
-static void a_player_has_one_request_at_a_time(void **state)
+TEST(a_player_has_one_request_at_a_time)
 {
-    (void)state;
     struct world *world = begin_world(3, 1);
     struct load_claim claims[4];
     bool seen[3] = {false};
@@ -216,9 +205,8 @@ static void a_player_has_one_request_at_a_time(void **state)
     free_world(world);
 }
 
-static void a_batch_has_sixteen_claims_of_a_player_at_most(void **state)
+TEST(a_batch_has_sixteen_claims_of_a_player_at_most)
 {
-    (void)state;
     struct world *world = begin_world(2, 1);
     struct load_claim claims[33];
     uint32_t counts[2] = {0};
@@ -235,9 +223,8 @@ static void a_batch_has_sixteen_claims_of_a_player_at_most(void **state)
     free_world(world);
 }
 
-static void the_same_seed_gives_the_same_players(void **state)
+TEST(the_same_seed_gives_the_same_players)
 {
-    (void)state;
     struct world *first = begin_world(50, 9);
     struct world *second = begin_world(50, 9);
     struct world *other = begin_world(50, 10);
@@ -252,9 +239,8 @@ static void the_same_seed_gives_the_same_players(void **state)
 }
 
 /* Otherwise a request would carry players of one leader to another. */
-static void a_request_has_players_of_its_range_only(void **state)
+TEST(a_request_has_players_of_its_range_only)
 {
-    (void)state;
     struct world *world = new_world(100, 3);
     struct load_claim claims[100];
     uint32_t taken = 0;
@@ -277,9 +263,8 @@ static void a_request_has_players_of_its_range_only(void **state)
     free_world(world);
 }
 
-static void players_react_to_others(void **state)
+TEST(players_react_to_others)
 {
-    (void)state;
     struct world *world = begin_world(3, 4);
     struct load_claim claims[6];
     assert_false(load_players_react(&world->players, 0, claims, 49, 0));
@@ -298,18 +283,16 @@ static void players_react_to_others(void **state)
     free_world(world);
 }
 
-static void a_single_player_cannot_react(void **state)
+TEST(a_single_player_cannot_react)
 {
-    (void)state;
     struct world *world = begin_world(1, 4);
     struct load_claim claim;
     assert_false(load_players_react(&world->players, 0, &claim, 1, 0));
     free_world(world);
 }
 
-static void a_player_resumes_from_their_state(void **state)
+TEST(a_player_resumes_from_their_state)
 {
-    (void)state;
     struct world *world = new_world(1, 1);
     struct load_claim claim;
     json_t *page = parse("{'last_seq':'41','found':['gate','gone'],'pending':['yard'],'won':[]}");
@@ -323,9 +306,8 @@ static void a_player_resumes_from_their_state(void **state)
     free_world(world);
 }
 
-static void an_invalid_player_state_is_rejected(void **state)
+TEST(an_invalid_player_state_is_rejected)
 {
-    (void)state;
     static const char *const pages[] = {
         "{}",
         "{'last_seq':7,'found':[],'pending':[],'won':[]}",
@@ -343,9 +325,8 @@ static void an_invalid_player_state_is_rejected(void **state)
     free_world(world);
 }
 
-static void an_invalid_hunt_is_rejected(void **state)
+TEST(an_invalid_hunt_is_rejected)
 {
-    (void)state;
     static const char *const pages[] = {
         "{}",
         "{'treasures':[]}",
@@ -363,9 +344,8 @@ static void an_invalid_hunt_is_rejected(void **state)
     free(hunt);
 }
 
-static void shown_places_are_learned_from_a_players_page(void **state)
+TEST(shown_places_are_learned_from_a_players_page)
 {
-    (void)state;
     struct load_hunt *hunt = calloc(1, sizeof *hunt);
     assert_non_null(hunt);
     json_t *page = parse("{'open':[{'id':'hidden','points':5},"
@@ -423,9 +403,8 @@ static void assert_walk(const char *route, const char *initials)
     load_hunt_fini(&hunt);
 }
 
-static void a_player_follows_their_route(void **state)
+TEST(a_player_follows_their_route)
 {
-    (void)state;
     assert_walk("'order':'rotate'", "pegzf");
     assert_walk("'order':'shuffle'", "pezgf");
     assert_walk("'order':'shuffle','ahead':2", "pegzf"); /* each pair in the order of the file */
@@ -434,9 +413,8 @@ static void a_player_follows_their_route(void **state)
                 "zpegf");
 }
 
-static void invalid_answers_and_starts_are_rejected(void **state)
+TEST(invalid_answers_and_starts_are_rejected)
 {
-    (void)state;
     static struct load_hunt hunt;
     const char *const route = "'order':'rotate'";
     assert_int_equal(load_routed(&hunt, route, "['1','2','3','4','5','6','7','8','9']"),
@@ -446,9 +424,8 @@ static void invalid_answers_and_starts_are_rejected(void **state)
                      STATUS_INVALID);
 }
 
-static void an_answer_is_respelled_only_within_the_limit(void **state)
+TEST(an_answer_is_respelled_only_within_the_limit)
 {
-    (void)state;
     char longest[ANSWER_BYTES_MAX + 1] = "", typed[ANSWER_BYTES_MAX + 1];
     memset(longest, '7', ANSWER_BYTES_MAX);
     static const char *const spellings[] = {"zoo é", "ZOO é", "ｚｏｏ é", " « zoo é » !"};
@@ -458,29 +435,4 @@ static void an_answer_is_respelled_only_within_the_limit(void **state)
         load_spelling(typed, longest, variant);
         assert_string_equal(typed, longest);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_mix_is_sixty_thirty_ten),
-        cmocka_unit_test(claims_return_already_once_all_is_found),
-        cmocka_unit_test(a_treasure_is_sought_in_its_window),
-        cmocka_unit_test(sold_out_treasures_are_not_claimed),
-        cmocka_unit_test(seqs_go_up_by_one),
-        cmocka_unit_test(a_player_has_one_request_at_a_time),
-        cmocka_unit_test(a_batch_has_sixteen_claims_of_a_player_at_most),
-        cmocka_unit_test(the_same_seed_gives_the_same_players),
-        cmocka_unit_test(a_request_has_players_of_its_range_only),
-        cmocka_unit_test(players_react_to_others),
-        cmocka_unit_test(a_single_player_cannot_react),
-        cmocka_unit_test(a_player_resumes_from_their_state),
-        cmocka_unit_test(an_invalid_player_state_is_rejected),
-        cmocka_unit_test(an_invalid_hunt_is_rejected),
-        cmocka_unit_test(shown_places_are_learned_from_a_players_page),
-        cmocka_unit_test(a_player_follows_their_route),
-        cmocka_unit_test(invalid_answers_and_starts_are_rejected),
-        cmocka_unit_test(an_answer_is_respelled_only_within_the_limit),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/chaos/test_load_wire.c -- Tests of the load generator's two parsers for JSON
  * responses. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "chaos/load/load_wire.h"
 #include "node/base/json_scan.h"
+#include "tests/lib/test.h"
 
 #define PLAYER "'player':'4be0643f-1d98-573b-97cd-ca98a65347dd'"
 #define FOUND  "{" PLAYER ",'seq':'12','outcome':'found','treasure':'gate','points':10}"
@@ -29,6 +24,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 /* Parses a response of `count` copies of `result`, which is JSON with ' for ". */
 static size_t parse(struct load_wire *wire, const char *result, size_t count)
 {
@@ -46,7 +43,7 @@ static size_t parse(struct load_wire *wire, const char *result, size_t count)
     return parsed;
 }
 
-static void ordinary_results_are_decoded_without_jansson(void **state)
+TEST(ordinary_results_are_decoded_without_jansson)
 {
     assert_int_equal(parse(*state, FOUND ",{'outcome':'nothing','seq':'7'," PLAYER "}", 2), 4);
 
@@ -61,7 +58,7 @@ static void ordinary_results_are_decoded_without_jansson(void **state)
     assert_null(nothing->treasure_id);
 }
 
-static void unusual_results_are_left_to_jansson(void **state)
+TEST(unusual_results_are_left_to_jansson)
 {
     static const char *const results[] = {
         "{" PLAYER ",'seq':'4294967308','outcome':'found'}",
@@ -80,13 +77,13 @@ static void unusual_results_are_left_to_jansson(void **state)
     assert_int_equal(parse(*state, "{", 1), 0);
 }
 
-static void a_response_above_the_fast_parsers_limit_is_left_to_jansson(void **state)
+TEST(a_response_above_the_fast_parsers_limit_is_left_to_jansson)
 {
     assert_int_equal(parse(*state, FOUND, JSON_SCAN_VALUES_MAX / 4), JSON_SCAN_VALUES_MAX / 4);
     assert_non_null(load_wire_result(*state, 0).json);
 }
 
-static void a_recorded_result_keeps_all_its_members(void **state)
+TEST(a_recorded_result_keeps_all_its_members)
 {
     struct load_wire *wire = *state;
     wire->keeps_json = true;
@@ -94,17 +91,4 @@ static void a_recorded_result_keeps_all_its_members(void **state)
     assert_int_equal(parse(wire, FOUND, 1), 1);
 
     assert_int_equal(json_object_size(load_wire_result(wire, 0).json), 5);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(ordinary_results_are_decoded_without_jansson),
-        TEST(unusual_results_are_left_to_jansson),
-        TEST(a_response_above_the_fast_parsers_limit_is_left_to_jansson),
-        TEST(a_recorded_result_keeps_all_its_members),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

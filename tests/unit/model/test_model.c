@@ -1,14 +1,10 @@
 /* tests/unit/model/test_model.c -- Example-based tests of the reference model against the public
  * contract. The model is the oracle for the other tests. Rule numbers are those of
  * docs/hunts.md. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/lib/test.h"
 #include "tests/sim/lib/generate.h"
 #include "tests/sim/model/model.h"
 
@@ -93,9 +89,11 @@ static int teardown(void **state)
     return 0;
 }
 
+TEST_FIXTURE(setup, teardown);
+
 /* Rules 1 and 7: a basic hunt. */
 
-static void a_click_finds_up_to_the_radius_and_no_further(void **state)
+TEST(a_click_finds_up_to_the_radius_and_no_further)
 {
     struct game *game = *state;
     put(game, "anchor", 100, 0);
@@ -118,7 +116,7 @@ static void a_click_finds_up_to_the_radius_and_no_further(void **state)
     assert_int_equal(result.definition_version, 1);
 }
 
-static void distances_across_the_whole_plane_do_not_overflow(void **state)
+TEST(distances_across_the_whole_plane_do_not_overflow)
 {
     struct game *game = *state;
     put(game, "corner", -COORDINATE_MAX, -COORDINATE_MAX)->radius = RADIUS_MAX;
@@ -129,7 +127,7 @@ static void distances_across_the_whole_plane_do_not_overflow(void **state)
                      OUTCOME_FOUND);
 }
 
-static void a_second_claim_on_a_found_treasure_returns_already(void **state)
+TEST(a_second_claim_on_a_found_treasure_returns_already)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -144,7 +142,7 @@ static void a_second_claim_on_a_found_treasure_returns_already(void **state)
     assert_int_equal(again.score, 100);
 }
 
-static void a_retry_gets_the_receipt_and_the_current_score(void **state)
+TEST(a_retry_gets_the_receipt_and_the_current_score)
 {
     struct game *game = *state;
     put(game, "near", 0, 0);
@@ -164,7 +162,7 @@ static void a_retry_gets_the_receipt_and_the_current_score(void **state)
     assert_true(model_compare_result(&expected, &retry, why, sizeof why));
 }
 
-static void a_replay_of_a_miss_has_neither_log_index_nor_version(void **state)
+TEST(a_replay_of_a_miss_has_neither_log_index_nor_version)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -181,7 +179,7 @@ static void a_replay_of_a_miss_has_neither_log_index_nor_version(void **state)
     assert_int_equal(retry.definition_version, 0);
 }
 
-static void other_content_under_a_used_seq_is_a_conflict(void **state)
+TEST(other_content_under_a_used_seq_is_a_conflict)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -198,7 +196,7 @@ static void other_content_under_a_used_seq_is_a_conflict(void **state)
     assert_int_equal(outcome_of(game, 1, 1000, 99, 99), OUTCOME_NOTHING);
 }
 
-static void the_window_holds_the_sixteen_highest_seqs(void **state)
+TEST(the_window_holds_the_sixteen_highest_seqs)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -229,7 +227,7 @@ static void the_window_holds_the_sixteen_highest_seqs(void **state)
     assert_int_equal(model_receipt(game->model, HUNT, &BOB, 5, &receipt), MODEL_RECEIPT_NEVER);
 }
 
-static void without_a_version_nothing_is_remembered(void **state)
+TEST(without_a_version_nothing_is_remembered)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -245,7 +243,7 @@ static void without_a_version_nothing_is_remembered(void **state)
     assert_int_equal(outcome_of(game, 1, 20000, 0, 0), OUTCOME_FOUND);
 }
 
-static void a_full_range_takes_no_new_player(void **state)
+TEST(a_full_range_takes_no_new_player)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -267,7 +265,7 @@ static void a_full_range_takes_no_new_player(void **state)
 
 /* Rules 2 to 6. */
 
-static void a_hunt_opens_and_ends_to_the_microsecond(void **state)
+TEST(a_hunt_opens_and_ends_to_the_microsecond)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -292,7 +290,7 @@ static void a_hunt_opens_and_ends_to_the_microsecond(void **state)
     assert_true(again.replayed);
 }
 
-static void the_token_bucket_refills_evenly_and_rejections_are_free(void **state)
+TEST(the_token_bucket_refills_evenly_and_rejections_are_free)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -314,7 +312,7 @@ static void the_token_bucket_refills_evenly_and_rejections_are_free(void **state
     assert_int_equal(outcome_of(game, 10, 90000, 50, 0), OUTCOME_RATE_LIMITED);
 }
 
-static void client_time_is_bounded_by_the_tolerance_and_the_ttl(void **state)
+TEST(client_time_is_bounded_by_the_tolerance_and_the_ttl)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -345,7 +343,7 @@ static struct action reaction(uint32_t seq, struct player_id to, const char *emo
     return action;
 }
 
-static void a_reaction_is_not_final_until_its_epoch_is_settled(void **state)
+TEST(a_reaction_is_not_final_until_its_epoch_is_settled)
 {
     struct game *game = *state;
     struct treasure *locked = put(game, "locked", 0, 0);
@@ -373,7 +371,7 @@ static void a_reaction_is_not_final_until_its_epoch_is_settled(void **state)
     assert_true(judge(game, 0, 13000000, &given).final);
 }
 
-static void claims_above_the_speed_limit_are_too_fast(void **state)
+TEST(claims_above_the_speed_limit_are_too_fast)
 {
     struct game *game = *state;
     put(game, "start", 0, 0);
@@ -393,7 +391,7 @@ static void claims_above_the_speed_limit_are_too_fast(void **state)
 
 /* Rule 7. */
 
-static void a_locked_treasure_looks_like_a_miss(void **state)
+TEST(a_locked_treasure_looks_like_a_miss)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 100, 0);
@@ -410,7 +408,7 @@ static void a_locked_treasure_looks_like_a_miss(void **state)
     assert_int_equal(outcome_of(game, 3, 3, 100, 0), OUTCOME_FOUND);
 }
 
-static void a_treasure_window_is_half_open(void **state)
+TEST(a_treasure_window_is_half_open)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -430,7 +428,7 @@ static void a_treasure_window_is_half_open(void **state)
     assert_int_equal(judge(game, 2, 100000, &action).outcome, OUTCOME_FOUND);
 }
 
-static void availability_takes_priority_over_distance(void **state)
+TEST(availability_takes_priority_over_distance)
 {
     struct game *game = *state;
     put(game, "owned", 0, 0);
@@ -451,7 +449,7 @@ static void availability_takes_priority_over_distance(void **state)
     assert_int_equal(outcome_of(game, 5, 104, -10, 0), OUTCOME_ALREADY);
 }
 
-static void ties_go_to_the_nearest_treasure_then_to_file_order(void **state)
+TEST(ties_go_to_the_nearest_treasure_then_to_file_order)
 {
     struct game *game = *state;
     put(game, "left", -4, 0);
@@ -466,7 +464,7 @@ static void ties_go_to_the_nearest_treasure_then_to_file_order(void **state)
 
 /* Rule 8. */
 
-static void taps_expire_after_the_time_limit(void **state)
+TEST(taps_expire_after_the_time_limit)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -484,7 +482,7 @@ static void taps_expire_after_the_time_limit(void **state)
     assert_int_equal(outcome_of(game, 4, 7000, 0, 0), OUTCOME_FOUND);
 }
 
-static void a_finished_pattern_is_forgotten(void **state)
+TEST(a_finished_pattern_is_forgotten)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -501,7 +499,7 @@ static void a_finished_pattern_is_forgotten(void **state)
     assert_int_equal(outcome_of(game, 4, 11001, 0, 0), OUTCOME_PENDING);
 }
 
-static void a_fifth_pattern_evicts_the_least_recently_used(void **state)
+TEST(a_fifth_pattern_evicts_the_least_recently_used)
 {
     struct game *game = *state;
     for (int32_t i = 0; i < 5; i++) {
@@ -525,7 +523,7 @@ static void a_fifth_pattern_evicts_the_least_recently_used(void **state)
 
 /* The actions of one entry share a microsecond, so their order in the entry decides which tap is
  * the most recent. */
-static void clicks_of_one_microsecond_have_an_order(void **state)
+TEST(clicks_of_one_microsecond_have_an_order)
 {
     struct game *game = *state;
     for (int32_t i = 0; i < 6; i++) {
@@ -557,7 +555,7 @@ static uint32_t points_of(struct game *game, uint32_t range, uint64_t t_us)
     return result.points;
 }
 
-static void points_fall_by_whole_steps_to_the_floor(void **state)
+TEST(points_fall_by_whole_steps_to_the_floor)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -576,7 +574,7 @@ static void points_fall_by_whole_steps_to_the_floor(void **state)
     assert_int_equal(points_of(game, 0, (UINT64_C(1) << 52) - 1), 20);
 }
 
-static void decay_starts_with_the_window_else_with_the_first_activation(void **state)
+TEST(decay_starts_with_the_window_else_with_the_first_activation)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -597,7 +595,7 @@ static void decay_starts_with_the_window_else_with_the_first_activation(void **s
 
 /* Limited treasures. */
 
-static void a_limited_treasure_is_pending_until_settled(void **state)
+TEST(a_limited_treasure_is_pending_until_settled)
 {
     struct game *game = *state;
     put(game, "gem", 0, 0)->supply = 1;
@@ -634,7 +632,7 @@ static void a_limited_treasure_is_pending_until_settled(void **state)
     assert_int_equal(page.pending.count, 0);
 }
 
-static void a_lost_treasure_can_be_claimed_again(void **state)
+TEST(a_lost_treasure_can_be_claimed_again)
 {
     struct game *game = *state;
     put(game, "gem", 0, 0)->supply = 1;
@@ -656,7 +654,7 @@ static void a_lost_treasure_can_be_claimed_again(void **state)
 
 /* Geographic coordinates. */
 
-static void distances_on_the_earth_are_in_metres_across_the_date_line(void **state)
+TEST(distances_on_the_earth_are_in_metres_across_the_date_line)
 {
     struct game *game = *state;
     game->hunt.plane = PLANE_GEO;
@@ -675,7 +673,7 @@ static void distances_on_the_earth_are_in_metres_across_the_date_line(void **sta
     assert_false(game->either);
 }
 
-static void a_borderline_geo_distance_follows_the_engines_result(void **state)
+TEST(a_borderline_geo_distance_follows_the_engines_result)
 {
     struct game *game = *state;
     game->hunt.plane = PLANE_GEO;
@@ -708,17 +706,15 @@ static uint64_t hlc_of(uint64_t t_us, uint64_t counter)
     return t_us << 12 | counter;
 }
 
-static void an_entrys_base_stamp_follows_all_earlier_stamps(void **state)
+TEST_WITH(an_entrys_base_stamp_follows_all_earlier_stamps, NULL, NULL)
 {
-    (void)state;
     assert_int_equal(model_base(hlc_of(500, 0), hlc_of(400, 7), 10, 100), hlc_of(500, 0));
     assert_int_equal(model_base(hlc_of(400, 0), hlc_of(500, 7), 10, 100), hlc_of(500, 8));
     assert_int_equal(model_base(hlc_of(400, 0), hlc_of(500, 4095), 1, 100), hlc_of(501, 0));
 }
 
-static void an_entry_never_spans_two_epochs(void **state)
+TEST_WITH(an_entry_never_spans_two_epochs, NULL, NULL)
 {
-    (void)state;
     const uint64_t last_us = 99999; /* of epoch 0 at 100 ms */
     assert_int_equal(model_base(hlc_of(last_us, 4000), 0, 96, 100), hlc_of(last_us, 4000));
     assert_int_equal(model_base(hlc_of(last_us, 4000), 0, 97, 100), hlc_of(100000, 0));
@@ -726,9 +722,8 @@ static void an_entry_never_spans_two_epochs(void **state)
     assert_int_equal(model_epoch_of(hlc_of(100000, 0), 100), 1);
 }
 
-static void every_entry_moves_the_last_stamp(void **state)
+TEST_WITH(every_entry_moves_the_last_stamp, NULL, NULL)
 {
-    (void)state;
     struct model *model = model_new(2, 100);
     assert_int_equal(model_entry(model, 1, hlc_of(1000, 0), 5), hlc_of(1000, 0));
     assert_int_equal(model_last_hlc(model, 1), hlc_of(1000, 4));
@@ -769,7 +764,7 @@ static void play_four_players(struct game *game)
     find_as(game, (struct player_id){{4}}, 3, 13000, 999);
 }
 
-static void the_first_to_reach_a_score_is_ahead(void **state)
+TEST(the_first_to_reach_a_score_is_ahead)
 {
     struct game *game = *state;
     play_four_players(game);
@@ -795,7 +790,7 @@ static void the_first_to_reach_a_score_is_ahead(void **state)
     free(board);
 }
 
-static void shared_ties_share_their_rank(void **state)
+TEST(shared_ties_share_their_rank)
 {
     struct game *game = *state;
     game->hunt.ties = TIES_SHARED;
@@ -815,7 +810,7 @@ static void shared_ties_share_their_rank(void **state)
     free(board);
 }
 
-static void below_the_top_thousand_ties_share(void **state)
+TEST(below_the_top_thousand_ties_share)
 {
     struct game *game = *state;
     put(game, "one", 0, 0);
@@ -831,9 +826,8 @@ static void below_the_top_thousand_ties_share(void **state)
     assert_int_equal(model_rank(game->model, HUNT, 0, &below), 1);
 }
 
-static void the_comparison_names_what_differs(void **state)
+TEST_WITH(the_comparison_names_what_differs, NULL, NULL)
 {
-    (void)state;
     char why[200] = "";
     const struct result expected = {.seq = 7, .outcome = OUTCOME_FOUND, .score = 5};
     struct result actual = expected;
@@ -848,9 +842,8 @@ static void the_comparison_names_what_differs(void **state)
 
 /* The generator. */
 
-static void generated_hunts_are_valid(void **state)
+TEST_WITH(generated_hunts_are_valid, NULL, NULL)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 300; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -903,9 +896,8 @@ static void play_random(struct rng *rng, uint32_t features, uint32_t actions, ui
     definition_free(definition);
 }
 
-static void random_play_produces_every_outcome(void **state)
+TEST_WITH(random_play_produces_every_outcome, NULL, NULL)
 {
-    (void)state;
     const uint32_t features = GENERATE_ALL & ~GENERATE_GEO & ~GENERATE_UNLOCK;
     uint32_t counts[OUTCOME_COUNT] = {0};
     for (uint64_t seed = 1; seed <= 20; seed++) {
@@ -927,9 +919,8 @@ static void random_play_produces_every_outcome(void **state)
             fail_msg("no %s", outcome_name(expected[i]));
 }
 
-static void random_play_of_plain_and_geo_hunts_has_finders_and_misses(void **state)
+TEST_WITH(random_play_of_plain_and_geo_hunts_has_finders_and_misses, NULL, NULL)
 {
-    (void)state;
     const uint32_t features[] = {GENERATE_PLAIN, GENERATE_GEO};
     for (uint32_t i = 0; i < 2; i++) {
         struct rng rng;
@@ -940,51 +931,4 @@ static void random_play_of_plain_and_geo_hunts_has_finders_and_misses(void **sta
         assert_true(counts[OUTCOME_ALREADY] > 1000);
         assert_true(counts[OUTCOME_NOTHING] > 3000);
     }
-}
-
-#define IN_A_GAME(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        IN_A_GAME(a_click_finds_up_to_the_radius_and_no_further),
-        IN_A_GAME(distances_across_the_whole_plane_do_not_overflow),
-        IN_A_GAME(a_second_claim_on_a_found_treasure_returns_already),
-        IN_A_GAME(a_retry_gets_the_receipt_and_the_current_score),
-        IN_A_GAME(a_replay_of_a_miss_has_neither_log_index_nor_version),
-        IN_A_GAME(other_content_under_a_used_seq_is_a_conflict),
-        IN_A_GAME(the_window_holds_the_sixteen_highest_seqs),
-        IN_A_GAME(without_a_version_nothing_is_remembered),
-        IN_A_GAME(a_full_range_takes_no_new_player),
-        IN_A_GAME(a_hunt_opens_and_ends_to_the_microsecond),
-        IN_A_GAME(the_token_bucket_refills_evenly_and_rejections_are_free),
-        IN_A_GAME(client_time_is_bounded_by_the_tolerance_and_the_ttl),
-        IN_A_GAME(a_reaction_is_not_final_until_its_epoch_is_settled),
-        IN_A_GAME(claims_above_the_speed_limit_are_too_fast),
-        IN_A_GAME(a_locked_treasure_looks_like_a_miss),
-        IN_A_GAME(a_treasure_window_is_half_open),
-        IN_A_GAME(availability_takes_priority_over_distance),
-        IN_A_GAME(ties_go_to_the_nearest_treasure_then_to_file_order),
-        IN_A_GAME(taps_expire_after_the_time_limit),
-        IN_A_GAME(a_finished_pattern_is_forgotten),
-        IN_A_GAME(a_fifth_pattern_evicts_the_least_recently_used),
-        IN_A_GAME(clicks_of_one_microsecond_have_an_order),
-        IN_A_GAME(points_fall_by_whole_steps_to_the_floor),
-        IN_A_GAME(decay_starts_with_the_window_else_with_the_first_activation),
-        IN_A_GAME(a_limited_treasure_is_pending_until_settled),
-        IN_A_GAME(a_lost_treasure_can_be_claimed_again),
-        IN_A_GAME(distances_on_the_earth_are_in_metres_across_the_date_line),
-        IN_A_GAME(a_borderline_geo_distance_follows_the_engines_result),
-        cmocka_unit_test(an_entrys_base_stamp_follows_all_earlier_stamps),
-        cmocka_unit_test(an_entry_never_spans_two_epochs),
-        cmocka_unit_test(every_entry_moves_the_last_stamp),
-        IN_A_GAME(the_first_to_reach_a_score_is_ahead),
-        IN_A_GAME(shared_ties_share_their_rank),
-        IN_A_GAME(below_the_top_thousand_ties_share),
-        cmocka_unit_test(the_comparison_names_what_differs),
-        cmocka_unit_test(generated_hunts_are_valid),
-        cmocka_unit_test(random_play_produces_every_outcome),
-        cmocka_unit_test(random_play_of_plain_and_geo_hunts_has_finders_and_misses),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

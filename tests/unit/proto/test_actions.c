@@ -1,11 +1,5 @@
 /* tests/unit/proto/test_actions.c -- Protobuf actions: accepted and rejected requests, and the
  * encoding of responses. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +7,7 @@
 #include "cluster/base/rng.h"
 #include "proto/actions.h"
 #include "proto/cairn.pb-c.h"
+#include "tests/lib/test.h"
 
 #define HUNT     3
 #define CAPACITY 65536
@@ -165,9 +160,8 @@ static struct body with_bytes(uint32_t list, uint32_t tag, const void *data, siz
     return request_of(list, &action);
 }
 
-static void a_request_is_read_claims_first(void **state)
+TEST(a_request_is_read_claims_first)
 {
-    (void)state;
     struct body claim = {0};
     struct body reaction = {0};
     struct body body = {0};
@@ -200,9 +194,8 @@ static void a_request_is_read_claims_first(void **state)
     free(actions.list);
 }
 
-static void numbers_are_taken_at_their_limits_and_refused_beyond(void **state)
+TEST(numbers_are_taken_at_their_limits_and_refused_beyond)
 {
-    (void)state;
     struct action action;
     struct body body = with_number(CLAIMS, SEQ, UINT32_MAX);
     assert_taken_on(PLANE_FLAT, &body, &action);
@@ -222,9 +215,8 @@ static void numbers_are_taken_at_their_limits_and_refused_beyond(void **state)
     assert_refused(&body, 422, "out_of_range", "claims[0].y");
 }
 
-static void places_on_geo_hunts_are_degrees(void **state)
+TEST(places_on_geo_hunts_are_degrees)
 {
-    (void)state;
     struct action action;
     struct body body = with_number(CLAIMS, Y, 1800000000); /* 90 degrees */
     assert_taken_on(PLANE_GEO, &body, &action);
@@ -238,9 +230,8 @@ static void places_on_geo_hunts_are_degrees(void **state)
     assert_refused_on(PLANE_GEO, &body, 422, "out_of_range", "claims[0].x");
 }
 
-static void players_have_sixteen_bytes(void **state)
+TEST(players_have_sixteen_bytes)
 {
-    (void)state;
     struct body body = with_bytes(CLAIMS, PLAYER, player, 15);
     assert_refused(&body, 400, "wrong_type", "claims[0].player");
     body = with_bytes(CLAIMS, PLAYER, "0123456789abcdefg", 17);
@@ -251,9 +242,8 @@ static void players_have_sixteen_bytes(void **state)
     assert_refused(&body, 400, "wrong_type", "reactions[0].to");
 }
 
-static void texts_are_whole_utf8(void **state)
+TEST(texts_are_whole_utf8)
 {
-    (void)state;
     struct action action;
     struct body body =
         with_bytes(REACTIONS, EMOJI, "0123456789abcdef0123456789abcdef", EMOJI_BYTES_MAX);
@@ -269,9 +259,8 @@ static void texts_are_whole_utf8(void **state)
     assert_refused(&body, 400, "malformed", "reactions[0].emoji");
 }
 
-static void a_hunt_is_named_once_and_well(void **state)
+TEST(a_hunt_is_named_once_and_well)
 {
-    (void)state;
     struct body claim = {0};
     struct body body = {0};
     put_claim(&claim, 0);
@@ -288,9 +277,8 @@ static void a_hunt_is_named_once_and_well(void **state)
     assert_refused(&body, 400, "malformed", "hunt");
 }
 
-static void a_hunt_in_the_path_is_not_in_the_body(void **state)
+TEST(a_hunt_in_the_path_is_not_in_the_body)
 {
-    (void)state;
     struct body claim = {0};
     struct actions_request request;
     struct request_fault fault = {0};
@@ -304,9 +292,8 @@ static void a_hunt_in_the_path_is_not_in_the_body(void **state)
     assert_string_equal(fault.field, "hunt");
 }
 
-static void fields_of_later_versions_are_passed_over(void **state)
+TEST(fields_of_later_versions_are_passed_over)
 {
-    (void)state;
     struct body claim = {0};
     put_claim(&claim, 0);
     put_block(&claim, 16, "\x0b no message", 12);
@@ -328,9 +315,8 @@ static void fields_of_later_versions_are_passed_over(void **state)
 }
 
 /* Unknown fields must still be well-formed: no groups, invalid wire types or truncation. */
-static void what_is_no_field_is_refused_whatever_its_number(void **state)
+TEST(what_is_no_field_is_refused_whatever_its_number)
 {
-    (void)state;
     static const struct {
         uint8_t bytes[3];
         size_t count;
@@ -345,9 +331,8 @@ static void what_is_no_field_is_refused_whatever_its_number(void **state)
     }
 }
 
-static void fields_that_are_not_known_are_bounded(void **state)
+TEST(fields_that_are_not_known_are_bounded)
 {
-    (void)state;
     enum { MOST = 16000 };
     static uint8_t bytes[2 * (MOST + 1) + 64];
     struct body claim = {0};
@@ -365,9 +350,8 @@ static void fields_that_are_not_known_are_bounded(void **state)
     assert_int_equal(fault.status, 422);
 }
 
-static void double_fields_are_named(void **state)
+TEST(double_fields_are_named)
 {
-    (void)state;
     struct body claim = {0};
     put_claim(&claim, 0);
     put_whole(&claim, SEQ, 9);
@@ -375,9 +359,8 @@ static void double_fields_are_named(void **state)
     assert_refused(&body, 400, "malformed", "claims[0].seq");
 }
 
-static void other_wire_types_are_refused(void **state)
+TEST(other_wire_types_are_refused)
 {
-    (void)state;
     struct body body = with_bytes(CLAIMS, SEQ, "7", 1);
     assert_refused(&body, 400, "wrong_type", "claims[0].seq");
     body = with_number(CLAIMS, PLAYER, 7);
@@ -404,9 +387,8 @@ static struct body many_claims(unsigned count, unsigned players)
     return body;
 }
 
-static void actions_are_counted(void **state)
+TEST(actions_are_counted)
 {
-    (void)state;
     struct action action;
     struct body body = many_claims(1000, 63);
     assert_taken_on(PLANE_FLAT, &body, &action);
@@ -453,9 +435,8 @@ static struct body both(void)
     return body;
 }
 
-static void a_body_cut_short_is_refused_or_whole_without_its_end(void **state)
+TEST(a_body_cut_short_is_refused_or_whole_without_its_end)
 {
-    (void)state;
     const struct body body = both();
     for (size_t cut = 0; cut < body.used; cut++)
         read_anything(body.data, cut);
@@ -466,9 +447,8 @@ static void a_body_cut_short_is_refused_or_whole_without_its_end(void **state)
     assert_refused(&request, 400, "malformed", "");
 }
 
-static void no_damage_does_harm(void **state)
+TEST(no_damage_does_harm)
 {
-    (void)state;
     const struct body good = both();
     struct rng rng;
     rng_init(&rng, 4);
@@ -487,9 +467,8 @@ static void no_damage_does_harm(void **state)
     }
 }
 
-static void what_a_client_writes_is_read(void **state)
+TEST(what_a_client_writes_is_read)
 {
-    (void)state;
     struct action list[2] = {{.kind = ACTION_CLAIM, .seq = 5, .x = -7, .y = 9, .time_ms = -1},
                              {.kind = ACTION_REACTION, .seq = 6, .emoji = {2, "\xc3\xa9"}}};
     const struct request_actions actions = {.list = list, .count = 2};
@@ -524,9 +503,8 @@ static const struct result pending = {
     .treasure_id = "anchor",
 };
 
-static void an_answer_has_these_bytes(void **state)
+TEST(an_answer_has_these_bytes)
 {
-    (void)state;
     static const uint8_t golden[] =
         "\x0a\x36\x0a\x10\xaa\x01\x02\x03\x04\x05\x06\x07\x08\x09\x0a\x0b\x0c\x0d\x0e\x0f"
         "\x10\x07\x18\x02\x22\x06"
@@ -539,9 +517,8 @@ static void an_answer_has_these_bytes(void **state)
     arena_reset(&arena, CAPACITY);
 }
 
-static void what_does_not_apply_is_absent_and_the_rest_reads_back(void **state)
+TEST(what_does_not_apply_is_absent_and_the_rest_reads_back)
 {
-    (void)state;
     struct result results[3] = {pending, pending, pending};
     results[1].outcome = OUTCOME_NOTHING;
     results[1].final = true;
@@ -565,9 +542,8 @@ static void what_does_not_apply_is_absent_and_the_rest_reads_back(void **state)
     arena_reset(&arena, CAPACITY);
 }
 
-static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
+TEST(a_seq_that_was_not_taken_tells_how_to_go_on)
 {
-    (void)state;
     struct result results[3] = {pending, pending, pending};
     results[0].outcome = OUTCOME_STALE;
     results[0].remark = (struct remark){.known = true, .last_seq = UINT32_MAX};
@@ -590,9 +566,8 @@ static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
 }
 
 /* The response is packed without being measured first. */
-static void the_largest_response_fits(void **state)
+TEST(the_largest_response_fits)
 {
-    (void)state;
     static struct result results[ACTIONS_PER_REQUEST_MAX];
     char treasure[NAME_LENGTH_MAX + 1] = {0};
     memset(treasure, 't', NAME_LENGTH_MAX);
@@ -630,9 +605,8 @@ static void the_largest_response_fits(void **state)
     arena_reset(&arena, CAPACITY);
 }
 
-static void outcomes_have_the_numbers_of_the_schema(void **state)
+TEST(outcomes_have_the_numbers_of_the_schema)
 {
-    (void)state;
     const ProtobufCEnumDescriptor *outcomes = &cairn__v1__outcome__descriptor;
     assert_int_equal(outcomes->n_values, OUTCOME_COUNT);
     for (int i = OUTCOME_NONE + 1; i < OUTCOME_COUNT; i++) {
@@ -652,30 +626,4 @@ static int close_arena(void **state)
     return 0;
 }
 
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_request_is_read_claims_first),
-        cmocka_unit_test(numbers_are_taken_at_their_limits_and_refused_beyond),
-        cmocka_unit_test(places_on_geo_hunts_are_degrees),
-        cmocka_unit_test(players_have_sixteen_bytes),
-        cmocka_unit_test(texts_are_whole_utf8),
-        cmocka_unit_test(a_hunt_is_named_once_and_well),
-        cmocka_unit_test(a_hunt_in_the_path_is_not_in_the_body),
-        cmocka_unit_test(fields_of_later_versions_are_passed_over),
-        cmocka_unit_test(what_is_no_field_is_refused_whatever_its_number),
-        cmocka_unit_test(fields_that_are_not_known_are_bounded),
-        cmocka_unit_test(double_fields_are_named),
-        cmocka_unit_test(other_wire_types_are_refused),
-        cmocka_unit_test(actions_are_counted),
-        cmocka_unit_test(a_body_cut_short_is_refused_or_whole_without_its_end),
-        cmocka_unit_test(no_damage_does_harm),
-        cmocka_unit_test(what_a_client_writes_is_read),
-        cmocka_unit_test(an_answer_has_these_bytes),
-        cmocka_unit_test(what_does_not_apply_is_absent_and_the_rest_reads_back),
-        cmocka_unit_test(a_seq_that_was_not_taken_tells_how_to_go_on),
-        cmocka_unit_test(the_largest_response_fits),
-        cmocka_unit_test(outcomes_have_the_numbers_of_the_schema),
-    };
-    return cmocka_run_group_tests(tests, NULL, close_arena);
-}
+TEST_GROUP_FIXTURE(NULL, close_arena);

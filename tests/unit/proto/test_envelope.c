@@ -1,17 +1,15 @@
 /* Envelopes: an encrypted message opens only for its recipient. */
-#include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include <sodium.h>
 
 #include "cluster/base/rng.h"
 #include "proto/envelope.h"
+#include "tests/lib/test.h"
 
 static uint8_t message[ENVELOPE_MESSAGE_MAX];
 static uint8_t plain[ENVELOPE_BODY_MAX];
@@ -66,9 +64,8 @@ static void comes_through(const struct envelope_keys *ring, size_t body_bytes)
     assert_memory_equal(capacity, plain, body_bytes);
 }
 
-static void a_body_of_any_length_comes_through(void **state)
+TEST(a_body_of_any_length_comes_through)
 {
-    (void)state;
     static const size_t lengths[] = {
         0, 1, ENVELOPE_LZ4_BYTES - 1, ENVELOPE_LZ4_BYTES, 100000, ENVELOPE_BODY_MAX};
     const struct envelope_keys ring = keys(1, 1);
@@ -85,16 +82,14 @@ static void a_body_of_any_length_comes_through(void **state)
     }
 }
 
-static void a_long_body_of_the_same_is_sent_in_less(void **state)
+TEST(a_long_body_of_the_same_is_sent_in_less)
 {
-    (void)state;
     memset(plain, 'a', 100000);
     assert_true(envelope_close(&sent, &no_keys, plain, 100000, message) < 2000);
 }
 
-static void whoever_it_is_not_for_does_not_open_it(void **state)
+TEST(whoever_it_is_not_for_does_not_open_it)
 {
-    (void)state;
     const struct envelope_keys ring = keys(1, 1);
     const size_t bytes = envelope_close(&sent, &ring, "hello", 5, message);
     struct envelope_reader reader = receiver(&ring);
@@ -111,9 +106,8 @@ static void whoever_it_is_not_for_does_not_open_it(void **state)
     assert_int_equal(ENVELOPE_OTHER_NODE, open_as(&reader, bytes));
 }
 
-static void a_first_contact_names_neither_cluster_nor_receiver(void **state)
+TEST(a_first_contact_names_neither_cluster_nor_receiver)
 {
-    (void)state;
     const struct envelope contact = {.node = 1001, .boot = 3, .number = 1};
     const size_t bytes = envelope_close(&contact, &no_keys, "join", 4, message);
     const struct envelope_reader reader = receiver(&no_keys);
@@ -124,9 +118,8 @@ static void a_first_contact_names_neither_cluster_nor_receiver(void **state)
     assert_int_equal(ENVELOPE_OK, open_as(&outsider, answer));
 }
 
-static void every_key_of_the_ring_opens_and_no_other(void **state)
+TEST(every_key_of_the_ring_opens_and_no_other)
 {
-    (void)state;
     const struct envelope_keys old = keys(1, 1);
     const struct envelope_keys both = keys(0, 2); /* seals with 0, opens 0 and 1 */
     const struct envelope_keys other = keys(50, ENVELOPE_KEYS_MAX);
@@ -141,9 +134,8 @@ static void every_key_of_the_ring_opens_and_no_other(void **state)
     assert_int_equal(ENVELOPE_FORGED, open_as(&reader, bytes));
 }
 
-static void sealed_and_plain_do_not_mix(void **state)
+TEST(sealed_and_plain_do_not_mix)
 {
-    (void)state;
     const struct envelope_keys ring = keys(1, 1);
     size_t bytes = envelope_close(&sent, &no_keys, "hello", 5, message);
     struct envelope_reader reader = receiver(&ring);
@@ -153,9 +145,8 @@ static void sealed_and_plain_do_not_mix(void **state)
     assert_int_equal(ENVELOPE_NOT_ENCRYPTED, open_as(&reader, bytes));
 }
 
-static void another_version_is_distinguished_from_garbage(void **state)
+TEST(another_version_is_distinguished_from_garbage)
 {
-    (void)state;
     const struct envelope_reader reader = receiver(&no_keys);
     const size_t bytes = envelope_close(&sent, &no_keys, "hello", 5, message);
     message[3]++;
@@ -181,9 +172,8 @@ static void damage_is_refused(const struct envelope_keys *ring, size_t body_byte
     assert_int_equal(ENVELOPE_OK, open_as(&reader, bytes));
 }
 
-static void damage_anywhere_is_refused(void **state)
+TEST(damage_anywhere_is_refused)
 {
-    (void)state;
     const struct envelope_keys ring = keys(1, 1);
     memset(plain, 'x', 1000);
     plain[0] = 'h';
@@ -195,9 +185,8 @@ static void damage_anywhere_is_refused(void **state)
     damage_is_refused(&ring, 0);
 }
 
-static void a_body_that_would_grow_beyond_the_limit_is_refused(void **state)
+TEST(a_body_that_would_grow_beyond_the_limit_is_refused)
 {
-    (void)state;
     const struct envelope_reader reader = receiver(&no_keys);
     const size_t bytes = envelope_close(&sent, &no_keys, "hello", 5, message);
     const uint32_t declared = ENVELOPE_BODY_MAX + 1;
@@ -206,9 +195,8 @@ static void a_body_that_would_grow_beyond_the_limit_is_refused(void **state)
     assert_int_equal(ENVELOPE_GARBAGE, open_as(&reader, ENVELOPE_MESSAGE_MAX + 1));
 }
 
-static void every_fault_has_a_name(void **state)
+TEST(every_fault_has_a_name)
 {
-    (void)state;
     for (int fault = 0; fault < ENVELOPE_FAULTS; fault++)
         assert_non_null(envelope_fault_name((enum envelope_fault)fault));
 }
@@ -217,17 +205,5 @@ int main(void)
 {
     if (sodium_init() < 0)
         return 1;
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_body_of_any_length_comes_through),
-        cmocka_unit_test(a_long_body_of_the_same_is_sent_in_less),
-        cmocka_unit_test(whoever_it_is_not_for_does_not_open_it),
-        cmocka_unit_test(a_first_contact_names_neither_cluster_nor_receiver),
-        cmocka_unit_test(every_key_of_the_ring_opens_and_no_other),
-        cmocka_unit_test(sealed_and_plain_do_not_mix),
-        cmocka_unit_test(another_version_is_distinguished_from_garbage),
-        cmocka_unit_test(damage_anywhere_is_refused),
-        cmocka_unit_test(a_body_that_would_grow_beyond_the_limit_is_refused),
-        cmocka_unit_test(every_fault_has_a_name),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

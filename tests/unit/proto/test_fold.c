@@ -1,10 +1,4 @@
 /* tests/unit/proto/test_fold.c -- Text folding, and that it never changes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
@@ -12,6 +6,7 @@
 #include <utf8proc.h>
 
 #include "proto/fold.h"
+#include "tests/lib/test.h"
 
 struct folded_text {
     char text[128];
@@ -35,9 +30,8 @@ static void assert_folds(const char *text, const char *expected)
 
 /* The digest covers the result for every code point, so it pins the code as well as the table. If
  * this test fails, undo the change: nodes of different releases must fold alike. */
-static void the_mapping_is_frozen(void **state)
+TEST(the_mapping_is_frozen)
 {
-    (void)state;
     crypto_hash_sha256_state hash;
     crypto_hash_sha256_init(&hash);
     for (int32_t point = 0; point <= 0x10ffff; point++) {
@@ -59,9 +53,8 @@ static void the_mapping_is_frozen(void **state)
                         "755cf710f3d896f60f1d3225e864e93e7232cf94d56b4d1bc1e4acbd2366b155");
 }
 
-static void case_width_and_accents_are_ignored(void **state)
+TEST(case_width_and_accents_are_ignored)
 {
-    (void)state;
     assert_folds("Straße STRASSE STRAẞE", "strassestrassestrasse");
     assert_folds("KİWİ２０۲٦", "kiwi2026");
     assert_folds("kıwı 2026", "kiwi2026");
@@ -70,9 +63,8 @@ static void case_width_and_accents_are_ignored(void **state)
     assert_folds("ΟΔΌΣ οδός Ёж", "οδοσοδοσеж");
 }
 
-static void spaces_punctuation_and_invisible_characters_are_dropped(void **state)
+TEST(spaces_punctuation_and_invisible_characters_are_dropped)
 {
-    (void)state;
     assert_folds("3.14", "314");
     assert_folds("a’b'c\u02bcd´e`f", "abcdef");
     assert_folds("a\u3000b\u200bc\u00add\te\ufe0ff\u2028", "abcdef");
@@ -80,9 +72,8 @@ static void spaces_punctuation_and_invisible_characters_are_dropped(void **state
     assert_folds("", "");
 }
 
-static void equivalent_spellings_in_other_scripts_are_equal(void **state)
+TEST(equivalent_spellings_in_other_scripts_are_equal)
 {
-    (void)state;
     assert_folds("ｿﾞｳ", "そ\u3099う");
     assert_folds("ゾウ", "そ\u3099う");
     assert_folds("ぞう", "そ\u3099う");
@@ -91,9 +82,8 @@ static void equivalent_spellings_in_other_scripts_are_equal(void **state)
     assert_folds("२०๒๖", "2026");
 }
 
-static void symbols_and_marks_that_distinguish_words_are_kept(void **state)
+TEST(symbols_and_marks_that_distinguish_words_are_kept)
 {
-    (void)state;
     assert_folds("か", "か");
     assert_folds("が", "か\u3099");
     assert_folds("कुल", "कुल");
@@ -102,9 +92,8 @@ static void symbols_and_marks_that_distinguish_words_are_kept(void **state)
 }
 
 /* Base32 of the first 15 bytes of SHA-256(treasure + "\n" + folded answer). */
-static void a_digest_of_folded_text_matches_the_reference_vector(void **state)
+TEST(a_digest_of_folded_text_matches_the_reference_vector)
 {
-    (void)state;
     const struct folded_text answer = folded("L’Éléphant !");
     char input[sizeof answer.text + 8], code[25] = "";
     uint8_t digest[crypto_hash_sha256_BYTES];
@@ -117,9 +106,8 @@ static void a_digest_of_folded_text_matches_the_reference_vector(void **state)
     assert_string_equal(code, "L5ZYQDQE3PL5TV7D26VENA65");
 }
 
-static void a_result_over_the_capacity_is_rejected(void **state)
+TEST(a_result_over_the_capacity_is_rejected)
 {
-    (void)state;
     char text[3 * FOLD_GROWTH_MAX];
     size_t bytes = 0;
     assert_int_equal(fold(text, sizeof text - 1, &bytes, "\ufdfa", 3), STATUS_TOO_LARGE);
@@ -128,9 +116,8 @@ static void a_result_over_the_capacity_is_rejected(void **state)
     assert_int_equal(fold(text, sizeof text, &bytes, "\ufdfa.a", 5), STATUS_TOO_LARGE);
 }
 
-static void invalid_utf8_is_rejected(void **state)
+TEST(invalid_utf8_is_rejected)
 {
-    (void)state;
     static const char *const texts[] = {"a\xff", "a\xe2\x80", "\xc1\x81", "\xed\xa0\x80",
                                         "\xf4\x90\x80\x80"};
     char text[16];
@@ -138,19 +125,4 @@ static void invalid_utf8_is_rejected(void **state)
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         assert_int_equal(fold(text, sizeof text, &bytes, texts[i], strlen(texts[i])),
                          STATUS_INVALID);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_mapping_is_frozen),
-        cmocka_unit_test(case_width_and_accents_are_ignored),
-        cmocka_unit_test(spaces_punctuation_and_invisible_characters_are_dropped),
-        cmocka_unit_test(equivalent_spellings_in_other_scripts_are_equal),
-        cmocka_unit_test(symbols_and_marks_that_distinguish_words_are_kept),
-        cmocka_unit_test(a_digest_of_folded_text_matches_the_reference_vector),
-        cmocka_unit_test(a_result_over_the_capacity_is_rejected),
-        cmocka_unit_test(invalid_utf8_is_rejected),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,4 @@
 /* tests/unit/proto/test_frame_lz4.c -- Untrusted LZ4 frames are decoded only if they fit. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +6,7 @@
 #include <lz4frame.h>
 
 #include "proto/frame_lz4.h"
+#include "tests/lib/test.h"
 
 #define CAPACITY       ((size_t)1 << 16)
 #define FRAME_CAPACITY ((size_t)17 << 20)
@@ -50,9 +45,8 @@ static size_t zeros(size_t count, bool declares)
     return bytes;
 }
 
-static void what_was_encoded_is_decoded(void **state)
+TEST(what_was_encoded_is_decoded)
 {
-    (void)state;
     static const size_t sizes[] = {0, 1, 57, 5000, CAPACITY - 1, CAPACITY};
     static uint8_t data[CAPACITY];
     for (size_t i = 0; i < CAPACITY; i++)
@@ -68,9 +62,8 @@ static void what_was_encoded_is_decoded(void **state)
     }
 }
 
-static void content_may_fill_the_buffer_but_not_exceed_it(void **state)
+TEST(content_may_fill_the_buffer_but_not_exceed_it)
 {
-    (void)state;
     for (int declares = 0; declares < 2; declares++) {
         size_t made = 0;
         size_t bytes = zeros(CAPACITY, declares != 0);
@@ -81,35 +74,31 @@ static void content_may_fill_the_buffer_but_not_exceed_it(void **state)
     }
 }
 
-static void a_bomb_is_too_large(void **state)
+TEST(a_bomb_is_too_large)
 {
-    (void)state;
     const size_t bytes = zeros((size_t)16 << 20, false);
     assert_true(bytes < ((size_t)16 << 20) / 200);
     assert_refused(frame, bytes, STATUS_TOO_LARGE);
 }
 
-static void a_declared_size_is_refused_before_anything_is_decoded(void **state)
+TEST(a_declared_size_is_refused_before_anything_is_decoded)
 {
-    (void)state;
     const size_t bytes = zeros(CAPACITY + 1, true);
     memset(decoded, 0x55, sizeof decoded);
     assert_refused(frame, bytes, STATUS_TOO_LARGE);
     assert_int_equal(decoded[0], 0x55);
 }
 
-static void a_frame_cut_short_is_refused_wherever_it_ends(void **state)
+TEST(a_frame_cut_short_is_refused_wherever_it_ends)
 {
-    (void)state;
     static const char text[] = "the ships come in, the ships go out, the ships come in";
     const size_t bytes = frame_lz4_encode(frame, sizeof frame, text, sizeof text);
     for (size_t cut = 0; cut < bytes; cut++)
         assert_refused(frame, cut, STATUS_INVALID);
 }
 
-static void bytes_or_a_second_frame_after_the_first_are_refused(void **state)
+TEST(bytes_or_a_second_frame_after_the_first_are_refused)
 {
-    (void)state;
     static uint8_t doubled[256];
     const size_t bytes = frame_lz4_encode(frame, sizeof frame, "harbour", 7);
     memcpy(doubled, frame, bytes);
@@ -118,9 +107,8 @@ static void bytes_or_a_second_frame_after_the_first_are_refused(void **state)
     assert_refused(doubled, 2 * bytes, STATUS_INVALID);
 }
 
-static void what_is_no_frame_is_refused(void **state)
+TEST(what_is_no_frame_is_refused)
 {
-    (void)state;
     static const uint8_t skippable[] = {0x50, 0x2a, 0x4d, 0x18, 4, 0, 0, 0, 1, 2, 3, 4};
     static const uint8_t legacy[] = {0x02, 0x21, 0x4c, 0x18, 4, 0, 0, 0, 1, 2, 3, 4};
     assert_refused("{\"hunt\":\"harbour\",\"claims\":[]}", 30, STATUS_INVALID);
@@ -128,9 +116,8 @@ static void what_is_no_frame_is_refused(void **state)
     assert_refused(legacy, sizeof legacy, STATUS_INVALID);
 }
 
-static void a_dictionary_is_refused(void **state)
+TEST(a_dictionary_is_refused)
 {
-    (void)state;
     LZ4F_preferences_t wanted = LZ4F_INIT_PREFERENCES;
     wanted.frameInfo.dictID = 7;
     const size_t bytes = LZ4F_compressFrame(frame, sizeof frame, "harbour", 7, &wanted);
@@ -138,9 +125,8 @@ static void a_dictionary_is_refused(void **state)
     assert_refused(frame, bytes, STATUS_INVALID);
 }
 
-static void no_damage_does_harm(void **state)
+TEST(no_damage_does_harm)
 {
-    (void)state;
     static uint8_t data[600];
     static uint8_t damaged[1024];
     for (size_t i = 0; i < sizeof data; i++)
@@ -157,20 +143,4 @@ static void no_damage_does_harm(void **state)
                 assert_int_equal(made, sizeof data);
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_was_encoded_is_decoded),
-        cmocka_unit_test(content_may_fill_the_buffer_but_not_exceed_it),
-        cmocka_unit_test(a_bomb_is_too_large),
-        cmocka_unit_test(a_declared_size_is_refused_before_anything_is_decoded),
-        cmocka_unit_test(a_frame_cut_short_is_refused_wherever_it_ends),
-        cmocka_unit_test(bytes_or_a_second_frame_after_the_first_are_refused),
-        cmocka_unit_test(what_is_no_frame_is_refused),
-        cmocka_unit_test(a_dictionary_is_refused),
-        cmocka_unit_test(no_damage_does_harm),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

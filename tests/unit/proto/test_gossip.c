@@ -1,14 +1,9 @@
 /* tests/unit/proto/test_gossip.c -- The gossip codec: accepted and rejected messages. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "proto/gossip.h"
+#include "tests/lib/test.h"
 
 static struct arena arena;
 
@@ -25,6 +20,8 @@ static int teardown(void **state)
     arena_fini(&arena);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static struct member_details details;
 static struct member_hints hints;
@@ -114,17 +111,15 @@ static void assert_round_trip(const struct gossip *message)
         assert_rumour(&read.rumours[i], &message->rumours[i]);
 }
 
-static void the_largest_message_round_trips(void **state)
+TEST(the_largest_message_round_trips)
 {
-    (void)state;
     const struct gossip message = full(GOSSIP_RUMOURS_MAX);
     assert_true(gossip_write(&arena, &message).bytes <= GOSSIP_BYTES_MAX);
     assert_round_trip(&message);
 }
 
-static void the_smallest_messages_round_trip(void **state)
+TEST(the_smallest_messages_round_trip)
 {
-    (void)state;
     for (int kind = GOSSIP_PING; kind <= GOSSIP_VIEW; kind++) {
         const struct gossip message = {.kind = (enum gossip_kind)kind};
         assert_round_trip(&message);
@@ -134,9 +129,8 @@ static void the_smallest_messages_round_trip(void **state)
     assert_int_equal(gossip_write(&arena, &ping).bytes, 14);
 }
 
-static void the_range_bitmap_round_trips_at_any_offset(void **state)
+TEST(the_range_bitmap_round_trips_at_any_offset)
 {
-    (void)state;
     struct gossip message = full(1);
     for (uint32_t range = 0; range < RANGES_MAX; range += 17) {
         memset(hints.leads, 0, sizeof hints.leads);
@@ -227,9 +221,8 @@ static enum status read_inner(uint32_t outer, uint32_t tag, size_t bytes, int fi
     return read_body();
 }
 
-static void texts_have_limits(void **state)
+TEST(texts_have_limits)
 {
-    (void)state;
     for (uint32_t tag = 1; tag <= 2; tag++) {
         assert_int_equal(read_inner(6, tag, NAME_LENGTH_MAX, 'a'), STATUS_OK);
         assert_int_equal(read_inner(6, tag, NAME_LENGTH_MAX + 1, 'a'), STATUS_INVALID);
@@ -246,9 +239,8 @@ static void texts_have_limits(void **state)
     assert_int_equal(read_inner(7, 8, RANGES_MAX / 8 + 1, 1), STATUS_INVALID);
 }
 
-static void counts_have_limits(void **state)
+TEST(counts_have_limits)
 {
-    (void)state;
     for (uint32_t i = 0; i < GOSSIP_RUMOURS_MAX; i++)
         put_block(8, 0, 0);
     assert_int_equal(read_body(), STATUS_OK);
@@ -274,9 +266,8 @@ static void counts_have_limits(void **state)
     assert_int_equal(read_body(), STATUS_INVALID);
 }
 
-static void the_range_bitmap_must_fit(void **state)
+TEST(the_range_bitmap_must_fit)
 {
-    (void)state;
     /* leads_from is 127, with a bitmap of one byte, then of two. */
     const uint8_t fits[] = {7 << 3 | 2, 5, 7 << 3, 127, 8 << 3 | 2, 1, 1};
     put_rumour(fits, sizeof fits);
@@ -289,9 +280,8 @@ static void the_range_bitmap_must_fit(void **state)
     assert_int_equal(read_body(), STATUS_INVALID);
 }
 
-static void wrong_types_and_repeated_fields_are_rejected(void **state)
+TEST(wrong_types_and_repeated_fields_are_rejected)
 {
-    (void)state;
     put_whole(1, GOSSIP_PING);
     put_whole(1, GOSSIP_PING);
     assert_int_equal(read_body(), STATUS_INVALID);
@@ -313,9 +303,8 @@ static void wrong_types_and_repeated_fields_are_rejected(void **state)
     assert_int_equal(read_body(), STATUS_INVALID);
 }
 
-static void unknown_fields_are_skipped(void **state)
+TEST(unknown_fields_are_skipped)
 {
-    (void)state;
     for (uint32_t i = 0; i < 16; i++)
         put_whole(100 + i, 1);
     assert_int_equal(read_body(), STATUS_OK);
@@ -326,9 +315,8 @@ static void unknown_fields_are_skipped(void **state)
     assert_int_equal(read_body(), STATUS_OK);
 }
 
-static void an_oversized_message_is_rejected_unparsed(void **state)
+TEST(an_oversized_message_is_rejected_unparsed)
 {
-    (void)state;
     put_block(100, GOSSIP_BYTES_MAX - 5, 1);
     assert_int_equal(body.used, GOSSIP_BYTES_MAX);
     assert_int_equal(read_body(), STATUS_OK);
@@ -337,9 +325,8 @@ static void an_oversized_message_is_rejected_unparsed(void **state)
     assert_int_equal(read_body(), STATUS_TOO_LARGE);
 }
 
-static void a_truncated_message_is_rejected_or_decodes_as_a_prefix(void **state)
+TEST(a_truncated_message_is_rejected_or_decodes_as_a_prefix)
 {
-    (void)state;
     const struct gossip message = full(3);
     const struct gossip_bytes bytes = gossip_write(&arena, &message);
     uint32_t refused = 0;
@@ -352,9 +339,8 @@ static void a_truncated_message_is_rejected_or_decodes_as_a_prefix(void **state)
     assert_true(refused > bytes.bytes - 20);
 }
 
-static void corrupt_input_is_handled_safely(void **state)
+TEST(corrupt_input_is_handled_safely)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 1);
     const struct gossip message = full(2);
@@ -375,24 +361,4 @@ static void corrupt_input_is_handled_safely(void **state)
             (void)gossip_write(&arena, &read);
         arena_reset(&arena, 1 << 24);
     }
-}
-
-#define FACT(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        FACT(the_largest_message_round_trips),
-        FACT(the_smallest_messages_round_trip),
-        FACT(the_range_bitmap_round_trips_at_any_offset),
-        FACT(texts_have_limits),
-        FACT(counts_have_limits),
-        FACT(the_range_bitmap_must_fit),
-        FACT(wrong_types_and_repeated_fields_are_rejected),
-        FACT(unknown_fields_are_skipped),
-        FACT(an_oversized_message_is_rejected_unparsed),
-        FACT(a_truncated_message_is_rejected_or_decodes_as_a_prefix),
-        FACT(corrupt_input_is_handled_safely),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

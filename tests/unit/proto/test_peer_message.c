@@ -1,11 +1,5 @@
 /* tests/unit/proto/test_peer_message.c -- Peer messages round-trip. Truncated, corrupt or oversized
  * ones are rejected cheaply. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +7,7 @@
 #include "cluster/values/effects.h"
 #include "proto/peer_group.h"
 #include "proto/peer_message.h"
+#include "tests/lib/test.h"
 
 static uint8_t blob[64] = "eight by eight bytes that nobody looks into, but which must come";
 
@@ -420,9 +415,8 @@ static enum status read_message(const struct message *message)
 }
 
 /* Equal bytes are equal messages: the layouts leave nothing out, as the next test shows. */
-static void every_kind_comes_back_as_it_was(void **state)
+TEST(every_kind_comes_back_as_it_was)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         struct body body = written(&samples[i]);
         struct arena arena;
@@ -439,9 +433,8 @@ static void every_kind_comes_back_as_it_was(void **state)
     }
 }
 
-static void nothing_of_an_append_is_left_out(void **state)
+TEST(nothing_of_an_append_is_left_out)
 {
-    (void)state;
     struct body body = written(&samples[0]);
     struct arena arena;
     arena_init(&arena);
@@ -468,9 +461,8 @@ static void nothing_of_an_append_is_left_out(void **state)
     free(body.data);
 }
 
-static void nothing_of_a_result_is_left_out(void **state)
+TEST(nothing_of_a_result_is_left_out)
 {
-    (void)state;
     const struct message message = {.kind = MESSAGE_RESULTS,
                                     .results = {.list = results, .count = 3}};
     struct body body = written(&message);
@@ -502,9 +494,8 @@ static void nothing_of_a_result_is_left_out(void **state)
     free(body.data);
 }
 
-static void a_token_goes_with_its_action_and_a_player_command(void **state)
+TEST(a_token_goes_with_its_action_and_a_player_command)
 {
-    (void)state;
     const struct message forward = {.kind = MESSAGE_FORWARD_TOKENS,
                                     .forward = {.list = with_tokens, .count = 2}};
     const struct message command = {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[3]};
@@ -533,9 +524,8 @@ static void a_token_goes_with_its_action_and_a_player_command(void **state)
 }
 
 /* Without a count of released places, a request has the bytes that every release reads. */
-static void a_quota_request_may_report_released_places(void **state)
+TEST(a_quota_request_may_report_released_places)
 {
-    (void)state;
     struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.counts.used = 3}},
                    read;
     struct body request = written(&message);
@@ -565,9 +555,8 @@ static void a_quota_request_may_report_released_places(void **state)
 }
 
 /* Only a range's leader turns a NAME into an OWN_NAME. */
-static void the_commands_and_results_of_level_7_are_read(void **state)
+TEST(the_commands_and_results_of_level_7_are_read)
 {
-    (void)state;
     struct player_command_message command = {
         .command = {.kind = RECORD_BAN_JOINED, .bytes = BAN_JOINED_BYTES_MAX}};
     struct player_command_result_message result = {.known = true};
@@ -585,9 +574,8 @@ static void the_commands_and_results_of_level_7_are_read(void **state)
     assert_int_equal(STATUS_INVALID, read_message(&done));
 }
 
-static void nothing_of_a_remark_is_left_out(void **state)
+TEST(nothing_of_a_remark_is_left_out)
 {
-    (void)state;
     const struct message message = {.kind = MESSAGE_REMARKS,
                                     .remarks = {.list = remarks, .count = 3}};
     struct body body = written(&message);
@@ -619,9 +607,8 @@ static bool may_be_shorter(enum message_kind kind)
            kind == MESSAGE_PLAYER_COMMAND || kind == MESSAGE_PLAYER_COMMAND_RESULT;
 }
 
-static void what_is_cut_is_refused(void **state)
+TEST(what_is_cut_is_refused)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         struct body body = written(&samples[i]);
         for (size_t bytes = 0; bytes < body.bytes; bytes++) {
@@ -647,9 +634,8 @@ static void what_is_cut_is_refused(void **state)
     }
 }
 
-static void what_goes_on_after_its_end_is_refused(void **state)
+TEST(what_goes_on_after_its_end_is_refused)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         if (may_be_shorter(samples[i].kind))
             continue;
@@ -747,9 +733,8 @@ static void assert_harmless(const struct body *body)
     free(copy.data);
 }
 
-static void a_changed_byte_never_does_harm(void **state)
+TEST(a_changed_byte_never_does_harm)
 {
-    (void)state;
     static const uint8_t others[] = {0x00, 0x01, 0x7f, 0x80, 0xff};
     for (size_t i = 0; i < SAMPLES; i++) {
         struct body body = written(&samples[i]);
@@ -784,9 +769,8 @@ static enum status read_actions(uint32_t count)
     return status;
 }
 
-static void actions_in_a_message_are_bounded(void **state)
+TEST(actions_in_a_message_are_bounded)
 {
-    (void)state;
     assert_int_equal(STATUS_OK, read_actions(FORWARD_ACTIONS_MAX - 1));
     assert_int_equal(STATUS_OK, read_actions(FORWARD_ACTIONS_MAX));
     assert_int_equal(STATUS_INVALID, read_actions(FORWARD_ACTIONS_MAX + 1));
@@ -824,9 +808,8 @@ static enum status read_results(uint32_t count)
     return status;
 }
 
-static void results_in_a_message_are_bounded(void **state)
+TEST(results_in_a_message_are_bounded)
 {
-    (void)state;
     assert_int_equal(STATUS_INVALID, read_results(0));
     assert_int_equal(STATUS_OK, read_results(1));
     assert_int_equal(STATUS_OK, read_results(FORWARD_ACTIONS_MAX - 1));
@@ -850,9 +833,8 @@ static enum status read_entries(uint32_t count, uint32_t bytes)
     return status;
 }
 
-static void entries_are_bounded(void **state)
+TEST(entries_are_bounded)
 {
-    (void)state;
     assert_int_equal(STATUS_OK, read_entries(PEER_ENTRIES_MAX - 1, 8));
     assert_int_equal(STATUS_OK, read_entries(PEER_ENTRIES_MAX, 8));
     assert_int_equal(STATUS_INVALID, read_entries(PEER_ENTRIES_MAX + 1, 8));
@@ -872,9 +854,8 @@ static enum status read_chunk(uint32_t bytes)
     return status;
 }
 
-static void chunks_are_bounded(void **state)
+TEST(chunks_are_bounded)
 {
-    (void)state;
     assert_int_equal(STATUS_INVALID, read_chunk(0));
     assert_int_equal(STATUS_OK, read_chunk(1));
     assert_int_equal(STATUS_OK, read_chunk(SNAPSHOT_CHUNK_BYTES_MAX - 1));
@@ -882,9 +863,8 @@ static void chunks_are_bounded(void **state)
     assert_int_equal(STATUS_INVALID, read_chunk(SNAPSHOT_CHUNK_BYTES_MAX + 1));
 }
 
-static void an_action_of_a_hunt_that_cannot_be_is_refused(void **state)
+TEST(an_action_of_a_hunt_that_cannot_be_is_refused)
 {
-    (void)state;
     struct forwarded_action one = actions[0];
     const struct message message = {.kind = MESSAGE_FORWARD, .forward = {.list = &one, .count = 1}};
     assert_int_equal(STATUS_OK, read_message(&message));
@@ -900,9 +880,8 @@ static void fill(char *text, size_t bytes)
     text[bytes - 1] = '\0';
 }
 
-static void the_longest_gossip_fits(void **state)
+TEST(the_longest_gossip_fits)
 {
-    (void)state;
     struct member_details details = {0};
     fill(details.name.text, sizeof details.name.text);
     fill(details.zone.text, sizeof details.zone.text);
@@ -954,9 +933,8 @@ static void the_longest_gossip_fits(void **state)
 
 /* ---- Bodies of several frames. */
 
-static void kinds_that_are_not_known_are_passed_over(void **state)
+TEST(kinds_that_are_not_known_are_passed_over)
 {
-    (void)state;
     uint8_t data[200];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
@@ -988,9 +966,8 @@ static void kinds_that_are_not_known_are_passed_over(void **state)
     arena_fini(&arena);
 }
 
-static void a_body_that_ends_within_a_frame_fails(void **state)
+TEST(a_body_that_ends_within_a_frame_fails)
 {
-    (void)state;
     struct body body = written(&samples[SAMPLES - 1]);
     for (size_t bytes = 1; bytes < body.bytes; bytes++) {
         struct reader reader;
@@ -1000,29 +977,4 @@ static void a_body_that_ends_within_a_frame_fails(void **state)
         assert_false(reader_ok(&reader));
     }
     free(body.data);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_kind_comes_back_as_it_was),
-        cmocka_unit_test(nothing_of_an_append_is_left_out),
-        cmocka_unit_test(nothing_of_a_result_is_left_out),
-        cmocka_unit_test(a_token_goes_with_its_action_and_a_player_command),
-        cmocka_unit_test(a_quota_request_may_report_released_places),
-        cmocka_unit_test(the_commands_and_results_of_level_7_are_read),
-        cmocka_unit_test(nothing_of_a_remark_is_left_out),
-        cmocka_unit_test(what_is_cut_is_refused),
-        cmocka_unit_test(what_goes_on_after_its_end_is_refused),
-        cmocka_unit_test(a_changed_byte_never_does_harm),
-        cmocka_unit_test(actions_in_a_message_are_bounded),
-        cmocka_unit_test(results_in_a_message_are_bounded),
-        cmocka_unit_test(entries_are_bounded),
-        cmocka_unit_test(chunks_are_bounded),
-        cmocka_unit_test(an_action_of_a_hunt_that_cannot_be_is_refused),
-        cmocka_unit_test(the_longest_gossip_fits),
-        cmocka_unit_test(kinds_that_are_not_known_are_passed_over),
-        cmocka_unit_test(a_body_that_ends_within_a_frame_fails),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

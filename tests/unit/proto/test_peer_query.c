@@ -1,16 +1,11 @@
 /* tests/unit/proto/test_peer_query.c -- Query replies are bounded: the longest fits into one
  * message, and a longer one is rejected before allocating. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/values/effects.h"
 #include "proto/peer_query.h"
+#include "tests/lib/test.h"
 
 static struct treasure_report treasures[TREASURE_NUMBERS_MAX];
 static struct award_winner winners[ASK_LIMIT_MAX];
@@ -59,6 +54,8 @@ static int fill_lines(void **state)
     return 0;
 }
 
+TEST_GROUP_FIXTURE(fill_lines, NULL);
+
 static const struct query_reply_message *const longest_of[] = {&awards, &around, &players, &finders,
                                                                &happened};
 #define KINDS (sizeof longest_of / sizeof longest_of[0])
@@ -85,9 +82,8 @@ static bool read_answer(const struct writer *written, struct query_reply_message
            reader_left(&reader) == 0;
 }
 
-static void the_longest_answers_are_shorter_than_a_chunk(void **state)
+TEST(the_longest_answers_are_shorter_than_a_chunk)
 {
-    (void)state;
     for (uint32_t i = 0; i < KINDS; i++) {
         const struct query_reply_message *longest = longest_of[i];
         struct writer written = write_answer(longest);
@@ -114,9 +110,8 @@ static void the_longest_answers_are_shorter_than_a_chunk(void **state)
 /* Events follow a flag and one stamp per range. */
 #define EVENTS_COUNT_AT (COUNT_AT + 1 + RANGES_MAX * 8)
 
-static void a_count_beyond_the_bounds_is_refused(void **state)
+TEST(a_count_beyond_the_bounds_is_refused)
 {
-    (void)state;
     for (uint32_t i = 0; i < KINDS; i++) {
         const size_t at = i < 2 ? COUNT_AT : i < 4 ? LINES_COUNT_AT : EVENTS_COUNT_AT;
         struct writer written = write_answer(longest_of[i]);
@@ -134,9 +129,8 @@ static void a_count_beyond_the_bounds_is_refused(void **state)
 }
 
 /* Paging from the last row must make progress. */
-static void lines_that_do_not_rise_are_refused(void **state)
+TEST(lines_that_do_not_rise_are_refused)
 {
-    (void)state;
     struct query_reply_message read;
     struct arena arena;
     arena_init(&arena);
@@ -164,9 +158,8 @@ static size_t pass_query(struct query_message *ask, struct arena *arena)
 }
 
 /* Without a cutoff, the query has the bytes that every release reads. */
-static void the_cutoff_of_awards_is_optional(void **state)
+TEST(the_cutoff_of_awards_is_optional)
 {
-    (void)state;
     size_t sizes[2];
     for (uint64_t before = 0; before < 2; before++) {
         struct query_message ask = {.kind = ASK_AWARDS, .limit = 1, .before = before};
@@ -176,9 +169,8 @@ static void the_cutoff_of_awards_is_optional(void **state)
     assert_int_equal(sizes[1], sizes[0] + sizeof(uint64_t));
 }
 
-static void the_order_of_players_is_optional(void **state)
+TEST(the_order_of_players_is_optional)
 {
-    (void)state;
     struct query_message ask = {.kind = ASK_PLAYERS, .limit = 1};
     const size_t plain = pass_query(&ask, NULL);
     assert_int_equal(ask.order, PLAYERS_PLAIN);
@@ -191,9 +183,8 @@ static void the_order_of_players_is_optional(void **state)
     assert_int_equal(pass_query(&ask, NULL), 0);
 }
 
-static void a_player_has_counts_only_if_they_were_requested(void **state)
+TEST(a_player_has_counts_only_if_they_were_requested)
 {
-    (void)state;
     for (unsigned flags = 0; flags < 8; flags++) {
         const struct list_line line = {.banned = flags % 2 == 1,
                                        .counted = flags % 4 >= 2,
@@ -217,9 +208,8 @@ static void a_player_has_counts_only_if_they_were_requested(void **state)
     }
 }
 
-static void events_keep_their_options_marks_and_hashes(void **state)
+TEST(events_keep_their_options_marks_and_hashes)
 {
-    (void)state;
     static const struct hunt_event_texts hash = {.key = {"0123456789abcdef0123456789abcdef"}};
     static const struct hunt_event sent[] = {{.type = HUNT_EVENT_FOUND, .hlc = 1, .banned = true},
                                              {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
@@ -246,9 +236,8 @@ static void events_keep_their_options_marks_and_hashes(void **state)
     free(written.data);
 }
 
-static void usage_is_bounded_by_the_number_of_hunts(void **state)
+TEST(usage_is_bounded_by_the_number_of_hunts)
 {
-    (void)state;
     const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX}};
     struct query_reply_message reply = {
         .kind = ASK_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
@@ -265,19 +254,4 @@ static void usage_is_bounded_by_the_number_of_hunts(void **state)
     assert_false(read_answer(&written, &reply, &arena));
     arena_fini(&arena);
     free(written.data);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_longest_answers_are_shorter_than_a_chunk),
-        cmocka_unit_test(a_count_beyond_the_bounds_is_refused),
-        cmocka_unit_test(lines_that_do_not_rise_are_refused),
-        cmocka_unit_test(the_cutoff_of_awards_is_optional),
-        cmocka_unit_test(the_order_of_players_is_optional),
-        cmocka_unit_test(a_player_has_counts_only_if_they_were_requested),
-        cmocka_unit_test(events_keep_their_options_marks_and_hashes),
-        cmocka_unit_test(usage_is_bounded_by_the_number_of_hunts),
-    };
-    return cmocka_run_group_tests(tests, fill_lines, NULL);
 }

@@ -3,12 +3,11 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
-#include <setjmp.h>
-#include <cmocka.h>
 
 #include <sodium.h>
 
 #include "proto/player_token.h"
+#include "tests/lib/test.h"
 
 #define KEY "kX1vR0uPzq3m8yW2bT6nAg"
 
@@ -31,9 +30,8 @@ static struct player_id player_of(uint8_t secret, const struct name *hunt, const
     return player_of_key(&keys, hunt, key);
 }
 
-static void a_key_is_one_player_of_one_hunt_and_cluster(void **state)
+TEST(a_key_is_one_player_of_one_hunt_and_cluster)
 {
-    (void)state;
     const struct player_id anna = player_of(0, &PARK, KEY);
     const struct player_id again = player_of(0, &PARK, KEY);
     const struct player_id elsewhere = player_of(0, &PARKS, KEY);
@@ -47,9 +45,8 @@ static void a_key_is_one_player_of_one_hunt_and_cluster(void **state)
     assert_int_equal(anna.bytes[8] >> 6, 2);
 }
 
-static void a_key_is_long_enough_and_of_base64url(void **state)
+TEST(a_key_is_long_enough_and_of_base64url)
 {
-    (void)state;
     char long_one[PLAYER_KEY_MAX + 2];
     memset(long_one, 'a', sizeof long_one);
     long_one[PLAYER_KEY_MAX + 1] = '\0';
@@ -62,9 +59,8 @@ static void a_key_is_long_enough_and_of_base64url(void **state)
 }
 
 /* Devices store tokens, so the format must not change between releases. */
-static void a_token_stays_as_it_is(void **state)
+TEST(a_token_stays_as_it_is)
 {
-    (void)state;
     const struct player_keys keys = keys_of(0);
     const struct player_token token = {
         .player = player_of(0, &PARK, KEY), .hunt = 7, .generation = 2};
@@ -80,9 +76,8 @@ static void a_token_stays_as_it_is(void **state)
     assert_int_equal(read.instance, 0);
 }
 
-static void a_bound_token_stays_as_it_is(void **state)
+TEST(a_bound_token_stays_as_it_is)
 {
-    (void)state;
     const struct player_keys keys = keys_of(0);
     struct player_token token = {
         .player = player_of(0, &PARK, KEY), .hunt = 7, .generation = 2, .instance = 0xfeed};
@@ -125,21 +120,13 @@ static void assert_no_other_text_verifies(uint64_t instance)
     assert_int_equal(player_token_read(&read, longer), STATUS_INVALID);
 }
 
-static void a_token_is_of_its_hunt_its_cluster_and_no_other_text(void **state)
+TEST(a_token_is_of_its_hunt_its_cluster_and_no_other_text)
 {
-    (void)state;
     assert_no_other_text_verifies(0);
     assert_no_other_text_verifies(UINT64_MAX);
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_key_is_one_player_of_one_hunt_and_cluster),
-        cmocka_unit_test(a_key_is_long_enough_and_of_base64url),
-        cmocka_unit_test(a_token_stays_as_it_is),
-        cmocka_unit_test(a_bound_token_stays_as_it_is),
-        cmocka_unit_test(a_token_is_of_its_hunt_its_cluster_and_no_other_text),
-    };
-    return sodium_init() < 0 ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
+    return sodium_init() < 0 ? 1 : test_run();
 }

@@ -1,17 +1,15 @@
 /* Proofs: the published example is reproduced exactly, and any later change is detected, even if it
  * is signed with the real key. */
-#include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include <sodium.h>
 
 #include "proto/proof_check.h"
 #include "proto/proof_list.h"
+#include "tests/lib/test.h"
 
 #define KEY_TEXT                                                                                   \
     "cairn/6f3c0a1e9d2b7710/park/898766001+1b104288+ATJzThA2m86pgUmr5Hau1Y3JwrR8+OZyhvqx44DAFgrU"
@@ -45,6 +43,8 @@ static int set_up(void **state)
     proof_name_make(&name, UINT64_C(0x6f3c0a1e9d2b7710), &park, 898766001);
     return sodium_init() < 0 ? -1 : 0;
 }
+
+TEST_GROUP_FIXTURE(set_up, NULL);
 
 /* Builds a list as a node does, whatever the order of the entries. */
 static size_t write_list(char *text, const struct proof_line *of, size_t count)
@@ -82,9 +82,8 @@ static struct proof_line winner(uint32_t place, uint64_t epoch, uint64_t hlc)
 
 /* --- The published example -------------------------------------------------------------------- */
 
-static void test_the_published_example_is_signed_by_the_published_key(void **state)
+TEST(test_the_published_example_is_signed_by_the_published_key)
 {
-    (void)state;
     struct proof_key key;
     uint64_t at;
     assert_int_equal(STATUS_OK, proof_key_read(&key, KEY_TEXT));
@@ -96,9 +95,8 @@ static void test_the_published_example_is_signed_by_the_published_key(void **sta
     assert_int_equal(3, list.count);
 }
 
-static void test_the_same_lines_give_the_same_bytes(void **state)
+TEST(test_the_same_lines_give_the_same_bytes)
 {
-    (void)state;
     char text[2048];
     uint64_t at;
     const struct proof_document list = read_one(example, strlen(example));
@@ -107,9 +105,8 @@ static void test_the_same_lines_give_the_same_bytes(void **state)
     assert_memory_equal(example, text, strlen(example));
 }
 
-static void test_a_players_tag_is_that_of_the_example(void **state)
+TEST(test_a_players_tag_is_that_of_the_example)
 {
-    (void)state;
     struct player_id player;
     uint8_t tag[PROOF_TAG_BYTES];
     char text[2 * PROOF_TAG_BYTES + 1];
@@ -120,9 +117,8 @@ static void test_a_players_tag_is_that_of_the_example(void **state)
     assert_string_equal("3650cb71c4b8a737b4fbcb41ffe61268", text);
 }
 
-static void test_a_key_with_one_wrong_letter_is_none(void **state)
+TEST(test_a_key_with_one_wrong_letter_is_none)
 {
-    (void)state;
     char text[PROOF_KEY_TEXT_BYTES] = KEY_TEXT;
     struct proof_key key;
     for (size_t i = 0; i < strlen(KEY_TEXT); i++) {
@@ -136,9 +132,8 @@ static void test_a_key_with_one_wrong_letter_is_none(void **state)
 
 /* --- Tampering -------------------------------------------------------------------------------- */
 
-static void test_no_byte_of_a_list_can_be_changed(void **state)
+TEST(test_no_byte_of_a_list_can_be_changed)
 {
-    (void)state;
     char text[sizeof example];
     for (size_t i = 0; i + 1 < strlen(example); i++) {
         memcpy(text, example, sizeof text);
@@ -153,9 +148,8 @@ static void test_no_byte_of_a_list_can_be_changed(void **state)
     }
 }
 
-static void test_a_list_that_is_signed_again_is_given_away_by_an_older_checkpoint(void **state)
+TEST(test_a_list_that_is_signed_again_is_given_away_by_an_older_checkpoint)
 {
-    (void)state;
     static char before[8192], after[8192];
     const struct proof_line honest[3] = {winner(1, 10, 100), winner(2, 10, 200),
                                          winner(3, 11, 300)};
@@ -175,9 +169,8 @@ static void test_a_list_that_is_signed_again_is_given_away_by_an_older_checkpoin
     assert_int_equal(PROOF_REWRITTEN, proof_check_older(lines, 3, &older));
 }
 
-static void test_places_follow_each_other_in_the_order_of_claims(void **state)
+TEST(test_places_follow_each_other_in_the_order_of_claims)
 {
-    (void)state;
     static char text[8192];
     uint64_t at;
     const struct proof_line gap[2] = {winner(1, 10, 100), winner(3, 10, 200)};
@@ -189,9 +182,8 @@ static void test_places_follow_each_other_in_the_order_of_claims(void **state)
     assert_int_equal(PROOF_BAD_PLACE, proof_check_list(&exchanged, lines, &at));
 }
 
-static void test_only_what_was_won_is_taken_back_and_once(void **state)
+TEST(test_only_what_was_won_is_taken_back_and_once)
 {
-    (void)state;
     static char text[8192];
     uint64_t at;
     struct proof_line list[3] = {winner(1, 10, 100), winner(1, 11, 900), winner(1, 12, 950)};
@@ -238,9 +230,8 @@ static void assert_told(const struct proof_line *forged, size_t count,
     assert_int_equal(at_first, proof_check_receipt(lines, count, &receipt, &at));
 }
 
-static void test_a_friend_in_a_winners_place_is_noticed(void **state)
+TEST(test_a_friend_in_a_winners_place_is_noticed)
 {
-    (void)state;
     play_honestly();
     struct proof_line forged[4];
     memcpy(forged, honest, sizeof forged);
@@ -248,9 +239,8 @@ static void test_a_friend_in_a_winners_place_is_noticed(void **state)
     assert_told(forged, 4, &honest[0], PROOF_EXCHANGED, PROOF_EXCHANGED);
 }
 
-static void test_two_winners_who_changed_places_are_noticed(void **state)
+TEST(test_two_winners_who_changed_places_are_noticed)
 {
-    (void)state;
     play_honestly();
     struct proof_line forged[4];
     memcpy(forged, honest, sizeof forged);
@@ -260,9 +250,8 @@ static void test_two_winners_who_changed_places_are_noticed(void **state)
     assert_told(forged, 4, &honest[1], PROOF_EXCHANGED, PROOF_EXCHANGED);
 }
 
-static void test_a_winner_who_was_taken_out_is_missed(void **state)
+TEST(test_a_winner_who_was_taken_out_is_missed)
 {
-    (void)state;
     play_honestly();
     struct proof_line forged[3] = {honest[1], honest[2], honest[3]};
     forged[0].place = 1;
@@ -270,9 +259,8 @@ static void test_a_winner_who_was_taken_out_is_missed(void **state)
     assert_told(forged, 3, &honest[0], PROOF_PASSED_OVER, PROOF_LEFT_OUT);
 }
 
-static void test_a_treasure_that_nobody_won_is_noticed(void **state)
+TEST(test_a_treasure_that_nobody_won_is_noticed)
 {
-    (void)state;
     play_honestly();
     struct proof_line forged[2] = {honest[3], honest[3]};
     forged[1].place = 2;
@@ -280,9 +268,8 @@ static void test_a_treasure_that_nobody_won_is_noticed(void **state)
     assert_told(forged, 2, &honest[0], PROOF_NOBODY, PROOF_LEFT_OUT);
 }
 
-static void test_a_friend_who_was_put_in_leaves_somebody_out(void **state)
+TEST(test_a_friend_who_was_put_in_leaves_somebody_out)
 {
-    (void)state;
     play_honestly();
     struct proof_line forged[3] = {winner(1, 10, 50), honest[0], honest[1]};
     forged[0].tag[0] = 99;
@@ -293,9 +280,8 @@ static void test_a_friend_who_was_put_in_leaves_somebody_out(void **state)
 
 /* --- Receipts --------------------------------------------------------------------------------- */
 
-static void test_a_receipt_shows_who_was_left_out(void **state)
+TEST(test_a_receipt_shows_who_was_left_out)
 {
-    (void)state;
     const struct proof_line list[2] = {winner(1, 10, 100), winner(2, 10, 300)};
     uint64_t at;
     struct proof_line receipt = list[1];
@@ -310,9 +296,8 @@ static void test_a_receipt_shows_who_was_left_out(void **state)
     assert_int_equal(PROOF_SOUND, proof_check_receipt(list, 2, &receipt, &at));
 }
 
-static void test_a_place_that_came_back_beats_nobody(void **state)
+TEST(test_a_place_that_came_back_beats_nobody)
 {
-    (void)state;
     struct proof_line list[3] = {winner(1, 10, 100), winner(1, 12, 900), winner(2, 13, 1000)};
     list[1].word = PROOF_VOID;
     struct proof_line receipt = winner(0, 10, 200);
@@ -323,9 +308,8 @@ static void test_a_place_that_came_back_beats_nobody(void **state)
     assert_int_equal(PROOF_PASSED_OVER, proof_check_receipt(list, 3, &receipt, &at));
 }
 
-static void test_a_receipt_is_signed_and_read_again(void **state)
+TEST(test_a_receipt_is_signed_and_read_again)
 {
-    (void)state;
     char text[PROOF_RECEIPT_BYTES];
     struct proof_line line = winner(0, 10, 100);
     line.word = PROOF_PENDING;
@@ -347,9 +331,8 @@ static struct proof_entry taken_back(uint64_t claim_hlc)
         .line = {.word = PROOF_VOID, .epoch = 12, .hlc = 900, .range = 2, .log_index = 7}};
 }
 
-static void test_what_was_taken_back_is_named_by_its_award(void **state)
+TEST(test_what_was_taken_back_is_named_by_its_award)
 {
-    (void)state;
     char text[PROOF_LINE_BYTES];
     const struct proof_entry before = {.line = winner(1, 10, 100)};
     const struct proof_entry won = {.line = winner(2, 12, 800)};
@@ -365,9 +348,8 @@ static void test_what_was_taken_back_is_named_by_its_award(void **state)
     }
 }
 
-static void test_a_file_has_any_number_of_them(void **state)
+TEST(test_a_file_has_any_number_of_them)
 {
-    (void)state;
     static char text[8192];
     const struct proof_line won = winner(1, 10, 100);
     size_t used = write_list(text, &won, 1);
@@ -380,29 +362,4 @@ static void test_a_file_has_any_number_of_them(void **state)
     assert_int_equal(STATUS_OK, proof_read(&reader, &document));
     assert_int_equal(0, document.count);
     assert_int_equal(STATUS_NOT_FOUND, proof_read(&reader, &document));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_the_published_example_is_signed_by_the_published_key),
-        cmocka_unit_test(test_the_same_lines_give_the_same_bytes),
-        cmocka_unit_test(test_a_players_tag_is_that_of_the_example),
-        cmocka_unit_test(test_a_key_with_one_wrong_letter_is_none),
-        cmocka_unit_test(test_no_byte_of_a_list_can_be_changed),
-        cmocka_unit_test(test_a_list_that_is_signed_again_is_given_away_by_an_older_checkpoint),
-        cmocka_unit_test(test_places_follow_each_other_in_the_order_of_claims),
-        cmocka_unit_test(test_only_what_was_won_is_taken_back_and_once),
-        cmocka_unit_test(test_a_friend_in_a_winners_place_is_noticed),
-        cmocka_unit_test(test_two_winners_who_changed_places_are_noticed),
-        cmocka_unit_test(test_a_winner_who_was_taken_out_is_missed),
-        cmocka_unit_test(test_a_treasure_that_nobody_won_is_noticed),
-        cmocka_unit_test(test_a_friend_who_was_put_in_leaves_somebody_out),
-        cmocka_unit_test(test_what_was_taken_back_is_named_by_its_award),
-        cmocka_unit_test(test_a_receipt_shows_who_was_left_out),
-        cmocka_unit_test(test_a_place_that_came_back_beats_nobody),
-        cmocka_unit_test(test_a_receipt_is_signed_and_read_again),
-        cmocka_unit_test(test_a_file_has_any_number_of_them),
-    };
-    return cmocka_run_group_tests(tests, set_up, NULL);
 }

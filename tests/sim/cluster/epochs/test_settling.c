@@ -3,12 +3,6 @@
  * from a plain list of all pending claims, and passes them to each range at random times, several
  * epochs at once. Every result, and finally every receipt, page, board, award and count, must match
  * the model. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +11,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/generate.h"
 #include "tests/sim/model/model.h"
 
@@ -710,9 +705,8 @@ static void play_game(uint64_t seed, struct seen *seen)
     world_free(world);
 }
 
-static void engines_settle_as_the_model_does(void **state)
+TEST(engines_settle_as_the_model_does)
 {
-    (void)state;
     struct seen seen = {0};
     for (uint64_t seed = 1; seed <= 40; seed++) {
         print_message("seed=%llu\n", (unsigned long long)seed);
@@ -728,10 +722,4 @@ static void engines_settle_as_the_model_does(void **state)
     assert_true(seen.delivered > 100);
     assert_true(seen.dropped > 0);
     assert_true(seen.runs > 100);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {cmocka_unit_test(engines_settle_as_the_model_does)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,12 +4,6 @@
  *
  * CAIRN_DIFFERENTIAL_ACTIONS sets the number of actions (default 1000000), and
  * CAIRN_DIFFERENTIAL_SEED the first seed (default 1). */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,6 +19,7 @@
 #include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/environment.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/generate_routes.h"
 #include "tests/sim/model/model.h"
 
@@ -506,9 +501,8 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
     game_fini(&game);
 }
 
-static void the_engine_matches_the_model(void **state)
+TEST(the_engine_matches_the_model)
 {
-    (void)state;
     const uint64_t wanted = environment_number("CAIRN_DIFFERENTIAL_ACTIONS", ACTIONS_DEFAULT);
     uint64_t seed = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     uint32_t outcomes[OUTCOME_COUNT] = {0};
@@ -534,9 +528,8 @@ static void the_engine_matches_the_model(void **state)
 }
 
 /* Under the first rules, a player who reaches the last seq is locked out. */
-static void the_engine_matches_the_model_when_seqs_wrap_around(void **state)
+TEST(the_engine_matches_the_model_when_seqs_wrap_around)
 {
-    (void)state;
     const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     uint32_t outcomes[OUTCOME_COUNT] = {0};
     for (uint64_t seed = first; seed < first + HIGH_GAMES; seed++)
@@ -545,9 +538,8 @@ static void the_engine_matches_the_model_when_seqs_wrap_around(void **state)
     assert_true(outcomes[OUTCOME_CONFLICT] > 1000);
 }
 
-static void the_engine_matches_the_model_with_corrections(void **state)
+TEST(the_engine_matches_the_model_with_corrections)
 {
-    (void)state;
     const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     uint64_t corrected = 0;
     for (uint64_t seed = first; seed < first + CORRECTED_GAMES; seed++)
@@ -555,9 +547,8 @@ static void the_engine_matches_the_model_with_corrections(void **state)
     assert_true(corrected > 10 * CORRECTED_GAMES);
 }
 
-static void the_engine_matches_the_model_with_routes_answers_and_late_claims(void **state)
+TEST(the_engine_matches_the_model_with_routes_answers_and_late_claims)
 {
-    (void)state;
     const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     struct model_paths paths = {0};
     for (uint64_t seed = first; seed < first + ROUTED_GAMES; seed++)
@@ -567,9 +558,8 @@ static void the_engine_matches_the_model_with_routes_answers_and_late_claims(voi
         fail_msg("too rare: %s", missed);
 }
 
-static void the_model_orders_the_stations_of_the_reference_vector(void **state)
+TEST(the_model_orders_the_stations_of_the_reference_vector)
 {
-    (void)state;
     static const char id[] = "4be0643f-1d98-573b-97cd-ca98a65347dd";
     struct player_id player;
     assert_int_equal(player_id_parse(&player, id, strlen(id)), STATUS_OK);
@@ -585,16 +575,4 @@ static void the_model_orders_the_stations_of_the_reference_vector(void **state)
     route.order = ROUTE_ORDER_SHUFFLE;
     model_route_order(&route, &player, order);
     assert_memory_equal(order, shuffled, sizeof shuffled);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_engine_matches_the_model),
-        cmocka_unit_test(the_engine_matches_the_model_when_seqs_wrap_around),
-        cmocka_unit_test(the_engine_matches_the_model_with_corrections),
-        cmocka_unit_test(the_engine_matches_the_model_with_routes_answers_and_late_claims),
-        cmocka_unit_test(the_model_orders_the_stations_of_the_reference_vector),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

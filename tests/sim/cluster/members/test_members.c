@@ -1,14 +1,8 @@
 /* tests/sim/cluster/members/test_members.c -- The guarantees of the membership protocol, in
  * simulated time, over many seeds. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include "cluster/members/skew.h"
 #include "tests/lib/environment.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/members_world.h"
 
 #define MS      UINT64_C(1000)
@@ -60,9 +54,8 @@ static uint32_t any_node(struct members_world *world)
 /* --- Detection -----------------------------------------------------------------------------------
  */
 
-static void a_killed_process_is_known_to_all_within_half_a_second(void **state)
+TEST(a_killed_process_is_known_to_all_within_half_a_second)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(400); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
@@ -78,9 +71,8 @@ static void a_killed_process_is_known_to_all_within_half_a_second(void **state)
 }
 
 /* With and without links, and with 10 % message loss. */
-static void a_kill_is_detected_despite_loss_and_without_links(void **state)
+TEST(a_kill_is_detected_despite_loss_and_without_links)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 30));
         options.links = seed % 2 == 0;
@@ -95,9 +87,8 @@ static void a_kill_is_detected_despite_loss_and_without_links(void **state)
     }
 }
 
-static void a_silent_node_is_called_failed_by_all_in_bounded_time(void **state)
+TEST(a_silent_node_is_called_failed_by_all_in_bounded_time)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 30));
         struct members_world *world = settled(&options);
@@ -109,9 +100,8 @@ static void a_silent_node_is_called_failed_by_all_in_bounded_time(void **state)
     }
 }
 
-static void a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second(void **state)
+TEST(a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 1 + (uint32_t)(seed % 40));
         struct members_world *world = settled(&options);
@@ -123,9 +113,8 @@ static void a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second(vo
     }
 }
 
-static void a_node_that_leaves_is_not_taken_for_failed(void **state)
+TEST(a_node_that_leaves_is_not_taken_for_failed)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 50; seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
@@ -153,9 +142,8 @@ static void none_reported_failed(const struct members_world *world, uint32_t abo
 
 /* However many other nodes cannot reach it, in one direction or both, silently or with refused
  * connections. */
-static void a_node_that_answers_two_observers_is_never_called_failed(void **state)
+TEST(a_node_that_answers_two_observers_is_never_called_failed)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(300); seed++) {
         const struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 6));
         struct members_world *world = settled(&options);
@@ -178,9 +166,8 @@ static void a_node_that_answers_two_observers_is_never_called_failed(void **stat
     }
 }
 
-static void loss_and_delay_alone_cause_no_false_failure(void **state)
+TEST(loss_and_delay_alone_cause_no_false_failure)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 6));
         options.loss_permille = (uint32_t)(seed % 4) * 50;
@@ -195,9 +182,8 @@ static void loss_and_delay_alone_cause_no_false_failure(void **state)
     }
 }
 
-static void a_paused_process_declares_no_other_node_failed(void **state)
+TEST(a_paused_process_declares_no_other_node_failed)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
@@ -217,9 +203,8 @@ static void a_paused_process_declares_no_other_node_failed(void **state)
 
 /* A node that receives nothing suspects another and is then paused. When it resumes, the network is
  * healthy again, and it must give the suspect time to refute. */
-static void a_suspicion_from_before_a_pause_can_be_refuted_after_it(void **state)
+TEST(a_suspicion_from_before_a_pause_can_be_refuted_after_it)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 4));
         struct members_world *world = settled(&options);
@@ -239,9 +224,8 @@ static void a_suspicion_from_before_a_pause_can_be_refuted_after_it(void **state
 }
 
 /* As when a host that runs all nodes is suspended. */
-static void pausing_all_nodes_causes_no_false_failure(void **state)
+TEST(pausing_all_nodes_causes_no_false_failure)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
@@ -269,9 +253,8 @@ static void partition(struct members_world *world, uint32_t from)
     }
 }
 
-static void a_partition_of_any_length_heals_without_an_operator(void **state)
+TEST(a_partition_of_any_length_heals_without_an_operator)
 {
-    (void)state;
     static const uint64_t lengths[] = {300 * MS, SECOND, 3 * SECOND, 10 * SECOND, 100 * SECOND};
     for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 6));
@@ -284,9 +267,8 @@ static void a_partition_of_any_length_heals_without_an_operator(void **state)
     }
 }
 
-static void a_partition_of_an_hour_heals_too(void **state)
+TEST(a_partition_of_an_hour_heals_too)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 2; seed++) {
         struct members_world_options options = quiet(seed, 3);
         options.links = seed == 1;
@@ -302,9 +284,8 @@ static void a_partition_of_an_hour_heals_too(void **state)
 
 /* Larger clusters compare views after half a second without changes, and one half's updates take a
  * few rounds to spread through the other: ten periods more. */
-static void halves_of_a_larger_cluster_converge(void **state)
+TEST(halves_of_a_larger_cluster_converge)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 6; seed++) {
         const struct members_world_options options = quiet(seed, 20 + (uint32_t)seed * 10);
         struct members_world *world = settled(&options);
@@ -381,9 +362,8 @@ static struct members_world *rough(uint64_t seed, uint64_t us)
 }
 
 /* The world itself checks the invariants at every step. */
-static void views_converge_within_three_periods_after_the_faults(void **state)
+TEST(views_converge_within_three_periods_after_the_faults)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(400); seed++) {
         struct members_world *world = rough(seed, 10 * SECOND);
         end_faults(world);
@@ -408,9 +388,8 @@ static enum skew_verdict judge(const struct members_world *world, uint32_t node)
     return skew_step(&skew, now.monotonic_us, &view);
 }
 
-static void a_node_detects_its_own_skew_and_the_others_do_not_follow(void **state)
+TEST(a_node_detects_its_own_skew_and_the_others_do_not_follow)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
@@ -447,9 +426,8 @@ static uint64_t idle_bytes(uint32_t nodes)
     return bytes / nodes / 10;
 }
 
-static void traffic_of_an_idle_node_does_not_grow_with_the_cluster(void **state)
+TEST(traffic_of_an_idle_node_does_not_grow_with_the_cluster)
 {
-    (void)state;
     const uint64_t few = idle_bytes(3), many = idle_bytes(100);
     assert_in_range(few, 100, 250);
     assert_in_range(many, 100, 250);
@@ -460,9 +438,8 @@ static void traffic_of_an_idle_node_does_not_grow_with_the_cluster(void **state)
 
 /* The digest is the same under every compiler. It changes with the protocol, its encoding and its
  * timing. */
-static void a_seed_means_the_same_to_every_compiler(void **state)
+TEST(a_seed_means_the_same_to_every_compiler)
 {
-    (void)state;
     uint64_t digest = 0;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct members_world *world = rough(seed, 5 * SECOND);
@@ -470,28 +447,4 @@ static void a_seed_means_the_same_to_every_compiler(void **state)
         members_world_free(world);
     }
     assert_int_equal(digest, UINT64_C(0x2a7b96fb209d94f7));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_killed_process_is_known_to_all_within_half_a_second),
-        cmocka_unit_test(a_kill_is_detected_despite_loss_and_without_links),
-        cmocka_unit_test(a_silent_node_is_called_failed_by_all_in_bounded_time),
-        cmocka_unit_test(a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second),
-        cmocka_unit_test(a_node_that_leaves_is_not_taken_for_failed),
-        cmocka_unit_test(a_node_that_answers_two_observers_is_never_called_failed),
-        cmocka_unit_test(loss_and_delay_alone_cause_no_false_failure),
-        cmocka_unit_test(a_paused_process_declares_no_other_node_failed),
-        cmocka_unit_test(a_suspicion_from_before_a_pause_can_be_refuted_after_it),
-        cmocka_unit_test(pausing_all_nodes_causes_no_false_failure),
-        cmocka_unit_test(a_partition_of_any_length_heals_without_an_operator),
-        cmocka_unit_test(a_partition_of_an_hour_heals_too),
-        cmocka_unit_test(halves_of_a_larger_cluster_converge),
-        cmocka_unit_test(views_converge_within_three_periods_after_the_faults),
-        cmocka_unit_test(a_node_detects_its_own_skew_and_the_others_do_not_follow),
-        cmocka_unit_test(traffic_of_an_idle_node_does_not_grow_with_the_cluster),
-        cmocka_unit_test(a_seed_means_the_same_to_every_compiler),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/raft/test_group.c -- Scenarios for one Raft group, in simulated time. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
+#include "tests/lib/test.h"
 #include "tests/sim/lib/group_world.h"
 
 static struct group_world world;
@@ -25,6 +20,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void submit(uint64_t node, uint64_t value)
 {
     assert_int_equal(group_world_propose(&world, node, value, 8), STATUS_OK);
@@ -38,9 +35,8 @@ static void settle(void)
 /* --- One voter -----------------------------------------------------------------------------------
  */
 
-static void a_sole_voter_leads_at_once_with_a_vote_for_itself_in_a_term_of_its_own(void **state)
+TEST(a_sole_voter_leads_at_once_with_a_vote_for_itself_in_a_term_of_its_own)
 {
-    (void)state;
     group_world_found(&world, 1);
     const struct group_view view = group_world_view(&world, 1);
     assert_int_equal(view.role, GROUP_LEADER);
@@ -53,9 +49,8 @@ static void a_sole_voter_leads_at_once_with_a_vote_for_itself_in_a_term_of_its_o
     assert_int_equal(world.nodes[1].disk.durable.hard_state.replica, 1);
 }
 
-static void nothing_is_applied_before_it_is_on_disk(void **state)
+TEST(nothing_is_applied_before_it_is_on_disk)
 {
-    (void)state;
     group_world_found(&world, 1);
     group_world_run(&world, 10);
     world.nodes[1].disk.held = true;
@@ -71,9 +66,8 @@ static void nothing_is_applied_before_it_is_on_disk(void **state)
     assert_int_equal(world.nodes[1].last_value, 100);
 }
 
-static void a_sole_voter_replays_its_log_after_a_restart(void **state)
+TEST(a_sole_voter_replays_its_log_after_a_restart)
 {
-    (void)state;
     group_world_found(&world, 1);
     for (uint64_t i = 1; i <= 50; i++) {
         submit(1, i);
@@ -93,9 +87,8 @@ static void a_sole_voter_replays_its_log_after_a_restart(void **state)
                                                    "[  200] 1 leads in term 3\n");
 }
 
-static void a_founding_that_was_lost_leaves_nothing_behind(void **state)
+TEST(a_founding_that_was_lost_leaves_nothing_behind)
 {
-    (void)state;
     group_world_found(&world, 3);
     for (uint64_t i = 1; i <= 3; i++)
         group_world_crash_losing(&world, i);
@@ -104,9 +97,8 @@ static void a_founding_that_was_lost_leaves_nothing_behind(void **state)
     assert_int_not_equal(group_world_await_leader(&world), 0);
 }
 
-static void proposals_are_rejected_while_too_much_waits_for_the_disk(void **state)
+TEST(proposals_are_rejected_while_too_much_waits_for_the_disk)
 {
-    (void)state;
     world.nodes[1].tail_bytes_max = 1024;
     group_world_found(&world, 1);
     group_world_run(&world, 10);
@@ -140,9 +132,8 @@ static void change(uint64_t node, const struct replica *replicas, uint32_t count
     assert_int_equal(status, STATUS_OK);
 }
 
-static void a_learner_gets_no_entry_that_the_sole_voter_may_lose(void **state)
+TEST(a_learner_gets_no_entry_that_the_sole_voter_may_lose)
 {
-    (void)state;
     group_world_found(&world, 1);
     group_world_join(&world, 2);
     change(1, one_and_learner, 2);
@@ -160,9 +151,8 @@ static void a_learner_gets_no_entry_that_the_sole_voter_may_lose(void **state)
 }
 
 /* With that entry the learner would become a voter, although the sole voter could still lose it. */
-static void the_change_that_ends_a_sole_voter_waits_for_its_disk(void **state)
+TEST(the_change_that_ends_a_sole_voter_waits_for_its_disk)
 {
-    (void)state;
     group_world_found(&world, 1);
     group_world_join(&world, 2);
     change(1, one_and_learner, 2);
@@ -180,9 +170,8 @@ static void the_change_that_ends_a_sole_voter_waits_for_its_disk(void **state)
 
 /* Kills the voter at every millisecond. The checker knows every entry that was written or sent, and
  * no index and term may be reused for a different one. */
-static void a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term(void **state)
+TEST(a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term)
 {
-    (void)state;
     world.telling = false;
     group_world_found(&world, 1);
     group_world_join(&world, 2);
@@ -206,9 +195,8 @@ static void a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term(v
     assert_int_equal(world.nodes[1].last_value, world.nodes[2].last_value);
 }
 
-static void one_voter_grows_to_three_back_to_back(void **state)
+TEST(one_voter_grows_to_three_back_to_back)
 {
-    (void)state;
     group_world_found(&world, 1);
     for (uint64_t i = 1; i <= 20; i++)
         submit(1, i);
@@ -244,9 +232,8 @@ static void submit_large(uint64_t node, uint64_t count)
 }
 
 /* Entries that it evicts are read back from disk for replicas that join later. */
-static void entries_that_all_replicas_have_are_not_cached(void **state)
+TEST(entries_that_all_replicas_have_are_not_cached)
 {
-    (void)state;
     group_world_found(&world, 1);
     submit_large(1, 100);
     assert_int_equal(group_tail_bytes(world.nodes[1].group), 0);
@@ -263,9 +250,8 @@ static void entries_that_all_replicas_have_are_not_cached(void **state)
     assert_int_equal(group_tail_bytes(world.nodes[2].group), 0);
 }
 
-static void a_group_never_shrinks_to_one_voter(void **state)
+TEST(a_group_never_shrinks_to_one_voter)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     struct replica list[] = {{1, 1, REPLICA_VOTER}, {2, 2, REPLICA_VOTER}, {3, 3, REPLICA_VOTER}};
@@ -290,9 +276,8 @@ static void a_group_never_shrinks_to_one_voter(void **state)
 }
 
 /* The sole voter dies when its disk alone holds the CHANGE that makes the learner a voter. */
-static void a_learner_votes_for_a_leader_that_knows_it_as_a_voter(void **state)
+TEST(a_learner_votes_for_a_leader_that_knows_it_as_a_voter)
 {
-    (void)state;
     group_world_found(&world, 1);
     group_world_join(&world, 2);
     change(1, one_and_learner, 2);
@@ -308,9 +293,8 @@ static void a_learner_votes_for_a_leader_that_knows_it_as_a_voter(void **state)
     assert_int_equal(group_world_view(&world, 2).replicas[1].role, REPLICA_VOTER);
 }
 
-static void a_replica_becomes_a_voter_only_when_it_has_what_is_committed(void **state)
+TEST(a_replica_becomes_a_voter_only_when_it_has_what_is_committed)
 {
-    (void)state;
     group_world_found(&world, 1);
     submit(1, 1);
     settle();
@@ -326,9 +310,8 @@ static void a_replica_becomes_a_voter_only_when_it_has_what_is_committed(void **
 /* --- Three voters --------------------------------------------------------------------------------
  */
 
-static void three_voters_elect_replicate_and_commit(void **state)
+TEST(three_voters_elect_replicate_and_commit)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     assert_int_not_equal(leader, 0);
@@ -349,9 +332,8 @@ static void three_voters_elect_replicate_and_commit(void **state)
     assert_int_equal(group_match(world.nodes[other].group, leader), 0);
 }
 
-static void another_leads_within_a_second_and_a_half_after_the_leader_dies(void **state)
+TEST(another_leads_within_a_second_and_a_half_after_the_leader_dies)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
     submit(first, 1);
@@ -387,9 +369,8 @@ static uint64_t ms_until_led_after(uint64_t dead)
 }
 
 /* The election timeout is at least 300 ms. */
-static void a_leader_reported_dead_is_replaced_without_a_timeout(void **state)
+TEST(a_leader_reported_dead_is_replaced_without_a_timeout)
 {
-    (void)state;
     group_world_found(&world, 3);
     for (uint32_t i = 0; i < 6; i++) {
         const uint64_t leader = group_world_await_leader(&world);
@@ -405,9 +386,8 @@ static void a_leader_reported_dead_is_replaced_without_a_timeout(void **state)
 }
 
 /* The first candidate lacks an entry. The other campaigns immediately afterwards, and wins. */
-static void the_longer_log_leads_when_the_leader_is_said_to_be_dead(void **state)
+TEST(the_longer_log_leads_when_the_leader_is_said_to_be_dead)
 {
-    (void)state;
     group_world_found(&world, 3);
     group_world_elect(&world, 1);
     world.only_candidate = 0;
@@ -427,9 +407,8 @@ static void the_longer_log_leads_when_the_leader_is_said_to_be_dead(void **state
 
 /* One follower gets a false report. The follower that still hears from the leader denies it a
  * vote. */
-static void a_live_leader_survives_a_false_report_to_one_follower(void **state)
+TEST(a_live_leader_survives_a_false_report_to_one_follower)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     group_world_run(&world, 200);
@@ -442,9 +421,8 @@ static void a_live_leader_survives_a_false_report_to_one_follower(void **state)
     assert_int_equal(group_world_view(&world, follower).leader, leader);
 }
 
-static void a_leader_without_a_quorum_steps_down_and_what_it_took_is_replaced(void **state)
+TEST(a_leader_without_a_quorum_steps_down_and_what_it_took_is_replaced)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
     submit(first, 1);
@@ -462,9 +440,8 @@ static void a_leader_without_a_quorum_steps_down_and_what_it_took_is_replaced(vo
     assert_int_equal(world.nodes[first].last_value, 2);
 }
 
-static void leadership_is_handed_over_within_fifty_ms(void **state)
+TEST(leadership_is_handed_over_within_fifty_ms)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
     submit(first, 1);
@@ -483,9 +460,8 @@ static void leadership_is_handed_over_within_fifty_ms(void **state)
     settle();
 }
 
-static void leadership_handed_to_a_dead_replica_stays(void **state)
+TEST(leadership_handed_to_a_dead_replica_stays)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
     submit(first, 1);
@@ -501,9 +477,8 @@ static void leadership_handed_to_a_dead_replica_stays(void **state)
 
 /* Figure 3.7 of the dissertation (8 of the paper): an entry of an older term on a majority of the
  * disks is not committed by counting, for a later leader may replace it. */
-static void an_entry_of_an_old_term_is_not_committed_by_counting(void **state)
+TEST(an_entry_of_an_old_term_is_not_committed_by_counting)
 {
-    (void)state;
     group_world_found(&world, 5);
     /* (a) 1 leads and replicates index 2 to 2 only. */
     group_world_elect(&world, 1);
@@ -552,9 +527,8 @@ static void an_entry_of_an_old_term_is_not_committed_by_counting(void **state)
 }
 
 /* A follower that was away needs entries that the leader has on disk only. */
-static void entries_older_than_the_tail_are_read_back_for_a_follower(void **state)
+TEST(entries_older_than_the_tail_are_read_back_for_a_follower)
 {
-    (void)state;
     for (uint64_t i = 1; i <= 3; i++)
         world.nodes[i].tail_bytes_max = 4096;
     group_world_found(&world, 3);
@@ -575,9 +549,8 @@ static void entries_older_than_the_tail_are_read_back_for_a_follower(void **stat
 }
 
 /* Each entry that overtakes another causes a rejection. */
-static void reordered_messages_do_not_multiply_a_catch_up(void **state)
+TEST(reordered_messages_do_not_multiply_a_catch_up)
 {
-    (void)state;
     enum { ENTRIES = 600 };
     for (uint64_t i = 1; i <= 3; i++)
         world.nodes[i].tail_bytes_max = 64;
@@ -600,9 +573,8 @@ static void reordered_messages_do_not_multiply_a_catch_up(void **state)
 }
 
 /* libraft alone sends it up to 1024 entries with every heartbeat. */
-static void a_replica_that_does_not_answer_gets_heartbeats_only(void **state)
+TEST(a_replica_that_does_not_answer_gets_heartbeats_only)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     const uint64_t away = leader % 3 + 1;
@@ -618,9 +590,8 @@ static void a_replica_that_does_not_answer_gets_heartbeats_only(void **state)
     assert_int_equal(world.nodes[away].last_value, 200);
 }
 
-static void an_overlong_append_is_split_into_messages_of_a_mebibyte(void **state)
+TEST(an_overlong_append_is_split_into_messages_of_a_mebibyte)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     const uint64_t away = leader % 3 + 1;
@@ -636,9 +607,8 @@ static void an_overlong_append_is_split_into_messages_of_a_mebibyte(void **state
     assert_int_equal(world.nodes[away].last_value, 12);
 }
 
-static void a_message_dropped_at_the_outbox_is_a_loss_like_any_other(void **state)
+TEST(a_message_dropped_at_the_outbox_is_a_loss_like_any_other)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     const uint64_t slow = leader % 3 + 1;
@@ -656,9 +626,8 @@ static void a_message_dropped_at_the_outbox_is_a_loss_like_any_other(void **stat
 }
 
 /* Six learners' heartbeats queue behind the sole voter's disk, more than one call can emit. */
-static void effects_beyond_one_call_are_emitted_by_the_next(void **state)
+TEST(effects_beyond_one_call_are_emitted_by_the_next)
 {
-    (void)state;
     group_world_found(&world, 1);
     struct replica list[7] = {{1, 1, REPLICA_VOTER}};
     for (uint32_t i = 2; i <= 7; i++) {
@@ -684,9 +653,8 @@ static void effects_beyond_one_call_are_emitted_by_the_next(void **state)
 /* The candidate with the longer log has the older term, and the other's log is out of date. Each
  * rejects the other's pre-vote, so no leader is ever elected unless the rejection carries the newer
  * term. */
-static void a_longer_log_with_an_older_term_wins_in_the_end(void **state)
+TEST(a_longer_log_with_an_older_term_wins_in_the_end)
 {
-    (void)state;
     group_world_found(&world, 3);
     group_world_elect(&world, 1);
     group_world_run(&world, 100);
@@ -704,9 +672,8 @@ static void a_longer_log_with_an_older_term_wins_in_the_end(void **state)
 }
 
 /* A rejection that was sent long ago and arrives while the leader probes that follower. */
-static void a_late_rejection_does_not_starve_a_follower(void **state)
+TEST(a_late_rejection_does_not_starve_a_follower)
 {
-    (void)state;
     group_world_found(&world, 3);
     group_world_elect(&world, 1);
     for (uint64_t i = 1; i <= 10; i++)
@@ -744,9 +711,8 @@ static const struct replica three_and_learner[] = {
     {4, 4, REPLICA_LEARNER},
 };
 
-static void a_change_inside_an_append_is_noted_at_its_index(void **state)
+TEST(a_change_inside_an_append_is_noted_at_its_index)
 {
-    (void)state;
     group_world_found(&world, 3);
     group_world_join(&world, 4);
     group_world_elect(&world, 1);
@@ -771,9 +737,8 @@ static void a_change_inside_an_append_is_noted_at_its_index(void **state)
     assert_int_equal(group_world_view(&world, 2).replica_count, 3);
 }
 
-static void a_truncated_change_is_rolled_back(void **state)
+TEST(a_truncated_change_is_rolled_back)
 {
-    (void)state;
     group_world_found(&world, 5);
     group_world_elect(&world, 1);
     submit(1, 1);
@@ -815,9 +780,8 @@ static void a_truncated_change_is_rolled_back(void **state)
 
 /* Ongaro's correction: a leader of a new term with a log that is committed to its end still needs
  * an entry of its own before it may change the configuration. */
-static void a_new_leader_changes_nothing_before_an_entry_of_its_term_is_committed(void **state)
+TEST(a_new_leader_changes_nothing_before_an_entry_of_its_term_is_committed)
 {
-    (void)state;
     group_world_found(&world, 3);
     group_world_elect(&world, 1);
     assert_int_equal(group_world_view(&world, 1).last_index,
@@ -829,9 +793,8 @@ static void a_new_leader_changes_nothing_before_an_entry_of_its_term_is_committe
     assert_int_equal(group_world_change(&world, 1, three_and_learner, 4), STATUS_OK);
 }
 
-static void a_leader_that_removes_itself_steps_down_when_that_is_committed(void **state)
+TEST(a_leader_that_removes_itself_steps_down_when_that_is_committed)
 {
-    (void)state;
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     struct replica rest[2];
@@ -849,9 +812,8 @@ static void a_leader_that_removes_itself_steps_down_when_that_is_committed(void 
     assert_int_equal(world.nodes[rest[0].number].last_value, 1);
 }
 
-static void followers_apply_two_changes_from_a_restarted_leader(void **state)
+TEST(followers_apply_two_changes_from_a_restarted_leader)
 {
-    (void)state;
     group_world_found(&world, 3);
     group_world_join(&world, 4);
     group_world_elect(&world, 1);
@@ -872,48 +834,4 @@ static void followers_apply_two_changes_from_a_restarted_leader(void **state)
     assert_int_not_equal(group_world_await_leader(&world), 0);
     settle();
     assert_int_equal(group_world_view(&world, 3).replica_count, 3);
-}
-
-#define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        STORY(a_sole_voter_leads_at_once_with_a_vote_for_itself_in_a_term_of_its_own),
-        STORY(nothing_is_applied_before_it_is_on_disk),
-        STORY(a_sole_voter_replays_its_log_after_a_restart),
-        STORY(a_founding_that_was_lost_leaves_nothing_behind),
-        STORY(proposals_are_rejected_while_too_much_waits_for_the_disk),
-        STORY(a_learner_gets_no_entry_that_the_sole_voter_may_lose),
-        STORY(the_change_that_ends_a_sole_voter_waits_for_its_disk),
-        STORY(a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term),
-        STORY(one_voter_grows_to_three_back_to_back),
-        STORY(entries_that_all_replicas_have_are_not_cached),
-        STORY(a_group_never_shrinks_to_one_voter),
-        STORY(a_learner_votes_for_a_leader_that_knows_it_as_a_voter),
-        STORY(a_replica_becomes_a_voter_only_when_it_has_what_is_committed),
-        STORY(three_voters_elect_replicate_and_commit),
-        STORY(another_leads_within_a_second_and_a_half_after_the_leader_dies),
-        STORY(a_leader_reported_dead_is_replaced_without_a_timeout),
-        STORY(the_longer_log_leads_when_the_leader_is_said_to_be_dead),
-        STORY(a_live_leader_survives_a_false_report_to_one_follower),
-        STORY(a_leader_without_a_quorum_steps_down_and_what_it_took_is_replaced),
-        STORY(leadership_is_handed_over_within_fifty_ms),
-        STORY(leadership_handed_to_a_dead_replica_stays),
-        STORY(an_entry_of_an_old_term_is_not_committed_by_counting),
-        STORY(entries_older_than_the_tail_are_read_back_for_a_follower),
-        STORY(reordered_messages_do_not_multiply_a_catch_up),
-        STORY(a_replica_that_does_not_answer_gets_heartbeats_only),
-        STORY(an_overlong_append_is_split_into_messages_of_a_mebibyte),
-        STORY(a_message_dropped_at_the_outbox_is_a_loss_like_any_other),
-        STORY(effects_beyond_one_call_are_emitted_by_the_next),
-        STORY(a_longer_log_with_an_older_term_wins_in_the_end),
-        STORY(a_late_rejection_does_not_starve_a_follower),
-        STORY(a_change_inside_an_append_is_noted_at_its_index),
-        STORY(a_truncated_change_is_rolled_back),
-        STORY(a_new_leader_changes_nothing_before_an_entry_of_its_term_is_committed),
-        STORY(a_leader_that_removes_itself_steps_down_when_that_is_committed),
-        STORY(followers_apply_two_changes_from_a_restarted_leader),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

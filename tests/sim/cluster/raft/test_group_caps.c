@@ -1,13 +1,8 @@
 /* tests/sim/cluster/raft/test_group_caps.c -- A Raft group with more entries than its caps on
  * pending and cached entries allow. The entries are tiny, so that the byte limits are not reached.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/raft/group_internal.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/group_world.h"
 
 #define ENTRY_BYTES 8
@@ -39,6 +34,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static enum status submit(void)
 {
     const enum status status = group_world_propose(&world, leader, submitted + 1, ENTRY_BYTES);
@@ -64,9 +61,8 @@ static void assert_all_catch_up(void)
         assert_int_equal(world.nodes[node].last_value, submitted);
 }
 
-static void a_leader_rejects_entries_beyond_the_pending_cap_until_some_commit(void **state)
+TEST(a_leader_rejects_entries_beyond_the_pending_cap_until_some_commit)
 {
-    (void)state;
     for (uint32_t i = 0; i < GROUP_PENDING_ENTRIES_MAX; i++)
         assert_int_equal(submit(), STATUS_OK);
     assert_int_equal(submit(), STATUS_FULL);
@@ -75,9 +71,8 @@ static void a_leader_rejects_entries_beyond_the_pending_cap_until_some_commit(vo
     assert_all_catch_up();
 }
 
-static void a_follower_with_a_stalled_disk_is_sent_one_window_of_entries(void **state)
+TEST(a_follower_with_a_stalled_disk_is_sent_one_window_of_entries)
 {
-    (void)state;
     world.nodes[follower].disk.held = true;
     commit_entries(2 * GROUP_APPEND_ENTRIES_MAX);
     const struct group_view view = group_world_view(&world, follower);
@@ -109,9 +104,8 @@ static void append_to_follower(uint32_t count)
     group_world_run(&world, 20);
 }
 
-static void a_follower_ignores_entries_beyond_the_pending_cap(void **state)
+TEST(a_follower_ignores_entries_beyond_the_pending_cap)
 {
-    (void)state;
     group_world_isolate(&world, follower, true);
     commit_entries(GROUP_PENDING_ENTRIES_MAX + 1);
     world.nodes[follower].disk.held = true;
@@ -125,9 +119,8 @@ static void a_follower_ignores_entries_beyond_the_pending_cap(void **state)
     assert_all_catch_up();
 }
 
-static void entries_beyond_the_tail_are_read_from_the_log_for_a_follower(void **state)
+TEST(entries_beyond_the_tail_are_read_from_the_log_for_a_follower)
 {
-    (void)state;
     group_world_isolate(&world, follower, true);
     commit_entries(GROUP_TAIL_ENTRIES_MAX + 1000);
     assert_int_equal(group_tail_bytes(world.nodes[leader].group),
@@ -138,9 +131,8 @@ static void entries_beyond_the_tail_are_read_from_the_log_for_a_follower(void **
     assert_true(world.log_reads > 0);
 }
 
-static void unapplied_entries_beyond_twice_the_tail_are_read_from_the_log(void **state)
+TEST(unapplied_entries_beyond_twice_the_tail_are_read_from_the_log)
 {
-    (void)state;
     const uint32_t count = 2 * GROUP_TAIL_ENTRIES_MAX + GROUP_APPEND_ENTRIES_MAX;
     group_world_isolate(&world, follower, true);
     commit_entries(count);
@@ -152,18 +144,4 @@ static void unapplied_entries_beyond_twice_the_tail_are_read_from_the_log(void *
                      2 * GROUP_TAIL_ENTRIES_MAX * ENTRY_BYTES);
     group_world_isolate(&world, follower, false);
     assert_all_catch_up();
-}
-
-#define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        STORY(a_leader_rejects_entries_beyond_the_pending_cap_until_some_commit),
-        STORY(a_follower_with_a_stalled_disk_is_sent_one_window_of_entries),
-        STORY(a_follower_ignores_entries_beyond_the_pending_cap),
-        STORY(entries_beyond_the_tail_are_read_from_the_log_for_a_follower),
-        STORY(unapplied_entries_beyond_twice_the_tail_are_read_from_the_log),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/raft/test_group_compact.c -- Log compaction in a Raft group: restarting from a
  * snapshot, how far the log is compacted, and which replicas cannot catch up from it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
+#include "tests/lib/test.h"
 #include "tests/sim/lib/group_world.h"
 
 #define GROUP 3
@@ -42,9 +37,8 @@ static uint64_t compacted(const struct group *group)
     return index;
 }
 
-static void a_log_is_compacted_as_far_as_all_replicas_have_it(void **state)
+TEST(a_log_is_compacted_as_far_as_all_replicas_have_it)
 {
-    (void)state;
     found(3);
     for (uint64_t node = 1; node <= 3; node++) {
         struct group_base base;
@@ -73,9 +67,8 @@ static void a_log_is_compacted_as_far_as_all_replicas_have_it(void **state)
     group_world_fini(&world);
 }
 
-static void entries_that_a_cut_off_replica_lacks_are_kept(void **state)
+TEST(entries_that_a_cut_off_replica_lacks_are_kept)
 {
-    (void)state;
     found(3);
     group_world_isolate(&world, 3, true);
     const uint64_t has = group_world_view(&world, 3).last_index;
@@ -95,9 +88,8 @@ static void entries_that_a_cut_off_replica_lacks_are_kept(void **state)
 }
 
 /* Entries that one replica lacks are kept across one snapshot, but not across the next. */
-static void compaction_waits_for_a_replica_for_one_snapshot_at_most(void **state)
+TEST(compaction_waits_for_a_replica_for_one_snapshot_at_most)
 {
-    (void)state;
     found(3);
     group_world_isolate(&world, 3, true);
     const uint64_t has = group_world_view(&world, 3).last_index;
@@ -152,17 +144,15 @@ static uint64_t bytes_when_one_joins(uint32_t whole_log_max, bool stranded)
     return bytes;
 }
 
-static void a_newcomer_is_not_sent_a_long_log(void **state)
+TEST(a_newcomer_is_not_sent_a_long_log)
 {
-    (void)state;
     const uint32_t bytes = (uint32_t)bytes_when_one_joins(0, false);
     (void)bytes_when_one_joins(bytes, false);
     (void)bytes_when_one_joins(bytes / 2, true);
 }
 
-static void all_replicas_that_need_a_snapshot_are_reported(void **state)
+TEST(all_replicas_that_need_a_snapshot_are_reported)
 {
-    (void)state;
     found(5);
     group_world_isolate(&world, 4, true);
     group_world_isolate(&world, 5, true);
@@ -182,9 +172,8 @@ static void all_replicas_that_need_a_snapshot_are_reported(void **state)
 }
 
 /* A new term would restart the transfer, so a long one would never finish. */
-static void a_quorum_that_awaits_a_snapshot_survives_lost_heartbeats(void **state)
+TEST(a_quorum_that_awaits_a_snapshot_survives_lost_heartbeats)
 {
-    (void)state;
     found(3);
     group_world_isolate(&world, 3, true);
     for (uint32_t i = 0; i < 2; i++) {
@@ -211,9 +200,8 @@ static void a_quorum_that_awaits_a_snapshot_survives_lost_heartbeats(void **stat
     group_world_fini(&world);
 }
 
-static void a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit(void **state)
+TEST(a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit)
 {
-    (void)state;
     found(3);
     for (uint64_t node = 1; node <= 3; node++)
         group_world_compact(&world, node);
@@ -296,9 +284,8 @@ static enum status start(uint64_t index, uint64_t first, uint32_t count,
     return status;
 }
 
-static void a_restarted_log_continues_after_its_base(void **state)
+TEST(a_restarted_log_continues_after_its_base)
 {
-    (void)state;
     struct group_view view;
     /* Cases: no entries; entries right after the base; entries that overlap the snapshot. */
     assert_int_equal(start(100, 0, 0, &view), STATUS_OK);
@@ -317,9 +304,8 @@ static void a_restarted_log_continues_after_its_base(void **state)
     assert_int_equal(start(0, 1, 5, &view), STATUS_OK);
 }
 
-static void a_log_that_does_not_meet_its_base_is_refused(void **state)
+TEST(a_log_that_does_not_meet_its_base_is_refused)
 {
-    (void)state;
     struct group_view view;
     /* Cases: a gap after the base; a log that ends before it; a compacted log without a base. */
     assert_int_equal(start(100, 102, 5, &view), STATUS_CORRUPT);
@@ -327,20 +313,4 @@ static void a_log_that_does_not_meet_its_base_is_refused(void **state)
     assert_int_equal(start(100, 90, 10, &view), STATUS_CORRUPT);
     assert_int_equal(start(100, 0, 5, &view), STATUS_CORRUPT);
     assert_int_equal(start(0, 2, 5, &view), STATUS_CORRUPT);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_log_is_compacted_as_far_as_all_replicas_have_it),
-        cmocka_unit_test(entries_that_a_cut_off_replica_lacks_are_kept),
-        cmocka_unit_test(compaction_waits_for_a_replica_for_one_snapshot_at_most),
-        cmocka_unit_test(a_newcomer_is_not_sent_a_long_log),
-        cmocka_unit_test(all_replicas_that_need_a_snapshot_are_reported),
-        cmocka_unit_test(a_quorum_that_awaits_a_snapshot_survives_lost_heartbeats),
-        cmocka_unit_test(a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit),
-        cmocka_unit_test(a_restarted_log_continues_after_its_base),
-        cmocka_unit_test(a_log_that_does_not_meet_its_base_is_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,16 +4,11 @@
  * and new entries must commit.
  *
  *   test_sim_group_random [FIRST_SEED [SEEDS]] */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "tests/lib/test.h"
 #include "tests/sim/lib/group_world.h"
 
 static uint64_t first_seed = 1, seeds = 300;
@@ -152,9 +147,8 @@ static void run_seed(uint64_t seed)
     group_world_fini(&world);
 }
 
-static void safety_holds_under_faults_and_progress_returns_when_they_stop(void **state)
+TEST(safety_holds_under_faults_and_progress_returns_when_they_stop)
 {
-    (void)state;
     for (uint64_t seed = first_seed; seed < first_seed + seeds; seed++)
         run_seed(seed);
     printf("%" PRIu64 " seeds: %" PRIu64 " submits, %" PRIu64 " applied, %" PRIu64
@@ -169,8 +163,5 @@ int main(int argc, char **argv)
         first_seed = strtoull(argv[1], NULL, 10);
     if (argc > 2)
         seeds = strtoull(argv[2], NULL, 10);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(safety_holds_under_faults_and_progress_returns_when_they_stop),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,17 +1,12 @@
 /* tests/sim/cluster/raft/test_group_receive.c -- One Raft replica, fed hand-made messages: what it
  * accepts, drops and replies. It is replica 1 of the voters 1, 2 and 3, with the log [1: CHANGE,
  * term 1]. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/raft/group.h"
+#include "tests/lib/test.h"
 
 #define GROUP 3
 
@@ -89,6 +84,8 @@ static int tear_down(void **state)
     arena_fini(&arena);
     return 0;
 }
+
+TEST_FIXTURE(set_up, tear_down);
 
 static struct group_view view(void)
 {
@@ -170,9 +167,8 @@ static void take_entries(uint64_t from, uint64_t term, uint64_t previous,
 /* --- Answers and the disk ------------------------------------------------------------------------
  */
 
-static void entries_are_acknowledged_when_they_are_on_disk(void **state)
+TEST(entries_are_acknowledged_when_they_are_on_disk)
 {
-    (void)state;
     const struct log_entry entries[] = {command(2), command(2)};
     take_entries(2, 2, 1, entries, 2);
     assert_null(find(EFFECT_SEND));
@@ -190,9 +186,8 @@ static void entries_are_acknowledged_when_they_are_on_disk(void **state)
     assert_int_equal(answer()->append_result.last_index, 3);
 }
 
-static void a_vote_is_sent_once_it_is_on_disk(void **state)
+TEST(a_vote_is_sent_once_it_is_on_disk)
 {
-    (void)state;
     struct group_message vote = message_of(GROUP_VOTE, 3, 5);
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
@@ -204,9 +199,8 @@ static void a_vote_is_sent_once_it_is_on_disk(void **state)
     assert_int_equal(answer()->term, 5);
 }
 
-static void truncated_entries_are_not_reported_as_persisted(void **state)
+TEST(truncated_entries_are_not_reported_as_persisted)
 {
-    (void)state;
     const struct log_entry old[] = {command(2), command(2), command(2)};
     take_entries(2, 2, 1, old, 3);
     const uint64_t old_ticket = turn.ticket;
@@ -226,9 +220,8 @@ static void truncated_entries_are_not_reported_as_persisted(void **state)
     assert_int_equal(answer()->append_result.last_index, 3);
 }
 
-static void a_truncation_also_removes_durable_entries(void **state)
+TEST(a_truncation_also_removes_durable_entries)
 {
-    (void)state;
     const struct log_entry old[] = {command(2), command(2), command(2)};
     take_entries(2, 2, 1, old, 3);
     end_turn();
@@ -246,9 +239,8 @@ static void a_truncation_also_removes_durable_entries(void **state)
 /* --- Where libraft would go wrong ----------------------------------------------------------------
  */
 
-static void an_old_leaders_first_entries_are_not_acknowledged_in_the_new_term(void **state)
+TEST(an_old_leaders_first_entries_are_not_acknowledged_in_the_new_term)
 {
-    (void)state;
     struct group_message vote = message_of(GROUP_VOTE, 2, 5);
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
@@ -266,9 +258,8 @@ static void an_old_leaders_first_entries_are_not_acknowledged_in_the_new_term(vo
     assert_int_equal(answer()->append_result.last_index, 0);
 }
 
-static void the_commit_index_never_steps_back(void **state)
+TEST(the_commit_index_never_steps_back)
 {
-    (void)state;
     struct log_entry entries[8];
     for (int i = 0; i < 8; i++)
         entries[i] = command(2);
@@ -283,9 +274,8 @@ static void the_commit_index_never_steps_back(void **state)
     assert_int_equal(view().commit_index, 8);
 }
 
-static void the_second_of_two_changes_is_rolled_back_alone(void **state)
+TEST(the_second_of_two_changes_is_rolled_back_alone)
 {
-    (void)state;
     join();
     const struct replica four[] = {founders[0], founders[1], founders[2], {4, 14, REPLICA_VOTER}};
     const struct log_entry entries[] = {change_to(1, founders, 3), command(2),
@@ -303,9 +293,8 @@ static void the_second_of_two_changes_is_rolled_back_alone(void **state)
     assert_int_equal(view().replicas[3].role, REPLICA_LEARNER);
 }
 
-static void a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_back(void **state)
+TEST(a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_back)
 {
-    (void)state;
     const struct log_entry entries[] = {command(2), change_to(2, founders, 4), command(2)};
     take_entries(2, 2, 1, entries, 3);
     assert_int_equal(view().replica_count, 4);
@@ -316,9 +305,8 @@ static void a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_b
     assert_int_equal(view().replica_count, 3);
 }
 
-static void a_rejected_pre_vote_carries_the_newer_term(void **state)
+TEST(a_rejected_pre_vote_carries_the_newer_term)
 {
-    (void)state;
     struct group_message vote = message_of(GROUP_VOTE, 2, 9);
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
@@ -333,9 +321,8 @@ static void a_rejected_pre_vote_carries_the_newer_term(void **state)
     assert_int_equal(answer()->term, 9);
 }
 
-static void a_late_vote_result_changes_no_term(void **state)
+TEST(a_late_vote_result_changes_no_term)
 {
-    (void)state;
     struct group_message late = message_of(GROUP_VOTE_RESULT, 2, 8);
     late.vote_result.granted = true;
     late.vote_result.pre_vote = true;
@@ -344,9 +331,8 @@ static void a_late_vote_result_changes_no_term(void **state)
     assert_int_equal(effects->count, 0);
 }
 
-static void at_most_eight_changes_are_taken_from_one_append(void **state)
+TEST(at_most_eight_changes_are_taken_from_one_append)
 {
-    (void)state;
     struct log_entry entries[20];
     for (int i = 0; i < 20; i++)
         entries[i] = change_to(2, founders, i % 2 == 0 ? 4 : 3);
@@ -357,9 +343,8 @@ static void at_most_eight_changes_are_taken_from_one_append(void **state)
     assert_true(effects->count <= GROUP_EFFECTS_MAX);
 }
 
-static void an_append_beyond_the_disk_backlog_counts_as_a_heartbeat(void **state)
+TEST(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat)
 {
-    (void)state;
     static uint8_t large[4096];
     struct log_entry entries[3];
     for (int i = 0; i < 3; i++) {
@@ -379,9 +364,8 @@ static void an_append_beyond_the_disk_backlog_counts_as_a_heartbeat(void **state
     assert_int_equal(view().last_index, 4);
 }
 
-static void replicas_that_we_do_not_know_may_ask_for_votes_and_lead(void **state)
+TEST(replicas_that_we_do_not_know_may_ask_for_votes_and_lead)
 {
-    (void)state;
     struct group_message vote = message_of(GROUP_VOTE, 7, 5);
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
@@ -397,9 +381,8 @@ static void replicas_that_we_do_not_know_may_ask_for_votes_and_lead(void **state
 
 /* --- Impossible states ------------------------------------------------------------------------ */
 
-static void entries_that_contradict_committed_ones_break_the_group(void **state)
+TEST(entries_that_contradict_committed_ones_break_the_group)
 {
-    (void)state;
     const struct log_entry entries[] = {command(2), command(2)};
     struct group_message message = append_of(2, 2, 1, entries, 2);
     message.append.commit = 3;
@@ -427,9 +410,8 @@ static void entries_that_contradict_committed_ones_break_the_group(void **state)
     assert_false(group_next_committed(group, &turn, &index, &entry));
 }
 
-static void a_second_leader_in_one_term_is_ignored(void **state)
+TEST(a_second_leader_in_one_term_is_ignored)
 {
-    (void)state;
     const struct log_entry entries[] = {command(2)};
     take_entries(2, 2, 1, entries, 1);
     const struct group_message other = append_of(3, 2, 2, entries, 1);
@@ -438,9 +420,8 @@ static void a_second_leader_in_one_term_is_ignored(void **state)
     assert_int_equal(view().last_index, 2);
 }
 
-static void a_log_that_cannot_be_read_breaks_the_group(void **state)
+TEST(a_log_that_cannot_be_read_breaks_the_group)
 {
-    (void)state;
     /* A restart: everything that is committed is read back. */
     new_group();
     const struct log_entry first = change_to(1, founders, 3);
@@ -458,9 +439,8 @@ static void a_log_that_cannot_be_read_breaks_the_group(void **state)
     assert_true(view().broken);
 }
 
-static void an_invalid_log_is_not_restored(void **state)
+TEST(an_invalid_log_is_not_restored)
 {
-    (void)state;
     new_group();
     struct log_entry entry = command(1);
     assert_int_equal(group_restore(group, &entry), STATUS_CORRUPT); /* entry 1 is no CHANGE */
@@ -565,9 +545,8 @@ static const struct damage damages[] = {
     {"a log that starts without a change", starts_without_change},
 };
 
-static void damaged_appends_are_dropped_and_change_nothing(void **state)
+TEST(damaged_appends_are_dropped_and_change_nothing)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof damages / sizeof damages[0]; i++) {
         struct log_entry entries[] = {command(2), command(2)};
         struct group_message message = append_of(2, 2, 1, entries, 2);
@@ -583,9 +562,8 @@ static void damaged_appends_are_dropped_and_change_nothing(void **state)
     take_entries(2, 2, 1, entries, 2);
 }
 
-static void a_large_append_of_several_entries_is_dropped(void **state)
+TEST(a_large_append_of_several_entries_is_dropped)
 {
-    (void)state;
     static uint8_t large[ENTRY_BYTES_MAX];
     struct log_entry entries[] = {command(2), command(2)};
     entries[0].data = entries[1].data = large;
@@ -618,9 +596,8 @@ static void become_leader(void)
     assert_int_equal(view().role, GROUP_LEADER);
 }
 
-static void impossible_acknowledgements_are_dropped(void **state)
+TEST(impossible_acknowledgements_are_dropped)
 {
-    (void)state;
     become_leader();
     uint64_t index;
     assert_int_equal(group_propose(group, &turn, group_block(8), 8, &index), STATUS_OK);
@@ -649,9 +626,8 @@ static void impossible_acknowledgements_are_dropped(void **state)
     assert_true(group_ready_to_lead(group));
 }
 
-static void another_leader_of_our_own_term_is_not_believed(void **state)
+TEST(another_leader_of_our_own_term_is_not_believed)
 {
-    (void)state;
     become_leader();
     const struct log_entry entries[] = {command(1)};
     struct group_message message = append_of(3, view().term, 1, entries, 1);
@@ -663,9 +639,8 @@ static void another_leader_of_our_own_term_is_not_believed(void **state)
 
 /* Ticks that come too early would make libraft take its followers for unreachable, and entries wait
  * for the next heartbeat. */
-static void early_ticks_do_nothing(void **state)
+TEST(early_ticks_do_nothing)
 {
-    (void)state;
     become_leader();
     struct group_message result = message_of(GROUP_APPEND_RESULT, 2, view().term);
     result.append_result.last_index = 1;
@@ -714,9 +689,8 @@ static void lead_a_restored_log(void)
     effects->count = 0;
 }
 
-static void entries_read_back_go_out_with_those_of_the_tail_behind_them(void **state)
+TEST(entries_read_back_go_out_with_those_of_the_tail_behind_them)
 {
-    (void)state;
     lead_a_restored_log();
     const struct log_entry read[] = {command(1), command(1)};
     group_log_read(group, &turn, 2, read, 1); /* fewer than asked for */
@@ -733,9 +707,8 @@ static void entries_read_back_go_out_with_those_of_the_tail_behind_them(void **s
 }
 
 /* The entries would belong to a different log than the one that the message describes. */
-static void appends_awaiting_a_log_read_are_dropped_on_step_down(void **state)
+TEST(appends_awaiting_a_log_read_are_dropped_on_step_down)
 {
-    (void)state;
     lead_a_restored_log();
     const struct log_entry newer[] = {command(9)};
     take_entries(3, 9, 1, newer, 1);
@@ -754,9 +727,8 @@ static void appends_awaiting_a_log_read_are_dropped_on_step_down(void **state)
     }
 }
 
-static void a_heartbeat_does_not_overtake_entries_that_wait_for_the_log(void **state)
+TEST(a_heartbeat_does_not_overtake_entries_that_wait_for_the_log)
 {
-    (void)state;
     lead_a_restored_log();
     struct group_message result = message_of(GROUP_APPEND_RESULT, 2, view().term);
     result.append_result.last_index = 1;
@@ -841,9 +813,8 @@ static void apply_all(void)
         effects->count = 0;
 }
 
-static void no_message_whatsoever_aborts(void **state)
+TEST(no_message_whatsoever_aborts)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 42);
     uint64_t broken = 0, taken = 0;
@@ -870,39 +841,4 @@ static void no_message_whatsoever_aborts(void **state)
     }
     assert_true(taken > 20000);
     assert_true(broken > 100); /* only what contradicts committed entries */
-}
-
-#define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        CASE(entries_are_acknowledged_when_they_are_on_disk),
-        CASE(a_vote_is_sent_once_it_is_on_disk),
-        CASE(truncated_entries_are_not_reported_as_persisted),
-        CASE(a_truncation_also_removes_durable_entries),
-        CASE(an_old_leaders_first_entries_are_not_acknowledged_in_the_new_term),
-        CASE(the_commit_index_never_steps_back),
-        CASE(the_second_of_two_changes_is_rolled_back_alone),
-        CASE(a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_back),
-        CASE(a_rejected_pre_vote_carries_the_newer_term),
-        CASE(a_late_vote_result_changes_no_term),
-        CASE(at_most_eight_changes_are_taken_from_one_append),
-        CASE(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat),
-        CASE(replicas_that_we_do_not_know_may_ask_for_votes_and_lead),
-        CASE(entries_that_contradict_committed_ones_break_the_group),
-        CASE(a_second_leader_in_one_term_is_ignored),
-        CASE(a_log_that_cannot_be_read_breaks_the_group),
-        CASE(an_invalid_log_is_not_restored),
-        CASE(damaged_appends_are_dropped_and_change_nothing),
-        CASE(a_large_append_of_several_entries_is_dropped),
-        CASE(impossible_acknowledgements_are_dropped),
-        CASE(another_leader_of_our_own_term_is_not_believed),
-        CASE(early_ticks_do_nothing),
-        CASE(entries_read_back_go_out_with_those_of_the_tail_behind_them),
-        CASE(appends_awaiting_a_log_read_are_dropped_on_step_down),
-        CASE(a_heartbeat_does_not_overtake_entries_that_wait_for_the_log),
-        CASE(no_message_whatsoever_aborts),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

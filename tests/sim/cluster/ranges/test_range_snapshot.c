@@ -1,12 +1,6 @@
 /* tests/sim/cluster/ranges/test_range_snapshot.c -- Snapshots of a range's state: the bytes are
  * unaffected by concurrent changes, a restored state equals the original, and damaged snapshots are
  * rejected. A failure prints seed=. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,6 +9,7 @@
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/snapshot/snapshot.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/range_play.h"
 
 #define SEEDS 12
@@ -160,24 +155,21 @@ static uint64_t restore_again_and_again(uint32_t rules, uint64_t *ret_corrected)
     return settled;
 }
 
-static void a_restored_range_is_identical_and_stays_so(void **state)
+TEST(a_restored_range_is_identical_and_stays_so)
 {
-    (void)state;
     uint64_t corrected = 0;
     assert_true(restore_again_and_again(0, &corrected) > SEEDS);
 }
 
-static void a_restored_range_with_corrections_is_identical_and_stays_so(void **state)
+TEST(a_restored_range_with_corrections_is_identical_and_stays_so)
 {
-    (void)state;
     uint64_t corrected = 0;
     assert_true(restore_again_and_again(3, &corrected) > SEEDS);
     assert_true(corrected > 15 * SEEDS);
 }
 
-static void a_restored_range_keeps_the_roles_of_its_corrections(void **state)
+TEST(a_restored_range_keeps_the_roles_of_its_corrections)
 {
-    (void)state;
     uint64_t corrected = 0;
     assert_true(restore_again_and_again(LEVEL_ROLES, &corrected) > SEEDS);
     assert_true(corrected > 15 * SEEDS);
@@ -185,9 +177,8 @@ static void a_restored_range_keeps_the_roles_of_its_corrections(void **state)
 
 /* Claims settled under older rules become the same decisions on every replica, whether it applied
  * the log or started from a snapshot. */
-static void decisions_are_the_same_wherever_the_rules_are_raised(void **state)
+TEST(decisions_are_the_same_wherever_the_rules_are_raised)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct range_play play;
         range_play_init(&play, seed, 40);
@@ -207,9 +198,8 @@ static void decisions_are_the_same_wherever_the_rules_are_raised(void **state)
 }
 
 /* Snapshots must stay byte-identical for nodes that support only the first rules. */
-static void with_the_first_rules_the_bytes_are_those_of_version_1(void **state)
+TEST(with_the_first_rules_the_bytes_are_those_of_version_1)
 {
-    (void)state;
     struct range_play play;
     range_play_init(&play, 4, 60);
     play_records(&play, 800);
@@ -228,9 +218,8 @@ static void with_the_first_rules_the_bytes_are_those_of_version_1(void **state)
     range_play_fini(&play);
 }
 
-static void rules_are_raised_by_a_record_and_restored_with_the_state(void **state)
+TEST(rules_are_raised_by_a_record_and_restored_with_the_state)
 {
-    (void)state;
     struct range_play play;
     range_play_init(&play, 6, 40);
     play_records(&play, 200);
@@ -297,9 +286,8 @@ static void fill_small_range(struct range_play *play, uint64_t seed)
     assert_int_equal(engine_players(range_state_engine(play->state)), 17);
 }
 
-static void a_raised_capacity_is_restored(void **state)
+TEST(a_raised_capacity_is_restored)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS / 3; seed++) {
         struct range_play play;
         fill_small_range(&play, seed);
@@ -318,9 +306,8 @@ static void a_raised_capacity_is_restored(void **state)
 }
 
 /* The arrays move several times while they are being read. */
-static void a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it(void **state)
+TEST(a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS / 3; seed++) {
         struct range_play play;
         struct file quiet = {0}, busy = {0};
@@ -346,9 +333,8 @@ static void a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it(void **s
 
 /* Under the first rules these players have no seq left. That state too must be read as the first
  * release wrote it. */
-static void players_whose_seqs_wrapped_around_are_restored(void **state)
+TEST(players_whose_seqs_wrapped_around_are_restored)
 {
-    (void)state;
     enum { PLAYERS = 30 };
     uint32_t before[RANGE_PLAY_HUNTS][PLAYERS], shut_out = 0, on_again = 0;
     struct range_play play;
@@ -380,9 +366,8 @@ static void players_whose_seqs_wrapped_around_are_restored(void **state)
     range_play_fini(&play);
 }
 
-static void a_board_that_is_built_again_is_the_same_board(void **state)
+TEST(a_board_that_is_built_again_is_the_same_board)
 {
-    (void)state;
     static struct board_entry before[BOARD_TOP], after[BOARD_TOP];
     struct range_play play;
     /* More players than fit in the top list. */
@@ -419,9 +404,8 @@ static void a_board_that_is_built_again_is_the_same_board(void **state)
     range_play_fini(&play);
 }
 
-static void a_partial_settlement_is_restored(void **state)
+TEST(a_partial_settlement_is_restored)
 {
-    (void)state;
     struct range_play play;
     range_play_init(&play, 5, 20);
     do
@@ -443,9 +427,8 @@ static void a_partial_settlement_is_restored(void **state)
 
 /* ---- Concurrent changes. */
 
-static void concurrent_changes_do_not_affect_a_snapshot(void **state)
+TEST(concurrent_changes_do_not_affect_a_snapshot)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct range_play play;
         range_play_init(&play, seed, 700);
@@ -469,9 +452,8 @@ static void concurrent_changes_do_not_affect_a_snapshot(void **state)
     }
 }
 
-static void an_aborted_snapshot_leaves_nothing_behind(void **state)
+TEST(an_aborted_snapshot_leaves_nothing_behind)
 {
-    (void)state;
     struct range_play play;
     range_play_init(&play, 8, 50);
     play_records(&play, 200);
@@ -505,9 +487,8 @@ static void small_file(struct range_play *play, struct file *file)
     write_now(play, file);
 }
 
-static void a_flipped_bit_is_refused_wherever_it_is(void **state)
+TEST(a_flipped_bit_is_refused_wherever_it_is)
 {
-    (void)state;
     struct range_play play;
     struct file file = {0};
     small_file(&play, &file);
@@ -584,9 +565,8 @@ static void exercise(struct range_play *play, struct range_state *made)
     apply(play, made, &settles);
 }
 
-static void a_forged_snapshot_is_rejected_or_restores_a_working_state(void **state)
+TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)
 {
-    (void)state;
     struct range_play play;
     struct file file = {0};
     small_file(&play, &file);
@@ -618,9 +598,8 @@ static void a_forged_snapshot_is_rejected_or_restores_a_working_state(void **sta
     range_play_fini(&play);
 }
 
-static void chunks_of_two_versions_are_rejected(void **state)
+TEST(chunks_of_two_versions_are_rejected)
 {
-    (void)state;
     struct range_play play;
     struct file file = {0};
     small_file(&play, &file);
@@ -636,9 +615,8 @@ static void chunks_of_two_versions_are_rejected(void **state)
     range_play_fini(&play);
 }
 
-static void a_missing_moved_or_repeated_chunk_is_refused(void **state)
+TEST(a_missing_moved_or_repeated_chunk_is_refused)
 {
-    (void)state;
     struct range_play play;
     struct file file = {0};
     small_file(&play, &file);
@@ -666,9 +644,8 @@ static void a_missing_moved_or_repeated_chunk_is_refused(void **state)
     range_play_fini(&play);
 }
 
-static void a_chunk_of_another_snapshot_is_refused(void **state)
+TEST(a_chunk_of_another_snapshot_is_refused)
 {
-    (void)state;
     struct range_play play;
     struct file file = {0}, later = {0};
     small_file(&play, &file);
@@ -684,29 +661,4 @@ static void a_chunk_of_another_snapshot_is_refused(void **state)
     file_clear(&file);
     file_clear(&later);
     range_play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_restored_range_is_identical_and_stays_so),
-        cmocka_unit_test(a_restored_range_with_corrections_is_identical_and_stays_so),
-        cmocka_unit_test(a_restored_range_keeps_the_roles_of_its_corrections),
-        cmocka_unit_test(decisions_are_the_same_wherever_the_rules_are_raised),
-        cmocka_unit_test(with_the_first_rules_the_bytes_are_those_of_version_1),
-        cmocka_unit_test(rules_are_raised_by_a_record_and_restored_with_the_state),
-        cmocka_unit_test(chunks_of_two_versions_are_rejected),
-        cmocka_unit_test(a_raised_capacity_is_restored),
-        cmocka_unit_test(a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it),
-        cmocka_unit_test(players_whose_seqs_wrapped_around_are_restored),
-        cmocka_unit_test(a_board_that_is_built_again_is_the_same_board),
-        cmocka_unit_test(a_partial_settlement_is_restored),
-        cmocka_unit_test(concurrent_changes_do_not_affect_a_snapshot),
-        cmocka_unit_test(an_aborted_snapshot_leaves_nothing_behind),
-        cmocka_unit_test(a_flipped_bit_is_refused_wherever_it_is),
-        cmocka_unit_test(a_forged_snapshot_is_rejected_or_restores_a_working_state),
-        cmocka_unit_test(a_missing_moved_or_repeated_chunk_is_refused),
-        cmocka_unit_test(a_chunk_of_another_snapshot_is_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

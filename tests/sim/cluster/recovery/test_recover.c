@@ -1,11 +1,6 @@
 /* tests/sim/cluster/recovery/test_recover.c -- Recovery: a quorum is permanently lost, and a new
  * cluster is built from the surviving disks. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -103,9 +98,8 @@ static const struct query_reply *ask(uint32_t node, enum query_kind kind)
     return ask_about(node, kind, 1);
 }
 
-static void survivors_serve_stale_reads(void **state)
+TEST(survivors_serve_stale_reads)
 {
-    (void)state;
     static const enum query_kind kinds[] = {QUERY_PLAYER, QUERY_RECEIPT, QUERY_AWARDS};
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
@@ -136,9 +130,8 @@ static void survivors_serve_stale_reads(void **state)
 
 /* --- A new cluster ---------------------------------------------------------------------------- */
 
-static void recovery_keeps_everything_that_the_survivors_had(void **state)
+TEST(recovery_keeps_everything_that_the_survivors_had)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 20, PLAY_OWN);
     rig_run(&play.rig, 100);
@@ -195,9 +188,8 @@ static uint32_t assert_awards_are_sound(uint16_t treasure, uint32_t supply)
 
 /* The nodes die at one moment after another around the end of an epoch, so that some ranges have
  * settled it, or closed it, and others have not. */
-static void limited_treasures_still_go_to_the_earliest(void **state)
+TEST(limited_treasures_still_go_to_the_earliest)
 {
-    (void)state;
     for (uint32_t after = 0; after < 60; after += 3) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         play_run_before_end(&play, 100);
@@ -222,9 +214,8 @@ static void limited_treasures_still_go_to_the_earliest(void **state)
 }
 
 /* The tail of a range's log is lost with its nodes, but other ranges know of its awards. */
-static void what_a_lost_claim_has_won_is_not_given_away_again(void **state)
+TEST(what_a_lost_claim_has_won_is_not_given_away_again)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct play_sent *kept = play_claim(&play, 0, 0, PLAY_RARE);
     rig_run(&play.rig, 10);
@@ -253,9 +244,8 @@ static void what_a_lost_claim_has_won_is_not_given_away_again(void **state)
 }
 
 /* Awards that were published are unchanged afterwards, in place, player and claim. */
-static void final_awards_survive_recovery(void **state)
+TEST(final_awards_survive_recovery)
 {
-    (void)state;
     struct engine_award before[SUPPLY], after;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_RARE);
@@ -281,9 +271,8 @@ static void final_awards_survive_recovery(void **state)
     play_fini(&play);
 }
 
-static void undelivered_reactions_arrive_once(void **state)
+TEST(undelivered_reactions_arrive_once)
 {
-    (void)state;
     for (uint32_t after = 0; after < 60; after += 6) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         const struct player_id *to = &play.players[1][0];
@@ -302,9 +291,8 @@ static void undelivered_reactions_arrive_once(void **state)
     }
 }
 
-static void a_completely_lost_range_starts_empty(void **state)
+TEST(a_completely_lost_range_starts_empty)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     play_claim_everywhere(&play, 4, 1, PLAY_RARE);
@@ -333,9 +321,8 @@ static uint64_t instance_at(uint32_t node)
     return hunt_newest_active(hunt)->definition->instance;
 }
 
-static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
+TEST(without_the_system_group_hunts_are_as_ranges_know_them)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     rig_run(&play.rig, 100);
@@ -372,9 +359,8 @@ static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
 
 /* Nothing is written that a level 1 node does not support, so such a node can run the result. */
 /* The pause is recovered from whichever survives: the system group or the ranges. */
-static void a_paused_hunt_is_paused_in_the_new_cluster(void **state)
+TEST(a_paused_hunt_is_paused_in_the_new_cluster)
 {
-    (void)state;
     const struct hunt_command pause = {.kind = HUNT_PAUSE, .hunt = PLAY_HUNT};
     const struct hunt_command resume = {.kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true};
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -391,9 +377,8 @@ static void a_paused_hunt_is_paused_in_the_new_cluster(void **state)
     play_fini(&play);
 }
 
-static void a_level_1_cluster_is_recovered_at_level_1(void **state)
+TEST(a_level_1_cluster_is_recovered_at_level_1)
 {
-    (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(SUPPLY));
     play_claim_everywhere(&play, 0, 4, PLAY_RARE);
@@ -420,9 +405,8 @@ static void a_level_1_cluster_is_recovered_at_level_1(void **state)
 }
 
 /* Old nodes that form a quorum among themselves would keep running beside the new cluster. */
-static void old_nodes_are_notified_and_stay_out(void **state)
+TEST(old_nodes_are_notified_and_stay_out)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     rig_run(&play.rig, 100);
@@ -476,22 +460,4 @@ static void old_nodes_are_notified_and_stay_out(void **state)
     rig_run(&play.rig, 1000);
     assert_false(cluster_may_use_id(core(0)));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(survivors_serve_stale_reads),
-        cmocka_unit_test(recovery_keeps_everything_that_the_survivors_had),
-        cmocka_unit_test(limited_treasures_still_go_to_the_earliest),
-        cmocka_unit_test(what_a_lost_claim_has_won_is_not_given_away_again),
-        cmocka_unit_test(final_awards_survive_recovery),
-        cmocka_unit_test(undelivered_reactions_arrive_once),
-        cmocka_unit_test(a_completely_lost_range_starts_empty),
-        cmocka_unit_test(without_the_system_group_hunts_are_as_ranges_know_them),
-        cmocka_unit_test(a_paused_hunt_is_paused_in_the_new_cluster),
-        cmocka_unit_test(a_level_1_cluster_is_recovered_at_level_1),
-        cmocka_unit_test(old_nodes_are_notified_and_stay_out),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

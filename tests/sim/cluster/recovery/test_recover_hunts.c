@@ -1,12 +1,7 @@
 /* tests/sim/cluster/recovery/test_recover_hunts.c -- Deleted and frozen hunts in a recovery. A hunt
  * stays deleted if any survivor knows of its deletion, and a frozen board is unchanged. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/values/record.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -77,9 +72,8 @@ static uint32_t players_left(void)
 }
 
 /* Only ranges have heard of it. */
-static void a_pending_deletion_completes(void **state)
+TEST(a_pending_deletion_completes)
 {
-    (void)state;
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     (void)delete_hunt();
@@ -118,9 +112,8 @@ static void order_deletion(void)
     (void)delete_hunt();
 }
 
-static void a_deletion_known_only_to_the_system_group_completes(void **state)
+TEST(a_deletion_known_only_to_the_system_group_completes)
 {
-    (void)state;
     begin_at(0);
     recover_with_late_ranges(order_deletion);
     assert_null(system_state_find_hunt(system_left(), "harbour"));
@@ -133,9 +126,8 @@ static void raise_supply(void)
     play_define(&play, play_hunt(3));
 }
 
-static void a_version_known_only_to_the_system_group_reaches_every_range(void **state)
+TEST(a_version_known_only_to_the_system_group_reaches_every_range)
 {
-    (void)state;
     begin_at(0);
     recover_with_late_ranges(raise_supply);
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -163,9 +155,8 @@ static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 }
 
 /* The ranges have learned the deletion, but only the lost logs say whether it was cancelled. */
-static void an_undecided_deletion_is_cancelled(void **state)
+TEST(an_undecided_deletion_is_cancelled)
 {
-    (void)state;
     begin_at(RIG_TWO_PHASE);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     const uint64_t from = delete_hunt();
@@ -186,9 +177,8 @@ static void an_undecided_deletion_is_cancelled(void **state)
 }
 
 /* A range that missed the deletion still runs the hunt, and no other group knows its versions. */
-static void a_purged_hunt_does_not_reappear(void **state)
+TEST(a_purged_hunt_does_not_reappear)
 {
-    (void)state;
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, 1);
     (void)delete_hunt();
@@ -221,9 +211,8 @@ static bool all_have_ended(void)
 }
 
 /* The system group has lost the delete command, and the ranges have not purged the hunt yet. */
-static void a_hunt_deleted_only_in_the_ranges_stays_deleted(void **state)
+TEST(a_hunt_deleted_only_in_the_ranges_stays_deleted)
 {
-    (void)state;
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     play_run_to_epoch(&play, delete_hunt());
@@ -259,9 +248,8 @@ static uint64_t players_seen(void)
     return players;
 }
 
-static void a_frozen_board_is_unchanged_by_recovery(void **state)
+TEST(a_frozen_board_is_unchanged_by_recovery)
 {
-    (void)state;
     struct definition *definition = play_hunt(2);
     definition->has_frozen_at = true;
     definition->frozen_at_ms = (int64_t)(RIG_START_US / 1000) + 8 * EPOCH_MS;
@@ -278,18 +266,4 @@ static void a_frozen_board_is_unchanged_by_recovery(void **state)
     assert_int_equal(players_seen(), PLAYERS * RANGES);
     assert_int_equal(players_left(), 2 * PLAYERS * RANGES);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_pending_deletion_completes),
-        cmocka_unit_test(a_deletion_known_only_to_the_system_group_completes),
-        cmocka_unit_test(a_version_known_only_to_the_system_group_reaches_every_range),
-        cmocka_unit_test(an_undecided_deletion_is_cancelled),
-        cmocka_unit_test(a_purged_hunt_does_not_reappear),
-        cmocka_unit_test(a_hunt_deleted_only_in_the_ranges_stays_deleted),
-        cmocka_unit_test(a_frozen_board_is_unchanged_by_recovery),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -5,17 +5,12 @@
  *
  * CAIRN_SEED is the first seed, CAIRN_SEEDS their number. The default seeds include a hunt that is
  * re-created, a void that is lost and a pause that is over, each unknown to a stale disk. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tests/lib/environment.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/history.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -353,9 +348,8 @@ static void survive_disaster(struct history *history)
         disk_fini(&disaster.survivors[i].disk);
 }
 
-static void a_recovered_cluster_keeps_its_guarantees(void **state)
+TEST(a_recovered_cluster_keeps_its_guarantees)
 {
-    (void)state;
     const uint64_t first = environment_number("CAIRN_SEED", FIRST_SEED);
     const uint64_t count = environment_number("CAIRN_SEEDS", SEEDS);
     uint32_t frozen_boards = 0;
@@ -373,21 +367,11 @@ static void a_recovered_cluster_keeps_its_guarantees(void **state)
 }
 
 /* In the second disaster, a claim that had lost takes the place of a voided one that is gone. */
-static void a_winner_in_a_voided_place_is_reported(void **state)
+TEST(a_winner_in_a_voided_place_is_reported)
 {
-    (void)state;
     struct history *history = history_new(UINT64_C(17985508000213));
     for (uint32_t i = 0; i < DISASTERS; i++)
         survive_disaster(history);
     assert_true(history->taken_places > 0);
     history_free(history);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_recovered_cluster_keeps_its_guarantees),
-        cmocka_unit_test(a_winner_in_a_voided_place_is_reported),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/sim/cluster/recovery/test_recover_stale.c -- Recoveries in which some groups are older than
  * others, or lost. test_recover_random.c combines these cases at random. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -147,9 +142,10 @@ static int end(void **state)
     return (int)errors;
 }
 
-static void a_stale_system_group_gives_way_to_a_recreated_hunt(void **state)
+TEST_FIXTURE(NULL, end);
+
+TEST(a_stale_system_group_gives_way_to_a_recreated_hunt)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     assert_everywhere(OUTCOME_FOUND);
     note_old_ends();
@@ -166,9 +162,8 @@ static void a_stale_system_group_gives_way_to_a_recreated_hunt(void **state)
 }
 
 /* As far as the system group knows it never became active, so no range can report its deletion. */
-static void a_hunt_without_a_version_gives_way_to_its_namesake(void **state)
+TEST(a_hunt_without_a_version_gives_way_to_its_namesake)
 {
-    (void)state;
     rig_init(&play.rig, NODES, RANGES, EPOCH_MS);
     play_find_players(&play);
     rig_settle(&play.rig);
@@ -207,9 +202,8 @@ static void win(uint32_t range)
 }
 
 /* The freed place has not been won yet, and cannot be until the void is repeated. */
-static void a_lost_void_does_not_free_a_place(void **state)
+TEST(a_lost_void_does_not_free_a_place)
 {
-    (void)state;
     uint32_t count;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     win(1);
@@ -230,9 +224,8 @@ static void a_lost_void_does_not_free_a_place(void **state)
 }
 
 /* The treasure may come back, and all ranges must agree on how much of it is left. */
-static void a_lost_range_counts_awards_of_a_removed_treasure(void **state)
+TEST(a_lost_range_counts_awards_of_a_removed_treasure)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     win(0);
     struct definition *without = play_hunt(1);
@@ -255,9 +248,8 @@ static void use_other_numbers(void)
     }
 }
 
-static void a_hunt_inherits_nothing_from_an_earlier_one_with_its_number(void **state)
+TEST(a_hunt_inherits_nothing_from_an_earlier_one_with_its_number)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     use_other_numbers();
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
@@ -279,9 +271,8 @@ static void a_hunt_inherits_nothing_from_an_earlier_one_with_its_number(void **s
     win(2);
 }
 
-static void a_resumed_hunt_stays_open(void **state)
+TEST(a_resumed_hunt_stays_open)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     order(HUNT_PAUSE);
     note_old_ends();
@@ -294,9 +285,8 @@ static void a_resumed_hunt_stays_open(void **state)
     assert_everywhere(OUTCOME_FOUND);
 }
 
-static void a_new_hunt_does_not_inherit_pauses(void **state)
+TEST(a_new_hunt_does_not_inherit_pauses)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     order(HUNT_PAUSE);
     order(HUNT_DELETE);
@@ -330,9 +320,8 @@ static struct definition *limited_to(uint32_t max)
     return definition;
 }
 
-static void players_who_joined_still_count(void **state)
+TEST(players_who_joined_still_count)
 {
-    (void)state;
     play_init_with(&play, NODES, RANGES, EPOCH_MS, limited_to(5));
     assert_int_equal(enter_some(0, 3), 3);
     lose_system_group();
@@ -341,9 +330,8 @@ static void players_who_joined_still_count(void **state)
 }
 
 /* The range forgets that it returned its places, or the system group does. */
-static void places_that_were_returned_count_once(void **state)
+TEST(places_that_were_returned_count_once)
 {
-    (void)state;
     const uint32_t stale[] = {2, GROUP_SYSTEM};
     for (uint32_t i = 0; i < 2; i++) {
         if (i > 0)
@@ -361,9 +349,8 @@ static void places_that_were_returned_count_once(void **state)
     }
 }
 
-static void a_lost_system_group_is_replicated_again(void **state)
+TEST(a_lost_system_group_is_replicated_again)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     lose_system_group();
     recover();
@@ -384,9 +371,8 @@ static void raise_level(void)
 }
 
 /* Snapshots of the earlier level cannot represent a pause. */
-static void a_stale_system_group_takes_the_level_of_the_ranges(void **state)
+TEST(a_stale_system_group_takes_the_level_of_the_ranges)
 {
-    (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     note_old_ends();
@@ -400,9 +386,8 @@ static void a_stale_system_group_takes_the_level_of_the_ranges(void **state)
 }
 
 /* A snapshot can hold a member without a name, but a node would reject it. */
-static void a_state_that_a_node_could_not_read_is_rejected(void **state)
+TEST(a_state_that_a_node_could_not_read_is_rejected)
 {
-    (void)state;
     static const struct recovery_log above[RECOVERY_PLACES];
     rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
     struct recovery *recovery =
@@ -437,9 +422,8 @@ static uint32_t ranges_without_leader(void)
     return count;
 }
 
-static void a_cluster_that_has_excluded_a_quorum_is_recovered(void **state)
+TEST(a_cluster_that_has_excluded_a_quorum_is_recovered)
 {
-    (void)state;
     struct rig *rig = &play.rig;
     rig_init_empty(rig, 4, 4, EPOCH_MS);
     rig->settings.replicas = 3;
@@ -472,24 +456,4 @@ static void a_cluster_that_has_excluded_a_quorum_is_recovered(void **state)
         assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_FOUND);
     grow();
     assert_everywhere(OUTCOME_FOUND);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(a_stale_system_group_gives_way_to_a_recreated_hunt, end),
-        cmocka_unit_test_teardown(a_hunt_without_a_version_gives_way_to_its_namesake, end),
-        cmocka_unit_test_teardown(a_lost_void_does_not_free_a_place, end),
-        cmocka_unit_test_teardown(a_lost_range_counts_awards_of_a_removed_treasure, end),
-        cmocka_unit_test_teardown(a_hunt_inherits_nothing_from_an_earlier_one_with_its_number, end),
-        cmocka_unit_test_teardown(a_resumed_hunt_stays_open, end),
-        cmocka_unit_test_teardown(a_new_hunt_does_not_inherit_pauses, end),
-        cmocka_unit_test_teardown(players_who_joined_still_count, end),
-        cmocka_unit_test_teardown(places_that_were_returned_count_once, end),
-        cmocka_unit_test_teardown(a_lost_system_group_is_replicated_again, end),
-        cmocka_unit_test_teardown(a_stale_system_group_takes_the_level_of_the_ranges, end),
-        cmocka_unit_test_teardown(a_state_that_a_node_could_not_read_is_rejected, end),
-        cmocka_unit_test_teardown(a_cluster_that_has_excluded_a_quorum_is_recovered, end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/sim/cluster/replay/test_what_if.c -- Runs whole worlds, and replays their logs with changed
  * definitions (world_what_if.c). */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
 #include "tests/lib/environment.h"
+#include "tests/lib/test.h"
 #include "tests/sim/world/world.h"
 
 #define SEEDS 12
@@ -38,21 +33,18 @@ static uint64_t run(bool single, bool codes)
     return changed;
 }
 
-static void the_rules_that_were_in_force_change_nothing(void **state)
+TEST(the_rules_that_were_in_force_change_nothing)
 {
-    (void)state;
     assert_in_range(run(true, false), 100, UINT64_MAX); /* changed definitions are checked too */
 }
 
-static void changed_rules_match_the_model_for_any_hunt(void **state)
+TEST(changed_rules_match_the_model_for_any_hunt)
 {
-    (void)state;
     assert_in_range(run(false, true), 100, UINT64_MAX);
 }
 
-static void changed_routes_answers_and_late_claims_match_the_model(void **state)
+TEST(changed_routes_answers_and_late_claims_match_the_model)
 {
-    (void)state;
     const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
     const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
     struct model_paths played = {0}, changed = {0};
@@ -81,14 +73,4 @@ static void changed_routes_answers_and_late_claims_match_the_model(void **state)
         model_paths_add(&played, &report.paths);
         model_paths_add(&changed, &report.changed_paths);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_rules_that_were_in_force_change_nothing),
-        cmocka_unit_test(changed_rules_match_the_model_for_any_hunt),
-        cmocka_unit_test(changed_routes_answers_and_late_claims_match_the_model),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

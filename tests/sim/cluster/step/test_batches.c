@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/test_batches.c -- Actions, queries, pulls and snapshots beyond the core's
  * batch sizes and caps, at their default values. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/query_message.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/play.h"
 
@@ -118,9 +113,8 @@ static uint32_t largest_entry(uint32_t node)
     return largest;
 }
 
-static void actions_beyond_one_entry_go_into_the_next(void **state)
+TEST(actions_beyond_one_entry_go_into_the_next)
 {
-    (void)state;
     const uint32_t count = ENTRY_ACTIONS_MAX + 1;
     begin(3, 1);
     const uint32_t leader = rig_leader(&play.rig, 0);
@@ -132,9 +126,8 @@ static void actions_beyond_one_entry_go_into_the_next(void **state)
     play_fini(&play);
 }
 
-static void actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried(void **state)
+TEST(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried)
 {
-    (void)state;
     const uint32_t count = WAITING_MAX + 10;
     begin(3, 1);
     const uint32_t leader = rig_leader(&play.rig, 0);
@@ -163,9 +156,8 @@ static enum rig_fate measure_forwarding(const struct message *message)
     return RIG_ARRIVES;
 }
 
-static void forwarded_actions_and_their_results_are_split_into_messages(void **state)
+TEST(forwarded_actions_and_their_results_are_split_into_messages)
 {
-    (void)state;
     const uint32_t count = 3 * FORWARD_ACTIONS_MAX + 1;
     begin(3, 1);
     const uint32_t leader = rig_leader(&play.rig, 0);
@@ -188,9 +180,8 @@ static void count_ok(const struct query_reply *reply)
     answers_ok += reply->status == STATUS_OK;
 }
 
-static void a_query_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+TEST(a_query_beyond_the_cap_is_rejected_and_can_be_retried)
 {
-    (void)state;
     const struct query query = {.kind = QUERY_FINDERS, .limit = 10, .treasure = PLAY_OWN};
     begin(3, 1);
     const uint32_t follower = (rig_leader(&play.rig, 0) + 1) % 3;
@@ -321,30 +312,26 @@ static void assert_sparse_listing(uint32_t count)
                             sizeof listing.players[i]);
 }
 
-static void players_beyond_the_scan_budget_come_on_later_pages(void **state)
+TEST_WITH(players_beyond_the_scan_budget_come_on_later_pages, begin_sparse, end_sparse)
 {
-    (void)state;
     list_all((struct query){.kind = QUERY_PLAYERS, .hunt = SPARSE_HUNT});
     assert_sparse_listing(SPARSE_COUNT);
 }
 
-static void finders_beyond_the_scan_budget_come_on_later_pages(void **state)
+TEST_WITH(finders_beyond_the_scan_budget_come_on_later_pages, begin_sparse, end_sparse)
 {
-    (void)state;
     list_all((struct query){.kind = QUERY_FINDERS, .hunt = SPARSE_HUNT, .treasure = PLAY_OWN});
     assert_sparse_listing(SPARSE_COUNT);
 }
 
-static void events_beyond_the_scan_budget_come_on_later_pages(void **state)
+TEST_WITH(events_beyond_the_scan_budget_come_on_later_pages, begin_sparse, end_sparse)
 {
-    (void)state;
     list_all((struct query){.kind = QUERY_EVENTS, .hunt = SPARSE_HUNT, .types = HUNT_EVENTS_ALL});
     assert_sparse_listing(SPARSE_COUNT);
 }
 
-static void the_newest_events_reach_back_only_as_far_as_the_scan_budget(void **state)
+TEST_WITH(the_newest_events_reach_back_only_as_far_as_the_scan_budget, begin_sparse, end_sparse)
 {
-    (void)state;
     list_all((struct query){
         .kind = QUERY_EVENTS, .hunt = SPARSE_HUNT, .types = HUNT_EVENTS_ALL, .newest = true});
     assert_sparse_listing(SPARSE_PAGE);
@@ -371,17 +358,15 @@ static void list_players_with_many_treasures(void)
     assert_int_equal(listing.treasures, QUERY_LIMIT_MAX * PLAY_OWN_MAX);
 }
 
-static void a_page_ends_where_the_treasures_of_one_node_exceed_the_cap(void **state)
+TEST(a_page_ends_where_the_treasures_of_one_node_exceed_the_cap)
 {
-    (void)state;
     begin(1, 3);
     list_players_with_many_treasures();
     play_fini(&play);
 }
 
-static void a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap(void **state)
+TEST(a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap)
 {
-    (void)state;
     begin(3, 3);
     assert_int_not_equal(rig_leader(&play.rig, 0), rig_leader(&play.rig, 1));
     list_players_with_many_treasures();
@@ -413,9 +398,8 @@ static bool has_complete_board(uint32_t node, uint64_t epoch)
 }
 
 /* The node joins after the summaries were pushed. */
-static void summaries_beyond_one_round_of_pulls_come_in_the_next(void **state)
+TEST(summaries_beyond_one_round_of_pulls_come_in_the_next)
 {
-    (void)state;
     rig_init_alone(&play.rig, 2, 1, PULL_MAX + 8, 5 * EPOCH_MS);
     rig_settle(&play.rig);
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -439,9 +423,8 @@ static const struct disk_snapshot *find_snapshot(void)
     return snapshot;
 }
 
-static void a_busy_turn_writes_only_its_share_of_a_snapshot(void **state)
+TEST(a_busy_turn_writes_only_its_share_of_a_snapshot)
 {
-    (void)state;
     const uint32_t count = 20000;
     begin(1, 1);
     make_claims(count, 1);
@@ -470,26 +453,4 @@ static void a_busy_turn_writes_only_its_share_of_a_snapshot(void **state)
     for (uint32_t i = 0; i < count; i++)
         assert_true(engine_place(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &place));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(actions_beyond_one_entry_go_into_the_next),
-        cmocka_unit_test(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried),
-        cmocka_unit_test(forwarded_actions_and_their_results_are_split_into_messages),
-        cmocka_unit_test(a_query_beyond_the_cap_is_rejected_and_can_be_retried),
-        cmocka_unit_test(a_page_ends_where_the_treasures_of_one_node_exceed_the_cap),
-        cmocka_unit_test(a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap),
-        cmocka_unit_test(summaries_beyond_one_round_of_pulls_come_in_the_next),
-        cmocka_unit_test(a_busy_turn_writes_only_its_share_of_a_snapshot),
-    };
-    const struct CMUnitTest sparse[] = {
-        cmocka_unit_test(players_beyond_the_scan_budget_come_on_later_pages),
-        cmocka_unit_test(finders_beyond_the_scan_budget_come_on_later_pages),
-        cmocka_unit_test(events_beyond_the_scan_budget_come_on_later_pages),
-        cmocka_unit_test(the_newest_events_reach_back_only_as_far_as_the_scan_budget),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL) +
-           cmocka_run_group_tests(sparse, begin_sparse, end_sparse);
 }

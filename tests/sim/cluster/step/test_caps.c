@@ -1,15 +1,10 @@
 /* tests/sim/cluster/step/test_caps.c -- Commands, versions, corrections and removed members beyond
  * the core's caps. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/step/requests/corrections.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/system/system_state_internal.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define EPOCH_MS 1000
@@ -24,9 +19,8 @@ static void set_hunt_message(uint32_t node)
               &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
-static void a_command_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+TEST(a_command_beyond_the_cap_is_rejected_and_can_be_retried)
 {
-    (void)state;
     play_init(&play, 3, 1, EPOCH_MS, 2);
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t before = play.rig.defined_count;
@@ -54,9 +48,8 @@ static void ban(uint32_t node)
                                 .correct = {.token = ++play.token, .correction = &correction}});
 }
 
-static void a_correction_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+TEST(a_correction_beyond_the_cap_is_rejected_and_can_be_retried)
 {
-    (void)state;
     play_init(&play, 3, 1, EPOCH_MS, 2);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
     const uint32_t leader = rig_leader(&play.rig, 0);
@@ -75,9 +68,8 @@ static void a_correction_beyond_the_cap_is_rejected_and_can_be_retried(void **st
     play_fini(&play);
 }
 
-static void a_version_beyond_the_cap_of_one_epoch_is_cancelled(void **state)
+TEST(a_version_beyond_the_cap_of_one_epoch_is_cancelled)
 {
-    (void)state;
     rig_init_at(&play.rig, RIG_TWO_PHASE, 1, 1, 20000);
     play_begin(&play, play_hunt(2));
     for (uint32_t i = 0; i < COMING_MAX; i++)
@@ -100,9 +92,8 @@ static void a_version_beyond_the_cap_of_one_epoch_is_cancelled(void **state)
 }
 
 /* It was a voter of every group, and still has those replicas. */
-static void a_removed_member_that_is_forgotten_does_no_harm_when_it_returns(void **state)
+TEST(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns)
 {
-    (void)state;
     enum { OLD = 2, SUCCESSOR, GUEST, NODES };
     rig_init_empty(&play.rig, NODES, 1, EPOCH_MS);
     play.rig.settings.replicas = 3;
@@ -132,15 +123,4 @@ static void a_removed_member_that_is_forgotten_does_no_harm_when_it_returns(void
     assert_int_equal(rig_result(&play.rig, token, 0)->outcome, OUTCOME_FOUND);
     assert_true(rig_result(&play.rig, token, 0)->replayed);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_command_beyond_the_cap_is_rejected_and_can_be_retried),
-        cmocka_unit_test(a_correction_beyond_the_cap_is_rejected_and_can_be_retried),
-        cmocka_unit_test(a_version_beyond_the_cap_of_one_epoch_is_cancelled),
-        cmocka_unit_test(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,6 @@
 /* tests/sim/cluster/step/test_cluster.c -- Scenarios for one and three cores: when a claim is
  * acknowledged, what happens to it when leadership or power is lost, and how a hunt changes in all
  * ranges at once. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
@@ -15,6 +9,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/hunts/learning.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
 #define HUNT      0 /* the first hunt that is defined */
@@ -123,9 +118,8 @@ static struct result answer_to(uint64_t token, const struct action *action)
 
 /* ---- Acknowledging. */
 
-static void nothing_is_acknowledged_before_its_entry_is_on_disk(void **state)
+TEST(nothing_is_acknowledged_before_its_entry_is_on_disk)
 {
-    (void)state;
     play(1, 4, 10000);
     const struct action action = click(2, 0, 1, 5);
     rig.nodes[0].stuck = true;
@@ -145,9 +139,8 @@ static void nothing_is_acknowledged_before_its_entry_is_on_disk(void **state)
     rig_fini(&rig);
 }
 
-static void three_nodes_acknowledge_what_two_disks_hold(void **state)
+TEST(three_nodes_acknowledge_what_two_disks_hold)
 {
-    (void)state;
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t leader = rig_leader(&rig, 1);
@@ -164,9 +157,8 @@ static void three_nodes_acknowledge_what_two_disks_hold(void **state)
     rig_fini(&rig);
 }
 
-static void a_request_over_all_ranges_gets_every_answer_once(void **state)
+TEST(a_request_over_all_ranges_gets_every_answer_once)
 {
-    (void)state;
     enum { RANGES = 16, EACH = 3 };
     play(1, RANGES, 10000);
     struct action actions[RANGES * EACH];
@@ -187,9 +179,8 @@ static void a_request_over_all_ranges_gets_every_answer_once(void **state)
     rig_fini(&rig);
 }
 
-static void a_node_that_says_it_is_ready_takes_claims_and_changes(void **state)
+TEST(a_node_that_says_it_is_ready_takes_claims_and_changes)
 {
-    (void)state;
     rig_init(&rig, 1, 4, 10000);
     const char *reason;
     for (uint32_t ms = 0; !cluster_ready(rig.nodes[0].core, &reason); ms++) {
@@ -208,9 +199,8 @@ static void a_node_that_says_it_is_ready_takes_claims_and_changes(void **state)
 
 /* ---- Loss of leadership or power. */
 
-static void a_claim_that_never_left_its_leader_is_unavailable_and_then_new(void **state)
+TEST(a_claim_that_never_left_its_leader_is_unavailable_and_then_new)
 {
-    (void)state;
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = rig_leader(&rig, 1);
@@ -242,9 +232,8 @@ static void a_claim_that_never_left_its_leader_is_unavailable_and_then_new(void 
     rig_fini(&rig);
 }
 
-static void a_claim_that_was_committed_unseen_counts_once(void **state)
+TEST(a_claim_that_was_committed_unseen_counts_once)
 {
-    (void)state;
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = rig_leader(&rig, 1);
@@ -262,9 +251,8 @@ static void a_claim_that_was_committed_unseen_counts_once(void **state)
     rig_fini(&rig);
 }
 
-static void power_loss_of_every_node_loses_nothing_that_was_acknowledged(void **state)
+TEST(power_loss_of_every_node_loses_nothing_that_was_acknowledged)
 {
-    (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play(nodes, 4, 10000);
         struct result original[4];
@@ -288,9 +276,8 @@ static void power_loss_of_every_node_loses_nothing_that_was_acknowledged(void **
     }
 }
 
-static void what_was_not_on_disk_was_not_acknowledged_and_is_gone(void **state)
+TEST(what_was_not_on_disk_was_not_acknowledged_and_is_gone)
 {
-    (void)state;
     play(1, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     rig.nodes[0].stuck = true;
@@ -317,9 +304,8 @@ static struct query page_query(uint64_t token, const struct player_id *player, b
                           .consistent = consistent};
 }
 
-static void a_consistent_read_waits_for_its_barrier(void **state)
+TEST(a_consistent_read_waits_for_its_barrier)
 {
-    (void)state;
     play(1, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     assert_int_equal(answer_to(100, &action).outcome, OUTCOME_FOUND);
@@ -357,9 +343,8 @@ static const struct player_answer *answered_page(const struct effects *effects)
 }
 
 /* The step that returns a page must not go on to free the definition that the page refers to. */
-static void a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write(void **state)
+TEST(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write)
 {
-    (void)state;
     play(1, 1, 1000);
     define(2, 20);
     for (uint32_t ms = 0; rig.defined_count == 1; ms++) {
@@ -401,9 +386,8 @@ static void a_page_keeps_its_definition_though_the_next_version_is_in_the_same_w
     rig_fini(&rig);
 }
 
-static void a_leader_that_is_cut_off_answers_no_consistent_read(void **state)
+TEST(a_leader_that_is_cut_off_answers_no_consistent_read)
 {
-    (void)state;
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = rig_leader(&rig, 1);
@@ -417,9 +401,8 @@ static void a_leader_that_is_cut_off_answers_no_consistent_read(void **state)
     rig_fini(&rig);
 }
 
-static void a_receipt_can_be_read_and_one_that_never_was_cannot(void **state)
+TEST(a_receipt_can_be_read_and_one_that_never_was_cannot)
 {
-    (void)state;
     play(1, 4, 10000);
     const struct action action = click(1, 0, 4, 5);
     const struct result original = answer_to(100, &action);
@@ -436,9 +419,8 @@ static void a_receipt_can_be_read_and_one_that_never_was_cannot(void **state)
 
 /* ---- Hunts. */
 
-static void a_hunt_is_not_open_before_its_first_version(void **state)
+TEST(a_hunt_is_not_open_before_its_first_version)
 {
-    (void)state;
     rig_init(&rig, 1, 4, 10000);
     rig_settle(&rig);
     const struct action action = click(1, 0, 1, 5);
@@ -447,9 +429,8 @@ static void a_hunt_is_not_open_before_its_first_version(void **state)
 }
 
 /* Players keep claiming while version 2 is activated. Each result shows which version judged it. */
-static void a_version_becomes_active_at_the_same_epoch_in_every_range(void **state)
+TEST(a_version_becomes_active_at_the_same_epoch_in_every_range)
 {
-    (void)state;
     enum { RANGES = 8, ROUNDS = 30 };
     play(3, RANGES, 1000);
     const uint64_t asked = rig.now_us;
@@ -504,9 +485,8 @@ static uint32_t run_until_defined(uint32_t count)
     return ms;
 }
 
-static void a_range_without_quorum_cancels_a_change_and_is_named(void **state)
+TEST(a_range_without_quorum_cancels_a_change_and_is_named)
 {
-    (void)state;
     enum { RANGES = 4, SILENT = 2 };
     play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
     rig.silent_group = SILENT;
@@ -560,9 +540,8 @@ static void a_range_without_quorum_cancels_a_change_and_is_named(void **state)
 
 /* The range logged the change before it was cut off, and more changes are then cancelled than are
  * remembered. It must not wait forever for the forgotten one. */
-static void a_range_that_missed_many_cancelled_changes_goes_on(void **state)
+TEST(a_range_that_missed_many_cancelled_changes_goes_on)
 {
-    (void)state;
     enum { RANGES = 2, SILENT = 1 };
     play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
     const uint32_t old = rig_leader(&rig, SILENT);
@@ -648,9 +627,8 @@ static enum rig_fate without_system_pulls(const struct message *message)
 }
 
 /* A node takes the tie rule from its ranges' logs, however stale its system state is. */
-static void a_node_that_has_not_heard_of_a_version_makes_the_same_boards(void **state)
+TEST(a_node_that_has_not_heard_of_a_version_makes_the_same_boards)
 {
-    (void)state;
     play(3, 1, 1000);
     const struct action first = click(0, 0, 1, 5), second = click(0, 1, 1, 6);
     assert_int_equal(answer_to(100, &first).outcome, OUTCOME_FOUND);
@@ -679,9 +657,8 @@ static void a_node_that_has_not_heard_of_a_version_makes_the_same_boards(void **
 
 /* One range closes its epochs one by one. The other has no quorum, and later closes them all at
  * once, both before and after the new version's activation. */
-static void a_range_that_was_down_during_a_change_makes_the_same_boards(void **state)
+TEST(a_range_that_was_down_during_a_change_makes_the_same_boards)
 {
-    (void)state;
     play(3, 2, 4000);
     for (uint32_t range = 0; range < 2; range++) {
         const struct action action = click(range, 0, 1, 5);
@@ -713,9 +690,8 @@ static void a_range_that_was_down_during_a_change_makes_the_same_boards(void **s
     rig_fini(&rig);
 }
 
-static void a_concurrent_second_change_is_a_conflict(void **state)
+TEST(a_concurrent_second_change_is_a_conflict)
 {
-    (void)state;
     play(1, 4, 10000);
     rig.nodes[0].stuck = true;
     define(2, 20);
@@ -733,9 +709,8 @@ static void a_concurrent_second_change_is_a_conflict(void **state)
     rig_fini(&rig);
 }
 
-static void a_change_at_a_leader_that_is_cut_off_is_answered(void **state)
+TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
 {
-    (void)state;
     play(3, 4, 10000);
     const uint32_t old = rig_leader(&rig, GROUP_SYSTEM);
     rig.nodes[old].mute = true;
@@ -751,9 +726,8 @@ static void a_change_at_a_leader_that_is_cut_off_is_answered(void **state)
 /* ---- Many ranges. */
 
 /* A thousand LEARNs of a long definition exceed the window many times. */
-static void a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn(void **state)
+TEST(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn)
 {
-    (void)state;
     play(1, RANGES_MAX, 10000);
     struct definition *definition = hunt_worth(20);
     static char hint[HINT_BYTES_MAX];
@@ -790,9 +764,8 @@ static void a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn(void **sta
     rig_fini(&rig);
 }
 
-static void three_nodes_find_leaders_for_a_thousand_ranges(void **state)
+TEST(three_nodes_find_leaders_for_a_thousand_ranges)
 {
-    (void)state;
     rig_init(&rig, 3, RANGES_MAX, 60000);
     rig_settle(&rig);
     const uint32_t leader = rig_leader(&rig, 700);
@@ -806,9 +779,8 @@ static void three_nodes_find_leaders_for_a_thousand_ranges(void **state)
 
 /* ---- Stopping. */
 
-static void stop_finishes_what_was_accepted_and_takes_nothing_new(void **state)
+TEST(stop_finishes_what_was_accepted_and_takes_nothing_new)
 {
-    (void)state;
     play(1, 4, 10000);
     const struct action in_log = click(1, 0, 1, 5);
     const struct action gathered = click(2, 0, 1, 6);
@@ -834,9 +806,8 @@ static void stop_finishes_what_was_accepted_and_takes_nothing_new(void **state)
     rig_fini(&rig);
 }
 
-static void stop_answers_a_change_that_is_under_way_and_takes_no_other(void **state)
+TEST(stop_answers_a_change_that_is_under_way_and_takes_no_other)
 {
-    (void)state;
     play(1, 4, 10000);
     define(2, 20);
     const struct cluster_event stop = {.kind = EVENT_STOP};
@@ -876,9 +847,8 @@ static void ask_for_vote(uint32_t node, uint64_t term, uint64_t ahead_us)
     rig_event(&rig, node, &event);
 }
 
-static void a_message_from_too_far_ahead_is_dropped_and_moves_no_clock(void **state)
+TEST(a_message_from_too_far_ahead_is_dropped_and_moves_no_clock)
 {
-    (void)state;
     play(3, 4, 10000);
     const uint32_t leader = rig_leader(&rig, 1);
     uint64_t term;
@@ -898,9 +868,8 @@ static void a_message_from_too_far_ahead_is_dropped_and_moves_no_clock(void **st
     rig_fini(&rig);
 }
 
-static void a_fast_clock_does_not_affect_the_stamps_of_other_nodes(void **state)
+TEST(a_fast_clock_does_not_affect_the_stamps_of_other_nodes)
 {
-    (void)state;
     play(3, 4, 10000);
     const uint32_t fast = (rig_leader(&rig, 1) + 1) % 3;
     rig.nodes[fast].offset_us = 60000000;
@@ -913,37 +882,4 @@ static void a_fast_clock_does_not_affect_the_stamps_of_other_nodes(void **state)
     assert_true(hlc_us(result.hlc) <= RIG_START_US + rig.now_us);
     assert_true(hlc_us(result.hlc) + 1000 * SOON_MS >= RIG_START_US + rig.now_us);
     rig_fini(&rig);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(nothing_is_acknowledged_before_its_entry_is_on_disk),
-        cmocka_unit_test(three_nodes_acknowledge_what_two_disks_hold),
-        cmocka_unit_test(a_request_over_all_ranges_gets_every_answer_once),
-        cmocka_unit_test(a_node_that_says_it_is_ready_takes_claims_and_changes),
-        cmocka_unit_test(a_claim_that_never_left_its_leader_is_unavailable_and_then_new),
-        cmocka_unit_test(a_claim_that_was_committed_unseen_counts_once),
-        cmocka_unit_test(power_loss_of_every_node_loses_nothing_that_was_acknowledged),
-        cmocka_unit_test(what_was_not_on_disk_was_not_acknowledged_and_is_gone),
-        cmocka_unit_test(a_consistent_read_waits_for_its_barrier),
-        cmocka_unit_test(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write),
-        cmocka_unit_test(a_leader_that_is_cut_off_answers_no_consistent_read),
-        cmocka_unit_test(a_receipt_can_be_read_and_one_that_never_was_cannot),
-        cmocka_unit_test(a_hunt_is_not_open_before_its_first_version),
-        cmocka_unit_test(a_version_becomes_active_at_the_same_epoch_in_every_range),
-        cmocka_unit_test(a_range_without_quorum_cancels_a_change_and_is_named),
-        cmocka_unit_test(a_range_that_missed_many_cancelled_changes_goes_on),
-        cmocka_unit_test(a_node_that_has_not_heard_of_a_version_makes_the_same_boards),
-        cmocka_unit_test(a_range_that_was_down_during_a_change_makes_the_same_boards),
-        cmocka_unit_test(a_concurrent_second_change_is_a_conflict),
-        cmocka_unit_test(a_change_at_a_leader_that_is_cut_off_is_answered),
-        cmocka_unit_test(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn),
-        cmocka_unit_test(three_nodes_find_leaders_for_a_thousand_ranges),
-        cmocka_unit_test(stop_finishes_what_was_accepted_and_takes_nothing_new),
-        cmocka_unit_test(stop_answers_a_change_that_is_under_way_and_takes_no_other),
-        cmocka_unit_test(a_message_from_too_far_ahead_is_dropped_and_moves_no_clock),
-        cmocka_unit_test(a_fast_clock_does_not_affect_the_stamps_of_other_nodes),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/test_quiesce.c -- Quiescence: an idle cluster ticks rarely, but reacts at
  * once to any activity. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/raft/group.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define NODES    3
@@ -43,9 +38,8 @@ static void count_ticks(uint32_t ms, uint64_t ticks[NODES])
         ticks[node] = play.rig.nodes[node].ticks - ticks[node];
 }
 
-static void an_idle_node_ticks_only_for_heartbeats_and_probes(void **state)
+TEST(an_idle_node_ticks_only_for_heartbeats_and_probes)
 {
-    (void)state;
     uint64_t ticks[NODES];
     begin();
     count_ticks(1000, ticks);
@@ -54,9 +48,8 @@ static void an_idle_node_ticks_only_for_heartbeats_and_probes(void **state)
     play_fini(&play);
 }
 
-static void a_claim_wakes_every_node_involved(void **state)
+TEST(a_claim_wakes_every_node_involved)
 {
-    (void)state;
     uint64_t ticks[NODES];
     begin();
     (void)play_claim(&play, 0, 0, PLAY_OWN);
@@ -66,9 +59,8 @@ static void a_claim_wakes_every_node_involved(void **state)
     play_fini(&play);
 }
 
-static void an_idle_cluster_closes_its_epoch_on_time(void **state)
+TEST(an_idle_cluster_closes_its_epoch_on_time)
 {
-    (void)state;
     begin();
     const uint64_t next = rig_epoch(&play.rig) + 1;
     play_run_to_epoch(&play, next);
@@ -78,14 +70,4 @@ static void an_idle_cluster_closes_its_epoch_on_time(void **state)
         assert_int_equal(range_state_open_epoch(cluster_range_state(leader, range)), next);
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_idle_node_ticks_only_for_heartbeats_and_probes),
-        cmocka_unit_test(a_claim_wakes_every_node_involved),
-        cmocka_unit_test(an_idle_cluster_closes_its_epoch_on_time),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/test_regions.c -- Clusters whose nodes are hundreds of milliseconds apart.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/members/ping_times.h"
 #include "node/turn/alarms.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/roster.h"
@@ -205,11 +200,12 @@ static int end(void **state)
     return 0;
 }
 
+TEST_FIXTURE(NULL, end);
+
 /* --- Steady state ----------------------------------------------------------------------------- */
 
-static void nobody_is_suspected_between_three_continents(void **state)
+TEST(nobody_is_suspected_between_three_continents)
 {
-    (void)state;
     lay_out(3, 300, 300);
     set_trip(0, 1, 150);
     set_trip(0, 2, 220);
@@ -218,9 +214,8 @@ static void nobody_is_suspected_between_three_continents(void **state)
     assert_int_equal(suspicions(), 0);
 }
 
-static void a_cluster_is_healthy_at_the_longest_round_trip(void **state)
+TEST(a_cluster_is_healthy_at_the_longest_round_trip)
 {
-    (void)state;
     lay_out(3, ROUND_TRIP_MS_MAX, ROUND_TRIP_MS_MAX);
     found();
     assert_undisturbed_for(MEASURE_MS);
@@ -229,9 +224,8 @@ static void a_cluster_is_healthy_at_the_longest_round_trip(void **state)
         assert_int_equal(play.rig.nodes[node].clock_notes, 0);
 }
 
-static void a_wrong_clock_is_still_detected(void **state)
+TEST(a_wrong_clock_is_still_detected)
 {
-    (void)state;
     lay_out(3, 400, 400);
     found();
     play.rig.nodes[2].offset_us = -(SKEW_OUT_US + 400 * 1000 / 2 + 50000);
@@ -267,18 +261,16 @@ static uint32_t longest_failover_ms(bool silent)
     return longest_ms;
 }
 
-static void all_ranges_answer_within_five_seconds_of_a_death_at_400_ms(void **state)
+TEST(all_ranges_answer_within_five_seconds_of_a_death_at_400_ms)
 {
-    (void)state;
     lay_out(3, 400, 400);
     found();
     assert_in_range(longest_failover_ms(false), 1, 5000);
     assert_in_range(longest_failover_ms(true), 1, 5000);
 }
 
-static void all_ranges_answer_within_six_seconds_of_a_death_at_500_ms(void **state)
+TEST(all_ranges_answer_within_six_seconds_of_a_death_at_500_ms)
 {
-    (void)state;
     lay_out(3, 500, 500);
     found();
     assert_in_range(longest_failover_ms(false), 1, 6000);
@@ -286,9 +278,8 @@ static void all_ranges_answer_within_six_seconds_of_a_death_at_500_ms(void **sta
 }
 
 /* Both survivors learn of the death at once, and campaign less than half a round trip apart. */
-static void simultaneous_candidates_do_not_split_the_vote(void **state)
+TEST(simultaneous_candidates_do_not_split_the_vote)
 {
-    (void)state;
     lay_out(3, 2, 400);
     found();
     rig_run(&play.rig, 1000);
@@ -304,9 +295,8 @@ static void simultaneous_candidates_do_not_split_the_vote(void **state)
     assert_int_equal(sum_of_terms(), expected);
 }
 
-static void a_stopping_node_hands_over_to_distant_ones(void **state)
+TEST(a_stopping_node_hands_over_to_distant_ones)
 {
-    (void)state;
     lay_out(3, 400, 400);
     found();
     rig_event(&play.rig, 2, &(struct cluster_event){.kind = EVENT_STOP});
@@ -320,9 +310,8 @@ static void a_stopping_node_hands_over_to_distant_ones(void **state)
 
 /* --- Changing the setting --------------------------------------------------------------------- */
 
-static void the_setting_changes_under_load_in_both_directions(void **state)
+TEST(the_setting_changes_under_load_in_both_directions)
 {
-    (void)state;
     lay_out(3, 0, 0);
     found();
     const uint64_t terms = sum_of_terms();
@@ -357,9 +346,8 @@ static void restart_all(void)
         rig_restart(&play.rig, node);
 }
 
-static void a_full_restart_finds_the_founding_value_in_the_log(void **state)
+TEST(a_full_restart_finds_the_founding_value_in_the_log)
 {
-    (void)state;
     lay_out(3, 500, 500);
     found();
     play.rig.round_trip_ms = 0;
@@ -368,9 +356,8 @@ static void a_full_restart_finds_the_founding_value_in_the_log(void **state)
     (void)ms_until_all_answer();
 }
 
-static void a_full_restart_finds_a_changed_value_in_the_log(void **state)
+TEST(a_full_restart_finds_a_changed_value_in_the_log)
 {
-    (void)state;
     lay_out(3, 0, 0);
     found();
     set_round_trip(500);
@@ -380,9 +367,8 @@ static void a_full_restart_finds_a_changed_value_in_the_log(void **state)
     (void)ms_until_all_answer();
 }
 
-static void the_configured_value_rescues_a_cluster_whose_setting_is_too_low(void **state)
+TEST(the_configured_value_rescues_a_cluster_whose_setting_is_too_low)
 {
-    (void)state;
     lay_out(3, 0, 10);
     found();
     set_all_trips(500);
@@ -398,9 +384,8 @@ static void the_configured_value_rescues_a_cluster_whose_setting_is_too_low(void
     (void)ms_until_all_answer();
 }
 
-static void a_cluster_forms_at_the_longest_round_trip(void **state)
+TEST(a_cluster_forms_at_the_longest_round_trip)
 {
-    (void)state;
     lay_out(3, ROUND_TRIP_MS_MAX, ROUND_TRIP_MS_MAX);
     for (uint32_t node = 0; node < 3; node++)
         rig_start_founder(&play.rig, node);
@@ -426,9 +411,8 @@ static bool the_last_node_leads(void)
 }
 
 /* The quorum is close by, so the new replicas never have the newest committed entry. */
-static void a_distant_node_joins_and_takes_its_share_under_load(void **state)
+TEST(a_distant_node_joins_and_takes_its_share_under_load)
 {
-    (void)state;
     lay_out(4, 0, 400);
     for (uint32_t node = 0; node < 3; node++)
         set_trip(node, 3, 400);
@@ -442,9 +426,8 @@ static void a_distant_node_joins_and_takes_its_share_under_load(void **state)
 
 /* --- Queries ---------------------------------------------------------------------------------- */
 
-static void a_node_without_replicas_reads_the_events_of_distant_ranges(void **state)
+TEST(a_node_without_replicas_reads_the_events_of_distant_ranges)
 {
-    (void)state;
     static const struct event_positions start;
     lay_out(4, 500, 500);
     found();
@@ -473,9 +456,8 @@ static const char *slow_pings(uint32_t node)
     return alarms_of(node)->text[ALARM_SLOW_PINGS];
 }
 
-static void slow_pings_are_reported_with_a_remedy_that_works(void **state)
+TEST(slow_pings_are_reported_with_a_remedy_that_works)
 {
-    (void)state;
     lay_out(3, 0, 0);
     found();
     set_trip(0, 1, 148);
@@ -492,9 +474,8 @@ static void slow_pings_are_reported_with_a_remedy_that_works(void **state)
         assert_string_equal(slow_pings(node), "");
 }
 
-static void pings_beyond_the_limit_are_reported_as_such(void **state)
+TEST(pings_beyond_the_limit_are_reported_as_such)
 {
-    (void)state;
     lay_out(3, 0, 0);
     found();
     set_trip(0, 2, 1498);
@@ -507,9 +488,8 @@ static void pings_beyond_the_limit_are_reported_as_such(void **state)
     assert_string_equal(slow_pings(0), "");
 }
 
-static void an_older_cluster_is_told_to_configure_the_round_trip(void **state)
+TEST(an_older_cluster_is_told_to_configure_the_round_trip)
 {
-    (void)state;
     lay_out(3, 148, 0);
     for (uint32_t node = 0; node < 3; node++)
         play.rig.nodes[node].knows = LEVEL_SETTINGS - 1;
@@ -522,9 +502,8 @@ static void an_older_cluster_is_told_to_configure_the_round_trip(void **state)
     assert_string_equal(slow_pings(0), "");
 }
 
-static void pings_that_are_mostly_slow_raise_no_warning(void **state)
+TEST(pings_that_are_mostly_slow_raise_no_warning)
 {
-    (void)state;
     lay_out(3, 0, 0);
     found();
     for (uint32_t ms = 0; ms < 2 * MEASURE_MS; ms += 100) {
@@ -532,31 +511,4 @@ static void pings_that_are_mostly_slow_raise_no_warning(void **state)
         rig_run(&play.rig, 100);
         assert_string_equal(slow_pings(0), "");
     }
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(nobody_is_suspected_between_three_continents),
-        TEST(a_cluster_is_healthy_at_the_longest_round_trip),
-        TEST(a_wrong_clock_is_still_detected),
-        TEST(all_ranges_answer_within_five_seconds_of_a_death_at_400_ms),
-        TEST(all_ranges_answer_within_six_seconds_of_a_death_at_500_ms),
-        TEST(simultaneous_candidates_do_not_split_the_vote),
-        TEST(a_stopping_node_hands_over_to_distant_ones),
-        TEST(the_setting_changes_under_load_in_both_directions),
-        TEST(a_full_restart_finds_the_founding_value_in_the_log),
-        TEST(a_full_restart_finds_a_changed_value_in_the_log),
-        TEST(the_configured_value_rescues_a_cluster_whose_setting_is_too_low),
-        TEST(a_cluster_forms_at_the_longest_round_trip),
-        TEST(a_distant_node_joins_and_takes_its_share_under_load),
-        TEST(a_node_without_replicas_reads_the_events_of_distant_ranges),
-        TEST(slow_pings_are_reported_with_a_remedy_that_works),
-        TEST(pings_beyond_the_limit_are_reported_as_such),
-        TEST(an_older_cluster_is_told_to_configure_the_round_trip),
-        TEST(pings_that_are_mostly_slow_raise_no_warning),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

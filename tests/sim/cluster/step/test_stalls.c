@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/test_stalls.c -- When the cluster cannot make progress, its nodes name the
  * cause. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/turn/alarms.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/roster.h"
 
@@ -35,6 +30,8 @@ static int end(void **state)
     play_fini(&play);
     return 0;
 }
+
+TEST_FIXTURE(begin, end);
 
 static const char *warning(uint32_t node, enum alarm_kind kind)
 {
@@ -91,9 +88,8 @@ static void grow(uint32_t running, uint32_t nodes)
     roster_await_stable(&play);
 }
 
-static void an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders(void **state)
+TEST(an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders)
 {
-    (void)state;
     grow(6, 6);
     rig_run(&play.rig, 6000);
     for (uint32_t ms = 0; ms < 12000; ms += 100) {
@@ -107,9 +103,8 @@ static void an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders(vo
     }
 }
 
-static void a_leaderless_range_is_named_and_so_is_its_effect_on_settling(void **state)
+TEST(a_leaderless_range_is_named_and_so_is_its_effect_on_settling)
 {
-    (void)state;
     grow(5, 5);
     uint32_t stranger = 0;
     while (roster_holds(&play, stranger, 2))
@@ -142,9 +137,8 @@ static enum rig_fate lose_old_pulls(const struct message *message)
     return old ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_leader_that_lacks_a_ledger_names_its_range(void **state)
+TEST(a_leader_that_lacks_a_ledger_names_its_range)
 {
-    (void)state;
     grow(5, 5);
     const uint32_t leader = rig_leader(&play.rig, 0);
     uint32_t lost_range = 0;
@@ -159,9 +153,8 @@ static void a_leader_that_lacks_a_ledger_names_its_range(void **state)
     await_no_warning();
 }
 
-static void groups_without_a_quorum_name_the_nodes_to_start(void **state)
+TEST(groups_without_a_quorum_name_the_nodes_to_start)
 {
-    (void)state;
     grow(3, 3);
     rig_off(&play.rig, 1);
     rig_off(&play.rig, 2);
@@ -171,9 +164,8 @@ static void groups_without_a_quorum_name_the_nodes_to_start(void **state)
     assert_string_equal(warning(0, ALARM_NO_LEADER), "");
 }
 
-static void replicas_that_do_not_start_name_their_groups_and_voters(void **state)
+TEST(replicas_that_do_not_start_name_their_groups_and_voters)
 {
-    (void)state;
     grow(3, 3);
     for (uint32_t node = 0; node < 3; node++)
         rig_off(&play.rig, node);
@@ -193,9 +185,8 @@ static enum rig_fate lose_all_but_first_chunk(const struct message *message)
                                                                             : RIG_ARRIVES;
 }
 
-static void a_node_that_cannot_join_says_at_which_step(void **state)
+TEST(a_node_that_cannot_join_says_at_which_step)
 {
-    (void)state;
     grow(3, 4);
     play.rig.silent_group = GROUP_SYSTEM;
     rig_run(&play.rig, 1000);
@@ -209,9 +200,8 @@ static void a_node_that_cannot_join_says_at_which_step(void **state)
     await_no_warning();
 }
 
-static void a_node_that_is_rejected_says_why(void **state)
+TEST(a_node_that_is_rejected_says_why)
 {
-    (void)state;
     grow(3, 4);
     play.rig.members[3].name = play.rig.members[1].name;
     rig_join(&play.rig, 3, 0);
@@ -224,9 +214,8 @@ static enum rig_fate lose_appends_to_new_replicas(const struct message *message)
     return lost ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void moves_that_stand_still_are_reported_until_they_go_on(void **state)
+TEST(moves_that_stand_still_are_reported_until_they_go_on)
 {
-    (void)state;
     grow(3, 4);
     play.rig.fate = lose_appends_to_new_replicas;
     rig_join(&play.rig, 3, 0);
@@ -237,9 +226,8 @@ static void moves_that_stand_still_are_reported_until_they_go_on(void **state)
 }
 
 /* As many nodes as there can be, with the longest names, and ranges that make the longest list. */
-static void the_quorum_warning_names_every_node(void **state)
+TEST(the_quorum_warning_names_every_node)
 {
-    (void)state;
     static struct cluster_health health = {.ranges_stalled = 1, .missing_count = NODES_MAX};
     rig_init_empty(&play.rig, 1, RANGES, EPOCH_MS);
     memset(play.rig.members[0].name.text, 'n', NAME_LENGTH_MAX);
@@ -258,22 +246,4 @@ static void the_quorum_warning_names_every_node(void **state)
 
     alarm_add(text, "%*s", ALARM_BYTES, "x");
     assert_string_equal(text + ALARM_BYTES - sizeof "...", "...");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders),
-        TEST(a_leaderless_range_is_named_and_so_is_its_effect_on_settling),
-        TEST(a_leader_that_lacks_a_ledger_names_its_range),
-        TEST(groups_without_a_quorum_name_the_nodes_to_start),
-        TEST(replicas_that_do_not_start_name_their_groups_and_voters),
-        TEST(a_node_that_cannot_join_says_at_which_step),
-        TEST(a_node_that_is_rejected_says_why),
-        TEST(moves_that_stand_still_are_reported_until_they_go_on),
-        TEST(the_quorum_warning_names_every_node),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

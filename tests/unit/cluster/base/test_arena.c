@@ -1,22 +1,16 @@
 /* tests/unit/cluster/base/test_arena.c -- Arena memory is aligned, stable until the reset, and
  * reused between turns. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdalign.h>
 #include <string.h>
 
 #include "cluster/base/arena.h"
 #include "cluster/base/rng.h"
+#include "tests/lib/test.h"
 
 #define LARGE ((size_t)1 << 20) /* more than a block */
 
-static void every_allocation_is_aligned_for_any_type(void **state)
+TEST(every_allocation_is_aligned_for_any_type)
 {
-    (void)state;
     struct arena arena;
     arena_init(&arena);
     for (size_t size = 0; size <= 100; size++)
@@ -26,9 +20,8 @@ static void every_allocation_is_aligned_for_any_type(void **state)
     arena_fini(&arena);
 }
 
-static void allocations_are_disjoint_and_stable(void **state)
+TEST(allocations_are_disjoint_and_stable)
 {
-    (void)state;
     enum { CHUNKS = 600 };
     struct arena arena;
     arena_init(&arena);
@@ -55,9 +48,8 @@ static void allocations_are_disjoint_and_stable(void **state)
     arena_fini(&arena);
 }
 
-static void a_reset_keeps_what_it_may_keep(void **state)
+TEST(a_reset_keeps_what_it_may_keep)
 {
-    (void)state;
     struct arena arena;
     arena_init(&arena);
     void *first = arena_take(&arena, 100);
@@ -68,9 +60,8 @@ static void a_reset_keeps_what_it_may_keep(void **state)
     arena_fini(&arena);
 }
 
-static void a_reset_frees_what_is_beyond(void **state)
+TEST(a_reset_frees_what_is_beyond)
 {
-    (void)state;
     struct arena arena;
     arena_init(&arena);
     (void)arena_take(&arena, 100);
@@ -86,9 +77,8 @@ static void a_reset_frees_what_is_beyond(void **state)
     arena_fini(&arena);
 }
 
-static void a_turn_like_the_last_one_takes_no_new_memory(void **state)
+TEST(a_turn_like_the_last_one_takes_no_new_memory)
 {
-    (void)state;
     struct arena arena;
     arena_init(&arena);
     enum { CHUNKS = 20 };
@@ -105,9 +95,8 @@ static void a_turn_like_the_last_one_takes_no_new_memory(void **state)
     arena_fini(&arena);
 }
 
-static void all_blocks_are_counted_used_or_not(void **state)
+TEST(all_blocks_are_counted_used_or_not)
 {
-    (void)state;
     struct arena arena;
     arena_init(&arena);
     assert_int_equal(arena_bytes(&arena), 0);
@@ -123,27 +112,12 @@ static void all_blocks_are_counted_used_or_not(void **state)
     arena_fini(&arena);
 }
 
-static void closing_an_arena_that_was_never_used_is_allowed(void **state)
+TEST(closing_an_arena_that_was_never_used_is_allowed)
 {
-    (void)state;
     struct arena arena;
     arena_init(&arena);
     arena_reset(&arena, 0);
     arena_fini(&arena);
     arena_fini(&arena);
     assert_int_equal(arena.used, 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_allocation_is_aligned_for_any_type),
-        cmocka_unit_test(allocations_are_disjoint_and_stable),
-        cmocka_unit_test(a_reset_keeps_what_it_may_keep),
-        cmocka_unit_test(a_reset_frees_what_is_beyond),
-        cmocka_unit_test(a_turn_like_the_last_one_takes_no_new_memory),
-        cmocka_unit_test(all_blocks_are_counted_used_or_not),
-        cmocka_unit_test(closing_an_arena_that_was_never_used_is_allowed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/base/test_base.c -- The primitives of the replicated formats: ids, names,
  * encodings, hashes, random numbers and status names. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <ctype.h>
 #include <string.h>
 
@@ -16,6 +10,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/base/status.h"
 #include "cluster/base/wide.h"
+#include "tests/lib/test.h"
 
 static const char text[] = "4be0643f-1d98-573b-97cd-ca98a65347dd";
 static const struct player_id player = {{0x4b, 0xe0, 0x64, 0x3f, 0x1d, 0x98, 0x57, 0x3b, 0x97, 0xcd,
@@ -23,9 +18,8 @@ static const struct player_id player = {{0x4b, 0xe0, 0x64, 0x3f, 0x1d, 0x98, 0x5
 
 /* ---- Ids. */
 
-static void a_player_is_read_and_written(void **state)
+TEST(a_player_is_read_and_written)
 {
-    (void)state;
     struct player_id read;
     assert_int_equal(player_id_parse(&read, text, PLAYER_TEXT_LENGTH), STATUS_OK);
     assert_memory_equal(read.bytes, player.bytes, sizeof read.bytes);
@@ -34,9 +28,8 @@ static void a_player_is_read_and_written(void **state)
     assert_string_equal(written, text);
 }
 
-static void a_player_may_be_written_in_capitals(void **state)
+TEST(a_player_may_be_written_in_capitals)
 {
-    (void)state;
     char capitals[sizeof text];
     for (size_t i = 0; i < sizeof text; i++)
         capitals[i] = (char)toupper((unsigned char)text[i]);
@@ -45,9 +38,8 @@ static void a_player_may_be_written_in_capitals(void **state)
     assert_true(player_id_equal(&read, &player));
 }
 
-static void every_other_character_in_a_player_is_refused(void **state)
+TEST(every_other_character_in_a_player_is_refused)
 {
-    (void)state;
     for (size_t at = 0; at < PLAYER_TEXT_LENGTH; at++) {
         for (int c = 0; c < 256; c++) {
             char wrong[sizeof text];
@@ -63,9 +55,8 @@ static void every_other_character_in_a_player_is_refused(void **state)
     }
 }
 
-static void a_player_of_another_length_is_refused(void **state)
+TEST(a_player_of_another_length_is_refused)
 {
-    (void)state;
     struct player_id read;
     for (size_t length = 0; length < PLAYER_TEXT_LENGTH; length++)
         assert_int_equal(player_id_parse(&read, text, length), STATUS_INVALID);
@@ -75,9 +66,8 @@ static void a_player_of_another_length_is_refused(void **state)
                      STATUS_INVALID);
 }
 
-static void players_are_ordered_by_their_bytes(void **state)
+TEST(players_are_ordered_by_their_bytes)
 {
-    (void)state;
     struct player_id other = player;
     assert_int_equal(player_id_compare(&player, &other), 0);
     other.bytes[15]++;
@@ -89,9 +79,8 @@ static void players_are_ordered_by_their_bytes(void **state)
     assert_true(player_id_compare(&player, &other) < 0);
 }
 
-static void a_name_has_1_to_63_small_letters_digits_and_dashes(void **state)
+TEST(a_name_has_1_to_63_small_letters_digits_and_dashes)
 {
-    (void)state;
     char longest[NAME_LENGTH_MAX + 1];
     memset(longest, 'a', sizeof longest);
     struct name name;
@@ -109,9 +98,8 @@ static void a_name_has_1_to_63_small_letters_digits_and_dashes(void **state)
     }
 }
 
-static void a_shorter_name_leaves_nothing_of_a_longer_one(void **state)
+TEST(a_shorter_name_leaves_nothing_of_a_longer_one)
 {
-    (void)state;
     struct name name, other;
     assert_int_equal(name_set(&name, "harbour-night", 13), STATUS_OK);
     assert_int_equal(name_set(&name, "gate", 4), STATUS_OK);
@@ -124,9 +112,8 @@ static void a_shorter_name_leaves_nothing_of_a_longer_one(void **state)
 
 /* ---- Bytes. */
 
-static void numbers_are_little_endian(void **state)
+TEST(numbers_are_little_endian)
 {
-    (void)state;
     uint8_t data[27];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
@@ -152,9 +139,8 @@ static void numbers_are_little_endian(void **state)
     assert_true(reader_done(&reader));
 }
 
-static void a_writer_overflow_is_sticky(void **state)
+TEST(a_writer_overflow_is_sticky)
 {
-    (void)state;
     uint8_t data[8] = {0};
     struct writer writer;
     writer_init(&writer, data, 7);
@@ -168,9 +154,8 @@ static void a_writer_overflow_is_sticky(void **state)
     assert_int_equal(data[7], 0);
 }
 
-static void a_reader_past_the_end_fails_and_gives_zeros(void **state)
+TEST(a_reader_past_the_end_fails_and_gives_zeros)
 {
-    (void)state;
     const uint8_t data[7] = {1, 2, 3, 4, 5, 6, 7};
     struct reader reader;
     reader_init(&reader, data, sizeof data);
@@ -184,9 +169,8 @@ static void a_reader_past_the_end_fails_and_gives_zeros(void **state)
     assert_true(take_varint(&reader) == 0);
 }
 
-static void bytes_of_any_size_up_to_the_end_are_taken(void **state)
+TEST(bytes_of_any_size_up_to_the_end_are_taken)
 {
-    (void)state;
     const uint8_t data[4] = {1, 2, 3, 4};
     struct reader reader;
     reader_init(&reader, data, sizeof data);
@@ -202,9 +186,8 @@ static void bytes_of_any_size_up_to_the_end_are_taken(void **state)
     assert_true(reader_done(&reader));
 }
 
-static void padding_is_zeros_up_to_the_boundary(void **state)
+TEST(padding_is_zeros_up_to_the_boundary)
 {
-    (void)state;
     for (size_t size = 0; size <= 16; size++) {
         uint8_t data[24];
         memset(data, 0xee, sizeof data);
@@ -247,9 +230,8 @@ static const struct {
     {UINT64_MAX, 10},
 };
 
-static void a_varint_has_its_shortest_form_and_no_shorter_one_reads(void **state)
+TEST(a_varint_has_its_shortest_form_and_no_shorter_one_reads)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof varints / sizeof varints[0]; i++) {
         uint8_t data[10];
         struct writer writer;
@@ -286,9 +268,8 @@ static void assert_no_varint(const uint8_t *data, size_t size)
     assert_false(reader_ok(&reader));
 }
 
-static void longer_forms_of_a_varint_are_refused(void **state)
+TEST(longer_forms_of_a_varint_are_refused)
 {
-    (void)state;
     /* Each value again, with a redundant last byte. */
     for (size_t i = 0; i < sizeof varints / sizeof varints[0]; i++) {
         uint8_t data[11];
@@ -306,9 +287,8 @@ static void longer_forms_of_a_varint_are_refused(void **state)
     assert_no_varint(too_long, sizeof too_long);
 }
 
-static void what_reads_as_a_varint_is_written_the_same_way(void **state)
+TEST(what_reads_as_a_varint_is_written_the_same_way)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 3);
     uint32_t read = 0;
@@ -333,9 +313,8 @@ static void what_reads_as_a_varint_is_written_the_same_way(void **state)
 
 /* ---- Hashes. */
 
-static void hashes_are_those_of_xxh3(void **state)
+TEST(hashes_are_those_of_xxh3)
 {
-    (void)state;
     /* Hashes are stored in logs, so they must never change. */
     assert_true(hash_bytes("", 0) == UINT64_C(0x2d06800538d394c2));
     assert_true(hash_player(&player) == UINT64_C(0xd4dea3a4edcd015c));
@@ -365,9 +344,8 @@ static void assert_slices(uint32_t ranges)
     assert_int_equal(hash_range(UINT64_MAX, ranges), ranges - 1);
 }
 
-static void ranges_are_slices_of_the_top_16_bits(void **state)
+TEST(ranges_are_slices_of_the_top_16_bits)
 {
-    (void)state;
     const uint32_t counts[] = {1, 2, 3, 16, 17, 1000, RANGES_MAX};
     for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
         assert_slices(counts[i]);
@@ -385,9 +363,8 @@ static void ranges_are_slices_of_the_top_16_bits(void **state)
 
 /* ---- Random numbers. */
 
-static void a_seed_gives_the_same_numbers_everywhere(void **state)
+TEST(a_seed_gives_the_same_numbers_everywhere)
 {
-    (void)state;
     /* From another implementation of xoshiro256** and splitmix64. */
     static const struct {
         uint64_t seed, numbers[3];
@@ -407,9 +384,8 @@ static void a_seed_gives_the_same_numbers_everywhere(void **state)
     }
 }
 
-static void numbers_stay_below_their_bound_and_reach_it(void **state)
+TEST(numbers_stay_below_their_bound_and_reach_it)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 5);
     for (uint64_t bound = 1; bound <= 20; bound++) {
@@ -426,9 +402,8 @@ static void numbers_stay_below_their_bound_and_reach_it(void **state)
     }
 }
 
-static void both_ends_of_a_span_are_drawn(void **state)
+TEST(both_ends_of_a_span_are_drawn)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 6);
     uint32_t low = 0;
@@ -444,9 +419,8 @@ static void both_ends_of_a_span_are_drawn(void **state)
     assert_true(rng_between(&rng, UINT64_MAX, UINT64_MAX) == UINT64_MAX);
 }
 
-static void rng_chance_has_the_given_probability(void **state)
+TEST(rng_chance_has_the_given_probability)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 7);
     uint32_t hits = 0;
@@ -460,9 +434,8 @@ static void rng_chance_has_the_given_probability(void **state)
 
 /* ---- Wide products. */
 
-static void wide_products_are_exact(void **state)
+TEST(wide_products_are_exact)
 {
-    (void)state;
     const struct wide largest = wide_square(UINT64_MAX);
     assert_true(largest.high == UINT64_MAX - 1 && largest.low == 1);
     /* (2^32 + 1) (2^32 - 1) = 2^64 - 1, and one more carries. */
@@ -490,9 +463,8 @@ static void wide_products_are_exact(void **state)
 
 /* ---- Status names. */
 
-static void every_status_has_a_distinct_name(void **state)
+TEST(every_status_has_a_distinct_name)
 {
-    (void)state;
     for (int a = STATUS_OK; a <= STATUS_UNSUPPORTED; a++) {
         assert_true(strlen(status_name((enum status)a)) > 0);
         for (int b = STATUS_OK; b < a; b++)
@@ -500,34 +472,4 @@ static void every_status_has_a_distinct_name(void **state)
     }
     assert_string_equal(status_name(STATUS_OK), "ok");
     assert_string_equal(status_name(STATUS_NOT_LEADER), "not leader");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_player_is_read_and_written),
-        cmocka_unit_test(a_player_may_be_written_in_capitals),
-        cmocka_unit_test(every_other_character_in_a_player_is_refused),
-        cmocka_unit_test(a_player_of_another_length_is_refused),
-        cmocka_unit_test(players_are_ordered_by_their_bytes),
-        cmocka_unit_test(a_name_has_1_to_63_small_letters_digits_and_dashes),
-        cmocka_unit_test(a_shorter_name_leaves_nothing_of_a_longer_one),
-        cmocka_unit_test(numbers_are_little_endian),
-        cmocka_unit_test(a_writer_overflow_is_sticky),
-        cmocka_unit_test(a_reader_past_the_end_fails_and_gives_zeros),
-        cmocka_unit_test(bytes_of_any_size_up_to_the_end_are_taken),
-        cmocka_unit_test(padding_is_zeros_up_to_the_boundary),
-        cmocka_unit_test(a_varint_has_its_shortest_form_and_no_shorter_one_reads),
-        cmocka_unit_test(longer_forms_of_a_varint_are_refused),
-        cmocka_unit_test(what_reads_as_a_varint_is_written_the_same_way),
-        cmocka_unit_test(hashes_are_those_of_xxh3),
-        cmocka_unit_test(ranges_are_slices_of_the_top_16_bits),
-        cmocka_unit_test(a_seed_gives_the_same_numbers_everywhere),
-        cmocka_unit_test(numbers_stay_below_their_bound_and_reach_it),
-        cmocka_unit_test(both_ends_of_a_span_are_drawn),
-        cmocka_unit_test(rng_chance_has_the_given_probability),
-        cmocka_unit_test(wide_products_are_exact),
-        cmocka_unit_test(every_status_has_a_distinct_name),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

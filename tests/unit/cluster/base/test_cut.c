@@ -1,16 +1,11 @@
 /* tests/unit/cluster/base/test_cut.c -- A cut returns an array's original contents, whatever
  * changes meanwhile. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 #include <string.h>
 
 #include "cluster/base/cut.h"
 #include "cluster/base/rng.h"
+#include "tests/lib/test.h"
 
 #define NUMBERS 5000
 
@@ -36,9 +31,8 @@ static uint32_t at(const struct cut *cut, uint32_t number)
     return value;
 }
 
-static void an_inactive_cut_copies_nothing(void **state)
+TEST(an_inactive_cut_copies_nothing)
 {
-    (void)state;
     struct cut cut = {0};
     fill();
     change(&cut, 0, 1);
@@ -50,9 +44,8 @@ static void an_inactive_cut_copies_nothing(void **state)
     cut_end(&cut);
 }
 
-static void only_the_elements_of_the_moment_are_kept(void **state)
+TEST(only_the_elements_of_the_moment_are_kept)
 {
-    (void)state;
     struct cut cut = {0};
     fill();
     assert_int_equal(cut_begin(&cut, list, sizeof list[0], 1000, 2000), STATUS_OK);
@@ -67,9 +60,8 @@ static void only_the_elements_of_the_moment_are_kept(void **state)
     cut_end(&cut);
 }
 
-static void what_is_read_is_not_copied_any_more(void **state)
+TEST(what_is_read_is_not_copied_any_more)
 {
-    (void)state;
     struct cut cut = {0};
     fill();
     assert_int_equal(cut_begin(&cut, list, sizeof list[0], 0, NUMBERS), STATUS_OK);
@@ -90,9 +82,8 @@ static void what_is_read_is_not_copied_any_more(void **state)
 }
 
 /* Elements as large as a block, and as small as a byte. */
-static void every_size_of_element_has_its_blocks(void **state)
+TEST(every_size_of_element_has_its_blocks)
 {
-    (void)state;
     static uint8_t bytes[3 * 5000];
     for (uint32_t size = 1; size <= 5000; size = size * 3 + 1) {
         struct cut cut = {0};
@@ -114,9 +105,8 @@ static void every_size_of_element_has_its_blocks(void **state)
     }
 }
 
-static void random_changes_never_show(void **state)
+TEST(random_changes_never_show)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 50; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -138,16 +128,4 @@ static void random_changes_never_show(void **state)
         }
         cut_end(&cut);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_inactive_cut_copies_nothing),
-        cmocka_unit_test(only_the_elements_of_the_moment_are_kept),
-        cmocka_unit_test(what_is_read_is_not_copied_any_more),
-        cmocka_unit_test(every_size_of_element_has_its_blocks),
-        cmocka_unit_test(random_changes_never_show),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,18 +1,12 @@
 /* tests/unit/cluster/base/test_hlc.c -- Stamps never run backwards, whatever the clock does. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/hlc.h"
 #include "cluster/base/rng.h"
+#include "tests/lib/test.h"
 
 #define SECOND UINT64_C(1000000)
 
-static void stamps_grow_when_wall_time_steps_back(void **state)
+TEST(stamps_grow_when_wall_time_steps_back)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
 
@@ -23,9 +17,8 @@ static void stamps_grow_when_wall_time_steps_back(void **state)
     assert_int_equal(hlc_us(second), 1000);
 }
 
-static void a_stamp_is_the_physical_time_when_that_is_ahead(void **state)
+TEST(a_stamp_is_the_physical_time_when_that_is_ahead)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
     (void)hlc_now(&clock, 1000);
@@ -33,9 +26,8 @@ static void a_stamp_is_the_physical_time_when_that_is_ahead(void **state)
 }
 
 /* Random walks of the physical clock: small steps, jumps both ways, standing still. */
-static void stamps_strictly_increase_over_steps_and_jumps(void **state)
+TEST(stamps_strictly_increase_over_steps_and_jumps)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 50; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -60,9 +52,8 @@ static void stamps_strictly_increase_over_steps_and_jumps(void **state)
 }
 
 /* Only the newest stamp in the log survives a restart. */
-static void stamps_strictly_increase_over_restarts(void **state)
+TEST(stamps_strictly_increase_over_restarts)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 7);
     uint64_t logged = 0;
@@ -78,9 +69,8 @@ static void stamps_strictly_increase_over_restarts(void **state)
     }
 }
 
-static void an_accepted_stamp_is_exceeded(void **state)
+TEST(an_accepted_stamp_is_exceeded)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
     const uint64_t peer = hlc_from_us(SECOND + HLC_MAX_OFFSET_US) + 7;
@@ -88,9 +78,8 @@ static void an_accepted_stamp_is_exceeded(void **state)
     assert_true(hlc_now(&clock, SECOND) > peer);
 }
 
-static void an_old_stamp_is_accepted_and_changes_nothing(void **state)
+TEST(an_old_stamp_is_accepted_and_changes_nothing)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
     const uint64_t ours = hlc_now(&clock, SECOND);
@@ -98,9 +87,8 @@ static void an_old_stamp_is_accepted_and_changes_nothing(void **state)
     assert_int_equal(clock.last, ours);
 }
 
-static void the_offset_bound_is_exact(void **state)
+TEST(the_offset_bound_is_exact)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
     /* The bound includes the whole counter range of its last microsecond. */
@@ -110,9 +98,8 @@ static void the_offset_bound_is_exact(void **state)
     assert_int_equal(hlc_observe(&clock, SECOND, at + 1), STATUS_SKEW);
 }
 
-static void a_refused_stamp_leaves_the_clock_untouched(void **state)
+TEST(a_refused_stamp_leaves_the_clock_untouched)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 3);
     for (int i = 0; i < 10000; i++) {
@@ -132,9 +119,8 @@ static void a_refused_stamp_leaves_the_clock_untouched(void **state)
     }
 }
 
-static void a_full_counter_carries_into_the_microseconds(void **state)
+TEST(a_full_counter_carries_into_the_microseconds)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
     uint64_t last = hlc_now(&clock, 10);
@@ -144,17 +130,15 @@ static void a_full_counter_carries_into_the_microseconds(void **state)
     assert_int_equal(hlc_us(hlc_now(&clock, 10)), 11);
 }
 
-static void stamps_order_as_numbers(void **state)
+TEST(stamps_order_as_numbers)
 {
-    (void)state;
     assert_true(hlc_from_us(5) < hlc_from_us(6));
     assert_true(hlc_from_us(5) + 4095 < hlc_from_us(6));
     assert_int_equal(hlc_us(hlc_from_us(123456789)), 123456789);
 }
 
-static void the_end_of_time_saturates(void **state)
+TEST(the_end_of_time_saturates)
 {
-    (void)state;
     struct hlc clock;
     hlc_init(&clock);
     assert_int_equal(hlc_from_us(UINT64_MAX), hlc_from_us(HLC_US_MAX));
@@ -164,32 +148,12 @@ static void the_end_of_time_saturates(void **state)
     assert_int_equal(hlc_observe(&clock, UINT64_MAX, UINT64_MAX), STATUS_OK);
 }
 
-static void epochs_begin_and_end_where_they_should(void **state)
+TEST(epochs_begin_and_end_where_they_should)
 {
-    (void)state;
     const uint32_t epoch_ms = 10000;
     const uint64_t start = epoch_start(179000000, epoch_ms);
     assert_int_equal(epoch_of(start, epoch_ms), 179000000);
     assert_int_equal(epoch_of(start - 1, epoch_ms), 178999999);
     assert_int_equal(epoch_of(epoch_start(179000001, epoch_ms) - 1, epoch_ms), 179000000);
     assert_int_equal(epoch_start(UINT64_MAX, epoch_ms), UINT64_MAX);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(stamps_grow_when_wall_time_steps_back),
-        cmocka_unit_test(a_stamp_is_the_physical_time_when_that_is_ahead),
-        cmocka_unit_test(stamps_strictly_increase_over_steps_and_jumps),
-        cmocka_unit_test(stamps_strictly_increase_over_restarts),
-        cmocka_unit_test(an_accepted_stamp_is_exceeded),
-        cmocka_unit_test(an_old_stamp_is_accepted_and_changes_nothing),
-        cmocka_unit_test(the_offset_bound_is_exact),
-        cmocka_unit_test(a_refused_stamp_leaves_the_clock_untouched),
-        cmocka_unit_test(a_full_counter_carries_into_the_microseconds),
-        cmocka_unit_test(stamps_order_as_numbers),
-        cmocka_unit_test(the_end_of_time_saturates),
-        cmocka_unit_test(epochs_begin_and_end_where_they_should),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/unit/cluster/base/test_table.c -- The index must find every number again, whatever the
  * hashes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/base/table.h"
+#include "tests/lib/test.h"
 
 /* Returns true if a probe for `hash` yields `number`. *ret_offered counts all candidates. */
 static bool offers(const struct table *table, uint64_t hash, uint32_t number, uint32_t *ret_offered)
@@ -26,9 +21,8 @@ static bool offers(const struct table *table, uint64_t hash, uint32_t number, ui
     }
 }
 
-static void an_empty_table_offers_nothing(void **state)
+TEST(an_empty_table_offers_nothing)
 {
-    (void)state;
     struct table table;
     assert_int_equal(table_init(&table, 1), STATUS_OK);
     uint32_t offered = 0;
@@ -38,9 +32,8 @@ static void an_empty_table_offers_nothing(void **state)
     table_fini(&table);
 }
 
-static void every_number_is_found_in_a_table_filled_to_its_capacity(void **state)
+TEST(every_number_is_found_in_a_table_filled_to_its_capacity)
 {
-    (void)state;
     const uint32_t capacity = 5000;
     struct table table;
     assert_int_equal(table_init(&table, capacity), STATUS_OK);
@@ -62,9 +55,8 @@ static void every_number_is_found_in_a_table_filled_to_its_capacity(void **state
     table_fini(&table);
 }
 
-static void equal_hashes_are_all_offered(void **state)
+TEST(equal_hashes_are_all_offered)
 {
-    (void)state;
     struct table table;
     assert_int_equal(table_init(&table, 300), STATUS_OK);
     for (uint32_t i = 0; i < 300; i++)
@@ -77,9 +69,8 @@ static void equal_hashes_are_all_offered(void **state)
     table_fini(&table);
 }
 
-static void hashes_of_one_cell_are_distinguished_by_their_tags(void **state)
+TEST(hashes_of_one_cell_are_distinguished_by_their_tags)
 {
-    (void)state;
     struct table table;
     assert_int_equal(table_init(&table, 100), STATUS_OK);
     /* The tags have the same upper bits, so all probes start at the same cell. */
@@ -96,9 +87,8 @@ static void hashes_of_one_cell_are_distinguished_by_their_tags(void **state)
     table_fini(&table);
 }
 
-static void a_run_of_cells_goes_round_the_end(void **state)
+TEST(a_run_of_cells_goes_round_the_end)
 {
-    (void)state;
     struct table table;
     assert_int_equal(table_init(&table, 8), STATUS_OK);
     for (uint32_t i = 0; i < 8; i++)
@@ -112,9 +102,8 @@ static void a_run_of_cells_goes_round_the_end(void **state)
     table_fini(&table);
 }
 
-static void a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made(void **state)
+TEST(a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made)
 {
-    (void)state;
     for (uint32_t capacity = 1; capacity < 3000; capacity += 7) {
         struct table table;
         assert_int_equal(table_init(&table, capacity), STATUS_OK);
@@ -130,9 +119,8 @@ static void a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made(vo
     }
 }
 
-static void a_table_for_many_is_small_while_there_are_few(void **state)
+TEST(a_table_for_many_is_small_while_there_are_few)
 {
-    (void)state;
     struct table table;
     assert_int_equal(table_init(&table, UINT32_C(1) << 30), STATUS_OK);
     assert_true(table_bytes(&table) <= 4096);
@@ -146,9 +134,8 @@ static void a_table_for_many_is_small_while_there_are_few(void **state)
     table_fini(&table);
 }
 
-static void prefetching_changes_nothing(void **state)
+TEST(prefetching_changes_nothing)
 {
-    (void)state;
     struct table table;
     assert_int_equal(table_init(&table, 4), STATUS_OK);
     table_insert(&table, 9, 1);
@@ -161,9 +148,8 @@ static void prefetching_changes_nothing(void **state)
 }
 
 /* Few distinct hashes, so that the probe sequences overlap. */
-static void what_is_taken_out_is_gone_and_all_else_is_found(void **state)
+TEST(what_is_taken_out_is_gone_and_all_else_is_found)
 {
-    (void)state;
     enum { NUMBERS = 300 };
     struct table table;
     struct rng rng;
@@ -185,20 +171,4 @@ static void what_is_taken_out_is_gone_and_all_else_is_found(void **state)
             assert_int_equal(offers(&table, hashes[i], i, &offered), in[i]);
     }
     table_fini(&table);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_empty_table_offers_nothing),
-        cmocka_unit_test(every_number_is_found_in_a_table_filled_to_its_capacity),
-        cmocka_unit_test(equal_hashes_are_all_offered),
-        cmocka_unit_test(hashes_of_one_cell_are_distinguished_by_their_tags),
-        cmocka_unit_test(a_run_of_cells_goes_round_the_end),
-        cmocka_unit_test(a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made),
-        cmocka_unit_test(a_table_for_many_is_small_while_there_are_few),
-        cmocka_unit_test(prefetching_changes_nothing),
-        cmocka_unit_test(what_is_taken_out_is_gone_and_all_else_is_found),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* tests/unit/cluster/epochs/made_ledger.h -- Random ledgers for tests of summaries and settlement.
- * Include cmocka first. */
+ */
 #ifndef CAIRN_TESTS_UNIT_CLUSTER_EPOCHS_MADE_LEDGER_H
 #define CAIRN_TESTS_UNIT_CLUSTER_EPOCHS_MADE_LEDGER_H
 
@@ -10,6 +10,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/rng.h"
 #include "cluster/epochs/ledger.h"
+#include "tests/lib/test.h"
 
 #define MADE_HUNTS     3
 #define MADE_TREASURES 3

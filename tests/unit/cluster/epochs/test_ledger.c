@@ -1,15 +1,10 @@
 /* tests/unit/cluster/epochs/test_ledger.c -- Ledger encoding: round trips, and rejection of invalid
  * bytes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/epochs/ledger.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/epochs/made_ledger.h"
 
 static void assert_same_claims(const struct ledger_treasure *a, const struct ledger_treasure *b)
@@ -48,9 +43,8 @@ static void assert_same(const struct ledger *a, const struct ledger *b)
     }
 }
 
-static void a_ledger_comes_back_as_it_was_written(void **state)
+TEST(a_ledger_comes_back_as_it_was_written)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 300; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -70,9 +64,8 @@ static void a_ledger_comes_back_as_it_was_written(void **state)
 }
 
 /* Returns exist from rules 3 on. Without them the encoding is that of older programs. */
-static void voided_awards_come_back_too(void **state)
+TEST(voided_awards_come_back_too)
 {
-    (void)state;
     const struct ledger_return returns[] = {{.number = 3, .count = 1},
                                             {.number = 90, .count = 300}};
     const struct ledger_hunt hunts[] = {
@@ -98,9 +91,8 @@ static void voided_awards_come_back_too(void **state)
     free(bytes);
 }
 
-static void an_outline_counts_what_the_ledger_holds(void **state)
+TEST(an_outline_counts_what_the_ledger_holds)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 5);
     struct made made;
@@ -124,9 +116,8 @@ static void an_outline_counts_what_the_ledger_holds(void **state)
     free(bytes);
 }
 
-static void an_empty_ledger_has_a_header_only(void **state)
+TEST(an_empty_ledger_has_a_header_only)
 {
-    (void)state;
     const struct ledger nothing = {.settled_any = false};
     assert_true(ledger_empty(&nothing));
     size_t size = 0;
@@ -149,9 +140,8 @@ static enum status decode_exact(struct ledger **ret_ledger, const uint8_t *bytes
     return status;
 }
 
-static void every_shortened_or_lengthened_ledger_is_refused(void **state)
+TEST(every_shortened_or_lengthened_ledger_is_refused)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 8);
     struct made made;
@@ -185,9 +175,8 @@ static void assert_emojis_are_text(const struct ledger *ledger)
 }
 
 /* Any changed byte is either rejected or gives the canonical encoding of another ledger. */
-static void what_is_read_is_written_in_the_same_bytes(void **state)
+TEST(what_is_read_is_written_in_the_same_bytes)
 {
-    (void)state;
     uint32_t refused = 0, accepted = 0;
     for (uint64_t seed = 1; seed <= 2; seed++) {
         struct rng rng;
@@ -331,9 +320,8 @@ static void assert_refused(const struct forged *forged)
     assert_int_equal(decode_forged(forged), STATUS_INVALID);
 }
 
-static void what_is_written_by_the_rules_is_read(void **state)
+TEST(what_is_written_by_the_rules_is_read)
 {
-    (void)state;
     struct forged forged = sound();
     assert_int_equal(decode_forged(&forged), STATUS_OK);
     forged.hunts = 2;
@@ -346,9 +334,8 @@ static void what_is_written_by_the_rules_is_read(void **state)
     assert_int_equal(decode_forged(&forged), STATUS_OK);
 }
 
-static void a_header_against_the_rules_is_refused(void **state)
+TEST(a_header_against_the_rules_is_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.version++;
     assert_refused(&forged);
@@ -370,9 +357,8 @@ static void a_header_against_the_rules_is_refused(void **state)
     assert_refused(&forged);
 }
 
-static void hunts_and_treasures_that_do_not_rise_are_refused(void **state)
+TEST(hunts_and_treasures_that_do_not_rise_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.hunts = 2;
     forged.second_hunt = forged.hunt;
@@ -388,18 +374,16 @@ static void hunts_and_treasures_that_do_not_rise_are_refused(void **state)
     assert_refused(&forged);
 }
 
-static void a_hunt_without_claims_and_reactions_is_refused(void **state)
+TEST(a_hunt_without_claims_and_reactions_is_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.treasures = 0;
     forged.reactions = 0;
     assert_refused(&forged);
 }
 
-static void claims_against_the_rules_are_refused(void **state)
+TEST(claims_against_the_rules_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.supply = 0;
     assert_refused(&forged);
@@ -422,9 +406,8 @@ static void claims_against_the_rules_are_refused(void **state)
     assert_refused(&forged);
 }
 
-static void reactions_against_the_rules_are_refused(void **state)
+TEST(reactions_against_the_rules_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.count = 0;
     assert_refused(&forged);
@@ -452,9 +435,8 @@ static void reactions_against_the_rules_are_refused(void **state)
     assert_refused(&forged);
 }
 
-static void counts_beyond_what_is_there_are_refused(void **state)
+TEST(counts_beyond_what_is_there_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.treasures = UINT64_MAX;
     assert_refused(&forged);
@@ -468,24 +450,4 @@ static void counts_beyond_what_is_there_are_refused(void **state)
     forged = sound();
     forged.stretched = true;
     assert_refused(&forged);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_ledger_comes_back_as_it_was_written),
-        cmocka_unit_test(voided_awards_come_back_too),
-        cmocka_unit_test(an_outline_counts_what_the_ledger_holds),
-        cmocka_unit_test(an_empty_ledger_has_a_header_only),
-        cmocka_unit_test(every_shortened_or_lengthened_ledger_is_refused),
-        cmocka_unit_test(what_is_read_is_written_in_the_same_bytes),
-        cmocka_unit_test(what_is_written_by_the_rules_is_read),
-        cmocka_unit_test(a_header_against_the_rules_is_refused),
-        cmocka_unit_test(hunts_and_treasures_that_do_not_rise_are_refused),
-        cmocka_unit_test(a_hunt_without_claims_and_reactions_is_refused),
-        cmocka_unit_test(claims_against_the_rules_are_refused),
-        cmocka_unit_test(reactions_against_the_rules_are_refused),
-        cmocka_unit_test(counts_beyond_what_is_there_are_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

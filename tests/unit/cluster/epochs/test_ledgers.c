@@ -1,15 +1,10 @@
 /* tests/unit/cluster/epochs/test_ledgers.c -- The ledger collection: finding complete epochs in any
  * arrival order, within bounded memory. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/epochs/ledgers.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/epochs/made_ledger.h"
 
 #define RANGES 4
@@ -81,9 +76,8 @@ static uint64_t hlc_of(const struct ledger *ledger)
     return ledger->hunts[0].treasures[0].claims[0].hlc;
 }
 
-static void an_epoch_is_known_once_every_range_has_reported_it(void **state)
+TEST(an_epoch_is_known_once_every_range_has_reported_it)
 {
-    (void)state;
     struct ledgers *ledgers = ledgers_new(RANGES, 10, PLENTY);
     assert_non_null(ledgers);
     uint64_t through = 0;
@@ -113,9 +107,8 @@ static const struct ledger *get(const struct ledgers *ledgers, uint64_t epoch, u
     return found;
 }
 
-static void a_ledger_belongs_to_the_first_epoch_of_its_run(void **state)
+TEST(a_ledger_belongs_to_the_first_epoch_of_its_run)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(RANGES, 0, PLENTY);
     assert_int_equal(add(ledgers, 2, 5, 9, small_ledger(&small, 50)), STATUS_OK);
@@ -129,9 +122,8 @@ static void a_ledger_belongs_to_the_first_epoch_of_its_run(void **state)
     ledgers_free(ledgers);
 }
 
-static void a_range_away_for_360_epochs_comes_back_with_one_run(void **state)
+TEST(a_range_away_for_360_epochs_comes_back_with_one_run)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(RANGES, 100, PLENTY);
     for (uint64_t epoch = 100; epoch < 460; epoch++) {
@@ -158,9 +150,8 @@ static void a_range_away_for_360_epochs_comes_back_with_one_run(void **state)
     ledgers_free(ledgers);
 }
 
-static void a_run_of_60_hours_costs_what_one_epoch_costs(void **state)
+TEST(a_run_of_60_hours_costs_what_one_epoch_costs)
 {
-    (void)state;
     struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
     assert_int_equal(add(ledgers, 0, 0, 0, NULL), STATUS_OK);
     const size_t one = ledgers_bytes(ledgers);
@@ -180,9 +171,8 @@ static void a_run_of_60_hours_costs_what_one_epoch_costs(void **state)
     ledgers_free(ledgers);
 }
 
-static void what_was_dropped_is_not_taken_again(void **state)
+TEST(what_was_dropped_is_not_taken_again)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
     assert_int_equal(add(ledgers, 0, 3, 8, small_ledger(&small, 30)), STATUS_OK);
@@ -205,9 +195,8 @@ static void what_was_dropped_is_not_taken_again(void **state)
     ledgers_free(ledgers);
 }
 
-static void a_second_copy_is_nothing_new_and_another_one_a_conflict(void **state)
+TEST(a_second_copy_is_nothing_new_and_another_one_a_conflict)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(2, 0, PLENTY);
     assert_int_equal(add(ledgers, 0, 5, 7, small_ledger(&small, 50)), STATUS_OK);
@@ -232,9 +221,8 @@ static void a_second_copy_is_nothing_new_and_another_one_a_conflict(void **state
     ledgers_free(ledgers);
 }
 
-static void the_newest_runs_are_evicted_for_an_older_one(void **state)
+TEST(the_newest_runs_are_evicted_for_an_older_one)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
     assert_int_equal(add(ledgers, 0, 0, 0, small_ledger(&small, 1)), STATUS_OK);
@@ -267,9 +255,8 @@ static void the_newest_runs_are_evicted_for_an_older_one(void **state)
     ledgers_free(ledgers);
 }
 
-static void a_ledger_that_cannot_fit_evicts_nothing(void **state)
+TEST(a_ledger_that_cannot_fit_evicts_nothing)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
     assert_int_equal(add(ledgers, 0, 3, 3, small_ledger(&small, 1)), STATUS_OK);
@@ -285,9 +272,8 @@ static void a_ledger_that_cannot_fit_evicts_nothing(void **state)
     ledgers_free(ledgers);
 }
 
-static void all_have_settled_what_the_last_of_them_has(void **state)
+TEST(all_have_settled_what_the_last_of_them_has)
 {
-    (void)state;
     struct ledgers_settled settled;
     struct ledgers *ledgers = ledgers_new(3, 0, PLENTY);
     assert_int_equal(report_settled(ledgers, 0, 20, 17, 5), STATUS_OK);
@@ -309,9 +295,8 @@ static void all_have_settled_what_the_last_of_them_has(void **state)
     ledgers_free(ledgers);
 }
 
-static void ranges_that_settled_differently_are_found(void **state)
+TEST(ranges_that_settled_differently_are_found)
 {
-    (void)state;
     struct ledgers_settled settled;
     struct ledgers *ledgers = ledgers_new(3, 0, PLENTY);
     /* Range 2 is always a step behind, so no two newest summaries can be compared. */
@@ -331,9 +316,8 @@ static void ranges_that_settled_differently_are_found(void **state)
     ledgers_free(ledgers);
 }
 
-static void digests_are_compared_over_the_newest_64_settled_epochs(void **state)
+TEST(digests_are_compared_over_the_newest_64_settled_epochs)
 {
-    (void)state;
     struct ledgers_settled settled;
     struct ledgers *ledgers = ledgers_new(2, 0, PLENTY);
     for (uint64_t through = 1; through <= 65; through++)
@@ -435,9 +419,8 @@ static void assert_gathers(const struct ledgers *ledgers, const struct story *st
     free(list);
 }
 
-static void any_order_of_summaries_comes_to_the_same(void **state)
+TEST(any_order_of_summaries_comes_to_the_same)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 40; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -468,9 +451,8 @@ static void any_order_of_summaries_comes_to_the_same(void **state)
 }
 
 /* Even with a tiny budget, evicted ledgers are pulled again and settlement completes. */
-static void settlement_completes_with_a_small_budget(void **state)
+TEST(settlement_completes_with_a_small_budget)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 40; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -595,9 +577,8 @@ static void try_ledgers(struct report known, struct report filled)
     }
 }
 
-static void what_is_filled_in_agrees_in_every_arrangement(void **state)
+TEST(what_is_filled_in_agrees_in_every_arrangement)
 {
-    (void)state;
     const uint64_t ends = 6;
     for (uint64_t i = 0; i < ends * ends * ends * ends; i++) {
         const struct report known = {.from = i % ends, .through = i / ends % ends};
@@ -635,9 +616,8 @@ static void make_history(struct history *history, struct rng *rng)
     }
 }
 
-static void runs_and_what_is_kept_of_them_come_to_the_same_in_any_order(void **state)
+TEST(runs_and_what_is_kept_of_them_come_to_the_same_in_any_order)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 500; seed++) {
         struct rng rng;
         struct history history;
@@ -665,9 +645,8 @@ static void runs_and_what_is_kept_of_them_come_to_the_same_in_any_order(void **s
     }
 }
 
-static void filling_respects_the_budget_and_dropped_epochs(void **state)
+TEST(filling_respects_the_budget_and_dropped_epochs)
 {
-    (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(2, 0, 1);
     assert_int_equal(STATUS_FULL, fill(ledgers, 0, 1, 5, NULL));
@@ -685,9 +664,8 @@ static void filling_respects_the_budget_and_dropped_epochs(void **state)
     ledgers_free(ledgers);
 }
 
-static void the_oldest_epoch_is_accepted_above_the_budget(void **state)
+TEST(the_oldest_epoch_is_accepted_above_the_budget)
 {
-    (void)state;
     struct small small;
     uint64_t through = 0;
     struct ledgers *ledgers = ledgers_new(2, 3, 1);
@@ -701,28 +679,4 @@ static void the_oldest_epoch_is_accepted_above_the_budget(void **state)
         assert_int_equal(ledgers_bytes(ledgers), 0);
     }
     ledgers_free(ledgers);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_epoch_is_known_once_every_range_has_reported_it),
-        cmocka_unit_test(a_ledger_belongs_to_the_first_epoch_of_its_run),
-        cmocka_unit_test(a_range_away_for_360_epochs_comes_back_with_one_run),
-        cmocka_unit_test(a_run_of_60_hours_costs_what_one_epoch_costs),
-        cmocka_unit_test(what_was_dropped_is_not_taken_again),
-        cmocka_unit_test(a_second_copy_is_nothing_new_and_another_one_a_conflict),
-        cmocka_unit_test(the_newest_runs_are_evicted_for_an_older_one),
-        cmocka_unit_test(a_ledger_that_cannot_fit_evicts_nothing),
-        cmocka_unit_test(all_have_settled_what_the_last_of_them_has),
-        cmocka_unit_test(ranges_that_settled_differently_are_found),
-        cmocka_unit_test(digests_are_compared_over_the_newest_64_settled_epochs),
-        cmocka_unit_test(any_order_of_summaries_comes_to_the_same),
-        cmocka_unit_test(settlement_completes_with_a_small_budget),
-        cmocka_unit_test(what_is_filled_in_agrees_in_every_arrangement),
-        cmocka_unit_test(runs_and_what_is_kept_of_them_come_to_the_same_in_any_order),
-        cmocka_unit_test(filling_respects_the_budget_and_dropped_epochs),
-        cmocka_unit_test(the_oldest_epoch_is_accepted_above_the_budget),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/cluster/epochs/test_merge.c -- The global board, compared with a brute-force sort of
  * all players, and with missing, late, duplicate or conflicting summaries. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/epochs/merge.h"
+#include "tests/lib/test.h"
 
 #define HUNT 8
 
@@ -220,9 +215,8 @@ static void check_world(uint32_t ranges, uint32_t players, int64_t score_max, en
     free(world.players);
 }
 
-static void ranks_match_the_model_in_any_arrival_order(void **state)
+TEST(ranks_match_the_model_in_any_arrival_order)
 {
-    (void)state;
     static const uint32_t players[] = {1, 10, 2500};
     static const int64_t scores[] = {1, 40, 5000, BOARD_SCORE_MAX};
     for (unsigned i = 0; i < 3; i++) {
@@ -234,15 +228,13 @@ static void ranks_match_the_model_in_any_arrival_order(void **state)
     }
 }
 
-static void a_thousand_ranges_merge_as_one(void **state)
+TEST(a_thousand_ranges_merge_as_one)
 {
-    (void)state;
     check_world(RANGES_MAX, 2500, 100, TIES_FIRST);
 }
 
-static void hunts_that_only_some_ranges_know_are_merged(void **state)
+TEST(hunts_that_only_some_ranges_know_are_merged)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     add_ok(merge, plain(0, 1, 1, 3));
     struct board *board = board_new(1);
@@ -261,9 +253,8 @@ static void hunts_that_only_some_ranges_know_are_merged(void **state)
     merge_free(merge);
 }
 
-static void ties_are_part_of_the_digest(void **state)
+TEST(ties_are_part_of_the_digest)
 {
-    (void)state;
     struct merge *merges[2];
     struct global_board *boards[2];
     for (unsigned i = 0; i < 2; i++) {
@@ -282,9 +273,8 @@ static void ties_are_part_of_the_digest(void **state)
 
 /* Ties are shared from epoch 4 on. Range 0 closed each epoch separately, and range 1 in two
  * runs. */
-static void ties_may_change_from_one_run_to_the_next(void **state)
+TEST(ties_may_change_from_one_run_to_the_next)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     for (uint64_t epoch = 1; epoch <= 6; epoch++)
         add_ok(merge, plain_with(0, epoch, epoch, 3, epoch < 4 ? TIES_FIRST : TIES_SHARED));
@@ -300,9 +290,8 @@ static void ties_may_change_from_one_run_to_the_next(void **state)
     merge_free(merge);
 }
 
-static void ties_are_shared_if_any_range_shares_them(void **state)
+TEST(ties_are_shared_if_any_range_shares_them)
 {
-    (void)state;
     struct merge *merge = new_merge(3, 1);
     for (uint32_t sharing = 0; sharing < 8; sharing++) {
         for (uint32_t range = 0; range < 3; range++)
@@ -361,9 +350,8 @@ static void assert_frozen(struct merge *merge, uint64_t epoch, uint16_t hunt, ui
     global_board_release(board);
 }
 
-static void a_frozen_board_lacks_the_ranges_without_the_newest_freeze(void **state)
+TEST(a_frozen_board_lacks_the_ranges_without_the_newest_freeze)
 {
-    (void)state;
     struct merge *merge = new_merge(3, 10);
     add_ok(merge, with_freezes(0, 10, (struct freeze[]){{1, 5}, {0, 0}, {1, 3}}));
     add_ok(merge, with_freezes(1, 10, (struct freeze[]){{2, 5}, {4, 6}, {2, 2}}));
@@ -385,9 +373,8 @@ static void a_frozen_board_lacks_the_ranges_without_the_newest_freeze(void **sta
     merge_free(merge);
 }
 
-static void a_range_without_the_hunt_has_no_say_in_its_ties(void **state)
+TEST(a_range_without_the_hunt_has_no_say_in_its_ties)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     const struct summary_input silent = {.range = 0, .from = 1, .through = 1};
     add_ok(merge, summary_build(&silent));
@@ -399,9 +386,8 @@ static void a_range_without_the_hunt_has_no_say_in_its_ties(void **state)
     merge_free(merge);
 }
 
-static void a_partial_board_names_the_missing_ranges(void **state)
+TEST(a_partial_board_names_the_missing_ranges)
 {
-    (void)state;
     struct merge *merge = new_merge(4, 5);
     assert_no_board(merge, 5);
     add_ok(merge, plain(2, 5, 5, 10));
@@ -440,9 +426,8 @@ static void a_partial_board_names_the_missing_ranges(void **state)
 }
 
 /* Range 1 has closed nothing since epoch 5, so it stays missing in epoch 6. */
-static void a_silent_range_is_not_taken_for_idle(void **state)
+TEST(a_silent_range_is_not_taken_for_idle)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 5);
     add_ok(merge, plain(0, 5, 5, 1));
     add_ok(merge, plain(1, 5, 5, 2));
@@ -460,9 +445,8 @@ static void a_silent_range_is_not_taken_for_idle(void **state)
     merge_free(merge);
 }
 
-static void a_run_of_epochs_has_one_board(void **state)
+TEST(a_run_of_epochs_has_one_board)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 0);
     add_ok(merge, plain(0, 0, 21599, 4));
     assert_nothing_complete(merge);
@@ -483,9 +467,8 @@ static void a_run_of_epochs_has_one_board(void **state)
     merge_free(merge);
 }
 
-static void the_newest_boards_are_kept_and_older_ones_go(void **state)
+TEST(the_newest_boards_are_kept_and_older_ones_go)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     struct global_board *held = NULL;
     uint64_t bytes_at_20 = 0;
@@ -513,9 +496,8 @@ static void the_newest_boards_are_kept_and_older_ones_go(void **state)
 }
 
 /* A partial board of such an epoch would report a range as missing that was once included. */
-static void an_epoch_whose_summaries_were_pushed_out_has_no_board(void **state)
+TEST(an_epoch_whose_summaries_were_pushed_out_has_no_board)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     for (uint64_t epoch = 1; epoch <= BOARDS_KEPT + 1; epoch++)
         add_ok(merge, plain(0, epoch, epoch, 1));
@@ -531,9 +513,8 @@ static void an_epoch_whose_summaries_were_pushed_out_has_no_board(void **state)
     merge_free(merge);
 }
 
-static void a_build_outlasts_the_eviction_of_its_summaries(void **state)
+TEST(a_build_outlasts_the_eviction_of_its_summaries)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     add_ok(merge, plain(0, 1, 1, 1));
     size_t work = 0;
@@ -552,9 +533,8 @@ static void a_build_outlasts_the_eviction_of_its_summaries(void **state)
     merge_free(merge);
 }
 
-static void a_board_that_was_made_stays_while_others_run_ahead(void **state)
+TEST(a_board_that_was_made_stays_while_others_run_ahead)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     add_ok(merge, plain(0, 1, 1, 1));
     add_ok(merge, plain(1, 1, 1, 2));
@@ -571,9 +551,8 @@ static void a_board_that_was_made_stays_while_others_run_ahead(void **state)
     merge_free(merge);
 }
 
-static void a_lost_epoch_does_not_hold_up_the_next_ones(void **state)
+TEST(a_lost_epoch_does_not_hold_up_the_next_ones)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     uint32_t missing[RANGES_MAX];
     for (uint64_t epoch = 1; epoch <= 5; epoch++) {
@@ -596,9 +575,8 @@ static void a_lost_epoch_does_not_hold_up_the_next_ones(void **state)
     merge_free(merge);
 }
 
-static void the_newest_common_epoch_is_found_among_gaps(void **state)
+TEST(the_newest_common_epoch_is_found_among_gaps)
 {
-    (void)state;
     struct merge *merge = new_merge(3, 1);
     add_ok(merge, plain(0, 9, 9, 1));
     add_ok(merge, plain(0, 4, 6, 1));
@@ -615,9 +593,8 @@ static void the_newest_common_epoch_is_found_among_gaps(void **state)
     merge_free(merge);
 }
 
-static void a_duplicate_changes_nothing(void **state)
+TEST(a_duplicate_changes_nothing)
 {
-    (void)state;
     struct merge *merge = new_merge(1, 1);
     add_ok(merge, plain(0, 1, 1, 7));
     struct summary *kept = merge_summary(merge, 1, 0);
@@ -628,9 +605,8 @@ static void a_duplicate_changes_nothing(void **state)
     merge_free(merge);
 }
 
-static void a_second_copy_with_other_content_is_a_conflict(void **state)
+TEST(a_second_copy_with_other_content_is_a_conflict)
 {
-    (void)state;
     struct merge *merge = new_merge(2, 1);
     add_ok(merge, plain(0, 1, 1, 7));
     add_ok(merge, plain(0, 2, 5, 7));
@@ -647,9 +623,8 @@ static void a_second_copy_with_other_content_is_a_conflict(void **state)
     merge_free(merge);
 }
 
-static void summaries_that_cannot_be_of_this_cluster_are_refused(void **state)
+TEST(summaries_that_cannot_be_of_this_cluster_are_refused)
 {
-    (void)state;
     struct merge *merge = new_merge(RANGES_MAX / 2, 1);
     assert_int_equal(add(merge, plain(RANGES_MAX / 2, 1, 1, 1)), STATUS_INVALID);
 
@@ -664,9 +639,8 @@ static void summaries_that_cannot_be_of_this_cluster_are_refused(void **state)
     merge_free(merge);
 }
 
-static void epochs_before_the_first_are_not_expected(void **state)
+TEST(epochs_before_the_first_are_not_expected)
 {
-    (void)state;
     struct merge *merge = new_merge(1, 10);
     add_ok(merge, plain(0, 8, 9, 1));
     assert_nothing_complete(merge);
@@ -676,9 +650,8 @@ static void epochs_before_the_first_are_not_expected(void **state)
     merge_free(merge);
 }
 
-static void the_largest_epoch_is_no_exception(void **state)
+TEST(the_largest_epoch_is_no_exception)
 {
-    (void)state;
     struct merge *merge = new_merge(1, 0);
     add_ok(merge, plain(0, 0, UINT64_MAX - 2, 1));
     add_ok(merge, plain(0, UINT64_MAX - 1, UINT64_MAX - 1, 1));
@@ -692,9 +665,8 @@ static void the_largest_epoch_is_no_exception(void **state)
 
 /* Runs of four ranges arrive in random order, some twice. The complete epoch must match a naive
  * model. */
-static void random_arrivals_match_a_naive_model(void **state)
+TEST(random_arrivals_match_a_naive_model)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -716,34 +688,4 @@ static void random_arrivals_match_a_naive_model(void **state)
         }
         merge_free(merge);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ranks_match_the_model_in_any_arrival_order),
-        cmocka_unit_test(a_thousand_ranges_merge_as_one),
-        cmocka_unit_test(hunts_that_only_some_ranges_know_are_merged),
-        cmocka_unit_test(ties_are_part_of_the_digest),
-        cmocka_unit_test(ties_may_change_from_one_run_to_the_next),
-        cmocka_unit_test(ties_are_shared_if_any_range_shares_them),
-        cmocka_unit_test(a_frozen_board_lacks_the_ranges_without_the_newest_freeze),
-        cmocka_unit_test(a_range_without_the_hunt_has_no_say_in_its_ties),
-        cmocka_unit_test(a_partial_board_names_the_missing_ranges),
-        cmocka_unit_test(a_silent_range_is_not_taken_for_idle),
-        cmocka_unit_test(a_run_of_epochs_has_one_board),
-        cmocka_unit_test(the_newest_boards_are_kept_and_older_ones_go),
-        cmocka_unit_test(an_epoch_whose_summaries_were_pushed_out_has_no_board),
-        cmocka_unit_test(a_build_outlasts_the_eviction_of_its_summaries),
-        cmocka_unit_test(a_board_that_was_made_stays_while_others_run_ahead),
-        cmocka_unit_test(a_lost_epoch_does_not_hold_up_the_next_ones),
-        cmocka_unit_test(the_newest_common_epoch_is_found_among_gaps),
-        cmocka_unit_test(a_duplicate_changes_nothing),
-        cmocka_unit_test(a_second_copy_with_other_content_is_a_conflict),
-        cmocka_unit_test(summaries_that_cannot_be_of_this_cluster_are_refused),
-        cmocka_unit_test(epochs_before_the_first_are_not_expected),
-        cmocka_unit_test(the_largest_epoch_is_no_exception),
-        cmocka_unit_test(random_arrivals_match_a_naive_model),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

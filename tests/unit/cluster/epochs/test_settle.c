@@ -1,15 +1,10 @@
 /* tests/unit/cluster/epochs/test_settle.c -- Settlement: the earliest claims cluster-wide win, up
  * to the supply, however epochs are split into runs and shares into parts. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/epochs/settle.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/epochs/made_ledger.h"
 
 /* --- Random histories ------------------------------------------------------------------------- */
@@ -264,9 +259,8 @@ static void naive_settle(struct naive *naive, const struct story *story, struct 
     }
 }
 
-static void winners_are_those_of_the_plain_definition(void **state)
+TEST(winners_are_those_of_the_plain_definition)
 {
-    (void)state;
     struct naive *naive = malloc(sizeof *naive);
     assert_non_null(naive);
     for (uint64_t seed = 1; seed <= 60; seed++) {
@@ -320,9 +314,8 @@ static struct totals settle_in_runs(const struct story *story, uint32_t length,
     return totals;
 }
 
-static void runs_of_any_length_come_to_the_same(void **state)
+TEST(runs_of_any_length_come_to_the_same)
 {
-    (void)state;
     struct winners *single = malloc(sizeof *single), *runs = malloc(sizeof *runs);
     assert_non_null(single);
     assert_non_null(runs);
@@ -394,9 +387,8 @@ static struct settlement *settle_list(const struct settle_ledger *list, uint32_t
     return settlement;
 }
 
-static void of_equal_stamps_the_lower_range_stands_first(void **state)
+TEST(of_equal_stamps_the_lower_range_stands_first)
 {
-    (void)state;
     struct claim_set low, high;
     make_claim_set(&low, 3, 2, (const uint64_t[]){50, 60});
     make_claim_set(&high, 3, 2, (const uint64_t[]){50, 55});
@@ -410,9 +402,8 @@ static void of_equal_stamps_the_lower_range_stands_first(void **state)
     settlement_free(settlement);
 }
 
-static void a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised(void **state)
+TEST(a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised)
 {
-    (void)state;
     struct claim_set first, lowered, raised;
     make_claim_set(&first, 3, 3, (const uint64_t[]){1, 2, 3});
     make_claim_set(&lowered, 2, 2, (const uint64_t[]){11, 12});
@@ -431,9 +422,8 @@ static void a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised
     settlement_free(settlement);
 }
 
-static void what_was_given_before_counts(void **state)
+TEST(what_was_given_before_counts)
 {
-    (void)state;
     struct claim_set claim_set;
     make_claim_set(&claim_set, 3, 3, (const uint64_t[]){1, 2, 3});
     const struct settle_ledger list[] = {as_input(1, 0, &claim_set)};
@@ -480,9 +470,8 @@ static void assert_part_has_return(const struct settlement *settlement)
     free(again);
 }
 
-static void a_voided_award_lets_one_more_win_from_the_next_epoch_on(void **state)
+TEST(a_voided_award_lets_one_more_win_from_the_next_epoch_on)
 {
-    (void)state;
     struct claim_set first, voided, later;
     make_claim_set(&first, 1, 2, (const uint64_t[]){1, 2});
     make_claim_set(&voided, 1, 1, (const uint64_t[]){11});
@@ -522,9 +511,8 @@ static void a_voided_award_lets_one_more_win_from_the_next_epoch_on(void **state
 }
 
 /* With each range's own supply, the claim at 3 would win and the one at 2 would not. */
-static void the_lowest_supply_of_an_epoch_counts_for_all_its_ranges(void **state)
+TEST(the_lowest_supply_of_an_epoch_counts_for_all_its_ranges)
 {
-    (void)state;
     struct claim_set reduced, late;
     make_claim_set(&reduced, 1, 1, (const uint64_t[]){2});
     make_claim_set(&late, 4, 2, (const uint64_t[]){1, 3});
@@ -562,9 +550,8 @@ static uint64_t inputs_digest_of(const struct settle_input *input)
     return digest;
 }
 
-static void the_inputs_digest_covers_all_inputs(void **state)
+TEST(the_inputs_digest_covers_all_inputs)
 {
-    (void)state;
     struct claim_set claim_set;
     make_claim_set(&claim_set, 3, 1, (const uint64_t[]){1});
     const struct ledger nothing = {.settled_any = false};
@@ -589,9 +576,8 @@ static void the_inputs_digest_covers_all_inputs(void **state)
     assert_true(inputs_digest_of(&input) != digest);
 }
 
-static void the_digest_covers_every_award(void **state)
+TEST(the_digest_covers_every_award)
 {
-    (void)state;
     struct claim_set claim_set;
     make_claim_set(&claim_set, 3, 2, (const uint64_t[]){5, 6});
     const struct settle_ledger list[] = {as_input(1, 0, &claim_set)};
@@ -610,9 +596,8 @@ static void the_digest_covers_every_award(void **state)
 }
 
 /* Claims arrive in all 1024 ranges at once, and exactly the earliest win. */
-static void hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win(void **state)
+TEST(hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win)
 {
-    (void)state;
     struct claim_set *claim_set = calloc(RANGES_MAX, sizeof *claim_set);
     struct settle_ledger *list = calloc(RANGES_MAX, sizeof *list);
     assert_non_null(claim_set);
@@ -652,9 +637,8 @@ static void hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win(void **s
     free(claim_set);
 }
 
-static void sixty_idle_hours_cost_only_their_ledgers(void **state)
+TEST(sixty_idle_hours_cost_only_their_ledgers)
 {
-    (void)state;
     struct claim_set claim_set;
     make_claim_set(&claim_set, 3, 1, (const uint64_t[]){5});
     const struct settle_ledger list[] = {as_input(10, 1, &claim_set),
@@ -813,9 +797,8 @@ static uint32_t through_parts(const struct settlement *settlement, uint32_t rang
     return parts;
 }
 
-static void an_empty_settlement_is_one_part(void **state)
+TEST(an_empty_settlement_is_one_part)
 {
-    (void)state;
     struct big big = big_new(0, 0, 0);
     size_t size = 0;
     assert_int_equal(through_parts(&big.settlement, 1, &size), 1);
@@ -838,9 +821,8 @@ static void assert_same_parts(const struct settle_share *a, const struct settle_
     }
 }
 
-static void a_split_settlement_has_only_a_ranges_own_items_and_the_same_parts(void **state)
+TEST(a_split_settlement_has_only_a_ranges_own_items_and_the_same_parts)
 {
-    (void)state;
     struct big big = big_new(7, 20001, 30001);
     big.settlement.ranges = 3; /* the last has no items */
     struct settlement *shares = settlement_split(&big.settlement);
@@ -856,9 +838,8 @@ static void a_split_settlement_has_only_a_ranges_own_items_and_the_same_parts(vo
 }
 
 /* The header takes 72 bytes, an award 8, a winner 32 and a reaction with one letter 24. */
-static void a_part_is_filled_to_its_last_byte_and_not_beyond(void **state)
+TEST(a_part_is_filled_to_its_last_byte_and_not_beyond)
 {
-    (void)state;
     const uint32_t fit = ((256 << 10) - 72) / 8;
     size_t size = 0;
     for (uint32_t awarded = fit - 1; awarded <= fit + 1; awarded++) {
@@ -873,9 +854,8 @@ static void a_part_is_filled_to_its_last_byte_and_not_beyond(void **state)
     }
 }
 
-static void parts_cover_a_share_exactly_once(void **state)
+TEST(parts_cover_a_share_exactly_once)
 {
-    (void)state;
     static const uint32_t counts[] = {0, 1, 2, 8189, 8190, 16378, 16380, 16381, 40000};
     static const uint32_t awards[] = {0, 3, 32758, 33000};
     size_t size = 0;
@@ -894,9 +874,8 @@ static void parts_cover_a_share_exactly_once(void **state)
     }
 }
 
-static void a_computed_settlement_goes_through_parts(void **state)
+TEST(a_computed_settlement_goes_through_parts)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct story *story = story_new(seed);
         const struct totals totals = {.digest = 0};
@@ -936,9 +915,8 @@ static enum status decode_exact(const uint8_t *bytes, size_t size)
     return status;
 }
 
-static void a_shortened_or_lengthened_part_is_refused(void **state)
+TEST(a_shortened_or_lengthened_part_is_refused)
 {
-    (void)state;
     uint8_t bytes[1024] = {0};
     const size_t size = small_part(bytes);
     assert_int_equal(decode_exact(bytes, size), STATUS_OK);
@@ -979,9 +957,8 @@ static uint32_t put_again(const struct settle_part *part, struct writer *writer)
 }
 
 /* Any changed byte is either rejected or gives the canonical encoding of another part. */
-static void what_is_read_of_a_part_is_written_in_the_same_bytes(void **state)
+TEST(what_is_read_of_a_part_is_written_in_the_same_bytes)
 {
-    (void)state;
     uint8_t bytes[1024] = {0}, again[1024] = {0};
     const size_t size = small_part(bytes);
     uint32_t refused = 0, accepted = 0;
@@ -1020,9 +997,8 @@ static enum status decode_mutated(size_t at, uint8_t value)
 }
 
 /* The offsets follow the layout: three awards at 72, two winners at 96, two reactions at 160. */
-static void a_part_against_the_rules_is_refused(void **state)
+TEST(a_part_against_the_rules_is_refused)
 {
-    (void)state;
     assert_int_equal(decode_mutated(0, 2), STATUS_INVALID);     /* version */
     assert_int_equal(decode_mutated(7, 1), STATUS_INVALID);     /* zeros */
     assert_int_equal(decode_mutated(16, 59), STATUS_INVALID);   /* through before from */
@@ -1049,9 +1025,8 @@ static void a_part_against_the_rules_is_refused(void **state)
     free(large);
 }
 
-static void of_several_parts_none_is_empty(void **state)
+TEST(of_several_parts_none_is_empty)
 {
-    (void)state;
     struct big big = big_new(0, 0, 0);
     const struct settle_share share = {.settlement = &big.settlement};
     uint8_t bytes[72];
@@ -1062,31 +1037,4 @@ static void of_several_parts_none_is_empty(void **state)
     bytes[28] = 2;
     assert_int_equal(decode_exact(bytes, writer.used), STATUS_INVALID);
     big_free(&big);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(winners_are_those_of_the_plain_definition),
-        cmocka_unit_test(runs_of_any_length_come_to_the_same),
-        cmocka_unit_test(of_equal_stamps_the_lower_range_stands_first),
-        cmocka_unit_test(a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised),
-        cmocka_unit_test(what_was_given_before_counts),
-        cmocka_unit_test(a_voided_award_lets_one_more_win_from_the_next_epoch_on),
-        cmocka_unit_test(the_lowest_supply_of_an_epoch_counts_for_all_its_ranges),
-        cmocka_unit_test(the_inputs_digest_covers_all_inputs),
-        cmocka_unit_test(the_digest_covers_every_award),
-        cmocka_unit_test(hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win),
-        cmocka_unit_test(sixty_idle_hours_cost_only_their_ledgers),
-        cmocka_unit_test(an_empty_settlement_is_one_part),
-        cmocka_unit_test(a_split_settlement_has_only_a_ranges_own_items_and_the_same_parts),
-        cmocka_unit_test(a_part_is_filled_to_its_last_byte_and_not_beyond),
-        cmocka_unit_test(parts_cover_a_share_exactly_once),
-        cmocka_unit_test(a_computed_settlement_goes_through_parts),
-        cmocka_unit_test(a_shortened_or_lengthened_part_is_refused),
-        cmocka_unit_test(what_is_read_of_a_part_is_written_in_the_same_bytes),
-        cmocka_unit_test(a_part_against_the_rules_is_refused),
-        cmocka_unit_test(of_several_parts_none_is_empty),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/epochs/test_summary.c -- Summary encoding: round trips, and rejection of
  * invalid bytes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +8,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/epochs/summary.h"
 #include "tests/lib/summary_bytes.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/epochs/made_ledger.h"
 
 #define RANGE 5
@@ -97,9 +92,8 @@ static void assert_says_what_the_board_says(const struct summary *summary, uint1
     assert_false(summary_next_entry(&cursor, &entry));
 }
 
-static void a_summary_comes_back_as_it_was_made(void **state)
+TEST(a_summary_comes_back_as_it_was_made)
 {
-    (void)state;
     static const uint32_t sizes[] = {0, 1, 10, 999, 1500, 2500};
     static const uint64_t points[] = {1, 50, POINTS_MAX};
     struct rng rng;
@@ -129,9 +123,8 @@ static void a_summary_comes_back_as_it_was_made(void **state)
     }
 }
 
-static void the_header_names_range_run_and_last_hlc(void **state)
+TEST(the_header_names_range_run_and_last_hlc)
 {
-    (void)state;
     const struct summary_input input = {
         .range = RANGES_MAX - 1, .from = 100, .through = 21700, .last_hlc = UINT64_MAX};
     struct summary *made = summary_build(&input);
@@ -149,9 +142,8 @@ static void the_header_names_range_run_and_last_hlc(void **state)
     summary_release(made);
 }
 
-static void every_hunt_keeps_its_own_board(void **state)
+TEST(every_hunt_keeps_its_own_board)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 2);
     struct summary_source sources[HUNTS_MAX];
@@ -176,9 +168,8 @@ static struct ledger *ledger_in(const struct summary *summary)
     return ledger;
 }
 
-static void a_ledger_comes_back_beside_the_boards(void **state)
+TEST(a_ledger_comes_back_beside_the_boards)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 12);
     struct board *board = some_board(&rng, 30, 100);
@@ -206,9 +197,8 @@ static void a_ledger_comes_back_beside_the_boards(void **state)
     board_free(board);
 }
 
-static void a_ledger_that_says_nothing_takes_no_bytes(void **state)
+TEST(a_ledger_that_says_nothing_takes_no_bytes)
 {
-    (void)state;
     const struct ledger nothing = {.settled_any = false};
     struct summary *without = build(NULL, 0), *with = build_with(NULL, 0, &nothing);
     assert_int_equal(with->size, SUMMARY_HEADER_BYTES);
@@ -221,9 +211,8 @@ static void a_ledger_that_says_nothing_takes_no_bytes(void **state)
     summary_release(without);
 }
 
-static void an_empty_ledger_says_what_was_settled(void **state)
+TEST(an_empty_ledger_says_what_was_settled)
 {
-    (void)state;
     const struct ledger settled = {.settled_any = true, .settled_digest = 8};
     struct summary *summary = build_with(NULL, 0, &settled);
     assert_int_equal(summary->size, SUMMARY_HEADER_BYTES + LEDGER_HEADER_BYTES);
@@ -239,9 +228,8 @@ static void an_empty_ledger_says_what_was_settled(void **state)
 }
 
 /* Replicas that reached the same scores by different steps produce the same bytes. */
-static void the_same_scores_have_the_same_bytes(void **state)
+TEST(the_same_scores_have_the_same_bytes)
 {
-    (void)state;
     struct board *steps = board_new(RANGE), *leap = board_new(RANGE);
     for (uint32_t slot = 0; slot < 50; slot++) {
         board_join(steps);
@@ -293,9 +281,8 @@ static enum status decode_exact(struct summary **ret_summary, const uint8_t *byt
     return status;
 }
 
-static void every_shortened_summary_is_refused(void **state)
+TEST(every_shortened_summary_is_refused)
 {
-    (void)state;
     struct summary *whole = small_summary();
     uint8_t *bytes = summary_bytes(whole, NULL);
     for (size_t size = 0; size < whole->size; size++) {
@@ -320,9 +307,8 @@ static struct summary *frozen_summary(struct board *frozen, const uint32_t *awar
     return summary;
 }
 
-static void freezes_come_back_with_their_boards_and_awards(void **state)
+TEST(freezes_come_back_with_their_boards_and_awards)
 {
-    (void)state;
     static uint32_t awards[TREASURE_NUMBERS_MAX], added[TREASURE_NUMBERS_MAX];
     struct rng rng;
     rng_init(&rng, 4);
@@ -343,9 +329,8 @@ static void freezes_come_back_with_their_boards_and_awards(void **state)
     board_free(board);
 }
 
-static void freezes_against_the_rules_are_refused(void **state)
+TEST(freezes_against_the_rules_are_refused)
 {
-    (void)state;
     static const uint32_t awards[TREASURE_NUMBERS_MAX] = {[1] = 1, [2] = 1};
     struct board *board = board_new(RANGE);
     struct summary *whole = frozen_summary(board, awards), *read = NULL;
@@ -403,9 +388,8 @@ static void assert_is_consistent(const struct summary *summary)
 }
 
 /* Any changed byte is either rejected or gives another consistent summary. */
-static void a_changed_byte_never_gets_past_the_rules(void **state)
+TEST(a_changed_byte_never_gets_past_the_rules)
 {
-    (void)state;
     struct summary *whole = small_summary();
     uint8_t *bytes = summary_bytes(whole, NULL);
     uint32_t refused = 0, accepted = 0;
@@ -519,9 +503,8 @@ static void assert_refused(const struct forged *forged)
     assert_int_equal(decode_forged(forged), STATUS_INVALID);
 }
 
-static void what_is_written_by_the_rules_is_read(void **state)
+TEST(what_is_written_by_the_rules_is_read)
 {
-    (void)state;
     struct forged forged = sound();
     assert_int_equal(decode_forged(&forged), STATUS_OK);
     forged.hunts = 2;
@@ -529,9 +512,8 @@ static void what_is_written_by_the_rules_is_read(void **state)
     assert_int_equal(decode_forged(&forged), STATUS_OK);
 }
 
-static void players_may_have_names(void **state)
+TEST(players_may_have_names)
 {
-    (void)state;
     static char longest[PLAYER_NAME_BYTES_MAX + 2];
     struct forged forged = sound();
     forged.version = SUMMARY_NAMED;
@@ -551,9 +533,8 @@ static void players_may_have_names(void **state)
     assert_refused(&forged);
 }
 
-static void a_header_against_the_rules_is_refused(void **state)
+TEST(a_header_against_the_rules_is_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.version = SUMMARY_NAMED + 1;
     assert_refused(&forged);
@@ -579,9 +560,8 @@ static void a_header_against_the_rules_is_refused(void **state)
     assert_refused(&forged);
 }
 
-static void a_ledger_against_the_rules_is_refused(void **state)
+TEST(a_ledger_against_the_rules_is_refused)
 {
-    (void)state;
     struct ledger ledger = {.settled_any = true, .settled_through = 2};
     struct forged forged = sound();
     forged.ledger = &ledger;
@@ -600,9 +580,8 @@ static void a_ledger_against_the_rules_is_refused(void **state)
     assert_refused(&forged);
 }
 
-static void hunts_that_do_not_rise_are_refused(void **state)
+TEST(hunts_that_do_not_rise_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.hunts = 2;
     forged.second_hunt = 6;
@@ -611,9 +590,8 @@ static void hunts_that_do_not_rise_are_refused(void **state)
     assert_refused(&forged);
 }
 
-static void how_ties_are_broken_comes_back_for_each_hunt(void **state)
+TEST(how_ties_are_broken_comes_back_for_each_hunt)
 {
-    (void)state;
     struct board *board = board_new(RANGE);
     const struct summary_source sources[] = {
         {.hunt = 1, .ties = TIES_SHARED, .board = board},
@@ -634,9 +612,8 @@ static void how_ties_are_broken_comes_back_for_each_hunt(void **state)
     board_free(board);
 }
 
-static void ties_that_no_hunt_has_are_refused(void **state)
+TEST(ties_that_no_hunt_has_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.ties = TIES_SHARED;
     assert_int_equal(decode_forged(&forged), STATUS_OK);
@@ -646,9 +623,8 @@ static void ties_that_no_hunt_has_are_refused(void **state)
     assert_refused(&forged);
 }
 
-static void counts_beyond_what_is_there_are_refused(void **state)
+TEST(counts_beyond_what_is_there_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.players = UINT64_C(1) << 32;
     assert_refused(&forged);
@@ -671,9 +647,8 @@ static void counts_beyond_what_is_there_are_refused(void **state)
     assert_refused(&forged);
 }
 
-static void a_top_list_that_the_histogram_does_not_bear_out_is_refused(void **state)
+TEST(a_top_list_that_the_histogram_does_not_bear_out_is_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.scores[0] = 31;
     assert_refused(&forged);
@@ -690,9 +665,8 @@ static void a_top_list_that_the_histogram_does_not_bear_out_is_refused(void **st
     assert_refused(&forged);
 }
 
-static void a_top_list_out_of_order_is_refused(void **state)
+TEST(a_top_list_out_of_order_is_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.scores[0] = 5;
     forged.scores[1] = 30;
@@ -707,17 +681,15 @@ static void a_top_list_out_of_order_is_refused(void **state)
     assert_int_equal(decode_forged(&forged), STATUS_OK);
 }
 
-static void a_player_listed_twice_is_refused(void **state)
+TEST(a_player_listed_twice_is_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.names[1] = forged.names[0];
     assert_refused(&forged);
 }
 
-static void buckets_against_the_rules_are_refused(void **state)
+TEST(buckets_against_the_rules_are_refused)
 {
-    (void)state;
     struct forged forged = sound();
     forged.counts[1] = 0;
     forged.counts[0] = 2;
@@ -737,9 +709,8 @@ static void buckets_against_the_rules_are_refused(void **state)
     assert_int_equal(decode_forged(&forged), STATUS_OK);
 }
 
-static void a_held_summary_outlives_its_first_holder(void **state)
+TEST(a_held_summary_outlives_its_first_holder)
 {
-    (void)state;
     struct summary *summary = small_summary();
     struct summary *second = summary_hold(summary);
     summary_release(summary);
@@ -748,35 +719,4 @@ static void a_held_summary_outlives_its_first_holder(void **state)
     free(bytes);
     summary_release(second);
     summary_release(NULL);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_summary_comes_back_as_it_was_made),
-        cmocka_unit_test(the_header_names_range_run_and_last_hlc),
-        cmocka_unit_test(every_hunt_keeps_its_own_board),
-        cmocka_unit_test(a_ledger_comes_back_beside_the_boards),
-        cmocka_unit_test(a_ledger_that_says_nothing_takes_no_bytes),
-        cmocka_unit_test(an_empty_ledger_says_what_was_settled),
-        cmocka_unit_test(the_same_scores_have_the_same_bytes),
-        cmocka_unit_test(every_shortened_summary_is_refused),
-        cmocka_unit_test(freezes_come_back_with_their_boards_and_awards),
-        cmocka_unit_test(freezes_against_the_rules_are_refused),
-        cmocka_unit_test(a_changed_byte_never_gets_past_the_rules),
-        cmocka_unit_test(what_is_written_by_the_rules_is_read),
-        cmocka_unit_test(players_may_have_names),
-        cmocka_unit_test(a_header_against_the_rules_is_refused),
-        cmocka_unit_test(a_ledger_against_the_rules_is_refused),
-        cmocka_unit_test(hunts_that_do_not_rise_are_refused),
-        cmocka_unit_test(how_ties_are_broken_comes_back_for_each_hunt),
-        cmocka_unit_test(ties_that_no_hunt_has_are_refused),
-        cmocka_unit_test(counts_beyond_what_is_there_are_refused),
-        cmocka_unit_test(a_top_list_that_the_histogram_does_not_bear_out_is_refused),
-        cmocka_unit_test(a_top_list_out_of_order_is_refused),
-        cmocka_unit_test(a_player_listed_twice_is_refused),
-        cmocka_unit_test(buckets_against_the_rules_are_refused),
-        cmocka_unit_test(a_held_summary_outlives_its_first_holder),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/cluster/epochs/test_summary_codec.c -- Sharing between summaries, and the delta
  * encoding. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/base/hash.h"
 #include "cluster/base/rng.h"
 #include "cluster/epochs/global_board.h"
 #include "tests/lib/summary_bytes.h"
+#include "tests/lib/test.h"
 
 /* A range whose hunts come, go, change and freeze. */
 struct story {
@@ -97,9 +92,8 @@ static struct summary *close_epoch(struct story *story)
     return summary;
 }
 
-static void an_unchanged_range_takes_the_same_few_bytes_with_any_number_of_hunts(void **state)
+TEST(an_unchanged_range_takes_the_same_few_bytes_with_any_number_of_hunts)
 {
-    (void)state;
     struct story story;
     story_init(&story, 0, HUNTS_MAX);
     story.frozen = UINT64_MAX;
@@ -115,9 +109,8 @@ static void an_unchanged_range_takes_the_same_few_bytes_with_any_number_of_hunts
     story_fini(&story);
 }
 
-static void the_canonical_encoding_shares_the_sections_of_a_base_too(void **state)
+TEST(the_canonical_encoding_shares_the_sections_of_a_base_too)
 {
-    (void)state;
     struct story story;
     story_init(&story, 0, 3);
     struct summary *base = close_epoch(&story), *read;
@@ -136,9 +129,8 @@ static void the_canonical_encoding_shares_the_sections_of_a_base_too(void **stat
 }
 
 /* Every hunt is frozen and has changed, which makes the most pieces. */
-static void any_window_of_an_encoding_can_be_copied(void **state)
+TEST(any_window_of_an_encoding_can_be_copied)
 {
-    (void)state;
     struct story story;
     story_init(&story, 0, HUNTS_MAX);
     story.frozen = UINT64_MAX;
@@ -180,9 +172,8 @@ static void assert_only_these_bytes_decode(const struct summary *summary,
     free(bytes);
 }
 
-static void a_delta_is_rejected_if_cut_changed_or_given_another_base(void **state)
+TEST(a_delta_is_rejected_if_cut_changed_or_given_another_base)
 {
-    (void)state;
     struct story story;
     story_init(&story, 0, 3);
     story.frozen = 3;
@@ -224,9 +215,8 @@ static struct global_board *merge_in_steps(struct summary **summaries, struct gl
     return board;
 }
 
-static void random_histories_give_the_same_summaries_and_boards_as_without_a_base(void **state)
+TEST(random_histories_give_the_same_summaries_and_boards_as_without_a_base)
 {
-    (void)state;
     struct story stories[RANGES];
     struct summary *read[RANGES] = {NULL}, *present[RANGES];
     struct global_board *board = NULL;
@@ -251,16 +241,4 @@ static void random_histories_give_the_same_summaries_and_boards_as_without_a_bas
         summary_release(read[range]);
         story_fini(&stories[range]);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_unchanged_range_takes_the_same_few_bytes_with_any_number_of_hunts),
-        cmocka_unit_test(the_canonical_encoding_shares_the_sections_of_a_base_too),
-        cmocka_unit_test(any_window_of_an_encoding_can_be_copied),
-        cmocka_unit_test(a_delta_is_rejected_if_cut_changed_or_given_another_base),
-        cmocka_unit_test(random_histories_give_the_same_summaries_and_boards_as_without_a_base),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

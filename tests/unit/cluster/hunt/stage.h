@@ -10,6 +10,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 
 #define STAGE_HUNT      3
 #define STAGE_RANGE     5

@@ -1,16 +1,11 @@
 /* tests/unit/cluster/hunt/test_board.c -- The board, compared with brute-force counting and sorting
  * of a plain list. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/board.h"
+#include "tests/lib/test.h"
 
 #define RANGE 3
 
@@ -196,36 +191,31 @@ static void play_with(uint32_t players, uint64_t seed)
     }
 }
 
-static void one_player_is_ranked_as_by_hand(void **state)
+TEST(one_player_is_ranked_as_by_hand)
 {
-    (void)state;
     play_with(1, 100);
 }
 
-static void ten_players_are_ranked_as_by_hand(void **state)
+TEST(ten_players_are_ranked_as_by_hand)
 {
-    (void)state;
     play_with(10, 200);
 }
 
-static void players_beyond_the_top_list_are_ranked_as_by_hand(void **state)
+TEST(players_beyond_the_top_list_are_ranked_as_by_hand)
 {
-    (void)state;
     play_with(2500, 300);
 }
 
-static void an_empty_board_has_no_players(void **state)
+TEST(an_empty_board_has_no_players)
 {
-    (void)state;
     struct world world;
     world_init(&world, 1);
     assert_board_is_right(&world);
     world_fini(&world);
 }
 
-static void players_without_a_score_count_but_are_not_in_the_top_list(void **state)
+TEST(players_without_a_score_count_but_are_not_in_the_top_list)
 {
-    (void)state;
     struct world world;
     world_init(&world, 3);
     join_many(&world, 3);
@@ -237,9 +227,8 @@ static void players_without_a_score_count_but_are_not_in_the_top_list(void **sta
     world_fini(&world);
 }
 
-static void of_equal_scores_the_first_to_reach_it_stands_first(void **state)
+TEST(of_equal_scores_the_first_to_reach_it_stands_first)
 {
-    (void)state;
     struct world world;
     world_init(&world, 3);
     join_many(&world, 3);
@@ -256,9 +245,8 @@ static void of_equal_scores_the_first_to_reach_it_stands_first(void **state)
     world_fini(&world);
 }
 
-static void entries_order_by_score_then_hlc_then_range_then_player(void **state)
+TEST(entries_order_by_score_then_hlc_then_range_then_player)
 {
-    (void)state;
     const struct board_entry best = {.score = 5, .hlc = 7, .range = 1, .player = {{1}}};
     struct board_entry other = best;
     assert_int_equal(board_entry_compare(&best, &other), 0);
@@ -279,9 +267,8 @@ static void entries_order_by_score_then_hlc_then_range_then_player(void **state)
 
 /* Runs of equal scores: the longest that insertion sort handles, one longer, and all players. The
  * players score in a different order than they joined. */
-static void runs_of_equal_scores_are_ranked_as_by_hand(void **state)
+TEST(runs_of_equal_scores_are_ranked_as_by_hand)
 {
-    (void)state;
     static const uint32_t runs[] = {1, 2, 31, 32, 33, 700, 2000};
     struct rng rng;
     rng_init(&rng, 5);
@@ -304,9 +291,8 @@ static void runs_of_equal_scores_are_ranked_as_by_hand(void **state)
 }
 
 /* 2000 candidates fit; the next one prunes the list, which drops the early ones. */
-static void a_pruned_player_returns_by_scoring(void **state)
+TEST(a_pruned_player_returns_by_scoring)
 {
-    (void)state;
     struct world world;
     world_init(&world, 2 * BOARD_TOP + 1);
     join_many(&world, 2 * BOARD_TOP + 1);
@@ -328,9 +314,8 @@ static void a_pruned_player_returns_by_scoring(void **state)
     world_fini(&world);
 }
 
-static void a_pruned_list_rejects_entries_below_its_threshold(void **state)
+TEST(a_pruned_list_rejects_entries_below_its_threshold)
 {
-    (void)state;
     struct world world;
     world_init(&world, 2 * BOARD_TOP + 2);
     join_many(&world, 2 * BOARD_TOP + 2);
@@ -347,9 +332,8 @@ static void a_pruned_list_rejects_entries_below_its_threshold(void **state)
 
 /* An award has the stamp of its claim, which may be older than the stamp of the last entry in the
  * list. */
-static void a_tie_with_the_last_of_a_cut_list_is_broken_by_the_older_stamp(void **state)
+TEST(a_tie_with_the_last_of_a_cut_list_is_broken_by_the_older_stamp)
 {
-    (void)state;
     struct world world;
     world_init(&world, 2 * BOARD_TOP + 2);
     join_many(&world, 2 * BOARD_TOP + 2);
@@ -364,9 +348,8 @@ static void a_tie_with_the_last_of_a_cut_list_is_broken_by_the_older_stamp(void 
     world_fini(&world);
 }
 
-static void the_highest_score_is_counted_exactly(void **state)
+TEST(the_highest_score_is_counted_exactly)
 {
-    (void)state;
     struct world world;
     world_init(&world, 4);
     join_many(&world, 4);
@@ -380,9 +363,8 @@ static void the_highest_score_is_counted_exactly(void **state)
     world_fini(&world);
 }
 
-static void the_same_content_in_another_order_makes_the_same_board(void **state)
+TEST(the_same_content_in_another_order_makes_the_same_board)
 {
-    (void)state;
     struct world forth, back;
     world_init(&forth, 2500);
     world_init(&back, 2500);
@@ -404,9 +386,8 @@ static void the_same_content_in_another_order_makes_the_same_board(void **state)
 }
 
 /* Players may pass through millions of scores; the counters that they leave are freed. */
-static void memory_does_not_grow_with_the_scores_passed(void **state)
+TEST(memory_does_not_grow_with_the_scores_passed)
 {
-    (void)state;
     struct world world;
     world_init(&world, 20);
     join_many(&world, 20);
@@ -422,9 +403,8 @@ static void memory_does_not_grow_with_the_scores_passed(void **state)
     world_fini(&world);
 }
 
-static void a_board_that_was_never_made_can_be_freed(void **state)
+TEST(a_board_that_was_never_made_can_be_freed)
 {
-    (void)state;
     board_free(NULL);
 }
 
@@ -471,9 +451,8 @@ static void fill(const struct world *world)
 }
 
 /* Most corrections must not force a rebuild, or the top list would be pointless. */
-static void scores_that_fall_leave_the_best_players_known(void **state)
+TEST(scores_that_fall_leave_the_best_players_known)
 {
-    (void)state;
     struct rng rng;
     struct world world;
     uint32_t filled = 0;
@@ -504,27 +483,4 @@ static void scores_that_fall_leave_the_best_players_known(void **state)
     assert_true(filled > 0);
     assert_true(filled < 40);
     world_fini(&world);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(scores_that_fall_leave_the_best_players_known),
-        cmocka_unit_test(one_player_is_ranked_as_by_hand),
-        cmocka_unit_test(ten_players_are_ranked_as_by_hand),
-        cmocka_unit_test(players_beyond_the_top_list_are_ranked_as_by_hand),
-        cmocka_unit_test(an_empty_board_has_no_players),
-        cmocka_unit_test(players_without_a_score_count_but_are_not_in_the_top_list),
-        cmocka_unit_test(of_equal_scores_the_first_to_reach_it_stands_first),
-        cmocka_unit_test(entries_order_by_score_then_hlc_then_range_then_player),
-        cmocka_unit_test(runs_of_equal_scores_are_ranked_as_by_hand),
-        cmocka_unit_test(a_pruned_player_returns_by_scoring),
-        cmocka_unit_test(a_pruned_list_rejects_entries_below_its_threshold),
-        cmocka_unit_test(a_tie_with_the_last_of_a_cut_list_is_broken_by_the_older_stamp),
-        cmocka_unit_test(the_highest_score_is_counted_exactly),
-        cmocka_unit_test(the_same_content_in_another_order_makes_the_same_board),
-        cmocka_unit_test(memory_does_not_grow_with_the_scores_passed),
-        cmocka_unit_test(a_board_that_was_never_made_can_be_freed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/unit/cluster/hunt/test_corrections.c -- Bans, adjustments and voids, and their effect on
  * the board. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/engine_internal.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define NOWHERE (-5000)
@@ -91,9 +86,8 @@ static const struct player_page *page_of(const struct stage *stage, uint8_t play
 
 /* --- Score ------------------------------------------------------------------------------------ */
 
-static void a_score_is_cut_at_zero_and_the_sum_is_not(void **state)
+TEST(a_score_is_cut_at_zero_and_the_sum_is_not)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 2);
     stage_click(&stage, 1, 1, 0);
@@ -110,9 +104,8 @@ static void a_score_is_cut_at_zero_and_the_sum_is_not(void **state)
     stage_fini(&stage);
 }
 
-static void the_same_adjustment_counts_once_and_another_under_its_key_does_not(void **state)
+TEST(the_same_adjustment_counts_once_and_another_under_its_key_does_not)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 1);
     stage_click(&stage, 1, 1, NOWHERE);
@@ -129,9 +122,8 @@ static void the_same_adjustment_counts_once_and_another_under_its_key_does_not(v
     stage_fini(&stage);
 }
 
-static void adjustments_per_player_are_limited(void **state)
+TEST(adjustments_per_player_are_limited)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 1);
     stage_click(&stage, 1, 1, NOWHERE);
@@ -147,9 +139,8 @@ static void adjustments_per_player_are_limited(void **state)
 }
 
 /* After adjustments have filled their share, bans, voids and withdrawals still fit. */
-static void adjustments_leave_capacity_for_other_corrections(void **state)
+TEST(adjustments_leave_capacity_for_other_corrections)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 1);
     char key[8];
@@ -180,9 +171,8 @@ static uint64_t stamp_of(const struct stage *stage, uint8_t player)
 }
 
 /* The texts of one erasure for each player would not fit into 32 bits. */
-static void capacities_do_not_overflow_up_to_the_highest_player_limit(void **state)
+TEST(capacities_do_not_overflow_up_to_the_highest_player_limit)
 {
-    (void)state;
     enum { STEP = PLAYERS_MAX_LIMIT / 100 };
     struct corrections corrections;
     assert_int_equal(corrections_init(&corrections, 1), STATUS_OK);
@@ -199,9 +189,8 @@ static void capacities_do_not_overflow_up_to_the_highest_player_limit(void **sta
     corrections_fini(&corrections);
 }
 
-static void a_corrected_player_ranks_as_if_always_corrected(void **state)
+TEST(a_corrected_player_ranks_as_if_always_corrected)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 3);
     const uint64_t first = stage_click(&stage, 1, 1, 0).hlc;
@@ -231,9 +220,8 @@ static void a_corrected_player_ranks_as_if_always_corrected(void **state)
 
 /* --- Void ------------------------------------------------------------------------------------- */
 
-static void a_voided_find_brings_nothing_and_can_be_found_again(void **state)
+TEST(a_voided_find_brings_nothing_and_can_be_found_again)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 70);
     stage.treasures[1].requires[0] = 69;
@@ -262,9 +250,8 @@ static void a_voided_find_brings_nothing_and_can_be_found_again(void **state)
     stage_fini(&stage);
 }
 
-static void what_brought_nothing_cannot_be_voided(void **state)
+TEST(what_brought_nothing_cannot_be_voided)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 2);
     stage.treasures[1].supply = 1;
@@ -285,9 +272,8 @@ static void what_brought_nothing_cannot_be_voided(void **state)
 
 /* --- Ban -------------------------------------------------------------------------------------- */
 
-static void the_hunt_is_over_for_a_banned_player(void **state)
+TEST(the_hunt_is_over_for_a_banned_player)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 3);
     const struct action find = stage_claim(&stage, 1, 1, 0, 0);
@@ -317,9 +303,8 @@ static void the_hunt_is_over_for_a_banned_player(void **state)
     stage_fini(&stage);
 }
 
-static void boards_of_closed_epochs_keep_what_was_corrected_since(void **state)
+TEST(boards_of_closed_epochs_keep_what_was_corrected_since)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 2);
     const struct player_id player = stage_player(1);
@@ -341,9 +326,8 @@ static void boards_of_closed_epochs_keep_what_was_corrected_since(void **state)
 
 /* --- Decisions -------------------------------------------------------------------------------- */
 
-static void each_correction_is_a_decision_with_its_details(void **state)
+TEST(each_correction_is_a_decision_with_its_details)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 1);
     stage_click(&stage, 1, 1, 0);
@@ -367,22 +351,4 @@ static void each_correction_is_a_decision_with_its_details(void **state)
     assert_int_equal(receipt->points, 100);
     assert_int_equal(receipt->player, corrected->player);
     stage_fini(&stage);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_score_is_cut_at_zero_and_the_sum_is_not),
-        cmocka_unit_test(the_same_adjustment_counts_once_and_another_under_its_key_does_not),
-        cmocka_unit_test(adjustments_per_player_are_limited),
-        cmocka_unit_test(adjustments_leave_capacity_for_other_corrections),
-        cmocka_unit_test(capacities_do_not_overflow_up_to_the_highest_player_limit),
-        cmocka_unit_test(a_corrected_player_ranks_as_if_always_corrected),
-        cmocka_unit_test(a_voided_find_brings_nothing_and_can_be_found_again),
-        cmocka_unit_test(what_brought_nothing_cannot_be_voided),
-        cmocka_unit_test(the_hunt_is_over_for_a_banned_player),
-        cmocka_unit_test(boards_of_closed_epochs_keep_what_was_corrected_since),
-        cmocka_unit_test(each_correction_is_a_decision_with_its_details),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,9 +1,3 @@
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +5,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/values/record.h"
+#include "tests/lib/test.h"
 
 #define FAULTS 64
 
@@ -110,9 +105,8 @@ static void assert_limit(const struct limit *limit, uint32_t value, bool good)
     definition_free(definition);
 }
 
-static void every_number_is_held_to_its_limits(void **state)
+TEST(every_number_is_held_to_its_limits)
 {
-    (void)state;
 #define HUNT(field, member, ...)                                                                   \
     {                                                                                              \
         field, offsetof(struct definition, member), false, __VA_ARGS__                             \
@@ -151,9 +145,8 @@ static void every_number_is_held_to_its_limits(void **state)
     }
 }
 
-static void places_stay_within_their_plane(void **state)
+TEST(places_stay_within_their_plane)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     struct treasure *treasure = &definition->treasures[0];
     treasure->x = INT32_MAX;
@@ -177,9 +170,8 @@ static void places_stay_within_their_plane(void **state)
     definition_free(definition);
 }
 
-static void there_are_1_to_1024_treasures(void **state)
+TEST(there_are_1_to_1024_treasures)
 {
-    (void)state;
     struct definition *most = plain_hunt(TREASURES_MAX);
     assert_no_faults(most);
     definition_free(most);
@@ -191,9 +183,8 @@ static void there_are_1_to_1024_treasures(void **state)
     definition_free(more);
 }
 
-static void texts_are_short_printable_utf8(void **state)
+TEST(texts_are_short_printable_utf8)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     char text[HINT_BYTES_MAX + 2];
     memset(text, 'x', sizeof text);
@@ -217,9 +208,8 @@ static void texts_are_short_printable_utf8(void **state)
     definition_free(definition);
 }
 
-static void utf8_is_what_rfc_3629_says(void **state)
+TEST(utf8_is_what_rfc_3629_says)
 {
-    (void)state;
     static const struct {
         const char *text;
         size_t good;
@@ -256,9 +246,8 @@ static void set_emoji(struct definition *definition, uint16_t at, const char *te
         definition->emoji_count = (uint16_t)(at + 1);
 }
 
-static void emoji_are_few_short_and_distinct(void **state)
+TEST(emoji_are_few_short_and_distinct)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     for (uint16_t i = 0; i < EMOJI_MAX; i++) {
         char text[16];
@@ -281,9 +270,8 @@ static void emoji_are_few_short_and_distinct(void **state)
     definition_free(definition);
 }
 
-static void names_are_1_to_63_of_a_z_0_9_and_dash(void **state)
+TEST(names_are_1_to_63_of_a_z_0_9_and_dash)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     memset(definition->hunt.text, 'a', NAME_LENGTH_MAX);
     assert_no_faults(definition);
@@ -297,9 +285,8 @@ static void names_are_1_to_63_of_a_z_0_9_and_dash(void **state)
     definition_free(definition);
 }
 
-static void times_must_be_ordered_and_in_range(void **state)
+TEST(times_must_be_ordered_and_in_range)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     struct treasure *treasure = &definition->treasures[0];
     definition->has_opens_at = definition->has_closes_at = true;
@@ -335,9 +322,8 @@ static void require_one(struct definition *definition, uint16_t from, uint16_t t
     treasure->requires[treasure->requires_count++] = to;
 }
 
-static void requirements_name_other_treasures_once(void **state)
+TEST(requirements_name_other_treasures_once)
 {
-    (void)state;
     struct definition *definition = plain_hunt(20);
     struct treasure *last = &definition->treasures[19];
     for (uint16_t i = 0; i < REQUIRES_MAX; i++)
@@ -355,9 +341,8 @@ static void requirements_name_other_treasures_once(void **state)
     definition_free(definition);
 }
 
-static void a_cycle_of_requirements_is_reported_where_it_closes(void **state)
+TEST(a_cycle_of_requirements_is_reported_where_it_closes)
 {
-    (void)state;
     struct definition *definition = plain_hunt(6);
     /* 0 -> 1 -> 2 and 0 -> 2 reach 2 twice; 3 -> 4 -> 5 -> 3 is a cycle. */
     require_one(definition, 0, 1);
@@ -378,9 +363,8 @@ static void a_cycle_of_requirements_is_reported_where_it_closes(void **state)
     definition_free(definition);
 }
 
-static void a_chain_through_the_largest_hunt_is_not_a_cycle(void **state)
+TEST(a_chain_through_the_largest_hunt_is_not_a_cycle)
 {
-    (void)state;
     struct definition *definition = plain_hunt(TREASURES_MAX);
     for (uint16_t i = 0; i + 1 < TREASURES_MAX; i++)
         require_one(definition, i, (uint16_t)(i + 1));
@@ -390,9 +374,8 @@ static void a_chain_through_the_largest_hunt_is_not_a_cycle(void **state)
     definition_free(definition);
 }
 
-static void ids_and_numbers_are_each_treasures_own(void **state)
+TEST(ids_and_numbers_are_each_treasures_own)
 {
-    (void)state;
     struct definition *definition = plain_hunt(4);
     definition->treasures[3].id = definition->treasures[1].id;
     assert_only_fault(definition, "treasures[3].id", "same as treasures[1].id");
@@ -407,9 +390,8 @@ static void ids_and_numbers_are_each_treasures_own(void **state)
     definition_free(definition);
 }
 
-static void half_a_group_is_a_fault(void **state)
+TEST(half_a_group_is_a_fault)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     struct treasure *treasure = &definition->treasures[0];
     definition->rate_per_ms = 5;
@@ -426,9 +408,8 @@ static void half_a_group_is_a_fault(void **state)
     definition_free(definition);
 }
 
-static void every_fault_is_counted_and_the_first_are_kept(void **state)
+TEST(every_fault_is_counted_and_the_first_are_kept)
 {
-    (void)state;
     struct definition *definition = plain_hunt(FAULTS + 10);
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         definition->treasures[i].radius = 0;
@@ -454,9 +435,8 @@ static struct definition_faults check_change(const struct definition *before,
     return check_change_by(RULES_FIRST, before, after, names);
 }
 
-static void a_new_version_keeps_hunt_plane_and_limits(void **state)
+TEST(a_new_version_keeps_hunt_plane_and_limits)
 {
-    (void)state;
     struct definition_names *names = calloc(1, sizeof *names);
     struct definition *before = plain_hunt(3);
     struct definition *after = plain_hunt(3);
@@ -486,9 +466,8 @@ static void a_new_version_keeps_hunt_plane_and_limits(void **state)
     free(names);
 }
 
-static void a_treasure_keeps_its_number_and_no_number_is_used_again(void **state)
+TEST(a_treasure_keeps_its_number_and_no_number_is_used_again)
 {
-    (void)state;
     struct definition_names *names = calloc(1, sizeof *names);
     struct definition *first = plain_hunt(3);
     struct definition *second = plain_hunt(3);
@@ -532,9 +511,8 @@ static void a_treasure_keeps_its_number_and_no_number_is_used_again(void **state
     free(names);
 }
 
-static void the_id_of_a_version_that_never_was_active_may_come_again(void **state)
+TEST(the_id_of_a_version_that_never_was_active_may_come_again)
 {
-    (void)state;
     struct definition_names *names = calloc(1, sizeof *names);
     struct definition *active = plain_hunt(1);
     struct definition *cancelled = plain_hunt(2);
@@ -552,9 +530,8 @@ static void the_id_of_a_version_that_never_was_active_may_come_again(void **stat
     free(names);
 }
 
-static void numbers_run_out_without_a_trace(void **state)
+TEST(numbers_run_out_without_a_trace)
 {
-    (void)state;
     struct definition_names *names = calloc(1, sizeof *names);
     struct definition *last = NULL;
     assert_non_null(names);
@@ -765,9 +742,8 @@ static void assert_same(const struct definition *a, const struct definition *b)
         assert_same_treasure(&a->treasures[i], &b->treasures[i]);
 }
 
-static void what_is_encoded_is_decoded(void **state)
+TEST(what_is_encoded_is_decoded)
 {
-    (void)state;
     for (uint64_t seed = 0; seed < 500; seed++) {
         struct definition *definition = draw_definition(seed);
         struct definition *decoded = NULL;
@@ -786,9 +762,8 @@ static void what_is_encoded_is_decoded(void **state)
     }
 }
 
-static void each_key_of_level_7_needs_that_level_and_its_base_key(void **state)
+TEST(each_key_of_level_7_needs_that_level_and_its_base_key)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     const struct {
         bool *flag;
@@ -808,9 +783,8 @@ static void each_key_of_level_7_needs_that_level_and_its_base_key(void **state)
     definition_free(definition);
 }
 
-static void the_members_of_level_8_need_that_level_and_are_encoded(void **state)
+TEST(the_members_of_level_8_need_that_level_and_are_encoded)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     for (unsigned set = 0; set < 4; set++) {
         definition->unlisted = set % 2 == 1;
@@ -825,9 +799,8 @@ static void the_members_of_level_8_need_that_level_and_are_encoded(void **state)
     definition_free(definition);
 }
 
-static void the_largest_definition_fits_a_log_entry(void **state)
+TEST(the_largest_definition_fits_a_log_entry)
 {
-    (void)state;
     struct definition *definition = plain_hunt(TREASURES_MAX);
     char text[HINT_BYTES_MAX];
     memset(text, 'x', sizeof text);
@@ -863,9 +836,8 @@ static enum status decode_exactly(const uint8_t *bytes, size_t size, struct defi
     return status;
 }
 
-static void every_truncated_definition_is_rejected(void **state)
+TEST(every_truncated_definition_is_rejected)
 {
-    (void)state;
     for (uint64_t seed = 0; seed < 20; seed++) {
         struct definition *definition = draw_definition(seed);
         struct definition *decoded = NULL;
@@ -879,9 +851,8 @@ static void every_truncated_definition_is_rejected(void **state)
     }
 }
 
-static void nothing_may_follow_a_definition(void **state)
+TEST(nothing_may_follow_a_definition)
 {
-    (void)state;
     struct definition *definition = draw_definition(1);
     struct definition *decoded = NULL;
     size_t size;
@@ -913,9 +884,8 @@ static void assert_refused_or_canonical(const uint8_t *bytes, size_t size, unsig
     (*accepted)++;
 }
 
-static void a_changed_byte_is_refused_or_says_something_else(void **state)
+TEST(a_changed_byte_is_refused_or_says_something_else)
 {
-    (void)state;
     unsigned accepted = 0, tried = 0;
     for (uint64_t seed = 0; seed < 6; seed++) {
         struct definition *definition = draw_definition(seed);
@@ -937,9 +907,8 @@ static void a_changed_byte_is_refused_or_says_something_else(void **state)
     assert_true(accepted < tried);
 }
 
-static void random_changes_are_refused_or_canonical(void **state)
+TEST(random_changes_are_refused_or_canonical)
 {
-    (void)state;
     struct rng rng;
     unsigned accepted = 0;
     rng_init(&rng, 7);
@@ -962,9 +931,8 @@ static void random_changes_are_refused_or_canonical(void **state)
     assert_true(accepted > 100);
 }
 
-static void a_count_that_the_bytes_cannot_hold_is_refused(void **state)
+TEST(a_count_that_the_bytes_cannot_hold_is_refused)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     struct definition *decoded = NULL;
     size_t size;
@@ -982,9 +950,8 @@ static void a_count_that_the_bytes_cannot_hold_is_refused(void **state)
     definition_free(definition);
 }
 
-static void another_format_is_refused(void **state)
+TEST(another_format_is_refused)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     struct definition *decoded = NULL;
     size_t size;
@@ -995,9 +962,8 @@ static void another_format_is_refused(void **state)
     definition_free(definition);
 }
 
-static void what_the_check_finds_is_not_decoded(void **state)
+TEST(what_the_check_finds_is_not_decoded)
 {
-    (void)state;
     struct definition *definition = plain_hunt(3);
     struct definition *decoded = NULL;
     size_t size;
@@ -1010,9 +976,8 @@ static void what_the_check_finds_is_not_decoded(void **state)
     definition_free(definition);
 }
 
-static void texts_stay_where_they_are(void **state)
+TEST(texts_stay_where_they_are)
 {
-    (void)state;
     struct definition *definition = plain_hunt(1);
     const char *first = definition_text(definition, "first", 5);
     const char *copies[200];
@@ -1030,41 +995,4 @@ static void texts_stay_where_they_are(void **state)
     assert_int_equal(strlen(copy), 100000);
     free(huge);
     definition_free(definition);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_number_is_held_to_its_limits),
-        cmocka_unit_test(places_stay_within_their_plane),
-        cmocka_unit_test(there_are_1_to_1024_treasures),
-        cmocka_unit_test(texts_are_short_printable_utf8),
-        cmocka_unit_test(utf8_is_what_rfc_3629_says),
-        cmocka_unit_test(emoji_are_few_short_and_distinct),
-        cmocka_unit_test(names_are_1_to_63_of_a_z_0_9_and_dash),
-        cmocka_unit_test(times_must_be_ordered_and_in_range),
-        cmocka_unit_test(requirements_name_other_treasures_once),
-        cmocka_unit_test(a_cycle_of_requirements_is_reported_where_it_closes),
-        cmocka_unit_test(a_chain_through_the_largest_hunt_is_not_a_cycle),
-        cmocka_unit_test(ids_and_numbers_are_each_treasures_own),
-        cmocka_unit_test(half_a_group_is_a_fault),
-        cmocka_unit_test(every_fault_is_counted_and_the_first_are_kept),
-        cmocka_unit_test(a_new_version_keeps_hunt_plane_and_limits),
-        cmocka_unit_test(a_treasure_keeps_its_number_and_no_number_is_used_again),
-        cmocka_unit_test(the_id_of_a_version_that_never_was_active_may_come_again),
-        cmocka_unit_test(numbers_run_out_without_a_trace),
-        cmocka_unit_test(what_is_encoded_is_decoded),
-        cmocka_unit_test(the_members_of_level_8_need_that_level_and_are_encoded),
-        cmocka_unit_test(each_key_of_level_7_needs_that_level_and_its_base_key),
-        cmocka_unit_test(the_largest_definition_fits_a_log_entry),
-        cmocka_unit_test(every_truncated_definition_is_rejected),
-        cmocka_unit_test(nothing_may_follow_a_definition),
-        cmocka_unit_test(a_changed_byte_is_refused_or_says_something_else),
-        cmocka_unit_test(random_changes_are_refused_or_canonical),
-        cmocka_unit_test(a_count_that_the_bytes_cannot_hold_is_refused),
-        cmocka_unit_test(another_format_is_refused),
-        cmocka_unit_test(what_the_check_finds_is_not_decoded),
-        cmocka_unit_test(texts_stay_where_they_are),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/hunt/test_definition_game.c -- Validation and encoding of titles, answers,
  * routes, groups and late claims, at and beyond their limits. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +7,7 @@
 #include "cluster/hunt/definition.h"
 #include "cluster/hunt/route_starts.h"
 #include "cluster/values/levels.h"
+#include "tests/lib/test.h"
 
 #define FAULTS 8
 
@@ -46,6 +41,8 @@ static int end(void **state)
     definition_free(hunt);
     return 0;
 }
+
+TEST_GROUP_FIXTURE(NULL, end);
 
 static const char *filler(size_t bytes)
 {
@@ -127,9 +124,8 @@ static void assert_requires_level_10(const char *what)
     begin(3);
 }
 
-static void each_new_key_alone_requires_level_10(void **state)
+TEST(each_new_key_alone_requires_level_10)
 {
-    (void)state;
     begin(3);
     assert_int_equal(definition_rules(hunt), RULES_FIRST);
     treasures[2].title = "Un año de café";
@@ -151,9 +147,8 @@ static void each_new_key_alone_requires_level_10(void **state)
     assert_requires_level_10("`join.rename: false`");
 }
 
-static void texts_are_limited(void **state)
+TEST(texts_are_limited)
 {
-    (void)state;
     begin(1);
     give_answers(0, 1);
     const struct {
@@ -178,9 +173,8 @@ static void texts_are_limited(void **state)
     }
 }
 
-static void answers_replace_the_code_and_may_repeat_within_a_treasure_only(void **state)
+TEST(answers_replace_the_code_and_may_repeat_within_a_treasure_only)
 {
-    (void)state;
     begin(3);
     give_answers(0, ANSWERS_MAX + 1);
     assert_fault("treasures[0].answers", "at most 8");
@@ -198,9 +192,8 @@ static void answers_replace_the_code_and_may_repeat_within_a_treasure_only(void 
     assert_fault("treasures[2].answers[0]", "no valid code");
 }
 
-static void late_claims_need_an_end_and_last_at_most_a_day(void **state)
+TEST(late_claims_need_an_end_and_last_at_most_a_day)
 {
-    (void)state;
     begin(1);
     hunt->late_ms = LATE_MS_MAX;
     assert_fault("late_ms", "needs `closes_at`");
@@ -211,9 +204,8 @@ static void late_claims_need_an_end_and_last_at_most_a_day(void **state)
     assert_fault("late_ms", "from 1 to 86400000");
 }
 
-static void a_route_is_limited(void **state)
+TEST(a_route_is_limited)
 {
-    (void)state;
     begin(STATIONS_MAX + 1);
     give_route(STATIONS_MAX + 1, 0);
     assert_fault("route.stations", "at most 64");
@@ -230,9 +222,8 @@ static void a_route_is_limited(void **state)
     assert_fault("route.ahead", "from 1 to 64");
 }
 
-static void stations_must_exist_once_and_be_unconditional(void **state)
+TEST(stations_must_exist_once_and_be_unconditional)
 {
-    (void)state;
     begin(5);
     treasures[3].one_of = treasures[4].one_of = "trees";
     give_route(2, 0);
@@ -260,9 +251,8 @@ static void stations_must_exist_once_and_be_unconditional(void **state)
     assert_fault("treasures[0].supply", "a station cannot have");
 }
 
-static void the_last_treasure_is_outside_stations_and_groups(void **state)
+TEST(the_last_treasure_is_outside_stations_and_groups)
 {
-    (void)state;
     begin(5);
     treasures[3].one_of = treasures[4].one_of = "trees";
     give_route(2, 0);
@@ -277,9 +267,8 @@ static void the_last_treasure_is_outside_stations_and_groups(void **state)
     assert_valid();
 }
 
-static void starts_are_distinct_sorted_and_name_stations(void **state)
+TEST(starts_are_distinct_sorted_and_name_stations)
 {
-    (void)state;
     const char *const second = "route.starts.00010000-0000-0000-0000-000000000000";
     begin(3);
     give_route(2, 2);
@@ -294,9 +283,8 @@ static void starts_are_distinct_sorted_and_name_stations(void **state)
     assert_fault("route.starts", "needs `order: rotate`");
 }
 
-static void a_group_has_2_to_16_unlimited_members_that_nothing_requires(void **state)
+TEST(a_group_has_2_to_16_unlimited_members_that_nothing_requires)
 {
-    (void)state;
     begin(ONE_OF_MAX + 2);
     treasures[1].one_of = "trees";
     assert_fault("treasures[1].one_of", "trees has 1");
@@ -319,9 +307,8 @@ static void a_group_has_2_to_16_unlimited_members_that_nothing_requires(void **s
     assert_fault("treasures[1].one_of", "a-z 0-9 -");
 }
 
-static void the_largest_definition_fits_into_a_log_entry(void **state)
+TEST(the_largest_definition_fits_into_a_log_entry)
 {
-    (void)state;
     begin(TREASURES_MAX);
     const size_t answers_bytes = ANSWERS_MAX * strlen("éléphant");
     for (uint16_t i = 0; i < TREASURES_MAX; i++) {
@@ -350,9 +337,8 @@ static void begin_with_every_key(void)
     hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
 }
 
-static void decoding_restores_every_key(void **state)
+TEST(decoding_restores_every_key)
 {
-    (void)state;
     begin_with_every_key();
     struct definition *copy = definition_copy(hunt);
     assert_string_equal(copy->display, "{}");
@@ -386,9 +372,8 @@ static bool decodes(const uint8_t *data, size_t bytes)
     return true;
 }
 
-static void hashed_starts_and_bound_tokens_need_level_12_and_are_encoded(void **state)
+TEST(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded)
 {
-    (void)state;
     begin(2);
     give_route(2, STARTS_MAX);
     hunt->route.hashed = true;
@@ -415,9 +400,8 @@ static void hashed_starts_and_bound_tokens_need_level_12_and_are_encoded(void **
     definition_free(copy);
 }
 
-static void a_damaged_encoding_is_rejected_or_canonical(void **state)
+TEST(a_damaged_encoding_is_rejected_or_canonical)
 {
-    (void)state;
     begin_with_every_key();
     size_t bytes, accepted = 0;
     uint8_t *data = definition_encoded(hunt, &bytes);
@@ -432,24 +416,4 @@ static void a_damaged_encoding_is_rejected_or_canonical(void **state)
     }
     assert_in_range(accepted, bytes, 8 * bytes);
     free(data);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_new_key_alone_requires_level_10),
-        cmocka_unit_test(texts_are_limited),
-        cmocka_unit_test(answers_replace_the_code_and_may_repeat_within_a_treasure_only),
-        cmocka_unit_test(late_claims_need_an_end_and_last_at_most_a_day),
-        cmocka_unit_test(a_route_is_limited),
-        cmocka_unit_test(stations_must_exist_once_and_be_unconditional),
-        cmocka_unit_test(the_last_treasure_is_outside_stations_and_groups),
-        cmocka_unit_test(starts_are_distinct_sorted_and_name_stations),
-        cmocka_unit_test(a_group_has_2_to_16_unlimited_members_that_nothing_requires),
-        cmocka_unit_test(the_largest_definition_fits_into_a_log_entry),
-        cmocka_unit_test(decoding_restores_every_key),
-        cmocka_unit_test(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded),
-        cmocka_unit_test(a_damaged_encoding_is_rejected_or_canonical),
-    };
-    return cmocka_run_group_tests(tests, NULL, end);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/hunt/test_definition_share.c -- Ranges that use one pool hold one copy of each
  * hunt, and behave like ranges that share nothing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +10,7 @@
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/version_record.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 
 #define EPOCH_MS    10000
 #define FIRST_EPOCH UINT64_C(179000000)
@@ -140,9 +135,10 @@ static int pool_is_empty(void **state)
     return pool.count == 0 && pool.bytes == 0 ? 0 : -1;
 }
 
-static void a_second_range_adds_nothing_whether_from_the_log_or_a_snapshot(void **state)
+TEST_FIXTURE(NULL, pool_is_empty);
+
+TEST(a_second_range_adds_nothing_whether_from_the_log_or_a_snapshot)
 {
-    (void)state;
     struct definition *hunt = hunt_new(TREASURES_MAX);
     struct range_state *first = range_new(&pool), *second = range_new(&pool);
     publish(first, 1, hunt, FIRST_EPOCH + 1);
@@ -159,9 +155,8 @@ static void a_second_range_adds_nothing_whether_from_the_log_or_a_snapshot(void 
     definition_free(hunt);
 }
 
-static void a_version_that_a_pause_shifts_is_shared_unless_its_start_differs(void **state)
+TEST(a_version_that_a_pause_shifts_is_shared_unless_its_start_differs)
 {
-    (void)state;
     struct definition *hunt = hunt_new(3);
     hunt->has_closes_at = true;
     hunt->closes_at_ms = START_MS + 99999;
@@ -200,9 +195,8 @@ static bool amend(struct range_state *range, uint32_t version, uint64_t epoch, u
 }
 
 /* The hunt alternates between two definitions, and then never repeats one. */
-static void amended_versions_are_shared_and_a_range_that_stays_behind_retains_none(void **state)
+TEST(amended_versions_are_shared_and_a_range_that_stays_behind_retains_none)
 {
-    (void)state;
     struct definition *hunt = hunt_new(100);
     struct range_state *ranges[3] = {range_new(&pool), range_new(&pool), range_new(&pool)};
     for (uint32_t i = 0; i < 3; i++)
@@ -225,9 +219,8 @@ static void amended_versions_are_shared_and_a_range_that_stays_behind_retains_no
     definition_free(hunt);
 }
 
-static void scheduled_versions_are_limited_and_survive_a_snapshot(void **state)
+TEST(scheduled_versions_are_limited_and_survive_a_snapshot)
 {
-    (void)state;
     struct definition *hunt = hunt_new(3);
     struct range_state *range = range_new(&pool);
     publish(range, 1, hunt, FIRST_EPOCH + 1);
@@ -249,9 +242,8 @@ static void scheduled_versions_are_limited_and_survive_a_snapshot(void **state)
     definition_free(hunt);
 }
 
-static void a_range_that_moves_on_changes_neither_another_range_nor_its_own_names(void **state)
+TEST(a_range_that_moves_on_changes_neither_another_range_nor_its_own_names)
 {
-    (void)state;
     struct definition *hunt = hunt_new(2), *larger = hunt_new(500);
     larger->treasures[1].supply = 9;
     struct range_state *ahead = range_new(&pool), *behind = range_new(&pool);
@@ -278,9 +270,8 @@ static void a_range_that_moves_on_changes_neither_another_range_nor_its_own_name
     definition_free(larger);
 }
 
-static void an_index_is_shared_only_if_positions_radii_codes_and_plane_are_equal(void **state)
+TEST(an_index_is_shared_only_if_positions_radii_codes_and_plane_are_equal)
 {
-    (void)state;
     for (uint32_t change = 0; change <= 5; change++) {
         struct definition *hunt = hunt_new(2);
         const struct places *before = places_share(&pool, hunt);
@@ -299,9 +290,8 @@ static void an_index_is_shared_only_if_positions_radii_codes_and_plane_are_equal
     }
 }
 
-static void an_invalid_definition_is_ignored_by_every_range(void **state)
+TEST(an_invalid_definition_is_ignored_by_every_range)
 {
-    (void)state;
     struct definition *hunt = hunt_new(2);
     hunt->treasures[1].radius = 0;
     struct range_state *first = range_new(&pool), *second = range_new(&pool);
@@ -313,9 +303,8 @@ static void an_invalid_definition_is_ignored_by_every_range(void **state)
     definition_free(hunt);
 }
 
-static void a_pool_holds_more_copies_than_it_has_buckets(void **state)
+TEST(a_pool_holds_more_copies_than_it_has_buckets)
 {
-    (void)state;
     enum { COPIES = 4 * INTERN_BUCKETS };
     static const uint32_t *copies[COPIES];
     for (uint32_t i = 0; i < COPIES; i++)
@@ -329,21 +318,4 @@ static void a_pool_holds_more_copies_than_it_has_buckets(void **state)
         assert_int_equal(i, *copies[i]);
         intern_release(copies[i]);
     }
-}
-
-#define POOL_TEST(name) cmocka_unit_test_teardown(name, pool_is_empty)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        POOL_TEST(a_second_range_adds_nothing_whether_from_the_log_or_a_snapshot),
-        POOL_TEST(a_version_that_a_pause_shifts_is_shared_unless_its_start_differs),
-        POOL_TEST(a_range_that_moves_on_changes_neither_another_range_nor_its_own_names),
-        POOL_TEST(amended_versions_are_shared_and_a_range_that_stays_behind_retains_none),
-        POOL_TEST(scheduled_versions_are_limited_and_survive_a_snapshot),
-        POOL_TEST(an_index_is_shared_only_if_positions_radii_codes_and_plane_are_equal),
-        POOL_TEST(an_invalid_definition_is_ignored_by_every_range),
-        POOL_TEST(a_pool_holds_more_copies_than_it_has_buckets),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

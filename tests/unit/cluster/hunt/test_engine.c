@@ -1,15 +1,10 @@
 /* tests/unit/cluster/hunt/test_engine.c -- Rule 1 of docs/hunts.md#how-an-action-is-judged (window,
  * retries, conflicts), the state that judging records, and full capacities. The other rules are in
  * test_rules.c. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/rng.h"
 #include "cluster/hunt/window.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define NOWHERE (-5000)
@@ -59,9 +54,8 @@ static void assert_same_result(const struct result *a, const struct result *b)
     assert_ptr_equal(a->treasure_id, b->treasure_id);
 }
 
-static void a_find_is_answered_in_full(void **state)
+TEST(a_find_is_answered_in_full)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 3);
     stage_activate(&stage);
@@ -87,9 +81,8 @@ static void a_find_is_answered_in_full(void **state)
     stage_fini(&stage);
 }
 
-static void a_miss_is_answered_in_full(void **state)
+TEST(a_miss_is_answered_in_full)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     stage_activate(&stage);
@@ -112,9 +105,8 @@ static void a_miss_is_answered_in_full(void **state)
     stage_fini(&stage);
 }
 
-static void finding_twice_scores_once(void **state)
+TEST(finding_twice_scores_once)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage_activate(&stage);
@@ -129,9 +121,8 @@ static void finding_twice_scores_once(void **state)
     stage_fini(&stage);
 }
 
-static void a_retry_gets_the_receipt_with_the_present_score(void **state)
+TEST(a_retry_gets_the_receipt_with_the_present_score)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage_activate(&stage);
@@ -150,9 +141,8 @@ static void a_retry_gets_the_receipt_with_the_present_score(void **state)
     stage_fini(&stage);
 }
 
-static void a_retry_of_a_miss_has_no_log_index(void **state)
+TEST(a_retry_of_a_miss_has_no_log_index)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     stage_activate(&stage);
@@ -171,9 +161,8 @@ static void a_retry_of_a_miss_has_no_log_index(void **state)
     stage_fini(&stage);
 }
 
-static void other_content_under_a_used_seq_is_a_conflict(void **state)
+TEST(other_content_under_a_used_seq_is_a_conflict)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage_activate(&stage);
@@ -198,9 +187,8 @@ static void other_content_under_a_used_seq_is_a_conflict(void **state)
     stage_fini(&stage);
 }
 
-static void a_conflict_returns_the_stored_result(void **state)
+TEST(a_conflict_returns_the_stored_result)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage.treasures[1].supply = 3;
@@ -245,9 +233,8 @@ static bool guarded(const struct stage *stage, uint8_t player, uint32_t seq,
     return engine_guards_seq(stage->engine, &action, &moment, ret_result);
 }
 
-static void the_highest_seqs_are_for_those_who_come_near_them(void **state)
+TEST(the_highest_seqs_are_for_those_who_come_near_them)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage_activate(&stage);
@@ -298,9 +285,8 @@ static void use_the_last_seqs(struct stage *stage)
         assert_int_equal(stage_click(stage, 1, SEQ_MAX - i, NOWHERE).outcome, OUTCOME_NOTHING);
 }
 
-static void with_the_first_rules_no_seq_is_left_behind_the_last_one(void **state)
+TEST(with_the_first_rules_no_seq_is_left_behind_the_last_one)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 5);
     stage_activate(&stage);
@@ -312,9 +298,8 @@ static void with_the_first_rules_no_seq_is_left_behind_the_last_one(void **state
     stage_fini(&stage);
 }
 
-static void from_level_2_an_exhausted_window_wraps(void **state)
+TEST(from_level_2_an_exhausted_window_wraps)
 {
-    (void)state;
     struct stage stage;
     struct result result;
     stage_init(&stage, 5);
@@ -339,9 +324,8 @@ static void from_level_2_an_exhausted_window_wraps(void **state)
     stage_fini(&stage);
 }
 
-static void what_was_judged_before_seqs_began_again_is_not_judged_a_second_time(void **state)
+TEST(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time)
 {
-    (void)state;
     struct stage stage;
     struct result result;
     stage_init(&stage, 5);
@@ -369,9 +353,8 @@ static void what_was_judged_before_seqs_began_again_is_not_judged_a_second_time(
 }
 
 /* The player climbed in steps before the wrap, so old receipts occupy some of the new seqs. */
-static void receipts_from_before_do_not_stop_a_player(void **state)
+TEST(receipts_from_before_do_not_stop_a_player)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 20);
     stage_activate(&stage);
@@ -390,9 +373,8 @@ static void receipts_from_before_do_not_stop_a_player(void **state)
     stage_fini(&stage);
 }
 
-static void gaps_and_disorder_are_judged_as_they_come(void **state)
+TEST(gaps_and_disorder_are_judged_as_they_come)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 5);
     stage_activate(&stage);
@@ -418,9 +400,8 @@ static void fill_window(struct stage *stage)
         stage_click(stage, 1, 10 * i, i % 4 == 1 ? (int32_t)(1000 * (i / 4)) : NOWHERE);
 }
 
-static void a_full_window_still_holds_its_sixteen_seqs(void **state)
+TEST(a_full_window_still_holds_its_sixteen_seqs)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 8);
     stage_activate(&stage);
@@ -436,9 +417,8 @@ static void a_full_window_still_holds_its_sixteen_seqs(void **state)
     stage_fini(&stage);
 }
 
-static void the_seventeenth_seq_pushes_the_lowest_out(void **state)
+TEST(the_seventeenth_seq_pushes_the_lowest_out)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 8);
     stage_activate(&stage);
@@ -470,9 +450,8 @@ static void the_seventeenth_seq_pushes_the_lowest_out(void **state)
     stage_fini(&stage);
 }
 
-static void a_gap_inside_a_full_window_is_new(void **state)
+TEST(a_gap_inside_a_full_window_is_new)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 8);
     stage_activate(&stage);
@@ -489,9 +468,8 @@ static void a_gap_inside_a_full_window_is_new(void **state)
     stage_fini(&stage);
 }
 
-static void what_was_stale_or_a_conflict_takes_no_place(void **state)
+TEST(what_was_stale_or_a_conflict_takes_no_place)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 8);
     stage_activate(&stage);
@@ -505,9 +483,8 @@ static void what_was_stale_or_a_conflict_takes_no_place(void **state)
 }
 
 /* Compares the window and the receipts with a complete history, using random seqs. */
-static void any_order_of_seqs_gives_what_a_complete_list_gives(void **state)
+TEST(any_order_of_seqs_gives_what_a_complete_list_gives)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 5);
     for (uint32_t round = 0; round < 300; round++) {
@@ -536,9 +513,8 @@ static void any_order_of_seqs_gives_what_a_complete_list_gives(void **state)
     }
 }
 
-static void without_a_version_nothing_is_open_and_nothing_is_kept(void **state)
+TEST(without_a_version_nothing_is_open_and_nothing_is_kept)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     for (uint32_t learned = 0; learned < 2; learned++) {
@@ -557,9 +533,8 @@ static void without_a_version_nothing_is_open_and_nothing_is_kept(void **state)
     stage_fini(&stage);
 }
 
-static void before_its_opening_a_hunt_keeps_what_it_answered(void **state)
+TEST(before_its_opening_a_hunt_keeps_what_it_answered)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     stage.definition.has_opens_at = true;
@@ -576,9 +551,8 @@ static void before_its_opening_a_hunt_keeps_what_it_answered(void **state)
     stage_fini(&stage);
 }
 
-static void hunts_and_players_do_not_mix(void **state)
+TEST(hunts_and_players_do_not_mix)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     stage_activate(&stage);
@@ -600,9 +574,8 @@ static void hunts_and_players_do_not_mix(void **state)
     stage_fini(&stage);
 }
 
-static void numbers_that_cannot_be_are_refused(void **state)
+TEST(numbers_that_cannot_be_are_refused)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     struct engine *engine = stage.engine;
@@ -635,9 +608,8 @@ static void numbers_that_cannot_be_are_refused(void **state)
     stage_fini(&stage);
 }
 
-static void a_new_version_leaves_scores_and_names_as_they_are(void **state)
+TEST(a_new_version_leaves_scores_and_names_as_they_are)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 3);
     stage_activate(&stage);
@@ -664,9 +636,8 @@ static void a_new_version_leaves_scores_and_names_as_they_are(void **state)
     stage_fini(&stage);
 }
 
-static void the_last_player_gets_in_and_the_next_is_refused(void **state)
+TEST(the_last_player_gets_in_and_the_next_is_refused)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage_activate(&stage);
@@ -695,9 +666,8 @@ static void the_last_player_gets_in_and_the_next_is_refused(void **state)
     stage_fini(&stage);
 }
 
-static void with_full_receipts_only_finds_are_rejected(void **state)
+TEST(with_full_receipts_only_finds_are_rejected)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 4);
     engine_free(stage.engine);
@@ -724,9 +694,8 @@ static void with_full_receipts_only_finds_are_rejected(void **state)
     stage_fini(&stage);
 }
 
-static void click_patterns_are_kept_and_forgotten(void **state)
+TEST(click_patterns_are_kept_and_forgotten)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 6);
     for (uint32_t i = 0; i < 6; i++) {
@@ -760,9 +729,8 @@ static void click_patterns_are_kept_and_forgotten(void **state)
 }
 
 /* Four unfinished patterns fit; a finished one does not count. */
-static void a_finished_click_pattern_gives_its_place_back(void **state)
+TEST(a_finished_click_pattern_gives_its_place_back)
 {
-    (void)state;
     struct stage stage;
     uint32_t seq = 0;
     stage_init(&stage, 5);
@@ -783,9 +751,8 @@ static void a_finished_click_pattern_gives_its_place_back(void **state)
     stage_fini(&stage);
 }
 
-static void limited_treasures_wait_for_their_epoch(void **state)
+TEST(limited_treasures_wait_for_their_epoch)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 66);
     stage.treasures[0].supply = 1;
@@ -813,9 +780,8 @@ static void limited_treasures_wait_for_their_epoch(void **state)
     stage_fini(&stage);
 }
 
-static void reactions_are_taken_and_wait_too(void **state)
+TEST(reactions_are_taken_and_wait_too)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     stage.definition.emoji_count = 1;
@@ -838,9 +804,8 @@ static void reactions_are_taken_and_wait_too(void **state)
     stage_fini(&stage);
 }
 
-static void the_place_of_a_find_bounds_the_way_to_the_next(void **state)
+TEST(the_place_of_a_find_bounds_the_way_to_the_next)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 3);
     stage.definition.max_speed = 100;
@@ -856,9 +821,8 @@ static void the_place_of_a_find_bounds_the_way_to_the_next(void **state)
     stage_fini(&stage);
 }
 
-static void the_board_follows_the_scores(void **state)
+TEST(the_board_follows_the_scores)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 3);
     stage.treasures[2].points = 0;
@@ -885,9 +849,8 @@ static void the_board_follows_the_scores(void **state)
     stage_fini(&stage);
 }
 
-static void a_page_lists_held_and_open_treasures(void **state)
+TEST(a_page_lists_held_and_open_treasures)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 7);
     stage.treasures[1].requires_count = 1; /* of treasure 0 */
@@ -927,9 +890,8 @@ static void a_page_lists_held_and_open_treasures(void **state)
 }
 
 /* One player finds more treasures than the record has bits for. */
-static void a_player_may_find_more_treasures_than_the_record_has_bits(void **state)
+TEST(a_player_may_find_more_treasures_than_the_record_has_bits)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, STAGE_TREASURES);
     stage_activate(&stage);
@@ -966,9 +928,8 @@ static void play(struct stage *stage, bool backwards)
     }
 }
 
-static void a_digest_does_not_depend_on_the_tables_order(void **state)
+TEST(a_digest_does_not_depend_on_the_tables_order)
 {
-    (void)state;
     struct stage forwards, backwards;
     play(&forwards, false);
     play(&backwards, true);
@@ -979,9 +940,8 @@ static void a_digest_does_not_depend_on_the_tables_order(void **state)
     stage_fini(&backwards);
 }
 
-static void a_digest_sees_every_change(void **state)
+TEST(a_digest_sees_every_change)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 3);
     stage.treasures[2].taps_count = 2;
@@ -1006,9 +966,8 @@ static void a_digest_sees_every_change(void **state)
 
 /* New players occur twice in the entry, and the counts end inside, at and beyond the engine's
  * prefetch blocks. */
-static void actions_of_one_entry_are_judged_as_one_by_one(void **state)
+TEST(actions_of_one_entry_are_judged_as_one_by_one)
 {
-    (void)state;
     static const uint32_t counts[] = {1, 2, 7, 8, 9, 15, 16, 17, 23, 24, 25, 31, 32, 33, 200};
     struct stage stages[2];
     for (uint32_t i = 0; i < 2; i++) {
@@ -1045,9 +1004,8 @@ static void actions_of_one_entry_are_judged_as_one_by_one(void **state)
         stage_fini(&stages[i]);
 }
 
-static void reading_changes_nothing(void **state)
+TEST(reading_changes_nothing)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 2);
     stage_activate(&stage);
@@ -1062,9 +1020,8 @@ static void reading_changes_nothing(void **state)
     stage_fini(&stage);
 }
 
-static void a_player_and_a_receipt_cost_what_the_budget_says(void **state)
+TEST(a_player_and_a_receipt_cost_what_the_budget_says)
 {
-    (void)state;
     struct stage stage;
     stage_init_for(&stage, 1, 20000);
     stage_activate(&stage);
@@ -1079,9 +1036,8 @@ static void a_player_and_a_receipt_cost_what_the_budget_says(void **state)
     assert_true(engine_bytes_per_receipt() <= 48);
 }
 
-static void moments_at_the_end_of_time_are_judged(void **state)
+TEST(moments_at_the_end_of_time_are_judged)
 {
-    (void)state;
     struct stage stage;
     stage_init(&stage, 1);
     stage.definition.max_speed = SPEED_MAX;
@@ -1112,50 +1068,4 @@ static void moments_at_the_end_of_time_are_judged(void **state)
         }
     }
     stage_fini(&stage);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_find_is_answered_in_full),
-        cmocka_unit_test(a_miss_is_answered_in_full),
-        cmocka_unit_test(finding_twice_scores_once),
-        cmocka_unit_test(a_retry_gets_the_receipt_with_the_present_score),
-        cmocka_unit_test(a_retry_of_a_miss_has_no_log_index),
-        cmocka_unit_test(other_content_under_a_used_seq_is_a_conflict),
-        cmocka_unit_test(a_conflict_returns_the_stored_result),
-        cmocka_unit_test(the_highest_seqs_are_for_those_who_come_near_them),
-        cmocka_unit_test(with_the_first_rules_no_seq_is_left_behind_the_last_one),
-        cmocka_unit_test(from_level_2_an_exhausted_window_wraps),
-        cmocka_unit_test(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time),
-        cmocka_unit_test(receipts_from_before_do_not_stop_a_player),
-        cmocka_unit_test(gaps_and_disorder_are_judged_as_they_come),
-        cmocka_unit_test(a_full_window_still_holds_its_sixteen_seqs),
-        cmocka_unit_test(the_seventeenth_seq_pushes_the_lowest_out),
-        cmocka_unit_test(a_gap_inside_a_full_window_is_new),
-        cmocka_unit_test(what_was_stale_or_a_conflict_takes_no_place),
-        cmocka_unit_test(any_order_of_seqs_gives_what_a_complete_list_gives),
-        cmocka_unit_test(without_a_version_nothing_is_open_and_nothing_is_kept),
-        cmocka_unit_test(before_its_opening_a_hunt_keeps_what_it_answered),
-        cmocka_unit_test(hunts_and_players_do_not_mix),
-        cmocka_unit_test(numbers_that_cannot_be_are_refused),
-        cmocka_unit_test(a_new_version_leaves_scores_and_names_as_they_are),
-        cmocka_unit_test(the_last_player_gets_in_and_the_next_is_refused),
-        cmocka_unit_test(with_full_receipts_only_finds_are_rejected),
-        cmocka_unit_test(click_patterns_are_kept_and_forgotten),
-        cmocka_unit_test(a_finished_click_pattern_gives_its_place_back),
-        cmocka_unit_test(limited_treasures_wait_for_their_epoch),
-        cmocka_unit_test(reactions_are_taken_and_wait_too),
-        cmocka_unit_test(the_place_of_a_find_bounds_the_way_to_the_next),
-        cmocka_unit_test(the_board_follows_the_scores),
-        cmocka_unit_test(a_page_lists_held_and_open_treasures),
-        cmocka_unit_test(a_player_may_find_more_treasures_than_the_record_has_bits),
-        cmocka_unit_test(a_digest_does_not_depend_on_the_tables_order),
-        cmocka_unit_test(a_digest_sees_every_change),
-        cmocka_unit_test(actions_of_one_entry_are_judged_as_one_by_one),
-        cmocka_unit_test(reading_changes_nothing),
-        cmocka_unit_test(a_player_and_a_receipt_cost_what_the_budget_says),
-        cmocka_unit_test(moments_at_the_end_of_time_are_judged),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

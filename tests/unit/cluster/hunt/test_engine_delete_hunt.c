@@ -1,15 +1,10 @@
 /* tests/unit/cluster/hunt/test_engine_delete_hunt.c -- After a hunt is deleted, the engine equals
  * one that never had it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/engine_internal.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define GONE    (STAGE_HUNT + 2)
@@ -112,9 +107,8 @@ static void settle(struct stage *stage)
     stage->us += INT64_C(1000) * STAGE_EPOCH_MS;
 }
 
-static void what_is_left_is_as_if_it_had_never_been_there(void **state)
+TEST(what_is_left_is_as_if_it_had_never_been_there)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct stage with, never;
         open_hunts(&with, true);
@@ -144,9 +138,8 @@ static void what_is_left_is_as_if_it_had_never_been_there(void **state)
 }
 
 /* This turn's results and pages still point to its treasure names; the rest can be freed. */
-static void what_a_stripped_engine_named_can_still_be_read(void **state)
+TEST(what_a_stripped_engine_named_can_still_be_read)
 {
-    (void)state;
     struct stage stage;
     open_hunts(&stage, true);
     play_on(&stage, 1, true);
@@ -164,13 +157,4 @@ static void what_a_stripped_engine_named_can_still_be_read(void **state)
     /* Stripping is idempotent: a snapshot may have delayed it. */
     engine_strip(stage.engine);
     stage_fini(&stage);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_is_left_is_as_if_it_had_never_been_there),
-        cmocka_unit_test(what_a_stripped_engine_named_can_still_be_read),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

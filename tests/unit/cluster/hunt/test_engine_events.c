@@ -1,12 +1,7 @@
 /* tests/unit/cluster/hunt/test_engine_events.c -- Events are returned in log order, and never
  * change afterwards. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/engine_events.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define CAPACITY 64
@@ -127,9 +122,8 @@ static void play(struct stage *stage)
     "pending 1 +0, pending 2 +0, found 2 +101, won 1 +100, lost 2 +0, voided 2 -101, "             \
     "adjusted 1 +20, adjusted 1 -20, banned 2 +0, unbanned 2 +0"
 
-static void events_are_returned_as_they_happened(void **state)
+TEST(events_are_returned_as_they_happened)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
@@ -150,9 +144,8 @@ static void events_are_returned_as_they_happened(void **state)
     stage_fini(&stage);
 }
 
-static void pages_of_any_size_cover_all_events(void **state)
+TEST(pages_of_any_size_cover_all_events)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
@@ -177,9 +170,8 @@ static void pages_of_any_size_cover_all_events(void **state)
     stage_fini(&stage);
 }
 
-static void filters_select_the_events(void **state)
+TEST(filters_select_the_events)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
@@ -196,9 +188,8 @@ static void filters_select_the_events(void **state)
     stage_fini(&stage);
 }
 
-static void the_last_ones_come_in_the_same_order(void **state)
+TEST(the_last_ones_come_in_the_same_order)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
@@ -214,9 +205,8 @@ static void the_last_ones_come_in_the_same_order(void **state)
 }
 
 /* An award settled before LEVEL_DECISIONS has a later stamp, but keeps its original epoch. */
-static void old_wins_keep_the_epoch_that_counted_them(void **state)
+TEST(old_wins_keep_the_epoch_that_counted_them)
 {
-    (void)state;
     struct stage stage;
     begin(&stage, 1);
     stage_click(&stage, 1, 1, 0);
@@ -233,9 +223,8 @@ static void old_wins_keep_the_epoch_that_counted_them(void **state)
 }
 
 /* Skipping a block without receipts of the hunt costs one visit. */
-static void another_hunts_claims_cost_little(void **state)
+TEST(another_hunts_claims_cost_little)
 {
-    (void)state;
     struct stage stage;
     stage_init_for(&stage, 3, 3000);
     stage.rules = 3;
@@ -254,17 +243,4 @@ static void another_hunts_claims_cost_little(void **state)
     assert_string_equal(first_events(&stage, &events), "found 1 +101");
     assert_in_range(events.looks, 1000 - 2000 % 512 - 10, 1000);
     stage_fini(&stage);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(events_are_returned_as_they_happened),
-        cmocka_unit_test(pages_of_any_size_cover_all_events),
-        cmocka_unit_test(filters_select_the_events),
-        cmocka_unit_test(the_last_ones_come_in_the_same_order),
-        cmocka_unit_test(old_wins_keep_the_epoch_that_counted_them),
-        cmocka_unit_test(another_hunts_claims_cost_little),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

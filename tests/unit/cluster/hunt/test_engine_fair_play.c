@@ -1,13 +1,8 @@
 /* tests/unit/cluster/hunt/test_engine_fair_play.c -- Misses, bans by time of joining and recorded
  * erasures, at and beyond their limits. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/values/levels.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define NOWHERE 500
@@ -64,9 +59,8 @@ static enum status erase(uint32_t number, uint32_t replacement)
     return engine_erase_player(stage.engine, STAGE_HUNT, &player, &other, &moment);
 }
 
-static void a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it(void **state)
+TEST(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it)
 {
-    (void)state;
     for (int asked = 0; asked < 2; asked++) {
         begin(20, RULES_NEWEST);
         stage.definition.max_speed = 3;
@@ -81,9 +75,8 @@ static void a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it(void **s
     }
 }
 
-static void the_scan_keeps_the_players_with_the_most_misses(void **state)
+TEST(the_scan_keeps_the_players_with_the_most_misses)
 {
-    (void)state;
     static struct engine_holder holder;
     begin(200, RULES_NEWEST);
     for (uint32_t player = 0; player < 150; player++) {
@@ -121,9 +114,8 @@ static uint32_t ban_all(struct ban_joined ban, uint32_t *ret_batches)
     return total;
 }
 
-static void a_ban_by_time_of_joining_goes_on_from_batch_to_batch(void **state)
+TEST(a_ban_by_time_of_joining_goes_on_from_batch_to_batch)
 {
-    (void)state;
     enum { PLAYERS = 20000, BANNED = PLAYERS - 2 };
     begin(PLAYERS, RULES_NEWEST);
     const uint64_t first = stage.hlc + 1;
@@ -156,9 +148,8 @@ static uint32_t fill_corrections(uint32_t number)
     return count;
 }
 
-static void a_full_range_takes_only_one_erasure_per_player_below_level_12(void **state)
+TEST(a_full_range_takes_only_one_erasure_per_player_below_level_12)
 {
-    (void)state;
     enum { PLAYERS = 20, CORRECTIONS = 2 * PLAYERS + 1024 };
     begin(PLAYERS, LEVEL_HUNT_SHARES - 1);
     for (uint32_t number = 0; number < PLAYERS; number++)
@@ -176,9 +167,8 @@ static void a_full_range_takes_only_one_erasure_per_player_below_level_12(void *
     stage_fini(&stage);
 }
 
-static void an_erased_id_cannot_join_again_from_level_7(void **state)
+TEST(an_erased_id_cannot_join_again_from_level_7)
 {
-    (void)state;
     for (uint32_t rules = LEVEL_ERASURE_EVENTS - 1; rules <= LEVEL_ERASURE_EVENTS; rules++) {
         begin(20, rules);
         assert_int_equal(enter(1), STATUS_OK);
@@ -189,9 +179,8 @@ static void an_erased_id_cannot_join_again_from_level_7(void **state)
     }
 }
 
-static void deleting_another_hunt_keeps_erasures_and_misses(void **state)
+TEST(deleting_another_hunt_keeps_erasures_and_misses)
 {
-    (void)state;
     static struct engine_holder holder;
     begin(20, RULES_NEWEST);
     assert_int_equal(engine_activate(stage.engine, 0, 1, &stage.definition, 1), STATUS_OK);
@@ -212,17 +201,4 @@ static void deleting_another_hunt_keeps_erasures_and_misses(void **state)
     engine_read_holder(left, 0, UINT64_MAX, &holder);
     assert_int_equal(holder.misses, 1);
     stage_fini(&stage);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it),
-        cmocka_unit_test(the_scan_keeps_the_players_with_the_most_misses),
-        cmocka_unit_test(a_ban_by_time_of_joining_goes_on_from_batch_to_batch),
-        cmocka_unit_test(a_full_range_takes_only_one_erasure_per_player_below_level_12),
-        cmocka_unit_test(an_erased_id_cannot_join_again_from_level_7),
-        cmocka_unit_test(deleting_another_hunt_keeps_erasures_and_misses),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/unit/cluster/hunt/test_engine_game.c -- Judging answers, personal routes, groups and late
  * claims. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/itinerary.h"
 #include "cluster/values/levels.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define CLOSES_MS (STAGE_START_MS + 60000)
@@ -56,6 +51,8 @@ static int end(void **state)
     stage_fini(&stage);
     return 0;
 }
+
+TEST_FIXTURE(NULL, end);
 
 static struct moment next_moment(void)
 {
@@ -112,16 +109,14 @@ static void assert_walk(const uint16_t *order, size_t count)
 
 /* --- Routes ----------------------------------------------------------------------------------- */
 
-static void the_key_function_never_changes(void **state)
+TEST(the_key_function_never_changes)
 {
-    (void)state;
     begin(1);
     assert_true(itinerary_key(&player, "gate") == UINT64_C(0xe3b56925f3d74191));
 }
 
-static void rotate_walks_the_list_from_the_lowest_key(void **state)
+TEST(rotate_walks_the_list_from_the_lowest_key)
 {
-    (void)state;
     begin_park(ROUTE_ORDER_ROTATE, 1);
     assert_string_equal(open_ids(), "pond kiosk ");
     assert_int_equal(page.remaining, 6);
@@ -131,16 +126,14 @@ static void rotate_walks_the_list_from_the_lowest_key(void **state)
     assert_int_equal(page.remaining, 1);
 }
 
-static void shuffle_sorts_the_stations_by_key(void **state)
+TEST(shuffle_sorts_the_stations_by_key)
 {
-    (void)state;
     begin_park(ROUTE_ORDER_SHUFFLE, 1);
     assert_walk((const uint16_t[]){POND, ELM, ZOO, GATE, FINISH}, 5);
 }
 
-static void a_listed_player_starts_at_the_given_station(void **state)
+TEST(a_listed_player_starts_at_the_given_station)
 {
-    (void)state;
     begin_park(ROUTE_ORDER_ROTATE, 1);
     static struct route_start starts[3] = {
         {{{0x01}}, {"gate"}}, {.station = {"zoo"}}, {{{0xff}}, {"trees"}}};
@@ -155,9 +148,8 @@ static void a_listed_player_starts_at_the_given_station(void **state)
     assert_int_equal(claim(GATE), OUTCOME_FOUND);
 }
 
-static void ahead_lets_a_player_skip_a_station(void **state)
+TEST(ahead_lets_a_player_skip_a_station)
 {
-    (void)state;
     begin_park(ROUTE_ORDER_ROTATE, 2);
     assert_string_equal(open_ids(), "pond elm kiosk ");
     assert_walk((const uint16_t[]){ELM, GATE, ZOO}, 3);
@@ -165,9 +157,8 @@ static void ahead_lets_a_player_skip_a_station(void **state)
     assert_walk((const uint16_t[]){POND, FINISH}, 2);
 }
 
-static void a_void_reopens_the_station_and_keeps_later_finds(void **state)
+TEST(a_void_reopens_the_station_and_keeps_later_finds)
 {
-    (void)state;
     begin_park(ROUTE_ORDER_ROTATE, 1);
     assert_int_equal(claim(POND), OUTCOME_FOUND);
     assert_int_equal(claim(ELM), OUTCOME_FOUND);
@@ -181,9 +172,8 @@ static void a_void_reopens_the_station_and_keeps_later_finds(void **state)
     assert_walk((const uint16_t[]){POND, GATE, ZOO, FINISH}, 4);
 }
 
-static void a_group_works_without_a_route_and_counts_once(void **state)
+TEST(a_group_works_without_a_route_and_counts_once)
 {
-    (void)state;
     begin_park(ROUTE_ORDER_NONE, 0);
     assert_string_equal(open_ids(), "gate zoo pond elm finish kiosk ");
     assert_int_equal(claim(OAK), OUTCOME_NOTHING);
@@ -204,9 +194,8 @@ static void a_group_works_without_a_route_and_counts_once(void **state)
 }
 
 /* The stations have numbers on both sides of those that a player's record has bits for. */
-static void every_player_walks_all_64_stations_to_the_last_treasure(void **state)
+TEST(every_player_walks_all_64_stations_to_the_last_treasure)
 {
-    (void)state;
     enum { FIRST = STAGE_TREASURES - STATIONS_MAX };
     begin(STAGE_TREASURES);
     for (uint16_t i = 0; i < STATIONS_MAX; i++)
@@ -231,9 +220,8 @@ static void every_player_walks_all_64_stations_to_the_last_treasure(void **state
     }
 }
 
-static void remaining_omits_pending_prizes_and_ended_windows(void **state)
+TEST(remaining_omits_pending_prizes_and_ended_windows)
 {
-    (void)state;
     begin(4);
     stage.treasures[0].supply = 1;
     stage.treasures[1].has_window = stage.treasures[2].has_window = true;
@@ -257,9 +245,8 @@ static enum outcome claim_with_code(uint16_t place, const struct code *code)
     return stage_judge(&stage, &action).outcome;
 }
 
-static void each_answer_matches_its_treasure_at_its_place(void **state)
+TEST(each_answer_matches_its_treasure_at_its_place)
 {
-    (void)state;
     static struct treasure_answer answers[ANSWERS_MAX];
     begin(3);
     stage.treasures[0].code = (struct code){"CARD"};
@@ -302,9 +289,8 @@ static enum outcome claim_made_at(uint16_t place, int64_t time_ms)
     return stage_judge(&stage, &action).outcome;
 }
 
-static void a_claim_made_in_time_counts_until_late_ms_has_passed(void **state)
+TEST(a_claim_made_in_time_counts_until_late_ms_has_passed)
 {
-    (void)state;
     begin_closing(LATE_MS);
     assert_string_equal(open_ids(), "");
     assert_int_equal(claim_made_at(0, CLOSES_MS), OUTCOME_ENDED);
@@ -315,16 +301,14 @@ static void a_claim_made_in_time_counts_until_late_ms_has_passed(void **state)
     assert_int_equal(claim_made_at(2, CLOSES_MS - 1), OUTCOME_ENDED);
 }
 
-static void without_late_ms_no_claim_counts_after_closing(void **state)
+TEST(without_late_ms_no_claim_counts_after_closing)
 {
-    (void)state;
     begin_closing(0);
     assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_ENDED);
 }
 
-static void prizes_reactions_and_expired_claims_get_no_grace(void **state)
+TEST(prizes_reactions_and_expired_claims_get_no_grace)
 {
-    (void)state;
     begin_closing(LATE_MS);
     assert_int_equal(claim_made_at(3, CLOSES_MS - 1), OUTCOME_CLOSED);
     struct action reaction = claim_of(0);
@@ -344,9 +328,8 @@ static void join(void)
     assert_int_equal(engine_enter_player(stage.engine, STAGE_HUNT, &player, &entry), STATUS_OK);
 }
 
-static void a_player_who_joined_before_closing_makes_late_claims(void **state)
+TEST(a_player_who_joined_before_closing_makes_late_claims)
 {
-    (void)state;
     begin_closing(LATE_MS);
     stage.us--;
     join();
@@ -355,9 +338,8 @@ static void a_player_who_joined_before_closing_makes_late_claims(void **state)
     assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_FOUND);
 }
 
-static void a_player_who_joins_after_closing_makes_no_late_claim_from_level_12(void **state)
+TEST(a_player_who_joins_after_closing_makes_no_late_claim_from_level_12)
 {
-    (void)state;
     begin_closing(LATE_MS);
     join();
     assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_ENDED);
@@ -381,9 +363,8 @@ static unsigned backdated_claims_judged(void)
     return judged;
 }
 
-static void a_players_own_time_starts_when_they_join(void **state)
+TEST(a_players_own_time_starts_when_they_join)
 {
-    (void)state;
     begin(4);
     stage_activate(&stage);
     stage.us = 20000000;
@@ -392,36 +373,9 @@ static void a_players_own_time_starts_when_they_join(void **state)
     assert_int_equal(backdated_claims_judged(), 4);
 }
 
-static void the_time_of_a_back_ends_player_may_start_before_their_first_claim(void **state)
+TEST(the_time_of_a_back_ends_player_may_start_before_their_first_claim)
 {
-    (void)state;
     begin(4);
     stage.us = 20000000;
     assert_int_equal(backdated_claims_judged(), 10);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(the_key_function_never_changes, end),
-        cmocka_unit_test_teardown(rotate_walks_the_list_from_the_lowest_key, end),
-        cmocka_unit_test_teardown(shuffle_sorts_the_stations_by_key, end),
-        cmocka_unit_test_teardown(a_listed_player_starts_at_the_given_station, end),
-        cmocka_unit_test_teardown(ahead_lets_a_player_skip_a_station, end),
-        cmocka_unit_test_teardown(a_void_reopens_the_station_and_keeps_later_finds, end),
-        cmocka_unit_test_teardown(a_group_works_without_a_route_and_counts_once, end),
-        cmocka_unit_test_teardown(every_player_walks_all_64_stations_to_the_last_treasure, end),
-        cmocka_unit_test_teardown(remaining_omits_pending_prizes_and_ended_windows, end),
-        cmocka_unit_test_teardown(each_answer_matches_its_treasure_at_its_place, end),
-        cmocka_unit_test_teardown(a_claim_made_in_time_counts_until_late_ms_has_passed, end),
-        cmocka_unit_test_teardown(without_late_ms_no_claim_counts_after_closing, end),
-        cmocka_unit_test_teardown(prizes_reactions_and_expired_claims_get_no_grace, end),
-        cmocka_unit_test_teardown(a_player_who_joined_before_closing_makes_late_claims, end),
-        cmocka_unit_test_teardown(
-            a_player_who_joins_after_closing_makes_no_late_claim_from_level_12, end),
-        cmocka_unit_test_teardown(a_players_own_time_starts_when_they_join, end),
-        cmocka_unit_test_teardown(the_time_of_a_back_ends_player_may_start_before_their_first_claim,
-                                  end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

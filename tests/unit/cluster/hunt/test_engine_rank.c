@@ -1,15 +1,10 @@
 /* tests/unit/cluster/hunt/test_engine_rank.c -- Neighbour queries equal a full scan, while
  * thousands of players play two hunts. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/engine_rank.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define PLAYERS   4000
@@ -102,9 +97,8 @@ static void query_neighbours(void)
                 count - after < LIMIT ? count - after : LIMIT);
 }
 
-static void neighbours_are_right_while_players_come_and_score(void **state)
+TEST(neighbours_are_right_while_players_come_and_score)
 {
-    (void)state;
     begin(1);
     for (uint32_t players = 10; players <= PLAYERS; players *= 2) {
         for (uint32_t round = 0; round < ROUNDS; round++) {
@@ -118,9 +112,8 @@ static void neighbours_are_right_while_players_come_and_score(void **state)
 }
 
 /* Between the queries most players move, so the index is full of outdated keys. */
-static void neighbours_are_right_after_a_long_silence(void **state)
+TEST(neighbours_are_right_after_a_long_silence)
 {
-    (void)state;
     begin(5);
     for (uint32_t i = 0; i < 20000; i++)
         click(PLAYERS);
@@ -133,13 +126,4 @@ static void neighbours_are_right_after_a_long_silence(void **state)
     for (uint32_t i = 0; i < 10; i++)
         query_neighbours();
     stage_fini(&stage);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(neighbours_are_right_while_players_come_and_score),
-        cmocka_unit_test(neighbours_are_right_after_a_long_silence),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/unit/cluster/hunt/test_engine_scan.c -- Scans in log order, in a range where thousands play
  * another hunt. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/engine_scan.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define OTHER_HUNT (STAGE_HUNT + 1)
@@ -54,6 +49,8 @@ static int end(void **state)
     return 0;
 }
 
+TEST_GROUP_FIXTURE(play, end);
+
 typedef void scan_fn(struct engine_scan *scan);
 
 static void scan_players(struct engine_scan *scan)
@@ -69,9 +66,8 @@ static void scan_claims(struct engine_scan *scan)
 static scan_fn *const rolls[] = {scan_players, scan_claims};
 
 /* Even with a small budget, repeated scans finish and list each player once. */
-static void small_scans_together_list_every_player(void **state)
+TEST(small_scans_together_list_every_player)
 {
-    (void)state;
     for (uint32_t kind = 0; kind < 2; kind++) {
         for (uint32_t looks = 1; looks < 200; looks += 66) {
             struct engine_scan_entry entries[2];
@@ -91,9 +87,8 @@ static void small_scans_together_list_every_player(void **state)
 }
 
 /* One visit skips 64 players or 512 claims of the other hunt. */
-static void blocks_of_another_hunt_are_skipped(void **state)
+TEST(blocks_of_another_hunt_are_skipped)
 {
-    (void)state;
     const uint32_t enough[] = {OTHERS / 64 + 2 + OURS * 64, OTHERS / 512 + 2 + OURS * 512};
     for (uint32_t kind = 0; kind < 2; kind++) {
         struct engine_scan_entry entries[OURS + 1];
@@ -109,9 +104,8 @@ static void blocks_of_another_hunt_are_skipped(void **state)
     }
 }
 
-static void a_scan_stops_at_its_bound(void **state)
+TEST(a_scan_stops_at_its_bound)
 {
-    (void)state;
     for (uint32_t kind = 0; kind < 2; kind++) {
         struct engine_scan_entry entries[OURS];
         struct engine_scan scan = {
@@ -123,9 +117,8 @@ static void a_scan_stops_at_its_bound(void **state)
 }
 
 /* As the boards counted the player: later finds are excluded. */
-static void a_player_is_read_as_of_an_epoch(void **state)
+TEST(a_player_is_read_as_of_an_epoch)
 {
-    (void)state;
     static struct engine_holder holder;
     struct engine_scan_entry entry;
     struct engine_scan scan = {
@@ -142,15 +135,4 @@ static void a_player_is_read_as_of_an_epoch(void **state)
     assert_int_equal(holder.treasures[1], 1);
     assert_int_equal(holder.won, 0);
     assert_true(holder.score == 201);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(small_scans_together_list_every_player),
-        cmocka_unit_test(blocks_of_another_hunt_are_skipped),
-        cmocka_unit_test(a_scan_stops_at_its_bound),
-        cmocka_unit_test(a_player_is_read_as_of_an_epoch),
-    };
-    return cmocka_run_group_tests(tests, play, end);
 }

@@ -1,12 +1,6 @@
 /* tests/unit/cluster/hunt/test_geo.c -- Flat distances are exact. On the earth, a radius of up to
  * 10 km must be accurate to 0.5 % everywhere, on both WGS 84 and the mean sphere. Both references
  * are computed here in floating point, with formulas independent of the code's. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <math.h>
 #include <stdio.h>
 
@@ -14,6 +8,7 @@
 #include "cluster/base/wide.h"
 #include "cluster/hunt/geo.h"
 #include "cluster/hunt/places.h"
+#include "tests/lib/test.h"
 
 #define PI          3.14159265358979323846264338327950288L
 #define MEAN_RADIUS 6371008.8L
@@ -109,9 +104,8 @@ static void check_around(struct point centre, uint32_t radius, struct rng *rng)
 static const uint32_t radii[] = {1, 2, 3, 5, 10, 25, 50, 100, 333, 1000, 2500, 5000, 9999, 10000};
 #define RADII (sizeof radii / sizeof radii[0])
 
-static void a_radius_is_right_anywhere_on_earth(void **state)
+TEST(a_radius_is_right_anywhere_on_earth)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 11);
     for (uint32_t i = 0; i < 60000; i++) {
@@ -123,9 +117,8 @@ static void a_radius_is_right_anywhere_on_earth(void **state)
     }
 }
 
-static void a_radius_is_right_at_the_poles_the_date_line_and_the_folds(void **state)
+TEST(a_radius_is_right_at_the_poles_the_date_line_and_the_folds)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 12);
     static const int32_t latitudes[] = {
@@ -141,9 +134,8 @@ static void a_radius_is_right_at_the_poles_the_date_line_and_the_folds(void **st
     }
 }
 
-static void large_radii_are_right_too(void **state)
+TEST(large_radii_are_right_too)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 13);
     for (uint32_t i = 0; i < 20000; i++) {
@@ -159,9 +151,8 @@ static void large_radii_are_right_too(void **state)
     }
 }
 
-static void every_longitude_is_the_same_pole(void **state)
+TEST(every_longitude_is_the_same_pole)
 {
-    (void)state;
     const struct spot pole = geo_spot(PLANE_GEO, 0, LATITUDE_MAX);
     for (int32_t longitude = -LONGITUDE_MAX; longitude < LONGITUDE_MAX; longitude += 77777777) {
         const struct spot same = geo_spot(PLANE_GEO, longitude, LATITUDE_MAX);
@@ -169,17 +160,15 @@ static void every_longitude_is_the_same_pole(void **state)
     }
 }
 
-static void both_sides_of_the_date_line_are_one_place(void **state)
+TEST(both_sides_of_the_date_line_are_one_place)
 {
-    (void)state;
     const struct spot east = geo_spot(PLANE_GEO, LONGITUDE_MAX, 123456789);
     const struct spot west = geo_spot(PLANE_GEO, -LONGITUDE_MAX, 123456789);
     assert_memory_equal(&east, &west, sizeof east);
 }
 
-static void coordinates_off_the_earth_are_still_places(void **state)
+TEST(coordinates_off_the_earth_are_still_places)
 {
-    (void)state;
     const struct spot pole = geo_spot(PLANE_GEO, 5, LATITUDE_MAX);
     const struct spot beyond = geo_spot(PLANE_GEO, 5, COORDINATE_MAX);
     assert_memory_equal(&pole, &beyond, sizeof pole);
@@ -191,9 +180,8 @@ static void coordinates_off_the_earth_are_still_places(void **state)
     assert_memory_equal(&round, &same, sizeof round);
 }
 
-static void flat_distances_are_exact(void **state)
+TEST(flat_distances_are_exact)
 {
-    (void)state;
     const struct spot zero = geo_spot(PLANE_FLAT, 0, 0);
     const struct {
         int32_t x, y;
@@ -226,9 +214,8 @@ static void flat_distances_are_exact(void **state)
     }
 }
 
-static void opposite_corners_of_a_flat_hunt_are_far_apart(void **state)
+TEST(opposite_corners_of_a_flat_hunt_are_far_apart)
 {
-    (void)state;
     const struct spot low = geo_spot(PLANE_FLAT, -COORDINATE_MAX, -COORDINATE_MAX);
     const struct spot high = geo_spot(PLANE_FLAT, COORDINATE_MAX, COORDINATE_MAX);
     uint64_t square = 0;
@@ -242,9 +229,8 @@ static void opposite_corners_of_a_flat_hunt_are_far_apart(void **state)
     assert_false(geo_too_fast(PLANE_FLAT, &low, &low, 1, 0));
 }
 
-static void a_flat_way_may_take_exactly_its_time(void **state)
+TEST(a_flat_way_may_take_exactly_its_time)
 {
-    (void)state;
     const struct spot from = geo_spot(PLANE_FLAT, 100, 200);
     const struct spot to = geo_spot(PLANE_FLAT, 103, 196); /* 5 units */
     assert_false(geo_too_fast(PLANE_FLAT, &from, &to, 5, 1000000));
@@ -253,9 +239,8 @@ static void a_flat_way_may_take_exactly_its_time(void **state)
     assert_true(geo_too_fast(PLANE_FLAT, &to, &from, 1, 4999999));
 }
 
-static void a_way_round_the_earth_takes_its_time(void **state)
+TEST(a_way_round_the_earth_takes_its_time)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 14);
     for (uint32_t i = 0; i < 20000; i++) {
@@ -278,9 +263,8 @@ static void a_way_round_the_earth_takes_its_time(void **state)
     }
 }
 
-static void time_for_half_the_earth_suffices_for_any_distance(void **state)
+TEST(time_for_half_the_earth_suffices_for_any_distance)
 {
-    (void)state;
     const struct spot north = geo_spot(PLANE_GEO, 0, LATITUDE_MAX);
     const struct spot south = geo_spot(PLANE_GEO, 0, -LATITUDE_MAX);
     assert_true(geo_too_fast(PLANE_GEO, &north, &south, 1000, UINT64_C(18000000000)));
@@ -323,9 +307,8 @@ static void check_search(enum plane plane, uint32_t spread, uint32_t seed)
     places_free(places);
 }
 
-static void the_search_finds_every_treasure_around_a_click(void **state)
+TEST(the_search_finds_every_treasure_around_a_click)
 {
-    (void)state;
     for (uint32_t seed = 0; seed < 200; seed++) {
         check_search(PLANE_FLAT, 300, seed);
         check_search(PLANE_FLAT, 20, seed);
@@ -333,9 +316,8 @@ static void the_search_finds_every_treasure_around_a_click(void **state)
     }
 }
 
-static void wide_products_carry(void **state)
+TEST(wide_products_carry)
 {
-    (void)state;
     const struct wide most = wide_multiply(UINT64_MAX, UINT64_MAX);
     assert_true(most.high == UINT64_MAX - 1 && most.low == 1);
     const struct wide cross = wide_multiply(UINT64_C(0xffffffff00000001), UINT64_C(0x1ffffffff));
@@ -345,24 +327,4 @@ static void wide_products_carry(void **state)
     assert_true(wide_above((struct wide){.high = 1}, (struct wide){.low = UINT64_MAX}));
     assert_false(wide_above(sum, sum));
     assert_true(wide_shift((struct wide){.high = 3, .low = UINT64_C(1) << 63}, 60) == 56);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_radius_is_right_anywhere_on_earth),
-        cmocka_unit_test(a_radius_is_right_at_the_poles_the_date_line_and_the_folds),
-        cmocka_unit_test(large_radii_are_right_too),
-        cmocka_unit_test(every_longitude_is_the_same_pole),
-        cmocka_unit_test(both_sides_of_the_date_line_are_one_place),
-        cmocka_unit_test(coordinates_off_the_earth_are_still_places),
-        cmocka_unit_test(flat_distances_are_exact),
-        cmocka_unit_test(opposite_corners_of_a_flat_hunt_are_far_apart),
-        cmocka_unit_test(a_flat_way_may_take_exactly_its_time),
-        cmocka_unit_test(a_way_round_the_earth_takes_its_time),
-        cmocka_unit_test(time_for_half_the_earth_suffices_for_any_distance),
-        cmocka_unit_test(the_search_finds_every_treasure_around_a_click),
-        cmocka_unit_test(wide_products_carry),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

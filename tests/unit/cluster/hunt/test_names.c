@@ -1,15 +1,10 @@
 /* tests/unit/cluster/hunt/test_names.c -- Names are stored intact, and cost memory only for players
  * who have one. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/names.h"
+#include "tests/lib/test.h"
 
 #define PLAYERS 7
 
@@ -27,9 +22,8 @@ static void assert_called(const struct names *names, uint32_t slot, const char *
     assert_string_equal(name.text, expected);
 }
 
-static void names_of_all_lengths_read_back(void **state)
+TEST(names_of_all_lengths_read_back)
 {
-    (void)state;
     struct names names = {0};
     for (uint32_t bytes = 1; bytes <= PLAYER_NAME_BYTES_MAX; bytes++) {
         const struct player_name name = long_name('a', bytes);
@@ -40,9 +34,8 @@ static void names_of_all_lengths_read_back(void **state)
     names_fini(&names);
 }
 
-static void everybody_may_have_the_longest_name_and_change_it_for_ever(void **state)
+TEST(everybody_may_have_the_longest_name_and_change_it_for_ever)
 {
-    (void)state;
     struct names names = {0};
     struct rng rng;
     rng_init(&rng, 5);
@@ -58,9 +51,8 @@ static void everybody_may_have_the_longest_name_and_change_it_for_ever(void **st
     names_fini(&names);
 }
 
-static void a_short_name_takes_one_cell_and_no_name_none(void **state)
+TEST(a_short_name_takes_one_cell_and_no_name_none)
 {
-    (void)state;
     struct names names = {0};
     names_set(&names, 3, &(struct player_name){""});
     assert_int_equal(names.count, 0);
@@ -76,9 +68,8 @@ static void a_short_name_takes_one_cell_and_no_name_none(void **state)
     names_fini(&names);
 }
 
-static void a_cut_outlasts_the_growth_of_the_arrays(void **state)
+TEST(a_cut_outlasts_the_growth_of_the_arrays)
 {
-    (void)state;
     struct names names = {0};
     struct player_name name;
     names_set(&names, 1, &(struct player_name){"Anna"});
@@ -94,9 +85,8 @@ static void a_cut_outlasts_the_growth_of_the_arrays(void **state)
     names_fini(&names);
 }
 
-static void a_cut_has_the_names_of_its_moment(void **state)
+TEST(a_cut_has_the_names_of_its_moment)
 {
-    (void)state;
     struct names names = {0};
     struct player_name name;
     const struct player_name longest = long_name('x', PLAYER_NAME_BYTES_MAX);
@@ -117,16 +107,4 @@ static void a_cut_has_the_names_of_its_moment(void **state)
     assert_called(&names, 0, longest.text);
     assert_called(&names, 1, "");
     names_fini(&names);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(names_of_all_lengths_read_back),
-        cmocka_unit_test(everybody_may_have_the_longest_name_and_change_it_for_ever),
-        cmocka_unit_test(a_short_name_takes_one_cell_and_no_name_none),
-        cmocka_unit_test(a_cut_outlasts_the_growth_of_the_arrays),
-        cmocka_unit_test(a_cut_has_the_names_of_its_moment),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/cluster/hunt/test_nearest.c -- The nearest entries on either side, compared with a
  * full sort. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/nearest.h"
+#include "tests/lib/test.h"
 
 #define PLAYERS_MAX 200
 
@@ -77,9 +72,8 @@ static void check(struct population *population, const struct board_entry *place
     assert_same(below, &population->list[after], nearest.below.count);
 }
 
-static void the_nearest_are_those_of_the_sorted_list(void **state)
+TEST(the_nearest_are_those_of_the_sorted_list)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 7);
     struct population population;
@@ -92,9 +86,8 @@ static void the_nearest_are_those_of_the_sorted_list(void **state)
     }
 }
 
-static void offers_in_order_either_way_bring_the_same(void **state)
+TEST(offers_in_order_either_way_bring_the_same)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 8);
     struct population population;
@@ -108,13 +101,4 @@ static void offers_in_order_either_way_bring_the_same(void **state)
         population.list[PLAYERS_MAX - 1 - i] = moved;
     }
     check(&population, &place, 10);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_nearest_are_those_of_the_sorted_list),
-        cmocka_unit_test(offers_in_order_either_way_bring_the_same),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

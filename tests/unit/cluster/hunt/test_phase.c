@@ -1,16 +1,11 @@
 /* tests/unit/cluster/hunt/test_phase.c -- A hunt's phase, and extending a hunt after a pause in
  * each phase. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "cluster/hunt/phase.h"
 #include "cluster/values/levels.h"
+#include "tests/lib/test.h"
 
 #define NONE  (-1)
 #define TIMES 8 /* enough for every order of the five times, with ties */
@@ -29,9 +24,8 @@ static int64_t cell(const char *text, int64_t absent)
     return text[0] == '-' ? absent : strtoll(text, NULL, 10);
 }
 
-static void phases_are_those_of_the_table(void **state)
+TEST(phases_are_those_of_the_table)
 {
-    (void)state;
     static const int64_t times[] = {9, 10, 19, 20, 24, 25, 99};
     static const char letters[] = {[PHASE_SCHEDULED] = 's',
                                    [PHASE_OPEN] = 'o',
@@ -99,9 +93,8 @@ static void check_phase(const struct definition *hunt, int64_t paused_ms, int64_
     assert_int_equal(running == PHASE_ENDED, now_ms >= hunt_end_ms(hunt));
 }
 
-static void every_order_of_the_times_gives_the_right_phase(void **state)
+TEST(every_order_of_the_times_gives_the_right_phase)
 {
-    (void)state;
     check_all(check_phase);
 }
 
@@ -119,24 +112,21 @@ static void check_extension(const struct definition *hunt, int64_t paused_ms, in
         assert_int_equal(extended.late_ms, hunt->late_ms);
 }
 
-static void an_extended_hunt_continues_where_it_was_paused_and_keeps_a_past_close(void **state)
+TEST(an_extended_hunt_continues_where_it_was_paused_and_keeps_a_past_close)
 {
-    (void)state;
     check_all(check_extension);
 }
 
-static void late_ms_grows_only_to_its_limit(void **state)
+TEST(late_ms_grows_only_to_its_limit)
 {
-    (void)state;
     struct definition hunt = hunt_with(NONE, 20, 5);
     definition_extend(&hunt, 21, UINT64_MAX, LEVEL_EXTEND_PHASE);
     assert_int_equal(hunt.late_ms, LATE_MS_MAX);
     assert_int_equal(hunt.closes_at_ms, 20);
 }
 
-static void earlier_levels_shift_the_times_in_every_phase(void **state)
+TEST(earlier_levels_shift_the_times_in_every_phase)
 {
-    (void)state;
     for (int64_t paused_ms = 0; paused_ms < 30; paused_ms++) {
         struct definition hunt = hunt_with(10, 20, 5);
         definition_extend(&hunt, paused_ms, (uint64_t)paused_ms + 100, LEVEL_EXTEND_PHASE - 1);
@@ -144,16 +134,4 @@ static void earlier_levels_shift_the_times_in_every_phase(void **state)
         assert_int_equal(hunt.closes_at_ms, 120);
         assert_int_equal(hunt.late_ms, 5);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(phases_are_those_of_the_table),
-        cmocka_unit_test(every_order_of_the_times_gives_the_right_phase),
-        cmocka_unit_test(an_extended_hunt_continues_where_it_was_paused_and_keeps_a_past_close),
-        cmocka_unit_test(late_ms_grows_only_to_its_limit),
-        cmocka_unit_test(earlier_levels_shift_the_times_in_every_phase),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

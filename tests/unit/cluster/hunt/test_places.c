@@ -1,15 +1,10 @@
 /* tests/unit/cluster/hunt/test_places.c -- The spatial index finds the same treasures as a full
  * scan, wherever they are. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/places.h"
+#include "tests/lib/test.h"
 
 static void assert_found(const struct places *places, const struct definition *definition,
                          int32_t x, int32_t y)
@@ -62,9 +57,8 @@ static void fill(struct definition *definition, struct rng *rng, int32_t width)
     }
 }
 
-static void scattered_treasures_are_found(void **state)
+TEST(scattered_treasures_are_found)
 {
-    (void)state;
     static const uint16_t counts[] = {1, 2, 3, 64, 130};
     static const int32_t widths[] = {1, 2, 511, 512, 513, 5000, 90000000};
     struct rng rng;
@@ -82,9 +76,8 @@ static void scattered_treasures_are_found(void **state)
 }
 
 /* One bucket holds nearly all of them. */
-static void a_dense_cluster_and_two_outliers_are_found(void **state)
+TEST(a_dense_cluster_and_two_outliers_are_found)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 4);
     struct definition *definition = definition_new(200);
@@ -94,13 +87,4 @@ static void a_dense_cluster_and_two_outliers_are_found(void **state)
     definition->treasures[18].x = -COORDINATE_MAX + 1000;
     assert_all_found(definition, &rng);
     definition_free(definition);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(scattered_treasures_are_found),
-        cmocka_unit_test(a_dense_cluster_and_two_outliers_are_found),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

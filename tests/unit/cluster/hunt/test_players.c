@@ -1,16 +1,11 @@
 /* tests/unit/cluster/hunt/test_players.c -- A range's player records, and the cost of lookups. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdbool.h>
 #include <string.h>
 
 #include "cluster/base/hash.h"
 #include "cluster/base/rng.h"
 #include "cluster/hunt/players.h"
+#include "tests/lib/test.h"
 
 #define HUNT   3
 #define SECRET UINT64_C(0x5eed)
@@ -23,9 +18,8 @@ static struct player_id random_id(struct rng *rng)
     return id;
 }
 
-static void every_player_is_found_while_the_index_grows(void **state)
+TEST(every_player_is_found_while_the_index_grows)
 {
-    (void)state;
     enum { COUNT = 3000 };
     static struct player_id ids[COUNT];
     struct players players;
@@ -72,9 +66,8 @@ static uint32_t longest_run(const struct table *table)
     return longest;
 }
 
-static void ids_that_collide_under_one_secret_are_spread_by_another(void **state)
+TEST(ids_that_collide_under_one_secret_are_spread_by_another)
 {
-    (void)state;
     enum { COUNT = 300 };
     static struct player_id ids[COUNT];
     struct rng rng;
@@ -100,9 +93,8 @@ static void ids_that_collide_under_one_secret_are_spread_by_another(void **state
     assert_true(runs[1] < COUNT / 4);
 }
 
-static void click_patterns_are_taken_when_begun_and_given_back_when_finished(void **state)
+TEST(click_patterns_are_taken_when_begun_and_given_back_when_finished)
 {
-    (void)state;
     struct players players;
     assert_int_equal(players_init(&players, 2, SECRET), STATUS_OK);
     const struct player_id ids[2] = {{.bytes = {1}}, {.bytes = {2}}};
@@ -129,14 +121,4 @@ static void click_patterns_are_taken_when_begun_and_given_back_when_finished(voi
     assert_int_equal(taps_count(players_taps(&players, other), 6, 3000, 10), 1);
     assert_int_equal(taps_count(players_taps(&players, other), 5, 3000, 10), 0);
     players_fini(&players);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_player_is_found_while_the_index_grows),
-        cmocka_unit_test(ids_that_collide_under_one_secret_are_spread_by_another),
-        cmocka_unit_test(click_patterns_are_taken_when_begun_and_given_back_when_finished),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/cluster/hunt/test_rules.c -- Rules 2 to 9 of docs/hunts.md#how-an-action-is-judged:
  * each at, below and above its limit, and their order. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/rules.h"
+#include "tests/lib/test.h"
 
 #define EPOCH_MS 10000
 #define T_MS     INT64_C(1790000000000) /* an epoch's start */
@@ -103,9 +98,8 @@ static int treasure_at(struct scene *scene, int32_t x)
 
 /* Rule 2. */
 
-static void a_hunt_opens_at_its_moment(void **state)
+TEST(a_hunt_opens_at_its_moment)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.has_opens_at = true;
@@ -120,9 +114,8 @@ static void a_hunt_opens_at_its_moment(void **state)
     scene_fini(&scene);
 }
 
-static void a_hunt_ends_at_its_moment(void **state)
+TEST(a_hunt_ends_at_its_moment)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.has_closes_at = true;
@@ -151,9 +144,8 @@ static enum outcome spend_at(struct scene *scene, uint64_t t_us)
     return verdict.outcome;
 }
 
-static void a_full_bucket_has_as_many_tokens_as_claims(void **state)
+TEST(a_full_bucket_has_as_many_tokens_as_claims)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.rate_claims = 3;
@@ -170,9 +162,8 @@ static void a_full_bucket_has_as_many_tokens_as_claims(void **state)
     scene_fini(&scene);
 }
 
-static void a_bucket_holds_no_more_than_it_does_when_full(void **state)
+TEST(a_bucket_holds_no_more_than_it_does_when_full)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.rate_claims = 2;
@@ -185,9 +176,8 @@ static void a_bucket_holds_no_more_than_it_does_when_full(void **state)
     scene_fini(&scene);
 }
 
-static void the_largest_rate_is_counted_exactly(void **state)
+TEST(the_largest_rate_is_counted_exactly)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.rate_claims = RATE_CLAIMS_MAX;
@@ -207,9 +197,8 @@ static void the_largest_rate_is_counted_exactly(void **state)
     scene_fini(&scene);
 }
 
-static void another_rate_goes_on_with_the_units_there_are(void **state)
+TEST(another_rate_goes_on_with_the_units_there_are)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.rate_claims = 10;
@@ -225,9 +214,8 @@ static void another_rate_goes_on_with_the_units_there_are(void **state)
     scene_fini(&scene);
 }
 
-static void reactions_and_refused_clocks_take_tokens_and_early_actions_do_not(void **state)
+TEST(reactions_and_refused_clocks_take_tokens_and_early_actions_do_not)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.rate_claims = 2;
@@ -247,9 +235,8 @@ static void reactions_and_refused_clocks_take_tokens_and_early_actions_do_not(vo
 
 /* Rule 4. */
 
-static void a_client_may_be_ahead_by_the_tolerance(void **state)
+TEST(a_client_may_be_ahead_by_the_tolerance)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.clock_tolerance_ms = 5000;
@@ -262,9 +249,8 @@ static void a_client_may_be_ahead_by_the_tolerance(void **state)
     scene_fini(&scene);
 }
 
-static void a_claim_may_be_as_old_as_it_lives(void **state)
+TEST(a_claim_may_be_as_old_as_it_lives)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.claim_ttl_ms = 10000;
@@ -276,9 +262,8 @@ static void a_claim_may_be_as_old_as_it_lives(void **state)
     scene_fini(&scene);
 }
 
-static void any_client_time_is_compared_without_overflow(void **state)
+TEST(any_client_time_is_compared_without_overflow)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.clock_tolerance_ms = CLOCK_TOLERANCE_MS_MAX;
@@ -298,9 +283,8 @@ static void any_client_time_is_compared_without_overflow(void **state)
     scene_fini(&scene);
 }
 
-static void the_year_2038_is_a_year_like_any_other(void **state)
+TEST(the_year_2038_is_a_year_like_any_other)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.clock_tolerance_ms = 1000;
@@ -313,9 +297,8 @@ static void the_year_2038_is_a_year_like_any_other(void **state)
     scene_fini(&scene);
 }
 
-static void without_limits_any_client_time_will_do(void **state)
+TEST(without_limits_any_client_time_will_do)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     assert_int_equal(outcome_with_time(&scene, INT64_MAX), OUTCOME_FOUND);
@@ -325,9 +308,8 @@ static void without_limits_any_client_time_will_do(void **state)
 
 /* Rule 5. */
 
-static void a_reaction_needs_a_known_emoji_and_another_player(void **state)
+TEST(a_reaction_needs_a_known_emoji_and_another_player)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.emoji_count = 2;
@@ -348,9 +330,8 @@ static void a_reaction_needs_a_known_emoji_and_another_player(void **state)
 
 /* Rule 6. */
 
-static void a_player_may_go_exactly_as_fast_as_allowed(void **state)
+TEST(a_player_may_go_exactly_as_fast_as_allowed)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.max_speed = 10;
@@ -370,9 +351,8 @@ static void a_player_may_go_exactly_as_fast_as_allowed(void **state)
 
 /* An offline phone queues its claims and sends them all at once. With `timing: player`, they are
  * judged by when they were made, within claim_ttl_ms. */
-static void a_queue_that_was_offline_is_judged_by_when_its_claims_were_made(void **state)
+TEST(a_queue_that_was_offline_is_judged_by_when_its_claims_were_made)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.max_speed = 10;
@@ -397,9 +377,8 @@ static void a_queue_that_was_offline_is_judged_by_when_its_claims_were_made(void
     scene_fini(&scene);
 }
 
-static void a_rate_goes_by_when_claims_were_made_and_never_back(void **state)
+TEST(a_rate_goes_by_when_claims_were_made_and_never_back)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.rate_claims = 1;
@@ -422,9 +401,8 @@ static void a_rate_goes_by_when_claims_were_made_and_never_back(void **state)
 
 /* Rule 7. */
 
-static void a_radius_reaches_exactly_so_far(void **state)
+TEST(a_radius_reaches_exactly_so_far)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     assert_int_equal(treasure_at(&scene, -15), 0);
@@ -438,9 +416,8 @@ static void a_radius_reaches_exactly_so_far(void **state)
     scene_fini(&scene);
 }
 
-static void the_nearest_of_a_class_decides_and_then_the_first(void **state)
+TEST(the_nearest_of_a_class_decides_and_then_the_first)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     assert_int_equal(treasure_at(&scene, 9), 0);
@@ -450,9 +427,8 @@ static void the_nearest_of_a_class_decides_and_then_the_first(void **state)
     scene_fini(&scene);
 }
 
-static void classes_come_before_distance(void **state)
+TEST(classes_come_before_distance)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     struct treasure *near = &scene.treasures[0], *far = &scene.treasures[1];
@@ -493,9 +469,8 @@ static void classes_come_before_distance(void **state)
     scene_fini(&scene);
 }
 
-static void a_pending_treasure_gives_already_and_a_lost_one_does_not(void **state)
+TEST(a_pending_treasure_gives_already_and_a_lost_one_does_not)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].supply = 1;
@@ -508,9 +483,8 @@ static void a_pending_treasure_gives_already_and_a_lost_one_does_not(void **stat
     scene_fini(&scene);
 }
 
-static void supply_is_left_until_settled_awards_reach_it(void **state)
+TEST(supply_is_left_until_settled_awards_reach_it)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].supply = 3;
@@ -523,9 +497,8 @@ static void supply_is_left_until_settled_awards_reach_it(void **state)
     scene_fini(&scene);
 }
 
-static void a_window_has_its_first_moment_and_not_its_last(void **state)
+TEST(a_window_has_its_first_moment_and_not_its_last)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].has_window = true;
@@ -538,9 +511,8 @@ static void a_window_has_its_first_moment_and_not_its_last(void **state)
     scene_fini(&scene);
 }
 
-static void a_locked_treasure_answers_like_an_empty_place(void **state)
+TEST(a_locked_treasure_answers_like_an_empty_place)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].requires_count = 2;
@@ -561,9 +533,8 @@ static void a_locked_treasure_answers_like_an_empty_place(void **state)
     scene_fini(&scene);
 }
 
-static void reactions_unlock_when_there_are_enough(void **state)
+TEST(reactions_unlock_when_there_are_enough)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].unlock_reactions = 5;
@@ -576,9 +547,8 @@ static void reactions_unlock_when_there_are_enough(void **state)
     scene_fini(&scene);
 }
 
-static void high_numbers_are_known_from_the_receipts(void **state)
+TEST(high_numbers_are_known_from_the_receipts)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].number = 64;
@@ -606,9 +576,8 @@ static void high_numbers_are_known_from_the_receipts(void **state)
 
 /* Rule 8. */
 
-static void a_pattern_takes_its_clicks_within_its_time(void **state)
+TEST(a_pattern_takes_its_clicks_within_its_time)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].taps_count = 3;
@@ -626,9 +595,8 @@ static void a_pattern_takes_its_clicks_within_its_time(void **state)
     scene_fini(&scene);
 }
 
-static void clicks_count_for_their_treasure_only(void **state)
+TEST(clicks_count_for_their_treasure_only)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].taps_count = 2;
@@ -643,9 +611,8 @@ static void clicks_count_for_their_treasure_only(void **state)
     scene_fini(&scene);
 }
 
-static void the_longest_pattern_takes_sixteen_clicks(void **state)
+TEST(the_longest_pattern_takes_sixteen_clicks)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].taps_count = TAPS_MAX;
@@ -665,9 +632,8 @@ static void the_longest_pattern_takes_sixteen_clicks(void **state)
     scene_fini(&scene);
 }
 
-static void a_fifth_pattern_replaces_the_one_left_alone_longest(void **state)
+TEST(a_fifth_pattern_replaces_the_one_left_alone_longest)
 {
-    (void)state;
     struct tap_set set = {.patterns = {{.clicks = 0}}};
     for (uint16_t treasure = 0; treasure < 4; treasure++)
         taps_click(&set, treasure, T_US + treasure);
@@ -684,9 +650,8 @@ static void a_fifth_pattern_replaces_the_one_left_alone_longest(void **state)
     assert_int_equal(taps_count(&set, 9, T_US + 6, 1000), 1);
 }
 
-static void clicks_long_ago_are_forgotten_exactly_at_the_longest_time(void **state)
+TEST(clicks_long_ago_are_forgotten_exactly_at_the_longest_time)
 {
-    (void)state;
     const uint64_t hour_us = UINT64_C(1000) * TAPS_WITHIN_MS_MAX;
     struct tap_set set = {.patterns = {{.clicks = 0}}};
     taps_click(&set, 5, T_US);
@@ -708,9 +673,8 @@ static uint32_t points_at(struct scene *scene, uint64_t t_us)
     return verdict.points;
 }
 
-static void points_fall_with_each_whole_period_down_to_the_floor(void **state)
+TEST(points_fall_with_each_whole_period_down_to_the_floor)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     struct treasure *treasure = &scene.treasures[0];
@@ -740,9 +704,8 @@ static void points_fall_with_each_whole_period_down_to_the_floor(void **state)
     scene_fini(&scene);
 }
 
-static void decay_starts_with_the_window_else_with_the_hunt(void **state)
+TEST(decay_starts_with_the_window_else_with_the_hunt)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     struct treasure *treasure = &scene.treasures[0];
@@ -762,9 +725,8 @@ static void decay_starts_with_the_window_else_with_the_hunt(void **state)
     scene_fini(&scene);
 }
 
-static void the_first_activation_is_that_of_the_treasure_and_not_of_the_version(void **state)
+TEST(the_first_activation_is_that_of_the_treasure_and_not_of_the_version)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].decay_per_ms = 10000;
@@ -780,9 +742,8 @@ static void the_first_activation_is_that_of_the_treasure_and_not_of_the_version(
     scene_fini(&scene);
 }
 
-static void limited_treasures_stay_pending_with_what_they_would_bring(void **state)
+TEST(limited_treasures_stay_pending_with_what_they_would_bring)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.treasures[0].supply = 1;
@@ -794,9 +755,8 @@ static void limited_treasures_stay_pending_with_what_they_would_bring(void **sta
 }
 
 /* The order of the rules: this claim violates all of them, and is fixed one rule at a time. */
-static void the_first_rule_that_applies_decides(void **state)
+TEST(the_first_rule_that_applies_decides)
 {
-    (void)state;
     struct scene scene;
     scene_init(&scene);
     scene.definition.has_opens_at = true;
@@ -837,46 +797,4 @@ static void the_first_rule_that_applies_decides(void **state)
     scene.treasures[0].taps_count = 0;
     assert_int_equal(outcome(&scene), OUTCOME_FOUND);
     scene_fini(&scene);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_hunt_opens_at_its_moment),
-        cmocka_unit_test(a_hunt_ends_at_its_moment),
-        cmocka_unit_test(a_full_bucket_has_as_many_tokens_as_claims),
-        cmocka_unit_test(a_bucket_holds_no_more_than_it_does_when_full),
-        cmocka_unit_test(the_largest_rate_is_counted_exactly),
-        cmocka_unit_test(another_rate_goes_on_with_the_units_there_are),
-        cmocka_unit_test(reactions_and_refused_clocks_take_tokens_and_early_actions_do_not),
-        cmocka_unit_test(a_client_may_be_ahead_by_the_tolerance),
-        cmocka_unit_test(a_claim_may_be_as_old_as_it_lives),
-        cmocka_unit_test(any_client_time_is_compared_without_overflow),
-        cmocka_unit_test(the_year_2038_is_a_year_like_any_other),
-        cmocka_unit_test(without_limits_any_client_time_will_do),
-        cmocka_unit_test(a_reaction_needs_a_known_emoji_and_another_player),
-        cmocka_unit_test(a_player_may_go_exactly_as_fast_as_allowed),
-        cmocka_unit_test(a_queue_that_was_offline_is_judged_by_when_its_claims_were_made),
-        cmocka_unit_test(a_rate_goes_by_when_claims_were_made_and_never_back),
-        cmocka_unit_test(a_radius_reaches_exactly_so_far),
-        cmocka_unit_test(the_nearest_of_a_class_decides_and_then_the_first),
-        cmocka_unit_test(classes_come_before_distance),
-        cmocka_unit_test(a_pending_treasure_gives_already_and_a_lost_one_does_not),
-        cmocka_unit_test(supply_is_left_until_settled_awards_reach_it),
-        cmocka_unit_test(a_window_has_its_first_moment_and_not_its_last),
-        cmocka_unit_test(a_locked_treasure_answers_like_an_empty_place),
-        cmocka_unit_test(reactions_unlock_when_there_are_enough),
-        cmocka_unit_test(high_numbers_are_known_from_the_receipts),
-        cmocka_unit_test(a_pattern_takes_its_clicks_within_its_time),
-        cmocka_unit_test(clicks_count_for_their_treasure_only),
-        cmocka_unit_test(the_longest_pattern_takes_sixteen_clicks),
-        cmocka_unit_test(a_fifth_pattern_replaces_the_one_left_alone_longest),
-        cmocka_unit_test(clicks_long_ago_are_forgotten_exactly_at_the_longest_time),
-        cmocka_unit_test(points_fall_with_each_whole_period_down_to_the_floor),
-        cmocka_unit_test(decay_starts_with_the_window_else_with_the_hunt),
-        cmocka_unit_test(the_first_activation_is_that_of_the_treasure_and_not_of_the_version),
-        cmocka_unit_test(limited_treasures_stay_pending_with_what_they_would_bring),
-        cmocka_unit_test(the_first_rule_that_applies_decides),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/unit/cluster/hunt/test_settling.c -- Settlement in the engine: a range's ledger, and the
  * effect of settling on claims, scores, player pages and reactions. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/given.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define NOWHERE (-5000)
@@ -148,9 +143,8 @@ static void play_limited(struct play *play)
 
 /* Winning and losing. */
 
-static void a_claim_listed_as_a_winner_gets_its_points(void **state)
+TEST(a_claim_listed_as_a_winner_gets_its_points)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     const struct result pending = click(&play, 1, 1, 0);
@@ -182,9 +176,8 @@ static void a_claim_listed_as_a_winner_gets_its_points(void **state)
     play_fini(&play);
 }
 
-static void a_retry_after_settling_gets_the_final_outcome(void **state)
+TEST(a_retry_after_settling_gets_the_final_outcome)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     const struct action action = stage_claim(&play.stage, 1, 1, 0, 0);
@@ -200,9 +193,8 @@ static void a_retry_after_settling_gets_the_final_outcome(void **state)
     play_fini(&play);
 }
 
-static void an_unlisted_claim_loses_and_the_player_can_claim_again(void **state)
+TEST(an_unlisted_claim_loses_and_the_player_can_claim_again)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, 0);
@@ -235,9 +227,8 @@ static void an_unlisted_claim_loses_and_the_player_can_claim_again(void **state)
     play_fini(&play);
 }
 
-static void treasures_beyond_the_first_64_are_won_and_lost_alike(void **state)
+TEST(treasures_beyond_the_first_64_are_won_and_lost_alike)
 {
-    (void)state;
     struct play play;
     play_init(&play, 67);
     play.stage.treasures[65].supply = 1;
@@ -256,9 +247,8 @@ static void treasures_beyond_the_first_64_are_won_and_lost_alike(void **state)
     play_fini(&play);
 }
 
-static void points_are_those_of_the_moment_of_the_click(void **state)
+TEST(points_are_those_of_the_moment_of_the_click)
 {
-    (void)state;
     struct play play;
     play_init(&play, 1);
     play.stage.treasures[0].supply = 1;
@@ -275,9 +265,8 @@ static void points_are_those_of_the_moment_of_the_click(void **state)
     play_fini(&play);
 }
 
-static void a_treasure_without_points_is_won_and_moves_no_board(void **state)
+TEST(a_treasure_without_points_is_won_and_moves_no_board)
 {
-    (void)state;
     struct play play;
     play_init(&play, 1);
     play.stage.treasures[0].supply = 1;
@@ -296,9 +285,8 @@ static void a_treasure_without_points_is_won_and_moves_no_board(void **state)
 
 /* Several epochs at once, and duplicate settlements. */
 
-static void a_run_of_epochs_is_settled_at_once(void **state)
+TEST(a_run_of_epochs_is_settled_at_once)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     for (uint8_t player = 1; player <= 4; player++) {
@@ -322,9 +310,8 @@ static void a_run_of_epochs_is_settled_at_once(void **state)
     play_fini(&play);
 }
 
-static void settling_an_open_or_settled_epoch_is_rejected(void **state)
+TEST(settling_an_open_or_settled_epoch_is_rejected)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     uint64_t through = 5;
@@ -346,9 +333,8 @@ static void settling_an_open_or_settled_epoch_is_rejected(void **state)
     play_fini(&play);
 }
 
-static void winners_without_a_pending_claim_are_ignored(void **state)
+TEST(winners_without_a_pending_claim_are_ignored)
 {
-    (void)state;
     struct play play;
     play_init(&play, 3);
     play.stage.treasures[0].supply = 5;
@@ -389,9 +375,8 @@ static void winners_without_a_pending_claim_are_ignored(void **state)
 
 /* Supply. */
 
-static void a_treasure_is_sold_out_when_settled_epochs_used_it_up(void **state)
+TEST(a_treasure_is_sold_out_when_settled_epochs_used_it_up)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, 0);
@@ -417,9 +402,8 @@ static void a_treasure_is_sold_out_when_settled_epochs_used_it_up(void **state)
     play_fini(&play);
 }
 
-static void a_version_may_raise_and_lower_the_supply(void **state)
+TEST(a_version_may_raise_and_lower_the_supply)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, 0);
@@ -443,9 +427,8 @@ static void a_version_may_raise_and_lower_the_supply(void **state)
     play_fini(&play);
 }
 
-static void awarded_counts_never_decrease_and_are_listed(void **state)
+TEST(awarded_counts_never_decrease_and_are_listed)
 {
-    (void)state;
     struct play play;
     play_init(&play, 3);
     play.stage.treasures[2].supply = 9;
@@ -474,9 +457,8 @@ static void awarded_counts_never_decrease_and_are_listed(void **state)
 
 /* Boards. */
 
-static void an_award_counts_for_ties_from_its_click(void **state)
+TEST(an_award_counts_for_ties_from_its_click)
 {
-    (void)state;
     struct play play;
     play_init(&play, 3);
     play.stage.treasures[0].supply = 1;
@@ -499,9 +481,8 @@ static void an_award_counts_for_ties_from_its_click(void **state)
     play_fini(&play);
 }
 
-static void an_award_older_than_a_find_leaves_the_newer_stamp(void **state)
+TEST(an_award_older_than_a_find_leaves_the_newer_stamp)
 {
-    (void)state;
     struct play play;
     play_init(&play, 2);
     play.stage.treasures[0].supply = 1;
@@ -521,9 +502,8 @@ static void an_award_older_than_a_find_leaves_the_newer_stamp(void **state)
     play_fini(&play);
 }
 
-static void boards_count_an_award_from_the_epoch_that_settled_it(void **state)
+TEST(boards_count_an_award_from_the_epoch_that_settled_it)
 {
-    (void)state;
     struct play play;
     play_init(&play, 2);
     play.stage.treasures[0].supply = 1;
@@ -544,9 +524,8 @@ static void boards_count_an_award_from_the_epoch_that_settled_it(void **state)
 
 /* Candidates. */
 
-static void candidates_are_the_first_that_may_win(void **state)
+TEST(candidates_are_the_first_that_may_win)
 {
-    (void)state;
     struct play play;
     play_init(&play, 3);
     play.stage.treasures[0].supply = 3;
@@ -584,9 +563,8 @@ static void candidates_are_the_first_that_may_win(void **state)
     play_fini(&play);
 }
 
-static void candidates_are_those_of_one_epoch_and_carry_its_uncertainty(void **state)
+TEST(candidates_are_those_of_one_epoch_and_carry_its_uncertainty)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, 0);
@@ -609,9 +587,8 @@ static void candidates_are_those_of_one_epoch_and_carry_its_uncertainty(void **s
     play_fini(&play);
 }
 
-static void candidates_are_ordered_by_hunt(void **state)
+TEST(candidates_are_ordered_by_hunt)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     const enum status status =
@@ -630,9 +607,8 @@ static void candidates_are_ordered_by_hunt(void **state)
 
 /* Reactions. */
 
-static void reactions_of_an_epoch_are_added_up(void **state)
+TEST(reactions_of_an_epoch_are_added_up)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     react(&play, 1, 1, 3, &FIRE);
@@ -662,9 +638,8 @@ static void reactions_of_an_epoch_are_added_up(void **state)
     play_fini(&play);
 }
 
-static void a_retried_reaction_counts_once(void **state)
+TEST(a_retried_reaction_counts_once)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     react(&play, 1, 1, 3, &FIRE);
@@ -675,9 +650,8 @@ static void a_retried_reaction_counts_once(void **state)
     play_fini(&play);
 }
 
-static void a_reaction_is_final_once_its_epoch_is_settled(void **state)
+TEST(a_reaction_is_final_once_its_epoch_is_settled)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     react(&play, 1, 1, 3, &FIRE);
@@ -694,9 +668,8 @@ static void a_reaction_is_final_once_its_epoch_is_settled(void **state)
     play_fini(&play);
 }
 
-static void reactions_are_delivered_only_to_known_players(void **state)
+TEST(reactions_are_delivered_only_to_known_players)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, NOWHERE);
@@ -723,9 +696,8 @@ static void reactions_are_delivered_only_to_known_players(void **state)
     play_fini(&play);
 }
 
-static void a_treasure_is_locked_until_enough_reactions_arrive(void **state)
+TEST(a_treasure_is_locked_until_enough_reactions_arrive)
 {
-    (void)state;
     struct play play;
     play_init(&play, 5);
     play.stage.treasures[0].unlock_reactions = 2;
@@ -759,9 +731,8 @@ static void a_treasure_is_locked_until_enough_reactions_arrive(void **state)
     play_fini(&play);
 }
 
-static void reaction_totals_saturate(void **state)
+TEST(reaction_totals_saturate)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, NOWHERE);
@@ -813,21 +784,18 @@ static void assert_emoji_counters(uint32_t rules, uint32_t counters)
     play_fini(&play);
 }
 
-static void only_the_total_grows_once_the_emoji_counters_run_out(void **state)
+TEST(only_the_total_grows_once_the_emoji_counters_run_out)
 {
-    (void)state;
     assert_emoji_counters(LEVEL_HUNT_SHARES - 1, 80);
 }
 
-static void a_hunt_leaves_a_ninth_of_the_emoji_counters(void **state)
+TEST(a_hunt_leaves_a_ninth_of_the_emoji_counters)
 {
-    (void)state;
     assert_emoji_counters(LEVEL_HUNT_SHARES, 72);
 }
 
-static void a_hunt_counts_up_to_64_emoji_separately(void **state)
+TEST(a_hunt_counts_up_to_64_emoji_separately)
 {
-    (void)state;
     struct play play;
     play_init(&play, 1);
     play.stage.definition.emoji_count = EMOJI_MAX;
@@ -857,9 +825,8 @@ static void a_hunt_counts_up_to_64_emoji_separately(void **state)
 }
 
 /* An epoch's ledger holds at most GIVEN_MAX distinct reactions. */
-static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
+TEST(the_first_reaction_beyond_the_ledger_is_unavailable)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     struct action action = stage_claim(&play.stage, 1, 0, 0, 0);
@@ -892,9 +859,8 @@ static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
     play_fini(&play);
 }
 
-static void a_reaction_creates_no_player_when_the_ledger_is_full(void **state)
+TEST(a_reaction_creates_no_player_when_the_ledger_is_full)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     struct action action = stage_claim(&play.stage, 1, 0, 0, 0);
@@ -912,9 +878,8 @@ static void a_reaction_creates_no_player_when_the_ledger_is_full(void **state)
 
 /* Awards. */
 
-static void awards_are_listed_by_treasure_and_place(void **state)
+TEST(awards_are_listed_by_treasure_and_place)
 {
-    (void)state;
     struct play play;
     play_init(&play, 3);
     play.stage.treasures[0].supply = 9;
@@ -949,9 +914,8 @@ static void awards_are_listed_by_treasure_and_place(void **state)
     play_fini(&play);
 }
 
-static void awards_are_read_page_by_page(void **state)
+TEST(awards_are_read_page_by_page)
 {
-    (void)state;
     struct play play;
     play_init(&play, 2);
     play.stage.treasures[0].supply = 9;
@@ -983,9 +947,8 @@ static void awards_are_read_page_by_page(void **state)
 
 /* Neighbours. */
 
-static void neighbours_are_listed_above_and_below_a_position(void **state)
+TEST(neighbours_are_listed_above_and_below_a_position)
 {
-    (void)state;
     struct play play;
     play_init(&play, 6);
     stage_activate(&play.stage);
@@ -1018,9 +981,8 @@ static void neighbours_are_listed_above_and_below_a_position(void **state)
 }
 
 /* A player in another range may have the same score and stamp. The range number breaks the tie. */
-static void a_position_in_another_range_has_neighbours_too(void **state)
+TEST(a_position_in_another_range_has_neighbours_too)
 {
-    (void)state;
     struct play play;
     play_init(&play, 1);
     stage_activate(&play.stage);
@@ -1040,9 +1002,8 @@ static void a_position_in_another_range_has_neighbours_too(void **state)
 
 /* Digest. */
 
-static void the_digest_covers_the_effects_of_settling(void **state)
+TEST(the_digest_covers_the_effects_of_settling)
 {
-    (void)state;
     struct play play;
     play_limited(&play);
     struct engine *engine = play.stage.engine;
@@ -1089,54 +1050,11 @@ static uint64_t digest_of_game(uint32_t place, uint32_t uncertainty_us, const st
     return digest;
 }
 
-static void the_digest_covers_places_uncertainty_and_emoji(void **state)
+TEST(the_digest_covers_places_uncertainty_and_emoji)
 {
-    (void)state;
     const uint64_t digest = digest_of_game(1, 5, &FIRE);
     assert_true(digest_of_game(1, 5, &FIRE) == digest);
     assert_true(digest_of_game(2, 5, &FIRE) != digest);
     assert_true(digest_of_game(1, 6, &FIRE) != digest);
     assert_true(digest_of_game(1, 5, &CLAP) != digest);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_listed_as_a_winner_gets_its_points),
-        cmocka_unit_test(a_retry_after_settling_gets_the_final_outcome),
-        cmocka_unit_test(an_unlisted_claim_loses_and_the_player_can_claim_again),
-        cmocka_unit_test(treasures_beyond_the_first_64_are_won_and_lost_alike),
-        cmocka_unit_test(points_are_those_of_the_moment_of_the_click),
-        cmocka_unit_test(a_treasure_without_points_is_won_and_moves_no_board),
-        cmocka_unit_test(a_run_of_epochs_is_settled_at_once),
-        cmocka_unit_test(settling_an_open_or_settled_epoch_is_rejected),
-        cmocka_unit_test(winners_without_a_pending_claim_are_ignored),
-        cmocka_unit_test(a_treasure_is_sold_out_when_settled_epochs_used_it_up),
-        cmocka_unit_test(a_version_may_raise_and_lower_the_supply),
-        cmocka_unit_test(awarded_counts_never_decrease_and_are_listed),
-        cmocka_unit_test(an_award_counts_for_ties_from_its_click),
-        cmocka_unit_test(an_award_older_than_a_find_leaves_the_newer_stamp),
-        cmocka_unit_test(boards_count_an_award_from_the_epoch_that_settled_it),
-        cmocka_unit_test(candidates_are_the_first_that_may_win),
-        cmocka_unit_test(candidates_are_those_of_one_epoch_and_carry_its_uncertainty),
-        cmocka_unit_test(candidates_are_ordered_by_hunt),
-        cmocka_unit_test(reactions_of_an_epoch_are_added_up),
-        cmocka_unit_test(a_retried_reaction_counts_once),
-        cmocka_unit_test(a_reaction_is_final_once_its_epoch_is_settled),
-        cmocka_unit_test(reactions_are_delivered_only_to_known_players),
-        cmocka_unit_test(a_treasure_is_locked_until_enough_reactions_arrive),
-        cmocka_unit_test(reaction_totals_saturate),
-        cmocka_unit_test(only_the_total_grows_once_the_emoji_counters_run_out),
-        cmocka_unit_test(a_hunt_leaves_a_ninth_of_the_emoji_counters),
-        cmocka_unit_test(a_hunt_counts_up_to_64_emoji_separately),
-        cmocka_unit_test(the_first_reaction_beyond_the_ledger_is_unavailable),
-        cmocka_unit_test(a_reaction_creates_no_player_when_the_ledger_is_full),
-        cmocka_unit_test(awards_are_listed_by_treasure_and_place),
-        cmocka_unit_test(awards_are_read_page_by_page),
-        cmocka_unit_test(neighbours_are_listed_above_and_below_a_position),
-        cmocka_unit_test(a_position_in_another_range_has_neighbours_too),
-        cmocka_unit_test(the_digest_covers_the_effects_of_settling),
-        cmocka_unit_test(the_digest_covers_places_uncertainty_and_emoji),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/unit/cluster/hunt/test_tap_pool.c -- Sets of tap patterns are allocated empty, and are
  * reused. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/hunt/tap_pool.h"
+#include "tests/lib/test.h"
 
 #define SETS 50 /* more than the first allocation */
 
@@ -24,9 +19,8 @@ static bool is_empty(const struct tap_pool *pool, uint32_t reference)
     return is_zero;
 }
 
-static void sets_are_empty_when_taken_and_all_differ(void **state)
+TEST(sets_are_empty_when_taken_and_all_differ)
 {
-    (void)state;
     struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++) {
         assert_int_equal(tap_pool_take(&pool), i);
@@ -38,9 +32,8 @@ static void sets_are_empty_when_taken_and_all_differ(void **state)
     tap_pool_fini(&pool);
 }
 
-static void sets_given_back_are_taken_again_the_newest_first_and_empty(void **state)
+TEST(sets_given_back_are_taken_again_the_newest_first_and_empty)
 {
-    (void)state;
     struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++)
         assert_int_equal(tap_pool_take(&pool), i);
@@ -57,9 +50,8 @@ static void sets_given_back_are_taken_again_the_newest_first_and_empty(void **st
     tap_pool_fini(&pool);
 }
 
-static void a_set_that_serves_again_knows_nothing_of_its_last_player(void **state)
+TEST(a_set_that_serves_again_knows_nothing_of_its_last_player)
 {
-    (void)state;
     struct tap_pool pool = {0};
     const uint32_t first = tap_pool_take(&pool);
     taps_click(tap_pool_modify(&pool, first), 7, 1000);
@@ -70,14 +62,4 @@ static void a_set_that_serves_again_knows_nothing_of_its_last_player(void **stat
     assert_true(is_empty(&pool, first));
     assert_int_equal(taps_count(tap_pool_at(&pool, first), 7, 2000, 1000), 0);
     tap_pool_fini(&pool);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(sets_are_empty_when_taken_and_all_differ),
-        cmocka_unit_test(sets_given_back_are_taken_again_the_newest_first_and_empty),
-        cmocka_unit_test(a_set_that_serves_again_knows_nothing_of_its_last_player),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/cluster/members/test_members.c -- The membership protocol on one node, driven event by
  * event. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/members/members_internal.h"
+#include "tests/lib/test.h"
 
 #define US_PER_MS UINT64_C(1000)
 
@@ -47,6 +42,8 @@ static int teardown(void **state)
     members = NULL;
     return 0;
 }
+
+TEST_FIXTURE(NULL, teardown);
 
 /* Advances time by one tick without input. `out` holds what that tick sent. */
 static void pass(uint64_t us)
@@ -158,18 +155,16 @@ static void know(uint32_t count)
 
 /* --- Convergence ------------------------------------------------------------------------------ */
 
-static void a_new_node_knows_itself(void **state)
+TEST(a_new_node_knows_itself)
 {
-    (void)state;
     begin(8);
     assert_int_equal(members_count(members), 1);
     assert_life(US, 5, 0, LIVENESS_ALIVE);
     assert_int_equal(members_live(members), 1);
 }
 
-static void a_members_life_never_decreases(void **state)
+TEST(a_members_life_never_decreases)
 {
-    (void)state;
     begin(8);
     hear(ANN, 3, 7, LIVENESS_ALIVE);
     hear(ANN, 3, 6, LIVENESS_FAILED);
@@ -184,9 +179,8 @@ static void a_members_life_never_decreases(void **state)
 }
 
 /* Otherwise a delayed "alive" of incarnation 8 would revive a dead member. */
-static void an_accusation_of_the_dead_raises_their_incarnation(void **state)
+TEST(an_accusation_of_the_dead_raises_their_incarnation)
 {
-    (void)state;
     begin(8);
     hear(ANN, 1, 5, LIVENESS_FAILED);
     hear(ANN, 1, 9, LIVENESS_FAILED);
@@ -194,9 +188,8 @@ static void an_accusation_of_the_dead_raises_their_incarnation(void **state)
     assert_life(ANN, 1, 9, LIVENESS_FAILED);
 }
 
-static void a_new_boot_clears_everything(void **state)
+TEST(a_new_boot_clears_everything)
 {
-    (void)state;
     begin(8);
     hear(ANN, 1, 9, LIVENESS_LEFT);
     hear(ANN, 2, 0, LIVENESS_ALIVE);
@@ -206,9 +199,8 @@ static void a_new_boot_clears_everything(void **state)
     assert_int_equal(out.changes[0].after.liveness, LIVENESS_ALIVE);
 }
 
-static void a_node_refutes_rumours_about_itself(void **state)
+TEST(a_node_refutes_rumours_about_itself)
 {
-    (void)state;
     begin(8);
     know(1);
     hear(US, 5, 3, LIVENESS_SUSPECT);
@@ -225,9 +217,8 @@ static void a_node_refutes_rumours_about_itself(void **state)
     assert_true(members_usurped(members));
 }
 
-static void the_incarnation_limit_causes_no_abort(void **state)
+TEST(the_incarnation_limit_causes_no_abort)
 {
-    (void)state;
     begin(8);
     hear(US, 5, INCARNATION_MAX - 1, LIVENESS_SUSPECT);
     assert_life(US, 5, INCARNATION_MAX, LIVENESS_ALIVE);
@@ -237,9 +228,8 @@ static void the_incarnation_limit_causes_no_abort(void **state)
     assert_life(ANN, 0, 0, LIVENESS_UNHEARD);
 }
 
-static void invalid_rumours_are_ignored(void **state)
+TEST(invalid_rumours_are_ignored)
 {
-    (void)state;
     begin(8);
     hear(0, 1, 0, LIVENESS_ALIVE);
     hear(ANN, 0, 0, LIVENESS_ALIVE);
@@ -252,9 +242,8 @@ static void invalid_rumours_are_ignored(void **state)
     assert_int_equal(members_count(members), 1);
 }
 
-static void messages_of_an_earlier_boot_are_ignored(void **state)
+TEST(messages_of_an_earlier_boot_are_ignored)
 {
-    (void)state;
     begin(8);
     hear(ANN, 3, 0, LIVENESS_ALIVE);
     const struct rumour rumour = rumour_of(BOB, 1, 0, LIVENESS_ALIVE);
@@ -267,9 +256,8 @@ static void messages_of_an_earlier_boot_are_ignored(void **state)
 
 /* --- Probing ---------------------------------------------------------------------------------- */
 
-static void everybody_is_pinged_once_a_round(void **state)
+TEST(everybody_is_pinged_once_a_round)
 {
-    (void)state;
     begin(8);
     know(5);
     uint32_t pings[16] = {0};
@@ -283,9 +271,8 @@ static void everybody_is_pinged_once_a_round(void **state)
         assert_in_range(pings[id], 9, 11);
 }
 
-static void an_idle_member_ticks_less_but_probes_at_the_same_rate(void **state)
+TEST(an_idle_member_ticks_less_but_probes_at_the_same_rate)
 {
-    (void)state;
     begin(8);
     know(2);
     live_ms(3000, 0);
@@ -305,9 +292,8 @@ static void an_idle_member_ticks_less_but_probes_at_the_same_rate(void **state)
     assert_int_equal(members_next_us(members), now.monotonic_us + MEMBERS_TICK_US);
 }
 
-static void a_silent_member_is_probed_indirectly_and_then_suspected(void **state)
+TEST(a_silent_member_is_probed_indirectly_and_then_suspected)
 {
-    (void)state;
     begin(8);
     know(5);
     uint64_t asked_us = 0;
@@ -330,9 +316,8 @@ static void a_silent_member_is_probed_indirectly_and_then_suspected(void **state
     assert_int_equal(now.monotonic_us - asked_us, 120 * US_PER_MS);
 }
 
-static void an_indirect_ack_is_enough(void **state)
+TEST(an_indirect_ack_is_enough)
 {
-    (void)state;
     begin(8);
     know(5);
     for (uint32_t i = 0; i < 300; i++) {
@@ -350,9 +335,8 @@ static void an_indirect_ack_is_enough(void **state)
     assert_int_equal(members_health(members), 0);
 }
 
-static void a_helper_pings_and_relays_the_result(void **state)
+TEST(a_helper_pings_and_relays_the_result)
 {
-    (void)state;
     begin(8);
     know(3);
     receive(ANN, (struct gossip){.kind = GOSSIP_PING_REQ, .probe = 77, .target = BOB});
@@ -389,9 +373,8 @@ static void request_pings(uint32_t count, uint32_t ret_numbers[])
     }
 }
 
-static void beyond_the_cap_the_oldest_relayed_ping_is_forgotten(void **state)
+TEST(beyond_the_cap_the_oldest_relayed_ping_is_forgotten)
 {
-    (void)state;
     uint32_t numbers[PINGS_MAX + 1];
     begin(8);
     know(3);
@@ -404,9 +387,8 @@ static void beyond_the_cap_the_oldest_relayed_ping_is_forgotten(void **state)
     assert_int_equal(members->relays, 0);
 }
 
-static void a_probe_is_answered_however_many_pings_were_relayed_since(void **state)
+TEST(a_probe_is_answered_however_many_pings_were_relayed_since)
 {
-    (void)state;
     uint32_t numbers[PINGS_MAX];
     begin(8);
     know(3);
@@ -422,9 +404,8 @@ static void a_probe_is_answered_however_many_pings_were_relayed_since(void **sta
     assert_life(probe.to, 1, 0, LIVENESS_ALIVE);
 }
 
-static void a_tick_that_sends_a_nack_for_every_ping_still_spreads_news(void **state)
+TEST(a_tick_that_sends_a_nack_for_every_ping_still_spreads_news)
 {
-    (void)state;
     uint32_t numbers[PINGS_MAX];
     begin(NODES_MAX);
     know(NODES_MAX - 1);
@@ -435,9 +416,8 @@ static void a_tick_that_sends_a_nack_for_every_ping_still_spreads_news(void **st
 }
 
 /* If the helpers are as silent as the target, the fault is local. */
-static void total_silence_worsens_local_health(void **state)
+TEST(total_silence_worsens_local_health)
 {
-    (void)state;
     begin(8);
     know(5);
     pass_ms(3000);
@@ -467,25 +447,22 @@ static uint64_t suspect_ms(uint32_t observers, bool refused)
     return ms;
 }
 
-static void more_observers_shorten_the_suspicion_timeout(void **state)
+TEST(more_observers_shorten_the_suspicion_timeout)
 {
-    (void)state;
     assert_in_range(suspect_ms(1, false), 5990, 6010);
     assert_in_range(suspect_ms(2, false), 3490, 3510);
     assert_in_range(suspect_ms(3, false), 2030, 2050);
     assert_in_range(suspect_ms(4, false), 990, 1010);
 }
 
-static void a_refusal_needs_a_second_observer(void **state)
+TEST(a_refusal_needs_a_second_observer)
 {
-    (void)state;
     assert_in_range(suspect_ms(1, true), 5990, 6010);
     assert_in_range(suspect_ms(2, true), 90, 110);
 }
 
-static void one_observer_counts_once(void **state)
+TEST(one_observer_counts_once)
 {
-    (void)state;
     begin(8);
     know(5);
     for (uint32_t i = 0; i < 10; i++)
@@ -494,9 +471,8 @@ static void one_observer_counts_once(void **state)
     assert_life(ANN, 1, 0, LIVENESS_SUSPECT);
 }
 
-static void a_refutation_clears_the_suspicion(void **state)
+TEST(a_refutation_clears_the_suspicion)
 {
-    (void)state;
     begin(8);
     know(5);
     accuse(BOB, ANN, 0, true);
@@ -507,9 +483,8 @@ static void a_refutation_clears_the_suspicion(void **state)
     assert_life(ANN, 1, 1, LIVENESS_ALIVE);
 }
 
-static void a_refused_connection_is_gossiped_and_probed_indirectly(void **state)
+TEST(a_refused_connection_is_gossiped_and_probed_indirectly)
 {
-    (void)state;
     begin(8);
     know(5);
     live_ms(1000, 0);
@@ -523,9 +498,8 @@ static void a_refused_connection_is_gossiped_and_probed_indirectly(void **state)
     assert_true(news->message.rumours[0].accusations[0].refused);
 }
 
-static void with_two_nodes_a_second_refusal_is_enough(void **state)
+TEST(with_two_nodes_a_second_refusal_is_enough)
 {
-    (void)state;
     begin(8);
     know(1);
     members_link(members, &now, ANN, MEMBERS_LINK_REFUSED, &out);
@@ -537,9 +511,8 @@ static void with_two_nodes_a_second_refusal_is_enough(void **state)
 }
 
 /* Something in between refuses connections, but other members see that the member is alive. */
-static void refuted_refusals_are_ignored_until_the_member_replies(void **state)
+TEST(refuted_refusals_are_ignored_until_the_member_replies)
 {
-    (void)state;
     begin(8);
     know(5);
     members_link(members, &now, ANN, MEMBERS_LINK_REFUSED, &out);
@@ -551,9 +524,8 @@ static void refuted_refusals_are_ignored_until_the_member_replies(void **state)
     assert_life(ANN, 1, 1, LIVENESS_SUSPECT);
 }
 
-static void the_accused_hears_it_with_every_message(void **state)
+TEST(the_accused_hears_it_with_every_message)
 {
-    (void)state;
     begin(8);
     know(5);
     accuse(BOB, ANN, 0, false);
@@ -569,9 +541,8 @@ static void the_accused_hears_it_with_every_message(void **state)
 
 /* --- Local pauses ----------------------------------------------------------------------------- */
 
-static void a_late_tick_fails_no_member(void **state)
+TEST(a_late_tick_fails_no_member)
 {
-    (void)state;
     begin(8);
     know(5);
     accuse(BOB, ANN, 0, false);
@@ -588,9 +559,8 @@ static void a_late_tick_fails_no_member(void **state)
     assert_life(ANN, 1, 0, LIVENESS_FAILED);
 }
 
-static void a_pause_cancels_the_outstanding_probe(void **state)
+TEST(a_pause_cancels_the_outstanding_probe)
 {
-    (void)state;
     begin(8);
     know(1);
     while (sent(GOSSIP_PING, 0) == NULL)
@@ -601,9 +571,8 @@ static void a_pause_cancels_the_outstanding_probe(void **state)
 
 /* --- Views ------------------------------------------------------------------------------------ */
 
-static void the_digest_says_who_lives_but_not_who_is_suspect(void **state)
+TEST(the_digest_says_who_lives_but_not_who_is_suspect)
 {
-    (void)state;
     begin(8);
     know(2);
     const uint64_t before = members_digest(members);
@@ -615,9 +584,8 @@ static void the_digest_says_who_lives_but_not_who_is_suspect(void **state)
     assert_int_not_equal(members_digest(members), before);
 }
 
-static void another_digest_is_followed_by_a_pull(void **state)
+TEST(another_digest_is_followed_by_a_pull)
 {
-    (void)state;
     begin(8);
     know(2);
     pass_ms(500);
@@ -631,9 +599,8 @@ static void another_digest_is_followed_by_a_pull(void **state)
     assert_null(sent(GOSSIP_PULL, 0));
 }
 
-static void a_pull_is_answered_with_the_parts_that_differ(void **state)
+TEST(a_pull_is_answered_with_the_parts_that_differ)
 {
-    (void)state;
     begin(200);
     know(100);
     receive(ANN, (struct gossip){.kind = GOSSIP_PING, .digest = 0});
@@ -673,9 +640,8 @@ static enum status list(uint32_t count)
     return members_list(members, &now, listed, count, &out);
 }
 
-static void an_unlisted_unheard_member_is_dropped(void **state)
+TEST(an_unlisted_unheard_member_is_dropped)
 {
-    (void)state;
     begin(8);
     assert_int_equal(list(2), STATUS_OK);
     hear(CID, 1, 0, LIVENESS_ALIVE);
@@ -690,9 +656,8 @@ static void an_unlisted_unheard_member_is_dropped(void **state)
     assert_false(members_find(members, BOB, &view));
 }
 
-static void the_failed_are_pinged_too(void **state)
+TEST(the_failed_are_pinged_too)
 {
-    (void)state;
     begin(8);
     know(5);
     hear(EVE, 1, 0, LIVENESS_FAILED);
@@ -706,9 +671,8 @@ static void the_failed_are_pinged_too(void **state)
     assert_in_range(pings, 9, 11);
 }
 
-static void a_full_table_evicts_unlisted_dead_members(void **state)
+TEST(a_full_table_evicts_unlisted_dead_members)
 {
-    (void)state;
     begin(4);
     assert_int_equal(list(1), STATUS_OK);
     hear(ANN, 1, 0, LIVENESS_FAILED);
@@ -727,9 +691,8 @@ static void a_full_table_evicts_unlisted_dead_members(void **state)
 
 /* --- Local announcements ---------------------------------------------------------------------- */
 
-static void hints_are_piggybacked_and_the_newest_win(void **state)
+TEST(hints_are_piggybacked_and_the_newest_win)
 {
-    (void)state;
     begin(8);
     know(1);
     live_ms(2000, 0);
@@ -762,9 +725,8 @@ static void hints_are_piggybacked_and_the_newest_win(void **state)
     assert_int_equal(view.hints->version, 0);
 }
 
-static void a_node_that_leaves_says_so_and_does_not_come_back(void **state)
+TEST(a_node_that_leaves_says_so_and_does_not_come_back)
 {
-    (void)state;
     begin(8);
     know(2);
     pass_ms(500);
@@ -782,9 +744,8 @@ static void a_node_that_leaves_says_so_and_does_not_come_back(void **state)
     }
 }
 
-static void clocks_are_measured_at_the_middle_of_a_ping(void **state)
+TEST(clocks_are_measured_at_the_middle_of_a_ping)
 {
-    (void)state;
     begin(8);
     know(1);
     while (sent(GOSSIP_PING, 0) == NULL)
@@ -819,9 +780,8 @@ static uint64_t some(struct rng *rng)
     return rng_chance(rng, 1, 4) ? ends[rng_below(rng, 6)] : rng_below(rng, 20);
 }
 
-static void no_message_of_a_peer_can_abort(void **state)
+TEST(no_message_of_a_peer_can_abort)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 1);
     begin(6);
@@ -864,50 +824,4 @@ static void no_message_of_a_peer_can_abort(void **state)
             members_link(members, &now, some(&rng), (enum members_link)rng_below(&rng, 3), &out);
     }
     assert_true(members_count(members) <= 6);
-}
-
-#define FACT(test) cmocka_unit_test_teardown(test, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        FACT(a_new_node_knows_itself),
-        FACT(a_members_life_never_decreases),
-        FACT(an_accusation_of_the_dead_raises_their_incarnation),
-        FACT(a_new_boot_clears_everything),
-        FACT(a_node_refutes_rumours_about_itself),
-        FACT(the_incarnation_limit_causes_no_abort),
-        FACT(invalid_rumours_are_ignored),
-        FACT(messages_of_an_earlier_boot_are_ignored),
-        FACT(everybody_is_pinged_once_a_round),
-        FACT(an_idle_member_ticks_less_but_probes_at_the_same_rate),
-        FACT(a_silent_member_is_probed_indirectly_and_then_suspected),
-        FACT(an_indirect_ack_is_enough),
-        FACT(a_helper_pings_and_relays_the_result),
-        FACT(beyond_the_cap_the_oldest_relayed_ping_is_forgotten),
-        FACT(a_probe_is_answered_however_many_pings_were_relayed_since),
-        FACT(a_tick_that_sends_a_nack_for_every_ping_still_spreads_news),
-        FACT(total_silence_worsens_local_health),
-        FACT(more_observers_shorten_the_suspicion_timeout),
-        FACT(a_refusal_needs_a_second_observer),
-        FACT(one_observer_counts_once),
-        FACT(a_refutation_clears_the_suspicion),
-        FACT(a_refused_connection_is_gossiped_and_probed_indirectly),
-        FACT(with_two_nodes_a_second_refusal_is_enough),
-        FACT(refuted_refusals_are_ignored_until_the_member_replies),
-        FACT(the_accused_hears_it_with_every_message),
-        FACT(a_late_tick_fails_no_member),
-        FACT(a_pause_cancels_the_outstanding_probe),
-        FACT(the_digest_says_who_lives_but_not_who_is_suspect),
-        FACT(another_digest_is_followed_by_a_pull),
-        FACT(a_pull_is_answered_with_the_parts_that_differ),
-        FACT(an_unlisted_unheard_member_is_dropped),
-        FACT(the_failed_are_pinged_too),
-        FACT(a_full_table_evicts_unlisted_dead_members),
-        FACT(hints_are_piggybacked_and_the_newest_win),
-        FACT(a_node_that_leaves_says_so_and_does_not_come_back),
-        FACT(clocks_are_measured_at_the_middle_of_a_ping),
-        FACT(no_message_of_a_peer_can_abort),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

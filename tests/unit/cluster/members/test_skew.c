@@ -1,11 +1,6 @@
 /* tests/unit/cluster/members/test_skew.c -- The clock skew detector. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/members/skew.h"
+#include "tests/lib/test.h"
 
 #define MS     INT64_C(1000)
 #define SECOND UINT64_C(1000000)
@@ -26,17 +21,15 @@ static enum skew_verdict judge(struct skew_view view)
     return skew_step(&skew, SECOND, &view);
 }
 
-static void a_majority_off_in_one_direction_means_local_skew(void **state)
+TEST(a_majority_off_in_one_direction_means_local_skew)
 {
-    (void)state;
     assert_int_equal(judge(view_of(3, 2, -300 * MS)), SKEW_AHEAD);
     assert_int_equal(judge(view_of(3, 2, 300 * MS)), SKEW_BEHIND);
     assert_int_equal(judge(view_of(5, 3, 300 * MS)), SKEW_BEHIND);
 }
 
-static void half_or_fewer_give_no_verdict(void **state)
+TEST(half_or_fewer_give_no_verdict)
 {
-    (void)state;
     assert_int_equal(judge(view_of(1, 0, 0)), SKEW_NONE);
     assert_int_equal(judge(view_of(2, 1, 300 * MS)), SKEW_NONE);
     assert_int_equal(judge(view_of(3, 1, 300 * MS)), SKEW_NONE);
@@ -48,9 +41,8 @@ static void half_or_fewer_give_no_verdict(void **state)
     assert_int_equal(skew_apart(&both), 4);
 }
 
-static void the_bound_is_exclusive_and_errors_are_granted(void **state)
+TEST(the_bound_is_exclusive_and_errors_are_granted)
 {
-    (void)state;
     assert_int_equal(judge(view_of(3, 2, 255 * MS)), SKEW_NONE);
     assert_int_equal(judge(view_of(3, 2, 255 * MS + 1)), SKEW_BEHIND);
     assert_int_equal(judge(view_of(3, 2, -255 * MS)), SKEW_NONE);
@@ -62,9 +54,8 @@ static void the_bound_is_exclusive_and_errors_are_granted(void **state)
     assert_int_equal(judge(view), SKEW_BEHIND);
 }
 
-static void the_largest_offsets_do_not_overflow(void **state)
+TEST(the_largest_offsets_do_not_overflow)
 {
-    (void)state;
     assert_int_equal(judge(view_of(3, 2, INT64_MAX)), SKEW_BEHIND);
     assert_int_equal(judge(view_of(3, 2, INT64_MIN)), SKEW_AHEAD);
     struct skew_view view = view_of(3, 2, INT64_MAX);
@@ -72,9 +63,8 @@ static void the_largest_offsets_do_not_overflow(void **state)
     assert_int_equal(judge(view), SKEW_NONE);
 }
 
-static void many_fresh_samples_stand_for_all(void **state)
+TEST(many_fresh_samples_stand_for_all)
 {
-    (void)state;
     assert_int_equal(judge(view_of(1000, SKEW_SAMPLES - 1, 300 * MS)), SKEW_NONE);
     assert_int_equal(judge(view_of(1000, SKEW_SAMPLES, 300 * MS)), SKEW_BEHIND);
     struct skew_view view = view_of(1000, SKEW_SAMPLES, 300 * MS);
@@ -83,9 +73,8 @@ static void many_fresh_samples_stand_for_all(void **state)
     assert_int_equal(judge(view), SKEW_NONE);
 }
 
-static void skew_clears_after_ten_good_seconds(void **state)
+TEST(skew_clears_after_ten_good_seconds)
 {
-    (void)state;
     struct skew skew = {0};
     struct skew_view view = view_of(3, 2, 300 * MS);
     uint64_t now_us = SECOND;
@@ -101,9 +90,8 @@ static void skew_clears_after_ten_good_seconds(void **state)
     assert_int_equal(skew_step(&skew, now_us + SKEW_QUIET_US + SECOND, &view), SKEW_NONE);
 }
 
-static void one_bad_measurement_starts_the_wait_again(void **state)
+TEST(one_bad_measurement_starts_the_wait_again)
 {
-    (void)state;
     struct skew skew = {0};
     struct skew_view view = view_of(3, 2, -300 * MS);
     (void)skew_step(&skew, SECOND, &view);
@@ -118,9 +106,8 @@ static void one_bad_measurement_starts_the_wait_again(void **state)
 }
 
 /* Without samples, a node cannot know that its clock has recovered. */
-static void skew_does_not_clear_without_measurements(void **state)
+TEST(skew_does_not_clear_without_measurements)
 {
-    (void)state;
     struct skew skew = {0};
     struct skew_view view = view_of(3, 2, 300 * MS);
     (void)skew_step(&skew, SECOND, &view);
@@ -132,9 +119,8 @@ static void skew_does_not_clear_without_measurements(void **state)
     assert_int_equal(skew_step(&skew, 70 * SECOND, &view), SKEW_NONE);
 }
 
-static void the_median_is_a_measurement(void **state)
+TEST(the_median_is_a_measurement)
 {
-    (void)state;
     struct skew_view view = view_of(6, 0, 0);
     struct skew_sample median;
     assert_false(skew_median(&view, &median));
@@ -145,20 +131,4 @@ static void the_median_is_a_measurement(void **state)
     assert_true(skew_median(&view, &median));
     assert_int_equal(median.offset_us, 7);
     assert_int_equal(median.error_us, 3);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_majority_off_in_one_direction_means_local_skew),
-        cmocka_unit_test(half_or_fewer_give_no_verdict),
-        cmocka_unit_test(the_bound_is_exclusive_and_errors_are_granted),
-        cmocka_unit_test(the_largest_offsets_do_not_overflow),
-        cmocka_unit_test(many_fresh_samples_stand_for_all),
-        cmocka_unit_test(skew_clears_after_ten_good_seconds),
-        cmocka_unit_test(one_bad_measurement_starts_the_wait_again),
-        cmocka_unit_test(skew_does_not_clear_without_measurements),
-        cmocka_unit_test(the_median_is_a_measurement),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/unit/cluster/raft/test_flow.c -- The flow-control window for followers that are catching
  * up. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/raft/flow.h"
+#include "tests/lib/test.h"
 
 #define NODE 7
 
@@ -22,6 +17,8 @@ static int begin(void **state)
     now_ms = 5000;
     return 0;
 }
+
+TEST_FIXTURE(begin, NULL);
 
 static void send_batch(uint64_t node, uint32_t group, uint32_t bytes)
 {
@@ -43,9 +40,8 @@ static uint32_t exchange(uint32_t round_trip_ms, uint32_t bytes_per_ms)
     return flow_capacity(&flow, NODE, now_ms);
 }
 
-static void groups_share_the_window_of_a_node(void **state)
+TEST(groups_share_the_window_of_a_node)
 {
-    (void)state;
     send_batch(NODE, 1, FLOW_WINDOW_BYTES_MIN - 1);
     send_batch(NODE, 2, 1000);
     assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
@@ -57,25 +53,22 @@ static void groups_share_the_window_of_a_node(void **state)
     assert_int_equal(flow_capacity(&flow, NODE, now_ms), FLOW_WINDOW_BYTES_MIN - 1000);
 }
 
-static void the_window_follows_the_link_up_to_its_limit(void **state)
+TEST(the_window_follows_the_link_up_to_its_limit)
 {
-    (void)state;
     assert_int_equal(exchange(1, 1000000), FLOW_WINDOW_BYTES_MAX);
     assert_in_range(exchange(1, 3000), 3000 * FLOW_QUEUE_MS * 9 / 10,
                     3000 * FLOW_QUEUE_MS * 11 / 10);
 }
 
-static void a_peer_that_becomes_slow_to_answer_is_not_starved(void **state)
+TEST(a_peer_that_becomes_slow_to_answer_is_not_starved)
 {
-    (void)state;
     (void)exchange(1, 1000000);
     (void)exchange(3 * FLOW_QUEUE_MS, 1000000);
     assert_int_equal(exchange(3 * FLOW_QUEUE_MS, 1000000), FLOW_WINDOW_BYTES_MAX);
 }
 
-static void batches_are_limited_and_expire(void **state)
+TEST(batches_are_limited_and_expire)
 {
-    (void)state;
     for (uint32_t group = 0; group < FLOW_BATCHES_MAX; group++, now_ms++)
         send_batch(NODE, group, 8);
     assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
@@ -84,24 +77,11 @@ static void batches_are_limited_and_expire(void **state)
     assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
 }
 
-static void a_full_table_evicts_the_least_recently_used_node(void **state)
+TEST(a_full_table_evicts_the_least_recently_used_node)
 {
-    (void)state;
     for (uint64_t node = 1; node <= NODES_MAX + 1; node++, now_ms++)
         send_batch(node, 0, FLOW_WINDOW_BYTES_MIN);
     assert_int_equal(flow_capacity(&flow, 1, now_ms), FLOW_WINDOW_BYTES_MIN);
     assert_int_equal(flow_capacity(&flow, 2, now_ms), 0);
     assert_int_equal(flow_capacity(&flow, NODES_MAX + 1, now_ms), 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(groups_share_the_window_of_a_node, begin),
-        cmocka_unit_test_setup(the_window_follows_the_link_up_to_its_limit, begin),
-        cmocka_unit_test_setup(a_peer_that_becomes_slow_to_answer_is_not_starved, begin),
-        cmocka_unit_test_setup(batches_are_limited_and_expire, begin),
-        cmocka_unit_test_setup(a_full_table_evicts_the_least_recently_used_node, begin),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <raft.h>
 #include <string.h>
 
 #include "cluster/raft/replica_set.h"
+#include "tests/lib/test.h"
 
 static const struct replica four[] = {
     {1, 11, REPLICA_VOTER},
@@ -33,9 +28,8 @@ static void assert_same(const struct replica_set *a, const struct replica_set *b
     }
 }
 
-static void what_is_encoded_is_decoded(void **state)
+TEST(what_is_encoded_is_decoded)
 {
-    (void)state;
     struct replica many[REPLICA_SET_MAX];
     for (uint32_t i = 0; i < REPLICA_SET_MAX; i++)
         many[i] = (struct replica){RAFT_NUMBER_LIMIT - 1 - i, UINT64_MAX - i, i % 2};
@@ -50,9 +44,8 @@ static void what_is_encoded_is_decoded(void **state)
     }
 }
 
-static void the_encoding_is_that_of_libraft(void **state)
+TEST(the_encoding_is_that_of_libraft)
 {
-    (void)state;
     const struct replica_set set = set_of(four, 4);
     uint8_t data[REPLICA_SET_BYTES_MAX];
     const uint32_t bytes = replica_set_encode(&set, data);
@@ -73,9 +66,8 @@ static void the_encoding_is_that_of_libraft(void **state)
     raft_configuration_close(&configuration);
 }
 
-static void cut_short_or_lengthened_it_is_invalid(void **state)
+TEST(cut_short_or_lengthened_it_is_invalid)
 {
-    (void)state;
     const struct replica_set set = set_of(four, 4);
     uint8_t data[REPLICA_SET_BYTES_MAX] = {0};
     const uint32_t bytes = replica_set_encode(&set, data);
@@ -86,9 +78,8 @@ static void cut_short_or_lengthened_it_is_invalid(void **state)
 }
 
 /* libraft reads the same configuration from it. */
-static void the_highest_number_is_remembered_when_it_is_out(void **state)
+TEST(the_highest_number_is_remembered_when_it_is_out)
 {
-    (void)state;
     struct replica_set set = set_of(four, 3);
     uint8_t data[REPLICA_SET_BYTES_MAX] = {0};
     const uint32_t plain = replica_set_encode(&set, data);
@@ -118,9 +109,8 @@ static void the_highest_number_is_remembered_when_it_is_out(void **state)
 }
 
 /* Only canonical encodings are accepted, so nothing else reaches libraft. */
-static void damaged_it_is_invalid_or_another_set(void **state)
+TEST(damaged_it_is_invalid_or_another_set)
 {
-    (void)state;
     const struct replica_set set = set_of(four, 4);
     uint8_t data[REPLICA_SET_BYTES_MAX];
     const uint32_t bytes = replica_set_encode(&set, data);
@@ -140,9 +130,8 @@ static void damaged_it_is_invalid_or_another_set(void **state)
     assert_true(accepted < 2000);
 }
 
-static void impossible_replicas_make_no_set(void **state)
+TEST(impossible_replicas_make_no_set)
 {
-    (void)state;
     struct replica_set set;
     const struct replica bad[][2] = {
         {{0, 1, REPLICA_VOTER}, {2, 2, REPLICA_VOTER}},
@@ -157,9 +146,8 @@ static void impossible_replicas_make_no_set(void **state)
     assert_int_equal(replica_set_make(&set, four, REPLICA_SET_MAX + 1), STATUS_INVALID);
 }
 
-static void addresses_have_one_form(void **state)
+TEST(addresses_have_one_form)
 {
-    (void)state;
     uint64_t number, node;
     const char *good = "7@00000000000000ab";
     assert_int_equal(replica_address_parse(good, strlen(good), &number, &node), STATUS_OK);
@@ -192,9 +180,8 @@ static enum status change(const struct replica *present, uint32_t present_count,
     return replica_set_change(&from, &to, next);
 }
 
-static void one_difference_is_a_change_and_the_others_keep_their_places(void **state)
+TEST(one_difference_is_a_change_and_the_others_keep_their_places)
 {
-    (void)state;
     struct replica_set next;
     /* Removed, though the wanted list is in another order. */
     const struct replica turned[] = {four[3], four[1], four[0]};
@@ -212,9 +199,8 @@ static void one_difference_is_a_change_and_the_others_keep_their_places(void **s
     assert_int_equal(replica_set_voters(&next), 4);
 }
 
-static void anything_else_is_no_change(void **state)
+TEST(anything_else_is_no_change)
 {
-    (void)state;
     struct replica_set next;
     assert_int_equal(change(four, 4, four, 4, &next), STATUS_INVALID);
     assert_int_equal(change(four, 4, four, 2, &next), STATUS_INVALID);
@@ -235,20 +221,4 @@ static void anything_else_is_no_change(void **state)
         replica_set_sole_voter(&(struct replica_set){.count = 2, .list = {four[0], four[3]}}, 1));
     assert_false(
         replica_set_sole_voter(&(struct replica_set){.count = 2, .list = {four[0], four[1]}}, 1));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_is_encoded_is_decoded),
-        cmocka_unit_test(the_encoding_is_that_of_libraft),
-        cmocka_unit_test(the_highest_number_is_remembered_when_it_is_out),
-        cmocka_unit_test(cut_short_or_lengthened_it_is_invalid),
-        cmocka_unit_test(damaged_it_is_invalid_or_another_set),
-        cmocka_unit_test(impossible_replicas_make_no_set),
-        cmocka_unit_test(addresses_have_one_form),
-        cmocka_unit_test(one_difference_is_a_change_and_the_others_keep_their_places),
-        cmocka_unit_test(anything_else_is_no_change),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

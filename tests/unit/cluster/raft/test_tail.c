@@ -1,16 +1,11 @@
 /* tests/unit/cluster/raft/test_tail.c -- The log tail, the term index and the outbox. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/raft/outbox.h"
 #include "cluster/raft/tail.h"
 #include "cluster/raft/terms.h"
+#include "tests/lib/test.h"
 
 /* Appends 8-byte entries that share one block. Each payload is the entry's index. */
 static void append(struct tail *tail, uint32_t count, uint64_t term)
@@ -42,9 +37,8 @@ static void assert_holds(const struct tail *tail, uint64_t first, uint64_t last)
     assert_int_equal(tail_bytes(tail), 8 * (last + 1 - first));
 }
 
-static void entries_leave_at_both_ends(void **state)
+TEST(entries_leave_at_both_ends)
 {
-    (void)state;
     struct tail tail;
     tail_init(&tail, 5);
     assert_int_equal(tail_last(&tail), 4);
@@ -64,9 +58,8 @@ static void entries_leave_at_both_ends(void **state)
     tail_fini(&tail);
 }
 
-static void a_truncation_below_the_tail_empties_it(void **state)
+TEST(a_truncation_below_the_tail_empties_it)
 {
-    (void)state;
     struct tail tail;
     tail_init(&tail, 1);
     append(&tail, 10, 1);
@@ -79,9 +72,8 @@ static void a_truncation_below_the_tail_empties_it(void **state)
     tail_fini(&tail);
 }
 
-static void bytes_are_counted_from_any_index(void **state)
+TEST(bytes_are_counted_from_any_index)
 {
-    (void)state;
     struct tail tail;
     tail_init(&tail, 1);
     assert_int_equal(tail_bytes_after(&tail, 0), 0);
@@ -96,9 +88,8 @@ static void bytes_are_counted_from_any_index(void **state)
 }
 
 /* The turn's effects may still point to the entry. */
-static void what_left_stays_readable_until_it_is_released(void **state)
+TEST(what_left_stays_readable_until_it_is_released)
 {
-    (void)state;
     struct tail tail;
     tail_init(&tail, 1);
     append(&tail, 3, 1);
@@ -114,9 +105,8 @@ static void what_left_stays_readable_until_it_is_released(void **state)
     tail_fini(&tail);
 }
 
-static void it_behaves_like_a_list_of_indexes(void **state)
+TEST(it_behaves_like_a_list_of_indexes)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 1);
     struct tail tail;
@@ -147,9 +137,8 @@ static void it_behaves_like_a_list_of_indexes(void **state)
     tail_fini(&tail);
 }
 
-static void terms_of_a_log_are_runs(void **state)
+TEST(terms_of_a_log_are_runs)
 {
-    (void)state;
     struct terms terms;
     terms_init(&terms);
     assert_int_equal(terms_last(&terms), 0);
@@ -182,9 +171,8 @@ static void hold(struct outbox *outbox, enum group_message_type type, uint64_t t
     outbox_add(outbox, &held);
 }
 
-static void overflow_drops_a_peers_oldest_append(void **state)
+TEST(overflow_drops_a_peers_oldest_append)
 {
-    (void)state;
     struct outbox outbox;
     outbox_init(&outbox);
     hold(&outbox, GROUP_VOTE_RESULT, 2, 1);
@@ -205,9 +193,8 @@ static void overflow_drops_a_peers_oldest_append(void **state)
     outbox_fini(&outbox);
 }
 
-static void all_peers_together_are_bounded(void **state)
+TEST(all_peers_together_are_bounded)
 {
-    (void)state;
     struct outbox outbox;
     outbox_init(&outbox);
     for (uint64_t i = 0; i < 10 * OUTBOX_MAX; i++)
@@ -216,19 +203,4 @@ static void all_peers_together_are_bounded(void **state)
     assert_int_equal(outbox.overflowed, 9 * OUTBOX_MAX);
     assert_int_equal(outbox.list[OUTBOX_MAX - 1].message.term, 10 * OUTBOX_MAX - 1);
     outbox_fini(&outbox);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(entries_leave_at_both_ends),
-        cmocka_unit_test(a_truncation_below_the_tail_empties_it),
-        cmocka_unit_test(bytes_are_counted_from_any_index),
-        cmocka_unit_test(what_left_stays_readable_until_it_is_released),
-        cmocka_unit_test(it_behaves_like_a_list_of_indexes),
-        cmocka_unit_test(terms_of_a_log_are_runs),
-        cmocka_unit_test(overflow_drops_a_peers_oldest_append),
-        cmocka_unit_test(all_peers_together_are_bounded),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/unit/cluster/raft/test_terms.c -- The term index, with and without compaction. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/raft/terms.h"
+#include "tests/lib/test.h"
 
 /* Entries 1 to 10 in terms 1 1 1 2 2 2 2 5 5 5. */
 static void fill(struct terms *terms)
@@ -25,9 +20,8 @@ static void assert_terms(const struct terms *terms, uint64_t first)
     assert_int_equal(terms_last(terms), 5);
 }
 
-static void any_prefix_can_be_compacted(void **state)
+TEST(any_prefix_can_be_compacted)
 {
-    (void)state;
     for (uint64_t base = 0; base < 10; base++) {
         struct terms terms;
         fill(&terms);
@@ -40,9 +34,8 @@ static void any_prefix_can_be_compacted(void **state)
     }
 }
 
-static void a_fully_compacted_log_keeps_its_last_term(void **state)
+TEST(a_fully_compacted_log_keeps_its_last_term)
 {
-    (void)state;
     struct terms terms;
     fill(&terms);
     terms_drop(&terms, 10, 5);
@@ -59,9 +52,8 @@ static void a_fully_compacted_log_keeps_its_last_term(void **state)
     terms_fini(&terms);
 }
 
-static void a_log_starts_after_its_base(void **state)
+TEST(a_log_starts_after_its_base)
 {
-    (void)state;
     struct terms terms;
     terms_init(&terms);
     terms_begin(&terms, 100, 0);
@@ -73,14 +65,4 @@ static void a_log_starts_after_its_base(void **state)
     assert_int_equal(terms_of(&terms, 101), 3);
     assert_int_equal(terms_of(&terms, 102), 4);
     terms_fini(&terms);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(any_prefix_can_be_compacted),
-        cmocka_unit_test(a_fully_compacted_log_keeps_its_last_term),
-        cmocka_unit_test(a_log_starts_after_its_base),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/ranges/test_range_capacity.c -- A range's share of `players_max`, and how it
  * rises. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <math.h>
 
 #include "cluster/base/hash.h"
@@ -13,6 +7,7 @@
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "node/base/vitals.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define OLD (LEVEL_CAPACITY - 1)
@@ -38,9 +33,8 @@ static void assert_share(uint32_t players_max, uint32_t ranges, uint32_t rules, 
 }
 
 /* Stored logs depend on these values. */
-static void the_shares_of_released_levels_do_not_change(void **state)
+TEST(the_shares_of_released_levels_do_not_change)
 {
-    (void)state;
     assert_share(100000, 1024, OLD, 104, 1664);
     assert_share(1000000, 16, RULES_FIRST, 66406, 1062496);
     assert_share(PLAYERS_MAX_LIMIT, 1, OLD, 106250000, 1700000000);
@@ -52,9 +46,8 @@ static void the_shares_of_released_levels_do_not_change(void **state)
     assert_share(PLAYERS_MAX_LIMIT, 1, NEW, 106250000, RANGE_RECEIPTS_MAX);
 }
 
-static void a_share_never_falls_when_the_setting_or_the_level_rises(void **state)
+TEST(a_share_never_falls_when_the_setting_or_the_level_rises)
 {
-    (void)state;
     for (size_t i = 0; i < RANGE_COUNTS; i++) {
         struct range_capacity before = {0};
         for (uint32_t max = 1; max <= PLAYERS_MAX_LIMIT; max = next_players_max(max)) {
@@ -85,9 +78,8 @@ static double tail_bound(double n, double p, double k)
     return exp(-n * (q * log(q / p) + rest));
 }
 
-static void the_chance_of_full_within_players_max_is_below_one_in_a_billion(void **state)
+TEST(the_chance_of_full_within_players_max_is_below_one_in_a_billion)
 {
-    (void)state;
     for (size_t i = 0; i < RANGE_COUNTS; i++) {
         const uint32_t ranges = range_counts[i];
         const double fraction = largest_fraction(ranges);
@@ -99,9 +91,8 @@ static void the_chance_of_full_within_players_max_is_below_one_in_a_billion(void
     }
 }
 
-static void a_hundred_thousand_hashed_players_fit_into_1024_ranges(void **state)
+TEST(a_hundred_thousand_hashed_players_fit_into_1024_ranges)
 {
-    (void)state;
     enum { PLAYERS = 100000 };
     uint32_t held[RANGES_MAX] = {0}, most = 0;
     for (uint32_t i = 0; i < PLAYERS; i++) {
@@ -136,9 +127,8 @@ static void assert_usage(const struct engine *engine, enum resource resource, ui
     assert_int_equal(engine_usage(engine, resource).capacity, capacity);
 }
 
-static void every_player_can_find_fifty_treasures_after_a_raise(void **state)
+TEST(every_player_can_find_fifty_treasures_after_a_raise)
 {
-    (void)state;
     enum { PLAYERS = 200, TREASURES = 50 };
     struct stage stage;
     stage_begin(&stage, TREASURES, 1); /* with 20 receipts */
@@ -177,9 +167,8 @@ static void fill_corrections(struct stage *stage, uint8_t reason_bytes)
     }
 }
 
-static void adjustments_are_rejected_exactly_while_corrections_are_reported_full(void **state)
+TEST(adjustments_are_rejected_exactly_while_corrections_are_reported_full)
 {
-    (void)state;
     static const uint8_t reason_bytes[] = {0, REASON_BYTES_MAX};
     for (size_t i = 0; i < sizeof reason_bytes; i++) {
         struct stage stage;
@@ -194,9 +183,8 @@ static void adjustments_are_rejected_exactly_while_corrections_are_reported_full
     }
 }
 
-static void a_raised_capacity_outlasts_the_deletion_of_a_hunt(void **state)
+TEST(a_raised_capacity_outlasts_the_deletion_of_a_hunt)
 {
-    (void)state;
     struct stage stage;
     stage_begin(&stage, 1, 1);
     stage_raise(&stage, 1600);
@@ -239,9 +227,8 @@ static bool raise_to(struct range_state *range, uint32_t players_max, uint8_t ru
     return apply(range, range_capacity_record(players_max, body), rules);
 }
 
-static void any_record_of_the_new_level_gives_the_new_share(void **state)
+TEST(any_record_of_the_new_level_gives_the_new_share)
 {
-    (void)state;
     struct range_state *range = range_of(100000, RANGES_MAX);
     assert_true(apply(range, (struct record){.kind = RECORD_BARRIER}, OLD));
     assert_usage(range_state_engine(range), RESOURCE_PLAYERS, 0, 104);
@@ -252,9 +239,8 @@ static void any_record_of_the_new_level_gives_the_new_share(void **state)
     range_state_free(range);
 }
 
-static void a_record_that_is_early_lower_too_high_or_malformed_is_ignored(void **state)
+TEST(a_record_that_is_early_lower_too_high_or_malformed_is_ignored)
 {
-    (void)state;
     static const uint8_t body[5] = {0, 0, 1};
     struct range_state *range = range_of(160, 1);
     assert_false(raise_to(range, 1600, OLD));
@@ -278,9 +264,8 @@ static uint64_t heap_bytes(void)
 }
 
 /* Otherwise one committed raise could abort every replica, again at each restart. */
-static void the_largest_capacity_reserves_no_memory(void **state)
+TEST(the_largest_capacity_reserves_no_memory)
 {
-    (void)state;
     for (size_t i = 0; i < RANGE_COUNTS; i++) {
         const uint64_t before = heap_bytes();
         struct range_state *founded = range_of(PLAYERS_MAX_LIMIT, range_counts[i]);
@@ -290,21 +275,4 @@ static void the_largest_capacity_reserves_no_memory(void **state)
         range_state_free(founded);
         range_state_free(raised);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_shares_of_released_levels_do_not_change),
-        cmocka_unit_test(a_share_never_falls_when_the_setting_or_the_level_rises),
-        cmocka_unit_test(the_chance_of_full_within_players_max_is_below_one_in_a_billion),
-        cmocka_unit_test(a_hundred_thousand_hashed_players_fit_into_1024_ranges),
-        cmocka_unit_test(every_player_can_find_fifty_treasures_after_a_raise),
-        cmocka_unit_test(adjustments_are_rejected_exactly_while_corrections_are_reported_full),
-        cmocka_unit_test(a_raised_capacity_outlasts_the_deletion_of_a_hunt),
-        cmocka_unit_test(any_record_of_the_new_level_gives_the_new_share),
-        cmocka_unit_test(a_record_that_is_early_lower_too_high_or_malformed_is_ignored),
-        cmocka_unit_test(the_largest_capacity_reserves_no_memory),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/unit/cluster/ranges/test_range_ended.c -- The lifetime of a retired engine, which was
  * replaced when a hunt was deleted. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/ranges/range_ended.h"
+#include "tests/lib/test.h"
 
 static struct engine *retire_one(struct range_ended *ended, bool snapshot_open)
 {
@@ -20,9 +15,8 @@ static struct engine *retire_one(struct range_ended *ended, bool snapshot_open)
     return engine;
 }
 
-static void a_retired_engine_is_freed_after_a_bounded_number_of_epochs(void **state)
+TEST(a_retired_engine_is_freed_after_a_bounded_number_of_epochs)
 {
-    (void)state;
     struct range_ended ended;
     struct engine *engine = retire_one(&ended, false);
     for (uint32_t i = 0; i < RANGE_ENDED_CLOSES_MAX; i++) {
@@ -33,9 +27,8 @@ static void a_retired_engine_is_freed_after_a_bounded_number_of_epochs(void **st
     engine_free(engine);
 }
 
-static void an_open_snapshot_keeps_a_retired_engine_alive(void **state)
+TEST(an_open_snapshot_keeps_a_retired_engine_alive)
 {
-    (void)state;
     struct range_ended ended;
     struct engine *engine = retire_one(&ended, true);
     for (uint32_t i = 0; i < 2 * RANGE_ENDED_CLOSES_MAX; i++)
@@ -44,13 +37,4 @@ static void an_open_snapshot_keeps_a_retired_engine_alive(void **state)
     range_ended_closed(&ended, false);
     assert_null(ended.retired);
     engine_free(engine);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_retired_engine_is_freed_after_a_bounded_number_of_epochs),
-        cmocka_unit_test(an_open_snapshot_keeps_a_retired_engine_alive),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/cluster/ranges/test_range_ledger.c -- The ledger that a range builds when it closes an
  * epoch. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/ranges/range_ledger.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
 #define FIRST ((uint64_t)STAGE_START_MS / STAGE_EPOCH_MS)
@@ -83,9 +78,8 @@ static struct result react(struct lab *lab, uint8_t player, uint32_t seq, uint8_
     return stage_judge(&lab->stage, &action);
 }
 
-static void a_quiet_epoch_leaves_nothing(void **state)
+TEST(a_quiet_epoch_leaves_nothing)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 3);
     assert_int_equal(stage_click(&lab.stage, 1, 1, 1000).outcome, OUTCOME_FOUND);
@@ -98,9 +92,8 @@ static void a_quiet_epoch_leaves_nothing(void **state)
     lab_fini(&lab);
 }
 
-static void pending_claims_stand_by_treasure_in_the_order_of_the_log(void **state)
+TEST(pending_claims_stand_by_treasure_in_the_order_of_the_log)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 3);
     const uint8_t players[] = {4, 1, 3, 2};
@@ -134,9 +127,8 @@ static void pending_claims_stand_by_treasure_in_the_order_of_the_log(void **stat
     lab_fini(&lab);
 }
 
-static void a_claim_carries_the_uncertainty_of_its_clock(void **state)
+TEST(a_claim_carries_the_uncertainty_of_its_clock)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 3);
     const struct action action = stage_claim(&lab.stage, 1, 1, 0, 0);
@@ -150,9 +142,8 @@ static void a_claim_carries_the_uncertainty_of_its_clock(void **state)
     lab_fini(&lab);
 }
 
-static void no_more_claims_are_named_than_are_left(void **state)
+TEST(no_more_claims_are_named_than_are_left)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 2);
     for (uint8_t player = 1; player <= 5; player++)
@@ -167,9 +158,8 @@ static void no_more_claims_are_named_than_are_left(void **state)
 }
 
 /* An earlier epoch's claims are still pending, but belong to that epoch's ledger. */
-static void only_claims_of_the_epoch_are_named(void **state)
+TEST(only_claims_of_the_epoch_are_named)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 9);
     (void)stage_click(&lab.stage, 1, 1, 0);
@@ -185,9 +175,8 @@ static void only_claims_of_the_epoch_are_named(void **state)
     lab_fini(&lab);
 }
 
-static void reactions_are_added_up_by_receiver_and_emoji(void **state)
+TEST(reactions_are_added_up_by_receiver_and_emoji)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 3);
     const struct {
@@ -209,9 +198,8 @@ static void reactions_are_added_up_by_receiver_and_emoji(void **state)
     lab_fini(&lab);
 }
 
-static void hunts_stand_by_number_and_those_that_leave_nothing_are_left_out(void **state)
+TEST(hunts_stand_by_number_and_those_that_leave_nothing_are_left_out)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 3);
     /* The same hunt under three more numbers, in other versions. */
@@ -242,9 +230,8 @@ static void hunts_stand_by_number_and_those_that_leave_nothing_are_left_out(void
     lab_fini(&lab);
 }
 
-static void a_ledger_tells_how_far_the_range_has_settled(void **state)
+TEST(a_ledger_tells_how_far_the_range_has_settled)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 3);
     (void)stage_click(&lab.stage, 1, 1, 0);
@@ -270,9 +257,8 @@ static void a_ledger_tells_how_far_the_range_has_settled(void **state)
 }
 
 /* Any play gives a valid ledger (checked by ledger_now), and building it has no side effects. */
-static void the_ledger_of_any_play_is_canonical(void **state)
+TEST(the_ledger_of_any_play_is_canonical)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 20);
     for (uint32_t game = 0; game < 50; game++) {
@@ -296,20 +282,4 @@ static void the_ledger_of_any_play_is_canonical(void **state)
         }
         lab_fini(&lab);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_quiet_epoch_leaves_nothing),
-        cmocka_unit_test(pending_claims_stand_by_treasure_in_the_order_of_the_log),
-        cmocka_unit_test(a_claim_carries_the_uncertainty_of_its_clock),
-        cmocka_unit_test(no_more_claims_are_named_than_are_left),
-        cmocka_unit_test(only_claims_of_the_epoch_are_named),
-        cmocka_unit_test(reactions_are_added_up_by_receiver_and_emoji),
-        cmocka_unit_test(hunts_stand_by_number_and_those_that_leave_nothing_are_left_out),
-        cmocka_unit_test(a_ledger_tells_how_far_the_range_has_settled),
-        cmocka_unit_test(the_ledger_of_any_play_is_canonical),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/ranges/test_range_runs.c -- Splitting of closed epochs into runs. Ranges that
  * split differently must still agree on every epoch. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +7,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/epochs/merge.h"
 #include "cluster/ranges/range_state.h"
+#include "tests/lib/test.h"
 
 #define EPOCH_MS 10000
 #define EPOCH_US (UINT64_C(1000) * EPOCH_MS)
@@ -182,9 +177,8 @@ static enum ties ties_in(const struct range_applied *applied, uint32_t at, uint1
     return part->ties;
 }
 
-static void a_run_ends_where_a_version_becomes_active(void **state)
+TEST(a_run_ends_where_a_version_becomes_active)
 {
-    (void)state;
     for (unsigned by_action = 0; by_action < 2; by_action++) {
         struct lab lab;
         lab_init(&lab);
@@ -202,9 +196,8 @@ static void a_run_ends_where_a_version_becomes_active(void **state)
     }
 }
 
-static void a_version_that_is_active_from_the_next_epoch_cuts_nothing(void **state)
+TEST(a_version_that_is_active_from_the_next_epoch_cuts_nothing)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     change(&lab, 1, 2, 1, TIES_SHARED, 5);
@@ -219,9 +212,8 @@ static void a_version_that_is_active_from_the_next_epoch_cuts_nothing(void **sta
     lab_fini(&lab);
 }
 
-static void a_cancelled_version_cuts_nothing(void **state)
+TEST(a_cancelled_version_cuts_nothing)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     change(&lab, 1, 2, 1, TIES_FIRST, 0);
@@ -234,9 +226,8 @@ static void a_cancelled_version_cuts_nothing(void **state)
     lab_fini(&lab);
 }
 
-static void hunts_that_change_in_the_same_epoch_cut_once(void **state)
+TEST(hunts_that_change_in_the_same_epoch_cut_once)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     change(&lab, 1, 0, 1, TIES_SHARED, 2);
@@ -260,9 +251,8 @@ static void hunts_that_change_in_the_same_epoch_cut_once(void **state)
     lab_fini(&lab);
 }
 
-static void what_is_left_to_settle_is_in_the_first_run_only(void **state)
+TEST(what_is_left_to_settle_is_in_the_first_run_only)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     change(&lab, 1, 0, 1, TIES_FIRST, 0);
@@ -343,9 +333,8 @@ static void check_boards(struct lab *lab, const struct plan *plan, uint64_t seed
     }
 }
 
-static void ranges_with_other_runs_make_one_board_of_each_epoch(void **state)
+TEST(ranges_with_other_runs_make_one_board_of_each_epoch)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -358,17 +347,4 @@ static void ranges_with_other_runs_make_one_board_of_each_epoch(void **state)
         check_boards(&lab, &plan, seed);
         lab_fini(&lab);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_run_ends_where_a_version_becomes_active),
-        cmocka_unit_test(a_version_that_is_active_from_the_next_epoch_cuts_nothing),
-        cmocka_unit_test(a_cancelled_version_cuts_nothing),
-        cmocka_unit_test(hunts_that_change_in_the_same_epoch_cut_once),
-        cmocka_unit_test(what_is_left_to_settle_is_in_the_first_run_only),
-        cmocka_unit_test(ranges_with_other_runs_make_one_board_of_each_epoch),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

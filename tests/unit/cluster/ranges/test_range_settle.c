@@ -1,11 +1,5 @@
 /* tests/unit/cluster/ranges/test_range_settle.c -- SETTLE records in a range's log: applied
  * atomically and once, or ignored by every replica. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,6 +9,7 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 
 #define EPOCH_MS 10000
 #define EPOCH_US (UINT64_C(1000) * EPOCH_MS)
@@ -223,9 +218,8 @@ static bool settle(struct lab *lab, const struct item *item)
 }
 
 /* Programs with older rules ignore returns, so this one must too under those rules. */
-static void returned_awards_require_their_level(void **state)
+TEST(returned_awards_require_their_level)
 {
-    (void)state;
     for (uint32_t rules = 2; rules <= 3; rules++) {
         struct lab lab;
         uint8_t body[200];
@@ -293,9 +287,8 @@ static void assert_settled_once(const struct lab *lab)
     assert_true(engine_settled_digest(engine_of(lab)) == 88);
 }
 
-static void a_settlement_takes_effect_as_a_whole_with_its_last_part(void **state)
+TEST(a_settlement_takes_effect_as_a_whole_with_its_last_part)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     const uint64_t before = engine_digest(engine_of(&lab));
@@ -311,9 +304,8 @@ static void a_settlement_takes_effect_as_a_whole_with_its_last_part(void **state
     lab_fini(&lab);
 }
 
-static void a_settlement_that_is_logged_twice_applies_once(void **state)
+TEST(a_settlement_that_is_logged_twice_applies_once)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     for (uint32_t i = 0; i < 3; i++)
@@ -332,9 +324,8 @@ static void a_settlement_that_is_logged_twice_applies_once(void **state)
 }
 
 /* For each number of parts that the earlier leader got into the log. */
-static void a_run_that_was_cut_off_gives_way_to_the_next_leaders(void **state)
+TEST(a_run_that_was_cut_off_gives_way_to_the_next_leaders)
 {
-    (void)state;
     for (uint32_t cut = 1; cut <= 2; cut++) {
         struct lab lab;
         lab_play(&lab);
@@ -351,9 +342,8 @@ static void a_run_that_was_cut_off_gives_way_to_the_next_leaders(void **state)
 }
 
 /* The two leaders split the epochs differently. */
-static void a_run_that_was_cut_off_may_be_followed_by_a_longer_one(void **state)
+TEST(a_run_that_was_cut_off_may_be_followed_by_a_longer_one)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     assert_true(settle(&lab, &RUN[0]));
@@ -383,9 +373,8 @@ static void assert_ignored(struct lab *lab, const struct item *item)
     assert_true(range_state_last_hlc(lab->replicas[0]) == last_hlc);
 }
 
-static void parts_out_of_their_order_are_ignored(void **state)
+TEST(parts_out_of_their_order_are_ignored)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     assert_ignored(&lab, &RUN[1]);
@@ -399,9 +388,8 @@ static void parts_out_of_their_order_are_ignored(void **state)
     lab_fini(&lab);
 }
 
-static void a_settlement_that_does_not_begin_where_the_last_ended_is_ignored(void **state)
+TEST(a_settlement_that_does_not_begin_where_the_last_ended_is_ignored)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     close_through(&lab, 5);
@@ -419,9 +407,8 @@ static void a_settlement_that_does_not_begin_where_the_last_ended_is_ignored(voi
     lab_fini(&lab);
 }
 
-static void an_epoch_that_is_open_is_not_settled(void **state)
+TEST(an_epoch_that_is_open_is_not_settled)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     assert_true(range_state_open_epoch(lab.replicas[0]) == FIRST + 1);
@@ -434,9 +421,8 @@ static void an_epoch_that_is_open_is_not_settled(void **state)
 }
 
 /* An ignored record does not start another run, so the current one continues. */
-static void what_is_void_does_not_disturb_an_unfinished_run(void **state)
+TEST(what_is_void_does_not_disturb_an_unfinished_run)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     assert_true(settle(&lab, &RUN[0]));
@@ -454,9 +440,8 @@ static void what_is_void_does_not_disturb_an_unfinished_run(void **state)
     lab_fini(&lab);
 }
 
-static void claims_and_closes_between_the_parts_change_nothing_about_them(void **state)
+TEST(claims_and_closes_between_the_parts_change_nothing_about_them)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab);
     assert_true(settle(&lab, &RUN[0]));
@@ -472,9 +457,8 @@ static void claims_and_closes_between_the_parts_change_nothing_about_them(void *
 }
 
 /* From rules 3 on, so that each decision appears once, and in order, in the event feed. */
-static void each_claim_that_is_decided_takes_a_stamp(void **state)
+TEST(each_claim_that_is_decided_takes_a_stamp)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     struct record barrier = {.kind = RECORD_BARRIER, .rules = 3};
@@ -500,9 +484,8 @@ static void each_claim_that_is_decided_takes_a_stamp(void **state)
 }
 
 /* Replicas are compared after each record. */
-static void replicas_agree_on_any_sequence_of_parts(void **state)
+TEST(replicas_agree_on_any_sequence_of_parts)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 31);
     uint32_t whole = 0, ignored = 0;
@@ -539,23 +522,4 @@ static void replicas_agree_on_any_sequence_of_parts(void **state)
     }
     assert_true(whole > 100);
     assert_true(ignored > 100);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(returned_awards_require_their_level),
-        cmocka_unit_test(a_settlement_takes_effect_as_a_whole_with_its_last_part),
-        cmocka_unit_test(a_settlement_that_is_logged_twice_applies_once),
-        cmocka_unit_test(a_run_that_was_cut_off_gives_way_to_the_next_leaders),
-        cmocka_unit_test(a_run_that_was_cut_off_may_be_followed_by_a_longer_one),
-        cmocka_unit_test(parts_out_of_their_order_are_ignored),
-        cmocka_unit_test(a_settlement_that_does_not_begin_where_the_last_ended_is_ignored),
-        cmocka_unit_test(an_epoch_that_is_open_is_not_settled),
-        cmocka_unit_test(what_is_void_does_not_disturb_an_unfinished_run),
-        cmocka_unit_test(claims_and_closes_between_the_parts_change_nothing_about_them),
-        cmocka_unit_test(each_claim_that_is_decided_takes_a_stamp),
-        cmocka_unit_test(replicas_agree_on_any_sequence_of_parts),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

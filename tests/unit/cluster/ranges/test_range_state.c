@@ -1,11 +1,5 @@
 /* tests/unit/cluster/ranges/test_range_state.c -- A range's state machine, record by record:
  * stamps, epochs, versions and ignored records. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +7,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 
 #define EPOCH_MS    10000
 #define EPOCH_US    (UINT64_C(1000) * EPOCH_MS)
@@ -246,9 +241,8 @@ static void assert_void(const struct lab *lab, const struct snapshot *before)
 
 /* ---- Stamps. */
 
-static void the_first_action_may_have_the_first_stamp_of_the_first_epoch(void **state)
+TEST(the_first_action_may_have_the_first_stamp_of_the_first_epoch)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 30);
     const struct action action = click(1, 1, 0);
@@ -259,9 +253,8 @@ static void the_first_action_may_have_the_first_stamp_of_the_first_epoch(void **
     lab_fini(&lab);
 }
 
-static void action_i_of_an_entry_has_its_stamp_plus_i(void **state)
+TEST(action_i_of_an_entry_has_its_stamp_plus_i)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(1, 2, 100)};
@@ -276,9 +269,8 @@ static void action_i_of_an_entry_has_its_stamp_plus_i(void **state)
     lab_fini(&lab);
 }
 
-static void a_leader_with_a_slow_clock_goes_on_after_the_last_stamp(void **state)
+TEST(a_leader_with_a_slow_clock_goes_on_after_the_last_stamp)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action first = click(1, 1, 0);
@@ -288,9 +280,8 @@ static void a_leader_with_a_slow_clock_goes_on_after_the_last_stamp(void **state
     lab_fini(&lab);
 }
 
-static void every_record_that_counts_moves_the_last_stamp(void **state)
+TEST(every_record_that_counts_moves_the_last_stamp)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 30);
     const struct record barrier = {.kind = RECORD_BARRIER, .stamp = at_us(70)};
@@ -307,9 +298,8 @@ static void every_record_that_counts_moves_the_last_stamp(void **state)
     lab_fini(&lab);
 }
 
-static void an_entry_that_spans_a_boundary_begins_at_the_later_epoch(void **state)
+TEST(an_entry_that_spans_a_boundary_begins_at_the_later_epoch)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(3, 1, 0)};
@@ -323,9 +313,8 @@ static void an_entry_that_spans_a_boundary_begins_at_the_later_epoch(void **stat
     lab_fini(&lab);
 }
 
-static void an_entry_that_just_fits_stays_in_its_epoch(void **state)
+TEST(an_entry_that_just_fits_stays_in_its_epoch)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(3, 1, 0)};
@@ -337,9 +326,8 @@ static void an_entry_that_just_fits_stays_in_its_epoch(void **state)
     lab_fini(&lab);
 }
 
-static void stamps_at_the_end_of_time_abort_nothing(void **state)
+TEST(stamps_at_the_end_of_time_abort_nothing)
 {
-    (void)state;
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(3, 1, 0)};
     const uint64_t stamps[] = {UINT64_MAX, UINT64_MAX - 1, UINT64_MAX - 2, UINT64_MAX - 3};
     for (size_t i = 0; i < sizeof stamps / sizeof stamps[0]; i++) {
@@ -362,9 +350,8 @@ static void stamps_at_the_end_of_time_abort_nothing(void **state)
 
 /* ---- Epochs. */
 
-static void a_record_of_a_later_epoch_closes_those_before_it(void **state)
+TEST(a_record_of_a_later_epoch_closes_those_before_it)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action first = click(1, 1, 0);
@@ -421,9 +408,8 @@ static const struct range_applied *apply_correction(struct lab *lab, uint64_t st
     return apply(lab, &record);
 }
 
-static void a_correction_counts_from_the_board_of_its_epoch_on(void **state)
+TEST(a_correction_counts_from_the_board_of_its_epoch_on)
 {
-    (void)state;
     struct lab lab;
     int64_t best;
     lab_play(&lab, 30);
@@ -448,9 +434,8 @@ static void a_correction_counts_from_the_board_of_its_epoch_on(void **state)
     lab_fini(&lab);
 }
 
-static void a_correction_past_the_promise_is_void(void **state)
+TEST(a_correction_past_the_promise_is_void)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action action = click(1, 1, 0);
@@ -465,9 +450,8 @@ static void a_correction_past_the_promise_is_void(void **state)
     lab_fini(&lab);
 }
 
-static void sixty_silent_hours_are_one_close(void **state)
+TEST(sixty_silent_hours_are_one_close)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const uint64_t through = FIRST_EPOCH + 21600 - 1;
@@ -480,9 +464,8 @@ static void sixty_silent_hours_are_one_close(void **state)
     lab_fini(&lab);
 }
 
-static void nothing_is_added_to_a_closed_epoch(void **state)
+TEST(nothing_is_added_to_a_closed_epoch)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     /* A leader with a fast clock closed the epoch; its successor's clock is slow. */
@@ -495,9 +478,8 @@ static void nothing_is_added_to_a_closed_epoch(void **state)
     lab_fini(&lab);
 }
 
-static void a_close_of_what_is_closed_is_void(void **state)
+TEST(a_close_of_what_is_closed_is_void)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_close(&lab, at_us(EPOCH_US), FIRST_EPOCH)->ignored);
@@ -509,9 +491,8 @@ static void a_close_of_what_is_closed_is_void(void **state)
     lab_fini(&lab);
 }
 
-static void a_close_that_leaves_no_epoch_to_open_is_void(void **state)
+TEST(a_close_that_leaves_no_epoch_to_open_is_void)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
@@ -535,9 +516,8 @@ static void assert_promise_at(uint64_t stamp, uint64_t expected)
     lab_fini(&lab);
 }
 
-static void learn_promises_the_next_epoch_only_in_the_last_quarter(void **state)
+TEST(learn_promises_the_next_epoch_only_in_the_last_quarter)
 {
-    (void)state;
     const uint64_t quarter_us = EPOCH_US / 4;
     assert_promise_at(at_us(0), FIRST_EPOCH);
     assert_promise_at(at_us(EPOCH_US - quarter_us) - 1, FIRST_EPOCH);
@@ -550,9 +530,8 @@ static void learn_promises_the_next_epoch_only_in_the_last_quarter(void **state)
     assert_promise_at(0, FIRST_EPOCH);
 }
 
-static void a_slow_leaders_promise_counts_from_the_last_stamp(void **state)
+TEST(a_slow_leaders_promise_counts_from_the_last_stamp)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 30);
     const struct record barrier = {.kind = RECORD_BARRIER, .stamp = at_us(EPOCH_US - 5)};
@@ -562,9 +541,8 @@ static void a_slow_leaders_promise_counts_from_the_last_stamp(void **state)
     lab_fini(&lab);
 }
 
-static void actions_past_the_promise_are_void_and_unavailable(void **state)
+TEST(actions_past_the_promise_are_void_and_unavailable)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
@@ -592,9 +570,8 @@ static void actions_past_the_promise_are_void_and_unavailable(void **state)
     lab_fini(&lab);
 }
 
-static void an_entry_that_would_spill_over_the_promise_is_void(void **state)
+TEST(an_entry_that_would_spill_over_the_promise_is_void)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
@@ -606,9 +583,8 @@ static void an_entry_that_would_spill_over_the_promise_is_void(void **state)
     lab_fini(&lab);
 }
 
-static void a_close_may_open_the_promised_epoch_and_no_later_one(void **state)
+TEST(a_close_may_open_the_promised_epoch_and_no_later_one)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(EPOCH_US - 5), 2, 20)->ignored);
@@ -621,9 +597,8 @@ static void a_close_may_open_the_promised_epoch_and_no_later_one(void **state)
     lab_fini(&lab);
 }
 
-static void a_version_judges_from_its_epoch_on_and_not_before(void **state)
+TEST(a_version_judges_from_its_epoch_on_and_not_before)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
@@ -651,9 +626,8 @@ static void a_version_judges_from_its_epoch_on_and_not_before(void **state)
     lab_fini(&lab);
 }
 
-static void a_cancelled_version_never_judges(void **state)
+TEST(a_cancelled_version_never_judges)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
@@ -672,9 +646,8 @@ static void a_cancelled_version_never_judges(void **state)
     lab_fini(&lab);
 }
 
-static void only_one_resolve_of_a_version_counts(void **state)
+TEST(only_one_resolve_of_a_version_counts)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
@@ -693,9 +666,8 @@ static void only_one_resolve_of_a_version_counts(void **state)
     lab_fini(&lab);
 }
 
-static void a_version_may_wait_for_its_epoch_while_the_next_is_undecided(void **state)
+TEST(a_version_may_wait_for_its_epoch_while_the_next_is_undecided)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
@@ -710,9 +682,8 @@ static void a_version_may_wait_for_its_epoch_while_the_next_is_undecided(void **
     lab_fini(&lab);
 }
 
-static void a_version_that_is_resolved_late_judges_from_the_open_epoch(void **state)
+TEST(a_version_that_is_resolved_late_judges_from_the_open_epoch)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab, 30);
     assert_false(apply_close(&lab, at_us(0), FIRST_EPOCH + 4)->ignored);
@@ -725,9 +696,8 @@ static void a_version_that_is_resolved_late_judges_from_the_open_epoch(void **st
 
 /* ---- Ignored records. */
 
-static void what_is_no_record_of_a_range_is_void(void **state)
+TEST(what_is_no_record_of_a_range_is_void)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
@@ -752,9 +722,8 @@ static void what_is_no_record_of_a_range_is_void(void **state)
     lab_fini(&lab);
 }
 
-static void actions_that_do_not_decode_are_void_as_a_whole(void **state)
+TEST(actions_that_do_not_decode_are_void_as_a_whole)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct action action = click(1, 1, 0);
@@ -795,9 +764,8 @@ static void actions_that_do_not_decode_are_void_as_a_whole(void **state)
 }
 
 /* This matches programs that predate codes. */
-static void codes_are_void_before_the_rules_that_have_them(void **state)
+TEST(codes_are_void_before_the_rules_that_have_them)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     struct action action = click(1, 1, 0);
@@ -822,9 +790,8 @@ static void codes_are_void_before_the_rules_that_have_them(void **state)
     lab_fini(&lab);
 }
 
-static void a_learn_that_does_not_decode_is_void(void **state)
+TEST(a_learn_that_does_not_decode_is_void)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
@@ -848,9 +815,8 @@ static void a_learn_that_does_not_decode_is_void(void **state)
 
 /* ---- Players. */
 
-static void a_range_holds_an_equal_share_of_players_and_a_sixteenth(void **state)
+TEST(a_range_holds_an_equal_share_of_players_and_a_sixteenth)
 {
-    (void)state;
     struct lab lab;
     lab_play(&lab, 100); /* 34 for each of three ranges, plus 2 */
     for (uint32_t i = 0; i < 36; i++) {
@@ -940,9 +906,8 @@ static void check_same_summaries(const struct range_applied *a, const struct ran
         assert_true(a->summaries[i]->digest == b->summaries[i]->digest);
 }
 
-static void two_replicas_of_one_log_have_the_same_state(void **state)
+TEST(two_replicas_of_one_log_have_the_same_state)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 12; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -969,9 +934,8 @@ static void two_replicas_of_one_log_have_the_same_state(void **state)
     }
 }
 
-static void another_log_has_another_digest(void **state)
+TEST(another_log_has_another_digest)
 {
-    (void)state;
     struct lab labs[2];
     lab_play(&labs[0], 30);
     lab_play(&labs[1], 30);
@@ -983,42 +947,4 @@ static void another_log_has_another_digest(void **state)
     assert_true(range_state_digest(labs[0].state) != range_state_digest(labs[1].state));
     lab_fini(&labs[0]);
     lab_fini(&labs[1]);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_first_action_may_have_the_first_stamp_of_the_first_epoch),
-        cmocka_unit_test(action_i_of_an_entry_has_its_stamp_plus_i),
-        cmocka_unit_test(a_leader_with_a_slow_clock_goes_on_after_the_last_stamp),
-        cmocka_unit_test(every_record_that_counts_moves_the_last_stamp),
-        cmocka_unit_test(an_entry_that_spans_a_boundary_begins_at_the_later_epoch),
-        cmocka_unit_test(an_entry_that_just_fits_stays_in_its_epoch),
-        cmocka_unit_test(a_record_of_a_later_epoch_closes_those_before_it),
-        cmocka_unit_test(a_correction_counts_from_the_board_of_its_epoch_on),
-        cmocka_unit_test(a_correction_past_the_promise_is_void),
-        cmocka_unit_test(sixty_silent_hours_are_one_close),
-        cmocka_unit_test(nothing_is_added_to_a_closed_epoch),
-        cmocka_unit_test(a_close_of_what_is_closed_is_void),
-        cmocka_unit_test(a_close_that_leaves_no_epoch_to_open_is_void),
-        cmocka_unit_test(learn_promises_the_next_epoch_only_in_the_last_quarter),
-        cmocka_unit_test(a_slow_leaders_promise_counts_from_the_last_stamp),
-        cmocka_unit_test(actions_past_the_promise_are_void_and_unavailable),
-        cmocka_unit_test(an_entry_that_would_spill_over_the_promise_is_void),
-        cmocka_unit_test(a_close_may_open_the_promised_epoch_and_no_later_one),
-        cmocka_unit_test(a_version_judges_from_its_epoch_on_and_not_before),
-        cmocka_unit_test(a_cancelled_version_never_judges),
-        cmocka_unit_test(only_one_resolve_of_a_version_counts),
-        cmocka_unit_test(a_version_may_wait_for_its_epoch_while_the_next_is_undecided),
-        cmocka_unit_test(a_version_that_is_resolved_late_judges_from_the_open_epoch),
-        cmocka_unit_test(what_is_no_record_of_a_range_is_void),
-        cmocka_unit_test(actions_that_do_not_decode_are_void_as_a_whole),
-        cmocka_unit_test(codes_are_void_before_the_rules_that_have_them),
-        cmocka_unit_test(a_learn_that_does_not_decode_is_void),
-        cmocka_unit_test(a_range_holds_an_equal_share_of_players_and_a_sixteenth),
-        cmocka_unit_test(two_replicas_of_one_log_have_the_same_state),
-        cmocka_unit_test(another_log_has_another_digest),
-        cmocka_unit_test(stamps_at_the_end_of_time_abort_nothing),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/unit/cluster/ranges/test_settling_parts.c -- Reassembly of a settlement from SETTLE
  * records. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/ranges/settling.h"
+#include "tests/lib/test.h"
 
 #define NEXT 500 /* the first epoch that the range has not settled */
 #define TERM 7
@@ -85,9 +80,8 @@ static void finish(struct settling *settling)
     arena_fini(&arena);
 }
 
-static void one_part_of_one_is_whole_at_once(void **state)
+TEST(one_part_of_one_is_whole_at_once)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     assert_false(settling_complete(&settling));
@@ -98,9 +92,8 @@ static void one_part_of_one_is_whole_at_once(void **state)
     settling_fini(&settling);
 }
 
-static void parts_in_their_order_are_whole_with_the_last(void **state)
+TEST(parts_in_their_order_are_whole_with_the_last)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     struct settle_part header = RUN;
@@ -112,9 +105,8 @@ static void parts_in_their_order_are_whole_with_the_last(void **state)
     settling_fini(&settling);
 }
 
-static void the_first_part_begins_where_the_range_has_settled_to(void **state)
+TEST(the_first_part_begins_where_the_range_has_settled_to)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     const uint64_t wrong[] = {0, NEXT - 1, NEXT + 1};
@@ -128,9 +120,8 @@ static void the_first_part_begins_where_the_range_has_settled_to(void **state)
     settling_fini(&settling);
 }
 
-static void a_part_without_those_before_it_is_ignored(void **state)
+TEST(a_part_without_those_before_it_is_ignored)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     assert_false(take_number(&settling, 2));
@@ -144,9 +135,8 @@ static void a_part_without_those_before_it_is_ignored(void **state)
     settling_fini(&settling);
 }
 
-static void a_part_of_another_term_is_ignored(void **state)
+TEST(a_part_of_another_term_is_ignored)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     assert_true(take_number(&settling, 1));
@@ -158,9 +148,8 @@ static void a_part_of_another_term_is_ignored(void **state)
     settling_fini(&settling);
 }
 
-static void a_part_of_another_run_is_ignored(void **state)
+TEST(a_part_of_another_run_is_ignored)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     assert_true(take_number(&settling, 1));
@@ -184,9 +173,8 @@ static void a_part_of_another_run_is_ignored(void **state)
 }
 
 /* An ignored first part leaves the unfinished run intact. */
-static void a_first_part_drops_an_unfinished_run_if_it_counts(void **state)
+TEST(a_first_part_drops_an_unfinished_run_if_it_counts)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     assert_true(take_number(&settling, 1));
@@ -206,9 +194,8 @@ static void a_first_part_drops_an_unfinished_run_if_it_counts(void **state)
     settling_fini(&settling);
 }
 
-static void what_is_finished_is_forgotten(void **state)
+TEST(what_is_finished_is_forgotten)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     for (uint32_t number = 1; number <= 3; number++)
@@ -259,9 +246,8 @@ static void assert_joined(const struct engine_settlement *settlement)
     }
 }
 
-static void the_lists_of_all_parts_are_joined_in_their_order(void **state)
+TEST(the_lists_of_all_parts_are_joined_in_their_order)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     /* Items 0 and 1, none, and item 2. */
@@ -288,9 +274,8 @@ static void the_lists_of_all_parts_are_joined_in_their_order(void **state)
     settling_fini(&settling);
 }
 
-static void a_settlement_may_be_empty(void **state)
+TEST(a_settlement_may_be_empty)
 {
-    (void)state;
     struct settling settling;
     settling_init(&settling);
     struct settle_part header = RUN;
@@ -306,21 +291,4 @@ static void a_settlement_may_be_empty(void **state)
     assert_int_equal(settlement.reaction_count, 0);
     arena_fini(&arena);
     settling_fini(&settling);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(one_part_of_one_is_whole_at_once),
-        cmocka_unit_test(parts_in_their_order_are_whole_with_the_last),
-        cmocka_unit_test(the_first_part_begins_where_the_range_has_settled_to),
-        cmocka_unit_test(a_part_without_those_before_it_is_ignored),
-        cmocka_unit_test(a_part_of_another_term_is_ignored),
-        cmocka_unit_test(a_part_of_another_run_is_ignored),
-        cmocka_unit_test(a_first_part_drops_an_unfinished_run_if_it_counts),
-        cmocka_unit_test(what_is_finished_is_forgotten),
-        cmocka_unit_test(the_lists_of_all_parts_are_joined_in_their_order),
-        cmocka_unit_test(a_settlement_may_be_empty),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/unit/cluster/recovery/test_recovery_choose.c -- Validation of data directories, and choice
  * of logs, for
  * --recover. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/recovery/recovery.h"
+#include "tests/lib/test.h"
 
 #define CLUSTER UINT64_C(7)
 #define NEW     UINT64_C(8)
@@ -34,9 +29,8 @@ static const struct recovery_directory second = {
     .logs = {{.term = 4, .index = 80, .last_term = 4}, {.term = 5, .index = 51, .last_term = 3}},
 };
 
-static void the_newest_log_has_the_last_term_and_then_the_last_entry(void **state)
+TEST(the_newest_log_has_the_last_term_and_then_the_last_entry)
 {
-    (void)state;
     const struct recovery_choice choice = choose(&first, &second);
     assert_int_equal(RECOVERY_POSSIBLE, choice.verdict);
     assert_int_equal(1, choice.newest[0]);
@@ -45,17 +39,15 @@ static void the_newest_log_has_the_last_term_and_then_the_last_entry(void **stat
     assert_int_equal(2, choice.newest[3]);
 }
 
-static void terms_and_indexes_go_on_above_all_that_were_seen(void **state)
+TEST(terms_and_indexes_go_on_above_all_that_were_seen)
 {
-    (void)state;
     const struct recovery_choice choice = choose(&first, &second);
     assert_true(choice.above[0].term == 4 && choice.above[0].index == 90);
     assert_true(choice.above[1].term == 9 && choice.above[1].index == 51);
 }
 
-static void directories_that_do_not_belong_together_are_named(void **state)
+TEST(directories_that_do_not_belong_together_are_named)
 {
-    (void)state;
     struct recovery_directory other = second;
     other.cluster = 0;
     assert_int_equal(RECOVERY_EMPTY, choose(&first, &other).verdict);
@@ -72,23 +64,11 @@ static void directories_that_do_not_belong_together_are_named(void **state)
 }
 
 /* The operator reruns a recovery that has, or may have, completed. */
-static void what_was_recovered_is_not_recovered_again(void **state)
+TEST(what_was_recovered_is_not_recovered_again)
 {
-    (void)state;
     struct recovery_directory done = first;
     done.cluster = NEW;
     done.made_of = CLUSTER;
     assert_int_equal(RECOVERY_DONE, choose(&done, &second).verdict);
     assert_int_equal(RECOVERY_FOREIGN, choose(&second, &done).verdict);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_newest_log_has_the_last_term_and_then_the_last_entry),
-        cmocka_unit_test(terms_and_indexes_go_on_above_all_that_were_seen),
-        cmocka_unit_test(directories_that_do_not_belong_together_are_named),
-        cmocka_unit_test(what_was_recovered_is_not_recovered_again),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,18 +1,13 @@
 /* tests/unit/cluster/replay/test_what_if.c -- The what-if analysis on small logs: its report, and
  * the inputs that it rejects. Whole simulated clusters are in
  * tests/sim/cluster/replay/test_what_if.c. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"
 #include "cluster/replay/what_if.h"
+#include "tests/lib/test.h"
 
 #define START_US    UINT64_C(1790000000000000)
 #define EPOCH_MS    1000
@@ -209,9 +204,8 @@ static void write_hunt(struct memory_log *memory_log)
     write_claim(memory_log, 2, 3, 5000, 2300);
 }
 
-static void it_reports_the_new_winners_and_the_later_claims(void **state)
+TEST(it_reports_the_new_winners_and_the_later_claims)
 {
-    (void)state;
     struct memory_log memory_log;
     write_hunt(&memory_log);
     struct definition *text = make_hunt(20);
@@ -243,9 +237,8 @@ static void it_reports_the_new_winners_and_the_later_claims(void **state)
     memory_log_fini(&memory_log);
 }
 
-static void it_can_start_anywhere_before_the_first_claim(void **state)
+TEST(it_can_start_anywhere_before_the_first_claim)
 {
-    (void)state;
     struct memory_log memory_log;
     write_hunt(&memory_log);
     struct definition *text = make_hunt(20);
@@ -263,9 +256,8 @@ static void it_can_start_anywhere_before_the_first_claim(void **state)
 }
 
 /* No player of this range has played: the cup was won in another range. */
-static void it_does_not_begin_behind_a_prize_that_was_won_elsewhere(void **state)
+TEST(it_does_not_begin_behind_a_prize_that_was_won_elsewhere)
 {
-    (void)state;
     struct memory_log memory_log = {.rules = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
     write_version(&memory_log, 1, text, 0);
@@ -282,9 +274,8 @@ static void it_does_not_begin_behind_a_prize_that_was_won_elsewhere(void **state
 
 /* The epochs before the start of the second range's log had no winner, but have one in the first
  * range under the new definition. */
-static void it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text(void **state)
+TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
 {
-    (void)state;
     struct settings two = settings;
     two.ranges = 2;
     struct memory_log papers[2];
@@ -321,9 +312,8 @@ static void it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text(void **
 /* The first record of the third epoch decides the first player's claim, which finds nothing under
  * the new definition. The changed state then has nothing that opens the epoch before the second
  * player's claim is settled. */
-static void what_is_settled_at_once_is_settled_by_the_new_text_too(void **state)
+TEST(what_is_settled_at_once_is_settled_by_the_new_text_too)
 {
-    (void)state;
     struct memory_log memory_log = {.rules = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
     write_version(&memory_log, 1, text, 0);
@@ -346,9 +336,8 @@ static void what_is_settled_at_once_is_settled_by_the_new_text_too(void **state)
 }
 
 /* It has the same name too, as a rehearsal would. */
-static void an_earlier_hunt_that_had_the_number_is_not_judged(void **state)
+TEST(an_earlier_hunt_that_had_the_number_is_not_judged)
 {
-    (void)state;
     struct memory_log memory_log = {.rules = 3, .first_version = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
     write_version(&memory_log, 1, text, 0);
@@ -383,9 +372,8 @@ static void an_earlier_hunt_that_had_the_number_is_not_judged(void **state)
     memory_log_fini(&memory_log);
 }
 
-static void what_cannot_be_judged_is_refused(void **state)
+TEST(what_cannot_be_judged_is_refused)
 {
-    (void)state;
     struct memory_log memory_log;
     write_hunt(&memory_log);
     struct definition *text = make_hunt(20);
@@ -404,18 +392,4 @@ static void what_cannot_be_judged_is_refused(void **state)
     memory_log.count = all;
     definition_free(text);
     memory_log_fini(&memory_log);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_reports_the_new_winners_and_the_later_claims),
-        cmocka_unit_test(it_can_start_anywhere_before_the_first_claim),
-        cmocka_unit_test(it_does_not_begin_behind_a_prize_that_was_won_elsewhere),
-        cmocka_unit_test(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text),
-        cmocka_unit_test(what_is_settled_at_once_is_settled_by_the_new_text_too),
-        cmocka_unit_test(an_earlier_hunt_that_had_the_number_is_not_judged),
-        cmocka_unit_test(what_cannot_be_judged_is_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

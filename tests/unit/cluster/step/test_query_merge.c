@@ -1,11 +1,6 @@
 /* tests/unit/cluster/step/test_query_merge.c -- Top-k selection of the rows of many ranges. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/reads/query_merge.h"
+#include "tests/lib/test.h"
 
 #define PAGE QUERY_LIMIT_MAX
 
@@ -34,9 +29,8 @@ static void select_numbers(uint32_t capacity, uint32_t total, uint64_t stride)
         assert_int_equal(memory[i], i);
 }
 
-static void the_page_has_the_first_rows_in_order(void **state)
+TEST(the_page_has_the_first_rows_in_order)
 {
-    (void)state;
     for (uint32_t capacity = 1; capacity <= 9; capacity++) {
         for (uint32_t total = 0; total <= 50; total++) {
             select_numbers(capacity, total, 1);
@@ -47,19 +41,9 @@ static void the_page_has_the_first_rows_in_order(void **state)
 }
 
 /* Merging each range into the page would take about RANGES_MAX * PAGE / 2 comparisons. */
-static void the_work_does_not_grow_with_ranges_times_rows(void **state)
+TEST(the_work_does_not_grow_with_ranges_times_rows)
 {
-    (void)state;
     comparisons = 0;
     select_numbers(PAGE, 2 * RANGES_MAX, 7919);
     assert_in_range(comparisons, 2 * RANGES_MAX, 50 * RANGES_MAX);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_page_has_the_first_rows_in_order),
-        cmocka_unit_test(the_work_does_not_grow_with_ranges_times_rows),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

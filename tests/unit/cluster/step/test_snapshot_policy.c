@@ -1,13 +1,8 @@
 /* tests/unit/cluster/step/test_snapshot_policy.c -- The snapshot policy, on both sides of each of
  * its limits and in every combination. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/bounds.h"
 #include "cluster/step/snapshots/snapshot_policy.h"
+#include "tests/lib/test.h"
 
 #define MIB    (UINT64_C(1) << 20)
 #define DAY_US UINT64_C(86400000000)
@@ -78,9 +73,8 @@ static void check_every_hold(struct snapshot_facts facts, bool due, bool release
     }
 }
 
-static void every_combination_of_facts_has_the_specified_decision(void **state)
+TEST(every_combination_of_facts_has_the_specified_decision)
 {
-    (void)state;
     for (uint32_t i = 0; i < COUNT_OF(SIZES) * COUNT_OF(AGES); i++) {
         const struct sizes *sizes = &SIZES[i / COUNT_OF(AGES)];
         const struct age *age = &AGES[i % COUNT_OF(AGES)];
@@ -106,9 +100,8 @@ static void every_combination_of_facts_has_the_specified_decision(void **state)
     }
 }
 
-static void no_two_idle_ranges_are_first_due_in_the_same_epoch(void **state)
+TEST(no_two_idle_ranges_are_first_due_in_the_same_epoch)
 {
-    (void)state;
     const uint32_t counts[] = {1, 3, 16, 1000, RANGES_MAX};
     for (uint32_t i = 0; i < COUNT_OF(counts); i++) {
         bool taken[SNAPSHOT_EPOCHS_MAX + 1] = {false};
@@ -121,13 +114,4 @@ static void no_two_idle_ranges_are_first_due_in_the_same_epoch(void **state)
             taken[facts.epochs] = true;
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_combination_of_facts_has_the_specified_decision),
-        cmocka_unit_test(no_two_idle_ranges_are_first_due_in_the_same_epoch),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

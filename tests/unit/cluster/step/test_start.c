@@ -1,13 +1,8 @@
 /* tests/unit/cluster/step/test_start.c -- Table-driven tests of the start-up decision. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/step/nodes/start.h"
+#include "tests/lib/test.h"
 
 #define US    UINT64_C(50)
 #define WRITE UINT64_C(1000) /* the directory's watermark */
@@ -83,9 +78,8 @@ static void run_cases(const struct story *stories, size_t count)
 
 /* --- An empty directory ----------------------------------------------------------------------- */
 
-static void an_empty_node_founds_only_where_nobody_knows_better(void **state)
+TEST(an_empty_node_founds_only_where_nobody_knows_better)
 {
-    (void)state;
     static const struct story stories[] = {
         {"nothing is configured", {.count = 0}, {SILENT}, START_WAITS, NOBODY, 0},
         {"it is to join", {.joins = true, .count = 1}, {SILENT}, START_JOINS, 0, 0},
@@ -117,9 +111,8 @@ static void an_empty_node_founds_only_where_nobody_knows_better(void **state)
     RUN_CASES(stories);
 }
 
-static void of_several_empty_nodes_one_founds(void **state)
+TEST(of_several_empty_nodes_one_founds)
 {
-    (void)state;
     const struct start_view both = {.founds = true, .joins = true, .count = 2};
     const struct start_view three = {.founds = true, .joins = true, .count = 3};
     struct start_view spoken_to = both;
@@ -147,9 +140,8 @@ static void of_several_empty_nodes_one_founds(void **state)
     RUN_CASES(stories);
 }
 
-static void a_name_founds_only_with_the_expected_nodes(void **state)
+TEST(a_name_founds_only_with_the_expected_nodes)
 {
-    (void)state;
     const struct start_view named = {
         .founds = true, .joins = true, .named = true, .waited_ms = START_LISTEN_MS, .count = 3};
     struct start_view early = named, unresolved = named, one = named, two = named, three = named;
@@ -191,9 +183,8 @@ static void a_name_founds_only_with_the_expected_nodes(void **state)
 
 /* --- A used directory ------------------------------------------------------------------------- */
 
-static void a_used_directory_is_compared_with_what_others_heard(void **state)
+TEST(a_used_directory_is_compared_with_what_others_heard)
 {
-    (void)state;
     const struct start_view member = {.write = WRITE, .count = 2, .waited_ms = 60000};
     struct start_view known_old = member;
     known_old.old = true;
@@ -226,9 +217,8 @@ static void a_used_directory_is_compared_with_what_others_heard(void **state)
     RUN_CASES(stories);
 }
 
-static void a_node_left_behind_by_a_recovery_stays_out(void **state)
+TEST(a_node_left_behind_by_a_recovery_stays_out)
 {
-    (void)state;
     const struct start_view used = {.write = WRITE, .count = 1, .replaced = true};
     struct start_view alone = used, runs = used;
     alone.irreplaceable = true;
@@ -241,9 +231,8 @@ static void a_node_left_behind_by_a_recovery_stays_out(void **state)
     RUN_CASES(stories);
 }
 
-static void an_irreplaceable_node_resumes_and_reports_its_loss(void **state)
+TEST(an_irreplaceable_node_resumes_and_reports_its_loss)
 {
-    (void)state;
     const struct start_view alone = {.write = WRITE, .irreplaceable = true};
     struct start_view asks = alone, asked = alone;
     asks.count = asked.count = 1;
@@ -281,9 +270,8 @@ static bool takes_part(const char *roles, const struct start_peer *peers, uint32
     return start_takes_part(&view, replicas, replica_count);
 }
 
-static void a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered(void **state)
+TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
 {
-    (void)state;
     const struct start_peer nobody[] = {SILENT, SILENT};
     const struct start_peer one[] = {HEARD(1, 0), SILENT};
     const struct start_peer two[] = {HEARD(1, 0), HEARD(2, WRITE)};
@@ -302,18 +290,4 @@ static void a_replica_takes_part_when_it_makes_a_majority_with_those_who_answere
     /* A learner's acknowledgements count for its leader. */
     assert_false(takes_part("lv", nobody, 2));
     assert_true(takes_part("lv", one, 2));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_empty_node_founds_only_where_nobody_knows_better),
-        cmocka_unit_test(of_several_empty_nodes_one_founds),
-        cmocka_unit_test(a_name_founds_only_with_the_expected_nodes),
-        cmocka_unit_test(a_used_directory_is_compared_with_what_others_heard),
-        cmocka_unit_test(a_node_left_behind_by_a_recovery_stays_out),
-        cmocka_unit_test(an_irreplaceable_node_resumes_and_reports_its_loss),
-        cmocka_unit_test(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

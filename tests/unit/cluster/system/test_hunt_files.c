@@ -1,16 +1,11 @@
 /* tests/unit/cluster/system/test_hunt_files.c -- Files in the system state: their records, limits
  * and snapshots. Every record is applied to a replica and to a copy, which must agree. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "cluster/system/system_snapshot.h"
 #include "tests/lib/sample_files.h"
+#include "tests/lib/test.h"
 
 #define HUNTS      10
 #define FULL_HUNTS ((uint16_t)(CLUSTER_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX))
@@ -142,11 +137,12 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 /* --- Records ---------------------------------------------------------------------------------- */
 
-static void putting_and_deleting_are_idempotent(void **state)
+TEST(putting_and_deleting_are_idempotent)
 {
-    (void)state;
     for (uint32_t i = 0; i < 40; i++)
         assert_int_equal(put(0, i % 20, 100 + i % 20), STATUS_OK);
     for (uint32_t i = 0; i < 40; i += 2)
@@ -161,9 +157,8 @@ static void putting_and_deleting_are_idempotent(void **state)
     }
 }
 
-static void a_malformed_record_changes_nothing(void **state)
+TEST(a_malformed_record_changes_nothing)
 {
-    (void)state;
     const uint64_t digest = system_state_digest(replica);
     struct file_info info = sample_file(1, 100);
     assert_int_equal(put(0, 1, FILE_BYTES_MAX + 1), STATUS_INVALID);
@@ -183,9 +178,8 @@ static void a_malformed_record_changes_nothing(void **state)
     assert_true(system_state_digest(replica) == digest);
 }
 
-static void the_records_do_not_exist_below_their_level(void **state)
+TEST(the_records_do_not_exist_below_their_level)
 {
-    (void)state;
     for (enum record_kind kind = RECORD_FILE; kind <= RECORD_FILE_DELETE; kind++) {
         uint8_t data[64];
         struct record record = {.kind = kind, .rules = LEVEL_FILES};
@@ -197,9 +191,8 @@ static void the_records_do_not_exist_below_their_level(void **state)
     }
 }
 
-static void a_hunt_has_at_most_256_files(void **state)
+TEST(a_hunt_has_at_most_256_files)
 {
-    (void)state;
     for (uint32_t i = 0; i < HUNT_FILES_MAX; i++)
         assert_int_equal(put(0, i, 1), STATUS_OK);
     assert_int_equal(limit_for(0, 1), FILE_LIMIT_HUNT_FILES);
@@ -210,9 +203,8 @@ static void a_hunt_has_at_most_256_files(void **state)
     assert_int_equal(put(0, HUNT_FILES_MAX, 1), STATUS_OK);
 }
 
-static void a_hunt_has_at_most_8_mib(void **state)
+TEST(a_hunt_has_at_most_8_mib)
 {
-    (void)state;
     fill(0);
     assert_int_equal(limit_for(0, 1), FILE_LIMIT_HUNT_BYTES);
     assert_int_equal(put(0, 100, 1), STATUS_FULL);
@@ -221,9 +213,8 @@ static void a_hunt_has_at_most_8_mib(void **state)
     assert_int_equal(put(1, 100, 1), STATUS_OK);
 }
 
-static void a_cluster_has_at_most_64_mib_until_a_hunt_is_deleted(void **state)
+TEST(a_cluster_has_at_most_64_mib_until_a_hunt_is_deleted)
 {
-    (void)state;
     for (uint16_t hunt = 0; hunt < FULL_HUNTS; hunt++)
         fill(hunt);
     assert_int_equal(limit_for(HUNTS - 1, 1), FILE_LIMIT_CLUSTER_BYTES);
@@ -306,9 +297,8 @@ static void delete_all(void)
         assert_int_equal(delete_file(i % 4 * 2, i), STATUS_OK);
 }
 
-static void a_snapshot_has_the_files_of_its_moment(void **state)
+TEST(a_snapshot_has_the_files_of_its_moment)
 {
-    (void)state;
     for (uint32_t i = 0; i < 4 * SIZES; i++)
         assert_int_equal(put(i % 4 * 2, i, sizes[i / 4]), STATUS_OK);
     const uint32_t bytes = system_files_bytes(replica);
@@ -323,9 +313,8 @@ static void a_snapshot_has_the_files_of_its_moment(void **state)
     system_state_free(restored);
 }
 
-static void small_files_share_chunks(void **state)
+TEST(small_files_share_chunks)
 {
-    (void)state;
     const struct transfer empty = run((struct transfer){0});
     for (uint32_t i = 0; i < HUNT_FILES_MAX; i++)
         assert_int_equal(put(3, i, 2000), STATUS_OK);
@@ -337,9 +326,8 @@ static void small_files_share_chunks(void **state)
     system_state_free(full.state);
 }
 
-static void a_copy_lists_the_files_and_follows_the_log(void **state)
+TEST(a_copy_lists_the_files_and_follows_the_log)
 {
-    (void)state;
     fill(1);
     const struct transfer transfer =
         run((struct transfer){.writes_copy = true, .reads_copy = true});
@@ -352,30 +340,10 @@ static void a_copy_lists_the_files_and_follows_the_log(void **state)
     assert_int_equal(put(2, 100, 1), STATUS_OK);
 }
 
-static void a_snapshot_with_the_wrong_contents_is_corrupt(void **state)
+TEST(a_snapshot_with_the_wrong_contents_is_corrupt)
 {
-    (void)state;
     assert_int_equal(put(HUNTS - 1, 1, 100), STATUS_OK);
     assert_null(run((struct transfer){.writes_copy = true}).state);
     assert_null(run((struct transfer){.reads_copy = true}).state);
     assert_null(run((struct transfer){.loses_byte = true}).state);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(putting_and_deleting_are_idempotent),
-        TEST(a_malformed_record_changes_nothing),
-        TEST(the_records_do_not_exist_below_their_level),
-        TEST(a_hunt_has_at_most_256_files),
-        TEST(a_hunt_has_at_most_8_mib),
-        TEST(a_cluster_has_at_most_64_mib_until_a_hunt_is_deleted),
-        TEST(a_snapshot_has_the_files_of_its_moment),
-        TEST(small_files_share_chunks),
-        TEST(a_copy_lists_the_files_and_follows_the_log),
-        TEST(a_snapshot_with_the_wrong_contents_is_corrupt),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/cluster/system/test_hunt_organiser.c -- Organisers in the system state: their record,
  * the limits that they put on a hunt, and snapshots. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +7,7 @@
 #include "cluster/system/system_recover.h"
 #include "cluster/system/system_snapshot.h"
 #include "tests/lib/sample_organiser.h"
+#include "tests/lib/test.h"
 
 #define QUOTA 30
 
@@ -144,11 +139,12 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 /* --- The record ------------------------------------------------------------------------------- */
 
-static void setting_and_revoking_are_idempotent(void **state)
+TEST(setting_and_revoking_are_idempotent)
 {
-    (void)state;
     for (int time = 0; time < 2; time++) {
         assert_int_equal(set(0, 2, PLAYERS_MAX_LIMIT), STATUS_OK);
         assert_true(sample_organises(2, hunt_at(0)));
@@ -164,9 +160,8 @@ static void setting_and_revoking_are_idempotent(void **state)
     (void)publish_named("a", 0);
 }
 
-static void a_malformed_record_changes_nothing(void **state)
+TEST(a_malformed_record_changes_nothing)
 {
-    (void)state;
     const uint64_t digest = system_state_digest(replica);
     assert_int_equal(set(0, 2, 0), STATUS_INVALID);
     assert_int_equal(set(0, 2, PLAYERS_MAX_LIMIT + 1), STATUS_INVALID);
@@ -177,9 +172,8 @@ static void a_malformed_record_changes_nothing(void **state)
     assert_true(system_state_digest(replica) == digest && sample_organises(1, hunt_at(0)));
 }
 
-static void the_record_does_not_exist_below_its_level(void **state)
+TEST(the_record_does_not_exist_below_its_level)
 {
-    (void)state;
     uint8_t data[64];
     struct record record = {.kind = RECORD_ORGANISER, .rules = LEVEL_ORGANISERS};
     const size_t bytes = record_bytes(&record);
@@ -190,9 +184,8 @@ static void the_record_does_not_exist_below_its_level(void **state)
 }
 
 /* Otherwise the placeholder that deletes a cancelled hunt would violate the limits. */
-static void a_hunt_without_an_active_version_gets_no_organiser(void **state)
+TEST(a_hunt_without_an_active_version_gets_no_organiser)
 {
-    (void)state;
     const struct definition definition = hunt_named("c", QUOTA);
     assert_int_equal(define(&definition), 0);
     assert_int_equal(set(2, 1, QUOTA), STATUS_INVALID);
@@ -200,9 +193,8 @@ static void a_hunt_without_an_active_version_gets_no_organiser(void **state)
     assert_int_equal(set(2, 1, QUOTA), STATUS_INVALID);
 }
 
-static void the_organiser_ends_with_the_hunt(void **state)
+TEST(the_organiser_ends_with_the_hunt)
 {
-    (void)state;
     command(RECORD_DELETE, 0);
     assert_false(sample_organises(1, hunt_at(0)));
     command(RECORD_CANCEL, 0);
@@ -214,9 +206,8 @@ static void the_organiser_ends_with_the_hunt(void **state)
     assert_false(sample_organises(1, hunt_at(publish_named("a", 0))));
 }
 
-static void a_recovery_drops_the_organiser_of_a_hunt_that_the_ranges_know_is_deleted(void **state)
+TEST(a_recovery_drops_the_organiser_of_a_hunt_that_the_ranges_know_is_deleted)
 {
-    (void)state;
     struct definition tombstone = hunt_named("a", QUOTA);
     tombstone.ends = true;
     const struct system_known known = {.version = 2, .active_from = 300, .definition = &tombstone};
@@ -258,9 +249,8 @@ static void assert_excluded(struct definition *definition, const char *field, co
     command(RECORD_ORGANISER, 1);
 }
 
-static void joining_must_be_limited_to_the_quota(void **state)
+TEST(joining_must_be_limited_to_the_quota)
 {
-    (void)state;
     struct definition definition = hunt_named("a", QUOTA + 1);
     assert_excluded(&definition, "join.max", "must be at most 30 in this hunt");
     definition = hunt_named("a", 0);
@@ -273,9 +263,8 @@ static void joining_must_be_limited_to_the_quota(void **state)
     assert_excluded(&definition, "join.reuse", "is not allowed");
 }
 
-static void a_quota_below_the_hunts_limit_keeps_the_old_organiser(void **state)
+TEST(a_quota_below_the_hunts_limit_keeps_the_old_organiser)
 {
-    (void)state;
     assert_int_equal(set(0, 2, QUOTA - 1), STATUS_CONFLICT);
     assert_true(sample_organises(1, hunt_at(0)));
     assert_int_equal(hunt_at(0)->organiser.players_max, QUOTA);
@@ -283,18 +272,16 @@ static void a_quota_below_the_hunts_limit_keeps_the_old_organiser(void **state)
     assert_int_equal(set(0, 2, QUOTA - 1), STATUS_OK);
 }
 
-static void a_hunt_has_at_most_128_kib(void **state)
+TEST(a_hunt_has_at_most_128_kib)
 {
-    (void)state;
     struct definition definition = hunt_of_size("a", ORGANISER_HUNT_BYTES_MAX + 1);
     assert_excluded(&definition, "treasures",
                     "must take at most 128 KiB in this hunt, but take 129 KiB");
 }
 
 /* The cluster adds an instance to every version, and more to one that resumes the hunt. */
-static void a_hunt_of_the_largest_size_can_get_a_new_token(void **state)
+TEST(a_hunt_of_the_largest_size_can_get_a_new_token)
 {
-    (void)state;
     const struct definition definition = hunt_of_size("a", ORGANISER_HUNT_BYTES_MAX);
     (void)publish(&definition);
     assert_int_equal(apply((struct record){.kind = RECORD_PAUSE, .stamp = UINT64_C(1) << 50}),
@@ -304,9 +291,8 @@ static void a_hunt_of_the_largest_size_can_get_a_new_token(void **state)
     assert_int_equal(set(0, 2, QUOTA), STATUS_OK);
 }
 
-static void a_definition_that_has_no_encoding_is_not_measured(void **state)
+TEST(a_definition_that_has_no_encoding_is_not_measured)
 {
-    (void)state;
     struct definition definition = hunt_named("a", QUOTA + 1);
     struct definition_faults faults = {0};
     definition.treasure_count = 0;
@@ -351,34 +337,12 @@ static size_t restore_at(uint32_t rules)
     return status == STATUS_OK ? size : 0;
 }
 
-static void a_snapshot_has_the_organiser_and_is_otherwise_as_at_level_10(void **state)
+TEST(a_snapshot_has_the_organiser_and_is_otherwise_as_at_level_10)
 {
-    (void)state;
     const size_t bytes = restore_at(LEVEL_ORGANISERS);
     assert_true(sample_organises(1, hunt_at(0)) && !sample_organises(1, hunt_at(1)));
     assert_int_equal(hunt_at(0)->organiser.players_max, QUOTA);
     assert_int_equal(restore_at(LEVEL_ORGANISERS - 1), 0);
     command(RECORD_ORGANISER, 0);
     assert_int_equal(restore_at(LEVEL_ORGANISERS - 1), bytes - ORGANISER_BYTES);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(setting_and_revoking_are_idempotent),
-        TEST(a_malformed_record_changes_nothing),
-        TEST(the_record_does_not_exist_below_its_level),
-        TEST(a_hunt_without_an_active_version_gets_no_organiser),
-        TEST(the_organiser_ends_with_the_hunt),
-        TEST(a_recovery_drops_the_organiser_of_a_hunt_that_the_ranges_know_is_deleted),
-        TEST(joining_must_be_limited_to_the_quota),
-        TEST(a_quota_below_the_hunts_limit_keeps_the_old_organiser),
-        TEST(a_hunt_has_at_most_128_kib),
-        TEST(a_hunt_of_the_largest_size_can_get_a_new_token),
-        TEST(a_definition_that_has_no_encoding_is_not_measured),
-        TEST(a_snapshot_has_the_organiser_and_is_otherwise_as_at_level_10),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

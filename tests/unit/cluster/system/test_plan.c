@@ -1,15 +1,10 @@
 /* tests/unit/cluster/system/test_plan.c -- Rebalancing of replicas and leaders as nodes join, drain
  * and fail. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/system/plan.h"
+#include "tests/lib/test.h"
 
 #define RANGES 8
 
@@ -161,17 +156,15 @@ static void assert_copies(uint32_t copies)
 
 /* --- Repair ----------------------------------------------------------------------------------- */
 
-static void a_complete_placement_is_unchanged(void **state)
+TEST(a_complete_placement_is_unchanged)
 {
-    (void)state;
     begin(3, 3);
     assert_int_equal(0, carry_out());
     assert_even();
 }
 
-static void another_node_comes_first_and_the_absent_one_leaves_then(void **state)
+TEST(another_node_comes_first_and_the_absent_one_leaves_then)
 {
-    (void)state;
     begin(4, 3);
     lose(2, true);
     struct plan_step step;
@@ -186,18 +179,16 @@ static void another_node_comes_first_and_the_absent_one_leaves_then(void **state
     assert_even();
 }
 
-static void nobody_leaves_where_no_node_is_free(void **state)
+TEST(nobody_leaves_where_no_node_is_free)
 {
-    (void)state;
     begin(3, 3);
     lose(2, true);
     assert_int_equal(0, carry_out());
     assert_int_equal(0, led_by(2));
 }
 
-static void a_group_with_all_replicas_down_gets_no_empty_replica(void **state)
+TEST(a_group_with_all_replicas_down_gets_no_empty_replica)
 {
-    (void)state;
     begin(6, 3);
     lose(1, true);
     lose(2, true);
@@ -210,9 +201,8 @@ static void a_group_with_all_replicas_down_gets_no_empty_replica(void **state)
 }
 
 /* The replica already has the data. */
-static void one_that_is_to_leave_stays_when_its_node_is_back_and_needed(void **state)
+TEST(one_that_is_to_leave_stays_when_its_node_is_back_and_needed)
 {
-    (void)state;
     begin(4, 3);
     lose(2, true);
     (void)carry_out();
@@ -227,18 +217,16 @@ static void one_that_is_to_leave_stays_when_its_node_is_back_and_needed(void **s
     assert_true(placement.next_number == next);
 }
 
-static void a_surplus_replica_is_removed(void **state)
+TEST(a_surplus_replica_is_removed)
 {
-    (void)state;
     begin(4, 4);
     assert_int_equal(RANGES + 1, settle() + RANGES + 1);
     assert_copies(3);
     assert_even();
 }
 
-static void numbers_are_never_used_again(void **state)
+TEST(numbers_are_never_used_again)
 {
-    (void)state;
     begin(4, 3);
     uint64_t before = placement.next_number;
     for (uint32_t round = 0; round < 8; round++) {
@@ -262,9 +250,8 @@ static void numbers_are_never_used_again(void **state)
 
 /* --- Growing and shrinking -------------------------------------------------------------------- */
 
-static void nodes_that_come_take_their_share_and_no_more_moves(void **state)
+TEST(nodes_that_come_take_their_share_and_no_more_moves)
 {
-    (void)state;
     begin(6, 3);
     /* Each of the three new nodes gets half of an old node's replicas. */
     assert_int_equal(3 * RANGES / 2, settle());
@@ -273,9 +260,8 @@ static void nodes_that_come_take_their_share_and_no_more_moves(void **state)
     assert_int_equal(0, settle());
 }
 
-static void a_sole_founder_shares_with_all_new_nodes(void **state)
+TEST(a_sole_founder_shares_with_all_new_nodes)
 {
-    (void)state;
     begin(1, 1);
     for (nodes.count = 1; nodes.count <= 7; nodes.count++) {
         nodes.list[nodes.count - 1].id = nodes.count;
@@ -285,9 +271,8 @@ static void a_sole_founder_shares_with_all_new_nodes(void **state)
     }
 }
 
-static void few_groups_of_unknown_size_move_at_a_time(void **state)
+TEST(few_groups_of_unknown_size_move_at_a_time)
 {
-    (void)state;
     begin(6, 3);
     assert_int_equal(PLAN_LARGE_MOVES_MAX, carry_out());
     assert_int_equal(PLAN_LARGE_MOVES_MAX, count_moving());
@@ -297,9 +282,8 @@ static void few_groups_of_unknown_size_move_at_a_time(void **state)
     assert_int_equal(0, carry_out());
 }
 
-static void a_node_that_drains_comes_to_hold_nothing(void **state)
+TEST(a_node_that_drains_comes_to_hold_nothing)
 {
-    (void)state;
     begin(5, 3);
     (void)settle();
     nodes.list[1].drains = true;
@@ -315,9 +299,8 @@ static void a_node_that_drains_comes_to_hold_nothing(void **state)
         assert_true(placement_staying(&placement, place) >= 3);
 }
 
-static void a_passive_node_keeps_its_replicas_and_leads_nothing(void **state)
+TEST(a_passive_node_keeps_its_replicas_and_leads_nothing)
 {
-    (void)state;
     begin(3, 3);
     (void)settle();
     nodes.list[1].passive = true;
@@ -359,9 +342,8 @@ static enum plan_obstacle obstacle(struct plan_wait *ret_wait)
     return ret_wait->obstacle;
 }
 
-static void ranges_without_a_leader_hold_up_no_other(void **state)
+TEST(ranges_without_a_leader_hold_up_no_other)
 {
-    (void)state;
     struct plan_wait wait;
     begin(6, 3);
     (void)settle();
@@ -391,9 +373,8 @@ static void ranges_without_a_leader_hold_up_no_other(void **state)
 }
 
 /* All replicas on the fullest node are stuck, but the other nodes are still balanced. */
-static void a_full_node_that_can_give_nothing_away_hides_no_other(void **state)
+TEST(a_full_node_that_can_give_nothing_away_hides_no_other)
 {
-    (void)state;
     begin(5, 3);
     (void)settle();
     struct placed *groups = placement.groups;
@@ -410,9 +391,8 @@ static void a_full_node_that_can_give_nothing_away_hides_no_other(void **state)
         assert_int_equal(1, groups[place].list[0].node);
 }
 
-static void the_plan_reports_its_obstacle(void **state)
+TEST(the_plan_reports_its_obstacle)
 {
-    (void)state;
     struct plan_wait wait;
     begin(6, 3);
     assert_int_equal(PLAN_FREE, obstacle(&wait)); /* it has steps to take */
@@ -447,9 +427,8 @@ static uint32_t most_in_a_zone(uint32_t place)
     return most;
 }
 
-static void no_two_replicas_are_in_one_zone_where_there_are_enough(void **state)
+TEST(no_two_replicas_are_in_one_zone_where_there_are_enough)
 {
-    (void)state;
     begin(6, 3);
     for (uint32_t i = 0; i < 6; i++)
         nodes.list[i].zone = i / 2 + 1; /* two founders share a zone */
@@ -485,9 +464,8 @@ static void prefer(uint32_t zone)
         nodes.list[i].preferred = zone != 0 && nodes.list[i].zone == zone;
 }
 
-static void leaders_follow_the_preferred_zone_without_moving_replicas(void **state)
+TEST(leaders_follow_the_preferred_zone_without_moving_replicas)
 {
-    (void)state;
     begin_in_zones(6, 3);
     for (uint32_t zone = 1; zone <= 3; zone++) {
         prefer(zone);
@@ -500,9 +478,8 @@ static void leaders_follow_the_preferred_zone_without_moving_replicas(void **sta
     assert_even();
 }
 
-static void every_group_gets_a_replica_in_the_preferred_zone(void **state)
+TEST(every_group_gets_a_replica_in_the_preferred_zone)
 {
-    (void)state;
     struct plan_wait wait;
     uint64_t number;
     begin_in_zones(10, 5);
@@ -530,9 +507,8 @@ static void every_group_gets_a_replica_in_the_preferred_zone(void **state)
     assert_even();
 }
 
-static void the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lead(void **state)
+TEST(the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lead)
 {
-    (void)state;
     begin_in_zones(3, 3);
     prefer(1);
     bool *const causes[] = {&nodes.list[0].unsteady, &nodes.list[0].passive, &nodes.list[0].drains,
@@ -548,9 +524,8 @@ static void the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lea
     }
 }
 
-static void a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour(void **state)
+TEST(a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour)
 {
-    (void)state;
     begin_in_zones(6, 3);
     prefer(1);
     nodes.list[0].unsteady = true;
@@ -574,9 +549,8 @@ static void begin_many(uint32_t count, uint32_t bytes)
         nodes.bytes[place] = bytes;
 }
 
-static void the_bytes_in_flight_limit_the_moves(void **state)
+TEST(the_bytes_in_flight_limit_the_moves)
 {
-    (void)state;
     static const struct {
         uint32_t bytes, moves;
     } cases[] = {
@@ -596,9 +570,8 @@ static void the_bytes_in_flight_limit_the_moves(void **state)
     }
 }
 
-static void small_ranges_spread_in_full_waves_and_move_once(void **state)
+TEST(small_ranges_spread_in_full_waves_and_move_once)
 {
-    (void)state;
     static const uint32_t counts[] = {4, 8, NODES_MAX};
     for (uint32_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
         begin_many(counts[i], 1);
@@ -609,9 +582,8 @@ static void small_ranges_spread_in_full_waves_and_move_once(void **state)
     }
 }
 
-static void zones_of_unequal_size_do_not_shorten_the_waves(void **state)
+TEST(zones_of_unequal_size_do_not_shorten_the_waves)
 {
-    (void)state;
     for (uint32_t zones = 2; zones <= 5; zones++) {
         begin_many(12, 1);
         for (uint32_t i = 0; i < nodes.count; i++)
@@ -624,9 +596,8 @@ static void zones_of_unequal_size_do_not_shorten_the_waves(void **state)
 }
 
 /* A range has one or two replicas in the zone, so even replicas do not imply even leaders. */
-static void one_of_two_zones_shares_the_leaders_evenly(void **state)
+TEST(one_of_two_zones_shares_the_leaders_evenly)
 {
-    (void)state;
     begin_many(12, 1);
     for (uint32_t i = 0; i < nodes.count; i++)
         nodes.list[i].zone = i % 2 + 1;
@@ -639,9 +610,8 @@ static void one_of_two_zones_shares_the_leaders_evenly(void **state)
     }
 }
 
-static void a_zone_of_the_largest_cluster_is_lost_and_returns(void **state)
+TEST(a_zone_of_the_largest_cluster_is_lost_and_returns)
 {
-    (void)state;
     begin_many(NODES_MAX, 1);
     for (uint32_t i = 0; i < NODES_MAX; i++)
         nodes.list[i].zone = i % 3 + 1;
@@ -691,9 +661,8 @@ static void shake(struct rng *rng, bool zones)
     }
 }
 
-static void planning_terminates_after_random_changes(void **state)
+TEST(planning_terminates_after_random_changes)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 12);
     for (uint32_t run = 0; run < 400; run++) {
@@ -717,9 +686,8 @@ static void planning_terminates_after_random_changes(void **state)
     }
 }
 
-static void the_stored_form_has_who_leaves_and_leads_from_level_3_on(void **state)
+TEST(the_stored_form_has_who_leaves_and_leads_from_level_3_on)
 {
-    (void)state;
     static uint8_t data[PLACEMENT_BYTES_MAX];
     static struct placement read;
     begin(4, 3);
@@ -745,38 +713,4 @@ static void the_stored_form_has_who_leaves_and_leads_from_level_3_on(void **stat
     placement_encode(&read, 3, &writer);
     reader_init(&reader, data, writer.used);
     assert_false(placement_decode(&read, RANGES, 3, &reader));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_complete_placement_is_unchanged),
-        cmocka_unit_test(another_node_comes_first_and_the_absent_one_leaves_then),
-        cmocka_unit_test(nobody_leaves_where_no_node_is_free),
-        cmocka_unit_test(a_group_with_all_replicas_down_gets_no_empty_replica),
-        cmocka_unit_test(one_that_is_to_leave_stays_when_its_node_is_back_and_needed),
-        cmocka_unit_test(a_surplus_replica_is_removed),
-        cmocka_unit_test(numbers_are_never_used_again),
-        cmocka_unit_test(nodes_that_come_take_their_share_and_no_more_moves),
-        cmocka_unit_test(a_sole_founder_shares_with_all_new_nodes),
-        cmocka_unit_test(few_groups_of_unknown_size_move_at_a_time),
-        cmocka_unit_test(a_node_that_drains_comes_to_hold_nothing),
-        cmocka_unit_test(a_passive_node_keeps_its_replicas_and_leads_nothing),
-        cmocka_unit_test(ranges_without_a_leader_hold_up_no_other),
-        cmocka_unit_test(a_full_node_that_can_give_nothing_away_hides_no_other),
-        cmocka_unit_test(the_plan_reports_its_obstacle),
-        cmocka_unit_test(no_two_replicas_are_in_one_zone_where_there_are_enough),
-        cmocka_unit_test(leaders_follow_the_preferred_zone_without_moving_replicas),
-        cmocka_unit_test(every_group_gets_a_replica_in_the_preferred_zone),
-        cmocka_unit_test(the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lead),
-        cmocka_unit_test(a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour),
-        cmocka_unit_test(the_bytes_in_flight_limit_the_moves),
-        cmocka_unit_test(small_ranges_spread_in_full_waves_and_move_once),
-        cmocka_unit_test(zones_of_unequal_size_do_not_shorten_the_waves),
-        cmocka_unit_test(one_of_two_zones_shares_the_leaders_evenly),
-        cmocka_unit_test(a_zone_of_the_largest_cluster_is_lost_and_returns),
-        cmocka_unit_test(planning_terminates_after_random_changes),
-        cmocka_unit_test(the_stored_form_has_who_leaves_and_leads_from_level_3_on),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

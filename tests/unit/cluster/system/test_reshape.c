@@ -3,16 +3,11 @@
  * A group is written as its replicas, numbered from 1: V is a voter and L a learner, with the
  * suffixes - (leaving), ! (dead), ~ (lagging or silent), * (leader) and ^ (preferred leader).
  * Replicas after a plus sign are placed but not in the group. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "cluster/system/reshape.h"
+#include "tests/lib/test.h"
 
 static void read_group(const char *text, struct reshape *group, struct placed *placed)
 {
@@ -83,24 +78,21 @@ static void assert_next(const char *group, const char *wanted)
         fail_msg("%s: %s, not %s", group, said, wanted);
 }
 
-static void a_group_that_is_as_planned_stays(void **state)
+TEST(a_group_that_is_as_planned_stays)
 {
-    (void)state;
     assert_next("V*VV", "done");
     assert_next("V*VV!", "done");
     assert_next("V*VV~L", "done");
 }
 
-static void a_leaving_leader_hands_over_to_the_preferred_one_if_it_can(void **state)
+TEST(a_leaving_leader_hands_over_to_the_preferred_one_if_it_can)
 {
-    (void)state;
     assert_next("V-*VVV^", "hand to 4");
     assert_next("V-*VVV^~", "hand to 2");
 }
 
-static void one_voter_becomes_three_when_two_can_follow(void **state)
+TEST(one_voter_becomes_three_when_two_can_follow)
 {
-    (void)state;
     assert_next("V*+LL", "add 2");
     assert_next("V*L+L", "add 3");
     assert_next("V*L~L", "wait");
@@ -109,18 +101,16 @@ static void one_voter_becomes_three_when_two_can_follow(void **state)
     assert_next("V*VL~", "wait");
 }
 
-static void a_planned_move_never_has_fewer_voters(void **state)
+TEST(a_planned_move_never_has_fewer_voters)
 {
-    (void)state;
     assert_next("V*VV-+L", "add 4");
     assert_next("V*VV-L~", "done");
     assert_next("V*VV-L", "promote 4");
     assert_next("V*VV-V", "remove 3");
 }
 
-static void a_dead_voter_goes_before_another_one_comes(void **state)
+TEST(a_dead_voter_goes_before_another_one_comes)
 {
-    (void)state;
     assert_next("V*VV-!+L", "add 4");
     assert_next("V*VV-!L~", "done");
     assert_next("V*VV-!L", "remove 3");
@@ -128,9 +118,8 @@ static void a_dead_voter_goes_before_another_one_comes(void **state)
 }
 
 /* Otherwise the change could not commit, or would leave the group without a quorum. */
-static void voters_change_only_where_a_majority_is_there_afterwards(void **state)
+TEST(voters_change_only_where_a_majority_is_there_afterwards)
 {
-    (void)state;
     assert_next("V*V~V-!L", "done");
     assert_next("V*V!V-!V", "remove 3");
     assert_next("V*V!V-!V!", "done");
@@ -138,42 +127,37 @@ static void voters_change_only_where_a_majority_is_there_afterwards(void **state
     assert_next("V*V-!L", "promote 3");
 }
 
-static void a_leaving_leader_transfers_leadership_first(void **state)
+TEST(a_leaving_leader_transfers_leadership_first)
 {
-    (void)state;
     assert_next("V-*VVV", "hand to 2");
     assert_next("V-*V~VV", "hand to 3");
     assert_next("V-V*VV", "remove 1");
 }
 
-static void a_leaving_learner_is_removed_last(void **state)
+TEST(a_leaving_learner_is_removed_last)
 {
-    (void)state;
     assert_next("V*VVL-+L", "add 5");
     assert_next("V*VVL-L", "remove 4");
 }
 
 /* Otherwise nothing would prove that its number is unusable. */
-static void a_leaving_replica_that_never_joined_is_added_briefly(void **state)
+TEST(a_leaving_replica_that_never_joined_is_added_briefly)
 {
-    (void)state;
     assert_next("V*VV+L-", "add 4");
     assert_next("V*VVL-", "remove 4");
     /* Adding a higher number proves it too. */
     assert_next("V*VV+L-L", "add 5");
 }
 
-static void a_surplus_replica_is_removed_without_replacement(void **state)
+TEST(a_surplus_replica_is_removed_without_replacement)
 {
-    (void)state;
     assert_next("V*VVL-", "remove 4");
     assert_next("V*VVV-", "remove 4");
     assert_next("V*VV-V-V", "remove 3");
 }
 
-static void a_removed_replica_never_returns(void **state)
+TEST(a_removed_replica_never_returns)
 {
-    (void)state;
     const struct group_view view = {
         .replica_count = 3,
         .replicas = {{.number = 1}, {.number = 4}, {.number = 6}},
@@ -192,22 +176,4 @@ static void a_removed_replica_never_returns(void **state)
     assert_int_equal(RESHAPE_ADD, reshape_next(&group).kind);
     group.last = 4;
     assert_int_equal(RESHAPE_DONE, reshape_next(&group).kind);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_group_that_is_as_planned_stays),
-        cmocka_unit_test(a_leaving_leader_hands_over_to_the_preferred_one_if_it_can),
-        cmocka_unit_test(one_voter_becomes_three_when_two_can_follow),
-        cmocka_unit_test(a_planned_move_never_has_fewer_voters),
-        cmocka_unit_test(a_dead_voter_goes_before_another_one_comes),
-        cmocka_unit_test(voters_change_only_where_a_majority_is_there_afterwards),
-        cmocka_unit_test(a_leaving_leader_transfers_leadership_first),
-        cmocka_unit_test(a_leaving_learner_is_removed_last),
-        cmocka_unit_test(a_leaving_replica_that_never_joined_is_added_briefly),
-        cmocka_unit_test(a_surplus_replica_is_removed_without_replacement),
-        cmocka_unit_test(a_removed_replica_never_returns),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

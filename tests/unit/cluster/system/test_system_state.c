@@ -1,11 +1,5 @@
 /* tests/unit/cluster/system/test_system_state.c -- The system group's state machine: members,
  * settings and hunt versions. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +8,7 @@
 #include "cluster/system/system_recover.h"
 #include "cluster/system/system_snapshot.h"
 #include "cluster/system/system_state.h"
+#include "tests/lib/test.h"
 
 static const struct settings settings = {
     .cluster_id = 77,
@@ -182,9 +177,8 @@ static uint16_t number_of(const struct system_state *state, uint16_t hunt, const
 
 /* ---- The cluster. */
 
-static void before_the_founding_nothing_is_known(void **state)
+TEST(before_the_founding_nothing_is_known)
 {
-    (void)state;
     struct system_state *system = system_state_new();
     assert_null(system_state_settings(system));
     assert_int_equal(system_state_members(system), 0);
@@ -194,9 +188,8 @@ static void before_the_founding_nothing_is_known(void **state)
     system_state_free(system);
 }
 
-static void a_cluster_is_founded_once(void **state)
+TEST(a_cluster_is_founded_once)
 {
-    (void)state;
     struct system_state *system = founded();
     const struct settings *known = system_state_settings(system);
     assert_non_null(known);
@@ -217,9 +210,8 @@ static void a_cluster_is_founded_once(void **state)
     system_state_free(system);
 }
 
-static void a_member_updates_its_address(void **state)
+TEST(a_member_updates_its_address)
 {
-    (void)state;
     struct system_state *system = founded();
     struct member member = member_of(101, 6);
     (void)snprintf(member.http, sizeof member.http, "192.168.0.1:8080");
@@ -232,9 +224,8 @@ static void a_member_updates_its_address(void **state)
     system_state_free(system);
 }
 
-static void an_older_start_of_a_member_does_not_count(void **state)
+TEST(an_older_start_of_a_member_does_not_count)
 {
-    (void)state;
     struct system_state *system = founded();
     struct member member = member_of(101, 4);
     const uint64_t digest = system_state_digest(system);
@@ -248,9 +239,8 @@ static void an_older_start_of_a_member_does_not_count(void **state)
     system_state_free(system);
 }
 
-static void a_member_record_with_trailing_bytes_is_ignored(void **state)
+TEST(a_member_record_with_trailing_bytes_is_ignored)
 {
-    (void)state;
     struct system_state *system = founded();
     const struct member member = member_of(101, 9);
     uint8_t body[MEMBER_BYTES_MAX + 1] = {0};
@@ -266,9 +256,8 @@ static void a_member_record_with_trailing_bytes_is_ignored(void **state)
 
 /* ---- Hunts. */
 
-static void versions_are_numbered_from_one_in_each_hunt(void **state)
+TEST(versions_are_numbered_from_one_in_each_hunt)
 {
-    (void)state;
     struct system_state *system = founded();
     for (uint32_t version = 1; version <= 3; version++) {
         const struct system_change harbour = define(system, hunt_of("harbour", "gate"));
@@ -289,9 +278,8 @@ static void versions_are_numbered_from_one_in_each_hunt(void **state)
     system_state_free(system);
 }
 
-static void while_a_version_is_undecided_another_is_a_conflict(void **state)
+TEST(while_a_version_is_undecided_another_is_a_conflict)
 {
-    (void)state;
     struct system_state *system = founded();
     assert_int_equal(define(system, hunt_of("harbour", "gate")).status, STATUS_OK);
     assert_int_equal(hunt_undecided(system_state_hunt(system, 0))->version, 1);
@@ -306,9 +294,8 @@ static void while_a_version_is_undecided_another_is_a_conflict(void **state)
     system_state_free(system);
 }
 
-static void only_the_undecided_version_is_decided_and_once(void **state)
+TEST(only_the_undecided_version_is_decided_and_once)
 {
-    (void)state;
     struct system_state *system = founded();
     assert_int_equal(decide(system, RECORD_ACTIVATE, 0, 1), STATUS_INVALID);
     define_and_activate(system, hunt_of("harbour", "gate"));
@@ -343,9 +330,8 @@ static const struct hunt_version *active_in(const struct hunt *hunt, uint64_t ep
     return NULL;
 }
 
-static void the_version_of_an_epoch_is_the_newest_active_by_then(void **state)
+TEST(the_version_of_an_epoch_is_the_newest_active_by_then)
 {
-    (void)state;
     struct system_state *system = founded();
     for (int i = 0; i < 3; i++)
         define_and_activate(system, hunt_of("harbour", "gate"));
@@ -357,9 +343,8 @@ static void the_version_of_an_epoch_is_the_newest_active_by_then(void **state)
     system_state_free(system);
 }
 
-static void a_version_may_not_change_the_plane_or_what_is_limited(void **state)
+TEST(a_version_may_not_change_the_plane_or_what_is_limited)
 {
-    (void)state;
     struct system_state *system = founded();
     define_and_activate(system, hunt_of("harbour", "gate tower"));
     struct definition *geo = hunt_of("harbour", "gate tower");
@@ -372,9 +357,8 @@ static void a_version_may_not_change_the_plane_or_what_is_limited(void **state)
     system_state_free(system);
 }
 
-static void a_treasure_keeps_its_number_and_a_removed_one_does_not_come_back(void **state)
+TEST(a_treasure_keeps_its_number_and_a_removed_one_does_not_come_back)
 {
-    (void)state;
     struct system_state *system = founded();
     define_and_activate(system, hunt_of("harbour", "gate tower"));
     assert_int_equal(number_of(system, 0, "tower"), 1);
@@ -387,9 +371,8 @@ static void a_treasure_keeps_its_number_and_a_removed_one_does_not_come_back(voi
     system_state_free(system);
 }
 
-static void ids_of_a_cancelled_version_may_be_used_again(void **state)
+TEST(ids_of_a_cancelled_version_may_be_used_again)
 {
-    (void)state;
     struct system_state *system = founded();
     define_and_activate(system, hunt_of("harbour", "gate"));
     const struct system_change cancelled = define(system, hunt_of("harbour", "gate tower"));
@@ -403,9 +386,8 @@ static void ids_of_a_cancelled_version_may_be_used_again(void **state)
     system_state_free(system);
 }
 
-static void the_number_of_hunts_is_limited(void **state)
+TEST(the_number_of_hunts_is_limited)
 {
-    (void)state;
     struct system_state *system = founded();
     char name[16];
     for (unsigned i = 0; i < HUNTS_MAX; i++) {
@@ -439,9 +421,8 @@ static struct definition *numbered_hunt(unsigned first)
     return definition;
 }
 
-static void a_hunts_treasure_numbers_are_limited(void **state)
+TEST(a_hunts_treasure_numbers_are_limited)
 {
-    (void)state;
     struct system_state *system = founded();
     for (unsigned i = 0; i < TREASURE_NUMBERS_MAX / TREASURES_MAX; i++) {
         const struct system_change change = define(system, numbered_hunt(i * TREASURES_MAX));
@@ -453,9 +434,8 @@ static void a_hunts_treasure_numbers_are_limited(void **state)
     system_state_free(system);
 }
 
-static void the_newest_sixteen_versions_are_kept(void **state)
+TEST(the_newest_sixteen_versions_are_kept)
 {
-    (void)state;
     struct system_state *system = founded();
     for (int i = 0; i < HUNT_VERSIONS_KEPT + 4; i++)
         define_and_activate(system, hunt_of("harbour", "gate"));
@@ -470,9 +450,8 @@ static void the_newest_sixteen_versions_are_kept(void **state)
 }
 
 /* While a range lacks a quorum, every PUT is cancelled. The active version must survive that. */
-static void the_active_version_outlives_any_number_of_cancelled_ones(void **state)
+TEST(the_active_version_outlives_any_number_of_cancelled_ones)
 {
-    (void)state;
     struct system_state *system = founded();
     define_and_activate(system, hunt_of("harbour", "gate tower"));
     for (int i = 0; i < 2 * HUNT_VERSIONS_KEPT; i++) {
@@ -492,9 +471,8 @@ static void the_active_version_outlives_any_number_of_cancelled_ones(void **stat
     system_state_free(system);
 }
 
-static void a_definition_that_does_not_decode_is_void(void **state)
+TEST(a_definition_that_does_not_decode_is_void)
 {
-    (void)state;
     struct system_state *system = founded();
     const uint64_t digest = system_state_digest(system);
     const uint8_t text[16] = "not a hunt";
@@ -511,9 +489,8 @@ static void a_definition_that_does_not_decode_is_void(void **state)
 
 /* ---- Codecs. */
 
-static void settings_have_limits(void **state)
+TEST(settings_have_limits)
 {
-    (void)state;
     assert_true(settings_valid(&settings));
     struct settings at[] = {settings, settings, settings, settings, settings, settings};
     at[0].ranges = RANGES_MAX;
@@ -563,9 +540,8 @@ static bool decode_found(const uint8_t *data, size_t size, uint8_t *ret_again, s
     return ok;
 }
 
-static void a_truncated_or_extended_founding_is_rejected(void **state)
+TEST(a_truncated_or_extended_founding_is_rejected)
 {
-    (void)state;
     static uint8_t body[FOUND_BYTES_MAX + 1], again[FOUND_BYTES_MAX];
     const size_t bytes = encode_found(body, 3);
     size_t written = 0;
@@ -578,9 +554,8 @@ static void a_truncated_or_extended_founding_is_rejected(void **state)
     assert_false(decode_found(body, bytes + 1, again, &written));
 }
 
-static void a_changed_founding_is_canonical_or_rejected(void **state)
+TEST(a_changed_founding_is_canonical_or_rejected)
 {
-    (void)state;
     static uint8_t body[FOUND_BYTES_MAX], again[FOUND_BYTES_MAX];
     struct rng rng;
     rng_init(&rng, 5);
@@ -598,9 +573,8 @@ static void a_changed_founding_is_canonical_or_rejected(void **state)
     assert_true(decoded > 1000);
 }
 
-static void the_longest_member_fits_and_a_truncated_one_is_rejected(void **state)
+TEST(the_longest_member_fits_and_a_truncated_one_is_rejected)
 {
-    (void)state;
     struct member member = member_of(7, 1);
     memset(member.name.text, 'n', NAME_LENGTH_MAX);
     memset(member.http, 'h', ADDRESS_LENGTH_MAX);
@@ -629,9 +603,8 @@ static void the_longest_member_fits_and_a_truncated_one_is_rejected(void **state
     assert_false(member_decode(&read, &reader));
 }
 
-static void a_member_needs_an_id_and_a_name(void **state)
+TEST(a_member_needs_an_id_and_a_name)
 {
-    (void)state;
     struct member member = member_of(7, 1);
     uint8_t body[MEMBER_BYTES_MAX];
     struct member read;
@@ -647,9 +620,8 @@ static void a_member_needs_an_id_and_a_name(void **state)
     }
 }
 
-static void two_replicas_of_one_log_have_the_same_digest(void **state)
+TEST(two_replicas_of_one_log_have_the_same_digest)
 {
-    (void)state;
     struct system_state *systems[2] = {founded(), founded()};
     struct rng rng;
     rng_init(&rng, 9);
@@ -686,9 +658,8 @@ static enum status apply_level(struct system_state *state, uint32_t level,
     return apply(state, &record).status;
 }
 
-static void a_level_rises_once_and_says_who_does_not_count(void **state)
+TEST(a_level_rises_once_and_says_who_does_not_count)
 {
-    (void)state;
     struct system_state *system = founded();
     const struct left_out nobody = {0}, one = {.count = 1, .list = {101}};
     assert_int_equal(system_state_level(system), 1);
@@ -706,9 +677,8 @@ static void a_level_rises_once_and_says_who_does_not_count(void **state)
     system_state_free(system);
 }
 
-static void a_malformed_list_of_those_left_out_is_void(void **state)
+TEST(a_malformed_list_of_those_left_out_is_void)
 {
-    (void)state;
     static const struct left_out lists[] = {
         {.count = 2, .list = {101, 101}},
         {.count = 2, .list = {102, 101}},
@@ -769,9 +739,8 @@ static enum status apply_move(struct system_state *state, enum record_kind kind,
     return apply(state, &record).status;
 }
 
-static void a_replica_leaves_and_is_gone(void **state)
+TEST(a_replica_leaves_and_is_gone)
 {
-    (void)state;
     struct system_state *system = founded(), *again;
     const struct placement *placement = system_state_placement(system);
     const uint64_t first = placement->groups[0].list[0].number;
@@ -803,9 +772,8 @@ static void a_replica_leaves_and_is_gone(void **state)
 }
 
 /* Its directory may hold the last copy of a range. */
-static void a_removed_member_can_begin_a_new_cluster(void **state)
+TEST(a_removed_member_can_begin_a_new_cluster)
 {
-    (void)state;
     struct system_state *system = founded();
     const struct member member = member_of(101, 6);
     uint8_t body[MEMBER_STATE_BYTES];
@@ -821,9 +789,8 @@ static void a_removed_member_can_begin_a_new_cluster(void **state)
     system_state_free(system);
 }
 
-static void where_browsers_find_a_member_is_known_and_in_the_snapshot(void **state)
+TEST(where_browsers_find_a_member_is_known_and_in_the_snapshot)
 {
-    (void)state;
     struct system_state *system = founded(), *again;
     const struct left_out nobody = {0};
     struct member member = member_of(555, 1);
@@ -849,9 +816,8 @@ static void where_browsers_find_a_member_is_known_and_in_the_snapshot(void **sta
     system_state_free(again);
 }
 
-static void the_newest_backup_is_known_and_in_the_snapshot(void **state)
+TEST(the_newest_backup_is_known_and_in_the_snapshot)
 {
-    (void)state;
     struct system_state *system = founded(), *again;
     struct record backup = {.kind = RECORD_BACKUP, .rules = 3, .epoch = 1000};
     assert_true(system_state_backed_up(system) == 0);
@@ -877,9 +843,8 @@ static enum status change_settings(struct system_state *system, uint32_t rules,
     return apply(system, &record).status;
 }
 
-static void a_change_sets_the_settings_that_it_names_or_none(void **state)
+TEST(a_change_sets_the_settings_that_it_names_or_none)
 {
-    (void)state;
     struct system_state *system = founded(), *again;
     const uint32_t more = settings.players_max + 1;
     const struct settings_change invalid[] = {
@@ -907,9 +872,8 @@ static void a_change_sets_the_settings_that_it_names_or_none(void **state)
     system_state_free(system);
 }
 
-static void initial_settings_follow_the_founding_only_from_their_level(void **state)
+TEST(initial_settings_follow_the_founding_only_from_their_level)
 {
-    (void)state;
     static uint8_t body[FOUND_BYTES_MAX];
     const size_t used = encode_found(body, 3);
     struct writer writer;
@@ -931,9 +895,8 @@ static void initial_settings_follow_the_founding_only_from_their_level(void **st
 }
 
 /* A truncated hunt file is uploaded, and then the complete one. */
-static void a_removed_treasure_comes_back_as_what_it_was(void **state)
+TEST(a_removed_treasure_comes_back_as_what_it_was)
 {
-    (void)state;
     struct system_state *system = founded();
     const struct left_out nobody = {0};
     define_and_activate(system, hunt_of("harbour", "gate tower"));
@@ -948,9 +911,8 @@ static void a_removed_treasure_comes_back_as_what_it_was(void **state)
     system_state_free(system);
 }
 
-static void the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte(void **state)
+TEST(the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte)
 {
-    (void)state;
     struct system_state *system = founded(), *again;
     const struct left_out one = {.count = 1, .list = {102}};
     const size_t first = write_and_read(system, &again);
@@ -966,44 +928,4 @@ static void the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte(void **
     assert_true(system_state_digest(again) == system_state_digest(system));
     system_state_free(again);
     system_state_free(system);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(before_the_founding_nothing_is_known),
-        cmocka_unit_test(a_cluster_is_founded_once),
-        cmocka_unit_test(a_member_updates_its_address),
-        cmocka_unit_test(an_older_start_of_a_member_does_not_count),
-        cmocka_unit_test(a_member_record_with_trailing_bytes_is_ignored),
-        cmocka_unit_test(versions_are_numbered_from_one_in_each_hunt),
-        cmocka_unit_test(while_a_version_is_undecided_another_is_a_conflict),
-        cmocka_unit_test(only_the_undecided_version_is_decided_and_once),
-        cmocka_unit_test(the_version_of_an_epoch_is_the_newest_active_by_then),
-        cmocka_unit_test(a_version_may_not_change_the_plane_or_what_is_limited),
-        cmocka_unit_test(a_treasure_keeps_its_number_and_a_removed_one_does_not_come_back),
-        cmocka_unit_test(ids_of_a_cancelled_version_may_be_used_again),
-        cmocka_unit_test(the_number_of_hunts_is_limited),
-        cmocka_unit_test(a_hunts_treasure_numbers_are_limited),
-        cmocka_unit_test(the_newest_sixteen_versions_are_kept),
-        cmocka_unit_test(the_active_version_outlives_any_number_of_cancelled_ones),
-        cmocka_unit_test(a_definition_that_does_not_decode_is_void),
-        cmocka_unit_test(settings_have_limits),
-        cmocka_unit_test(a_truncated_or_extended_founding_is_rejected),
-        cmocka_unit_test(a_changed_founding_is_canonical_or_rejected),
-        cmocka_unit_test(the_longest_member_fits_and_a_truncated_one_is_rejected),
-        cmocka_unit_test(a_member_needs_an_id_and_a_name),
-        cmocka_unit_test(two_replicas_of_one_log_have_the_same_digest),
-        cmocka_unit_test(a_level_rises_once_and_says_who_does_not_count),
-        cmocka_unit_test(a_malformed_list_of_those_left_out_is_void),
-        cmocka_unit_test(a_replica_leaves_and_is_gone),
-        cmocka_unit_test(a_removed_member_can_begin_a_new_cluster),
-        cmocka_unit_test(where_browsers_find_a_member_is_known_and_in_the_snapshot),
-        cmocka_unit_test(the_newest_backup_is_known_and_in_the_snapshot),
-        cmocka_unit_test(a_change_sets_the_settings_that_it_names_or_none),
-        cmocka_unit_test(initial_settings_follow_the_founding_only_from_their_level),
-        cmocka_unit_test(a_removed_treasure_comes_back_as_what_it_was),
-        cmocka_unit_test(the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/cluster/values/test_action.c -- Actions round-trip through their encoding, and
  * malformed input is rejected. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/values/action.h"
+#include "tests/lib/test.h"
 
 static const struct player_id ann = {{0x4b, 0xe0, 0x64, 0x3f, 0x1d, 0x98, 0x57, 0x3b, 0x97, 0xcd,
                                       0xca, 0x98, 0xa6, 0x53, 0x47, 0xdd}};
@@ -81,9 +76,8 @@ static void assert_round_trip(const struct action *action)
     assert_same_action(action, &decoded);
 }
 
-static void the_layout_of_a_claim_is_fixed(void **state)
+TEST(the_layout_of_a_claim_is_fixed)
 {
-    (void)state;
     static const uint8_t expected[] = {1,    0x34, 0x12, 0xef, 0xcd, 0xab, 0x89, 0x4b, 0xe0, 0x64,
                                        0x3f, 0x1d, 0x98, 0x57, 0x3b, 0x97, 0xcd, 0xca, 0x98, 0xa6,
                                        0x53, 0x47, 0xdd, 0xfe, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
@@ -94,9 +88,8 @@ static void the_layout_of_a_claim_is_fixed(void **state)
     assert_memory_equal(bytes, expected, sizeof expected);
 }
 
-static void claims_read_back_at_the_ends_of_their_ranges(void **state)
+TEST(claims_read_back_at_the_ends_of_their_ranges)
 {
-    (void)state;
     struct action action = a_claim();
     assert_round_trip(&action);
     action.x = COORDINATE_MAX;
@@ -110,9 +103,8 @@ static void claims_read_back_at_the_ends_of_their_ranges(void **state)
     assert_round_trip(&action);
 }
 
-static void reactions_read_back_with_the_shortest_and_the_longest_emoji(void **state)
+TEST(reactions_read_back_with_the_shortest_and_the_longest_emoji)
 {
-    (void)state;
     struct action action = a_reaction();
     assert_round_trip(&action);
     action.emoji = (struct emoji){.length = 1, .text = "x"};
@@ -122,9 +114,8 @@ static void reactions_read_back_with_the_shortest_and_the_longest_emoji(void **s
     assert_round_trip(&action);
 }
 
-static void invalid_actions_are_rejected(void **state)
+TEST(invalid_actions_are_rejected)
 {
-    (void)state;
     const struct action claim = a_claim(), reaction = a_reaction();
     const struct action untouched = {.seq = 77};
     struct action decoded = untouched;
@@ -158,9 +149,8 @@ static void invalid_actions_are_rejected(void **state)
 }
 
 /* Only the normalised form of a code decodes, however long a peer makes the others. */
-static void a_code_with_separators_is_refused(void **state)
+TEST(a_code_with_separators_is_refused)
 {
-    (void)state;
     static const char *const typed[] = {"OAK-7", "oak7", "OAK7 ", " "};
     struct action claim = a_claim();
     assert_int_equal(code_set(&claim.code, "OAK7", 4), STATUS_OK);
@@ -182,9 +172,8 @@ static void a_code_with_separators_is_refused(void **state)
     }
 }
 
-static void every_shorter_form_is_refused(void **state)
+TEST(every_shorter_form_is_refused)
 {
-    (void)state;
     const struct action actions[] = {a_claim(), a_reaction()};
     for (size_t i = 0; i < 2; i++) {
         uint8_t bytes[ACTION_BYTES_MAX];
@@ -197,9 +186,8 @@ static void every_shorter_form_is_refused(void **state)
 }
 
 /* Each action has one encoding, so anything that still decodes must encode to the same bytes. */
-static void damaged_forms_are_refused_or_are_another_action(void **state)
+TEST(damaged_forms_are_refused_or_are_another_action)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 20);
     const struct action actions[] = {a_claim(), a_reaction()};
@@ -219,9 +207,8 @@ static void damaged_forms_are_refused_or_are_another_action(void **state)
     assert_in_range(still_valid, 10000, 19999);
 }
 
-static void encoding_into_a_short_buffer_fails(void **state)
+TEST(encoding_into_a_short_buffer_fails)
 {
-    (void)state;
     const struct action actions[] = {a_claim(), a_reaction()};
     for (size_t i = 0; i < 2; i++) {
         uint8_t bytes[ACTION_BYTES_MAX];
@@ -233,9 +220,8 @@ static void encoding_into_a_short_buffer_fails(void **state)
     }
 }
 
-static void the_content_is_what_was_done_and_when(void **state)
+TEST(the_content_is_what_was_done_and_when)
 {
-    (void)state;
     const struct action claim = a_claim(), reaction = a_reaction();
     struct action same = claim;
     same.seq = 1;
@@ -257,17 +243,15 @@ static void the_content_is_what_was_done_and_when(void **state)
     }
 }
 
-static void contents_do_not_change_from_one_build_to_the_next(void **state)
+TEST(contents_do_not_change_from_one_build_to_the_next)
 {
-    (void)state;
     const struct action claim = a_claim(), reaction = a_reaction();
     assert_true(action_content(&claim) == UINT64_C(0x528d2633bbdeb5ed));
     assert_true(action_content(&reaction) == UINT64_C(0x5d69cb5a0780d926));
 }
 
-static void each_outcome_has_its_name(void **state)
+TEST(each_outcome_has_its_name)
 {
-    (void)state;
     static const char *const words[] = {
         "none",     "found",        "pending",    "won",        "lost",     "tap",
         "nothing",  "already",      "sold_out",   "closed",     "not_open", "ended",
@@ -278,9 +262,8 @@ static void each_outcome_has_its_name(void **state)
         assert_string_equal(outcome_name((enum outcome)i), words[i]);
 }
 
-static void four_outcomes_are_accepted(void **state)
+TEST(four_outcomes_are_accepted)
 {
-    (void)state;
     for (unsigned i = 0; i < OUTCOME_COUNT; i++) {
         const enum outcome outcome = (enum outcome)i;
         const bool expected = outcome == OUTCOME_FOUND || outcome == OUTCOME_PENDING ||
@@ -304,9 +287,8 @@ static void assert_alike(const char *a, const char *b, bool alike)
     assert_int_equal(emoji_alike(&right, &left), alike);
 }
 
-static void a_variation_selector_makes_no_other_emoji(void **state)
+TEST(a_variation_selector_makes_no_other_emoji)
 {
-    (void)state;
     assert_alike("\u2693", "\u2693", true);
     assert_alike("\u2693", "\u2693\uFE0F", true);
     assert_alike("\U0001F469\u200D\u2764\uFE0F\u200D\U0001F469",
@@ -315,24 +297,4 @@ static void a_variation_selector_makes_no_other_emoji(void **state)
     assert_alike("\u2693", "\u2693\uFE0E", false); /* the text presentation selector */
     assert_alike("\u2693", "\u2693\u2693", false);
     assert_alike("\u2693\uFE0F", "\u2693\uFE0F\u2693", false);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_variation_selector_makes_no_other_emoji),
-        cmocka_unit_test(the_layout_of_a_claim_is_fixed),
-        cmocka_unit_test(claims_read_back_at_the_ends_of_their_ranges),
-        cmocka_unit_test(reactions_read_back_with_the_shortest_and_the_longest_emoji),
-        cmocka_unit_test(invalid_actions_are_rejected),
-        cmocka_unit_test(a_code_with_separators_is_refused),
-        cmocka_unit_test(every_shorter_form_is_refused),
-        cmocka_unit_test(damaged_forms_are_refused_or_are_another_action),
-        cmocka_unit_test(encoding_into_a_short_buffer_fails),
-        cmocka_unit_test(the_content_is_what_was_done_and_when),
-        cmocka_unit_test(contents_do_not_change_from_one_build_to_the_next),
-        cmocka_unit_test(each_outcome_has_its_name),
-        cmocka_unit_test(four_outcomes_are_accepted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

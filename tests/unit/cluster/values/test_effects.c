@@ -1,19 +1,13 @@
 /* tests/unit/cluster/values/test_effects.c -- The list of effects. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/values/effects.h"
+#include "tests/lib/test.h"
 
 static struct effects effects;
 
-static void effects_are_listed_in_order(void **state)
+TEST(effects_are_listed_in_order)
 {
-    (void)state;
     memset(&effects, 0, sizeof effects);
     effects_add(&effects, EFFECT_SEND)->send.node = 7;
     effects_add(&effects, EFFECT_TRUNCATE)->truncate.from = 9;
@@ -24,9 +18,8 @@ static void effects_are_listed_in_order(void **state)
     assert_true(effects.list[1].truncate.from == 9);
 }
 
-static void an_effect_holds_nothing_of_an_earlier_step(void **state)
+TEST(an_effect_holds_nothing_of_an_earlier_step)
 {
-    (void)state;
     memset(&effects, 0xee, sizeof effects);
     effects.count = 0;
     const struct effect *effect = effects_add(&effects, EFFECT_DEFINED);
@@ -36,9 +29,8 @@ static void an_effect_holds_nothing_of_an_earlier_step(void **state)
     assert_memory_equal(effect, &empty, sizeof empty);
 }
 
-static void the_list_is_full_at_its_bound(void **state)
+TEST(the_list_is_full_at_its_bound)
 {
-    (void)state;
     memset(&effects, 0, sizeof effects);
     assert_true(effects_have_space(&effects, 0));
     assert_true(effects_have_space(&effects, EFFECTS_MAX));
@@ -51,14 +43,4 @@ static void the_list_is_full_at_its_bound(void **state)
     }
     assert_true(effects_have_space(&effects, 0));
     assert_false(effects_have_space(&effects, 1));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(effects_are_listed_in_order),
-        cmocka_unit_test(an_effect_holds_nothing_of_an_earlier_step),
-        cmocka_unit_test(the_list_is_full_at_its_bound),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

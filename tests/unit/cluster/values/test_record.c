@@ -1,17 +1,12 @@
 /* tests/unit/cluster/values/test_record.c -- Log records round-trip, and malformed ones are
  * rejected. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/values/correction.h"
 #include "cluster/values/player_command.h"
 #include "cluster/values/record.h"
+#include "tests/lib/test.h"
 
 static const uint8_t body[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11};
 
@@ -102,9 +97,8 @@ static void assert_same(const struct record *a, const struct record *b)
         assert_memory_equal(a->body, b->body, a->body_bytes);
 }
 
-static void every_kind_reads_back_as_it_was_written(void **state)
+TEST(every_kind_reads_back_as_it_was_written)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         uint8_t data[128];
         const size_t bytes = record_bytes(&samples[i]);
@@ -116,9 +110,8 @@ static void every_kind_reads_back_as_it_was_written(void **state)
     }
 }
 
-static void encoding_into_a_short_buffer_fails(void **state)
+TEST(encoding_into_a_short_buffer_fails)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         uint8_t data[128];
         assert_int_equal(record_encode(&samples[i], data, record_bytes(&samples[i]) - 1),
@@ -126,9 +119,8 @@ static void encoding_into_a_short_buffer_fails(void **state)
     }
 }
 
-static void a_truncated_or_extended_record_is_rejected(void **state)
+TEST(a_truncated_or_extended_record_is_rejected)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         uint8_t data[136] = {0};
         const size_t bytes = record_bytes(&samples[i]);
@@ -141,9 +133,8 @@ static void a_truncated_or_extended_record_is_rejected(void **state)
 }
 
 /* After any byte is changed, a record that still decodes must encode to the same bytes. */
-static void a_changed_record_is_canonical_or_none(void **state)
+TEST(a_changed_record_is_canonical_or_none)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 11);
     for (int round = 0; round < 20000; round++) {
@@ -163,9 +154,8 @@ static void a_changed_record_is_canonical_or_none(void **state)
 }
 
 /* Programs that support only version 1 read and write these bytes. */
-static void a_record_of_version_1_has_the_bytes_it_always_had(void **state)
+TEST(a_record_of_version_1_has_the_bytes_it_always_had)
 {
-    (void)state;
     static const uint8_t expected[40] = {1, 4, 0, 0, 0,  0, 0,  0, 5, 0, 0, 0, 0, 0,
                                          0, 0, 9, 0, 0,  0, 16, 0, 0, 0, 3, 0, 0, 0,
                                          7, 0, 0, 0, 44, 1, 0,  0, 0, 0, 0, 0};
@@ -181,9 +171,8 @@ static void a_record_of_version_1_has_the_bytes_it_always_had(void **state)
     assert_memory_equal(data, expected, sizeof data);
 }
 
-static void only_a_version_that_is_known_is_read(void **state)
+TEST(only_a_version_that_is_known_is_read)
 {
-    (void)state;
     const struct record level = {.kind = RECORD_LEVEL, .rules = 2, .body = body, .body_bytes = 2};
     uint8_t data[32];
     const size_t bytes = record_bytes(&level);
@@ -203,9 +192,8 @@ static void only_a_version_that_is_known_is_read(void **state)
     assert_int_equal(record_decode(&read, data, bytes), STATUS_OK);
 }
 
-static void the_kinds_of_level_7_are_rejected_below_it(void **state)
+TEST(the_kinds_of_level_7_are_rejected_below_it)
 {
-    (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
         uint8_t data[128];
         struct record read;
@@ -217,9 +205,8 @@ static void the_kinds_of_level_7_are_rejected_below_it(void **state)
     }
 }
 
-static void an_unban_carries_its_quota_only_from_level_7(void **state)
+TEST(an_unban_carries_its_quota_only_from_level_7)
 {
-    (void)state;
     struct correction unban = {.kind = CORRECTION_UNBAN, .limited = true, .places = 12}, read;
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
@@ -237,9 +224,8 @@ static void an_unban_carries_its_quota_only_from_level_7(void **state)
     assert_false(read.limited);
 }
 
-static void a_correction_carries_its_role_only_from_level_12(void **state)
+TEST(a_correction_carries_its_role_only_from_level_12)
 {
-    (void)state;
     struct correction unban = {.kind = CORRECTION_UNBAN, .reason.role = AUTHOR_ORGANISER}, read;
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
@@ -254,9 +240,8 @@ static void a_correction_carries_its_role_only_from_level_12(void **state)
     assert_false(correction_read(&read, &record));
 }
 
-static void a_bulk_ban_with_a_role_needs_level_12(void **state)
+TEST(a_bulk_ban_with_a_role_needs_level_12)
 {
-    (void)state;
     struct player_command command = {.kind = RECORD_BAN_JOINED};
     struct ban_joined ban = {0};
     command.bytes = ban_joined_write(&ban, command.body);
@@ -266,9 +251,8 @@ static void a_bulk_ban_with_a_role_needs_level_12(void **state)
     assert_int_equal(player_command_body_level(&command), LEVEL_ROLES);
 }
 
-static void the_longest_bulk_ban_reads_back(void **state)
+TEST(the_longest_bulk_ban_reads_back)
 {
-    (void)state;
     struct ban_joined ban = {.from = 5, .before = UINT64_MAX, .dry_run = true}, read;
     ban.reason = (struct reason){.text_bytes = REASON_BYTES_MAX, .by_bytes = REASON_BY_BYTES_MAX};
     memset(ban.reason.text, 'r', REASON_BYTES_MAX);
@@ -284,22 +268,4 @@ static void the_longest_bulk_ban_reads_back(void **state)
         assert_int_equal(ban_joined_read(&read, data, bytes), bytes == BAN_JOINED_BYTES_MAX);
     data[2 * sizeof ban.from] = 2 * AUTHOR_ROLES; /* the flag and the role */
     assert_false(ban_joined_read(&read, data, BAN_JOINED_BYTES_MAX));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_kind_reads_back_as_it_was_written),
-        cmocka_unit_test(encoding_into_a_short_buffer_fails),
-        cmocka_unit_test(a_truncated_or_extended_record_is_rejected),
-        cmocka_unit_test(a_changed_record_is_canonical_or_none),
-        cmocka_unit_test(a_record_of_version_1_has_the_bytes_it_always_had),
-        cmocka_unit_test(only_a_version_that_is_known_is_read),
-        cmocka_unit_test(the_kinds_of_level_7_are_rejected_below_it),
-        cmocka_unit_test(an_unban_carries_its_quota_only_from_level_7),
-        cmocka_unit_test(a_correction_carries_its_role_only_from_level_12),
-        cmocka_unit_test(a_bulk_ban_with_a_role_needs_level_12),
-        cmocka_unit_test(the_longest_bulk_ban_reads_back),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,21 +1,15 @@
 /* tests/unit/cluster/values/test_timeouts.c -- Timeouts derived from the round trip, and its
  * measurement. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/bounds.h"
 #include "cluster/members/ping_times.h"
 #include "cluster/values/timeouts.h"
+#include "tests/lib/test.h"
 
 #define SECOND_US UINT64_C(1000000)
 #define SLOW_US   300000
 
-static void short_round_trips_give_the_base_values(void **state)
+TEST(short_round_trips_give_the_base_values)
 {
-    (void)state;
     for (uint32_t ms = 0; ms <= TIMEOUTS_BASE_TRIP_MS; ms++) {
         const struct timeouts timeouts = timeouts_for(ms);
         const struct timeouts base = {ms, 300, 50, 80, 70, 200, 1000, 100, 1000, 3000};
@@ -24,9 +18,8 @@ static void short_round_trips_give_the_base_values(void **state)
     }
 }
 
-static void every_timeout_outlasts_the_exchange_that_it_waits_for(void **state)
+TEST(every_timeout_outlasts_the_exchange_that_it_waits_for)
 {
-    (void)state;
     for (uint32_t ms = 0; ms <= ROUND_TRIP_MS_MAX; ms++) {
         const struct timeouts timeouts = timeouts_for(ms);
         assert_true(timeouts.election_ms > 2 * ms);
@@ -38,36 +31,32 @@ static void every_timeout_outlasts_the_exchange_that_it_waits_for(void **state)
     }
 }
 
-static void heartbeats_satisfy_a_follower_that_uses_the_base_values(void **state)
+TEST(heartbeats_satisfy_a_follower_that_uses_the_base_values)
 {
-    (void)state;
     for (uint32_t ms = 0; ms <= ROUND_TRIP_MS_MAX; ms++) {
         assert_true(3 * timeouts_for(ms).heartbeat_ms <= GROUP_ELECTION_MS);
         assert_int_equal(timeouts_for(ms).heartbeat_ms % 10, 0);
     }
 }
 
-static void the_recommended_setting_allows_for_the_measurement(void **state)
+TEST(the_recommended_setting_allows_for_the_measurement)
 {
-    (void)state;
     const uint32_t longest_ms = timeouts_for(ROUND_TRIP_MS_MAX).ping_ms;
     for (uint32_t ms = 1; ms <= longest_ms; ms++)
         assert_true(timeouts_for(timeouts_recommend(ms)).ping_ms >= ms);
     assert_int_equal(timeouts_recommend(longest_ms + 1), 0);
 }
 
-static void a_burst_of_late_acks_is_no_estimate(void **state)
+TEST(a_burst_of_late_acks_is_no_estimate)
 {
-    (void)state;
     struct ping_times times = {0};
     for (uint32_t i = 0; i < 10 * PING_TIMES_SAMPLES; i++)
         ping_times_add(&times, SECOND_US + i, SLOW_US);
     assert_int_equal(ping_times_shortest_us(&times, 2 * SECOND_US), 0);
 }
 
-static void an_estimate_needs_enough_samples_and_expires(void **state)
+TEST(an_estimate_needs_enough_samples_and_expires)
 {
-    (void)state;
     struct ping_times times = {0};
     uint64_t now_us = 0;
     for (uint32_t i = 0; i < PING_TIMES_SAMPLES; i++) {
@@ -82,9 +71,8 @@ static void an_estimate_needs_enough_samples_and_expires(void **state)
     assert_int_equal(ping_times_shortest_us(&times, now_us), 0);
 }
 
-static void one_fast_ping_lowers_the_estimate_for_at_least_a_window(void **state)
+TEST(one_fast_ping_lowers_the_estimate_for_at_least_a_window)
 {
-    (void)state;
     struct ping_times times = {0};
     for (uint64_t s = 1; s <= 60; s++) {
         ping_times_add(&times, s * SECOND_US, s == 30 ? 100 : SLOW_US);
@@ -94,18 +82,4 @@ static void one_fast_ping_lowers_the_estimate_for_at_least_a_window(void **state
         if (s == 29 || s == 60)
             assert_int_equal(shortest_us, SLOW_US);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(short_round_trips_give_the_base_values),
-        cmocka_unit_test(every_timeout_outlasts_the_exchange_that_it_waits_for),
-        cmocka_unit_test(heartbeats_satisfy_a_follower_that_uses_the_base_values),
-        cmocka_unit_test(the_recommended_setting_allows_for_the_measurement),
-        cmocka_unit_test(a_burst_of_late_acks_is_no_estimate),
-        cmocka_unit_test(an_estimate_needs_enough_samples_and_expires),
-        cmocka_unit_test(one_fast_ping_lowers_the_estimate_for_at_least_a_window),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

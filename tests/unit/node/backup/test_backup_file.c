@@ -1,11 +1,5 @@
 /* tests/unit/node/backup/test_backup_file.c -- Backup files round-trip, and any damage is detected
  * and described. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -15,6 +9,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/raft/group.h"
 #include "node/backup/backup_file.h"
+#include "tests/lib/test.h"
 
 static const struct backup_head head = {
     .level = 3, .cluster = 7, .epoch = 900, .epoch_ms = 1000, .ranges = 2, .made_us = 5};
@@ -125,9 +120,8 @@ static enum status read_all(int fd, struct backup_reader *reader, uint32_t *seen
     return status;
 }
 
-static void what_is_written_is_read(void **state)
+TEST(what_is_written_is_read)
 {
-    (void)state;
     struct backup_reader reader;
     uint64_t bytes;
     uint32_t seen;
@@ -138,9 +132,8 @@ static void what_is_written_is_read(void **state)
     assert_int_equal(0, close(fd));
 }
 
-static void every_changed_byte_is_detected(void **state)
+TEST(every_changed_byte_is_detected)
 {
-    (void)state;
     struct backup_reader reader;
     uint64_t bytes;
     uint32_t seen;
@@ -163,9 +156,8 @@ static void every_changed_byte_is_detected(void **state)
     assert_int_equal(0, close(fd));
 }
 
-static void every_truncation_is_detected(void **state)
+TEST(every_truncation_is_detected)
 {
-    (void)state;
     struct backup_reader reader;
     uint64_t bytes;
     uint32_t seen;
@@ -192,9 +184,8 @@ static enum status read_piped(int fd, uint64_t bytes, struct backup_reader *read
     return status;
 }
 
-static void a_pipe_is_accepted_only_at_its_exact_length(void **state)
+TEST(a_pipe_is_accepted_only_at_its_exact_length)
 {
-    (void)state;
     struct backup_reader reader;
     uint64_t bytes;
     uint32_t seen;
@@ -218,9 +209,8 @@ static enum status count_one(void *context, const struct log_entry *entry)
 }
 
 /* A node returns as many entries as fit, and the rest is requested separately. */
-static void the_largest_entry_fits_and_two_do_not(void **state)
+TEST(the_largest_entry_fits_and_two_do_not)
 {
-    (void)state;
     uint8_t *data = calloc(1, ENTRY_BYTES_MAX);
     uint8_t *frame;
     size_t bytes;
@@ -234,16 +224,4 @@ static void the_largest_entry_fits_and_two_do_not(void **state)
     assert_int_equal(1, count);
     free(frame);
     free(data);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_is_written_is_read),
-        cmocka_unit_test(every_changed_byte_is_detected),
-        cmocka_unit_test(every_truncation_is_detected),
-        cmocka_unit_test(a_pipe_is_accepted_only_at_its_exact_length),
-        cmocka_unit_test(the_largest_entry_fits_and_two_do_not),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/base/test_allocations.c -- Every allocator function is counted, on every thread,
  * and still works. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dlfcn.h>
 #include <errno.h>
 #include <malloc.h>
@@ -15,6 +9,7 @@
 
 #include "node/base/allocations.h"
 #include "tests/lib/exit_code.h"
+#include "tests/lib/test.h"
 
 #define OF_A_THREAD 1000
 
@@ -27,9 +22,18 @@ static void *keep(void *block)
     return kept;
 }
 
-static void each_way_to_ask_counts_once(void **state)
+static bool with_jemalloc(void)
 {
-    (void)state;
+    return dlsym(RTLD_DEFAULT, "sallocx") != NULL;
+}
+
+static bool with_libc(void)
+{
+    return !with_jemalloc();
+}
+
+TEST_IF(each_way_to_ask_counts_once, with_libc)
+{
     uint64_t before = allocations_count();
     char *block = keep(malloc(100));
     assert_int_equal(allocations_count() - before, 1);
@@ -48,17 +52,15 @@ static void each_way_to_ask_counts_once(void **state)
     assert_int_equal(allocations_count() - before, 6);
 }
 
-static void a_library_that_asks_is_counted(void **state)
+TEST(a_library_that_asks_is_counted)
 {
-    (void)state;
     const uint64_t before = allocations_count();
     free(keep(strdup("a copy that libc makes")));
     assert_int_equal(allocations_count() - before, 1);
 }
 
-static void blocks_are_what_was_asked_for(void **state)
+TEST(blocks_are_what_was_asked_for)
 {
-    (void)state;
     unsigned char *zeros = calloc(1000, 7);
     assert_non_null(zeros);
     for (size_t i = 0; i < 7000; i++)
@@ -79,9 +81,8 @@ static void blocks_are_what_was_asked_for(void **state)
     }
 }
 
-static void an_alignment_that_is_none_is_refused(void **state)
+TEST_IF(an_alignment_that_is_none_is_refused, with_libc)
 {
-    (void)state;
     static const volatile size_t wrong[] = {0, 4, 24, 100};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         void *block = &block;
@@ -92,9 +93,8 @@ static void an_alignment_that_is_none_is_refused(void **state)
     }
 }
 
-static void more_than_there_is_is_refused(void **state)
+TEST_IF(more_than_there_is_is_refused, with_libc)
 {
-    (void)state;
     static const volatile size_t too_much = SIZE_MAX / 2;
     void *block = NULL;
     assert_null(keep(malloc(too_much)));
@@ -112,9 +112,8 @@ static void *ask_often(void *context)
     return NULL;
 }
 
-static void other_threads_are_counted_nearly_to_the_last(void **state)
+TEST_IF(other_threads_are_counted_nearly_to_the_last, with_libc)
 {
-    (void)state;
     pthread_t thread;
     const uint64_t before = allocations_count();
     assert_int_equal(pthread_create(&thread, NULL, ask_often, NULL), 0);
@@ -124,7 +123,7 @@ static void other_threads_are_counted_nearly_to_the_last(void **state)
     assert_true(counted <= OF_A_THREAD + ALLOCATIONS_UNFLUSHED);
 }
 
-static void jemalloc_serves_what_is_counted(void **state)
+TEST_IF(jemalloc_serves_what_is_counted, with_jemalloc)
 {
     size_t (*size_of)(const void *block, int flags);
     *(void **)&size_of = dlsym(RTLD_DEFAULT, "sallocx");
@@ -138,24 +137,11 @@ static void jemalloc_serves_what_is_counted(void **state)
 int main(int argc, char **argv)
 {
     (void)argv;
-    const struct CMUnitTest preloaded[] = {
-        cmocka_unit_test(jemalloc_serves_what_is_counted),
-        cmocka_unit_test(a_library_that_asks_is_counted),
-        cmocka_unit_test(blocks_are_what_was_asked_for),
-    };
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_way_to_ask_counts_once),
-        cmocka_unit_test(a_library_that_asks_is_counted),
-        cmocka_unit_test(blocks_are_what_was_asked_for),
-        cmocka_unit_test(an_alignment_that_is_none_is_refused),
-        cmocka_unit_test(more_than_there_is_is_refused),
-        cmocka_unit_test(other_threads_are_counted_nearly_to_the_last),
-    };
     if (!ALLOCATIONS_COUNTED)
         return EXIT_SKIPPED;
-    if (argc > 1 && dlsym(RTLD_DEFAULT, "sallocx") == NULL)
+    if (argc > 1 && !with_jemalloc()) {
+        print_message("skipped: jemalloc is not installed\n");
         return EXIT_SKIPPED;
-    if (argc > 1)
-        return cmocka_run_group_tests(preloaded, NULL, NULL);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    }
+    return test_run();
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/base/test_certificate.c -- Loading of certificates and keys in their common
  * forms, and the errors for unusable files. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +9,7 @@
 #include "node/base/certificate.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define PATH_BYTES 128
 #define FILE_BYTES 16384
@@ -37,6 +32,8 @@ static int teardown(void **state)
     (void)state;
     return folder_remove(folder);
 }
+
+TEST_GROUP_FIXTURE(setup, teardown);
 
 static const char *path_of(char path[PATH_BYTES], const char *name)
 {
@@ -155,13 +152,12 @@ static size_t in_utf16_the_other_way(char *to, const char *from, size_t bytes)
     return 2 * bytes + 2;
 }
 
-static void files_are_taken_as_people_save_them(void **state)
+TEST(files_are_taken_as_people_save_them)
 {
     static save_fn *const ways[] = {with_crlf, with_cr,  with_mark,
                                     indented,  in_utf16, in_utf16_the_other_way};
     char text[FILE_BYTES];
     char saved[2 * FILE_BYTES + 2];
-    (void)state;
     expect_good("n1.pem", "n1.key");
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
         size_t bytes = load("n1.pem", text);
@@ -172,19 +168,17 @@ static void files_are_taken_as_people_save_them(void **state)
     }
 }
 
-static void one_file_may_have_both(void **state)
+TEST(one_file_may_have_both)
 {
     char text[FILE_BYTES];
-    (void)state;
     const size_t bytes = load("n1.key", text);
     (void)load("n1.pem", text + bytes);
     save("both.pem", text, strlen(text));
     expect_good("both.pem", "both.pem");
 }
 
-static void files_that_are_something_else_are_named(void **state)
+TEST(files_that_are_something_else_are_named)
 {
-    (void)state;
     expect_fault("missing.pem", "n1.key", false, "No such file");
     expect_fault("n1.pem", "missing.key", true, "No such file");
     expect_fault("n1.key", "n1.pem", false,
@@ -214,11 +208,10 @@ static void files_that_are_something_else_are_named(void **state)
     expect_fault("n1.pem", "prose", true, "has no key");
 }
 
-static void a_pair_that_is_none_is_refused(void **state)
+TEST(a_pair_that_is_none_is_refused)
 {
     char text[FILE_BYTES];
     char path[PATH_BYTES];
-    (void)state;
     expect_fault("n1.pem", "n2.key", true, "has a key that does not match the certificate");
     /* The issuer's first, and then the server's. */
     const size_t bytes = load("ca.pem", text);
@@ -231,10 +224,9 @@ static void a_pair_that_is_none_is_refused(void **state)
 }
 
 /* Also one that is not the first. */
-static void damage_is_noticed(void **state)
+TEST(damage_is_noticed)
 {
     char text[FILE_BYTES];
-    (void)state;
     const size_t bytes = load("n1.pem", text);
     char *second = strstr(text + 10, "-----BEGIN");
     assert_non_null(second);
@@ -247,21 +239,19 @@ static void damage_is_noticed(void **state)
     expect_fault("n1.pem", "cut.key", true, "has a damaged key");
 }
 
-static void short_keys_are_refused(void **state)
+TEST(short_keys_are_refused)
 {
-    (void)state;
     certificates_make(
         &(struct certificate_order){.folder = folder, .name = "old", .rsa_bits = 1024});
     expect_fault("old.pem", "old.key", false, "is refused by OpenSSL: ee key too small");
 }
 
 /* It loads, and its validity period is reported. */
-static void one_that_has_ended_is_taken_and_tells(void **state)
+TEST(one_that_has_ended_is_taken_and_tells)
 {
     char path[PATH_BYTES], key_path[PATH_BYTES];
     struct certificate certificate;
     struct certificate_fault fault;
-    (void)state;
     certificates_make(&(struct certificate_order){
         .folder = folder, .name = "past", .begin_days = -10, .end_days = -2});
     assert_int_equal(
@@ -272,25 +262,9 @@ static void one_that_has_ended_is_taken_and_tells(void **state)
     certificate_fini(&certificate);
 }
 
-static void a_day_is_written_as_one(void **state)
+TEST(a_day_is_written_as_one)
 {
     char day[CERTIFICATE_DAY_BYTES];
-    (void)state;
     certificate_day(day, 1798761599);
     assert_string_equal(day, "2026-12-31");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(files_are_taken_as_people_save_them),
-        cmocka_unit_test(one_file_may_have_both),
-        cmocka_unit_test(files_that_are_something_else_are_named),
-        cmocka_unit_test(a_pair_that_is_none_is_refused),
-        cmocka_unit_test(damage_is_noticed),
-        cmocka_unit_test(short_keys_are_refused),
-        cmocka_unit_test(one_that_has_ended_is_taken_and_tells),
-        cmocka_unit_test(a_day_is_written_as_one),
-    };
-    return cmocka_run_group_tests(tests, setup, teardown);
 }

@@ -1,15 +1,12 @@
 /* The node's clock with simulated readings: wall-clock steps never reach it. */
 #include <stdarg.h>
 #include <limits.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
 
 #include <sys/timex.h>
 
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
+#include "tests/lib/test.h"
 
 #define SECOND INT64_C(1000000)
 #define START  (INT64_C(1790000000) * SECOND)
@@ -51,9 +48,8 @@ static int64_t ahead_of_wall(const struct machine *machine)
     return (int64_t)machine->now.physical_us - machine->reading.wall_us;
 }
 
-static void it_starts_at_the_wall_clock(void **state)
+TEST(it_starts_at_the_wall_clock)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     assert_int_equal(machine.now.physical_us, START);
@@ -61,18 +57,16 @@ static void it_starts_at_the_wall_clock(void **state)
     assert_int_equal(machine.now.uncertainty_us, 500);
 }
 
-static void it_follows_a_steady_wall_clock_exactly(void **state)
+TEST(it_follows_a_steady_wall_clock_exactly)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     pass(&machine, 100 * SECOND, 10007);
     assert_int_equal(ahead_of_wall(&machine), 0);
 }
 
-static void a_step_forth_is_taken_over_at_one_percent(void **state)
+TEST(a_step_forth_is_taken_over_at_one_percent)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     machine.reading.wall_us += 10 * SECOND;
@@ -84,9 +78,8 @@ static void a_step_forth_is_taken_over_at_one_percent(void **state)
     assert_int_equal(ahead_of_wall(&machine), 0);
 }
 
-static void a_step_back_never_makes_it_run_backwards(void **state)
+TEST(a_step_back_never_makes_it_run_backwards)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     machine.reading.wall_us -= 3600 * SECOND;
@@ -94,9 +87,8 @@ static void a_step_back_never_makes_it_run_backwards(void **state)
     assert_int_equal(ahead_of_wall(&machine), 3590 * SECOND);
 }
 
-static void many_short_steps_slew_as_much_as_a_long_one(void **state)
+TEST(many_short_steps_slew_as_much_as_a_long_one)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     machine.reading.wall_us += 10 * SECOND;
@@ -105,9 +97,8 @@ static void many_short_steps_slew_as_much_as_a_long_one(void **state)
     assert_in_range(slewed, 9999, 10001);
 }
 
-static void a_night_asleep_is_not_slewed_at_once(void **state)
+TEST(a_night_asleep_is_not_slewed_at_once)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     machine.reading.boot_us += 8 * 3600 * SECOND; /* CLOCK_MONOTONIC stands still meanwhile */
@@ -118,9 +109,8 @@ static void a_night_asleep_is_not_slewed_at_once(void **state)
     assert_int_equal(now.monotonic_us, 3600 * SECOND);
 }
 
-static void a_drifting_wall_clock_is_followed(void **state)
+TEST(a_drifting_wall_clock_is_followed)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     for (int i = 0; i < 1000; i++) {
@@ -130,9 +120,8 @@ static void a_drifting_wall_clock_is_followed(void **state)
     assert_int_equal(ahead_of_wall(&machine), 0);
 }
 
-static void the_distance_from_the_wall_clock_is_part_of_the_uncertainty(void **state)
+TEST(the_distance_from_the_wall_clock_is_part_of_the_uncertainty)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     machine.reading.wall_us -= 2 * SECOND;
@@ -143,9 +132,8 @@ static void the_distance_from_the_wall_clock_is_part_of_the_uncertainty(void **s
     assert_int_equal(machine.now.uncertainty_us, CLOCK_UNCERTAINTY_MAX_US);
 }
 
-static void a_reading_that_repeats_or_falls_changes_nothing(void **state)
+TEST(a_reading_that_repeats_or_falls_changes_nothing)
 {
-    (void)state;
     struct machine machine;
     start(&machine);
     pass(&machine, SECOND, 10000);
@@ -155,9 +143,8 @@ static void a_reading_that_repeats_or_falls_changes_nothing(void **state)
     assert_int_equal(now.physical_us, machine.now.physical_us);
 }
 
-static void impossible_wall_clocks_saturate(void **state)
+TEST(impossible_wall_clocks_saturate)
 {
-    (void)state;
     static const int64_t walls[] = {INT64_MIN, -START, -1, 0, INT64_MAX};
     static const uint64_t expected[] = {0, 0, 0, 0, HLC_US_MAX};
     for (size_t i = 0; i < 5; i++) {
@@ -170,9 +157,8 @@ static void impossible_wall_clocks_saturate(void **state)
     }
 }
 
-static void what_a_time_daemon_still_slews_is_part_of_the_error(void **state)
+TEST(what_a_time_daemon_still_slews_is_part_of_the_error)
 {
-    (void)state;
     struct timex timex = {.maxerror = 0, .offset = -400000};
     assert_int_equal(clock_error(TIME_OK, &timex).error_us, 400000);
     timex = (struct timex){.maxerror = 2000, .offset = 5000000, .status = STA_NANO};
@@ -184,9 +170,8 @@ static void what_a_time_daemon_still_slews_is_part_of_the_error(void **state)
     assert_int_equal(clock_error(TIME_OK, &timex).error_us, CLOCK_UNCERTAINTY_MAX_US);
 }
 
-static void a_clock_that_nothing_sets_may_be_off_by_anything(void **state)
+TEST(a_clock_that_nothing_sets_may_be_off_by_anything)
 {
-    (void)state;
     const struct timex well = {.maxerror = 500};
     const struct timex unset = {.maxerror = 500, .status = STA_UNSYNC};
     assert_true(clock_error(TIME_OK, &well).synchronised);
@@ -196,9 +181,8 @@ static void a_clock_that_nothing_sets_may_be_off_by_anything(void **state)
     assert_int_equal(clock_error(TIME_OK, &unset).error_us, CLOCK_UNCERTAINTY_MAX_US);
 }
 
-static void the_machines_clocks_can_be_read(void **state)
+TEST(the_machines_clocks_can_be_read)
 {
-    (void)state;
     struct clock clock = {.boot_us = 0};
     struct clock_reading reading;
     clock_read(&clock, &reading);
@@ -210,24 +194,4 @@ static void the_machines_clocks_can_be_read(void **state)
     assert_true(second.monotonic_us >= first.monotonic_us);
     assert_true(second.uncertainty_us <= CLOCK_UNCERTAINTY_MAX_US);
     assert_true(second.physical_us > UINT64_C(1700000000) * (uint64_t)SECOND);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_starts_at_the_wall_clock),
-        cmocka_unit_test(it_follows_a_steady_wall_clock_exactly),
-        cmocka_unit_test(a_step_forth_is_taken_over_at_one_percent),
-        cmocka_unit_test(a_step_back_never_makes_it_run_backwards),
-        cmocka_unit_test(many_short_steps_slew_as_much_as_a_long_one),
-        cmocka_unit_test(a_night_asleep_is_not_slewed_at_once),
-        cmocka_unit_test(a_drifting_wall_clock_is_followed),
-        cmocka_unit_test(the_distance_from_the_wall_clock_is_part_of_the_uncertainty),
-        cmocka_unit_test(a_reading_that_repeats_or_falls_changes_nothing),
-        cmocka_unit_test(impossible_wall_clocks_saturate),
-        cmocka_unit_test(what_a_time_daemon_still_slews_is_part_of_the_error),
-        cmocka_unit_test(a_clock_that_nothing_sets_may_be_off_by_anything),
-        cmocka_unit_test(the_machines_clocks_can_be_read),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/base/test_cpus.c -- CPU quotas, read from copies of /proc and the cgroup file
  * systems, and the affinity mask. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,6 +9,7 @@
 #include "node/base/cpus.h"
 #include "node/base/memory_limit.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define OTHER_MOUNT "22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw\n"
 #define V2_MOUNT    "30 22 0:26 / /sys/fs/cgroup rw,nosuid shared:4 - cgroup2 cgroup2 rw,nsdelegate\n"
@@ -35,6 +30,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void put(const char *name, const char *text)
 {
     char path[FOLDER_BYTES + 256];
@@ -50,9 +47,8 @@ static void put(const char *name, const char *text)
     assert_int_equal(fclose(file), 0);
 }
 
-static void without_files_or_limits_there_is_no_quota(void **state)
+TEST(without_files_or_limits_there_is_no_quota)
 {
-    (void)state;
     assert_int_equal(cpus_quota(root), CPUS_UNLIMITED);
     put("proc/self/mountinfo", OTHER_MOUNT V2_MOUNT);
     assert_int_equal(cpus_quota(root), CPUS_UNLIMITED);
@@ -61,9 +57,8 @@ static void without_files_or_limits_there_is_no_quota(void **state)
     assert_int_equal(cpus_quota(root), CPUS_UNLIMITED);
 }
 
-static void a_container_has_its_quota_rounded_down(void **state)
+TEST(a_container_has_its_quota_rounded_down)
 {
-    (void)state;
     put("proc/self/mountinfo", OTHER_MOUNT V2_MOUNT);
     put("proc/self/cgroup", "0::/\n");
     put("sys/fs/cgroup/cpu.max", "450000 100000\n");
@@ -72,9 +67,8 @@ static void a_container_has_its_quota_rounded_down(void **state)
     assert_int_equal(cpus_quota(root), 0);
 }
 
-static void the_lowest_quota_of_all_ancestors_counts(void **state)
+TEST(the_lowest_quota_of_all_ancestors_counts)
 {
-    (void)state;
     put("proc/self/mountinfo", V2_MOUNT);
     put("proc/self/cgroup", "0::/system.slice/games.slice/cairn:1.service\n");
     put("sys/fs/cgroup/system.slice/games.slice/cairn:1.service/cpu.max", "900000 100000\n");
@@ -85,9 +79,8 @@ static void the_lowest_quota_of_all_ancestors_counts(void **state)
 }
 
 /* Without a cgroup namespace, the container's own group is what is mounted. */
-static void v1_is_read_from_the_mount_of_the_cpu_controller(void **state)
+TEST(v1_is_read_from_the_mount_of_the_cpu_controller)
 {
-    (void)state;
     put("proc/self/mountinfo",
         "31 22 0:27 /a\\134x2db /sys/fs/cgroup/cpuset ro - cgroup cgroup rw,cpuset\n"
         "32 22 0:28 /a\\134x2db /sys/fs/cgroup/cpu,cpuacct ro - cgroup cgroup rw,cpu,cpuacct\n");
@@ -113,10 +106,9 @@ static void put_damaged(struct rng *rng, const char *name, const char *text)
     put(name, copy);
 }
 
-static void damaged_files_give_the_quota_or_none(void **state)
+TEST(damaged_files_give_the_quota_or_none)
 {
     struct rng rng;
-    (void)state;
     rng_init(&rng, 1);
     put("sys/fs/cgroup/a/cpu.max", "300000 100000\n");
     for (int i = 0; i < 1000; i++) {
@@ -127,10 +119,9 @@ static void damaged_files_give_the_quota_or_none(void **state)
     }
 }
 
-static void the_affinity_mask_limits_the_cpus(void **state)
+TEST_WITH(the_affinity_mask_limits_the_cpus, NULL, NULL)
 {
     cpu_set_t all, one;
-    (void)state;
     assert_int_equal(sched_getaffinity(0, sizeof all, &all), 0);
     const uint32_t allowed = (uint32_t)CPU_COUNT(&all), quota = cpus_quota("");
     assert_int_equal(cpus_available(), quota >= allowed ? allowed : quota > 0 ? quota : 1);
@@ -141,9 +132,8 @@ static void the_affinity_mask_limits_the_cpus(void **state)
     assert_int_equal(sched_setaffinity(0, sizeof all, &all), 0);
 }
 
-static void the_memory_limit_is_the_lowest_of_the_cgroups_and_the_machine(void **state)
+TEST(the_memory_limit_is_the_lowest_of_the_cgroups_and_the_machine)
 {
-    (void)state;
     const uint64_t machine = memory_limit_bytes(root);
     assert_in_range(machine, 1 << 28, UINT64_C(1) << 50);
     put("proc/self/mountinfo", V2_MOUNT "31 22 0:27 / /v1 rw - cgroup cgroup rw,memory\n");
@@ -155,20 +145,4 @@ static void the_memory_limit_is_the_lowest_of_the_cgroups_and_the_machine(void *
     assert_int_equal(memory_limit_bytes(root), 1 << 28);
     put("v1/c/memory.limit_in_bytes", "134217728\n");
     assert_int_equal(memory_limit_bytes(root), 1 << 27);
-}
-
-#define IN_FOLDER(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        IN_FOLDER(without_files_or_limits_there_is_no_quota),
-        IN_FOLDER(a_container_has_its_quota_rounded_down),
-        IN_FOLDER(the_lowest_quota_of_all_ancestors_counts),
-        IN_FOLDER(v1_is_read_from_the_mount_of_the_cpu_controller),
-        IN_FOLDER(damaged_files_give_the_quota_or_none),
-        IN_FOLDER(the_memory_limit_is_the_lowest_of_the_cgroups_and_the_machine),
-        cmocka_unit_test(the_affinity_mask_limits_the_cpus),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

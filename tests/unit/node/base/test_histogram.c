@@ -1,19 +1,13 @@
 /* tests/unit/node/base/test_histogram.c -- The latency histogram: quantiles are accurate to within
  * one per cent. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
 #include "cluster/base/rng.h"
 #include "node/base/histogram.h"
+#include "tests/lib/test.h"
 
-static void an_empty_histogram_reports_zero(void **state)
+TEST(an_empty_histogram_reports_zero)
 {
-    (void)state;
     static const struct histogram empty;
 
     assert_int_equal(histogram_quantile_us(&empty, 0), 0);
@@ -21,9 +15,8 @@ static void an_empty_histogram_reports_zero(void **state)
     assert_int_equal(histogram_quantile_us(&empty, 1000), 0);
 }
 
-static void short_durations_are_exact(void **state)
+TEST(short_durations_are_exact)
 {
-    (void)state;
     static struct histogram histogram;
     for (uint64_t i = 1; i <= 200; i++)
         histogram_add(&histogram, i, 1);
@@ -34,9 +27,8 @@ static void short_durations_are_exact(void **state)
     assert_int_equal(histogram_quantile_us(&histogram, 1000), 200);
 }
 
-static void the_rank_is_rounded_up(void **state)
+TEST(the_rank_is_rounded_up)
 {
-    (void)state;
     static struct histogram histogram;
     histogram_add(&histogram, 10, 999);
     histogram_add(&histogram, 20, 1);
@@ -46,9 +38,8 @@ static void the_rank_is_rounded_up(void **state)
     assert_int_equal(histogram_quantile_us(&histogram, 999), 20);
 }
 
-static void every_duration_is_kept_within_one_per_cent(void **state)
+TEST(every_duration_is_kept_within_one_per_cent)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 7);
     struct histogram *histogram = malloc(sizeof *histogram);
@@ -66,9 +57,8 @@ static void every_duration_is_kept_within_one_per_cent(void **state)
     free(histogram);
 }
 
-static void out_of_range_durations_are_clamped(void **state)
+TEST(out_of_range_durations_are_clamped)
 {
-    (void)state;
     static struct histogram histogram;
     histogram_add(&histogram, UINT64_MAX, 1);
     histogram_add(&histogram, HISTOGRAM_US_MAX + 1, 1);
@@ -78,18 +68,16 @@ static void out_of_range_durations_are_clamped(void **state)
     assert_true(histogram_quantile_us(&histogram, 1000) == UINT64_MAX);
 }
 
-static void no_quantile_is_above_the_maximum(void **state)
+TEST(no_quantile_is_above_the_maximum)
 {
-    (void)state;
     static struct histogram histogram;
     histogram_add(&histogram, 100001, 5);
 
     assert_true(histogram_quantile_us(&histogram, 999) <= 100001);
 }
 
-static void durations_below_a_bound_are_counted(void **state)
+TEST(durations_below_a_bound_are_counted)
 {
-    (void)state;
     static struct histogram histogram;
     static const uint32_t bounds[] = {10, 256, 1000, 4000, 16384000, HISTOGRAM_US_MAX};
     uint64_t below[6];
@@ -106,27 +94,11 @@ static void durations_below_a_bound_are_counted(void **state)
     assert_memory_equal(below, expected, sizeof expected);
 }
 
-static void the_sum_uses_clamped_durations(void **state)
+TEST(the_sum_uses_clamped_durations)
 {
-    (void)state;
     static struct histogram histogram;
     histogram_add(&histogram, 100, 3);
     histogram_add(&histogram, UINT64_MAX, 1);
 
     assert_true(histogram.sum_us == 300 + HISTOGRAM_US_MAX);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_empty_histogram_reports_zero),
-        cmocka_unit_test(short_durations_are_exact),
-        cmocka_unit_test(the_rank_is_rounded_up),
-        cmocka_unit_test(every_duration_is_kept_within_one_per_cent),
-        cmocka_unit_test(out_of_range_durations_are_clamped),
-        cmocka_unit_test(no_quantile_is_above_the_maximum),
-        cmocka_unit_test(durations_below_a_bound_are_counted),
-        cmocka_unit_test(the_sum_uses_clamped_durations),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

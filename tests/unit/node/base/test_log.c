@@ -1,10 +1,4 @@
 /* The logger: line formats, escaping, levels and concurrent writers. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +8,7 @@
 
 #include "node/base/log.h"
 #include "tests/lib/capture.h"
+#include "tests/lib/test.h"
 
 #define WHEN INT64_C(1796148000123) /* 2026-12-01T18:00:00.123Z */
 
@@ -33,9 +28,8 @@ static const char *line(enum log_format format, const char *message, const struc
     return text;
 }
 
-static void a_text_line_has_time_level_message_and_fields(void **state)
+TEST(a_text_line_has_time_level_message_and_fields)
 {
-    (void)state;
     assert_string_equal(line(LOG_FORMAT_TEXT, "store opened",
                              LOG_FIELDS(log_text("path", "run/n1"), log_number("groups", 17),
                                         log_id("node", 255), log_text("why", "two words"))),
@@ -45,9 +39,8 @@ static void a_text_line_has_time_level_message_and_fields(void **state)
                         "2026-12-01T18:00:00.123Z info plain\n");
 }
 
-static void a_json_line_is_one_object(void **state)
+TEST(a_json_line_is_one_object)
 {
-    (void)state;
     assert_string_equal(line(LOG_FORMAT_JSON, "store opened",
                              LOG_FIELDS(log_text("path", "run/n1"),
                                         log_number("groups", UINT64_MAX), log_id("node", 255))),
@@ -56,17 +49,15 @@ static void a_json_line_is_one_object(void **state)
                         "\"groups\":18446744073709551615,\"node\":\"00000000000000ff\"}\n");
 }
 
-static void no_value_can_start_another_line(void **state)
+TEST(no_value_can_start_another_line)
 {
-    (void)state;
     assert_string_equal(
         line(LOG_FORMAT_TEXT, "a\nb", LOG_FIELDS(log_text("x", "c\n2026 \"d\" \\ \x7f"))),
         "2026-12-01T18:00:00.123Z info a b x=\"c\\u000a2026 \\\"d\\\" \\\\ \\u007f\"\n");
 }
 
-static void controls_are_escaped_in_messages_and_values(void **state)
+TEST(controls_are_escaped_in_messages_and_values)
 {
-    (void)state;
     static const unsigned controls[] = {0x1b,   0x7f,   0x80,   0x85,   0x9b,   0x9f,
                                         0x2028, 0x2029, 0x202a, 0x202b, 0x202c, 0x202d,
                                         0x202e, 0x2066, 0x2067, 0x2068, 0x2069};
@@ -85,9 +76,8 @@ static void controls_are_escaped_in_messages_and_values(void **state)
     }
 }
 
-static void right_to_left_text_and_emoji_stay_readable(void **state)
+TEST(right_to_left_text_and_emoji_stay_readable)
 {
-    (void)state;
     /* Hebrew with a direction mark, Persian with a non-joiner, an emoji sequence, and the
      * neighbours of the escaped ranges. */
     static const char readable[] = "\u05e1\u05e2\u05e8\u05d4!\u200f \u0645\u06cc\u200c\u0631\u0648 "
@@ -96,9 +86,8 @@ static void right_to_left_text_and_emoji_stay_readable(void **state)
         strstr(line(LOG_FORMAT_TEXT, "m", LOG_FIELDS(log_text("x", readable))), readable));
 }
 
-static void bytes_that_are_not_utf8_become_replacement_characters(void **state)
+TEST(bytes_that_are_not_utf8_become_replacement_characters)
 {
-    (void)state;
     static const struct {
         const char *bytes, *shown;
     } cases[] = {
@@ -119,9 +108,8 @@ static void bytes_that_are_not_utf8_become_replacement_characters(void **state)
 }
 
 /* At any length, a line ends in a newline and a JSON line is valid JSON. */
-static void long_lines_are_truncated_and_stay_well_formed(void **state)
+TEST(long_lines_are_truncated_and_stay_well_formed)
 {
-    (void)state;
     static char long_text[2 * LOG_LINE_BYTES];
     for (size_t length = 0; length < sizeof long_text - 1; length += 13) {
         memset(long_text, length % 2 == 0 ? '"' : 'x', length);
@@ -141,9 +129,8 @@ static void long_lines_are_truncated_and_stay_well_formed(void **state)
     }
 }
 
-static void times_before_1970_and_far_ahead_are_written(void **state)
+TEST(times_before_1970_and_far_ahead_are_written)
 {
-    (void)state;
     struct log_line what = {.format = LOG_FORMAT_TEXT, .wall_ms = -1, .message = "m"};
     (void)log_line_write(text, &what);
     assert_string_equal(text, "1969-12-31T23:59:59.999Z debug m\n");
@@ -152,9 +139,8 @@ static void times_before_1970_and_far_ahead_are_written(void **state)
     assert_string_equal(text, "10000-01-01T00:00:00.000Z debug m\n");
 }
 
-static void level_and_format_names_are_parsed(void **state)
+TEST(level_and_format_names_are_parsed)
 {
-    (void)state;
     enum log_level level = LOG_LEVEL_INFO;
     enum log_format format = LOG_FORMAT_TEXT;
     for (enum log_level each = LOG_LEVEL_DEBUG; each <= LOG_LEVEL_ERROR; each++) {
@@ -167,9 +153,8 @@ static void level_and_format_names_are_parsed(void **state)
     assert_int_equal(log_format_parse(&format, ""), STATUS_INVALID);
 }
 
-static void lines_below_the_level_are_dropped(void **state)
+TEST(lines_below_the_level_are_dropped)
 {
-    (void)state;
     struct capture capture;
     static char written[1024];
     capture_begin(&capture);
@@ -194,9 +179,8 @@ static void *writer(void *argument)
     return NULL;
 }
 
-static void concurrent_lines_do_not_interleave(void **state)
+TEST(concurrent_lines_do_not_interleave)
 {
-    (void)state;
     struct capture capture;
     pthread_t threads[WRITERS];
     static char written[WRITERS * LINES * 128];
@@ -218,22 +202,4 @@ static void concurrent_lines_do_not_interleave(void **state)
         lines++;
     }
     assert_int_equal(lines, WRITERS * LINES);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_text_line_has_time_level_message_and_fields),
-        cmocka_unit_test(a_json_line_is_one_object),
-        cmocka_unit_test(no_value_can_start_another_line),
-        cmocka_unit_test(controls_are_escaped_in_messages_and_values),
-        cmocka_unit_test(right_to_left_text_and_emoji_stay_readable),
-        cmocka_unit_test(bytes_that_are_not_utf8_become_replacement_characters),
-        cmocka_unit_test(long_lines_are_truncated_and_stay_well_formed),
-        cmocka_unit_test(times_before_1970_and_far_ahead_are_written),
-        cmocka_unit_test(level_and_format_names_are_parsed),
-        cmocka_unit_test(lines_below_the_level_are_dropped),
-        cmocka_unit_test(concurrent_lines_do_not_interleave),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/unit/node/base/test_loop.c -- Priorities and timers of the event loop. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/base/clock.h"
 #include "node/base/loop.h"
+#include "tests/lib/test.h"
 
 #define REQUESTS     500
 #define REQUEST_US   200
@@ -40,9 +35,8 @@ static void on_heartbeat(void *context)
     loop_timer_after(burst->heartbeat, HEARTBEAT_US);
 }
 
-static void a_burst_of_requests_delays_no_heartbeat(void **state)
+TEST(a_burst_of_requests_delays_no_heartbeat)
 {
-    (void)state;
     static struct burst burst;
     burst.base = loop_new();
     assert_non_null(burst.base);
@@ -66,9 +60,8 @@ static void a_burst_of_requests_delays_no_heartbeat(void **state)
     loop_free(burst.base);
 }
 
-static void what_is_put_off_comes_behind_what_is_there(void **state)
+TEST(what_is_put_off_comes_behind_what_is_there)
 {
-    (void)state;
     struct burst burst = {.base = loop_new()};
     assert_non_null(burst.base);
     burst.requests[0] = loop_timer_new(burst.base, LOOP_REQUESTS, on_heartbeat, &burst);
@@ -117,9 +110,8 @@ static void on_work(void *context)
 
 /* libevent starts a timer at its cached time, from before the work, and checks again when another
  * event wakes it. */
-static void a_moment_is_never_before_its_time(void **state)
+TEST(a_moment_is_never_before_its_time)
 {
-    (void)state;
     struct moment moment = {.base = loop_new()};
     assert_non_null(moment.base);
     moment.timer = loop_timer_new(moment.base, LOOP_URGENT, on_moment, &moment);
@@ -134,14 +126,4 @@ static void a_moment_is_never_before_its_time(void **state)
     loop_event_free(work);
     loop_event_free(moment.timer);
     loop_free(moment.base);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_moment_is_never_before_its_time),
-        cmocka_unit_test(a_burst_of_requests_delays_no_heartbeat),
-        cmocka_unit_test(what_is_put_off_comes_behind_what_is_there),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

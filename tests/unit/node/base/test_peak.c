@@ -1,18 +1,12 @@
 /* tests/unit/node/base/test_peak.c -- The sliding maximum: a spike shows for PEAK_SECONDS, and then
  * goes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/base/peak.h"
+#include "tests/lib/test.h"
 
 #define SECOND_US UINT64_C(1000000)
 
-static void a_spike_outlasts_smaller_values_for_the_whole_window(void **state)
+TEST(a_spike_outlasts_smaller_values_for_the_whole_window)
 {
-    (void)state;
     const uint64_t spike_us = 100 * SECOND_US - 1;
     struct peak peak = {0};
     peak_add(&peak, 3, spike_us);
@@ -27,21 +21,11 @@ static void a_spike_outlasts_smaller_values_for_the_whole_window(void **state)
     assert_int_equal(peak_read(&peak, now_us), 7);
 }
 
-static void a_value_expires_without_a_successor(void **state)
+TEST(a_value_expires_without_a_successor)
 {
-    (void)state;
     struct peak peak = {0};
     peak_add(&peak, 90, 0);
 
     assert_int_equal(peak_read(&peak, PEAK_SECONDS * SECOND_US), 90);
     assert_int_equal(peak_read(&peak, (PEAK_SECONDS + 1) * SECOND_US), 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_spike_outlasts_smaller_values_for_the_whole_window),
-        cmocka_unit_test(a_value_expires_without_a_successor),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

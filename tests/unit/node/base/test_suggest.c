@@ -1,14 +1,9 @@
 /* tests/unit/node/base/test_suggest.c -- Spelling suggestions. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "node/base/suggest.h"
+#include "tests/lib/test.h"
 
 #define LONGEST "abcdefghijklmnopqrstuvwxyz012345"
 
@@ -26,9 +21,8 @@ static void assert_suggests(const char *unknown, const char *expected)
     assert_string_equal(nearest.text, text);
 }
 
-static void typos_get_the_nearest_word(void **state)
+TEST(typos_get_the_nearest_word)
 {
-    (void)state;
     assert_suggests("teams", "taps");
     assert_suggests("tpas", "taps");
     assert_suggests("TABS", "tabs");
@@ -36,15 +30,13 @@ static void typos_get_the_nearest_word(void **state)
     assert_suggests("pint", "point");
 }
 
-static void the_first_of_equally_near_words_wins(void **state)
+TEST(the_first_of_equally_near_words_wins)
 {
-    (void)state;
     assert_suggests("tags", "taps");
 }
 
-static void distant_words_get_no_suggestion(void **state)
+TEST(distant_words_get_no_suggestion)
 {
-    (void)state;
     assert_suggests("", NULL);
     assert_suggests("y", NULL);
     assert_suggests("type", NULL);
@@ -52,31 +44,17 @@ static void distant_words_get_no_suggestion(void **state)
     assert_suggests("____efghijklmnopqrstuvwxyz012345", NULL);
 }
 
-static void words_beyond_the_limit_are_not_compared(void **state)
+TEST(words_beyond_the_limit_are_not_compared)
 {
     static char huge[100000];
-    (void)state;
     assert_int_equal(strlen(LONGEST), SUGGEST_LENGTH_MAX);
     assert_suggests(LONGEST "6", NULL);
     memset(huge, 'x', sizeof huge - 1);
     assert_suggests(huge, NULL);
 }
 
-static void the_input_need_not_be_utf8(void **state)
+TEST(the_input_need_not_be_utf8)
 {
-    (void)state;
     assert_suggests("ta\xffs", "taps");
     assert_suggests("\xff\xfe\xc3\x80", NULL);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(typos_get_the_nearest_word),
-        cmocka_unit_test(the_first_of_equally_near_words_wins),
-        cmocka_unit_test(distant_words_get_no_suggestion),
-        cmocka_unit_test(words_beyond_the_limit_are_not_compared),
-        cmocka_unit_test(the_input_need_not_be_utf8),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,4 @@
 /* Notifications to the service manager. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +8,7 @@
 
 #include "node/base/supervisor.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 static char folder[FOLDER_BYTES];
 
@@ -29,6 +24,8 @@ static int remove_folder(void **state)
     (void)state;
     return folder_remove(folder);
 }
+
+TEST_GROUP_FIXTURE(make_folder, remove_folder);
 
 /* A manager's socket. `name` is as in $NOTIFY_SOCKET, where @ stands for a zero byte. */
 static int listen_at(const char *name)
@@ -58,25 +55,22 @@ static void assert_notified(const char *name)
     (void)close(fd);
 }
 
-static void the_lines_come_as_one_datagram(void **state)
+TEST(the_lines_come_as_one_datagram)
 {
-    (void)state;
     char name[FOLDER_BYTES + 16];
     (void)snprintf(name, sizeof name, "%s/notify", folder);
     assert_notified(name);
 }
 
-static void a_name_with_an_at_sign_is_an_abstract_one(void **state)
+TEST(a_name_with_an_at_sign_is_an_abstract_one)
 {
-    (void)state;
     char name[FOLDER_BYTES + 16];
     (void)snprintf(name, sizeof name, "@%s", folder);
     assert_notified(name);
 }
 
-static void without_a_manager_the_process_goes_on(void **state)
+TEST(without_a_manager_the_process_goes_on)
 {
-    (void)state;
     char name[200];
     assert_int_equal(unsetenv("NOTIFY_SOCKET"), 0);
     supervisor_notify("READY=1");
@@ -90,14 +84,4 @@ static void without_a_manager_the_process_goes_on(void **state)
     supervisor_notify("READY=1");
     assert_int_equal(setenv("NOTIFY_SOCKET", "vsock:2:1", 1), 0);
     supervisor_notify("READY=1");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_lines_come_as_one_datagram),
-        cmocka_unit_test(a_name_with_an_at_sign_is_an_abstract_one),
-        cmocka_unit_test(without_a_manager_the_process_goes_on),
-    };
-    return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }

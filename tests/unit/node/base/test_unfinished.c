@@ -1,17 +1,12 @@
 /* tests/unit/node/base/test_unfinished.c -- Atomic output files, which get their name only once
  * complete, on file systems with and without O_TMPFILE. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <signal.h>
+#include <stdlib.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -20,6 +15,7 @@
 
 #include "node/base/unfinished.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 static char folder[FOLDER_BYTES];
 static char path[FOLDER_BYTES + 8];
@@ -41,10 +37,11 @@ static int end(void **state)
     return folder_remove(folder);
 }
 
+TEST_FIXTURE(begin, end);
+
 /* Makes O_TMPFILE fail for the rest of this process, as it does on NFS. */
-static int lose_tmpfile(void **state)
+static int lose_tmpfile(void)
 {
-    (void)state;
     struct sock_filter filter[] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_openat, 0, 3),
@@ -83,9 +80,8 @@ static void assert_published(off_t bytes)
     assert_int_equal(about.st_mode & 0777, 0600);
 }
 
-static void a_file_appears_when_it_is_published(void **state)
+TEST(a_file_appears_when_it_is_published)
 {
-    (void)state;
     struct unfinished file;
     write_one(&file, 4);
     assert_int_not_equal(access(path, F_OK), 0);
@@ -96,9 +92,8 @@ static void a_file_appears_when_it_is_published(void **state)
     assert_int_equal(count_files(), 1);
 }
 
-static void an_existing_file_is_never_replaced(void **state)
+TEST(an_existing_file_is_never_replaced)
 {
-    (void)state;
     struct unfinished slow, quick;
     write_one(&slow, 4);
     write_one(&quick, 2);
@@ -128,9 +123,8 @@ static void die_while_writing(int ending)
     assert_true(WIFSIGNALED(how));
 }
 
-static void a_killed_program_does_not_block_its_retry(void **state)
+TEST(a_killed_program_does_not_block_its_retry)
 {
-    (void)state;
     struct unfinished file;
     die_while_writing(SIGTERM);
     assert_int_equal(count_files(), 0);
@@ -144,11 +138,8 @@ static void a_killed_program_does_not_block_its_retry(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_file_appears_when_it_is_published, begin, end),
-        cmocka_unit_test_setup_teardown(an_existing_file_is_never_replaced, begin, end),
-        cmocka_unit_test_setup_teardown(a_killed_program_does_not_block_its_retry, begin, end),
-    };
-    const int failed = cmocka_run_group_tests_name("as it is", tests, NULL, NULL);
-    return failed + cmocka_run_group_tests_name("without O_TMPFILE", tests, lose_tmpfile, NULL);
+    if (test_run() != EXIT_SUCCESS)
+        return EXIT_FAILURE;
+    print_message("without O_TMPFILE:\n");
+    return lose_tmpfile() == 0 ? test_run() : EXIT_FAILURE;
 }

@@ -1,10 +1,4 @@
 /* The configuration: defaults, errors with their locations, --set, and printing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +9,7 @@
 #include "node/config/config.h"
 #include "node/config/descriptors.h"
 #include "proto/envelope.h"
+#include "tests/lib/test.h"
 
 #define MINIMAL "node: {name: n1, data: run/n1}\n"
 
@@ -81,9 +76,8 @@ static void remove_file(char *path)
     free(path);
 }
 
-static void omitted_keys_have_their_defaults(void **state)
+TEST(omitted_keys_have_their_defaults)
 {
-    (void)state;
     struct config config;
     assert_loads(&config, MINIMAL);
     assert_string_equal(config.node.name, "n1");
@@ -120,9 +114,8 @@ static void omitted_keys_have_their_defaults(void **state)
     config_fini(&config);
 }
 
-static void every_key_can_be_given(void **state)
+TEST(every_key_can_be_given)
 {
-    (void)state;
     struct config config;
     assert_loads(
         &config,
@@ -162,9 +155,8 @@ static void every_key_can_be_given(void **state)
     config_fini(&config);
 }
 
-static void a_fault_names_file_line_column_and_field(void **state)
+TEST(a_fault_names_file_line_column_and_field)
 {
-    (void)state;
     assert_fault(MINIMAL "cluster:\n  found: true\n  rangs: 16\n",
                  "n1.yaml:4:3: cluster.rangs: unknown key `rangs`; did you mean `ranges`?");
     assert_fault(MINIMAL "cloud: {}\n", "n1.yaml:2:1: cloud: unknown section `cloud`");
@@ -185,9 +177,8 @@ static void a_fault_names_file_line_column_and_field(void **state)
                  "n1.yaml:3:3: log.level: must be debug, info, warning or error, got 'loud'");
 }
 
-static void every_fault_is_named_with_its_line(void **state)
+TEST(every_fault_is_named_with_its_line)
 {
-    (void)state;
     static const char *const settings[] = {"log.level=loud", "cluster.rangs=4"};
     static const char *const messages[] = {
         "n1.yaml: node.data: is required",
@@ -213,9 +204,8 @@ static void every_fault_is_named_with_its_line(void **state)
     assert_string_equal(faults.list[8].text, messages[6]);
 }
 
-static void more_faults_than_are_kept_are_counted(void **state)
+TEST(more_faults_than_are_kept_are_counted)
 {
-    (void)state;
     char text[1024] = "";
     struct config config;
     struct config_faults faults;
@@ -227,9 +217,8 @@ static void more_faults_than_are_kept_are_counted(void **state)
     assert_string_equal(faults.list[0].text, "n1.yaml:1:1: a0: unknown section `a0`");
 }
 
-static void a_list_is_set_member_by_member(void **state)
+TEST(a_list_is_set_member_by_member)
 {
-    (void)state;
     static const char *const settings[] = {"cluster.join=tcp://a:1", "cluster.join=tcp://b:2",
                                            "http.cors=*", "http.cors=[]"};
     struct config config;
@@ -244,9 +233,8 @@ static void a_list_is_set_member_by_member(void **state)
     config_fini(&config);
 }
 
-static void empty_sections_count_as_absent(void **state)
+TEST(empty_sections_count_as_absent)
 {
-    (void)state;
     static const char *const settings[] = {"node.name=n1", "node.data=x"};
     struct config config;
     struct config_faults faults;
@@ -262,9 +250,8 @@ static void empty_sections_count_as_absent(void **state)
     config_fini(&config);
 }
 
-static void a_section_may_have_a_mapping(void **state)
+TEST(a_section_may_have_a_mapping)
 {
-    (void)state;
     assert_fault(
         MINIMAL "http: { tls: { cert: a.pem } }\n",
         "n1.yaml: http.tls.key: is required: a certificate and its key must be set together");
@@ -285,9 +272,8 @@ static void a_section_may_have_a_mapping(void **state)
     config_fini(&config);
 }
 
-static void what_is_given_is_known(void **state)
+TEST(what_is_given_is_known)
 {
-    (void)state;
     const char *setting = "cluster.epoch_ms=5000";
     struct config config;
     struct config_faults faults;
@@ -299,9 +285,8 @@ static void what_is_given_is_known(void **state)
     config_fini(&config);
 }
 
-static void origins_are_as_browsers_write_them(void **state)
+TEST(origins_are_as_browsers_write_them)
 {
-    (void)state;
     static const char *const right[] = {"*",
                                         "https://play.example",
                                         "http://localhost:3000",
@@ -336,9 +321,8 @@ static void origins_are_as_browsers_write_them(void **state)
     }
 }
 
-static void trusted_proxies_are_addresses_or_blocks(void **state)
+TEST(trusted_proxies_are_addresses_or_blocks)
 {
-    (void)state;
     assert_fault(MINIMAL "http: {trusted_proxies: [10.0.0.0/8, 10.0.0.1/8]}\n",
                  "n1.yaml:2:38: http.trusted_proxies: must list addresses or CIDR blocks such as "
                  "10.0.0.0/8 or fd00::/8, with no bits set after the prefix, got '10.0.0.1/8'");
@@ -353,9 +337,8 @@ static void assert_shares(struct descriptor_shares wanted, uint64_t limit,
     assert_int_equal(shares.reserve, expected.reserve);
 }
 
-static void clients_get_only_the_descriptors_that_the_node_can_spare(void **state)
+TEST(clients_get_only_the_descriptors_that_the_node_can_spare)
 {
-    (void)state;
     const struct descriptor_shares defaults = {50000, 2000, 256};
     assert_shares(defaults, UINT64_MAX, defaults);
     assert_shares(defaults, 53280, defaults);
@@ -369,9 +352,8 @@ static void clients_get_only_the_descriptors_that_the_node_can_spare(void **stat
                   (struct descriptor_shares){480, 0, 32});
 }
 
-static void faults_of_syntax_have_their_place(void **state)
+TEST(faults_of_syntax_have_their_place)
 {
-    (void)state;
     assert_fault("node:\n\tname: n1\n",
                  "n1.yaml:2:1: the line begins with a tab: YAML is indented with spaces");
     assert_fault(MINIMAL "---\nnode: {}\n", "n1.yaml:2:1: the file must hold one document");
@@ -380,18 +362,16 @@ static void faults_of_syntax_have_their_place(void **state)
     assert_fault("- n1\n", "n1.yaml:1:1: the file must be a mapping of sections");
 }
 
-static void name_and_data_must_be_given(void **state)
+TEST(name_and_data_must_be_given)
 {
-    (void)state;
     assert_fault("", "n1.yaml: node.name: is required");
     assert_fault("node: {name: n1}\n", "n1.yaml: node.data: is required");
     assert_fault("node: {name: N1, data: x}\n",
                  "n1.yaml:1:8: node.name: must be 1 to 63 of a-z 0-9 -, got 'N1'");
 }
 
-static void numbers_are_refused_just_outside_their_range(void **state)
+TEST(numbers_are_refused_just_outside_their_range)
 {
-    (void)state;
     static const struct {
         const char *key;
         unsigned long low, high;
@@ -422,17 +402,15 @@ static void numbers_are_refused_just_outside_their_range(void **state)
     }
 }
 
-static void replicas_are_odd(void **state)
+TEST(replicas_are_odd)
 {
-    (void)state;
     assert_setting_fault("cluster.replicas=4", "--set cluster.replicas=4: must be odd, got 4");
     assert_setting_fault("cluster.replicas=9",
                          "--set cluster.replicas=9: must be a whole number from 1 to 7, got '9'");
 }
 
-static void settings_override_the_file_in_their_order(void **state)
+TEST(settings_override_the_file_in_their_order)
 {
-    (void)state;
     static const char *const settings[] = {
         "cluster.ranges=4",
         "node.zone=east: #1",
@@ -456,9 +434,8 @@ static void settings_override_the_file_in_their_order(void **state)
     config_fini(&config);
 }
 
-static void a_list_can_be_emptied_by_a_setting(void **state)
+TEST(a_list_can_be_emptied_by_a_setting)
 {
-    (void)state;
     const char *setting = "cluster.join=[]";
     struct config config;
     struct config_faults faults;
@@ -469,9 +446,8 @@ static void a_list_can_be_emptied_by_a_setting(void **state)
     config_fini(&config);
 }
 
-static void wrong_settings_are_named(void **state)
+TEST(wrong_settings_are_named)
 {
-    (void)state;
     assert_setting_fault("cluster.rangs=4",
                          "--set cluster.rangs=4: unknown key `rangs`; did you mean `ranges`?");
     assert_setting_fault("ranges=4", "--set ranges=4: must be section.key=value");
@@ -480,9 +456,8 @@ static void wrong_settings_are_named(void **state)
     assert_setting_fault("cluster.join=[a,,b]", "--set cluster.join=[a,,b]: has an empty item");
 }
 
-static void unknown_names_suggest_the_nearest_in_their_scope(void **state)
+TEST(unknown_names_suggest_the_nearest_in_their_scope)
 {
-    (void)state;
     assert_fault(MINIMAL "clutser: {}\n",
                  "n1.yaml:2:1: clutser: unknown section `clutser`; did you mean `cluster`?");
     assert_fault(MINIMAL "http: {tsl: {}}\n",
@@ -494,9 +469,8 @@ static void unknown_names_suggest_the_nearest_in_their_scope(void **state)
                          "--set http.tls.crt=a: unknown key `tls.crt`; did you mean `tls.cert`?");
 }
 
-static void peers_beyond_loopback_need_keys(void **state)
+TEST(peers_beyond_loopback_need_keys)
 {
-    (void)state;
     assert_setting_fault(
         "peer.listen=tcp://0.0.0.0:7901",
         "--set peer.listen=tcp://0.0.0.0:7901: other machines can reach "
@@ -520,9 +494,8 @@ static void peers_beyond_loopback_need_keys(void **state)
     remove_file(key);
 }
 
-static void files_that_are_named_must_be_there_and_keep_their_secret(void **state)
+TEST(files_that_are_named_must_be_there_and_keep_their_secret)
 {
-    (void)state;
     char *key = secret_file(0640);
     char text[256], message[256];
     (void)snprintf(text, sizeof text, MINIMAL "peer:\n  keys: [%s, /does/not/exist]\n", key);
@@ -559,9 +532,8 @@ static void assert_keys_fault(const char *const *paths, size_t count, const char
     assert_non_null(strstr(faults.list[0].text, part));
 }
 
-static void keys_that_startup_would_reject_are_rejected(void **state)
+TEST(keys_that_startup_would_reject_are_rejected)
 {
-    (void)state;
     char *hex =
         file_with("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef\n", 0600);
     char *key = secret_file(0600);
@@ -576,9 +548,8 @@ static void keys_that_startup_would_reject_are_rejected(void **state)
     remove_file(key);
 }
 
-static void expect_implies_found_and_needs_join_for_several_nodes(void **state)
+TEST(expect_implies_found_and_needs_join_for_several_nodes)
 {
-    (void)state;
     struct config config;
     assert_loads(&config, MINIMAL "cluster: { expect: 3, join: ['tcp://cairn.internal:7901'] }\n");
     assert_int_equal(config.cluster.expect, 3);
@@ -588,9 +559,8 @@ static void expect_implies_found_and_needs_join_for_several_nodes(void **state)
                          "--set cluster.expect=2: is 2, so cluster.join must list the other nodes");
 }
 
-static void addresses_must_be_addresses(void **state)
+TEST(addresses_must_be_addresses)
 {
-    (void)state;
     static const char *const wrong[] = {
         "http.listen=127.0.0.1",          "http.listen=:7801",
         "http.listen=127.0.0.1:",         "http.listen=127.0.0.1:65536",
@@ -607,7 +577,7 @@ static void addresses_must_be_addresses(void **state)
     }
 }
 
-static void threads_are_a_number_or_auto(void **state)
+TEST(threads_are_a_number_or_auto)
 {
     struct config config;
     struct config_faults faults;
@@ -618,7 +588,6 @@ static void threads_are_a_number_or_auto(void **state)
                  {"http.threads=64", 64},
                  {"http.threads=auto", CONFIG_AUTO},
                  {"http.threads=Auto", CONFIG_AUTO}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(parse(&config, MINIMAL, &cases[i].setting, 1, &faults), STATUS_OK);
         assert_int_equal(config.http.threads, cases[i].threads);
@@ -643,9 +612,8 @@ static char *print(const struct config *config)
     return text;
 }
 
-static void what_is_printed_loads_to_the_same(void **state)
+TEST(what_is_printed_loads_to_the_same)
 {
-    (void)state;
     static const char *const settings[] = {
         "node.zone=a \"quoted\" \\ zone: [1] # é",
         "cluster.found=true",
@@ -673,9 +641,8 @@ static void what_is_printed_loads_to_the_same(void **state)
     config_fini(&second);
 }
 
-static void a_file_that_is_not_there_is_named(void **state)
+TEST(a_file_that_is_not_there_is_named)
 {
-    (void)state;
     struct config config;
     struct config_faults faults;
     assert_int_equal(
@@ -684,39 +651,4 @@ static void a_file_that_is_not_there_is_named(void **state)
     assert_string_equal(faults.list[0].text, "/does/not/exist.yaml: No such file or directory");
     assert_int_equal(config_load(&config, &(struct config_source){.name = "/"}, &faults),
                      STATUS_IO);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(omitted_keys_have_their_defaults),
-        cmocka_unit_test(every_key_can_be_given),
-        cmocka_unit_test(a_fault_names_file_line_column_and_field),
-        cmocka_unit_test(origins_are_as_browsers_write_them),
-        cmocka_unit_test(trusted_proxies_are_addresses_or_blocks),
-        cmocka_unit_test(clients_get_only_the_descriptors_that_the_node_can_spare),
-        cmocka_unit_test(faults_of_syntax_have_their_place),
-        cmocka_unit_test(name_and_data_must_be_given),
-        cmocka_unit_test(numbers_are_refused_just_outside_their_range),
-        cmocka_unit_test(replicas_are_odd),
-        cmocka_unit_test(settings_override_the_file_in_their_order),
-        cmocka_unit_test(a_list_can_be_emptied_by_a_setting),
-        cmocka_unit_test(wrong_settings_are_named),
-        cmocka_unit_test(expect_implies_found_and_needs_join_for_several_nodes),
-        cmocka_unit_test(unknown_names_suggest_the_nearest_in_their_scope),
-        cmocka_unit_test(peers_beyond_loopback_need_keys),
-        cmocka_unit_test(keys_that_startup_would_reject_are_rejected),
-        cmocka_unit_test(files_that_are_named_must_be_there_and_keep_their_secret),
-        cmocka_unit_test(every_fault_is_named_with_its_line),
-        cmocka_unit_test(more_faults_than_are_kept_are_counted),
-        cmocka_unit_test(a_list_is_set_member_by_member),
-        cmocka_unit_test(empty_sections_count_as_absent),
-        cmocka_unit_test(a_section_may_have_a_mapping),
-        cmocka_unit_test(what_is_given_is_known),
-        cmocka_unit_test(addresses_must_be_addresses),
-        cmocka_unit_test(threads_are_a_number_or_auto),
-        cmocka_unit_test(what_is_printed_loads_to_the_same),
-        cmocka_unit_test(a_file_that_is_not_there_is_named),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* The configuration in a container: variables, secrets by value, and the values that orchestrators
  * and proxies supply. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +12,7 @@
 #include "tests/lib/capture.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define KEY_A "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
 #define KEY_B "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE="
@@ -116,9 +111,8 @@ static const char *printed(void)
 
 /* --- Variables -------------------------------------------------------------------------------- */
 
-static void variables_need_no_file(void **state)
+TEST(variables_need_no_file)
 {
-    (void)state;
     assert_loads(ENVIRONMENT("CAIRN_CLUSTER_JOIN=tcp://a:1, tcp://[::1]:2", "CAIRN_HTTP_THREADS=3",
                              "CAIRN_CLUSTER_REJOIN=true", "CAIRN_LOG_FORMAT=json"));
     assert_string_equal(config.node.name, "n1");
@@ -131,9 +125,8 @@ static void variables_need_no_file(void **state)
     assert_false(config_is_given(&config, &config.cluster.ranges));
 }
 
-static void every_key_has_its_own_variable(void **state)
+TEST(every_key_has_its_own_variable)
 {
-    (void)state;
     char variable[CONFIG_VARIABLE_BYTES];
     config_variable(variable, config_find("http", "tls.cert"));
     assert_string_equal(variable, "CAIRN_HTTP_TLS_CERT");
@@ -146,9 +139,8 @@ static void every_key_has_its_own_variable(void **state)
     }
 }
 
-static void variables_override_the_file_and_settings_override_both(void **state)
+TEST(variables_override_the_file_and_settings_override_both)
 {
-    (void)state;
     static const char file[] =
         "cluster: {ranges: 2, replicas: 5, epoch_ms: 200, join: ['tcp://f:1']}";
     const char *const *environment = ENVIRONMENT(
@@ -165,9 +157,8 @@ static void variables_override_the_file_and_settings_override_both(void **state)
     assert_string_equal(config.cluster.join.items[0], "tcp://s:1");
 }
 
-static void errors_name_the_variable(void **state)
+TEST(errors_name_the_variable)
 {
-    (void)state;
     assert_fault(ENVIRONMENT("CAIRN_CLUSTER_RANGES=0"),
                  "CAIRN_CLUSTER_RANGES: must be a whole number from 1 to 1024, got '0'");
     assert_fault(ENVIRONMENT("CAIRN_CLUSTER_REPLICAS=2"), "CAIRN_CLUSTER_REPLICAS: must be odd");
@@ -186,9 +177,8 @@ static const char *warnings(const char *const *environment)
     return said;
 }
 
-static void variables_of_kubernetes_and_of_the_tools_are_ignored_silently(void **state)
+TEST(variables_of_kubernetes_and_of_the_tools_are_ignored_silently)
 {
-    (void)state;
     const char *const *environment = ENVIRONMENT(
         "CAIRN_PORT=tcp://10.0.0.1:7801", "CAIRN_SERVICE_HOST=10.0.0.1",
         "CAIRN_HTTP_PORT=tcp://a:1", "CAIRN_PEER_PORT_7901_TCP=tcp://a:1",
@@ -200,9 +190,8 @@ static void variables_of_kubernetes_and_of_the_tools_are_ignored_silently(void *
     assert_string_equal(warnings(environment), "");
 }
 
-static void a_near_miss_is_a_warning_without_the_value(void **state)
+TEST(a_near_miss_is_a_warning_without_the_value)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {"CAIRN_NODE_ZOEN", "did you mean `CAIRN_NODE_ZONE`?"},
         {"CAIRN_node_zone", "did you mean `CAIRN_NODE_ZONE`?"},
@@ -222,9 +211,8 @@ static void a_near_miss_is_a_warning_without_the_value(void **state)
 
 /* --- Secrets ---------------------------------------------------------------------------------- */
 
-static void secrets_by_value_are_used_and_not_printed(void **state)
+TEST(secrets_by_value_are_used_and_not_printed)
 {
-    (void)state;
     static struct token_list tokens;
     char cert[TEXT_BYTES], key[TEXT_BYTES];
     struct envelope_keys ring;
@@ -249,9 +237,8 @@ static void secrets_by_value_are_used_and_not_printed(void **state)
     assert_null(strstr(printed(), "BEGIN"));
 }
 
-static void errors_do_not_show_a_secret(void **state)
+TEST(errors_do_not_show_a_secret)
 {
-    (void)state;
     static const char *const cases[][3] = {
         {"CAIRN_ADMIN_TOKEN=open sesame", "", "CAIRN_ADMIN_TOKEN: does not begin with a line of"},
         {"CAIRN_ADMIN_TOKEN=sesame,", "", "CAIRN_ADMIN_TOKEN: does not begin with a line of"},
@@ -276,9 +263,8 @@ static void errors_do_not_show_a_secret(void **state)
     }
 }
 
-static void a_secret_by_value_ranks_like_any_variable(void **state)
+TEST(a_secret_by_value_ranks_like_any_variable)
 {
-    (void)state;
     write_file("token", "from-file\n", 0600);
     const char *const *environment = ENVIRONMENT("CAIRN_ADMIN_TOKEN=by-value");
     assert_loads_with("http: {admin_token_file: /no/token}", environment, NULL);
@@ -290,9 +276,8 @@ static void a_secret_by_value_ranks_like_any_variable(void **state)
                  "CAIRN_HTTP_ADMIN_TOKEN_FILE: cannot be combined with CAIRN_ADMIN_TOKEN");
 }
 
-static void world_readable_files_need_the_key_that_the_error_names(void **state)
+TEST(world_readable_files_need_the_key_that_the_error_names)
 {
-    (void)state;
     static const char allow[] = "CAIRN_SECRETS_WORLD_READABLE=true";
     static const char *const variables[] = {"CAIRN_HTTP_ADMIN_TOKEN_FILE", "CAIRN_PEER_KEYS",
                                             "CAIRN_HTTP_TLS_KEY"};
@@ -311,9 +296,8 @@ static void world_readable_files_need_the_key_that_the_error_names(void **state)
 
 /* --- Values ----------------------------------------------------------------------------------- */
 
-static void an_unexpanded_variable_is_rejected_once(void **state)
+TEST(an_unexpanded_variable_is_rejected_once)
 {
-    (void)state;
     assert_int_equal(load("node: {name: n1, data: '${DATA}/x'}", NULL, NULL), STATUS_INVALID);
     assert_string_equal(faults.list[0].text,
                         "n1.yaml:1:18: node.data: contains the unexpanded "
@@ -324,18 +308,16 @@ static void an_unexpanded_variable_is_rejected_once(void **state)
     assert_loads(ENVIRONMENT("CAIRN_NODE_DATA=/a$/${}/$(b", "CAIRN_ADMIN_TOKEN=a${b}"));
 }
 
-static void an_existing_directory_may_look_unexpanded(void **state)
+TEST(an_existing_directory_may_look_unexpanded)
 {
-    (void)state;
     const char *entry = text("CAIRN_NODE_DATA=%s/${DATA}", folder);
     assert_fault(ENVIRONMENT(entry), "unexpanded");
     assert_int_equal(mkdir(strchr(entry, '/'), 0700), 0);
     assert_loads(ENVIRONMENT(entry));
 }
 
-static void zones_accept_kubernetes_label_values(void **state)
+TEST(zones_accept_kubernetes_label_values)
 {
-    (void)state;
     assert_loads(
         ENVIRONMENT("CAIRN_NODE_ZONE=US-ASHBURN-AD-1", "CAIRN_CLUSTER_PREFERRED_ZONE=a_b.C"));
     assert_string_equal(config.node.zone, "us-ashburn-ad-1");
@@ -347,9 +329,8 @@ static void zones_accept_kubernetes_label_values(void **state)
 
 /* None of these names needs a DNS query: a hexadecimal name is an address to the resolver, and a
  * label of 64 characters is invalid. */
-static void listen_addresses_may_be_local_host_names(void **state)
+TEST(listen_addresses_may_be_local_host_names)
 {
-    (void)state;
     assert_loads(
         ENVIRONMENT("CAIRN_HTTP_LISTEN=localhost:7801", "CAIRN_PEER_LISTEN=tcp://0x7f000002:1"));
     assert_string_equal(config.http.listen, "127.0.0.1:7801");
@@ -361,9 +342,8 @@ static void listen_addresses_may_be_local_host_names(void **state)
                  "other machines can reach 'tcp://0.0.0.0:1'");
 }
 
-static void a_path_prefix_is_normalised(void **state)
+TEST(a_path_prefix_is_normalised)
 {
-    (void)state;
     static const char *const right[][2] = {{"/cairn", "/cairn"},          {"cairn/", "/cairn"},
                                            {"/a/B.c_~-1/", "/a/B.c_~-1"}, {"/", ""},
                                            {"/hunts", "/hunts"},          {"/a/v1", "/a/v1"}};
@@ -381,9 +361,8 @@ static void a_path_prefix_is_normalised(void **state)
                  "with up to 128");
 }
 
-static void a_path_prefix_must_not_begin_like_any_route(void **state)
+TEST(a_path_prefix_must_not_begin_like_any_route)
 {
-    (void)state;
     static const char *const pages[] = {"pages", "play/a", "screen", "admin/"};
     char line[TEXT_BYTES];
     unsigned routes = 0;
@@ -404,9 +383,8 @@ static void a_path_prefix_must_not_begin_like_any_route(void **state)
     assert_true(routes > 0);
 }
 
-static void the_public_url_may_have_a_path(void **state)
+TEST(the_public_url_may_have_a_path)
 {
-    (void)state;
     static const char *const right[][2] = {{"https://a.example/", "https://a.example"},
                                            {"http://[::1]:81/a/n1/", "http://[::1]:81/a/n1"}};
     static const char *const wrong[] = {"https://",
@@ -430,9 +408,8 @@ static void the_public_url_may_have_a_path(void **state)
 #define TILES  "https://t.example/{z}/{x}/{y}"
 #define CREDIT "CAIRN_HTTP_MAP_ATTRIBUTION=© Us & <them>"
 
-static void a_tile_template_names_one_https_origin(void **state)
+TEST(a_tile_template_names_one_https_origin)
 {
-    (void)state;
     static const char *const right[][2] = {
         {TILES ".png", TILES ".png"},
         {"https://{s}.t.example/{z}/{x}/{y}{r}.png", "https://a.t.example/{z}/{x}/{y}{r}.png"},
@@ -462,9 +439,8 @@ static void a_tile_template_names_one_https_origin(void **state)
                  "has at most 500 bytes");
 }
 
-static void tiles_need_an_attribution_in_plain_text(void **state)
+TEST(tiles_need_an_attribution_in_plain_text)
 {
-    (void)state;
     assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_TILES=" TILES), "needs http.map_attribution");
     assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_ATTRIBUTION=<a href=x>Us</a>"), "remove the HTML");
     assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_ATTRIBUTION=&copy; Us"), "remove the HTML");
@@ -489,28 +465,4 @@ static int tear_down(void **state)
     return folder_remove(folder);
 }
 
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(variables_need_no_file),
-        cmocka_unit_test(every_key_has_its_own_variable),
-        cmocka_unit_test(variables_override_the_file_and_settings_override_both),
-        cmocka_unit_test(errors_name_the_variable),
-        cmocka_unit_test(variables_of_kubernetes_and_of_the_tools_are_ignored_silently),
-        cmocka_unit_test(a_near_miss_is_a_warning_without_the_value),
-        cmocka_unit_test(secrets_by_value_are_used_and_not_printed),
-        cmocka_unit_test(errors_do_not_show_a_secret),
-        cmocka_unit_test(a_secret_by_value_ranks_like_any_variable),
-        cmocka_unit_test(world_readable_files_need_the_key_that_the_error_names),
-        cmocka_unit_test(an_unexpanded_variable_is_rejected_once),
-        cmocka_unit_test(an_existing_directory_may_look_unexpanded),
-        cmocka_unit_test(zones_accept_kubernetes_label_values),
-        cmocka_unit_test(listen_addresses_may_be_local_host_names),
-        cmocka_unit_test(a_path_prefix_is_normalised),
-        cmocka_unit_test(a_path_prefix_must_not_begin_like_any_route),
-        cmocka_unit_test(the_public_url_may_have_a_path),
-        cmocka_unit_test(a_tile_template_names_one_https_origin),
-        cmocka_unit_test(tiles_need_an_attribution_in_plain_text),
-    };
-    return cmocka_run_group_tests(tests, set_up, tear_down);
-}
+TEST_GROUP_FIXTURE(set_up, tear_down);

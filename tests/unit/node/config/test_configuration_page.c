@@ -3,18 +3,13 @@
  *
  *     | `cluster.ranges` | `16` | 1 to 1024 | what it means |
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/config/config_parts.h"
+#include "tests/lib/test.h"
 
 #define PAGE       "docs/configuration.md"
 #define LINE_BYTES 1024
@@ -71,9 +66,8 @@ static void compare(const struct row *row, const struct config_field *field)
     assert_true(row->cells[3][0] != '\0');
 }
 
-static void every_key_has_its_row(void **state)
+TEST(every_key_has_its_row)
 {
-    (void)state;
     char path[LINE_BYTES];
     char line[LINE_BYTES];
     struct row row;
@@ -92,12 +86,4 @@ static void every_key_has_its_row(void **state)
     (void)fclose(file);
     if (at < CONFIG_FIELDS)
         fail_msg(PAGE " lacks %s.%s", config_fields[at].section, config_fields[at].key);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_key_has_its_row),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

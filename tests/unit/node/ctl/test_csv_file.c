@@ -1,14 +1,9 @@
 /* tests/unit/node/ctl/test_csv_file.c -- CSV quoting: player names stay plain text in a
  * spreadsheet. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
 #include "node/ctl/csv_file.h"
+#include "tests/lib/test.h"
 
 #define MARK "\xef\xbb\xbf"
 
@@ -30,18 +25,16 @@ static void assert_written(const char *text, const char *expected)
     free(data);
 }
 
-static void texts_are_quoted(void **state)
+TEST(texts_are_quoted)
 {
-    (void)state;
     assert_written("Anna", "\"Anna\"");
     assert_written("", "\"\"");
     assert_written("a;b, \"c\"\nd", "\"a;b, \"\"c\"\"\nd\"");
     assert_written("J\xc3\xb6rg", "\"J\xc3\xb6rg\"");
 }
 
-static void formulas_are_escaped(void **state)
+TEST(formulas_are_escaped)
 {
-    (void)state;
     assert_written("=HYPERLINK(\"x\")", "\"'=HYPERLINK(\"\"x\"\")\"");
     assert_written("+1", "\"'+1\"");
     assert_written("-1", "\"'-1\"");
@@ -49,13 +42,4 @@ static void formulas_are_escaped(void **state)
     assert_written("\t=1", "\"'\t=1\"");
     assert_written("\r=1", "\"'\r=1\"");
     assert_written("1=1", "\"1=1\"");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(texts_are_quoted),
-        cmocka_unit_test(formulas_are_escaped),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* Times as users type them on the command line. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/ctl/typed_time.h"
 #include "node/hunts/hunt_file_scalar.h"
+#include "tests/lib/test.h"
 
 /* 2026-06-01T22:30:00Z, which is half past midnight on 2 June in the local zone. */
 #define NOW_MS INT64_C(1780353000000)
@@ -33,9 +28,8 @@ static void assert_rejected(const char *text, const char *words)
         fail_msg("%s: %s", text, fault != NULL ? fault : "accepted");
 }
 
-static void a_duration_counts_back_from_now(void **state)
+TEST(a_duration_counts_back_from_now)
 {
-    (void)state;
     assert_time("now", "2026-06-01T22:30:00Z");
     assert_time("90s", "2026-06-01T22:28:30Z");
     assert_time("10m", "2026-06-01T22:20:00Z");
@@ -44,9 +38,8 @@ static void a_duration_counts_back_from_now(void **state)
     assert_time("2d 1 h", "2026-05-30T21:30:00Z");
 }
 
-static void a_time_without_a_date_is_today_in_its_zone(void **state)
+TEST(a_time_without_a_date_is_today_in_its_zone)
 {
-    (void)state;
     assert_time("0:05", "2026-06-01T22:05:00Z");
     assert_time("00:05:30", "2026-06-01T22:05:30Z");
     assert_time("22:05 UTC", "2026-06-01T22:05:00Z");
@@ -54,9 +47,8 @@ static void a_time_without_a_date_is_today_in_its_zone(void **state)
     assert_time("7:05+09", "2026-06-01T22:05:00Z");
 }
 
-static void a_date_without_a_zone_has_the_local_offset_of_that_day(void **state)
+TEST(a_date_without_a_zone_has_the_local_offset_of_that_day)
 {
-    (void)state;
     assert_time("2026-06-01 14:05", "2026-06-01T12:05:00Z");
     assert_time("2026-01-01T14:05", "2026-01-01T13:05:00Z");
     assert_time("2026-06-01", "2026-05-31T22:00:00Z");
@@ -64,9 +56,8 @@ static void a_date_without_a_zone_has_the_local_offset_of_that_day(void **state)
     assert_time("2026-06-01 14:05:30.924517 UTC", "2026-06-01T14:05:30.924Z");
 }
 
-static void a_local_time_that_is_skipped_or_repeated_needs_an_offset(void **state)
+TEST(a_local_time_that_is_skipped_or_repeated_needs_an_offset)
 {
-    (void)state;
     assert_rejected("2026-03-29 02:30", "the clocks change");
     assert_rejected("2026-10-25 02:30", "the clocks change");
     assert_time("2026-10-25 02:30+01:00", "2026-10-25T01:30:00Z");
@@ -74,7 +65,7 @@ static void a_local_time_that_is_skipped_or_repeated_needs_an_offset(void **stat
     assert_time("2026-10-25 03:00", "2026-10-25T02:00:00Z");
 }
 
-static void unclear_times_are_rejected(void **state)
+TEST(unclear_times_are_rejected)
 {
     static const char *const texts[] = {
         "",           "10",      "m",          "10ms",        "10M",           "1h30",
@@ -82,15 +73,13 @@ static void unclear_times_are_rejected(void **state)
         "14:05 CEST", "UTC",     "1.6.2026",   "2026-02-30",  "99999d",        "9999999999s",
         "1970-01-01", "14:05:3", "14:05:30:1", "10m ago ago", "2026-06-01 14",
     };
-    (void)state;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         assert_rejected(texts[i], "expected a time such as");
 }
 
-static void a_printed_time_can_be_typed(void **state)
+TEST(a_printed_time_can_be_typed)
 {
     char text[TYPED_TIME_BYTES];
-    (void)state;
     typed_time_write(text, NOW_MS);
     assert_string_equal(text, "2026-06-02 00:30:00 +0200");
     assert_time(text, "2026-06-01T22:30:00Z");
@@ -98,16 +87,8 @@ static void a_printed_time_can_be_typed(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_duration_counts_back_from_now),
-        cmocka_unit_test(a_time_without_a_date_is_today_in_its_zone),
-        cmocka_unit_test(a_date_without_a_zone_has_the_local_offset_of_that_day),
-        cmocka_unit_test(a_local_time_that_is_skipped_or_repeated_needs_an_offset),
-        cmocka_unit_test(unclear_times_are_rejected),
-        cmocka_unit_test(a_printed_time_can_be_typed),
-    };
     /* Central European time, as a rule that needs no zone database. */
     if (setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1) != 0)
         return 1;
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/ctl/test_watch.c -- The terminal output of `cairnctl watch`, and its parsing of a
  * node's metrics. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +7,7 @@
 #include "cluster/base/rng.h"
 #include "node/ctl/screen.h"
 #include "node/ctl/traffic.h"
+#include "tests/lib/test.h"
 
 /* --- A minimal terminal emulator -------------------------------------------------------------- */
 
@@ -90,9 +85,8 @@ static void assert_row(const struct terminal *terminal, size_t row, const char *
 
 /* --- Screens ---------------------------------------------------------------------------------- */
 
-static void only_lines_that_differ_are_written(void **state)
+TEST(only_lines_that_differ_are_written)
 {
-    (void)state;
     struct terminal terminal = {0};
     assert_int_equal(show(&terminal, "one\ntwo\nthree\n"), 11);
     assert_int_equal(show(&terminal, "one\ntwo\nthree\n"), 0);
@@ -109,9 +103,8 @@ static void only_lines_that_differ_are_written(void **state)
     screen_invalidate(&terminal.screen);
 }
 
-static void what_the_terminal_has_no_room_for_is_left_out(void **state)
+TEST(what_the_terminal_has_no_room_for_is_left_out)
 {
-    (void)state;
     struct terminal terminal = {0};
     (void)show(&terminal, "a line that is too long\n3\n4\n5\n6\n7\n");
     assert_row(&terminal, 0, "a line that ");
@@ -122,9 +115,8 @@ static void what_the_terminal_has_no_room_for_is_left_out(void **state)
 }
 
 /* A two-byte character takes one column. */
-static void rows_end_between_characters(void **state)
+TEST(rows_end_between_characters)
 {
-    (void)state;
     struct screen screen = {0};
     char *bytes = NULL;
     size_t count = 0;
@@ -138,9 +130,8 @@ static void rows_end_between_characters(void **state)
 }
 
 /* The screen always shows the newest text, whatever came before. */
-static void any_text_may_follow_any_other(void **state)
+TEST(any_text_may_follow_any_other)
 {
-    (void)state;
     static const char *const lines[] = {"", "a", "bb", "exactly  12.", "a longer one"};
     struct terminal terminal = {0};
     struct rng rng;
@@ -192,9 +183,8 @@ static void assert_near(double value, double expected)
         fail_msg("%f is not %f", value, expected);
 }
 
-static void rates_are_of_the_time_between_two_pages(void **state)
+TEST(rates_are_of_the_time_between_two_pages)
 {
-    (void)state;
     struct traffic traffic;
     assert_true(traffic_read(&traffic, PAGE("10.5", "1000", "7", "50", "90")));
     assert_near(traffic.lag_s, 3.5);
@@ -209,24 +199,21 @@ static void rates_are_of_the_time_between_two_pages(void **state)
     assert_near(rates.p99_s, 0.00198);
 }
 
-static void without_claims_there_is_no_latency(void **state)
+TEST(without_claims_there_is_no_latency)
 {
-    (void)state;
     const struct traffic_rates rates =
         compare(PAGE("10", "5", "0", "5", "5"), PAGE("11", "5", "0", "5", "5"), true);
     assert_near(rates.claims_per_s, 0);
     assert_false(rates.timed);
 }
 
-static void a_node_that_was_started_again_has_no_rates_yet(void **state)
+TEST(a_node_that_was_started_again_has_no_rates_yet)
 {
-    (void)state;
     (void)compare(PAGE("10", "5", "0", "5", "5"), PAGE("1", "9", "0", "9", "9"), false);
 }
 
-static void a_scrape_is_compared_with_the_last_of_the_same_node(void **state)
+TEST(a_scrape_is_compared_with_the_last_of_the_same_node)
 {
-    (void)state;
     struct traffic_history history = {0};
     struct traffic scrape;
     assert_true(traffic_read(
@@ -242,9 +229,8 @@ static void a_scrape_is_compared_with_the_last_of_the_same_node(void **state)
     }
 }
 
-static void other_pages_are_refused(void **state)
+TEST(other_pages_are_refused)
 {
-    (void)state;
     static const char cut[] =
         "cairn_uptime_seconds 4\ncairn_epoch_lag_seconds 1\ncairn_settle_lag_epochs 1\n"
         "cairn_commit_duration_seconds_bucket{le=\"";
@@ -257,20 +243,4 @@ static void other_pages_are_refused(void **state)
     struct traffic traffic;
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
         assert_false(traffic_read(&traffic, pages[i]));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(only_lines_that_differ_are_written),
-        cmocka_unit_test(what_the_terminal_has_no_room_for_is_left_out),
-        cmocka_unit_test(rows_end_between_characters),
-        cmocka_unit_test(any_text_may_follow_any_other),
-        cmocka_unit_test(rates_are_of_the_time_between_two_pages),
-        cmocka_unit_test(without_claims_there_is_no_latency),
-        cmocka_unit_test(a_node_that_was_started_again_has_no_rates_yet),
-        cmocka_unit_test(a_scrape_is_compared_with_the_last_of_the_same_node),
-        cmocka_unit_test(other_pages_are_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,12 +2,6 @@
  *
  * The cluster is a fake whose replies can be late, stale or missing. The server and the readers
  * share one thread. The argument "secure" runs everything over TLS. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -33,6 +27,7 @@
 #include "node/http/http_trust.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define PATIENCE_MS 20000
 #define RANGES      4
@@ -309,6 +304,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void turn(struct scene *scene)
 {
     const struct timeval moment = {.tv_usec = 500};
@@ -540,7 +537,7 @@ static bool hear_all(struct listener *listener)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-static void a_reader_gets_the_state_and_then_events(void **state)
+TEST(a_reader_gets_the_state_and_then_events)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -564,7 +561,7 @@ static void a_reader_gets_the_state_and_then_events(void **state)
 }
 
 /* Readers reconnect, ranges go silent, and replies are reordered. */
-static void a_reconnecting_reader_misses_nothing(void **state)
+TEST(a_reconnecting_reader_misses_nothing)
 {
     struct scene *scene = begin(state);
     struct listener listeners[READERS];
@@ -598,7 +595,7 @@ static void a_reconnecting_reader_misses_nothing(void **state)
     }
 }
 
-static void a_silent_range_delays_only_the_id(void **state)
+TEST(a_silent_range_delays_only_the_id)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -616,7 +613,7 @@ static void a_silent_range_delays_only_the_id(void **state)
     listener_free(&listener);
 }
 
-static void readers_at_one_position_share_pages(void **state)
+TEST(readers_at_one_position_share_pages)
 {
     struct scene *scene = begin(state);
     struct listener listeners[READERS];
@@ -640,7 +637,7 @@ static void readers_at_one_position_share_pages(void **state)
 }
 
 /* A feed caches 32 pages of 250 events. */
-static void a_reader_catches_up_over_more_pages_than_are_cached(void **state)
+TEST(a_reader_catches_up_over_more_pages_than_are_cached)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -655,7 +652,7 @@ static void a_reader_catches_up_over_more_pages_than_are_cached(void **state)
 }
 
 /* Each reader resumes after a different event, so each needs a page of its own. */
-static void readers_wait_while_all_cached_pages_are_unanswered(void **state)
+TEST(readers_wait_while_all_cached_pages_are_unanswered)
 {
     enum { PAGES_MAX = 32, COUNT = PAGES_MAX + 4 };
     static struct listener listeners[COUNT];
@@ -680,7 +677,7 @@ static void readers_wait_while_all_cached_pages_are_unanswered(void **state)
     }
 }
 
-static void a_reader_that_keeps_sending_is_disconnected(void **state)
+TEST(a_reader_that_keeps_sending_is_disconnected)
 {
     static char noise[(64 << 10) + 1];
     struct scene *scene = begin(state);
@@ -695,7 +692,7 @@ static void a_reader_that_keeps_sending_is_disconnected(void **state)
     listener_free(&listener);
 }
 
-static void a_slow_consumer_is_disconnected_and_resumes_from_its_id(void **state)
+TEST(a_slow_consumer_is_disconnected_and_resumes_from_its_id)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -716,7 +713,7 @@ static void a_slow_consumer_is_disconnected_and_resumes_from_its_id(void **state
     listener_free(&listener);
 }
 
-static void a_screen_begins_with_the_newest(void **state)
+TEST(a_screen_begins_with_the_newest)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -733,7 +730,7 @@ static void a_screen_begins_with_the_newest(void **state)
 
 /* After the reveal, withheld events are delivered from the last id. This also holds if a query
  * reply is the first to notice the reveal. */
-static void the_public_view_withholds_frozen_events(void **state)
+TEST(the_public_view_withholds_frozen_events)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -765,7 +762,7 @@ static void the_public_view_withholds_frozen_events(void **state)
 }
 
 /* Both streams are live, so one query serves them. */
-static void only_the_public_view_omits_banned_players(void **state)
+TEST(only_the_public_view_omits_banned_players)
 {
     struct scene *scene = begin(state);
     struct listener screen = {.fd = -1}, backend = {.fd = -1};
@@ -787,7 +784,7 @@ static void only_the_public_view_omits_banned_players(void **state)
     listener_free(&backend);
 }
 
-static void events_are_filtered_by_type(void **state)
+TEST(events_are_filtered_by_type)
 {
     struct scene *scene = begin(state);
     struct listener found = {.fd = -1}, lost = {.fd = -1};
@@ -804,7 +801,7 @@ static void events_are_filtered_by_type(void **state)
     listener_free(&lost);
 }
 
-static void silence_is_broken_by_a_comment_and_moves_the_id(void **state)
+TEST(silence_is_broken_by_a_comment_and_moves_the_id)
 {
     struct scene *scene = *state;
     struct listener listener = {.fd = -1};
@@ -819,7 +816,7 @@ static void silence_is_broken_by_a_comment_and_moves_the_id(void **state)
     listener_free(&listener);
 }
 
-static void shutdown_ends_streams_and_rejects_new_ones(void **state)
+TEST(shutdown_ends_streams_and_rejects_new_ones)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1}, late = {.fd = -1};
@@ -836,7 +833,7 @@ static void shutdown_ends_streams_and_rejects_new_ones(void **state)
     listener_free(&late);
 }
 
-static void streams_end_with_their_hunt(void **state)
+TEST(streams_end_with_their_hunt)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -848,7 +845,7 @@ static void streams_end_with_their_hunt(void **state)
     listener_free(&listener);
 }
 
-static void events_follow_once_the_node_is_ready(void **state)
+TEST(events_follow_once_the_node_is_ready)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -887,7 +884,7 @@ static struct feed_waiter *await(struct scene *scene, uint64_t through, uint64_t
     return feeds_await(scene->feeds, &subscription, &wait);
 }
 
-static void a_waiter_wakes_on_events_or_timeout(void **state)
+TEST(a_waiter_wakes_on_events_or_timeout)
 {
     struct scene *scene = begin(state);
     assert_non_null(await(scene, 0, PATIENCE_MS));
@@ -904,7 +901,7 @@ static void a_waiter_wakes_on_events_or_timeout(void **state)
 }
 
 /* Otherwise the waiter would miss the events published since its page. */
-static void a_waiter_behind_the_feed_wakes_at_once(void **state)
+TEST(a_waiter_behind_the_feed_wakes_at_once)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -917,7 +914,7 @@ static void a_waiter_behind_the_feed_wakes_at_once(void **state)
     listener_free(&listener);
 }
 
-static void a_feed_without_readers_asks_nothing(void **state)
+TEST(a_feed_without_readers_asks_nothing)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -931,7 +928,7 @@ static void a_feed_without_readers_asks_nothing(void **state)
     assert_true(scene->asked <= asked + 1);
 }
 
-static void one_reader_too_many_is_not_admitted(void **state)
+TEST(one_reader_too_many_is_not_admitted)
 {
     struct scene *scene = *state;
     struct listener first = {.fd = -1}, second = {.fd = -1};
@@ -946,7 +943,7 @@ static void one_reader_too_many_is_not_admitted(void **state)
     listener_free(&second);
 }
 
-static void capacity_is_reserved_for_readers_with_a_token(void **state)
+TEST(capacity_is_reserved_for_readers_with_a_token)
 {
     struct scene *scene = *state;
     scene->settings.readers_max = 8;
@@ -962,7 +959,7 @@ static void capacity_is_reserved_for_readers_with_a_token(void **state)
 }
 
 /* Each reader has its own types, and so its own channel, of which there are only `readers_max`. */
-static void an_evicted_stream_frees_its_channel_at_once(void **state)
+TEST(an_evicted_stream_frees_its_channel_at_once)
 {
     struct scene *scene = *state;
     const struct wanted finds = {.view = EVENT_VIEW_FINDS, .types = HUNT_EVENTS_ALL};
@@ -1000,7 +997,7 @@ static void expect_no_response(struct listener *listener)
     assert_true(got <= 0);
 }
 
-static void readers_count_while_a_worker_still_has_their_connection(void **state)
+TEST_WITH(readers_count_while_a_worker_still_has_their_connection, set_up_workers, tear_down)
 {
     struct scene *scene = *state;
     const struct wanted finds = {.view = EVENT_VIEW_FINDS, .types = HUNT_EVENTS_ALL};
@@ -1022,7 +1019,7 @@ static void readers_count_while_a_worker_still_has_their_connection(void **state
         listener_free(&listeners[i]);
 }
 
-static void shutdown_ends_a_reader_whose_connection_a_worker_still_has(void **state)
+TEST_WITH(shutdown_ends_a_reader_whose_connection_a_worker_still_has, set_up_workers, tear_down)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -1033,9 +1030,6 @@ static void shutdown_ends_a_reader_whose_connection_a_worker_still_has(void **st
     assert_int_equal(feeds_measure(scene->feeds).streams, 0);
     listener_free(&listener);
 }
-
-#define ON_WORKERS(name) cmocka_unit_test_setup_teardown(name, set_up_workers, tear_down)
-#define IN_SCENE(name)   cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static void be_secure(void)
 {
@@ -1055,37 +1049,11 @@ static void be_secure(void)
 
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {
-        IN_SCENE(a_reader_gets_the_state_and_then_events),
-        IN_SCENE(a_reconnecting_reader_misses_nothing),
-        IN_SCENE(a_silent_range_delays_only_the_id),
-        IN_SCENE(readers_at_one_position_share_pages),
-        IN_SCENE(a_reader_catches_up_over_more_pages_than_are_cached),
-        IN_SCENE(readers_wait_while_all_cached_pages_are_unanswered),
-        IN_SCENE(a_reader_that_keeps_sending_is_disconnected),
-        IN_SCENE(a_slow_consumer_is_disconnected_and_resumes_from_its_id),
-        IN_SCENE(a_screen_begins_with_the_newest),
-        IN_SCENE(the_public_view_withholds_frozen_events),
-        IN_SCENE(only_the_public_view_omits_banned_players),
-        IN_SCENE(events_are_filtered_by_type),
-        IN_SCENE(silence_is_broken_by_a_comment_and_moves_the_id),
-        IN_SCENE(shutdown_ends_streams_and_rejects_new_ones),
-        IN_SCENE(streams_end_with_their_hunt),
-        IN_SCENE(events_follow_once_the_node_is_ready),
-        IN_SCENE(a_waiter_wakes_on_events_or_timeout),
-        IN_SCENE(a_waiter_behind_the_feed_wakes_at_once),
-        IN_SCENE(a_feed_without_readers_asks_nothing),
-        IN_SCENE(one_reader_too_many_is_not_admitted),
-        IN_SCENE(capacity_is_reserved_for_readers_with_a_token),
-        IN_SCENE(an_evicted_stream_frees_its_channel_at_once),
-        ON_WORKERS(readers_count_while_a_worker_still_has_their_connection),
-        ON_WORKERS(shutdown_ends_a_reader_whose_connection_a_worker_still_has),
-    };
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
         return 1;
     if (argc > 1 && strcmp(argv[1], "secure") == 0)
         be_secure();
-    const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    const int failed = test_run();
     http_trust_free(trust);
     certificate_fini(&certificate);
     return failed;

@@ -5,12 +5,6 @@
 #ifndef CAIRN_TESTS_UNIT_NODE_HTTP_HTTP_WORLD_H
 #define CAIRN_TESTS_UNIT_NODE_HTTP_HTTP_WORLD_H
 
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -35,6 +29,7 @@
 #include "node/http/http_workers.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define PATIENCE_MS 10000
 #define BIG_BYTES   ((size_t)16 << 20)
@@ -460,8 +455,6 @@ static inline void make_certificate(struct certificate *ret_certificate,
     if (!made)
         abort();
 }
-
-#define ON_SOCKETS(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static inline void worlds_init(int argc, char **argv)
 {

@@ -137,7 +137,9 @@ static void handle(struct http_request *request, void *context)
 
 /* Requests and replies. */
 
-static void a_post_is_answered_and_the_connection_stays_open(void **state)
+TEST_FIXTURE(set_up, tear_down);
+
+TEST(a_post_is_answered_and_the_connection_stays_open)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -153,7 +155,7 @@ static void a_post_is_answered_and_the_connection_stays_open(void **state)
 }
 
 /* The cached head must not be applied to a different one. */
-static void each_request_is_what_its_own_head_says(void **state)
+TEST(each_request_is_what_its_own_head_says)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -173,7 +175,7 @@ static void each_request_is_what_its_own_head_says(void **state)
     expect_refusal(client, 400);
 }
 
-static void a_reply_has_date_type_and_length(void **state)
+TEST(a_reply_has_date_type_and_length)
 {
     struct reply reply;
     struct client *client = start_and_connect(*state);
@@ -188,7 +190,7 @@ static void a_reply_has_date_type_and_length(void **state)
     assert_null(strstr(reply.head, "Connection:"));
 }
 
-static void a_request_may_come_byte_by_byte(void **state)
+TEST(a_request_may_come_byte_by_byte)
 {
     struct world *world = *state;
     static const char *const requests[] = {
@@ -209,7 +211,7 @@ static void a_request_may_come_byte_by_byte(void **state)
     }
 }
 
-static void pipelined_requests_are_answered_in_order(void **state)
+TEST(pipelined_requests_are_answered_in_order)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -230,7 +232,7 @@ static void pipelined_requests_are_answered_in_order(void **state)
     expect_body(client, "GET /4  []");
 }
 
-static void a_long_run_of_pipelined_requests_is_answered(void **state)
+TEST(a_long_run_of_pipelined_requests_is_answered)
 {
     char path[64];
     char body[64];
@@ -255,7 +257,7 @@ static void use_node_loop(struct world *world)
 }
 
 /* Admission control takes the time since the arrival for the queueing delay. */
-static void a_request_on_a_busy_connection_has_its_own_arrival_time(void **state)
+TEST(a_request_on_a_busy_connection_has_its_own_arrival_time)
 {
     static const char slow[] = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";
     struct world *world = *state;
@@ -276,7 +278,7 @@ static void a_request_on_a_busy_connection_has_its_own_arrival_time(void **state
     assert_in_range(strtoull(reply.body, NULL, 10), sent_us, clock_monotonic_us());
 }
 
-static void what_a_client_sends_ahead_stays_in_the_kernel(void **state)
+TEST(what_a_client_sends_ahead_stays_in_the_kernel)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -302,7 +304,7 @@ static void what_a_client_sends_ahead_stays_in_the_kernel(void **state)
     reply_text(world->held[0], "late");
 }
 
-static void a_half_closed_client_gets_its_answers(void **state)
+TEST(a_half_closed_client_gets_its_answers)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -323,7 +325,7 @@ static void a_half_closed_client_gets_its_answers(void **state)
 }
 
 /* Further input and EOF arrive before the rejection is sent. */
-static void a_half_closed_client_sees_why_it_is_refused(void **state)
+TEST(a_half_closed_client_sees_why_it_is_refused)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -340,7 +342,7 @@ static void a_half_closed_client_sees_why_it_is_refused(void **state)
     assert_int_equal(counters(world)->connections_open, 0);
 }
 
-static void half_a_request_and_an_end_is_400(void **state)
+TEST(half_a_request_and_an_end_is_400)
 {
     struct world *world = *state;
     static const char *const requests[] = {
@@ -360,7 +362,7 @@ static void half_a_request_and_an_end_is_400(void **state)
     assert_int_equal(world->handled, 0);
 }
 
-static void keep_alive_follows_version_and_connection_header(void **state)
+TEST(keep_alive_follows_version_and_connection_header)
 {
     struct world *world = *state;
     static const struct {
@@ -394,7 +396,7 @@ static void keep_alive_follows_version_and_connection_header(void **state)
     }
 }
 
-static void a_connection_serves_no_more_requests_than_set(void **state)
+TEST(a_connection_serves_no_more_requests_than_set)
 {
     struct world *world = *state;
     struct reply reply;
@@ -410,7 +412,7 @@ static void a_connection_serves_no_more_requests_than_set(void **state)
     assert_int_equal(world->handled, 2);
 }
 
-static void head_is_answered_like_get_without_a_body(void **state)
+TEST(head_is_answered_like_get_without_a_body)
 {
     struct reply reply;
     struct client *client = start_and_connect(*state);
@@ -426,7 +428,7 @@ static void head_is_answered_like_get_without_a_body(void **state)
     expect_body(client, "GET /next  []");
 }
 
-static void a_request_tells_its_headers_and_origin(void **state)
+TEST(a_request_tells_its_headers_and_origin)
 {
     struct client *client = start_and_connect(*state);
     client_send(client, "GET /facts HTTP/1.1\r\nHost: x\r\nX-Trace: \t one two \t \r\nX-Empty:\r\n"
@@ -439,7 +441,7 @@ static void a_request_tells_its_headers_and_origin(void **state)
     expect_body(client, "trace=(none) json=0 lz4=0 gzip=1 keep=0 loopback=1 late=0");
 }
 
-static void the_absolute_form_is_understood(void **state)
+TEST(the_absolute_form_is_understood)
 {
     struct client *client = start_and_connect(*state);
     client_send(client, "GET http://h:1/a/b?c HTTP/1.1\r\nHost: h:1\r\n\r\n"
@@ -452,14 +454,14 @@ static void the_absolute_form_is_understood(void **state)
     expect_body(client, "OPTIONS *  []");
 }
 
-static void empty_lines_before_a_request_are_forgiven(void **state)
+TEST(empty_lines_before_a_request_are_forgiven)
 {
     struct client *client = start_and_connect(*state);
     client_send(client, "\r\n\r\nGET /1 HTTP/1.1\r\nHost: x\r\n\r\n");
     expect_body(client, "GET /1  []");
 }
 
-static void a_problem_says_code_detail_and_field(void **state)
+TEST(a_problem_says_code_detail_and_field)
 {
     struct reply reply;
     struct client *client = start_and_connect(*state);
@@ -476,7 +478,7 @@ static void a_problem_says_code_detail_and_field(void **state)
     assert_non_null(strstr(reply.body, "\"retryable\":true"));
 }
 
-static void a_header_value_cannot_start_another_header(void **state)
+TEST(a_header_value_cannot_start_another_header)
 {
     struct reply reply;
     struct client *client = start_and_connect(*state);
@@ -487,7 +489,7 @@ static void a_header_value_cannot_start_another_header(void **state)
 
 /* Bodies. */
 
-static void chunks_are_put_together(void **state)
+TEST(chunks_are_put_together)
 {
     struct client *client = start_and_connect(*state);
     client_send(client, "POST /echo HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: Chunked\r\n\r\n"
@@ -525,7 +527,7 @@ static void send_chunked(struct client *client, size_t bytes)
     free(body);
 }
 
-static void a_body_may_be_as_long_as_the_limit(void **state)
+TEST(a_body_may_be_as_long_as_the_limit)
 {
     struct client *client = start_and_connect(*state);
     send_sized(client, 1048575);
@@ -538,7 +540,7 @@ static void a_body_may_be_as_long_as_the_limit(void **state)
     expect_body(client, "1048576");
 }
 
-static void a_longer_body_is_413_and_the_client_sees_it(void **state)
+TEST(a_longer_body_is_413_and_the_client_sees_it)
 {
     struct world *world = *state;
     struct client client;
@@ -563,7 +565,7 @@ static void a_longer_body_is_413_and_the_client_sees_it(void **state)
     assert_int_equal(world->handled, 0);
 }
 
-static void dropping_the_rest_ends_after_8_mib(void **state)
+TEST(dropping_the_rest_ends_after_8_mib)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -572,7 +574,7 @@ static void dropping_the_rest_ends_after_8_mib(void **state)
     assert_in_range(counters(world)->bytes_in, (8 << 20), (8 << 20) + 65536);
 }
 
-static void a_413_needs_no_body_to_be_sent(void **state)
+TEST(a_413_needs_no_body_to_be_sent)
 {
     struct world *world = *state;
     start(world);
@@ -582,7 +584,7 @@ static void a_413_needs_no_body_to_be_sent(void **state)
         world, "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nFFFFFFFF\r\n", 413);
 }
 
-static void a_body_without_a_length_is_empty_except_in_http_1_0(void **state)
+TEST(a_body_without_a_length_is_empty_except_in_http_1_0)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -592,7 +594,7 @@ static void a_body_without_a_length_is_empty_except_in_http_1_0(void **state)
     expect_refused(world, "POST / HTTP/1.0\r\n\r\n", 411);
 }
 
-static void expect_100_is_answered_before_the_body(void **state)
+TEST(expect_100_is_answered_before_the_body)
 {
     struct world *world = *state;
     struct reply reply;
@@ -623,7 +625,7 @@ static void expect_100_is_answered_before_the_body(void **state)
 
 /* Rejections. */
 
-static void ambiguous_framing_is_400(void **state)
+TEST(ambiguous_framing_is_400)
 {
     struct world *world = *state;
     static const char *const lines[] = {
@@ -679,7 +681,7 @@ static void ambiguous_framing_is_400(void **state)
     assert_int_equal(counters(world)->replies[4], sizeof lines / sizeof lines[0]);
 }
 
-static void a_zero_byte_in_the_head_is_400(void **state)
+TEST(a_zero_byte_in_the_head_is_400)
 {
     static const char request[] = "GET / HTTP/1.1\r\nHost: x\r\nX: a\0b\r\n\r\n";
     struct client *client = start_and_connect(*state);
@@ -687,14 +689,14 @@ static void a_zero_byte_in_the_head_is_400(void **state)
     expect_refusal(client, 400);
 }
 
-static void a_transfer_coding_in_http_1_0_is_400(void **state)
+TEST(a_transfer_coding_in_http_1_0_is_400)
 {
     struct world *world = *state;
     start(world);
     expect_refused(world, "POST / HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n", 400);
 }
 
-static void malformed_request_lines_are_400(void **state)
+TEST(malformed_request_lines_are_400)
 {
     struct world *world = *state;
     static const char *const requests[] = {
@@ -740,7 +742,7 @@ static void malformed_request_lines_are_400(void **state)
         expect_refused(world, requests[i], 400);
 }
 
-static void connect_is_400(void **state)
+TEST(connect_is_400)
 {
     struct world *world = *state;
     start(world);
@@ -748,7 +750,7 @@ static void connect_is_400(void **state)
 }
 
 /* As java.net.http and curl --http2 ask, with each request. */
-static void an_offer_of_another_protocol_is_passed_over(void **state)
+TEST(an_offer_of_another_protocol_is_passed_over)
 {
     static const char offer[] = "Host: x\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
                                 "HTTP2-Settings: AAEAAEAAAAIAAAABAAMAAABkAAQBAAAAAAUAAEAA\r\n";
@@ -768,7 +770,7 @@ static void an_offer_of_another_protocol_is_passed_over(void **state)
     }
 }
 
-static void malformed_chunks_are_400(void **state)
+TEST(malformed_chunks_are_400)
 {
     struct world *world = *state;
     static const char *const bodies[] = {
@@ -827,7 +829,7 @@ static void expect_chunk_noise(struct world *world, const char *format, size_t n
     free(text);
 }
 
-static void chunk_extensions_and_trailers_are_bounded(void **state)
+TEST(chunk_extensions_and_trailers_are_bounded)
 {
     struct world *world = *state;
     start(world);
@@ -853,7 +855,7 @@ static char *head_of(size_t bytes, bool in_path)
     return head;
 }
 
-static void a_head_may_be_as_long_as_the_limit_and_longer_is_431(void **state)
+TEST(a_head_may_be_as_long_as_the_limit_and_longer_is_431)
 {
     struct world *world = *state;
     start(world);
@@ -877,7 +879,7 @@ static void a_head_may_be_as_long_as_the_limit_and_longer_is_431(void **state)
     assert_int_equal(world->handled, 4);
 }
 
-static void a_head_without_an_end_is_431(void **state)
+TEST(a_head_without_an_end_is_431)
 {
     char *text = letters(100000);
     struct client *client = start_and_connect(*state);
@@ -896,7 +898,7 @@ static void send_headers(struct client *client, int count)
     client_send(client, "\r\n");
 }
 
-static void a_hundred_headers_are_taken_and_one_more_is_431(void **state)
+TEST(a_hundred_headers_are_taken_and_one_more_is_431)
 {
     struct client *client = start_and_connect(*state);
     send_headers(client, 100);
@@ -905,7 +907,7 @@ static void a_hundred_headers_are_taken_and_one_more_is_431(void **state)
     expect_refusal(client, 431);
 }
 
-static void a_request_that_takes_too_long_is_408(void **state)
+TEST(a_request_that_takes_too_long_is_408)
 {
     struct world *world = *state;
     struct client client;
@@ -941,7 +943,7 @@ static void a_request_that_takes_too_long_is_408(void **state)
     assert_int_equal(world->handled, 1);
 }
 
-static void a_connection_without_a_request_is_closed_silently(void **state)
+TEST(a_connection_without_a_request_is_closed_silently)
 {
     struct world *world = *state;
     struct client fresh;
@@ -963,7 +965,7 @@ static void a_connection_without_a_request_is_closed_silently(void **state)
     client_close(&idle);
 }
 
-static void handling_has_no_deadline(void **state)
+TEST(handling_has_no_deadline)
 {
     struct world *world = *state;
     world->settings.request_ms = with_handshake(20);
@@ -977,7 +979,7 @@ static void handling_has_no_deadline(void **state)
     expect_body(client, "done");
 }
 
-static void a_client_that_does_not_take_its_answer_is_cut_off(void **state)
+TEST(a_client_that_does_not_take_its_answer_is_cut_off)
 {
     struct world *world = *state;
     world->settings.write_ms = 100;
@@ -990,7 +992,7 @@ static void a_client_that_does_not_take_its_answer_is_cut_off(void **state)
     assert_int_equal(world->handled, 1);
 }
 
-static void a_client_has_more_time_as_long_as_it_takes_a_big_answer(void **state)
+TEST(a_client_has_more_time_as_long_as_it_takes_a_big_answer)
 {
     struct world *world = *state;
     const int window = 65536;
@@ -1009,7 +1011,7 @@ static void a_client_has_more_time_as_long_as_it_takes_a_big_answer(void **state
     assert_true(now_ms() - began_ms > world->settings.write_ms * 3 / 2);
 }
 
-static void a_refused_body_is_not_read_without_end(void **state)
+TEST(a_refused_body_is_not_read_without_end)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1019,7 +1021,7 @@ static void a_refused_body_is_not_read_without_end(void **state)
     assert_int_equal(world->handled, 0);
 }
 
-static void a_big_answer_arrives_whole_and_the_next_follows(void **state)
+TEST(a_big_answer_arrives_whole_and_the_next_follows)
 {
     struct world *world = *state;
     struct reply reply;
@@ -1039,7 +1041,7 @@ static void a_big_answer_arrives_whole_and_the_next_follows(void **state)
     expect_end(client);
 }
 
-static void a_client_that_half_closes_during_a_big_answer_gets_all_of_it(void **state)
+TEST(a_client_that_half_closes_during_a_big_answer_gets_all_of_it)
 {
     struct world *world = *state;
     struct reply reply;
@@ -1054,7 +1056,7 @@ static void a_client_that_half_closes_during_a_big_answer_gets_all_of_it(void **
     expect_end(client);
 }
 
-static void a_shared_answer_is_let_go_when_it_was_taken(void **state)
+TEST(a_shared_answer_is_let_go_when_it_was_taken)
 {
     struct world *world = *state;
     struct reply reply;
@@ -1081,7 +1083,7 @@ static void on_beat(void *context)
 }
 
 /* A few are handled, then the loop looks for what is urgent. */
-static void a_burst_of_requests_does_not_delay_urgent_events(void **state)
+TEST(a_burst_of_requests_does_not_delay_urgent_events)
 {
     struct world *world = *state;
     struct client clients[BURST];
@@ -1102,7 +1104,7 @@ static void a_burst_of_requests_does_not_delay_urgent_events(void **state)
     loop_event_free(world->beat);
 }
 
-static void accepting_goes_on_when_descriptors_are_free_again(void **state)
+TEST(accepting_goes_on_when_descriptors_are_free_again)
 {
     struct world *world = *state;
     struct client client;
@@ -1128,7 +1130,7 @@ static void accepting_goes_on_when_descriptors_are_free_again(void **state)
 
 /* Asynchronous replies and the end. */
 
-static void a_reply_after_the_client_left_only_frees(void **state)
+TEST(a_reply_after_the_client_left_only_frees)
 {
     struct world *world = *state;
     const struct linger reset = {.l_onoff = 1, .l_linger = 0};
@@ -1158,7 +1160,7 @@ static void a_reply_after_the_client_left_only_frees(void **state)
     assert_int_equal(http_server_busy(world->server), 0);
 }
 
-static void requests_of_several_connections_are_answered_in_any_order(void **state)
+TEST(requests_of_several_connections_are_answered_in_any_order)
 {
     struct world *world = *state;
     struct client clients[3];
@@ -1179,7 +1181,7 @@ static void requests_of_several_connections_are_answered_in_any_order(void **sta
         client_close(&clients[i]);
 }
 
-static void stop_lets_running_requests_finish(void **state)
+TEST(stop_lets_running_requests_finish)
 {
     struct world *world = *state;
     struct client idle;
@@ -1218,7 +1220,7 @@ static void stop_lets_running_requests_finish(void **state)
     client_close(&waiting);
 }
 
-static void stop_may_be_called_by_the_handler(void **state)
+TEST(stop_may_be_called_by_the_handler)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1228,7 +1230,7 @@ static void stop_may_be_called_by_the_handler(void **state)
     assert_int_equal(world->handled, 1);
 }
 
-static void close_releases_pending_requests(void **state)
+TEST(close_releases_pending_requests)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1259,7 +1261,7 @@ static void stream_send(struct world *world, const char *text, size_t bytes)
     }
 }
 
-static void an_endless_answer_leaves_with_its_connection(void **state)
+TEST(an_endless_answer_leaves_with_its_connection)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1287,7 +1289,7 @@ static void an_endless_answer_leaves_with_its_connection(void **state)
 }
 
 /* The stream includes the responses that were still unsent. */
-static void an_endless_answer_follows_those_before_it(void **state)
+TEST(an_endless_answer_follows_those_before_it)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1310,7 +1312,7 @@ static void an_endless_answer_follows_those_before_it(void **state)
     expect_end(client);
 }
 
-static void a_taken_port_is_a_conflict(void **state)
+TEST(a_taken_port_is_a_conflict)
 {
     struct world *world = *state;
     struct http_server *second = NULL;
@@ -1322,7 +1324,7 @@ static void a_taken_port_is_a_conflict(void **state)
     assert_null(second);
 }
 
-static void a_malformed_address_is_invalid(void **state)
+TEST(a_malformed_address_is_invalid)
 {
     struct world *world = *state;
     static const char *const addresses[] = {
@@ -1338,7 +1340,7 @@ static void a_malformed_address_is_invalid(void **state)
     }
 }
 
-static void it_listens_on_ipv6(void **state)
+TEST(it_listens_on_ipv6)
 {
     struct world *world = *state;
     world->settings.listen = "[::1]:0";
@@ -1351,7 +1353,7 @@ static void it_listens_on_ipv6(void **state)
 }
 
 /* The sockets that the server accepted are those of this process whose peer is the client. */
-static void accepted_sockets_inherit_their_options(void **state)
+TEST(accepted_sockets_inherit_their_options)
 {
     struct world *world = *state;
     struct sockaddr_in mine = {0};
@@ -1392,7 +1394,7 @@ static void note_handshake(const SSL *session, int where, int value)
 }
 
 /* Otherwise clients that time out and reconnect would take all the server's time. */
-static void a_client_that_has_left_costs_no_handshake(void **state)
+TEST(a_client_that_has_left_costs_no_handshake)
 {
     struct world *world = *state;
     struct client client;
@@ -1431,7 +1433,7 @@ static bool agrees_on(struct world *world, const char *ciphers)
     return agreed;
 }
 
-static void tls_1_2_requires_forward_secrecy_and_aead(void **state)
+TEST(tls_1_2_requires_forward_secrecy_and_aead)
 {
     struct world *world = *state;
     struct certificate rsa;
@@ -1449,71 +1451,8 @@ static void tls_1_2_requires_forward_secrecy_and_aead(void **state)
 
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {
-        ON_SOCKETS(a_post_is_answered_and_the_connection_stays_open),
-        ON_SOCKETS(each_request_is_what_its_own_head_says),
-        ON_SOCKETS(a_reply_has_date_type_and_length),
-        ON_SOCKETS(a_request_may_come_byte_by_byte),
-        ON_SOCKETS(pipelined_requests_are_answered_in_order),
-        ON_SOCKETS(a_long_run_of_pipelined_requests_is_answered),
-        ON_SOCKETS(a_request_on_a_busy_connection_has_its_own_arrival_time),
-        ON_SOCKETS(what_a_client_sends_ahead_stays_in_the_kernel),
-        ON_SOCKETS(a_half_closed_client_gets_its_answers),
-        ON_SOCKETS(a_half_closed_client_sees_why_it_is_refused),
-        ON_SOCKETS(half_a_request_and_an_end_is_400),
-        ON_SOCKETS(keep_alive_follows_version_and_connection_header),
-        ON_SOCKETS(a_connection_serves_no_more_requests_than_set),
-        ON_SOCKETS(head_is_answered_like_get_without_a_body),
-        ON_SOCKETS(a_request_tells_its_headers_and_origin),
-        ON_SOCKETS(the_absolute_form_is_understood),
-        ON_SOCKETS(empty_lines_before_a_request_are_forgiven),
-        ON_SOCKETS(a_problem_says_code_detail_and_field),
-        ON_SOCKETS(a_header_value_cannot_start_another_header),
-        ON_SOCKETS(chunks_are_put_together),
-        ON_SOCKETS(a_body_may_be_as_long_as_the_limit),
-        ON_SOCKETS(a_longer_body_is_413_and_the_client_sees_it),
-        ON_SOCKETS(dropping_the_rest_ends_after_8_mib),
-        ON_SOCKETS(a_413_needs_no_body_to_be_sent),
-        ON_SOCKETS(a_body_without_a_length_is_empty_except_in_http_1_0),
-        ON_SOCKETS(expect_100_is_answered_before_the_body),
-        ON_SOCKETS(ambiguous_framing_is_400),
-        ON_SOCKETS(a_zero_byte_in_the_head_is_400),
-        ON_SOCKETS(a_transfer_coding_in_http_1_0_is_400),
-        ON_SOCKETS(malformed_request_lines_are_400),
-        ON_SOCKETS(connect_is_400),
-        ON_SOCKETS(an_offer_of_another_protocol_is_passed_over),
-        ON_SOCKETS(malformed_chunks_are_400),
-        ON_SOCKETS(chunk_extensions_and_trailers_are_bounded),
-        ON_SOCKETS(a_head_may_be_as_long_as_the_limit_and_longer_is_431),
-        ON_SOCKETS(a_head_without_an_end_is_431),
-        ON_SOCKETS(a_hundred_headers_are_taken_and_one_more_is_431),
-        ON_SOCKETS(a_request_that_takes_too_long_is_408),
-        ON_SOCKETS(a_connection_without_a_request_is_closed_silently),
-        ON_SOCKETS(handling_has_no_deadline),
-        ON_SOCKETS(a_client_that_does_not_take_its_answer_is_cut_off),
-        ON_SOCKETS(a_big_answer_arrives_whole_and_the_next_follows),
-        ON_SOCKETS(a_client_that_half_closes_during_a_big_answer_gets_all_of_it),
-        ON_SOCKETS(a_shared_answer_is_let_go_when_it_was_taken),
-        ON_SOCKETS(a_client_has_more_time_as_long_as_it_takes_a_big_answer),
-        ON_SOCKETS(a_refused_body_is_not_read_without_end),
-        ON_SOCKETS(a_burst_of_requests_does_not_delay_urgent_events),
-        ON_SOCKETS(accepting_goes_on_when_descriptors_are_free_again),
-        ON_SOCKETS(a_reply_after_the_client_left_only_frees),
-        ON_SOCKETS(requests_of_several_connections_are_answered_in_any_order),
-        ON_SOCKETS(stop_lets_running_requests_finish),
-        ON_SOCKETS(stop_may_be_called_by_the_handler),
-        ON_SOCKETS(close_releases_pending_requests),
-        ON_SOCKETS(an_endless_answer_leaves_with_its_connection),
-        ON_SOCKETS(an_endless_answer_follows_those_before_it),
-        ON_SOCKETS(a_taken_port_is_a_conflict),
-        ON_SOCKETS(a_malformed_address_is_invalid),
-        ON_SOCKETS(it_listens_on_ipv6),
-        ON_SOCKETS(accepted_sockets_inherit_their_options),
-        ON_SOCKETS(a_client_that_has_left_costs_no_handshake),
-        ON_SOCKETS(tls_1_2_requires_forward_secrecy_and_aead),
-    };
     worlds_init(argc, argv);
-    const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    const int failed = test_run();
     worlds_fini();
     return failed;
 }

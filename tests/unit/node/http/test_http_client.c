@@ -1,11 +1,5 @@
 /* tests/unit/node/http/test_http_client.c -- The HTTP client against a scripted server, on loopback
  * and on the same event loop. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <stdbool.h>
@@ -20,6 +14,7 @@
 #include <event2/listener.h>
 
 #include "node/http/http_client.h"
+#include "tests/lib/test.h"
 
 #define ANSWER_MS 5000
 
@@ -173,6 +168,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static struct http_response get(struct world *world)
 {
     struct http_response response;
@@ -183,7 +180,7 @@ static struct http_response get(struct world *world)
 
 #define OK_HELLO "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 5\r\n\r\nhello"
 
-static void an_answer_has_its_parts(void **state)
+TEST(an_answer_has_its_parts)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 503 Busy\r\nX: y\r\nRetry-After: 12\r\ncontent-type: a/b\r\n"
@@ -199,7 +196,7 @@ static void an_answer_has_its_parts(void **state)
     assert_int_equal(response.body_bytes, 3);
 }
 
-static void a_request_has_its_parts(void **state)
+TEST(a_request_has_its_parts)
 {
     struct world *world = *state;
     char expected[2 * HTTP_URL_BYTES];
@@ -222,7 +219,7 @@ static void a_request_has_its_parts(void **state)
     assert_string_equal(world->received, expected);
 }
 
-static void a_connection_is_used_again(void **state)
+TEST(a_connection_is_used_again)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO;
@@ -231,7 +228,7 @@ static void a_connection_is_used_again(void **state)
     assert_int_equal(world->accepted, 1);
 }
 
-static void each_answer_is_what_its_own_head_says(void **state)
+TEST(each_answer_is_what_its_own_head_says)
 {
     struct world *world = *state;
     new_client(world, ANSWER_MS, 6);
@@ -255,7 +252,7 @@ static void each_answer_is_what_its_own_head_says(void **state)
     assert_int_equal(get(world).failure, HTTP_FAILURE_BROKEN);
 }
 
-static void an_answer_without_a_body_leaves_the_connection_open(void **state)
+TEST(an_answer_without_a_body_leaves_the_connection_open)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 304 Not Modified\r\nETag: \"x\"\r\n\r\n";
@@ -264,7 +261,7 @@ static void an_answer_without_a_body_leaves_the_connection_open(void **state)
     assert_int_equal(world->accepted, 1);
 }
 
-static void an_answer_may_come_byte_by_byte(void **state)
+TEST(an_answer_may_come_byte_by_byte)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO;
@@ -278,7 +275,7 @@ static void an_answer_may_come_byte_by_byte(void **state)
     assert_true(event_base_loop(world->base, EVLOOP_ONCE) >= 0);
 }
 
-static void chunks_are_put_together(void **state)
+TEST(chunks_are_put_together)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -288,7 +285,7 @@ static void chunks_are_put_together(void **state)
     assert_int_equal(world->accepted, 1);
 }
 
-static void a_length_behind_the_chunks_says_nothing(void **state)
+TEST(a_length_behind_the_chunks_says_nothing)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -297,7 +294,7 @@ static void a_length_behind_the_chunks_says_nothing(void **state)
     assert_string_equal(get(world).body, "hello");
 }
 
-static void an_answer_may_end_with_its_connection(void **state)
+TEST(an_answer_may_end_with_its_connection)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 200 OK\r\n\r\nhello";
@@ -307,7 +304,7 @@ static void an_answer_may_end_with_its_connection(void **state)
     assert_int_equal(world->accepted, 2);
 }
 
-static void announcements_are_passed_over(void **state)
+TEST(announcements_are_passed_over)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 100 Continue\r\n\r\n" OK_HELLO;
@@ -318,7 +315,7 @@ static void announcements_are_passed_over(void **state)
     assert_string_equal(response.body, "hello");
 }
 
-static void a_connection_that_is_announced_to_close_is_not_used_again(void **state)
+TEST(a_connection_that_is_announced_to_close_is_not_used_again)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 2\r\n\r\nok";
@@ -327,7 +324,7 @@ static void a_connection_that_is_announced_to_close_is_not_used_again(void **sta
     assert_int_equal(world->accepted, 2);
 }
 
-static void a_connection_closed_in_between_is_opened_again(void **state)
+TEST(a_connection_closed_in_between_is_opened_again)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO;
@@ -341,7 +338,7 @@ static void a_connection_closed_in_between_is_opened_again(void **state)
     assert_int_equal(world->accepted, 2);
 }
 
-static void a_cut_answer_is_a_broken_connection(void **state)
+TEST(a_cut_answer_is_a_broken_connection)
 {
     struct world *world = *state;
     static const char *const cuts[] = {"", "HTTP/1.1 200 O",
@@ -353,7 +350,7 @@ static void a_cut_answer_is_a_broken_connection(void **state)
     }
 }
 
-static void what_is_no_http_is_malformed(void **state)
+TEST(what_is_no_http_is_malformed)
 {
     struct world *world = *state;
     world->script.reply = "SSH-2.0-OpenSSH_9.2\r\n";
@@ -362,7 +359,7 @@ static void what_is_no_http_is_malformed(void **state)
     assert_string_equal(get(world).body, "hello");
 }
 
-static void bytes_behind_an_answer_belong_to_nobody(void **state)
+TEST(bytes_behind_an_answer_belong_to_nobody)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nevil";
@@ -371,7 +368,7 @@ static void bytes_behind_an_answer_belong_to_nobody(void **state)
     assert_int_equal(world->accepted, 2);
 }
 
-static void a_body_over_the_limit_is_refused(void **state)
+TEST(a_body_over_the_limit_is_refused)
 {
     struct world *world = *state;
     new_client(world, ANSWER_MS, 5);
@@ -383,14 +380,14 @@ static void a_body_over_the_limit_is_refused(void **state)
     assert_string_equal(response.problem, "the response is larger than the limit of 4 bytes");
 }
 
-static void silence_has_its_limit(void **state)
+TEST(silence_has_its_limit)
 {
     struct world *world = *state;
     new_client(world, 50, 1000);
     assert_int_equal(get(world).failure, HTTP_FAILURE_LATE);
 }
 
-static void an_answer_that_keeps_arriving_may_outlast_the_deadline(void **state)
+TEST(an_answer_that_keeps_arriving_may_outlast_the_deadline)
 {
     struct world *world = *state;
     http_client_free(world->client);
@@ -406,7 +403,7 @@ static void an_answer_that_keeps_arriving_may_outlast_the_deadline(void **state)
     assert_string_equal(response.body, "hello");
 }
 
-static void a_deadline_is_that_of_its_own_call(void **state)
+TEST(a_deadline_is_that_of_its_own_call)
 {
     struct world *world = *state;
     const struct timeval pause = {.tv_usec = 150000};
@@ -433,7 +430,7 @@ static void count_answer(void *context, const struct http_response *response)
     assert_int_equal(response->failure, HTTP_FAILURE_CONNECT);
 }
 
-static void a_refused_connection_is_reported_from_the_loop(void **state)
+TEST(a_refused_connection_is_reported_from_the_loop)
 {
     struct world *world = *state;
     evconnlistener_free(world->listener);
@@ -447,7 +444,7 @@ static void a_refused_connection_is_reported_from_the_loop(void **state)
     assert_int_equal(world->answers, 1);
 }
 
-static void a_freed_client_tells_nothing(void **state)
+TEST(a_freed_client_tells_nothing)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO;
@@ -460,9 +457,8 @@ static void a_freed_client_tells_nothing(void **state)
     assert_int_equal(world->answers, 0);
 }
 
-static void urls_are_read(void **state)
+TEST_WITH(urls_are_read, NULL, NULL)
 {
-    (void)state;
     static const char *const good[] = {"http://127.0.0.1:7801", "127.0.0.1:7801",
                                        "HTTP://127.0.0.1:7801/"};
     static const char *const bad[] = {"",
@@ -493,9 +489,8 @@ static void urls_are_read(void **state)
     assert_true(url.secure);
 }
 
-static void a_url_without_a_port_has_that_of_its_scheme(void **state)
+TEST_WITH(a_url_without_a_port_has_that_of_its_scheme, NULL, NULL)
 {
-    (void)state;
     struct http_url url;
     const struct sockaddr_in *address = (const struct sockaddr_in *)&url.addresses[0].name;
     assert_int_equal(http_url_parse(&url, "http://127.0.0.1"), STATUS_OK);
@@ -507,7 +502,7 @@ static void a_url_without_a_port_has_that_of_its_scheme(void **state)
     assert_string_equal(url.host, "::1");
 }
 
-static void the_path_of_the_url_precedes_each_target(void **state)
+TEST(the_path_of_the_url_precedes_each_target)
 {
     struct world *world = *state;
     char text[2 * HTTP_URL_BYTES], expected[2 * HTTP_URL_BYTES];
@@ -520,37 +515,4 @@ static void the_path_of_the_url_precedes_each_target(void **state)
     http_client_wait(world->client, &(struct http_call){.method = "GET", .target = "/readyz"},
                      &response);
     assert_string_equal(world->received, expected);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(an_answer_has_its_parts),
-        TEST(a_request_has_its_parts),
-        TEST(the_path_of_the_url_precedes_each_target),
-        cmocka_unit_test(a_url_without_a_port_has_that_of_its_scheme),
-        TEST(a_connection_is_used_again),
-        TEST(each_answer_is_what_its_own_head_says),
-        TEST(an_answer_without_a_body_leaves_the_connection_open),
-        TEST(an_answer_may_come_byte_by_byte),
-        TEST(chunks_are_put_together),
-        TEST(a_length_behind_the_chunks_says_nothing),
-        TEST(an_answer_may_end_with_its_connection),
-        TEST(announcements_are_passed_over),
-        TEST(a_connection_that_is_announced_to_close_is_not_used_again),
-        TEST(a_connection_closed_in_between_is_opened_again),
-        TEST(a_cut_answer_is_a_broken_connection),
-        TEST(what_is_no_http_is_malformed),
-        TEST(bytes_behind_an_answer_belong_to_nobody),
-        TEST(a_body_over_the_limit_is_refused),
-        TEST(silence_has_its_limit),
-        TEST(an_answer_that_keeps_arriving_may_outlast_the_deadline),
-        TEST(a_deadline_is_that_of_its_own_call),
-        TEST(a_refused_connection_is_reported_from_the_loop),
-        TEST(a_freed_client_tells_nothing),
-        cmocka_unit_test(urls_are_read),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/unit/node/http/test_http_last.c -- The cache of the last head. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/http/http_last.h"
+#include "tests/lib/test.h"
 
 #define LENGTH "Content-Length: "
 
@@ -26,9 +21,8 @@ static bool matches(const struct http_last *last, const char *data)
     return http_last_matches(last, data, strlen(data));
 }
 
-static void only_the_digits_of_the_length_may_differ(void **state)
+TEST(only_the_digits_of_the_length_may_differ)
 {
-    (void)state;
     const struct http_last last = last_of("POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r\n");
 
     assert_true(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r\n"));
@@ -42,9 +36,8 @@ static void only_the_digits_of_the_length_may_differ(void **state)
 }
 
 /* A client would take such an answer for an empty one. */
-static void none_is_known_whose_length_is_no_plain_number(void **state)
+TEST(none_is_known_whose_length_is_no_plain_number)
 {
-    (void)state;
     static const char *const heads[] = {
         "HTTP/1.1 200 OK\r\n" LENGTH "5 \r\n\r\n",
         "HTTP/1.1 200 OK\r\n" LENGTH "0000000000000000005\r\n\r\n",
@@ -55,25 +48,22 @@ static void none_is_known_whose_length_is_no_plain_number(void **state)
     }
 }
 
-static void it_says_the_new_length(void **state)
+TEST(it_says_the_new_length)
 {
-    (void)state;
     const struct http_last last = last_of("HTTP/1.1 200 OK\r\n" LENGTH "57\r\n\r\n");
     assert_int_equal(http_last_length(&last, "HTTP/1.1 200 OK\r\n" LENGTH "08\r\n\r\n"), 8);
 }
 
-static void without_a_length_all_is_the_same(void **state)
+TEST(without_a_length_all_is_the_same)
 {
-    (void)state;
     const struct http_last last = last_of("GET /1 HTTP/1.1\r\n\r\n");
     assert_true(matches(&last, "GET /1 HTTP/1.1\r\n\r\n"));
     assert_false(matches(&last, "GET /2 HTTP/1.1\r\n\r\n"));
     assert_int_equal(http_last_length(&last, "GET /1 HTTP/1.1\r\n\r\n"), 0);
 }
 
-static void none_is_known_at_first_and_a_long_one_never(void **state)
+TEST(none_is_known_at_first_and_a_long_one_never)
 {
-    (void)state;
     char head[HTTP_LAST_BYTES + 1];
     struct http_last last = {0};
     memset(head, 'a', sizeof head);
@@ -85,16 +75,4 @@ static void none_is_known_at_first_and_a_long_one_never(void **state)
     http_last_keep(&last, head, 10, NULL, 0);
     http_last_forget(&last);
     assert_false(http_last_matches(&last, head, sizeof head));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(only_the_digits_of_the_length_may_differ),
-        cmocka_unit_test(none_is_known_whose_length_is_no_plain_number),
-        cmocka_unit_test(it_says_the_new_length),
-        cmocka_unit_test(without_a_length_all_is_the_same),
-        cmocka_unit_test(none_is_known_at_first_and_a_long_one_never),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

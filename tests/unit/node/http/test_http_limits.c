@@ -222,6 +222,8 @@ static int tear_down_limits(void **state)
     return tear_down(state);
 }
 
+TEST_FIXTURE(set_up_limits, tear_down_limits);
+
 static void serve(struct world *world, uint32_t connections_max)
 {
     world->settings.connections_max = connections_max;
@@ -352,9 +354,8 @@ static uint16_t slot_of(const char *text, uint8_t key)
     return http_caller_of(&address, &(struct http_slot_key){{key}}).slot;
 }
 
-static void a_client_is_an_ipv4_address_or_an_ipv6_network(void **state)
+TEST_WITH(a_client_is_an_ipv4_address_or_an_ipv6_network, NULL, NULL)
 {
-    (void)state;
     bool taken[HTTP_SLOTS] = {false};
     for (unsigned host = 0; host < 256; host++) {
         char text[IP_TEXT_BYTES];
@@ -377,9 +378,8 @@ static bool contains(const char *block_text, const char *text)
     return ip_blocks_contain(&block, 1, &address);
 }
 
-static void a_block_contains_the_addresses_with_its_prefix(void **state)
+TEST_WITH(a_block_contains_the_addresses_with_its_prefix, NULL, NULL)
 {
-    (void)state;
     static const char *const wrong[] = {"",         "/8",          "10.0.0.0/",   "10.0.0.0/33",
                                         "::/129",   "10.0.0.0/08", "10.0.0.0/8x", "10.0.0.1/8",
                                         "10.0.0/8", "localhost",   "[::1]",       "::/4294967296"};
@@ -406,7 +406,7 @@ static void expect_caller(struct client *client, const char *headers, const char
 
 #define FOR(list) "X-Forwarded-For: " list "\r\n"
 
-static void only_a_trusted_proxy_may_name_the_client(void **state)
+TEST(only_a_trusted_proxy_may_name_the_client)
 {
     static const char *const cases[][2] = {
         {FOR("203.0.113.9"), "203.0.113.9"},
@@ -433,14 +433,14 @@ static void only_a_trusted_proxy_may_name_the_client(void **state)
 }
 
 /* Otherwise all visitors of a proxy on this machine would be local administrators. */
-static void a_request_from_a_trusted_proxy_is_forwarded_even_without_a_header(void **state)
+TEST(a_request_from_a_trusted_proxy_is_forwarded_even_without_a_header)
 {
     serve(*state, 2);
     expect_caller(arrive(*state, PROXY), "", "127.0.0.9 forwarded=1 privileged=0");
     expect_caller(arrive(*state, X), "", "127.0.0.2 forwarded=0 privileged=0");
 }
 
-static void privilege_is_not_inherited_by_the_next_request(void **state)
+TEST(privilege_is_not_inherited_by_the_next_request)
 {
     serve(*state, 1);
     struct client *client = arrive(*state, X);
@@ -450,7 +450,7 @@ static void privilege_is_not_inherited_by_the_next_request(void **state)
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static void the_largest_client_loses_its_least_recently_used_connection(void **state)
+TEST(the_largest_client_loses_its_least_recently_used_connection)
 {
     struct world *world = *state;
     serve(world, 4);
@@ -471,7 +471,7 @@ static void the_largest_client_loses_its_least_recently_used_connection(void **s
     assert_int_equal(counters(world)->connections_refused, 0);
 }
 
-static void of_equal_clients_the_one_that_is_idle_longest_gives_way(void **state)
+TEST(of_equal_clients_the_one_that_is_idle_longest_gives_way)
 {
     struct world *world = *state;
     serve(world, 3);
@@ -491,7 +491,7 @@ static void end_grace(struct http_server *server, void *context)
     server->settings.grace_ms = 0;
 }
 
-static void a_client_replaces_its_own_connection_only_after_the_grace_period(void **state)
+TEST(a_client_replaces_its_own_connection_only_after_the_grace_period)
 {
     struct world *world = *state;
     serve(world, 2);
@@ -507,7 +507,7 @@ static void a_client_replaces_its_own_connection_only_after_the_grace_period(voi
     ask(x[1]);
 }
 
-static void sending_slowly_does_not_keep_a_connection_young(void **state)
+TEST(sending_slowly_does_not_keep_a_connection_young)
 {
     struct world *world = *state;
     serve(world, 2);
@@ -553,7 +553,7 @@ static int admit_behind(struct world *world, size_t count, const char *input)
     return ends[1];
 }
 
-static void a_connection_whose_request_has_just_arrived_is_passed_over(void **state)
+TEST(a_connection_whose_request_has_just_arrived_is_passed_over)
 {
     struct world *world = with_one_loop(*state);
     serve(world, 2);
@@ -566,7 +566,7 @@ static void a_connection_whose_request_has_just_arrived_is_passed_over(void **st
 }
 
 /* A connection is also queued if its last response used up its time slice. */
-static void a_queued_connection_without_a_request_is_not_passed_over(void **state)
+TEST(a_queued_connection_without_a_request_is_not_passed_over)
 {
     struct world *world = with_one_loop(*state);
     serve(world, 2);
@@ -578,7 +578,7 @@ static void a_queued_connection_without_a_request_is_not_passed_over(void **stat
     assert_int_equal(close(newcomer), 0);
 }
 
-static void at_most_16_connections_are_passed_over(void **state)
+TEST(at_most_16_connections_are_passed_over)
 {
     enum { PASSED = 16, BUSY = PASSED + 2 };
     struct world *world = with_one_loop(*state);
@@ -596,7 +596,7 @@ static void at_most_16_connections_are_passed_over(void **state)
     assert_int_equal(close(newcomer), 0);
 }
 
-static void a_request_being_handled_goes_last_and_outlives_its_connection(void **state)
+TEST(a_request_being_handled_goes_last_and_outlives_its_connection)
 {
     struct world *world = *state;
     world->settings.grace_ms = 0;
@@ -620,7 +620,7 @@ static void a_request_being_handled_goes_last_and_outlives_its_connection(void *
     assert_int_equal(world->released, 2);
 }
 
-static void privileged_connections_are_evicted_last(void **state)
+TEST(privileged_connections_are_evicted_last)
 {
     struct world *world = *state;
     world->settings.grace_ms = 0;
@@ -644,7 +644,7 @@ static void privileged_connections_are_evicted_last(void **state)
 }
 
 /* With workers, the newcomers start at each of them in turn. */
-static void a_privileged_newcomer_evicts_another_client_before_its_own_kind(void **state)
+TEST(a_privileged_newcomer_evicts_another_client_before_its_own_kind)
 {
     enum { PLAYERS = 3, PROXIES = 9 };
     struct world *world = *state;
@@ -665,7 +665,7 @@ static void a_privileged_newcomer_evicts_another_client_before_its_own_kind(void
     assert_int_equal(counters(world)->evicted_connections, PLAYERS);
 }
 
-static void a_busy_proxy_does_not_push_out_a_new_health_check(void **state)
+TEST(a_busy_proxy_does_not_push_out_a_new_health_check)
 {
     struct world *world = *state;
     serve(world, 3);
@@ -677,7 +677,7 @@ static void a_busy_proxy_does_not_push_out_a_new_health_check(void **state)
     ask(proxy);
 }
 
-static void the_reserve_serves_one_essential_request(void **state)
+TEST(the_reserve_serves_one_essential_request)
 {
     struct world *world = *state;
     serve(world, 1);
@@ -697,7 +697,7 @@ static void the_reserve_serves_one_essential_request(void **state)
     ask(arrive(world, X));
 }
 
-static void a_full_reserve_drops_its_oldest_but_not_an_administrator(void **state)
+TEST(a_full_reserve_drops_its_oldest_but_not_an_administrator)
 {
     struct world *world = *state;
     world->settings.reserve_max = 3;
@@ -714,7 +714,7 @@ static void a_full_reserve_drops_its_oldest_but_not_an_administrator(void **stat
     expect_last(admin, 200, "paused");
 }
 
-static void a_burst_does_not_flush_the_reserve_before_it_is_read(void **state)
+TEST(a_burst_does_not_flush_the_reserve_before_it_is_read)
 {
     struct world *world = *state;
     if (trust != NULL)
@@ -737,7 +737,7 @@ static uint64_t descriptors(void)
     return vitals.descriptors;
 }
 
-static void worker_threads_keep_to_their_allowance_of_descriptors(void **state)
+TEST(worker_threads_keep_to_their_allowance_of_descriptors)
 {
     const uint64_t before = descriptors();
     serve(*state, 1);
@@ -746,7 +746,7 @@ static void worker_threads_keep_to_their_allowance_of_descriptors(void **state)
 }
 
 /* With TLS, the sockets belong to the handshake thread. */
-static void silent_connections_are_evicted_and_their_descriptors_freed(void **state)
+TEST(silent_connections_are_evicted_and_their_descriptors_freed)
 {
     enum { LIMIT = 150 };
     struct world *world = *state;
@@ -775,7 +775,7 @@ static void silent_connections_are_evicted_and_their_descriptors_freed(void **st
     assert_int_equal(counters(world)->evicted_connections, LIMIT);
 }
 
-static void a_silent_connection_times_out_also_before_its_handshake(void **state)
+TEST(a_silent_connection_times_out_also_before_its_handshake)
 {
     struct world *world = *state;
     world->settings.request_ms = 20;
@@ -786,7 +786,7 @@ static void a_silent_connection_times_out_also_before_its_handshake(void **state
     assert_int_equal(counters(world)->handshakes_failed, trust != NULL);
 }
 
-static void evictions_are_logged_once_per_period(void **state)
+TEST(evictions_are_logged_once_per_period)
 {
     struct world *world = *state;
     struct capture capture;
@@ -819,7 +819,7 @@ static struct client *post(struct client *client, const char *path, size_t bytes
     return client;
 }
 
-static void a_request_has_the_body_limit_of_its_terms(void **state)
+TEST(a_request_has_the_body_limit_of_its_terms)
 {
     static const char chunks[] = "POST /small" HOST "Transfer-Encoding: chunked\r\n\r\n64\r\n";
     static const char data[SMALL_BYTES];
@@ -841,7 +841,7 @@ static void a_request_has_the_body_limit_of_its_terms(void **state)
     expect_refusal(client, 413);
 }
 
-static void a_reply_to_the_head_comes_instead_of_100_continue(void **state)
+TEST(a_reply_to_the_head_comes_instead_of_100_continue)
 {
     struct world *world = *state;
     serve(world, 8);
@@ -880,7 +880,7 @@ static void finish_post(struct client *client)
     expect_body(client, "ok");
 }
 
-static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void **state)
+TEST(unfinished_bodies_of_the_largest_client_give_way_oldest_first)
 {
     enum { BODIES = 12, FITTING = 4 }; /* beside Y's */
     struct world *world = *state;
@@ -903,7 +903,7 @@ static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void *
     expect_buffers(world, 0, 0);
 }
 
-static void a_privileged_body_gives_way_last(void **state)
+TEST(a_privileged_body_gives_way_last)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, BODY_BYTES + READ_BYTES);
@@ -920,7 +920,7 @@ static void a_privileged_body_gives_way_last(void **state)
         finish_post(back_ends[i]);
 }
 
-static void bodies_being_handled_count_but_are_not_evicted(void **state)
+TEST(bodies_being_handled_count_but_are_not_evicted)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, READ_BYTES);
@@ -935,7 +935,7 @@ static void bodies_being_handled_count_but_are_not_evicted(void **state)
     WAIT_UNTIL(world, counters(world)->buffer_bytes == 0);
 }
 
-static void one_client_cannot_fill_the_budget_with_bodies_being_handled(void **state)
+TEST(one_client_cannot_fill_the_budget_with_bodies_being_handled)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, 6 * BODY_BYTES);
@@ -948,7 +948,7 @@ static void one_client_cannot_fill_the_budget_with_bodies_being_handled(void **s
 }
 
 /* Otherwise long polls could occupy the budget for as long as they wait. */
-static void input_behind_a_request_being_handled_gives_way(void **state)
+TEST(input_behind_a_request_being_handled_gives_way)
 {
     static const char ahead[16384];
     struct world *world = *state;
@@ -994,7 +994,7 @@ static void expect_big(struct client *client)
     assert_int_equal(reply.body_bytes, BIG_BYTES);
 }
 
-static void unread_responses_of_the_largest_client_give_way(void **state)
+TEST(unread_responses_of_the_largest_client_give_way)
 {
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, 2 * BIG_BYTES);
@@ -1016,7 +1016,7 @@ static void recount(struct http_server *server, void *context)
     http_limits_recount(-1, 0, server);
 }
 
-static void a_shared_body_does_not_count_while_its_owner_keeps_it(void **state)
+TEST(a_shared_body_does_not_count_while_its_owner_keeps_it)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, 0);
@@ -1028,7 +1028,7 @@ static void a_shared_body_does_not_count_while_its_owner_keeps_it(void **state)
 }
 
 /* Nothing happens on the connections after the owner has dropped the body. */
-static void unread_shared_bodies_give_way_once_their_owner_drops_them(void **state)
+TEST(unread_shared_bodies_give_way_once_their_owner_drops_them)
 {
     enum { MANY = 8 };
     struct world *world = *state;
@@ -1045,7 +1045,7 @@ static void unread_shared_bodies_give_way_once_their_owner_drops_them(void **sta
     WAIT_UNTIL(world, world->sharing == 0 && counters(world)->buffer_bytes == 0);
 }
 
-static void one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end(void **state)
+TEST(one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, 0);
@@ -1060,7 +1060,7 @@ static void one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end(void
 }
 
 /* Each would keep its body in memory, however little of it is unsent. */
-static void a_connection_holds_one_shared_body_at_a_time(void **state)
+TEST(a_connection_holds_one_shared_body_at_a_time)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, 0);
@@ -1078,7 +1078,7 @@ static uint64_t heap_bytes(void)
     return vitals.heap_used_bytes + vitals.heap_mapped_bytes;
 }
 
-static void a_burst_of_replies_stays_within_the_budget_before_the_loop_runs(void **state)
+TEST(a_burst_of_replies_stays_within_the_budget_before_the_loop_runs)
 {
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, BIG_BYTES);
@@ -1098,7 +1098,7 @@ static void a_burst_of_replies_stays_within_the_budget_before_the_loop_runs(void
 
 /* X's connection holds the oldest buffer when its handler replies to another. It is running then,
  * or its request is away. */
-static void a_connection_may_be_evicted_inside_its_own_handler(void **state)
+TEST(a_connection_may_be_evicted_inside_its_own_handler)
 {
     struct world *world = with_one_loop(*state);
     (void)serve_with_buffers(world, 0);
@@ -1122,7 +1122,7 @@ static void note_emptiness(struct http_server *server, void *ret_empty)
     *(bool *)ret_empty = TAILQ_EMPTY(&server->connections);
 }
 
-static void a_connection_may_be_evicted_inside_its_own_reply(void **state)
+TEST(a_connection_may_be_evicted_inside_its_own_reply)
 {
     static const char ahead[16384];
     struct world *world = with_one_loop(*state);
@@ -1173,7 +1173,7 @@ static void act_randomly(struct world *world, struct client *client)
     }
 }
 
-static void the_accounts_balance_after_random_evictions(void **state)
+TEST(the_accounts_balance_after_random_evictions)
 {
     enum { CLIENTS = 7, LIMIT = 5, EVICTIONS = 12, STEPS_MAX = 20000 };
     struct world *world = *state;
@@ -1236,7 +1236,7 @@ static void send_at_once(struct world *world, char *senders)
         expect_body(&clients[i], "ok");
 }
 
-static void clients_take_turns_and_the_privileged_get_every_second(void **state)
+TEST(clients_take_turns_and_the_privileged_get_every_second)
 {
     enum { ROUNDS_MAX = 20 };
     static char senders[] = "xxxxxxyyzzppp";
@@ -1255,7 +1255,7 @@ static void clients_take_turns_and_the_privileged_get_every_second(void **state)
     assert_string_equal(order, fair);
 }
 
-static void a_turn_holds_many_cheap_requests(void **state)
+TEST(a_turn_holds_many_cheap_requests)
 {
     static char senders[] = "xxxxxxxxxxxxxxxcccccccccccccccc";
     struct world *world = with_one_loop(*state);
@@ -1293,7 +1293,7 @@ static void expect_rival_in_turn(struct world *world, const char *requests, bool
     assert_in_range(slow_count_at_rival, rival_from, rival_from + MANY / 5);
 }
 
-static void pipelined_requests_wait_for_their_turn_after_the_output_drains(void **state)
+TEST(pipelined_requests_wait_for_their_turn_after_the_output_drains)
 {
     char requests[60 * sizeof SLOW];
     for (char *at = requests; at + sizeof SLOW <= requests + sizeof requests;)
@@ -1302,7 +1302,7 @@ static void pipelined_requests_wait_for_their_turn_after_the_output_drains(void 
     expect_rival_in_turn(*state, requests, false);
 }
 
-static void requests_wait_for_their_turn_after_the_end_of_the_input(void **state)
+TEST(requests_wait_for_their_turn_after_the_end_of_the_input)
 {
     rival_from = 3;
     expect_rival_in_turn(*state, SLOW, true);
@@ -1318,7 +1318,7 @@ static void receive_twice(struct http_server *server, void *ret_reading)
 
 /* Otherwise each iteration of the loop would read all connections of a client that keeps sending.
  */
-static void a_connection_is_not_read_on_while_it_waits_for_its_turn(void **state)
+TEST(a_connection_is_not_read_on_while_it_waits_for_its_turn)
 {
     struct world *world = with_one_loop(*state);
     bool reading = true;
@@ -1345,7 +1345,7 @@ static void update_keys(const struct client *client, int count)
 }
 
 /* OpenSSL would handle any number of them in one read. */
-static void a_client_gets_16_tls_records_without_data(void **state)
+TEST(a_client_gets_16_tls_records_without_data)
 {
     struct world *world = *state;
     if (trust == NULL)
@@ -1389,7 +1389,7 @@ static void begin_handshake(struct world *world, uint8_t host)
     client_send(client, "\x16\x03\x01");
 }
 
-static void clients_take_turns_at_handshakes(void **state)
+TEST(clients_take_turns_at_handshakes)
 {
     struct world *world = *state;
     if (trust == NULL)
@@ -1410,7 +1410,7 @@ static void clients_take_turns_at_handshakes(void **state)
 
 /* --- Ends ------------------------------------------------------------------------------------- */
 
-static void a_watcher_is_told_once_whatever_the_handler_holds(void **state)
+TEST(a_watcher_is_told_once_whatever_the_handler_holds)
 {
     struct world *world = *state;
     struct world watcher = {0};
@@ -1434,7 +1434,7 @@ static void a_watcher_is_told_once_whatever_the_handler_holds(void **state)
     assert_int_equal(watcher.released, 2);
 }
 
-static void a_draining_server_serves_but_keeps_no_connection(void **state)
+TEST(a_draining_server_serves_but_keeps_no_connection)
 {
     struct world *world = *state;
     serve(world, 8);
@@ -1449,62 +1449,10 @@ static void a_draining_server_serves_but_keeps_no_connection(void **state)
     expect_last(old, 200, "ok");
 }
 
-#define ON_LIMITS(name) cmocka_unit_test_setup_teardown(name, set_up_limits, tear_down_limits)
-
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_client_is_an_ipv4_address_or_an_ipv6_network),
-        cmocka_unit_test(a_block_contains_the_addresses_with_its_prefix),
-        ON_LIMITS(only_a_trusted_proxy_may_name_the_client),
-        ON_LIMITS(a_request_from_a_trusted_proxy_is_forwarded_even_without_a_header),
-        ON_LIMITS(privilege_is_not_inherited_by_the_next_request),
-        ON_LIMITS(the_largest_client_loses_its_least_recently_used_connection),
-        ON_LIMITS(of_equal_clients_the_one_that_is_idle_longest_gives_way),
-        ON_LIMITS(a_client_replaces_its_own_connection_only_after_the_grace_period),
-        ON_LIMITS(sending_slowly_does_not_keep_a_connection_young),
-        ON_LIMITS(a_connection_whose_request_has_just_arrived_is_passed_over),
-        ON_LIMITS(a_queued_connection_without_a_request_is_not_passed_over),
-        ON_LIMITS(at_most_16_connections_are_passed_over),
-        ON_LIMITS(a_request_being_handled_goes_last_and_outlives_its_connection),
-        ON_LIMITS(privileged_connections_are_evicted_last),
-        ON_LIMITS(a_privileged_newcomer_evicts_another_client_before_its_own_kind),
-        ON_LIMITS(a_busy_proxy_does_not_push_out_a_new_health_check),
-        ON_LIMITS(the_reserve_serves_one_essential_request),
-        ON_LIMITS(a_full_reserve_drops_its_oldest_but_not_an_administrator),
-        ON_LIMITS(a_burst_does_not_flush_the_reserve_before_it_is_read),
-        ON_LIMITS(worker_threads_keep_to_their_allowance_of_descriptors),
-        ON_LIMITS(silent_connections_are_evicted_and_their_descriptors_freed),
-        ON_LIMITS(a_silent_connection_times_out_also_before_its_handshake),
-        ON_LIMITS(evictions_are_logged_once_per_period),
-        ON_LIMITS(a_request_has_the_body_limit_of_its_terms),
-        ON_LIMITS(a_reply_to_the_head_comes_instead_of_100_continue),
-        ON_LIMITS(unfinished_bodies_of_the_largest_client_give_way_oldest_first),
-        ON_LIMITS(a_privileged_body_gives_way_last),
-        ON_LIMITS(bodies_being_handled_count_but_are_not_evicted),
-        ON_LIMITS(one_client_cannot_fill_the_budget_with_bodies_being_handled),
-        ON_LIMITS(input_behind_a_request_being_handled_gives_way),
-        ON_LIMITS(unread_responses_of_the_largest_client_give_way),
-        ON_LIMITS(a_shared_body_does_not_count_while_its_owner_keeps_it),
-        ON_LIMITS(unread_shared_bodies_give_way_once_their_owner_drops_them),
-        ON_LIMITS(one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end),
-        ON_LIMITS(a_connection_holds_one_shared_body_at_a_time),
-        ON_LIMITS(a_burst_of_replies_stays_within_the_budget_before_the_loop_runs),
-        ON_LIMITS(a_connection_may_be_evicted_inside_its_own_handler),
-        ON_LIMITS(a_connection_may_be_evicted_inside_its_own_reply),
-        ON_LIMITS(the_accounts_balance_after_random_evictions),
-        ON_LIMITS(clients_take_turns_and_the_privileged_get_every_second),
-        ON_LIMITS(a_turn_holds_many_cheap_requests),
-        ON_LIMITS(pipelined_requests_wait_for_their_turn_after_the_output_drains),
-        ON_LIMITS(requests_wait_for_their_turn_after_the_end_of_the_input),
-        ON_LIMITS(a_connection_is_not_read_on_while_it_waits_for_its_turn),
-        ON_LIMITS(a_client_gets_16_tls_records_without_data),
-        ON_LIMITS(clients_take_turns_at_handshakes),
-        ON_LIMITS(a_watcher_is_told_once_whatever_the_handler_holds),
-        ON_LIMITS(a_draining_server_serves_but_keeps_no_connection),
-    };
     worlds_init(argc, argv);
-    const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    const int failed = test_run();
     worlds_fini();
     return failed;
 }

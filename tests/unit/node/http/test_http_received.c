@@ -1,13 +1,8 @@
 /* tests/unit/node/http/test_http_received.c -- A connection's input buffer. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/http/http_received.h"
+#include "tests/lib/test.h"
 
 #define assert_there(received, text)                                                               \
     do {                                                                                           \
@@ -15,9 +10,8 @@
         assert_memory_equal((received).data + (received).from, (text), strlen(text));              \
     } while (0)
 
-static void what_comes_later_is_behind_what_was_there(void **state)
+TEST(what_comes_later_is_behind_what_was_there)
 {
-    (void)state;
     struct http_received received = {0};
     assert_true(http_received_add(&received, "one", 3));
     assert_true(http_received_add(&received, "two", 3));
@@ -29,9 +23,8 @@ static void what_comes_later_is_behind_what_was_there(void **state)
 }
 
 /* For any split of the input, whether the buffer has to compact or grow. */
-static void nothing_is_lost_on_the_way(void **state)
+TEST(nothing_is_lost_on_the_way)
 {
-    (void)state;
     struct http_received received = {0};
     uint8_t chunk[700];
     uint8_t in = 0;
@@ -49,9 +42,8 @@ static void nothing_is_lost_on_the_way(void **state)
     http_received_fini(&received);
 }
 
-static void only_little_memory_is_kept_for_nothing(void **state)
+TEST(only_little_memory_is_kept_for_nothing)
 {
-    (void)state;
     static const char many[100000];
     struct http_received received = {0};
     assert_true(http_received_add(&received, "few", 3));
@@ -63,14 +55,4 @@ static void only_little_memory_is_kept_for_nothing(void **state)
     assert_true(http_received_add(&received, "few", 3));
     assert_there(received, "few");
     http_received_fini(&received);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_comes_later_is_behind_what_was_there),
-        cmocka_unit_test(nothing_is_lost_on_the_way),
-        cmocka_unit_test(only_little_memory_is_kept_for_nothing),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,11 @@
 /* tests/unit/node/http/test_http_target.c -- Decoding of a request's path and query. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/http/http.h"
+#include "tests/lib/test.h"
 
-static void a_path_is_split_and_decoded(void **state)
+TEST(a_path_is_split_and_decoded)
 {
-    (void)state;
     struct http_path path;
     assert_int_equal(http_path_segments(&path, "/v1/hunts/a%2Db%c3%a9/+"), STATUS_OK);
     assert_int_equal(path.count, 4);
@@ -28,9 +22,8 @@ static void a_path_is_split_and_decoded(void **state)
     assert_string_equal(path.segments[3], "");
 }
 
-static void a_malformed_path_is_invalid(void **state)
+TEST(a_malformed_path_is_invalid)
 {
-    (void)state;
     static const char *const paths[] = {"",     "*",     "a/b",    "/%",      "/%4",
                                         "/%zz", "/%4g",  "/a%2fb", "/a%00b",  "/%0a",
                                         "/%7f", "/a/..", "/./a",   "/%2e%2E", "/%2e"};
@@ -39,9 +32,8 @@ static void a_malformed_path_is_invalid(void **state)
         assert_int_equal(http_path_segments(&path, paths[i]), STATUS_INVALID);
 }
 
-static void a_long_path_is_too_large(void **state)
+TEST(a_long_path_is_too_large)
 {
-    (void)state;
     struct http_path path;
     char text[HTTP_PATH_BYTES_MAX + 2];
     memset(text, 'a', sizeof text);
@@ -57,9 +49,8 @@ static void a_long_path_is_too_large(void **state)
     assert_int_equal(http_path_segments(&path, "/1/2/3/4/5/6/7/8/9"), STATUS_TOO_LARGE);
 }
 
-static void a_query_is_walked_and_decoded(void **state)
+TEST(a_query_is_walked_and_decoded)
 {
-    (void)state;
     struct http_parameter parameter;
     const char *at = "&a=1&&b%20c=x+y%2B%3d&flag&=v&e=";
     static const char *const expected[][2] = {
@@ -72,9 +63,8 @@ static void a_query_is_walked_and_decoded(void **state)
     assert_int_equal(http_query_next(&parameter, &at), STATUS_NOT_FOUND);
 }
 
-static void a_parameter_is_found_once_or_refused(void **state)
+TEST(a_parameter_is_found_once_or_refused)
 {
-    (void)state;
     char value[8];
     assert_int_equal(http_query_get(value, sizeof value, "x=1&limit=50", "limit"), STATUS_OK);
     assert_string_equal(value, "50");
@@ -87,16 +77,4 @@ static void a_parameter_is_found_once_or_refused(void **state)
     assert_int_equal(http_query_get(value, sizeof value, "a=1234567", "a"), STATUS_OK);
     assert_int_equal(http_query_get(value, sizeof value, "a=12345678", "a"), STATUS_TOO_LARGE);
     assert_string_equal(value, "1234567");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_path_is_split_and_decoded),
-        cmocka_unit_test(a_malformed_path_is_invalid),
-        cmocka_unit_test(a_long_path_is_too_large),
-        cmocka_unit_test(a_query_is_walked_and_decoded),
-        cmocka_unit_test(a_parameter_is_found_once_or_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -122,6 +122,8 @@ static int tear_down_workers(void **state)
     return tear_down(state);
 }
 
+TEST_FIXTURE(set_up_workers, tear_down_workers);
+
 static void serve(struct world *world)
 {
     start(world);
@@ -208,16 +210,15 @@ static size_t count_ended(struct client *const *list, size_t count)
 
 /* --- Threads and sockets ---------------------------------------------------------------------- */
 
-static void auto_leaves_two_cpus_and_starts_at_four(void **state)
+TEST_WITH(auto_leaves_two_cpus_and_starts_at_four, NULL, NULL)
 {
     static const uint32_t expected[] = {0, 0, 0, 0, 2, 3, 4, 5, 6, 7, 8, 8};
-    (void)state;
     for (uint32_t cpus = 1; cpus < sizeof expected / sizeof expected[0]; cpus++)
         assert_int_equal(http_threads_for(cpus), expected[cpus]);
     assert_int_equal(http_threads_for(256), 8);
 }
 
-static void the_most_threads_serve_and_one_more_is_invalid(void **state)
+TEST(the_most_threads_serve_and_one_more_is_invalid)
 {
     struct world *world = *state;
     world->settings.threads = HTTP_THREADS_MAX + 1;
@@ -234,7 +235,7 @@ static void the_most_threads_serve_and_one_more_is_invalid(void **state)
     assert_int_equal(counters(world)->answer_time.count, HTTP_THREADS_MAX);
 }
 
-static void a_socket_goes_to_the_worker_with_the_fewest_connections(void **state)
+TEST(a_socket_goes_to_the_worker_with_the_fewest_connections)
 {
     struct world *world = *state;
     serve(world);
@@ -249,7 +250,7 @@ static void a_socket_goes_to_the_worker_with_the_fewest_connections(void **state
         assert_int_equal(connections_of(world, i), 2);
 }
 
-static void accepting_waits_for_a_worker_that_is_behind(void **state)
+TEST(accepting_waits_for_a_worker_that_is_behind)
 {
     struct world *world = *state;
     world->settings.threads = 1;
@@ -267,7 +268,7 @@ static void accepting_waits_for_a_worker_that_is_behind(void **state)
 
 /* --- Limits ----------------------------------------------------------------------------------- */
 
-static void the_connection_limit_is_the_whole_servers(void **state)
+TEST(the_connection_limit_is_the_whole_servers)
 {
     struct world *world = *state;
     struct reply reply;
@@ -288,7 +289,7 @@ static void the_connection_limit_is_the_whole_servers(void **state)
 }
 
 /* Y is the only client of the first worker, which the newcomers visit too. */
-static void the_largest_client_of_all_workers_gives_way(void **state)
+TEST(the_largest_client_of_all_workers_gives_way)
 {
     enum { MANY = 10 };
     struct world *world = *state;
@@ -307,7 +308,7 @@ static void the_largest_client_of_all_workers_gives_way(void **state)
     ask(y);
 }
 
-static void an_idle_connection_of_any_worker_goes_before_one_being_handled(void **state)
+TEST(an_idle_connection_of_any_worker_goes_before_one_being_handled)
 {
     struct world *world = *state;
     world->settings.connections_max = 3;
@@ -323,7 +324,7 @@ static void an_idle_connection_of_any_worker_goes_before_one_being_handled(void 
 }
 
 /* Each worker has one connection of X. A browser does not retry if a new one is closed. */
-static void a_new_connection_outlasts_an_older_one_of_any_worker(void **state)
+TEST(a_new_connection_outlasts_an_older_one_of_any_worker)
 {
     struct world *world = *state;
     world->settings.connections_max = 3;
@@ -337,7 +338,7 @@ static void a_new_connection_outlasts_an_older_one_of_any_worker(void **state)
     expect_end(oldest);
 }
 
-static void a_client_replaces_its_own_idle_connection_on_any_worker(void **state)
+TEST(a_client_replaces_its_own_idle_connection_on_any_worker)
 {
     struct world *world = *state;
     world->settings.connections_max = 3;
@@ -351,7 +352,7 @@ static void a_client_replaces_its_own_idle_connection_on_any_worker(void **state
     assert_int_equal(counters(world)->connections_refused, 0);
 }
 
-static void privileged_connections_of_all_workers_are_evicted_last(void **state)
+TEST(privileged_connections_of_all_workers_are_evicted_last)
 {
     struct world *world = *state;
     world->settings.connections_max = 3;
@@ -382,7 +383,7 @@ static struct client *post_unfinished(struct client *client)
 
 /* X's workers have nothing to do when Y's buffer grows on the third. Y goes on receiving while they
  * evict, and the rounds vary how that interleaves. */
-static void buffers_are_freed_on_the_worker_of_the_largest_client(void **state)
+TEST(buffers_are_freed_on_the_worker_of_the_largest_client)
 {
     struct world *world = *state;
     world->settings.buffer_bytes_max = BODY_BYTES / 2;
@@ -399,7 +400,7 @@ static void buffers_are_freed_on_the_worker_of_the_largest_client(void **state)
     }
 }
 
-static void the_handler_waits_while_responses_pile_up(void **state)
+TEST(the_handler_waits_while_responses_pile_up)
 {
     struct world *world = *state;
     struct reply reply;
@@ -428,7 +429,7 @@ static void reset(struct client *client)
     client_close(client);
 }
 
-static void queued_requests_of_closed_connections_are_bounded_and_dropped(void **state)
+TEST(queued_requests_of_closed_connections_are_bounded_and_dropped)
 {
     struct world *world = *state;
     world->settings.connections_max = 2;
@@ -449,7 +450,7 @@ static void queued_requests_of_closed_connections_are_bounded_and_dropped(void *
     assert_int_equal(world->handled, 1);
 }
 
-static void clients_take_turns_at_the_handler(void **state)
+TEST(clients_take_turns_at_the_handler)
 {
     static const char senders[] = "xxxxxxyyzzppp";
     const size_t count = sizeof senders - 1;
@@ -468,7 +469,7 @@ static void clients_take_turns_at_the_handler(void **state)
 
 /* --- Handing over ----------------------------------------------------------------------------- */
 
-static void requests_that_arrive_together_are_handed_over_in_batches(void **state)
+TEST(requests_that_arrive_together_are_handed_over_in_batches)
 {
     enum { MANY = 100 };
     struct world *world = *state;
@@ -485,7 +486,7 @@ static void requests_that_arrive_together_are_handed_over_in_batches(void **stat
     assert_in_range(counters(world)->handoffs, 1, MANY / 2);
 }
 
-static void a_prepared_request_is_answered_by_its_worker(void **state)
+TEST(a_prepared_request_is_answered_by_its_worker)
 {
     struct world *world = *state;
     serve(world);
@@ -496,7 +497,7 @@ static void a_prepared_request_is_answered_by_its_worker(void **state)
     assert_int_equal(freed_count, 1);
 }
 
-static void nothing_is_prepared_while_buffer_memory_is_short(void **state)
+TEST(nothing_is_prepared_while_buffer_memory_is_short)
 {
     struct world *world = *state;
     world->settings.buffer_bytes_max = 0;
@@ -513,7 +514,7 @@ static void nothing_is_prepared_while_buffer_memory_is_short(void **state)
 
 /* --- Stopping --------------------------------------------------------------------------------- */
 
-static void after_a_stop_requests_are_queued_until_the_handler_has_them(void **state)
+TEST(after_a_stop_requests_are_queued_until_the_handler_has_them)
 {
     struct world *world = *state;
     serve(world);
@@ -536,7 +537,7 @@ static void reply_to_first(void *state)
     reply_text(world->held[0], "from a release");
 }
 
-static void closing_ends_requests_at_every_stage(void **state)
+TEST(closing_ends_requests_at_every_stage)
 {
     struct world *world = *state;
     serve(world);
@@ -556,31 +557,8 @@ static void closing_ends_requests_at_every_stage(void **state)
     assert_int_equal(freed_count, 7);
 }
 
-#define ON_WORKERS(name) cmocka_unit_test_setup_teardown(name, set_up_workers, tear_down_workers)
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(auto_leaves_two_cpus_and_starts_at_four),
-        ON_WORKERS(the_most_threads_serve_and_one_more_is_invalid),
-        ON_WORKERS(a_socket_goes_to_the_worker_with_the_fewest_connections),
-        ON_WORKERS(accepting_waits_for_a_worker_that_is_behind),
-        ON_WORKERS(the_connection_limit_is_the_whole_servers),
-        ON_WORKERS(the_largest_client_of_all_workers_gives_way),
-        ON_WORKERS(an_idle_connection_of_any_worker_goes_before_one_being_handled),
-        ON_WORKERS(a_new_connection_outlasts_an_older_one_of_any_worker),
-        ON_WORKERS(a_client_replaces_its_own_idle_connection_on_any_worker),
-        ON_WORKERS(privileged_connections_of_all_workers_are_evicted_last),
-        ON_WORKERS(buffers_are_freed_on_the_worker_of_the_largest_client),
-        ON_WORKERS(the_handler_waits_while_responses_pile_up),
-        ON_WORKERS(queued_requests_of_closed_connections_are_bounded_and_dropped),
-        ON_WORKERS(clients_take_turns_at_the_handler),
-        ON_WORKERS(requests_that_arrive_together_are_handed_over_in_batches),
-        ON_WORKERS(a_prepared_request_is_answered_by_its_worker),
-        ON_WORKERS(nothing_is_prepared_while_buffer_memory_is_short),
-        ON_WORKERS(after_a_stop_requests_are_queued_until_the_handler_has_them),
-        ON_WORKERS(closing_ends_requests_at_every_stage),
-    };
     worlds_init(0, NULL);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/http/test_proxy.c -- The proxy's limits. Clients, the proxy and the upstream
  * nodes all run on loopback and on one event loop. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +11,7 @@
 #include "node/http/http_client.h"
 #include "node/http/http_amendment.h"
 #include "node/http/proxy.h"
+#include "tests/lib/test.h"
 
 #define CONNECTIONS 8
 #define WAITING     256
@@ -104,6 +99,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void count_answer(void *context, const struct http_response *response)
 {
     struct world *world = context;
@@ -143,7 +140,7 @@ static void release_held(struct world *world)
         serve(world->held[i], world);
 }
 
-static void more_addresses_are_reached_than_a_cluster_has_members(void **state)
+TEST(more_addresses_are_reached_than_a_cluster_has_members)
 {
     struct world *world = *state;
     for (world->target = 0; world->target < NODES; world->target++)
@@ -151,7 +148,7 @@ static void more_addresses_are_reached_than_a_cluster_has_members(void **state)
     assert_int_equal(world->served, NODES);
 }
 
-static void an_address_is_kept_while_it_is_in_use(void **state)
+TEST(an_address_is_kept_while_it_is_in_use)
 {
     struct world *world = *state;
     const struct http_counters *node = http_server_counters(world->nodes[0]);
@@ -174,7 +171,7 @@ static void an_address_is_kept_while_it_is_in_use(void **state)
     assert_int_equal(world->served, 3);
 }
 
-static void requests_beyond_the_queue_are_rejected_and_the_rest_served(void **state)
+TEST(requests_beyond_the_queue_are_rejected_and_the_rest_served)
 {
     struct world *world = *state;
     world->holding = true;
@@ -189,7 +186,7 @@ static void requests_beyond_the_queue_are_rejected_and_the_rest_served(void **st
     assert_int_equal(world->rejected, 1);
 }
 
-static void what_is_too_long_to_be_passed_on_is_rejected_as_that(void **state)
+TEST(what_is_too_long_to_be_passed_on_is_rejected_as_that)
 {
     static char token[4096];
     struct world *world = *state;
@@ -202,17 +199,4 @@ static void what_is_too_long_to_be_passed_on_is_rejected_as_that(void **state)
     memset(token, 'x', sizeof token - 1);
     ask(world, token);
     assert_non_null(strstr(world->rejection, "the request is too large"));
-}
-
-#define PROXY_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        PROXY_TEST(more_addresses_are_reached_than_a_cluster_has_members),
-        PROXY_TEST(an_address_is_kept_while_it_is_in_use),
-        PROXY_TEST(requests_beyond_the_queue_are_rejected_and_the_rest_served),
-        PROXY_TEST(what_is_too_long_to_be_passed_on_is_rejected_as_that),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

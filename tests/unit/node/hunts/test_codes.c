@@ -1,11 +1,5 @@
 /* tests/unit/node/hunts/test_codes.c -- Treasure codes: as typed, in the log, in a hunt and in a
  * hunt file. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
@@ -13,6 +7,7 @@
 #include "cluster/values/action.h"
 #include "node/hunts/hunt_file.h"
 #include "proto/typed_code.h"
+#include "tests/lib/test.h"
 
 static struct code code_of(const char *text)
 {
@@ -38,9 +33,8 @@ static void assert_no_code(const char *text, const char *why)
     assert_string_equal(code.text, "BEFORE");
 }
 
-static void people_type_codes_as_they_like(void **state)
+TEST(people_type_codes_as_they_like)
 {
-    (void)state;
     static const char *const typed[] = {
         "K7QXM2PLRA",
         "k7qxm2plra",
@@ -57,9 +51,8 @@ static void people_type_codes_as_they_like(void **state)
     }
 }
 
-static void a_code_can_be_typed_on_any_keyboard(void **state)
+TEST(a_code_can_be_typed_on_any_keyboard)
 {
-    (void)state;
     static const char *const typed[] = {
         "KİWİ2026",
         "kıwı2026",
@@ -77,9 +70,8 @@ static void a_code_can_be_typed_on_any_keyboard(void **state)
     assert_code("Anna’s Tor", "ANNASTOR");
 }
 
-static void the_length_limit_applies_after_folding(void **state)
+TEST(the_length_limit_applies_after_folding)
 {
-    (void)state;
     assert_code("ａｂｃｄｅｆｇｈ\u3000ｉｊｋｌｍｎｏｐ\u3000ｑｒｓｔｕｖｗｘ",
                 "ABCDEFGHIJKLMNOPQRSTUVWX");
     assert_no_code("abcdefghijklmnopqrstuvwxy", "must have at most 24 letters and digits, not 25");
@@ -88,9 +80,8 @@ static void the_length_limit_applies_after_folding(void **state)
 
 #define ONLY "must have only letters A-Z and digits, not "
 
-static void a_text_that_is_no_code_is_told_why(void **state)
+TEST(a_text_that_is_no_code_is_told_why)
 {
-    (void)state;
     assert_no_code("", "must have at least one letter or digit");
     assert_no_code(" -?\u200b", "must have at least one letter or digit");
     assert_no_code("K7+QX", ONLY "'+' (U+002B)");
@@ -103,9 +94,8 @@ static void a_text_that_is_no_code_is_told_why(void **state)
 
 /* Releases without folding accepted these characters and no others. They upper-cased letters and
  * skipped separators one by one, so all pairs, inside a code and around it, cover that rule. */
-static void codes_of_earlier_releases_keep_their_meaning(void **state)
+TEST(codes_of_earlier_releases_keep_their_meaning)
 {
-    (void)state;
     static const char typed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     static const char meant[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     static const char *const separators[] = {
@@ -140,9 +130,8 @@ static size_t encode(const struct action *action, uint8_t bytes[ACTION_BYTES_MAX
     return writer.used;
 }
 
-static void the_layout_of_a_claim_with_a_code_is_fixed(void **state)
+TEST(the_layout_of_a_claim_with_a_code_is_fixed)
 {
-    (void)state;
     static const char placed[] = "\x03\x02\x01\x07\0\0\0"
                                  "0123456789abcdef"
                                  "\x05\0\0\0\0\0\0\0\xb0\x04\0\0\xac\xfe\xff\xff\x04"
@@ -188,9 +177,8 @@ static bool decodes(const uint8_t *bytes)
     return code_decode(&code, &reader);
 }
 
-static void replicas_decode_only_capitals_and_digits(void **state)
+TEST(replicas_decode_only_capitals_and_digits)
 {
-    (void)state;
     for (unsigned byte = 0; byte <= UINT8_MAX; byte++) {
         const bool allowed = (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9');
         assert_int_equal(decodes((uint8_t[]){2, 'K', (uint8_t)byte}), allowed);
@@ -202,9 +190,8 @@ static void replicas_decode_only_capitals_and_digits(void **state)
         assert_int_equal(decodes(bytes), bytes[0] >= 1 && bytes[0] <= CODE_LENGTH_MAX);
 }
 
-static void another_code_is_another_content(void **state)
+TEST(another_code_is_another_content)
 {
-    (void)state;
     const struct action plain = {.kind = ACTION_CLAIM, .seq = 1, .time_ms = 5};
     struct action coded = plain, other = plain, placeless = plain;
     coded.code = placeless.code = code_of("K7QX");
@@ -253,9 +240,8 @@ static void assert_fault(const char *text, uint32_t line, const char *field, con
     hunt_faults_fini(&faults);
 }
 
-static void a_treasure_has_a_code_a_place_or_both(void **state)
+TEST(a_treasure_has_a_code_a_place_or_both)
 {
-    (void)state;
     struct hunt_faults notes = {0};
     struct definition *definition =
         read_hunt(HEAD "- { id: a, code: k7qx-m2pl-ra, points: 1 }\n"
@@ -275,9 +261,8 @@ static void a_treasure_has_a_code_a_place_or_both(void **state)
     definition_free(definition);
 }
 
-static void an_invalid_code_is_reported_at_its_line(void **state)
+TEST(an_invalid_code_is_reported_at_its_line)
 {
-    (void)state;
     assert_fault(HEAD "- { id: a, code: 'K7+QX', points: 1 }\n", 5, "treasures[0].code",
                  ONLY "'+' (U+002B)");
     assert_fault(HEAD "- { id: a, code: k7qxm2, points: 1 }\njoin: { code: '?!' }\n", 6,
@@ -309,31 +294,12 @@ static void assert_notes(const char *text, const char *first, const char *second
     hunt_faults_fini(&notes);
 }
 
-static void codes_that_can_be_guessed_are_noted(void **state)
+TEST(codes_that_can_be_guessed_are_noted)
 {
-    (void)state;
     assert_notes(HEAD "- { id: a, code: HAFEN, points: 1 }\n"
                       "- { id: b, code: 12345678, points: 1 }\n"
                       "- { id: c, code: K7QXM2PL, points: 1 }\n",
                  "treasures[0].code", "treasures[1].code");
     assert_notes("hunt: park\nplane: flat\ntreasures:\n- { id: a, code: HAFEN, points: 1 }\n",
                  "rate", "treasures[0].code");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(people_type_codes_as_they_like),
-        cmocka_unit_test(a_code_can_be_typed_on_any_keyboard),
-        cmocka_unit_test(the_length_limit_applies_after_folding),
-        cmocka_unit_test(a_text_that_is_no_code_is_told_why),
-        cmocka_unit_test(codes_of_earlier_releases_keep_their_meaning),
-        cmocka_unit_test(replicas_decode_only_capitals_and_digits),
-        cmocka_unit_test(the_layout_of_a_claim_with_a_code_is_fixed),
-        cmocka_unit_test(another_code_is_another_content),
-        cmocka_unit_test(a_treasure_has_a_code_a_place_or_both),
-        cmocka_unit_test(an_invalid_code_is_reported_at_its_line),
-        cmocka_unit_test(codes_that_can_be_guessed_are_noted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

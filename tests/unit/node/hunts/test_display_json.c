@@ -1,13 +1,8 @@
 /* tests/unit/node/hunts/test_display_json.c -- Titles and `display` in responses. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/hunts/display_json.h"
+#include "tests/lib/test.h"
 
 static void assert_written(const char *display, const char *expected)
 {
@@ -21,16 +16,14 @@ static void assert_written(const char *display, const char *expected)
     json_text_fini(&text);
 }
 
-static void an_object_of_any_depth_is_embedded_verbatim(void **state)
+TEST(an_object_of_any_depth_is_embedded_verbatim)
 {
-    (void)state;
 #define DEEP "{\"map\":{\"bounds\":[{\"lat\":45.70}]},\"q\":\"\\\\u0000 é\"}"
     assert_written(DEEP, "{\"display\":" DEEP ",\"next\":1}");
 }
 
-static void anything_but_one_json_object_is_omitted(void **state)
+TEST(anything_but_one_json_object_is_omitted)
 {
-    (void)state;
     static const char *const bad[] = {
         NULL,
         "",
@@ -49,9 +42,8 @@ static void anything_but_one_json_object_is_omitted(void **state)
         assert_written(bad[i], "{\"next\":1}");
 }
 
-static void a_treasure_is_found_by_its_number_wherever_edits_moved_it(void **state)
+TEST(a_treasure_is_found_by_its_number_wherever_edits_moved_it)
 {
-    (void)state;
     static const uint16_t numbers[] = {4, 9, 2, 1, 0};
     struct definition *definition = definition_new(5);
     assert_non_null(definition);
@@ -63,14 +55,4 @@ static void a_treasure_is_found_by_its_number_wherever_edits_moved_it(void **sta
     assert_null(display_treasure(definition, 5));
     assert_null(display_treasure(NULL, 0));
     definition_free(definition);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_object_of_any_depth_is_embedded_verbatim),
-        cmocka_unit_test(anything_but_one_json_object_is_omitted),
-        cmocka_unit_test(a_treasure_is_found_by_its_number_wherever_edits_moved_it),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

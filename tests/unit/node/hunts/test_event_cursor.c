@@ -1,17 +1,12 @@
 /* tests/unit/node/hunts/test_event_cursor.c -- The event cursor: no event is repeated or skipped,
  * for any number of ranges. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/hlc.h"
 #include "cluster/base/rng.h"
 #include "node/hunts/event_cursor.h"
+#include "tests/lib/test.h"
 
 #define CLUSTER UINT64_C(0x6f3c0a1e9d2b7710)
 #define STAMP   UINT64_C(7362692726475874304)
@@ -30,9 +25,8 @@ static void assert_comes_back(const struct event_cursor *cursor, const char *wan
 }
 
 /* Readers store cursors, so neither form may change. */
-static void stored_cursors_keep_their_meaning(void **state)
+TEST(stored_cursors_keep_their_meaning)
 {
-    (void)state;
     struct event_cursor cursor = {.cluster = CLUSTER, .complete = 1};
     cursor.beyond.through[3] = 2;
     assert_comes_back(&cursor, "6f3c0a1e9d2b7710.1.AwACAAAAAAAAAA");
@@ -44,9 +38,8 @@ static void stored_cursors_keep_their_meaning(void **state)
                  "IKlOFaqhYrkFqzC5bQvXSDBfhiwoZMZBmyw0Z0NWkg2a4btqHDeQcuMOnNDt1IPHeHryh89kH77EB_Q");
 }
 
-static void a_cursor_comes_back_as_it_was(void **state)
+TEST(a_cursor_comes_back_as_it_was)
 {
-    (void)state;
     struct event_cursor cursor = {.cluster = CLUSTER, .complete = STAMP};
     assert_comes_back(&cursor, "6f3c0a1e9d2b7710.7362692726475874304");
     for (uint32_t i = 0; i < RANGES_MAX; i++) {
@@ -57,9 +50,8 @@ static void a_cursor_comes_back_as_it_was(void **state)
     assert_comes_back(&cursor, "0000000000000000.18446744073709551615");
 }
 
-static void malformed_cursors_are_rejected(void **state)
+TEST(malformed_cursors_are_rejected)
 {
-    (void)state;
     static const char *const texts[] = {
         "",
         "latest",
@@ -110,9 +102,8 @@ static void assert_one_form(uint32_t ranges)
     assert_in_range(taken, 50, 3800);
 }
 
-static void a_cursor_has_one_form_only(void **state)
+TEST(a_cursor_has_one_form_only)
 {
-    (void)state;
     assert_one_form(3);
     assert_one_form(EVENT_CURSOR_LISTED_MAX + 1);
 }
@@ -216,9 +207,8 @@ static uint32_t follow(uint32_t ranges, uint64_t epoch_s, size_t packed_bytes_ma
     return held_back;
 }
 
-static void each_event_is_delivered_once_and_at_once_for_any_number_of_ranges(void **state)
+TEST(each_event_is_delivered_once_and_at_once_for_any_number_of_ranges)
 {
-    (void)state;
     static const uint32_t ranges[] = {1, 16, EVENT_CURSOR_LISTED_MAX + 1, 200, RANGES_MAX};
     for (size_t i = 0; i < sizeof ranges / sizeof ranges[0]; i++) {
         assert_int_equal(follow(ranges[i], 10, EVENT_CURSOR_BYTES), 0);
@@ -226,25 +216,11 @@ static void each_event_is_delivered_once_and_at_once_for_any_number_of_ranges(vo
     }
 }
 
-static void events_that_do_not_fit_are_delivered_later(void **state)
+TEST(events_that_do_not_fit_are_delivered_later)
 {
-    (void)state;
     assert_int_equal(follow(EVENT_CURSOR_LISTED_MAX, 10, 0), 0);
     assert_true(follow(EVENT_CURSOR_LISTED_MAX + 2, 10, 0) > 0);
     assert_true(follow(RANGES_MAX, 10, 0) > 0);
     assert_true(follow(RANGES_MAX, 10, 2000) > 0);
     assert_true(follow(RANGES_MAX, 1000000, EVENT_CURSOR_BYTES) > 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(stored_cursors_keep_their_meaning),
-        cmocka_unit_test(a_cursor_comes_back_as_it_was),
-        cmocka_unit_test(malformed_cursors_are_rejected),
-        cmocka_unit_test(a_cursor_has_one_form_only),
-        cmocka_unit_test(each_event_is_delivered_once_and_at_once_for_any_number_of_ranges),
-        cmocka_unit_test(events_that_do_not_fit_are_delivered_later),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

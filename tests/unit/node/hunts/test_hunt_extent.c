@@ -1,15 +1,10 @@
 /* Bounding boxes and outliers, also across the date line. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/hunts/hunt_extent.h"
+#include "tests/lib/test.h"
 
 /* Returns a geo hunt at these longitudes (in 1e-7 degrees) on the equator. Valid until the next
  * call. */
@@ -24,9 +19,8 @@ static const struct definition *hunt_at(const int32_t *longitudes, uint16_t coun
     return &definition;
 }
 
-static void the_box_is_the_narrowest(void **state)
+TEST(the_box_is_the_narrowest)
 {
-    (void)state;
     struct hunt_extent extent = hunt_extent_measure(hunt_at((int32_t[]){20000, -10000}, 2));
     assert_int_equal(extent.placed, 2);
     assert_int_equal(extent.west, -10000);
@@ -39,29 +33,17 @@ static void the_box_is_the_narrowest(void **state)
     assert_int_equal(hunt_extent_measure(hunt_at(NULL, 0)).placed, 0);
 }
 
-static void the_date_line_makes_no_outlier(void **state)
+TEST(the_date_line_makes_no_outlier)
 {
-    (void)state;
     uint32_t km[TREASURES_MAX];
     hunt_extent_find_far(hunt_at((int32_t[]){1799990000, -1799990000, 1799980000, -1790000000}, 4),
                          km);
     assert_memory_equal(km, ((uint32_t[]){0, 0, 0, 111, 0}), 5 * sizeof km[0]);
 }
 
-static void a_second_town_is_no_outlier(void **state)
+TEST(a_second_town_is_no_outlier)
 {
-    (void)state;
     uint32_t km[TREASURES_MAX];
     hunt_extent_find_far(hunt_at((int32_t[]){1000, 2000, 3000, 10001000, 10002000}, 5), km);
     assert_memory_equal(km, ((uint32_t[6]){0}), 6 * sizeof km[0]);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_box_is_the_narrowest),
-        cmocka_unit_test(the_date_line_makes_no_outlier),
-        cmocka_unit_test(a_second_town_is_no_outlier),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,9 +1,3 @@
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +10,7 @@
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_json.h"
+#include "tests/lib/test.h"
 
 /* Errors are written as "LINE FIELD: part of the message", in order. The field is empty for the
  * whole file. */
@@ -183,25 +178,22 @@ static void assert_full(const struct definition *definition)
     assert_int_equal(anchor->decay_floor, 20);
 }
 
-static void a_yaml_file_becomes_a_definition(void **state)
+TEST(a_yaml_file_becomes_a_definition)
 {
-    (void)state;
     struct definition *definition = read_good(full_yaml, HUNT_FILE_YAML);
     assert_full(definition);
     definition_free(definition);
 }
 
-static void a_json_file_becomes_the_same_definition(void **state)
+TEST(a_json_file_becomes_the_same_definition)
 {
-    (void)state;
     struct definition *definition = read_good(full_json, HUNT_FILE_JSON);
     assert_full(definition);
     definition_free(definition);
 }
 
-static void what_is_left_out_has_its_default(void **state)
+TEST(what_is_left_out_has_its_default)
 {
-    (void)state;
     struct definition *definition =
         read_good("hunt: h\nplane: geo\ntitle: ''\nreactions: []\ntreasures:\n"
                   "- {id: 007, at: {lat: 43.6942, lon: -7.27125}, radius: 1, points: 0, hint: \"\","
@@ -221,9 +213,8 @@ static void what_is_left_out_has_its_default(void **state)
     definition_free(definition);
 }
 
-static void required_keys_are_missed_where_they_should_be(void **state)
+TEST(required_keys_are_missed_where_they_should_be)
 {
-    (void)state;
     ASSERT_BAD_YAML("title: x\n", "1 hunt: missing", "1 plane: missing", "1 treasures: missing");
     ASSERT_BAD_JSON("\n{}", "2 hunt: missing", "2 plane: missing", "2 treasures: missing");
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures:\n- shown: true\n  window: {}\n  taps: {}\n"
@@ -244,9 +235,8 @@ static void required_keys_are_missed_where_they_should_be(void **state)
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures: []\n", "3 treasures: at least one");
 }
 
-static void unknown_and_double_keys_are_named(void **state)
+TEST(unknown_and_double_keys_are_named)
 {
-    (void)state;
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ncolour: red\nplane: geo\ntreasures:\n"
                     "- id: a\n  at: {x: 1, y: 2, z: 3}\n  radius: 5\n  points: 1\n  radius: 6\n"
                     "  Points: 2\n  taps: {count: 2, within_ms: 1, times: 3}\n",
@@ -262,9 +252,8 @@ static void unknown_and_double_keys_are_named(void **state)
                     "4 treasures[0].at.lat: unknown key", "5 treasures[0].a?b: unknown key");
 }
 
-static void a_long_unknown_key_is_cut_at_a_character(void **state)
+TEST(a_long_unknown_key_is_cut_at_a_character)
 {
-    (void)state;
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures: [{id: a, at: {x: 1, y: 1}, radius: 1, "
                     "points: 1}]\n123456789012345678901234567890123456789é: 1\n"
                     "12345678901234567890123456789012345678é: 1\n",
@@ -286,9 +275,8 @@ static void assert_radius(const char *value, bool good)
         ASSERT_BAD_YAML(text, "7 treasures[0].radius: whole number from 1 to 1000000");
 }
 
-static void whole_numbers_are_plain_and_decimal(void **state)
+TEST(whole_numbers_are_plain_and_decimal)
 {
-    (void)state;
     static const char *const good[] = {"1",    "1000000", "42 # the answer", "+5",   "1.0",
                                        "7.00", "'50'",    "\"50\"",          "' 5 '"};
     static const char *const bad[] = {"0",
@@ -324,9 +312,8 @@ static void whole_numbers_are_plain_and_decimal(void **state)
         assert_radius(bad[i], false);
 }
 
-static void json_numbers_are_numbers(void **state)
+TEST(json_numbers_are_numbers)
 {
-    (void)state;
     static const char *const bad[] = {"\"fifty\"",
                                       "1.5",
                                       "1e3",
@@ -351,9 +338,8 @@ static void json_numbers_are_numbers(void **state)
     }
 }
 
-static void each_number_of_a_file_is_held_to_its_limits(void **state)
+TEST(each_number_of_a_file_is_held_to_its_limits)
 {
-    (void)state;
     static const struct {
         const char *line; /* %s: the value */
         const char *field;
@@ -431,9 +417,8 @@ static void each_number_of_a_file_is_held_to_its_limits(void **state)
     }
 }
 
-static void wrong_types_are_faults_of_their_field(void **state)
+TEST(wrong_types_are_faults_of_their_field)
 {
-    (void)state;
     ASSERT_BAD_YAML("hunt: [h]\nplane: flat\ntitle: {}\nties: second\nopens_at: [1]\nrate: 5\n"
                     "reactions: fire\ntreasures: {}\n",
                     "1 hunt: must be a string", "3 title: must be a string",
@@ -460,9 +445,8 @@ static void wrong_types_are_faults_of_their_field(void **state)
     ASSERT_BAD_JSON("\"text\"", "1 : must be a mapping");
 }
 
-static void names_keep_to_their_alphabet(void **state)
+TEST(names_keep_to_their_alphabet)
 {
-    (void)state;
     char long_name[80];
     char text[256];
     memset(long_name, 'a', sizeof long_name);
@@ -485,9 +469,8 @@ static void names_keep_to_their_alphabet(void **state)
                     "5 treasures[1].id: a-z 0-9 -");
 }
 
-static void texts_that_are_too_long_or_unfit_are_faults(void **state)
+TEST(texts_that_are_too_long_or_unfit_are_faults)
 {
-    (void)state;
     char text[1024];
     char filler[512];
     memset(filler, 'x', sizeof filler);
@@ -507,9 +490,8 @@ static void texts_that_are_too_long_or_unfit_are_faults(void **state)
                     "2 title: control characters");
 }
 
-static void reactions_are_few_short_and_distinct(void **state)
+TEST(reactions_are_few_short_and_distinct)
 {
-    (void)state;
 #define REST "plane: flat\ntreasures: [{id: a, at: {x: 0, y: 0}, radius: 1, points: 1}]\n"
     definition_free(read_good("hunt: h\nreactions: [a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,"
                               "12345678901234567890123456789012]\n" REST,
@@ -524,9 +506,8 @@ static void reactions_are_few_short_and_distinct(void **state)
 #undef REST
 }
 
-static void requirements_are_faults_where_they_stand(void **state)
+TEST(requirements_are_faults_where_they_stand)
 {
-    (void)state;
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures:\n"
                     "- id: a\n  at: {x: 0, y: 0}\n  radius: 1\n  points: 1\n"
                     "  requires:\n  - b\n  - nowhere\n  - a\n  - b\n  - Not An Id\n"
@@ -550,9 +531,8 @@ static void requirements_are_faults_where_they_stand(void **state)
                     "29 treasures[3].requires[15]: twice");
 }
 
-static void times_must_be_in_order(void **state)
+TEST(times_must_be_in_order)
 {
-    (void)state;
     ASSERT_BAD_YAML("hunt: h\nplane: flat\nopens_at: 2026-12-01T18:00:00Z\n"
                     "closes_at: \"2026-12-01T19:00:00+01:00\"\ntreasures:\n"
                     "- id: a\n  at: {x: 0, y: 0}\n  radius: 1\n  points: 5\n  window:\n"
@@ -568,9 +548,8 @@ static void times_must_be_in_order(void **state)
                     "10 treasures[0].window.to: must be a time");
 }
 
-static void a_fault_does_not_bring_others_with_it(void **state)
+TEST(a_fault_does_not_bring_others_with_it)
 {
-    (void)state;
     /* No follow-on errors for a floor above invalid points, half of `taps` or half a window. */
     ASSERT_BAD_YAML("hunt: h\nplane: flat\nopens_at: x\ncloses_at: 2026-12-01T18:00:00Z\n"
                     "rate: {claims: 0, per_ms: 5}\ntreasures:\n"
@@ -581,9 +560,8 @@ static void a_fault_does_not_bring_others_with_it(void **state)
                     "12 treasures[0].taps.count: from 2", "13 treasures[0].window.from: a time");
 }
 
-static void places_belong_to_the_plane(void **state)
+TEST(places_belong_to_the_plane)
 {
-    (void)state;
     ASSERT_BAD_YAML(
         "hunt: h\nplane: geo\ntreasures:\n"
         "- {id: a, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
@@ -601,9 +579,8 @@ static void places_belong_to_the_plane(void **state)
                     "5 treasures[1].at.x: whole number");
 }
 
-static void the_hunt_must_be_the_one_of_the_address(void **state)
+TEST(the_hunt_must_be_the_one_of_the_address)
 {
-    (void)state;
     struct name name;
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
@@ -620,9 +597,8 @@ static void the_hunt_must_be_the_one_of_the_address(void **state)
     hunt_faults_fini(&faults);
 }
 
-static void faults_found_elsewhere_get_their_lines(void **state)
+TEST(faults_found_elsewhere_get_their_lines)
 {
-    (void)state;
     struct definition_fault list[8];
     struct definition_faults found = {.list = list, .capacity = 8};
     struct hunt_faults faults = {0};
@@ -644,9 +620,8 @@ static void faults_found_elsewhere_get_their_lines(void **state)
     definition_free(definition);
 }
 
-static void a_file_with_nothing_to_add_is_not_read_again(void **state)
+TEST(a_file_with_nothing_to_add_is_not_read_again)
 {
-    (void)state;
     const struct hunt_file unreadable = {.text = NULL, .size = 1 << 10};
     struct definition_fault list[1];
     const struct definition_faults none = {.list = list, .capacity = 1};
@@ -659,9 +634,8 @@ static void a_file_with_nothing_to_add_is_not_read_again(void **state)
     hunt_faults_fini(&faults);
 }
 
-static void syntax_faults_end_the_reading_of_yaml(void **state)
+TEST(syntax_faults_end_the_reading_of_yaml)
 {
-    (void)state;
     ASSERT_BAD_YAML("", "1 : empty");
     ASSERT_BAD_YAML("# nothing\n\n", "3 : empty");
     /* No error is reported beyond the last line, even if that is unterminated. */
@@ -692,9 +666,8 @@ static void syntax_faults_end_the_reading_of_yaml(void **state)
 }
 
 /* The parser would report the duplicate, since it compares each directive with all earlier ones. */
-static void directives_are_rejected_before_the_parser_compares_them(void **state)
+TEST(directives_are_rejected_before_the_parser_compares_them)
 {
-    (void)state;
     ASSERT_BAD_YAML("# a\n%TAG !a! x\n%TAG !a! x\n---\nhunt: h\n", "2 : directives");
     ASSERT_BAD_YAML("hunt: h\n...\n%TAG !a! x\n%TAG !a! x\n---\n", "3 : directives");
     ASSERT_BAD_YAML("a: [[[[[[[1]]]]]]]\xc2\x85%TAG !a! x\n%TAG !a! x\n", "2 : directives");
@@ -706,9 +679,8 @@ static void directives_are_rejected_before_the_parser_compares_them(void **state
 }
 
 /* Each further error would be looked up among all the keys. */
-static void the_rules_are_not_checked_once_the_list_of_errors_is_full(void **state)
+TEST(the_rules_are_not_checked_once_the_list_of_errors_is_full)
 {
-    (void)state;
     static char text[16 * HUNT_FAULTS_MAX];
     char *at = stpcpy(text, "hunt: h\nplane: flat\ntreasures: []\n");
     for (unsigned keys = 1; keys <= HUNT_FAULTS_MAX; keys++) {
@@ -725,9 +697,8 @@ static void the_rules_are_not_checked_once_the_list_of_errors_is_full(void **sta
     }
 }
 
-static void a_kept_tree_saves_parsing_the_file_again(void **state)
+TEST(a_kept_tree_saves_parsing_the_file_again)
 {
-    (void)state;
     struct tree *tree = NULL;
     struct hunt_file file = {.text = full_yaml, .size = strlen(full_yaml), .kept = &tree};
     struct definition_fault list[1];
@@ -744,9 +715,8 @@ static void a_kept_tree_saves_parsing_the_file_again(void **state)
     tree_free(tree);
 }
 
-static void syntax_faults_end_the_reading_of_json(void **state)
+TEST(syntax_faults_end_the_reading_of_json)
 {
-    (void)state;
     ASSERT_BAD_JSON("", "1 : empty");
     ASSERT_BAD_JSON(" \n ", "2 : empty");
     ASSERT_BAD_JSON("{\n\"hunt\": \"h\",\n}", "3 : trailing comma before }");
@@ -779,9 +749,8 @@ static void syntax_faults_end_the_reading_of_json(void **state)
                     "1 plane: missing", "1 treasures: missing");
 }
 
-static void only_utf8_without_zeros_is_read(void **state)
+TEST(only_utf8_without_zeros_is_read)
 {
-    (void)state;
     ASSERT_BAD_YAML("hunt: h\ntitle: \xff\n", "2 : UTF-8");
     ASSERT_BAD_JSON("{\n\n\"hunt\": \"\xc3\"}", "3 : UTF-8");
     static const char zero[] = "hunt: h\nplane: flat\0\n";
@@ -791,9 +760,8 @@ static void only_utf8_without_zeros_is_read(void **state)
                      (const char *const[]){"2 : zero byte", NULL});
 }
 
-static void a_byte_order_mark_is_skipped(void **state)
+TEST(a_byte_order_mark_is_skipped)
 {
-    (void)state;
     char text[4096];
     (void)snprintf(text, sizeof text, "\xef\xbb\xbf%s", full_yaml);
     definition_free(read_good(text, HUNT_FILE_YAML));
@@ -801,9 +769,8 @@ static void a_byte_order_mark_is_skipped(void **state)
     definition_free(read_good(text, HUNT_FILE_JSON));
 }
 
-static void a_file_of_one_mebibyte_is_read_and_no_larger_one(void **state)
+TEST(a_file_of_one_mebibyte_is_read_and_no_larger_one)
 {
-    (void)state;
     char *text = malloc(HUNT_FILE_BYTES_MAX + 1);
     struct definition *definition = NULL;
     struct hunt_faults faults = {0};
@@ -840,9 +807,8 @@ static char *large_file(unsigned count)
     return text;
 }
 
-static void the_largest_hunt_is_read_and_one_more_treasure_is_a_fault(void **state)
+TEST(the_largest_hunt_is_read_and_one_more_treasure_is_a_fault)
 {
-    (void)state;
     char *text = large_file(TREASURES_MAX);
     struct definition *definition = read_good(text, HUNT_FILE_YAML);
     assert_int_equal(definition->treasure_count, TREASURES_MAX);
@@ -854,9 +820,8 @@ static void the_largest_hunt_is_read_and_one_more_treasure_is_a_fault(void **sta
     free(text);
 }
 
-static void more_values_than_a_hunt_has_end_the_reading(void **state)
+TEST(more_values_than_a_hunt_has_end_the_reading)
 {
-    (void)state;
     const size_t size = 200000;
     char *text = malloc(size);
     assert_non_null(text);
@@ -872,9 +837,8 @@ static void more_values_than_a_hunt_has_end_the_reading(void **state)
     free(text);
 }
 
-static void a_thousand_faults_are_kept_and_all_are_counted(void **state)
+TEST(a_thousand_faults_are_kept_and_all_are_counted)
 {
-    (void)state;
     char *text = malloc(40000);
     struct definition *definition = NULL;
     struct hunt_faults faults = {0};
@@ -891,9 +855,8 @@ static void a_thousand_faults_are_kept_and_all_are_counted(void **state)
     free(text);
 }
 
-static void damaged_files_are_read_or_refused(void **state)
+TEST(damaged_files_are_read_or_refused)
 {
-    (void)state;
     struct rng rng;
     unsigned good = 0;
     rng_init(&rng, 11);
@@ -937,9 +900,8 @@ static void damaged_files_are_read_or_refused(void **state)
     assert_true(good > 500);
 }
 
-static void degrees_are_exact_to_seven_decimals(void **state)
+TEST(degrees_are_exact_to_seven_decimals)
 {
-    (void)state;
     static const struct {
         const char *text;
         int32_t value;
@@ -988,9 +950,8 @@ static void degrees_are_exact_to_seven_decimals(void **state)
     assert_int_equal(value, 77);
 }
 
-static void every_degree_reads_back_from_the_double_nearest_to_it(void **state)
+TEST(every_degree_reads_back_from_the_double_nearest_to_it)
 {
-    (void)state;
     struct rng rng;
     rng_init(&rng, 3);
     for (unsigned round = 0; round < 20000; round++) {
@@ -1005,9 +966,8 @@ static void every_degree_reads_back_from_the_double_nearest_to_it(void **state)
     }
 }
 
-static void times_are_rfc_3339(void **state)
+TEST(times_are_rfc_3339)
 {
-    (void)state;
     static const struct {
         const char *text;
         int64_t time_ms;
@@ -1083,9 +1043,8 @@ static void times_are_rfc_3339(void **state)
     assert_int_equal(time_ms, 77);
 }
 
-static void every_time_reads_back_as_written(void **state)
+TEST(every_time_reads_back_as_written)
 {
-    (void)state;
     struct rng rng;
     char text[SCALAR_TIME_BYTES];
     int64_t time_ms;
@@ -1124,9 +1083,8 @@ static void assert_reads_back(const struct definition *definition, size_t flags)
     json_decref(json);
 }
 
-static void a_definition_reads_back_from_its_json(void **state)
+TEST(a_definition_reads_back_from_its_json)
 {
-    (void)state;
     static const char *const files[] = {
         full_yaml,
         "hunt: h\nplane: geo\nties: shared\nopens_at: 2026-12-01T18:00:00.250+02:00\nmax_speed: 9\n"
@@ -1143,9 +1101,8 @@ static void a_definition_reads_back_from_its_json(void **state)
     }
 }
 
-static void the_keys_of_level_7_are_read_and_printed(void **state)
+TEST(the_keys_of_level_7_are_read_and_printed)
 {
-    (void)state;
     static const char *const flags[] = {"false", "true"};
     for (unsigned set = 0; set < 8; set++) {
         char text[256];
@@ -1166,9 +1123,8 @@ static void the_keys_of_level_7_are_read_and_printed(void **state)
                     "3 join.reuse: true", "4 max_speed_misses: needs `max_speed`");
 }
 
-static void listed_is_read_and_printed(void **state)
+TEST(listed_is_read_and_printed)
 {
-    (void)state;
     static const char *const lines[] = {"", "listed: true\n", "listed: false\n"};
     for (unsigned i = 0; i < 3; i++) {
         char text[256];
@@ -1186,9 +1142,8 @@ static void listed_is_read_and_printed(void **state)
                     "3 listed: true");
 }
 
-static void json_shows_degrees_as_they_were_given(void **state)
+TEST(json_shows_degrees_as_they_were_given)
 {
-    (void)state;
     struct definition *definition =
         read_good("hunt: h\nplane: geo\ntreasures:\n"
                   "- {id: a, at: {lat: 43.6942, lon: -7.2712345}, radius: 1, points: 0}\n",
@@ -1244,9 +1199,8 @@ static struct shown look_at(const struct definition *definition)
     return shown;
 }
 
-static void the_sample_hunts_show_every_rule_and_are_open_for_years(void **state)
+TEST(the_sample_hunts_show_every_rule_and_are_open_for_years)
 {
-    (void)state;
     static const char *const paths[] = {"configs/hunts/harbour.yaml", "configs/hunts/riviera.yaml"};
     for (size_t i = 0; i < 2; i++) {
         struct definition *definition = read_sample(paths[i]);
@@ -1259,52 +1213,4 @@ static void the_sample_hunts_show_every_rule_and_are_open_for_years(void **state
         assert_true(!definition->has_closes_at || definition->closes_at_ms > YEAR_2035_MS);
         definition_free(definition);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_yaml_file_becomes_a_definition),
-        cmocka_unit_test(a_json_file_becomes_the_same_definition),
-        cmocka_unit_test(what_is_left_out_has_its_default),
-        cmocka_unit_test(required_keys_are_missed_where_they_should_be),
-        cmocka_unit_test(unknown_and_double_keys_are_named),
-        cmocka_unit_test(a_long_unknown_key_is_cut_at_a_character),
-        cmocka_unit_test(whole_numbers_are_plain_and_decimal),
-        cmocka_unit_test(json_numbers_are_numbers),
-        cmocka_unit_test(each_number_of_a_file_is_held_to_its_limits),
-        cmocka_unit_test(wrong_types_are_faults_of_their_field),
-        cmocka_unit_test(names_keep_to_their_alphabet),
-        cmocka_unit_test(texts_that_are_too_long_or_unfit_are_faults),
-        cmocka_unit_test(reactions_are_few_short_and_distinct),
-        cmocka_unit_test(requirements_are_faults_where_they_stand),
-        cmocka_unit_test(times_must_be_in_order),
-        cmocka_unit_test(a_fault_does_not_bring_others_with_it),
-        cmocka_unit_test(places_belong_to_the_plane),
-        cmocka_unit_test(the_hunt_must_be_the_one_of_the_address),
-        cmocka_unit_test(faults_found_elsewhere_get_their_lines),
-        cmocka_unit_test(a_file_with_nothing_to_add_is_not_read_again),
-        cmocka_unit_test(syntax_faults_end_the_reading_of_yaml),
-        cmocka_unit_test(directives_are_rejected_before_the_parser_compares_them),
-        cmocka_unit_test(the_rules_are_not_checked_once_the_list_of_errors_is_full),
-        cmocka_unit_test(a_kept_tree_saves_parsing_the_file_again),
-        cmocka_unit_test(syntax_faults_end_the_reading_of_json),
-        cmocka_unit_test(only_utf8_without_zeros_is_read),
-        cmocka_unit_test(a_byte_order_mark_is_skipped),
-        cmocka_unit_test(a_file_of_one_mebibyte_is_read_and_no_larger_one),
-        cmocka_unit_test(the_largest_hunt_is_read_and_one_more_treasure_is_a_fault),
-        cmocka_unit_test(more_values_than_a_hunt_has_end_the_reading),
-        cmocka_unit_test(a_thousand_faults_are_kept_and_all_are_counted),
-        cmocka_unit_test(damaged_files_are_read_or_refused),
-        cmocka_unit_test(degrees_are_exact_to_seven_decimals),
-        cmocka_unit_test(every_degree_reads_back_from_the_double_nearest_to_it),
-        cmocka_unit_test(times_are_rfc_3339),
-        cmocka_unit_test(every_time_reads_back_as_written),
-        cmocka_unit_test(a_definition_reads_back_from_its_json),
-        cmocka_unit_test(listed_is_read_and_printed),
-        cmocka_unit_test(the_keys_of_level_7_are_read_and_printed),
-        cmocka_unit_test(json_shows_degrees_as_they_were_given),
-        cmocka_unit_test(the_sample_hunts_show_every_rule_and_are_open_for_years),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* Hunt files as people, editors, spreadsheets and programs really write them. Unambiguous forms are
  * accepted with the right values; all others are rejected with a cause and a line. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
+#include "tests/lib/test.h"
 
 /* A hunt with one treasure and one value per line, so that tests can replace a line by its
  * number. */
@@ -109,9 +104,8 @@ static void assert_line_rejected(unsigned number, const char *line, const char *
     assert_rejected(text, size, HUNT_FILE_YAML, expected);
 }
 
-static void numbers_and_flags_may_be_in_quotes(void **state)
+TEST(numbers_and_flags_may_be_in_quotes)
 {
-    (void)state;
     assert_line_accepted(7, "    at: { lat: \"43.6942\", lon: '7.2712' }");
     assert_line_accepted(7, "    at: { lat: +43.6942, lon: 7.27120 }");
     assert_line_accepted(8, "    radius: \"80\"");
@@ -124,18 +118,16 @@ static void numbers_and_flags_may_be_in_quotes(void **state)
         "8 treasures[0].radius: must be a whole number from 1 to 1000000, got '1.000'");
 }
 
-static void an_unknown_key_suggests_the_nearest(void **state)
+TEST(an_unknown_key_suggests_the_nearest)
 {
-    (void)state;
     assert_line_rejected(9, "    teams: 2",
                          "9 treasures[0].teams: unknown key `teams`; did you mean `taps`?");
     assert_line_rejected(9, "    colour: red", "9 treasures[0].colour: unknown key `colour`");
     assert_line_rejected(2, "titel: Nice", "2 titel: unknown key `titel`; did you mean `title`?");
 }
 
-static void a_decimal_comma_is_named(void **state)
+TEST(a_decimal_comma_is_named)
 {
-    (void)state;
     assert_line_rejected(7, "    at: { lat: 43,6942, lon: 7.2712 }",
                          "7 treasures[0].at.lat: needs a decimal point, not a comma: 43.6942");
     assert_line_rejected(
@@ -175,9 +167,8 @@ static const char *flow_errors(const char *keys)
 
 #define CARD "id: a, code: AA, points: 1, "
 
-static void a_comma_in_an_unquoted_text_is_one_error_whatever_follows(void **state)
+TEST(a_comma_in_an_unquoted_text_is_one_error_whatever_follows)
 {
-    (void)state;
 #define CUT(rest)                                                                                  \
     "4 treasures[0].hint: ends at the comma before `" rest "`: put the text in quotes\n"
     assert_string_equal(flow_errors(CARD "hint: Par le tunnel, puis à gauche"),
@@ -197,9 +188,8 @@ static void a_comma_in_an_unquoted_text_is_one_error_whatever_follows(void **sta
                     "1 title: ends at the comma before `message`: put the text in quotes");
 }
 
-static void any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes(void **state)
+TEST(any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes)
 {
-    (void)state;
     static const char *const hints[] = {
         "Note: look up",
         "Look:",
@@ -239,9 +229,8 @@ static void any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes(void **
     assert_non_null(strstr(flow_errors("id: a, points: 1, code: AB,CD"), "in quotes"));
 }
 
-static void quoted_texts_and_missing_values_get_no_advice_on_commas(void **state)
+TEST(quoted_texts_and_missing_values_get_no_advice_on_commas)
 {
-    (void)state;
     assert_string_equal(flow_errors(CARD "hint: \"Left, then: #5 [up]\""), "");
     assert_string_equal(flow_errors(CARD "hint: At 12:30 (why?), supply: 2"), "");
     assert_string_equal(flow_errors(CARD "hint"), "");
@@ -251,9 +240,8 @@ static void quoted_texts_and_missing_values_get_no_advice_on_commas(void **state
                         "4 treasures[0].supply: must be a whole number from 1 to 1000000\n");
 }
 
-static void a_comma_in_a_number_suggests_a_point_only_for_degrees(void **state)
+TEST(a_comma_in_a_number_suggests_a_point_only_for_degrees)
 {
-    (void)state;
 #define PLACE "id: a, points: 1, radius: 5, at: "
 #define POINT(key, value)                                                                          \
     "4 treasures[0].at." key ": needs a decimal point, not a comma: " value "\n"
@@ -267,9 +255,8 @@ static void a_comma_in_a_number_suggests_a_point_only_for_degrees(void **state)
 #undef PLACE
 }
 
-static void times_are_taken_as_they_are_written_and_need_a_zone(void **state)
+TEST(times_are_taken_as_they_are_written_and_need_a_zone)
 {
-    (void)state;
     static const char *const good[] = {"2026-06-01 08:00:00Z",     "2026-06-01 08:00 UTC",
                                        "2026-06-01T08:00:00+0000", "2026-06-01 10:00:00 +0200",
                                        "'2026-06-01T10:00+02'",    " 2026-06-01T08:00:00.000Z "};
@@ -284,9 +271,8 @@ static void times_are_taken_as_they_are_written_and_need_a_zone(void **state)
         "'2026-06-01 08:00:00'");
 }
 
-static void invisible_characters_are_taken_around_values_and_named_elsewhere(void **state)
+TEST(invisible_characters_are_taken_around_values_and_named_elsewhere)
 {
-    (void)state;
 #define NBSP "\xc2\xa0"
 #define ZWSP "\xe2\x80\x8b"
     assert_line_accepted(8, "    radius: " NBSP "80" NBSP);
@@ -306,9 +292,8 @@ static void invisible_characters_are_taken_around_values_and_named_elsewhere(voi
     assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON, "2 : found a no-break space: delete it");
 }
 
-static void texts_for_people_stay_as_they_are(void **state)
+TEST(texts_for_people_stay_as_they_are)
 {
-    (void)state;
     char text[2048];
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
@@ -340,9 +325,8 @@ static size_t widen(char out[4096], const char *text, bool big)
     return used;
 }
 
-static void encodings_that_a_file_names_are_read(void **state)
+TEST(encodings_that_a_file_names_are_read)
 {
-    (void)state;
     char text[2048], wide[4096];
     text[0] = '\0';
     /* U+FEFF first: the byte order mark. */
@@ -361,9 +345,8 @@ static void encodings_that_a_file_names_are_read(void **state)
     hunt_faults_fini(&faults);
 }
 
-static void encodings_that_a_file_does_not_name_are_not_guessed(void **state)
+TEST(encodings_that_a_file_does_not_name_are_not_guessed)
 {
-    (void)state;
     char text[2048], wide[4096];
     size_t size = make(text, 2, "title: \xc9t\xe9", "\r\n");
     assert_rejected(text, size, HUNT_FILE_YAML,
@@ -377,9 +360,8 @@ static void encodings_that_a_file_does_not_name_are_not_guessed(void **state)
     assert_rejected(half, sizeof half - 2, HUNT_FILE_YAML, "2 : the file's UTF-16 is damaged here");
 }
 
-static void line_ends_are_those_of_any_system(void **state)
+TEST(line_ends_are_those_of_any_system)
 {
-    (void)state;
     static const char *const ends[] = {"\n", "\r\n", "\r", "  \n", "\t\r\n", "\n\n"};
     char text[2048];
     for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
@@ -388,9 +370,8 @@ static void line_ends_are_those_of_any_system(void **state)
     }
 }
 
-static void what_get_answers_may_be_put_again(void **state)
+TEST(what_get_answers_may_be_put_again)
 {
-    (void)state;
     static const char json[] =
         "{\"hunt\":\"walk\",\"title\":\"Été à Nice\",\"plane\":\"geo\",\"opens_at\":"
         "\"2026-06-01T08:00:00Z\",\"closes_at\":null,\"treasures\":[{\"id\":\"port\",\"at\":{"
@@ -400,9 +381,8 @@ static void what_get_answers_may_be_put_again(void **state)
     assert_accepted(json, sizeof json - 1, HUNT_FILE_YAML);
 }
 
-static void null_is_no_value_for_what_is_required(void **state)
+TEST(null_is_no_value_for_what_is_required)
 {
-    (void)state;
     assert_line_rejected(8, "    radius: null", "8 treasures[0].radius: is missing");
     assert_line_rejected(
         8, "    radius:", "8 treasures[0].radius: must be a whole number from 1 to 1000000");
@@ -410,9 +390,8 @@ static void null_is_no_value_for_what_is_required(void **state)
                          "11 treasures[0].supply: must be a whole number from 1 to 1000000");
 }
 
-static void what_was_copied_from_a_page_is_named(void **state)
+TEST(what_was_copied_from_a_page_is_named)
 {
-    (void)state;
     assert_line_rejected(1, "```yaml\nhunt: walk", "1 : ``` is a Markdown code fence: delete it");
     assert_line_rejected(8, "\tradius: 80",
                          "8 : the line begins with a tab: YAML is indented with spaces");
@@ -447,16 +426,14 @@ static void assert_notes(const char *text, const char *expected)
 }
 
 /* Messages go into JSON, where half a character would be invalid. */
-static void a_fault_quotes_whole_characters(void **state)
+TEST(a_fault_quotes_whole_characters)
 {
     static const char text[] = "{\"\\ü\": 1}";
-    (void)state;
     assert_rejected(text, strlen(text), HUNT_FILE_JSON, "1 : invalid escape near '\"\\");
 }
 
-static void a_text_that_ends_at_a_comment_is_noted(void **state)
+TEST(a_text_that_ends_at_a_comment_is_noted)
 {
-    (void)state;
 #define ENDS "ends at the #, which starts a comment: quote the text if the # is part of it\n"
     assert_notes("hunt: h # one\nplane: flat # two\r\ntitle: Été #1\ntreasures:\n"
                  "- {id: a, at: {x: 0, y: 0}, radius: 1, points: 1, hint: b#c}\n"
@@ -468,9 +445,8 @@ static void a_text_that_ends_at_a_comment_is_noted(void **state)
 #undef ENDS
 }
 
-static void swapped_or_distant_coordinates_are_noted(void **state)
+TEST(swapped_or_distant_coordinates_are_noted)
 {
-    (void)state;
 #define PLACE(id, lat, lon)                                                                        \
     "- {id: " id ", at: {lat: " lat ", lon: " lon "}, radius: 1, points: 1}\n"
 #define OTHERS PLACE("a", "43.69", "7.27") PLACE("b", "43.70", "7.26") PLACE("c", "43.71", "7.25")
@@ -487,30 +463,4 @@ static void swapped_or_distant_coordinates_are_noted(void **state)
                  "");
 #undef OTHERS
 #undef PLACE
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(numbers_and_flags_may_be_in_quotes),
-        cmocka_unit_test(an_unknown_key_suggests_the_nearest),
-        cmocka_unit_test(a_decimal_comma_is_named),
-        cmocka_unit_test(a_comma_in_an_unquoted_text_is_one_error_whatever_follows),
-        cmocka_unit_test(any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes),
-        cmocka_unit_test(quoted_texts_and_missing_values_get_no_advice_on_commas),
-        cmocka_unit_test(a_comma_in_a_number_suggests_a_point_only_for_degrees),
-        cmocka_unit_test(times_are_taken_as_they_are_written_and_need_a_zone),
-        cmocka_unit_test(invisible_characters_are_taken_around_values_and_named_elsewhere),
-        cmocka_unit_test(texts_for_people_stay_as_they_are),
-        cmocka_unit_test(encodings_that_a_file_names_are_read),
-        cmocka_unit_test(encodings_that_a_file_does_not_name_are_not_guessed),
-        cmocka_unit_test(line_ends_are_those_of_any_system),
-        cmocka_unit_test(what_get_answers_may_be_put_again),
-        cmocka_unit_test(null_is_no_value_for_what_is_required),
-        cmocka_unit_test(what_was_copied_from_a_page_is_named),
-        cmocka_unit_test(a_fault_quotes_whole_characters),
-        cmocka_unit_test(a_text_that_ends_at_a_comment_is_noted),
-        cmocka_unit_test(swapped_or_distant_coordinates_are_noted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

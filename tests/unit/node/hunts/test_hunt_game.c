@@ -1,10 +1,4 @@
 /* The hunt file's keys for display content, answers, routes and late claims. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +6,7 @@
 #include "cluster/values/levels.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_json.h"
+#include "tests/lib/test.h"
 
 #define SHA    "9cd2e24daa7ef44fcf22a55bcb1ff1276aa016443a26e7bd32aae1d87281406f"
 #define UPPER  "9CD2E24DAA7EF44FCF22A55BCB1FF1276AA016443A26E7BD32AAE1D87281406F"
@@ -109,9 +104,8 @@ static const char *repeated(const char *before, const char *part, unsigned count
     return text;
 }
 
-static void every_key_is_read_and_printed(void **state)
+TEST(every_key_is_read_and_printed)
 {
-    (void)state;
     struct definition *hunt = read_good(
         "hunt: h\nplane: geo\nlanguage: fr\n"
         "look: { colour: \"#C8102E\", logo: " UPPER
@@ -154,9 +148,8 @@ static void every_key_is_read_and_printed(void **state)
     definition_free(hunt);
 }
 
-static void defaults_and_empty_texts_need_no_new_level(void **state)
+TEST(defaults_and_empty_texts_need_no_new_level)
 {
-    (void)state;
     struct definition *hunt = read_good(
         CARD
         "  title: ' '\n  question: ''\n  answers: ~\n  picture: null\n"
@@ -165,9 +158,8 @@ static void defaults_and_empty_texts_need_no_new_level(void **state)
     definition_free(hunt);
 }
 
-static void answers_are_texts_whatever_they_look_like(void **state)
+TEST(answers_are_texts_whatever_they_look_like)
 {
-    (void)state;
     static const char *const texts[] = {"1789", "007", "no", "1.50", "null", "象", "🐘"};
     struct definition *hunt = read_good(TREASURE "  answers: [1789, 007, no, 1.50, 'null', 象, 🐘]");
     for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++)
@@ -181,9 +173,8 @@ static void answers_are_texts_whatever_they_look_like(void **state)
     definition_free(hunt);
 }
 
-static void bad_answers_are_reported_once(void **state)
+TEST(bad_answers_are_reported_once)
 {
-    (void)state;
     assert_bad(TREASURE "  answers:\n  - a\n  - '?! '",
                "8 treasures[0].answers[1]: has only spaces or punctuation");
     assert_bad(TREASURE "  answers: [null]", "6 treasures[0].answers[0]: must be a string");
@@ -200,9 +191,8 @@ static void bad_answers_are_reported_once(void **state)
                "4 treasures[0].radius: is missing");
 }
 
-static void texts_keep_their_lines_but_not_the_space_around_them(void **state)
+TEST(texts_keep_their_lines_but_not_the_space_around_them)
 {
-    (void)state;
     assert_display(CARD "  question: |\n    Who is \"it\"?\n      <b>\\\n\n",
                    "{\"question\":\"Who is \\\"it\\\"?\\n  <b>\\\\\"}");
     assert_display(CARD "  question: \" a\\r\\nb\\r\\n\"", "{\"question\":\"a\\nb\"}");
@@ -212,9 +202,8 @@ static void texts_keep_their_lines_but_not_the_space_around_them(void **state)
     assert_bad(CARD "  question: [a]", "7 treasures[0].question: must be a string");
 }
 
-static void texts_may_reach_their_limits_even_if_all_of_them_is_escaped(void **state)
+TEST(texts_may_reach_their_limits_even_if_all_of_them_is_escaped)
 {
-    (void)state;
     static const struct {
         const char *before, *field;
         unsigned max;
@@ -235,9 +224,8 @@ static void texts_may_reach_their_limits_even_if_all_of_them_is_escaped(void **s
     }
 }
 
-static void lists_are_bounded(void **state)
+TEST(lists_are_bounded)
 {
-    (void)state;
     definition_free(read_good(repeated(TREASURE "  answers: [", "@, ", ANSWERS_MAX, "]")));
     assert_bad(repeated(TREASURE "  answers: [", "@, ", ANSWERS_MAX + 1, "]"),
                "6 treasures[0].answers: has 9 items; at most 8");
@@ -261,9 +249,8 @@ static void lists_are_bounded(void **state)
     }
 }
 
-static void languages_are_normalised(void **state)
+TEST(languages_are_normalised)
 {
-    (void)state;
     assert_display(GEO "language: fr_FR", "{\"language\":\"fr-FR\"}");
     assert_display(GEO "language: ZH-hant-tw", "{\"language\":\"zh-Hant-TW\"}");
     assert_display(GEO "language: es-419-u-CA-gregory", "{\"language\":\"es-419-u-ca-gregory\"}");
@@ -277,9 +264,8 @@ static void languages_are_normalised(void **state)
                "5 language: has 36 bytes; at most 35");
 }
 
-static void colours_and_hashes_are_checked(void **state)
+TEST(colours_and_hashes_are_checked)
 {
-    (void)state;
     assert_bad(GEO "look:\n  colour: #C8102E\n", "6 look.colour: must be #rrggbb in quotes");
     assert_bad(GEO "look: {colour: red}", "5 look.colour: must be #rrggbb");
     assert_bad(GEO "look: {colour: '#c8102e80'}", "5 look.colour: must be #rrggbb");
@@ -288,9 +274,8 @@ static void colours_and_hashes_are_checked(void **state)
     assert_bad(CARD "  picture: " SHA "0", "7 treasures[0].picture: must be a file's SHA-256");
 }
 
-static void a_map_needs_its_corners_in_order(void **state)
+TEST(a_map_needs_its_corners_in_order)
 {
-    (void)state;
     assert_bad(GEO "map: {bounds: [{lat: 2, lon: 1}, {lat: 1, lon: 2}]}",
                "5 map.bounds: must be the south-west corner, then the north-east: the first needs "
                "the lower `lat`\n");
@@ -308,9 +293,8 @@ static void a_map_needs_its_corners_in_order(void **state)
     assert_bad(FLAT "map: {tiles: true}", "5 map.tiles: needs `plane: geo`");
 }
 
-static void positions_are_exact_and_may_cross_the_date_line(void **state)
+TEST(positions_are_exact_and_may_cross_the_date_line)
 {
-    (void)state;
     assert_display(GEO "map: {bounds: [{lat: -89.9999999, lon: 179.9999999}, {lat: 0.0000001, lon: "
                        "-179.1234567}]}",
                    "{\"map\":{\"bounds\":[{\"lat\":-89.9999999,\"lon\":179.9999999},{\"lat\":1e-7,"
@@ -320,9 +304,8 @@ static void positions_are_exact_and_may_cross_the_date_line(void **state)
         "{\"map\":{\"bounds\":[{\"x\":-2147483647,\"y\":0},{\"x\":2147483647,\"y\":1}]}}");
 }
 
-static void an_area_contains_the_place_if_there_is_one(void **state)
+TEST(an_area_contains_the_place_if_there_is_one)
 {
-    (void)state;
     definition_free(read_good(PLACE "  area: {at: {lat: 45.001, lon: 4}, radius: 112}"));
     assert_bad(PLACE "  area: {at: {lat: 45.001, lon: 4}, radius: 110}",
                "8 treasures[0].area: must contain the treasure's place");
@@ -338,17 +321,15 @@ static void an_area_contains_the_place_if_there_is_one(void **state)
 
 #define ROUTE(more) GEO "route:\n  order: rotate\n  stations: [a, b]\n" more
 
-static void a_route_opens_one_station_by_default(void **state)
+TEST(a_route_opens_one_station_by_default)
 {
-    (void)state;
     struct definition *hunt = read_good(ROUTE(""));
     assert_int_equal(hunt->route.ahead, 1);
     definition_free(hunt);
 }
 
-static void route_errors_have_their_line_and_are_reported_once(void **state)
+TEST(route_errors_have_their_line_and_are_reported_once)
 {
-    (void)state;
     assert_bad(GEO "route: {stations: [a, b]}", "5 route.order: is missing");
     assert_bad(GEO "route: {order: random, stations: [a, b]}",
                "5 route.order: must be rotate or shuffle");
@@ -368,9 +349,8 @@ static void route_errors_have_their_line_and_are_reported_once(void **state)
     assert_bad(GEO "late_ms: 86400001", "5 late_ms: must be a whole number from 1 to 86400000");
 }
 
-static void printing_omits_malformed_display_content(void **state)
+TEST(printing_omits_malformed_display_content)
 {
-    (void)state;
     const char *const texts[] = {
         "{",
         "7",
@@ -390,26 +370,4 @@ static void printing_omits_malformed_display_content(void **state)
     }
     free(plain);
     definition_free(hunt);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_key_is_read_and_printed),
-        cmocka_unit_test(defaults_and_empty_texts_need_no_new_level),
-        cmocka_unit_test(answers_are_texts_whatever_they_look_like),
-        cmocka_unit_test(bad_answers_are_reported_once),
-        cmocka_unit_test(texts_keep_their_lines_but_not_the_space_around_them),
-        cmocka_unit_test(texts_may_reach_their_limits_even_if_all_of_them_is_escaped),
-        cmocka_unit_test(lists_are_bounded),
-        cmocka_unit_test(languages_are_normalised),
-        cmocka_unit_test(colours_and_hashes_are_checked),
-        cmocka_unit_test(a_map_needs_its_corners_in_order),
-        cmocka_unit_test(positions_are_exact_and_may_cross_the_date_line),
-        cmocka_unit_test(an_area_contains_the_place_if_there_is_one),
-        cmocka_unit_test(a_route_opens_one_station_by_default),
-        cmocka_unit_test(route_errors_have_their_line_and_are_reported_once),
-        cmocka_unit_test(printing_omits_malformed_display_content),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

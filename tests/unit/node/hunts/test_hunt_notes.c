@@ -1,16 +1,11 @@
 /* The dry run's warnings about hunts that players join by themselves. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
+#include "tests/lib/test.h"
 
 #define HEAD           "hunt: h\nplane: geo\n"
 #define JOIN(more)     "join: {code: HAFEN-7QXM-2PL, max: 500" more "}\n"
@@ -69,37 +64,32 @@ static void assert_change(const char *before, const char *after, const char *exp
     definition_free(new);
 }
 
-static void a_join_code_needs_twelve_characters_besides_its_hyphens(void **state)
+TEST(a_join_code_needs_twelve_characters_besides_its_hyphens)
 {
-    (void)state;
     assert_notes(HEAD JOIN("") ONE, "");
     assert_notes(HEAD "join:\n  max: 500\n  code: HAFEN-7QXM-2P\n" ONE, "5 join.code;");
 }
 
-static void joining_without_a_maximum_is_noted(void **state)
+TEST(joining_without_a_maximum_is_noted)
 {
-    (void)state;
     assert_notes(HEAD "join: {code: HAFEN7QXM2PL}\n" ONE, "3 join.max;");
 }
 
-static void rate_is_noted_if_joiners_have_something_to_guess(void **state)
+TEST(rate_is_noted_if_joiners_have_something_to_guess)
 {
-    (void)state;
     assert_notes(HEAD JOIN("") RATE ONE, "4 rate;");
     assert_notes(HEAD JOIN("") RATE LIST CARD("a", "4711"), "4 rate;8 treasures[0].code;");
     assert_notes(HEAD JOIN("") RATE LIST CARD("a", "K7QXM2PLRA") AT("b", ", shown: true"), "");
     assert_notes(HEAD RATE ONE, "");
 }
 
-static void closed_joining_has_none_of_these_risks(void **state)
+TEST(closed_joining_has_none_of_these_risks)
 {
-    (void)state;
     assert_notes(HEAD "join: {code: HAFEN, closed: true}\n" RATE ONE, "");
 }
 
-static void one_note_covers_all_ids_that_name_hidden_places(void **state)
+TEST(one_note_covers_all_ids_that_name_hidden_places)
 {
-    (void)state;
     assert_notes(HEAD JOIN("") LIST AT("a", "") AT("the-old-mill-by-the-river-bank-2", "")
                      AT("place-3-barn", ""),
                  "6 treasures[1].id;");
@@ -107,18 +97,16 @@ static void one_note_covers_all_ids_that_name_hidden_places(void **state)
                            "`the-old-mill-by-the-river-bank-2` may give the place away (as may 1"));
 }
 
-static void ids_that_tell_nothing_new_are_not_noted(void **state)
+TEST(ids_that_tell_nothing_new_are_not_noted)
 {
-    (void)state;
     assert_notes(HEAD JOIN("") LIST AT("place-1", "") AT("k7qxm2", "") AT("gate", ", shown: true")
                      AT("old-oak", ", hint: Under the Old Oak"),
                  "");
     assert_notes(HEAD LIST AT("old-mill", ""), "");
 }
 
-static void removing_join_or_reopening_it_is_noted(void **state)
+TEST(removing_join_or_reopening_it_is_noted)
 {
-    (void)state;
     assert_change(HEAD JOIN("") ONE, HEAD ONE, "0 join;");
     assert_change(HEAD JOIN(", closed: true") ONE, HEAD ONE, "0 join;");
     assert_change(HEAD JOIN(", closed: true") ONE, HEAD JOIN("") ONE, "0 join.closed;");
@@ -135,9 +123,8 @@ static void assert_detail(const char *words)
 
 #define OPEN LIST AT("a", ", shown: true")
 
-static void limits_on_the_servers_clock_delay_offline_finds(void **state)
+TEST(limits_on_the_servers_clock_delay_offline_finds)
 {
-    (void)state;
     assert_notes(HEAD JOIN("") RATE_ALONE OPEN, "4 timing;");
     assert_detail("`rate` allows: set `timing: player` with `claim_ttl_ms: 14400000`");
     assert_notes(HEAD JOIN(", closed: true") "max_speed: 5\n" OPEN, "4 timing;");
@@ -146,9 +133,8 @@ static void limits_on_the_servers_clock_delay_offline_finds(void **state)
     assert_notes(HEAD "max_speed: 5\n" RATE_ALONE OPEN, "");
 }
 
-static void a_ttl_shorter_than_an_outing_or_the_hunt_is_noted(void **state)
+TEST(a_ttl_shorter_than_an_outing_or_the_hunt_is_noted)
 {
-    (void)state;
 #define HOUR "opens_at: 2030-06-01T14:00:00Z\ncloses_at: 2030-06-01T15:00:00Z\n"
 #define YEAR "opens_at: 2030-06-01T14:00:00Z\ncloses_at: 2031-06-01T14:00:00Z\n"
     assert_notes(HEAD JOIN("") "claim_ttl_ms: 14399999\n" OPEN, "4 claim_ttl_ms;");
@@ -160,9 +146,8 @@ static void a_ttl_shorter_than_an_outing_or_the_hunt_is_noted(void **state)
     assert_notes(HEAD "claim_ttl_ms: 60000\n" OPEN, "");
 }
 
-static void the_note_that_asks_for_a_rate_names_what_follows_from_it(void **state)
+TEST(the_note_that_asks_for_a_rate_names_what_follows_from_it)
 {
-    (void)state;
 #define SAFE LIST CARD("a", "K7QXM2PLRA")
     assert_notes(HEAD JOIN("") SAFE, "1 rate;");
     assert_detail("with `timing: player` and `claim_ttl_ms`");
@@ -173,9 +158,8 @@ static void the_note_that_asks_for_a_rate_names_what_follows_from_it(void **stat
     assert_null(strstr(last_detail, "timing"));
 }
 
-static void unlock_without_reactions_is_noted(void **state)
+TEST(unlock_without_reactions_is_noted)
 {
-    (void)state;
     assert_notes(HEAD ONE AT("b", ", unlock: {reactions: 1}"), "5 treasures[1].unlock;");
     assert_notes(HEAD "reactions: [x]\n" ONE AT("b", ", unlock: {reactions: 1}"), "");
 }
@@ -186,9 +170,8 @@ static void unlock_without_reactions_is_noted(void **state)
     "- {id: " id ", at: {x: " #x ", y: " #y "}, radius: 10, points: 1" more "}\n"
 #define SHOWN ", shown: true"
 
-static void a_flat_hunt_without_a_shown_place_has_no_map(void **state)
+TEST(a_flat_hunt_without_a_shown_place_has_no_map)
 {
-    (void)state;
     assert_notes(FLAT XY("a", 0, 0, "") XY("b", 5, 5, ""), "5 treasures[0];");
     assert_detail("cannot be found on /play (nor can 1 more): there is no map");
     assert_notes(FLAT XY("a", 0, 0, "") XY("b", 5, 5, SHOWN), "");
@@ -202,9 +185,8 @@ static void a_flat_hunt_without_a_shown_place_has_no_map(void **state)
 /* These two span a view from -163 to 1163 in x, and from -663 to 663 in y. */
 #define SPAN XY("a", 0, 0, SHOWN) XY("b", 1000, 0, SHOWN)
 
-static void a_hidden_place_must_reach_into_the_view(void **state)
+TEST(a_hidden_place_must_reach_into_the_view)
 {
-    (void)state;
     assert_notes(FLAT SPAN XY("c", 1170, 0, "") XY("d", 500, -670, ""), "");
     assert_notes(FLAT SPAN XY("c", 1175, 0, ""), "7 treasures[2];");
     assert_detail("/play: it is outside the map's first view");
@@ -215,17 +197,15 @@ static void a_hidden_place_must_reach_into_the_view(void **state)
                  "7 treasures[2];");
 }
 
-static void a_flat_treasure_with_a_code_and_a_place_needs_a_map(void **state)
+TEST(a_flat_treasure_with_a_code_and_a_place_needs_a_map)
 {
-    (void)state;
     assert_notes(FLAT XY("a", 0, 0, SHOWN ", code: K7QXM2PLRA") RATE, "");
     assert_notes(FLAT XY("a", 0, 0, ", code: K7QXM2PLRA") RATE, "5 treasures[0];");
     assert_notes(HEAD JOIN("") RATE LIST AT("a", ", code: K7QXM2PLRA"), "");
 }
 
-static void the_longest_note_on_unplayable_treasures_is_whole(void **state)
+TEST(the_longest_note_on_unplayable_treasures_is_whole)
 {
-    (void)state;
     static char text[TREASURES_MAX * 80] = FLAT XY("a", 0, 0, SHOWN);
     size_t used = strlen(text);
     for (unsigned i = 1; i < TREASURES_MAX; i++)
@@ -237,9 +217,8 @@ static void the_longest_note_on_unplayable_treasures_is_whole(void **state)
 #define ASK(answers, more) "- {id: a, answers: " answers ", points: 1" more "}\n"
 #define ANSWERS(text)      HEAD RATE_ALONE LIST "- id: a\n  points: 1\n  answers: " text "\n"
 
-static void answers_that_can_be_guessed_are_noted(void **state)
+TEST(answers_that_can_be_guessed_are_noted)
 {
-    (void)state;
     assert_notes(HEAD JOIN("") RATE_ALONE LIST ASK("cat", "") AT("b", ""), "");
     assert_notes(HEAD LIST ASK("cat", "") CARD("b", "K7QXM2PLRA"), "1 rate;");
     assert_notes(HEAD RATE LIST ASK("cat", ""), "4 timing;");
@@ -248,9 +227,8 @@ static void answers_that_can_be_guessed_are_noted(void **state)
     assert_notes(HEAD RATE_ALONE LIST ASK("A", ""), "5 treasures[0].id;");
 }
 
-static void answers_that_are_not_read_as_they_seem_are_noted(void **state)
+TEST(answers_that_are_not_read_as_they_seem_are_noted)
 {
-    (void)state;
     assert_notes(ANSWERS("[1789, 7, R2-D2, 'Paris, 5', St. 3]"), "");
     assert_notes(ANSWERS("[pi, 3.14]"), "7 treasures[0].answers[1];");
     assert_notes(ANSWERS("-5"), "7 treasures[0].answers[0];");
@@ -260,23 +238,20 @@ static void answers_that_are_not_read_as_they_seem_are_noted(void **state)
     assert_notes(ANSWERS("Room #5"), "7 treasures[0].answers[0];");
 }
 
-static void display_texts_that_end_at_a_comment_are_noted(void **state)
+TEST(display_texts_that_end_at_a_comment_are_noted)
 {
-    (void)state;
     assert_notes(ANSWERS("x\n  title: No #1\n  question: #2 is?\nlook:\n  welcome: Hi #tag"),
                  "8 treasures[0].title;9 treasures[0].question;11 look.welcome;");
 }
 
-static void a_speed_limit_for_teams_is_noted(void **state)
+TEST(a_speed_limit_for_teams_is_noted)
 {
-    (void)state;
     assert_notes(HEAD "look: {teams: true}\nmax_speed: 5\n" ONE, "4 max_speed;");
     assert_notes(HEAD "look: {teams: true}\n" ONE, "");
 }
 
-static void an_area_that_is_centred_on_a_hidden_place_is_noted(void **state)
+TEST(an_area_that_is_centred_on_a_hidden_place_is_noted)
 {
-    (void)state;
     assert_notes(HEAD LIST AT("a", ", area: {at: {lat: 0, lon: 0}, radius: 99}"),
                  "4 treasures[0].area;");
     assert_notes(HEAD LIST AT("a", ", area: {at: {lat: 0, lon: 0}, radius: 99}, shown: true"), "");
@@ -287,9 +262,8 @@ static void an_area_that_is_centred_on_a_hidden_place_is_noted(void **state)
     "map: {bounds: [{lat: -1, lon: " west "}, {lat: 1, lon: " east "}]" more "}\n"
 #define FAR_AREA ASK("x", ", area: {at: {lat: 0, lon: 180}, radius: 9}")
 
-static void places_outside_the_map_are_noted(void **state)
+TEST(places_outside_the_map_are_noted)
 {
-    (void)state;
     assert_notes(HEAD BOUNDS("-1", "1", "") ONE, "");
     assert_notes(HEAD BOUNDS("1", "2", "") ONE, "5 treasures[0].at;");
     assert_notes(HEAD BOUNDS("1", "2", ", tiles: true") ONE, "");
@@ -304,9 +278,8 @@ static void places_outside_the_map_are_noted(void **state)
     "hunt: h\nplane: flat\n" JOIN("") LIST                                                         \
         "- {id: a, at: {x: 50, y: 50}, radius: 5, points: 1" more "}\n"
 
-static void bounds_or_an_area_make_a_flat_hunt_playable(void **state)
+TEST(bounds_or_an_area_make_a_flat_hunt_playable)
 {
-    (void)state;
     assert_notes(HIDDEN(""), "5 treasures[0];");
     assert_notes(HIDDEN("") "map: {bounds: [{x: 0, y: 0}, {x: 99, y: 99}]}", "");
     assert_notes(HIDDEN(", area: {at: {x: 40, y: 40}, radius: 30}"), "");
@@ -319,9 +292,8 @@ static bool starts_with_one_of(const void *digits, const char *hash)
     return strchr(digits, hash[0]) != NULL;
 }
 
-static void missing_pictures_are_noted_together(void **state)
+TEST(missing_pictures_are_noted_together)
 {
-    (void)state;
     struct definition *hunt = read_hunt(HEAD "look: {logo: " SHA("1") "}\n" BOUNDS(
         "-1", "1", ", picture: " SHA("2")) ONE AT("b", ", picture: " SHA("A")));
     struct hunt_faults notes = {0};
@@ -339,9 +311,8 @@ static void missing_pictures_are_noted_together(void **state)
 #define ROUTE(order, stations, more)                                                               \
     HEAD "route: {order: " order ", stations: [" stations "]" more "}\n" THREE
 
-static void route_edits_that_can_close_a_station_are_noted(void **state)
+TEST(route_edits_that_can_close_a_station_are_noted)
 {
-    (void)state;
     const char *rotate = ROUTE("rotate", "a, b", ", ahead: 2"),
                *shuffle = ROUTE("shuffle", "a, b, c", "");
     assert_change(NULL, rotate, "");
@@ -360,45 +331,12 @@ static void route_edits_that_can_close_a_station_are_noted(void **state)
     assert_change(ROUTE("shuffle", "c, a", ""), shuffle, "0 route.stations;");
 }
 
-static void a_changed_group_is_noted(void **state)
+TEST(a_changed_group_is_noted)
 {
-    (void)state;
     const char *two = HEAD LIST AT("a", ", one_of: g") AT("b", ", one_of: g") AT("c", "");
     const char *three =
         HEAD LIST AT("a", ", one_of: g") AT("b", ", one_of: g") AT("c", ", one_of: g");
     assert_change(two, three, "0 treasures[2].one_of;");
     assert_change(three, two, "0 treasures;");
     assert_change(two, HEAD THREE, "");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_join_code_needs_twelve_characters_besides_its_hyphens),
-        cmocka_unit_test(joining_without_a_maximum_is_noted),
-        cmocka_unit_test(rate_is_noted_if_joiners_have_something_to_guess),
-        cmocka_unit_test(closed_joining_has_none_of_these_risks),
-        cmocka_unit_test(one_note_covers_all_ids_that_name_hidden_places),
-        cmocka_unit_test(ids_that_tell_nothing_new_are_not_noted),
-        cmocka_unit_test(removing_join_or_reopening_it_is_noted),
-        cmocka_unit_test(limits_on_the_servers_clock_delay_offline_finds),
-        cmocka_unit_test(a_ttl_shorter_than_an_outing_or_the_hunt_is_noted),
-        cmocka_unit_test(the_note_that_asks_for_a_rate_names_what_follows_from_it),
-        cmocka_unit_test(unlock_without_reactions_is_noted),
-        cmocka_unit_test(a_flat_hunt_without_a_shown_place_has_no_map),
-        cmocka_unit_test(a_hidden_place_must_reach_into_the_view),
-        cmocka_unit_test(a_flat_treasure_with_a_code_and_a_place_needs_a_map),
-        cmocka_unit_test(the_longest_note_on_unplayable_treasures_is_whole),
-        cmocka_unit_test(answers_that_can_be_guessed_are_noted),
-        cmocka_unit_test(answers_that_are_not_read_as_they_seem_are_noted),
-        cmocka_unit_test(display_texts_that_end_at_a_comment_are_noted),
-        cmocka_unit_test(a_speed_limit_for_teams_is_noted),
-        cmocka_unit_test(an_area_that_is_centred_on_a_hidden_place_is_noted),
-        cmocka_unit_test(places_outside_the_map_are_noted),
-        cmocka_unit_test(bounds_or_an_area_make_a_flat_hunt_playable),
-        cmocka_unit_test(missing_pictures_are_noted_together),
-        cmocka_unit_test(route_edits_that_can_close_a_station_are_noted),
-        cmocka_unit_test(a_changed_group_is_noted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* The summary of a parsed hunt, and of the changes in a new version. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_summary.h"
+#include "tests/lib/test.h"
 
 static struct definition *read_hunt(const char *text)
 {
@@ -57,9 +52,8 @@ static void assert_change(const char *before, const char *after, const char *exp
 
 #define FLAT "hunt: h\nplane: flat\ntreasures:\n"
 
-static void a_flat_hunt_reports_its_extent(void **state)
+TEST(a_flat_hunt_reports_its_extent)
 {
-    (void)state;
     assert_summary("title: \"Hunt #1\"\nopens_at: 2026-12-01T18:00:00+01:00\n" FLAT
                    "- {id: a, at: {x: -5, y: 7}, radius: 1, points: 1}\n"
                    "- {id: b, at: {x: 2147483647, y: -9}, radius: 1, points: 1}\n",
@@ -67,9 +61,8 @@ static void a_flat_hunt_reports_its_extent(void **state)
                    "\"extent\":{\"x_min\":-5,\"y_min\":-9,\"x_max\":2147483647,\"y_max\":7}}");
 }
 
-static void a_geo_hunt_reports_degrees_and_metres(void **state)
+TEST(a_geo_hunt_reports_degrees_and_metres)
 {
-    (void)state;
     /* A degree of latitude is 111.2 km; one of longitude half of that at 60 degrees north. */
     assert_summary("hunt: h\nplane: geo\ncloses_at: 2036-01-01T00:00:00Z\ntreasures:\n"
                    "- {id: a, at: {lat: 59.5, lon: 7.25}, radius: 1, points: 1}\n"
@@ -84,18 +77,16 @@ static void a_geo_hunt_reports_degrees_and_metres(void **state)
                    "\"east\":-179,\"height_m\":20015100,\"width_m\":222390}}");
 }
 
-static void a_first_version_adds_everything(void **state)
+TEST(a_first_version_adds_everything)
 {
-    (void)state;
     assert_change(NULL,
                   FLAT "- {id: b, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
                        "- {id: a, at: {x: 0, y: 0}, radius: 1, points: 1}\n",
                   "{\"added\":[\"b\",\"a\"],\"changed\":[],\"removed\":[]}");
 }
 
-static void a_file_that_was_cut_short_shows_what_it_removes(void **state)
+TEST(a_file_that_was_cut_short_shows_what_it_removes)
 {
-    (void)state;
     assert_change(FLAT "- {id: a, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
                        "- {id: b, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
                        "- {id: c, at: {x: 0, y: 0}, radius: 1, points: 1}\n",
@@ -104,9 +95,8 @@ static void a_file_that_was_cut_short_shows_what_it_removes(void **state)
                   "{\"added\":[\"d\"],\"changed\":[],\"removed\":[\"b\",\"c\"]}");
 }
 
-static void each_member_of_a_treasure_counts_as_a_change(void **state)
+TEST(each_member_of_a_treasure_counts_as_a_change)
 {
-    (void)state;
     static const char full[] =
         "{id: a, at: {x: 1, y: 2}, radius: 3, points: 40, hint: in, shown: true, supply: 5, "
         "requires: [b], window: {from: 2026-01-01T00:00:00Z, to: 2027-01-01T00:00:00Z}, "
@@ -152,9 +142,8 @@ static void each_member_of_a_treasure_counts_as_a_change(void **state)
 
 #define ONE "- {id: a, code: K7QXM2PLRA, points: 1}\n"
 
-static void the_summary_has_the_rules_for_joining_but_not_the_code(void **state)
+TEST(the_summary_has_the_rules_for_joining_but_not_the_code)
 {
-    (void)state;
     assert_summary("join: {code: HAFEN}\n" FLAT ONE, "{\"join\":{},\"treasures\":1}");
     assert_summary("join: {code: HAFEN, max: 5, reuse: true, closed: true}\n"
                    "max_speed: 3\nmax_speed_misses: true\n" FLAT ONE,
@@ -162,9 +151,8 @@ static void the_summary_has_the_rules_for_joining_but_not_the_code(void **state)
                    "\"max_speed_misses\":true,\"treasures\":1}");
 }
 
-static void changed_keys_of_the_hunt_are_listed(void **state)
+TEST(changed_keys_of_the_hunt_are_listed)
 {
-    (void)state;
 #define KEYS(list) "{\"added\":[],\"changed\":[],\"removed\":[],\"changed_keys\":[" list "]}"
     assert_change("join: {code: A, max: 5}\n" FLAT ONE,
                   "join: {code: B, max: 5, reuse: true, closed: true}\n" FLAT ONE,
@@ -177,9 +165,8 @@ static void changed_keys_of_the_hunt_are_listed(void **state)
 #undef KEYS
 }
 
-static void notes_have_the_format_of_errors(void **state)
+TEST(notes_have_the_format_of_errors)
 {
-    (void)state;
     struct hunt_faults notes = {0};
     struct json_text text = {0};
     hunt_fault(&notes, 3, "title", "ends at \"#\"");
@@ -195,9 +182,8 @@ static void notes_have_the_format_of_errors(void **state)
     head FLAT "- {id: a, answers: " a ", points: 1}\n- {id: b, code: B, points: 1" b               \
               "}\n- {id: c, code: C, points: 1" c "}\n"
 
-static void a_route_and_late_claims_are_summarised(void **state)
+TEST(a_route_and_late_claims_are_summarised)
 {
-    (void)state;
     assert_summary(
         GAME("closes_at: 2027-01-01T00:00:00Z\nlate_ms: 5\njoin: {code: A, rename: no}\nroute: "
              "{order: shuffle, stations: [a, b], last: c}\n",
@@ -208,30 +194,12 @@ static void a_route_and_late_claims_are_summarised(void **state)
         "\"extent\":{\"x_min\":3,\"y_min\":4,\"x_max\":3,\"y_max\":4}}");
 }
 
-static void changed_answers_texts_and_groups_are_listed(void **state)
+TEST(changed_answers_texts_and_groups_are_listed)
 {
-    (void)state;
     assert_change(GAME("", "x", "", ""),
                   GAME("look: {welcome: Hi}\n", "y", ", title: B", ", question: C"),
                   "{\"added\":[],\"changed\":[\"a\",\"b\",\"c\"],\"removed\":[],\"changed_keys\":["
                   "\"look.welcome\"]}");
     assert_change(GAME("", "x", "", ""), GAME("", "[x]", ", one_of: g", ", one_of: g"),
                   "{\"added\":[],\"changed\":[\"b\",\"c\"],\"removed\":[]}");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_flat_hunt_reports_its_extent),
-        cmocka_unit_test(a_geo_hunt_reports_degrees_and_metres),
-        cmocka_unit_test(a_first_version_adds_everything),
-        cmocka_unit_test(a_file_that_was_cut_short_shows_what_it_removes),
-        cmocka_unit_test(each_member_of_a_treasure_counts_as_a_change),
-        cmocka_unit_test(the_summary_has_the_rules_for_joining_but_not_the_code),
-        cmocka_unit_test(changed_keys_of_the_hunt_are_listed),
-        cmocka_unit_test(notes_have_the_format_of_errors),
-        cmocka_unit_test(a_route_and_late_claims_are_summarised),
-        cmocka_unit_test(changed_answers_texts_and_groups_are_listed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/unit/node/hunts/test_player_name.c -- Valid player names, and the errors for invalid ones.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "node/hunts/player_name.h"
+#include "tests/lib/test.h"
 
 static void assert_read(const char *text, const char *expected)
 {
@@ -28,9 +23,8 @@ static void assert_refused(const char *text, const char *why)
     assert_string_equal(name.text, "as before");
 }
 
-static void people_are_called_as_they_like(void **state)
+TEST(people_are_called_as_they_like)
 {
-    (void)state;
     static const char *const names[] = {"Anna",
                                         "X",
                                         "Zo\xc3\xab",
@@ -47,9 +41,8 @@ static void people_are_called_as_they_like(void **state)
     assert_read("", "");
 }
 
-static void a_name_is_kept_in_one_spelling(void **state)
+TEST(a_name_is_kept_in_one_spelling)
 {
-    (void)state;
     assert_read("Zoe\xcc\x88", "Zo\xc3\xab");
     /* Forty characters, each decomposed into two. */
     char spelled[40 * 3 + 1] = "", expected[40 * 2 + 1] = "";
@@ -81,9 +74,8 @@ static void assert_kept(const char *text)
     assert_read(text, text);
 }
 
-static void a_forbidden_character_is_named(void **state)
+TEST(a_forbidden_character_is_named)
 {
-    (void)state;
     assert_refused("An\nna", "has a control character, U+000A, at position 3");
     assert_refused("\x1b[2J", "has a control character, U+001B, at position 1");
     assert_refused("Anna" RIGHT_TO_LEFT_OVERRIDE POP_FORMATTING,
@@ -96,9 +88,8 @@ static void a_forbidden_character_is_named(void **state)
 }
 
 /* That includes text of which nothing remains, which would otherwise remove the player's name. */
-static void a_name_that_shows_nothing_is_rejected(void **state)
+TEST(a_name_that_shows_nothing_is_rejected)
 {
-    (void)state;
     static const char *const names[] = {
         "   ",          "\u3000\u00a0", "\u2800", "\u2800 \u2800", "\u3164",     "\uffa0",
         "\u115f\u1160", "\u0301\u20dd", "\ufe0f", "\U000e0100",    "\u034f",     "\u17b4",
@@ -109,18 +100,16 @@ static void a_name_that_shows_nothing_is_rejected(void **state)
         assert_refused(names[i], "has no visible characters");
 }
 
-static void characters_newer_than_the_library_are_accepted(void **state)
+TEST(characters_newer_than_the_library_are_accepted)
 {
-    (void)state;
     assert_kept("Jo \U0001fae9");                  /* an emoji of Unicode 16 */
     assert_kept("\U00010d50\U00010d71");           /* Garay, Unicode 16 */
     assert_kept("\U0002ebf0\U000323b0");           /* CJK extensions I and J */
     assert_kept("\U0001fc00" JOINER "\U0001fffd"); /* reserved for emoji */
 }
 
-static void emoji_sequences_are_kept(void **state)
+TEST(emoji_sequences_are_kept)
 {
-    (void)state;
     assert_kept("👩" JOINER "👧" JOINER "👦");
     assert_kept("Mia 👩🏽" JOINER "🚀");
     assert_kept("❤\ufe0f" JOINER "🔥");
@@ -132,9 +121,8 @@ static void emoji_sequences_are_kept(void **state)
     assert_kept(BLACK_FLAG JOINER "☠\ufe0f");
 }
 
-static void joiners_in_a_spelling_are_kept(void **state)
+TEST(joiners_in_a_spelling_are_kept)
 {
-    (void)state;
     assert_kept("\u0639\u0644\u06cc" NON_JOINER "\u0631\u0636\u0627"); /* Persian */
     assert_kept("\u0647" JOINER ".");                                  /* a Persian initial */
     assert_kept("\u0710\u0712" NON_JOINER "\u0712");                   /* Syriac */
@@ -148,9 +136,8 @@ static void joiners_in_a_spelling_are_kept(void **state)
     assert_kept(JOINER "\u1820\u180b" JOINER);       /* its medial form */
 }
 
-static void invisible_characters_are_removed(void **state)
+TEST(invisible_characters_are_removed)
 {
-    (void)state;
     assert_read("\u0e01\u200b\u0e02", "\u0e01\u0e02");
     assert_read("\u200f\u05d3\u05df\u200e", "\u05d3\u05df");
     assert_read(LEFT_TO_RIGHT_EMBEDDING "Jo" POP_FORMATTING, "Jo");
@@ -160,9 +147,8 @@ static void invisible_characters_are_removed(void **state)
     assert_read("Zoe\u200b\u0308", "Zoë");
 }
 
-static void stray_joiners_are_removed(void **state)
+TEST(stray_joiners_are_removed)
 {
-    (void)state;
     assert_read("A" JOINER "n" NON_JOINER "n\u180ea", "Anna");
     assert_read("🐸" JOINER, "🐸");
     assert_read("🐸" JOINER "Anna", "🐸Anna");
@@ -174,9 +160,8 @@ static void stray_joiners_are_removed(void **state)
 }
 
 /* Tags could otherwise hide text in a name. */
-static void tags_are_kept_only_as_the_flag_of_a_region(void **state)
+TEST(tags_are_kept_only_as_the_flag_of_a_region)
 {
-    (void)state;
     assert_read("Jo" TAGS_GB TAGS_SCT TAG_CANCEL, "Jo");
     assert_read(BLACK_FLAG TAGS_GB TAGS_SCT, BLACK_FLAG);
     assert_read(BLACK_FLAG TAGS_GB TAG_CANCEL, BLACK_FLAG);
@@ -185,9 +170,8 @@ static void tags_are_kept_only_as_the_flag_of_a_region(void **state)
     assert_read(SCOTLAND TAGS_GB TAGS_SCT TAG_CANCEL, SCOTLAND);
 }
 
-static void a_name_has_at_most_forty_characters(void **state)
+TEST(a_name_has_at_most_forty_characters)
 {
-    (void)state;
     char text[4001];
     memset(text, 'a', sizeof text);
     text[40] = '\0';
@@ -205,22 +189,4 @@ static void a_name_has_at_most_forty_characters(void **state)
     for (size_t i = 0; i < 40; i++)
         memcpy(text + 4 * i, "\xf0\x9f\x90\xb8", 5);
     assert_read(text, text);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(people_are_called_as_they_like),
-        cmocka_unit_test(a_name_is_kept_in_one_spelling),
-        cmocka_unit_test(a_forbidden_character_is_named),
-        cmocka_unit_test(a_name_that_shows_nothing_is_rejected),
-        cmocka_unit_test(characters_newer_than_the_library_are_accepted),
-        cmocka_unit_test(emoji_sequences_are_kept),
-        cmocka_unit_test(joiners_in_a_spelling_are_kept),
-        cmocka_unit_test(invisible_characters_are_removed),
-        cmocka_unit_test(stray_joiners_are_removed),
-        cmocka_unit_test(tags_are_kept_only_as_the_flag_of_a_region),
-        cmocka_unit_test(a_name_has_at_most_forty_characters),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

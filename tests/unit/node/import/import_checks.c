@@ -1,11 +1,5 @@
 #include "tests/unit/node/import/import_checks.h"
 
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +7,7 @@
 #include <zlib.h>
 
 #include "node/import/summary.h"
+#include "tests/lib/test.h"
 
 /* Uses a buffer of exactly that size, so that a sanitizer detects an overread. */
 struct import_places read_bytes(const char *bytes, size_t size)

@@ -1,16 +1,11 @@
 /* Files of places as people, spreadsheets, phones and maps save them. The result is compared as one
  * string, and every generated hunt file must be valid. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/import/place_ids.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/import/import_checks.h"
 
 /* --- Tables ----------------------------------------------------------------------------------- */
@@ -19,9 +14,8 @@
     "hauptbuehne 52.5163 13.3777\n"                                                                \
     "alte-schmiede 52.5170 13.3800\n"
 
-static void tables_have_any_separator_and_point(void **state)
+TEST(tables_have_any_separator_and_point)
 {
-    (void)state;
     assert_read("name,lat,lon\nHauptbühne,52.5163,13.3777\nAlte Schmiede,52.517,13.38\n",
                 TWO "(commas)\n");
     assert_read("Name;Breite;Länge\r\nHauptbühne;52,5163;13,3777\r\nAlte Schmiede;52,517;13,38\r\n",
@@ -36,9 +30,8 @@ static void tables_have_any_separator_and_point(void **state)
                 TWO "(semicolons)\n");
 }
 
-static void a_title_blanks_and_other_columns_do_no_harm(void **state)
+TEST(a_title_blanks_and_other_columns_do_no_harm)
 {
-    (void)state;
     assert_read(
         "\n;Sommerfest 2026;;;;\n;;;;;\nPunkte;Foto; Länge [°] ;Name *;Breite (WGS84);\n"
         "20;a.jpg;13,3777;Hauptbühne;52,5163;\n;;;;;\n\n;;13,38;\"Alte\nSchmiede\";52,517;\n",
@@ -47,9 +40,8 @@ static void a_title_blanks_and_other_columns_do_no_harm(void **state)
         "(semicolons, decimal commas)\nignored: the column Foto\n");
 }
 
-static void all_that_a_treasure_may_have_is_taken(void **state)
+TEST(all_that_a_treasure_may_have_is_taken)
 {
-    (void)state;
     assert_read(
         "Name;Lat;Lon;Radius (m);Punkte;Supply;Hinweis;Bemerkung\n"
         "Tor;52.5;13.4;25 m;0;1;\"Sag \"\"Hallo\"\": # {ja}\nund \\ warte\";Schlüssel bei Anna\n"
@@ -59,9 +51,8 @@ static void all_that_a_treasure_may_have_is_taken(void **state)
         "(semicolons)\n");
 }
 
-static void places_may_be_in_degrees_and_minutes_or_in_one_column(void **state)
+TEST(places_may_be_in_degrees_and_minutes_or_in_one_column)
 {
-    (void)state;
     assert_read("Name;Breite;Länge\nA;52° 30.978' N;13° 22.662' E\nB;N 52 30.978;E 13 22.662\n"
                 "C;52°30'58.68\"N;13°22'39.72\"E\nD;\"52°30'58.68\"\"N\";\"13°22'39.72\"\"E\"\n",
                 "a 52.5163 13.3777\nb 52.5163 13.3777\nc 52.5163 13.3777\nd 52.5163 13.3777\n"
@@ -71,9 +62,8 @@ static void places_may_be_in_degrees_and_minutes_or_in_one_column(void **state)
     assert_read("Koordinaten\n52.5163, 13.3777\n", "place-1 52.5163 13.3777\n(semicolons)\n");
 }
 
-static void each_line_that_cannot_be_read_is_named_with_its_cause(void **state)
+TEST(each_line_that_cannot_be_read_is_named_with_its_cause)
 {
-    (void)state;
     assert_read("Name;Lat;Lon;Radius\n"
                 "A;52.5;13.4\n"
                 "\"Alte Schmiede\";52.5;\n"
@@ -108,34 +98,31 @@ static void each_line_that_cannot_be_read_is_named_with_its_cause(void **state)
                 "14? is far from the other places (62 km): check its digits and signs\n");
 }
 
-static void quotes_without_an_end_swallow_no_other_line(void **state)
+TEST(quotes_without_an_end_swallow_no_other_line)
 {
     static const char quotes[] =
         ": a quoted field is not closed, or text follows its closing quote\n";
     char expected[300];
-    (void)state;
     (void)snprintf(expected, sizeof expected,
                    "b 52.5000 13.4000\nc 52.5000 13.4000\n(semicolons)\n2 %s", quotes);
     assert_read("Name;Lat;Lon\n\"A;52.5;13.4\nB;52.5;13.4\nC;52.5;13.4\n", expected);
     assert_read("Name;Lat;Lon\n\"A\" alt;52.5;13.4\n\"B\";52.5;13.4\n\"C\";52.5;13.4\n", expected);
 }
 
-static void a_table_that_names_no_columns_is_refused(void **state)
+TEST(a_table_that_names_no_columns_is_refused)
 {
-    (void)state;
     assert_rejected("Hauptbühne;52,5163;13,3777\n", "no header row found");
     assert_rejected("Station;52,5163;13,3777\nTor;52,517;13,38\n", "no header row found");
     assert_rejected("Dear Anna,\nsee you there\n", "no header row found");
     assert_rejected("Name;Lat\nHauptbühne;52,5163\n", "'Lat' has no longitude column");
 }
 
-static void files_may_be_in_the_encodings_of_spreadsheets(void **state)
+TEST(files_may_be_in_the_encodings_of_spreadsheets)
 {
     static const char wide[] = "N\0a\0m\0e\0;\0L\0a\0t\0;\0L\0o\0n\0\r\0\n\0\xfc\0;\0005\0002\0."
                                "\0005\0;\0001\0003\0.\0004\0";
     char marked[sizeof wide + 1] = "\xff\xfe";
     char big[sizeof wide + 1] = "\xfe\xff";
-    (void)state;
     memcpy(marked + 2, wide, sizeof wide - 1);
     for (size_t i = 0; i < sizeof wide - 1; i += 2) {
         big[2 + i] = wide[i + 1];
@@ -149,9 +136,8 @@ static void files_may_be_in_the_encodings_of_spreadsheets(void **state)
                 "spass 52.5000 13.4000\n(semicolons, Windows-1252)\n");
 }
 
-static void encodings_that_would_change_names_are_refused(void **state)
+TEST(encodings_that_would_change_names_are_refused)
 {
-    (void)state;
     assert_read("Name;Lat;Lon\nBr\x9f"
                 "cke;52.5;13.4\n",
                 "()\n2 : the encoding is neither UTF-8 nor Windows-1252: save the file as UTF-8\n");
@@ -165,9 +151,8 @@ static void encodings_that_would_change_names_are_refused(void **state)
     assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : this is not a text file\n");
 }
 
-static void other_formats_are_named(void **state)
+TEST(other_formats_are_named)
 {
-    (void)state;
     assert_read("", "()\n0 : the file is empty\n");
     assert_read(" \n\n", "()\n0 : the file is empty\n");
     assert_rejected("SQLite format 3", "GeoPackage");
@@ -180,9 +165,8 @@ static void other_formats_are_named(void **state)
 
 #define GPX_1 "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 
-static void gpx_gives_its_waypoints(void **state)
+TEST(gpx_gives_its_waypoints)
 {
-    (void)state;
     assert_read(GPX_1
                 "<gpx version=\"1.1\" xmlns=\"http://www.topografix.com/GPX/1/1\">\n"
                 "<metadata><name>Tour</name></metadata>\n"
@@ -202,9 +186,8 @@ static void gpx_gives_its_waypoints(void **state)
                 "(GPX)\n2 \"A\": the longitude is missing\n");
 }
 
-static void kml_gives_its_placemarks(void **state)
+TEST(kml_gives_its_placemarks)
 {
-    (void)state;
     assert_read(
         "<kml xmlns=\"http://www.opengis.net/kml/2.2\"><Document><name>Karte</name><Folder>\n"
         "<Placemark><name>Brunnen</name><description><![CDATA[<b>nass</b>]]></description>\n"
@@ -218,9 +201,8 @@ static void kml_gives_its_placemarks(void **state)
     assert_rejected("<k:kml xmlns:k='x'><k:NetworkLink/></k:kml>", "(a NetworkLink)");
 }
 
-static void xml_cannot_reach_outside_or_grow(void **state)
+TEST(xml_cannot_reach_outside_or_grow)
 {
-    (void)state;
     assert_read("<!DOCTYPE gpx [<!ENTITY x SYSTEM \"/etc/hostname\">]>\n"
                 "<gpx><wpt lat='1.5' lon='1.5'><name>&x;</name></wpt></gpx>",
                 "()\n1 : a DOCTYPE is not allowed: delete it\n");
@@ -228,9 +210,8 @@ static void xml_cannot_reach_outside_or_grow(void **state)
                 "(GPX)\n1 : malformed XML, so the rest of the file is ignored: undefined entity\n");
 }
 
-static void places_before_the_end_of_a_damaged_file_are_read(void **state)
+TEST(places_before_the_end_of_a_damaged_file_are_read)
 {
-    (void)state;
     assert_read("<gpx>\n<wpt lat='1.5' lon='1.5'/>\n<wpt lat='1.5' lon=",
                 "place-1 1.5000 1.5000\n(GPX)\n3 : malformed XML, so the rest of the file is "
                 "ignored: unclosed token\n");
@@ -239,9 +220,8 @@ static void places_before_the_end_of_a_damaged_file_are_read(void **state)
 
 /* --- GeoJSON ---------------------------------------------------------------------------------- */
 
-static void geojson_gives_its_points(void **state)
+TEST(geojson_gives_its_points)
 {
-    (void)state;
     assert_read(
         "{\"type\":\"FeatureCollection\",\"features\":[\n"
         "{\"type\":\"Feature\",\"properties\":{\"Name\":\"Tor\",\"points\":20,\"hint\":null},"
@@ -264,18 +244,16 @@ static void geojson_gives_its_points(void **state)
                 "a 52.5163 13.3777\n(GeoJSON)\n");
 }
 
-static void a_feature_may_lack_everything(void **state)
+TEST(a_feature_may_lack_everything)
 {
-    (void)state;
     assert_says("{\"type\":\"Feature\"}", "ignored: 1 entry without a position");
     assert_rejected(
         "{\"type\":\"FeatureCollection\",\"features\":[7,{\"type\":\"Point\",\"coordinates\":[]}]}",
         "the point has no coordinates");
 }
 
-static void other_json_is_refused(void **state)
+TEST(other_json_is_refused)
 {
-    (void)state;
     assert_rejected("[{\"lat\":1,\"lon\":2}]", "this JSON is not GeoJSON");
     assert_rejected("{\"type\":\"Topology\"}", "this JSON is not GeoJSON");
     assert_read("{\"type\":\n", "()\n2 : the file ends too early\n");
@@ -283,9 +261,8 @@ static void other_json_is_refused(void **state)
 
 /* --- Limits, and any text --------------------------------------------------------------------- */
 
-static void any_character_survives_in_a_hint(void **state)
+TEST(any_character_survives_in_a_hint)
 {
-    (void)state;
     struct import_places places = {.radius = 30, .points = 10};
     struct place_fields fields;
     fields_begin(&fields, 1, &places.ignored);
@@ -316,9 +293,8 @@ static void any_character_survives_in_a_hint(void **state)
     }
 }
 
-static void hints_have_a_limit(void **state)
+TEST(hints_have_a_limit)
 {
-    (void)state;
     char text[700];
     for (int length = HINT_BYTES_MAX - 1; length <= HINT_BYTES_MAX + 1; length++) {
         (void)snprintf(text, sizeof text, "Lat;Lon;Hint\n52.5;13.4;%0*d\n", length, 7);
@@ -349,27 +325,24 @@ static void assert_counts(const char *text, uint32_t count, bool faulty)
     places_fini(&places);
 }
 
-static void columns_beyond_the_limit_are_reported_as_left_out(void **state)
+TEST(columns_beyond_the_limit_are_reported_as_left_out)
 {
-    (void)state;
     assert_read(repeating("Name,Lat,Lon", ",", 253, "\nA,52.5,13.4\n"),
                 "a 52.5000 13.4000\n(commas)\n");
     assert_read(repeating("Name,Lat,Lon", ",", 254, "Hint\nA,52.5,13.4\n"),
                 "a 52.5000 13.4000\n(commas)\nignored: the columns after the first 256\n");
 }
 
-static void title_rows_and_lines_in_a_cell_have_limits(void **state)
+TEST(title_rows_and_lines_in_a_cell_have_limits)
 {
-    (void)state;
     assert_counts(repeating("", "title\n", 49, "Lat,Lon\n52.5,13.4\n"), 1, false);
     assert_counts(repeating("", "title\n", 50, "Lat,Lon\n52.5,13.4\n"), 0, true);
     assert_counts(repeating("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 31, "a\"\n"), 1, false);
     assert_counts(repeating("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 32, "a\"\n"), 0, true);
 }
 
-static void files_have_a_limit(void **state)
+TEST(files_have_a_limit)
 {
-    (void)state;
     static const char head[] = "Name;Lat;Lon\nA;52.5;13.4\n";
     char *bytes = malloc(IMPORT_TEXT_BYTES_MAX + 1);
     assert_non_null(bytes);
@@ -385,9 +358,8 @@ static void files_have_a_limit(void **state)
     free(bytes);
 }
 
-static void a_thousand_places_of_one_name_have_ids(void **state)
+TEST(a_thousand_places_of_one_name_have_ids)
 {
-    (void)state;
     static const char row[] = "Brunnen 2;52.5;13.4\n";
     char *text = malloc(64 + (TREASURES_MAX + 1) * sizeof row);
     assert_non_null(text);
@@ -405,34 +377,4 @@ static void a_thousand_places_of_one_name_have_ids(void **state)
     assert_int_equal(places.count, TREASURES_MAX + 1);
     places_fini(&places);
     free(text);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(tables_have_any_separator_and_point),
-        cmocka_unit_test(a_title_blanks_and_other_columns_do_no_harm),
-        cmocka_unit_test(all_that_a_treasure_may_have_is_taken),
-        cmocka_unit_test(places_may_be_in_degrees_and_minutes_or_in_one_column),
-        cmocka_unit_test(each_line_that_cannot_be_read_is_named_with_its_cause),
-        cmocka_unit_test(quotes_without_an_end_swallow_no_other_line),
-        cmocka_unit_test(a_table_that_names_no_columns_is_refused),
-        cmocka_unit_test(files_may_be_in_the_encodings_of_spreadsheets),
-        cmocka_unit_test(encodings_that_would_change_names_are_refused),
-        cmocka_unit_test(other_formats_are_named),
-        cmocka_unit_test(gpx_gives_its_waypoints),
-        cmocka_unit_test(kml_gives_its_placemarks),
-        cmocka_unit_test(xml_cannot_reach_outside_or_grow),
-        cmocka_unit_test(places_before_the_end_of_a_damaged_file_are_read),
-        cmocka_unit_test(geojson_gives_its_points),
-        cmocka_unit_test(a_feature_may_lack_everything),
-        cmocka_unit_test(other_json_is_refused),
-        cmocka_unit_test(any_character_survives_in_a_hint),
-        cmocka_unit_test(hints_have_a_limit),
-        cmocka_unit_test(columns_beyond_the_limit_are_reported_as_left_out),
-        cmocka_unit_test(title_rows_and_lines_in_a_cell_have_limits),
-        cmocka_unit_test(files_have_a_limit),
-        cmocka_unit_test(a_thousand_places_of_one_name_have_ids),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

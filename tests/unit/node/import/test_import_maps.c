@@ -1,15 +1,10 @@
 /* GPX, KML, KMZ and GeoJSON as map programs export them. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/import/readers.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/import/import_checks.h"
 
 #define BERLIN "52.5163 13.3777"
@@ -18,9 +13,8 @@
 
 #define WAYPOINT(content) "<gpx><wpt lat='52.5163' lon='13.3777'>" content "</wpt></gpx>"
 
-static void a_geocache_has_its_name_and_hint(void **state)
+TEST(a_geocache_has_its_name_and_hint)
 {
-    (void)state;
     assert_read(
         WAYPOINT(
             "<name>GC1A</name><urlname>Well by Anna</urlname><g:cache><g:name>Old Well</g:name>"
@@ -34,9 +28,8 @@ static void a_geocache_has_its_name_and_hint(void **state)
     assert_says(WAYPOINT("<name>Mill</name><urlname>Website</urlname>"), "mill ");
 }
 
-static void a_long_hint_does_not_cost_a_geocache(void **state)
+TEST(a_long_hint_does_not_cost_a_geocache)
 {
-    (void)state;
     char text[1024];
     (void)snprintf(text, sizeof text,
                    WAYPOINT("<cache><encoded_hints>x%0*d</encoded_hints></cache>"), HINT_BYTES_MAX,
@@ -45,9 +38,8 @@ static void a_long_hint_does_not_cost_a_geocache(void **state)
     assert_says(text, "1? the hint has more than 500 bytes, and is left out");
 }
 
-static void a_file_without_waypoints_says_what_it_has(void **state)
+TEST(a_file_without_waypoints_says_what_it_has)
 {
-    (void)state;
     assert_rejected("<gpx><rte/></gpx>", "only points become treasures");
     assert_says("<gpx><rte/><trk/><trk/></gpx>", "ignored: 1 route; 2 tracks");
     assert_rejected("<gpx/>", "the file has no points");
@@ -59,9 +51,8 @@ static void a_file_without_waypoints_says_what_it_has(void **state)
 #define PLACEMARK(content) "<kml><Placemark>" content "</Placemark></kml>"
 #define POINT(tuple)       "<Point><coordinates>" tuple "</coordinates></Point>"
 
-static void a_tuple_may_have_spaces_but_no_decimal_commas(void **state)
+TEST(a_tuple_may_have_spaces_but_no_decimal_commas)
 {
-    (void)state;
     assert_at(PLACEMARK(POINT("13.3777, 52.5163, 0")), BERLIN);
     assert_at(PLACEMARK(POINT("13.3777 ,\n52.5163,")), BERLIN);
     assert_at(PLACEMARK(POINT("13.3777,52.5163,34,5")), BERLIN);
@@ -72,9 +63,8 @@ static void a_tuple_may_have_spaces_but_no_decimal_commas(void **state)
     assert_rejected(PLACEMARK(POINT("13.37,52.51 13.38,52.52")), "several points");
 }
 
-static void everything_else_in_kml_is_named(void **state)
+TEST(everything_else_in_kml_is_named)
 {
-    (void)state;
     assert_says(PLACEMARK("<address>A</address><styleUrl>#a</styleUrl><ExtendedData><Data "
                           "name='Score'><value>5</value></Data>"
                           "<x:colour>red</x:colour></ExtendedData>" POINT("1.5,1.5")),
@@ -110,18 +100,16 @@ static void assert_zip(const struct archived *entries, unsigned count, uint32_t 
 #define ONE_PLACE PLACEMARK(POINT("13.3777,52.5163"))
 #define LINK(to)  "<kml><NetworkLink><Link><href>" to "</href></Link></NetworkLink></kml>"
 
-static void a_kmz_gives_the_places_of_all_its_layers(void **state)
+TEST(a_kmz_gives_the_places_of_all_its_layers)
 {
-    (void)state;
     const struct archived entries[] = {
         file_of("doc.kml", LINK("layers/a.kml")), file_of("layers/a.kml", ONE_PLACE),
         file_of("layers/b.KML", ONE_PLACE), file_of("__MACOSX/._doc.kml", "\1")};
     assert_zip(entries, 4, 2, NULL);
 }
 
-static void photos_in_a_kmz_do_not_count_towards_its_limit(void **state)
+TEST(photos_in_a_kmz_do_not_count_towards_its_limit)
 {
-    (void)state;
     char *photo = calloc(1, IMPORT_TEXT_BYTES_MAX);
     assert_non_null(photo);
     const struct archived entries[] = {{"a.jpg", photo, IMPORT_TEXT_BYTES_MAX, .stored = true},
@@ -130,9 +118,8 @@ static void photos_in_a_kmz_do_not_count_towards_its_limit(void **state)
     free(photo);
 }
 
-static void a_kmz_has_limits(void **state)
+TEST(a_kmz_has_limits)
 {
-    (void)state;
     struct archived entries[KMZ_FILES_MAX + 1];
     char names[KMZ_FILES_MAX + 1][16];
     for (unsigned i = 0; i <= KMZ_FILES_MAX; i++) {
@@ -160,9 +147,8 @@ static void a_kmz_has_limits(void **state)
     free(large);
 }
 
-static void other_archives_are_explained(void **state)
+TEST(other_archives_are_explained)
 {
-    (void)state;
     static const char *const cases[][3] = {
         {"doc.kml", LINK("https://maps.example/a.kml"), "only links to a map"},
         {"xl/workbook.xml", "<a/>", "Excel workbook: save it as CSV"},
@@ -178,9 +164,8 @@ static void other_archives_are_explained(void **state)
     assert_rejected("PK\3\4 doc.kml", "damaged or incomplete");
 }
 
-static void a_changed_digit_in_a_kmz_is_detected(void **state)
+TEST(a_changed_digit_in_a_kmz_is_detected)
 {
-    (void)state;
     size_t size;
     struct archived entry = file_of("doc.kml", ONE_PLACE);
     entry.stored = true;
@@ -206,9 +191,8 @@ static const char *feature(const char *coordinates, const char *members)
 
 #define HERE "13.3777,52.5163"
 
-static void properties_are_used_or_named(void **state)
+TEST(properties_are_used_or_named)
 {
-    (void)state;
     assert_read(
         feature(HERE, "'properties':{'radius':42.718,'points':'1,500','Score':5,'tags':[]}"),
         "place-1 " BERLIN " 43 m 1500 x0\n(GeoJSON)\nignored: the properties Score, tags\n");
@@ -217,9 +201,8 @@ static void properties_are_used_or_named(void **state)
     assert_rejected(feature("13,37,52,51", "'id':1"), "decimal commas");
 }
 
-static void a_saved_place_of_google_takeout_has_its_name(void **state)
+TEST(a_saved_place_of_google_takeout_has_its_name)
 {
-    (void)state;
     assert_says(feature(HERE, "'properties':{'location':{'address':'High Street','name':'Well'}}"),
                 "well ");
     assert_says(feature(HERE, "'properties':{'Location':{'Business Name':'Well'}}"), "well ");
@@ -233,9 +216,8 @@ static void a_saved_place_of_google_takeout_has_its_name(void **state)
         "is at 0, 0");
 }
 
-static void a_crs_must_be_wgs84(void **state)
+TEST(a_crs_must_be_wgs84)
 {
-    (void)state;
     assert_at(feature(HERE, "'crs':{'properties':{'name':'urn:ogc:def:crs:OGC:1.3:CRS84'}}"),
               BERLIN);
     assert_at(feature(HERE, "'crs':{'type':'EPSG','properties':{'code':4326}}"), BERLIN);
@@ -245,24 +227,4 @@ static void a_crs_must_be_wgs84(void **state)
                     "\"type\":\"Point\",\"coordinates\":[1.5,1.5]}]}",
                     "projected");
     assert_rejected(feature("1489199.1,6894018.4", "'id':1"), "projected");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_geocache_has_its_name_and_hint),
-        cmocka_unit_test(a_long_hint_does_not_cost_a_geocache),
-        cmocka_unit_test(a_file_without_waypoints_says_what_it_has),
-        cmocka_unit_test(a_tuple_may_have_spaces_but_no_decimal_commas),
-        cmocka_unit_test(everything_else_in_kml_is_named),
-        cmocka_unit_test(a_kmz_gives_the_places_of_all_its_layers),
-        cmocka_unit_test(photos_in_a_kmz_do_not_count_towards_its_limit),
-        cmocka_unit_test(a_kmz_has_limits),
-        cmocka_unit_test(other_archives_are_explained),
-        cmocka_unit_test(a_changed_digit_in_a_kmz_is_detected),
-        cmocka_unit_test(properties_are_used_or_named),
-        cmocka_unit_test(a_saved_place_of_google_takeout_has_its_name),
-        cmocka_unit_test(a_crs_must_be_wgs84),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

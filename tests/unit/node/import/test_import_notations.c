@@ -1,15 +1,10 @@
 /* WKT, map links, geo: URIs and plus codes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/import/notation.h"
+#include "tests/lib/test.h"
 
 #define BERLIN "52.5163 13.3777"
 #define VIEW   BERLIN " the link has no pin"
@@ -31,9 +26,8 @@ static void assert_notation(const char *text, const char *expected)
         fail_msg("%s\ngives %s\nnot %s", text, found, expected);
 }
 
-static void wkt_has_the_longitude_first(void **state)
+TEST(wkt_has_the_longitude_first)
 {
-    (void)state;
     assert_notation("POINT (13.3777 52.5163)", BERLIN);
     assert_notation("point z(13.3777  52.5163 34)", BERLIN);
     assert_notation("SRID=4326;POINTZM(13.3777 52.5163 34 1)", BERLIN);
@@ -49,9 +43,8 @@ static void wkt_has_the_longitude_first(void **state)
     assert_notation("Point (north)", "is not a position");
 }
 
-static void a_pin_beats_the_view(void **state)
+TEST(a_pin_beats_the_view)
 {
-    (void)state;
     assert_notation(GOOGLE
                     "/place/Tor/@52.5,13.3,17z/data=!4m6!3m5!1s0x4:0x2!8m2!3d52.5163!4d13.3777!16z",
                     BERLIN);
@@ -68,18 +61,16 @@ static void a_pin_beats_the_view(void **state)
                     BERLIN);
 }
 
-static void a_view_alone_is_used_with_a_warning(void **state)
+TEST(a_view_alone_is_used_with_a_warning)
 {
-    (void)state;
     assert_notation(GOOGLE "/@52.5163,13.3777,17z", VIEW);
     assert_notation(GOOGLE "/embed?pb=!1m3!1d2428!2d13.3777!3d52.5163!2m3", VIEW);
     assert_notation("osm.org/#map=17/52.5163/13.3777", VIEW);
     assert_notation("https://www.bing.com/maps?cp=52.5163%7E13.3777&lvl=16", VIEW);
 }
 
-static void searches_for_coordinates_are_read(void **state)
+TEST(searches_for_coordinates_are_read)
 {
-    (void)state;
     assert_notation(GOOGLE "/search/?api=1&query=52.5163%2C13.3777", BERLIN);
     assert_notation(GOOGLE "/search/-34.6037,+-58.3816?entry=tts", "-34.6037 -58.3816");
     assert_notation("Tor: https://maps.apple.com/?sll=1.5,1.5&ll=52.5163,13.3777&q=Tor", BERLIN);
@@ -88,9 +79,8 @@ static void searches_for_coordinates_are_read(void **state)
     assert_notation("https://plus.codes/9F4MG98H+G3", BERLIN);
 }
 
-static void other_links_say_what_to_paste(void **state)
+TEST(other_links_say_what_to_paste)
 {
-    (void)state;
     char longest[LINK_BYTES_MAX + 100];
     assert_notation("https://maps.app.goo.gl/abc", "a short link has no coordinates: open it");
     assert_notation("https://osm.org/go/0MbFCmNp", "a short link");
@@ -105,9 +95,8 @@ static void other_links_say_what_to_paste(void **state)
     assert_notation(longest, "more than 4096 bytes");
 }
 
-static void a_host_name_has_at_most_253_bytes(void **state)
+TEST(a_host_name_has_at_most_253_bytes)
 {
-    (void)state;
     char link[400];
     (void)snprintf(link, sizeof link, "https://%0240d.osm.org/#map=17/52.5163/13.3777", 0);
     assert_notation(link, VIEW);
@@ -115,9 +104,8 @@ static void a_host_name_has_at_most_253_bytes(void **state)
     assert_notation(link, "is not to a known map site");
 }
 
-static void geo_uris_are_read(void **state)
+TEST(geo_uris_are_read)
 {
-    (void)state;
     assert_notation("geo:52.5163,13.3777", BERLIN);
     assert_notation("GEO:52.5163,13.3777,34;crs=wgs84;u=10", BERLIN);
     assert_notation("geo:0,0?q=52.5163,13.3777(Tor)", BERLIN);
@@ -126,28 +114,12 @@ static void geo_uris_are_read(void **state)
     assert_notation("geo:52.5,13.4;crs=moon", "another coordinate system");
 }
 
-static void only_full_plus_codes_are_read(void **state)
+TEST(only_full_plus_codes_are_read)
 {
-    (void)state;
     assert_notation("9F4MG98H+G3", BERLIN);
     assert_notation("9f4mg98h+g3 Berlin", BERLIN);
     assert_notation("G98H+G3 Berlin", "is a short plus code: paste the full code");
     assert_notation("9F4MG900+", "covers a large area");
     assert_notation("XF4MG98H+G3", "not on the map");
     assert_notation("9F4MG98H+G3GGGGGGGGGGGGGGGGGGGGGGGGGGGGGG", BERLIN); /* 15 digits are read */
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(wkt_has_the_longitude_first),
-        cmocka_unit_test(a_pin_beats_the_view),
-        cmocka_unit_test(a_view_alone_is_used_with_a_warning),
-        cmocka_unit_test(searches_for_coordinates_are_read),
-        cmocka_unit_test(other_links_say_what_to_paste),
-        cmocka_unit_test(a_host_name_has_at_most_253_bytes),
-        cmocka_unit_test(geo_uris_are_read),
-        cmocka_unit_test(only_full_plus_codes_are_read),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* Random places, written in every format and spelling, must be read back. The writers share no code
  * with the importer. CAIRN_SEED is the first seed, CAIRN_SEEDS their number. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +10,7 @@
 
 #include "cluster/base/rng.h"
 #include "tests/lib/environment.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/import/import_checks.h"
 
 #define SEEDS      2000
@@ -398,19 +393,10 @@ static void check_seed(uint64_t seed)
     free(text);
 }
 
-static void random_places_are_read_back(void **state)
+TEST(random_places_are_read_back)
 {
-    (void)state;
     const uint64_t first = environment_number("CAIRN_SEED", 1);
     const uint64_t count = environment_number("CAIRN_SEEDS", SEEDS);
     for (uint64_t i = 0; i < count; i++)
         check_seed(first + i);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(random_places_are_read_back),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* The roles of a table's columns, and the checks that compare its rows. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/import/csv_table.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/import/import_checks.h"
 
 #define BERLIN       "52.5163 13.3777"
@@ -29,9 +24,8 @@ static char *repeating(const char *before, const char *repeated, size_t count, c
 
 /* --- Hemispheres ------------------------------------------------------------------------------ */
 
-static void a_heading_gives_unsigned_numbers_their_hemisphere(void **state)
+TEST(a_heading_gives_unsigned_numbers_their_hemisphere)
 {
-    (void)state;
     assert_at("Lat °S,Long °W\n34.6037,58.3816", BUENOS_AIRES);
     assert_at("Latitud sur;Longitud oeste\n34,6037;58,3816", BUENOS_AIRES);
     assert_at("Südliche Breite;Westliche Länge\n34,6037;58,3816", BUENOS_AIRES);
@@ -43,9 +37,8 @@ static void a_heading_gives_unsigned_numbers_their_hemisphere(void **state)
     assert_at("Name;Coordinate(s)\nA;52.5163, 13.3777", BERLIN);
 }
 
-static void an_o_is_read_only_if_its_language_is_known(void **state)
+TEST(an_o_is_read_only_if_its_language_is_known)
 {
-    (void)state;
     assert_at("Breite (N);Länge (O)\n52,5163;13,3777", BERLIN);
     assert_at("Breite;Länge\n52,5163 N;13,3777 O", BERLIN);
     assert_at("Latitudine (S);Longitudine (O)\n34,6037;58,3816", BUENOS_AIRES);
@@ -58,9 +51,8 @@ static void an_o_is_read_only_if_its_language_is_known(void **state)
     assert_rejected("Šířka (S);Délka\n50,0875;14,4213", "hemisphere unclear");
 }
 
-static void a_cell_overrides_its_heading_unless_that_is_ambiguous(void **state)
+TEST(a_cell_overrides_its_heading_unless_that_is_ambiguous)
 {
-    (void)state;
     assert_at("Lat (N),Lon (E)\n-34.6037,58.3816 W", BUENOS_AIRES);
     assert_at("Lat (S),Lon (W)\n52.5163 N,13.3777 E", BERLIN);
     assert_at("Lat N/S,Lon E/W\n52.5163,13.3777", BERLIN);
@@ -69,9 +61,8 @@ static void a_cell_overrides_its_heading_unless_that_is_ambiguous(void **state)
     assert_rejected("Lat,Lon\n-48.39 S,4.48", "both a minus sign and a compass letter");
 }
 
-static void hemispheres_may_have_columns_of_their_own(void **state)
+TEST(hemispheres_may_have_columns_of_their_own)
 {
-    (void)state;
     assert_at("Lat,N/S,Lon,E/W\n34.6037,S,58.3816,W", BUENOS_AIRES);
     assert_at("NS,EW,Lat,Lon\ns,w,34.6037,58.3816", BUENOS_AIRES);
     assert_at(
@@ -84,9 +75,8 @@ static void hemispheres_may_have_columns_of_their_own(void **state)
               BUENOS_AIRES);
 }
 
-static void a_doubtful_hemisphere_is_reported(void **state)
+TEST(a_doubtful_hemisphere_is_reported)
 {
-    (void)state;
     assert_rejected("Lat,N/S,Lon\n-34.6,N,58.3", "contradicts its hemisphere column");
     assert_rejected("Lat,N/S,Lon\n34.6 S,N,58.3", "contradicts its hemisphere column");
     assert_rejected("Lat,N/S,Lon\n34.6,J,58.3", "'J' does not fit the column 'N/S'");
@@ -101,9 +91,8 @@ static void a_doubtful_hemisphere_is_reported(void **state)
 
 /* --- Position columns ------------------------------------------------------------------------- */
 
-static void lengths_and_widths_are_not_degrees(void **state)
+TEST(lengths_and_widths_are_not_degrees)
 {
-    (void)state;
     assert_read("Name;Koordinaten;Länge (m);Breite (m)\nSteg;52.5163, 13.3777;25,5;4,5",
                 "steg " BERLIN "\n(semicolons)\nignored: the columns Länge (m), Breite (m)\n");
     assert_at("Länge;Breite;Standort\n25,5;4,5;52.5163, 13.3777", BERLIN);
@@ -114,9 +103,8 @@ static void lengths_and_widths_are_not_degrees(void **state)
     assert_says("Name;Länge;Breite\nSteg;25,5;4,5", "are they a width and a length?");
 }
 
-static void competing_positions_must_agree(void **state)
+TEST(competing_positions_must_agree)
 {
-    (void)state;
     assert_at("lat;lon;Coordinates\n52.5163;13.3777;52.516, 13.378", BERLIN);
     assert_at("lat;lon;Coordinates\n;;52.5163, 13.3777", BERLIN);
     assert_at("lat;lon;Position\n52.5163;13.3777;3", BERLIN);
@@ -127,9 +115,8 @@ static void competing_positions_must_agree(void **state)
     assert_says("lat;lon;Link\n52.5;13.4;\n;;geo:52.6,13.5", "place-2 52.6000 13.5000");
 }
 
-static void the_cells_decide_whether_a_place_column_has_names_or_positions(void **state)
+TEST(the_cells_decide_whether_a_place_column_has_names_or_positions)
 {
-    (void)state;
     assert_read("Ort;Lat;Lon\nTor;52.5163;13.3777", "tor " BERLIN "\n(semicolons)\n");
     assert_read("Name;Ort\nTor;52.5163, 13.3777", "tor " BERLIN "\n(semicolons)\n");
     assert_at("Nombre,Ubicación\nA,\"-34.6037, -58.3816\"", BUENOS_AIRES);
@@ -140,9 +127,8 @@ static void the_cells_decide_whether_a_place_column_has_names_or_positions(void 
     assert_rejected("Name;Place\nB;High Street 5", "addresses are not looked up");
 }
 
-static void a_heading_may_state_the_order(void **state)
+TEST(a_heading_may_state_the_order)
 {
-    (void)state;
     assert_at("Name;Coordinates (lat, lon)\nA;52.5163,13.3777", BERLIN);
     assert_at("Name,\"Coordinates (lon, lat)\"\nA,\"13.3777,52.5163\"", BERLIN);
     assert_at("Name;Koordinaten (Länge/Breite)\nA;13,3777 52,5163", BERLIN);
@@ -154,9 +140,8 @@ static void a_heading_may_state_the_order(void **state)
     assert_rejected("Name;Geometry\nA;13.3777, 52.5163", "the order of");
 }
 
-static void x_and_y_are_read_if_they_can_only_be_degrees(void **state)
+TEST(x_and_y_are_read_if_they_can_only_be_degrees)
 {
-    (void)state;
     assert_at("X,Y,name\n13.3777,52.5163,A", BERLIN);
     assert_at("POINT_Y|POINT_X|EPSG\n52.5163|13.3777|4326", BERLIN);
     assert_at("X,Y,lat,lon\n389918,5819699,52.5163,13.3777", BERLIN);
@@ -167,9 +152,8 @@ static void x_and_y_are_read_if_they_can_only_be_degrees(void **state)
     assert_rejected("X,Y\n12.1251,30.3751\n80.6251,2.1251\n240.1251,9.1251", "projected");
 }
 
-static void projected_coordinates_are_rejected_as_such(void **state)
+TEST(projected_coordinates_are_rejected_as_such)
 {
-    (void)state;
     assert_rejected("X,Y\n389918.2,5819699.1", "projected");
     assert_rejected("lat,lon\n6894018.4,1489199.1", "projected");
     assert_rejected("Rechtswert;Hochwert;Code\n4593627;5821243;K7QX", "projected");
@@ -181,18 +165,16 @@ static void projected_coordinates_are_rejected_as_such(void **state)
     assert_says("WKT\nPOINT (12.5 30.5)\nPOINT (250 30)\nPOINT (310 40)", "0? most coordinates");
 }
 
-static void a_second_header_starts_another_table(void **state)
+TEST(a_second_header_starts_another_table)
 {
-    (void)state;
     assert_read("Name,Lat,Lon\nA,52.5163,13.3777\n\nName,Lon,Lat\nB,13.3777,52.5163",
                 "a " BERLIN "\nb " BERLIN "\n(commas)\n");
     assert_says("Name,Code\nA,K7QX\nName,Code\nB,K7QY", "2 places (commas), 2 need a code\n");
     assert_says("A,52.5,13.4\nName,Lat,Lon\nB,52.5,13.4", "ignored: 1 row above the header");
 }
 
-static void a_column_that_is_empty_throughout_the_survey_is_reported(void **state)
+TEST(a_column_that_is_empty_throughout_the_survey_is_reported)
 {
-    (void)state;
     char *text = repeating("WKT;Coordinates\n", "LINESTRING (1 2, 3 4);\n", CSV_SURVEY_ROWS_MAX,
                            ";52.5163, 13.3777");
     assert_says(text, "ignored: the column Coordinates");
@@ -201,9 +183,8 @@ static void a_column_that_is_empty_throughout_the_survey_is_reported(void **stat
 
 /* --- Codes ------------------------------------------------------------------------------------ */
 
-static void a_table_may_have_only_codes(void **state)
+TEST(a_table_may_have_only_codes)
 {
-    (void)state;
     assert_says("name,code,points\nCellar,K7QX,50", "1 place (commas), 1 needs a code\ncellar");
     assert_says("Nombre;Código\nSótano;K7QX", "1 needs a code");
     assert_says("Ort;Code;Länge (m)\nKeller;K7QX;2,5", "1 needs a code\nkeller");
@@ -211,17 +192,15 @@ static void a_table_may_have_only_codes(void **state)
     assert_rejected("Name;Ort;Code\nA;52.5163 and 13.3777;K7QX", "cannot be parsed");
 }
 
-static void a_code_at_a_position_is_pointed_out(void **state)
+TEST(a_code_at_a_position_is_pointed_out)
 {
-    (void)state;
     assert_says("code,lat,lon\nGC1,52.5,13.4\n,52.5,13.4", "2 places (commas), 1 needs a code,");
     assert_says("code,lat,lon\nGC1,52.5,13.4", "if the codes are not secrets, rename their column");
     assert_says("Código,lat,lon\nGC1,52.5,13.4", "ignored: the column Código");
 }
 
-static void a_code_is_folded_unless_it_marks_a_missing_value(void **state)
+TEST(a_code_is_folded_unless_it_marks_a_missing_value)
 {
-    (void)state;
     assert_says("name,code\nA,Straße\nB,STRASSE", "line 2 and line 3 have the same code");
     assert_says("name,code\nA,#12", "1 needs a code");
     assert_says("name,code\nA,#N/A", "the code '#N/A' marks a missing value");
@@ -229,9 +208,8 @@ static void a_code_is_folded_unless_it_marks_a_missing_value(void **state)
     assert_says("name,code\nA,n/a", "marks a missing value");
 }
 
-static void a_repeated_code_names_both_lines(void **state)
+TEST(a_repeated_code_names_both_lines)
 {
-    (void)state;
     assert_says("name,code\nA,AB12\nB,CD34\nC,ab-12",
                 "4 \"C\": line 2 and line 4 have the same code");
 }
@@ -240,17 +218,15 @@ static void a_repeated_code_names_both_lines(void **state)
 
 #define ROWS "name,lat,lon\nA,22.51,13.37\nB,22.52,13.38\n"
 
-static void zero_is_no_position_and_shifts_no_id(void **state)
+TEST(zero_is_no_position_and_shifts_no_id)
 {
-    (void)state;
     assert_says("lat,lon\n0.000000,0\n52.5,13.4",
                 "place-2 52.5000 13.4000\n(commas)\n2 : is at 0, 0");
     assert_at("lat,lon\n51.4779,0", "51.4779 0.0000");
 }
 
-static void a_row_of_totals_is_no_place(void **state)
+TEST(a_row_of_totals_is_no_place)
 {
-    (void)state;
     assert_says(ROWS "Total,45.03,26.75", "4 \"Total\": looks like a row of totals");
     assert_says(ROWS "Итого:,,", "4 \"Итого:\": looks like a row of totals");
     assert_says(ROWS "Average,22.515,13.375", "4 \"Average\": looks like a row of totals");
@@ -259,15 +235,13 @@ static void a_row_of_totals_is_no_place(void **state)
     assert_says(ROWS "Total,22.515,13.375", "3 places");
 }
 
-static void an_outlier_is_pointed_out(void **state)
+TEST(an_outlier_is_pointed_out)
 {
-    (void)state;
     assert_says(ROWS "C,22.51,-13.37", "4? is far from the other places (2743 km)");
 }
 
-static void the_extent_crosses_the_date_line(void **state)
+TEST(the_extent_crosses_the_date_line)
 {
-    (void)state;
     assert_says("lat,lon\n-16.8,179.999\n-16.8,-179.997",
                 "0.4 km west to east, around 16.8000 S 179.9990 W");
 }
@@ -281,9 +255,8 @@ static void assert_number(const char *heading, const char *cell, const char *exp
     assert_says(text, expected);
 }
 
-static void whole_numbers_may_have_digit_grouping(void **state)
+TEST(whole_numbers_may_have_digit_grouping)
 {
-    (void)state;
     static const char *const cells[] = {"1,500",    "1.500",    "1 500",   "1\u202f500",
                                         "1'500",    "1.500,00", "1,500.0", "1.500E+03",
                                         "１５００", "1500 pts"};
@@ -299,9 +272,8 @@ static void whole_numbers_may_have_digit_grouping(void **state)
     assert_number("Points", "1e400", "must be a whole number");
 }
 
-static void a_radius_is_rounded_to_metres(void **state)
+TEST(a_radius_is_rounded_to_metres)
 {
-    (void)state;
     assert_number("Radius", "42.718", " 43 m ");
     assert_number("Radius", "12,5", " 13 m ");
     assert_number("Radius", "1,500", " 1500 m ");
@@ -315,9 +287,8 @@ static void a_radius_is_rounded_to_metres(void **state)
 
 /* --- Names and limits ------------------------------------------------------------------------- */
 
-static void a_name_that_no_id_or_title_carries_is_pointed_out(void **state)
+TEST(a_name_that_no_id_or_title_carries_is_pointed_out)
 {
-    (void)state;
     const char *text = "name,lat,lon\nTor,52.5,13.4\nКафе Starbucks,52.5,13.4\n噴水,52.5,13.4";
     for (unsigned no_titles = 0; no_titles < 2; no_titles++) {
         struct import_places places = {.radius = 30, .points = 10, .no_titles = no_titles};
@@ -331,9 +302,8 @@ static void a_name_that_no_id_or_title_carries_is_pointed_out(void **state)
     }
 }
 
-static void every_unused_column_is_named(void **state)
+TEST(every_unused_column_is_named)
 {
-    (void)state;
     char text[1024] = "Lat,Lon";
     assert_says("Nr,Name,Lat,Lon,,Foto\n1,Tor,52.5,13.4,x",
                 "ignored: the columns (unnamed), Foto, Nr\n");
@@ -343,9 +313,8 @@ static void every_unused_column_is_named(void **state)
 }
 
 /* A quadratic step would exceed the test's timeout many times over. */
-static void a_long_text_in_any_field_is_read_to_its_end(void **state)
+TEST(a_long_text_in_any_field_is_read_to_its_end)
 {
-    (void)state;
     static const char *const around[][2] = {{"Lat,Lon,", "\n52.5,13.4"},
                                             {"Lat,Lon,Name\n52.5,13.4,", ""},
                                             {"Lat,Lon,Note\n52.5,13.4,\"\n", "\""}};
@@ -362,9 +331,8 @@ static void a_long_text_in_any_field_is_read_to_its_end(void **state)
     free(text);
 }
 
-static void a_hunt_that_is_too_large_is_explained(void **state)
+TEST(a_hunt_that_is_too_large_is_explained)
 {
-    (void)state;
     char *row = repeating("52.5,13.4,", "\\", HINT_BYTES_MAX, "\n");
     char *text = repeating("Lat,Lon,Hint\n", row, TREASURES_MAX, "");
     struct import_places places = read_bytes(text, strlen(text));
@@ -377,9 +345,8 @@ static void a_hunt_that_is_too_large_is_explained(void **state)
     free(row);
 }
 
-static void questions_and_answers_are_read(void **state)
+TEST(questions_and_answers_are_read)
 {
-    (void)state;
     assert_read("Question no,Nom,Énigme,Réponses\n1,Zoo,Qui ?,\"éléphant; AC/DC, 1 |\n007;\"\n",
                 "zoo 0.0000 0.0000 asks Qui ? <éléphant> <AC/DC, 1> <007>\n(commas)\nignored: the "
                 "column Question no\n");
@@ -391,9 +358,8 @@ static void questions_and_answers_are_read(void **state)
     assert_rejected("name,answer\nA,1|2|3|4|5|6|7|8|9\n", "more than 8 answers");
 }
 
-static void long_questions_and_answers_are_rejected(void **state)
+TEST(long_questions_and_answers_are_rejected)
 {
-    (void)state;
     char text[2048];
     (void)snprintf(text, sizeof text, "answer,question\na,%0*d\n", QUESTION_BYTES_MAX + 1, 1);
     assert_rejected(text, "the question has more than 1000 bytes");
@@ -401,40 +367,4 @@ static void long_questions_and_answers_are_rejected(void **state)
     assert_rejected(text, "has more than 200 bytes");
     (void)snprintf(text, sizeof text, "name,answer\na,%0*d\n", 1500, 1);
     assert_rejected(text, "the answers have more than 1000 bytes");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_heading_gives_unsigned_numbers_their_hemisphere),
-        cmocka_unit_test(an_o_is_read_only_if_its_language_is_known),
-        cmocka_unit_test(a_cell_overrides_its_heading_unless_that_is_ambiguous),
-        cmocka_unit_test(hemispheres_may_have_columns_of_their_own),
-        cmocka_unit_test(a_doubtful_hemisphere_is_reported),
-        cmocka_unit_test(lengths_and_widths_are_not_degrees),
-        cmocka_unit_test(competing_positions_must_agree),
-        cmocka_unit_test(the_cells_decide_whether_a_place_column_has_names_or_positions),
-        cmocka_unit_test(a_heading_may_state_the_order),
-        cmocka_unit_test(x_and_y_are_read_if_they_can_only_be_degrees),
-        cmocka_unit_test(projected_coordinates_are_rejected_as_such),
-        cmocka_unit_test(a_second_header_starts_another_table),
-        cmocka_unit_test(a_column_that_is_empty_throughout_the_survey_is_reported),
-        cmocka_unit_test(a_table_may_have_only_codes),
-        cmocka_unit_test(a_code_at_a_position_is_pointed_out),
-        cmocka_unit_test(a_code_is_folded_unless_it_marks_a_missing_value),
-        cmocka_unit_test(a_repeated_code_names_both_lines),
-        cmocka_unit_test(zero_is_no_position_and_shifts_no_id),
-        cmocka_unit_test(a_row_of_totals_is_no_place),
-        cmocka_unit_test(an_outlier_is_pointed_out),
-        cmocka_unit_test(the_extent_crosses_the_date_line),
-        cmocka_unit_test(whole_numbers_may_have_digit_grouping),
-        cmocka_unit_test(a_radius_is_rounded_to_metres),
-        cmocka_unit_test(a_name_that_no_id_or_title_carries_is_pointed_out),
-        cmocka_unit_test(every_unused_column_is_named),
-        cmocka_unit_test(a_long_text_in_any_field_is_read_to_its_end),
-        cmocka_unit_test(a_hunt_that_is_too_large_is_explained),
-        cmocka_unit_test(questions_and_answers_are_read),
-        cmocka_unit_test(long_questions_and_answers_are_rejected),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,4 @@
 /* Latitudes, names and headings as people, maps and devices write them. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
@@ -12,6 +6,7 @@
 #include "node/import/heading.h"
 #include "node/import/slug.h"
 #include "node/import/words.h"
+#include "tests/lib/test.h"
 
 /* Returns "525163000", "525163000 N" if there is a compass letter, or the status on failure. */
 static const char *describe(enum status status, const struct angle *angle, char text[64])
@@ -24,7 +19,7 @@ static const char *describe(enum status status, const struct angle *angle, char 
     return text;
 }
 
-static void angles_are_read_in_every_form(void **state)
+TEST(angles_are_read_in_every_form)
 {
     static const struct {
         const char *text, *expected;
@@ -79,7 +74,6 @@ static void angles_are_read_in_every_form(void **state)
         {"-", "invalid"},
         {"", "invalid"},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         char text[64];
         struct angle angle = {0};
@@ -89,7 +83,7 @@ static void angles_are_read_in_every_form(void **state)
     }
 }
 
-static void two_angles_may_stand_in_one_cell(void **state)
+TEST(two_angles_may_stand_in_one_cell)
 {
     static const struct {
         const char *text, *expected;
@@ -117,7 +111,6 @@ static void two_angles_may_stand_in_one_cell(void **state)
         {"52.5163 W 13.3777", "invalid"},
         {"5819000 390000", "too large"},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         char text[130], first[64], second[64];
         struct angle angles[2] = {0};
@@ -132,7 +125,7 @@ static void two_angles_may_stand_in_one_cell(void **state)
     }
 }
 
-static void names_become_ids(void **state)
+TEST(names_become_ids)
 {
     static const struct {
         const char *name, *id;
@@ -155,7 +148,6 @@ static void names_become_ids(void **state)
         {"🎪", ""},
         {"\xff\xfe", ""},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         struct name id = {"x"};
         const size_t length = slug_write(&id, table[i].name);
@@ -164,9 +156,8 @@ static void names_become_ids(void **state)
     }
 }
 
-static void an_id_is_never_too_long(void **state)
+TEST(an_id_is_never_too_long)
 {
-    (void)state;
     char name[400];
     struct name id, same;
     for (size_t length = 60; length < 70; length++) {
@@ -178,9 +169,8 @@ static void an_id_is_never_too_long(void **state)
     }
 }
 
-static void only_512_bytes_of_a_name_are_read(void **state)
+TEST(only_512_bytes_of_a_name_are_read)
 {
-    (void)state;
     char name[600];
     struct name id;
     (void)snprintf(name, sizeof name, "a%509sü", "");
@@ -191,9 +181,8 @@ static void only_512_bytes_of_a_name_are_read(void **state)
     assert_string_equal(id.text, "a");
 }
 
-static void the_number_and_length_of_words_are_limited(void **state)
+TEST(the_number_and_length_of_words_are_limited)
 {
-    (void)state;
     char word[WORD_BYTES + 1] = "";
     struct words words;
     assert_true(words_split(&words, "a b c d e f g h i j k l m n o p", false));
@@ -205,7 +194,7 @@ static void the_number_and_length_of_words_are_limited(void **state)
     assert_true(words_split(&words, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", false));
 }
 
-static void headings_ignore_case_units_and_spaces(void **state)
+TEST(headings_ignore_case_units_and_spaces)
 {
     static const struct {
         const char *heading;
@@ -244,25 +233,10 @@ static void headings_ignore_case_units_and_spaces(void **state)
         {"(m)", -1},
         {"", -1},
     };
-    (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         const struct heading heading = heading_read(table[i].heading);
         const int field = heading.field != PLACE_FIELD_NONE ? (int)heading.field : -1;
         if (field != table[i].field)
             fail_msg("%s: %d, not %d", table[i].heading, field, table[i].field);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(angles_are_read_in_every_form),
-        cmocka_unit_test(two_angles_may_stand_in_one_cell),
-        cmocka_unit_test(names_become_ids),
-        cmocka_unit_test(an_id_is_never_too_long),
-        cmocka_unit_test(only_512_bytes_of_a_name_are_read),
-        cmocka_unit_test(the_number_and_length_of_words_are_limited),
-        cmocka_unit_test(headings_ignore_case_units_and_spaces),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,10 @@
 /* A close that blocks for ever does not delay the others. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <semaphore.h>
 #include <stdatomic.h>
 
 #include "node/base/clock.h"
 #include "node/peers/closer.h"
+#include "tests/lib/test.h"
 
 #define THINGS 100
 
@@ -27,9 +21,8 @@ static void close_thing(void *context)
     (void)atomic_fetch_add(thing->closed, 1);
 }
 
-static void all_that_was_given_up_is_closed_before_the_end(void **state)
+TEST(all_that_was_given_up_is_closed_before_the_end)
 {
-    (void)state;
     atomic_uint closed = 0;
     struct thing thing = {.closed = &closed};
     struct closer *closer = closer_new(close_thing);
@@ -40,9 +33,8 @@ static void all_that_was_given_up_is_closed_before_the_end(void **state)
     assert_int_equal(THINGS, atomic_load(&closed));
 }
 
-static void a_closing_that_blocks_is_left_to_its_thread(void **state)
+TEST(a_closing_that_blocks_is_left_to_its_thread)
 {
-    (void)state;
     /* They outlive the test, as the closer does. */
     static sem_t never;
     static atomic_uint closed;
@@ -63,9 +55,8 @@ static void a_closing_that_blocks_is_left_to_its_thread(void **state)
 }
 
 /* Otherwise slow closes would add up over a node's life, and end it. */
-static void a_slow_close_is_not_stuck_once_it_returns(void **state)
+TEST(a_slow_close_is_not_stuck_once_it_returns)
 {
-    (void)state;
     static sem_t released;
     static atomic_uint closed;
     static struct thing slow = {.until = &released, .closed = &closed};
@@ -80,14 +71,4 @@ static void a_slow_close_is_not_stuck_once_it_returns(void **state)
     while (closer_stuck(closer) > 0)
         assert_true(clock_monotonic_ms() < until_ms);
     assert_true(closer_free(closer));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(all_that_was_given_up_is_closed_before_the_end),
-        cmocka_unit_test(a_closing_that_blocks_is_left_to_its_thread),
-        cmocka_unit_test(a_slow_close_is_not_stuck_once_it_returns),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,4 @@
 /* Loading the cluster keys from files, which must not be world-readable. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +6,7 @@
 #include <unistd.h>
 
 #include "node/peers/key_ring.h"
+#include "tests/lib/test.h"
 
 #define FILES (ENVELOPE_KEYS_MAX + 1)
 
@@ -69,17 +63,17 @@ static int tear_down(void **state)
     return rmdir(folder);
 }
 
-static void no_files_give_an_empty_ring(void **state)
+TEST_GROUP_FIXTURE(set_up, tear_down);
+
+TEST(no_files_give_an_empty_ring)
 {
-    (void)state;
     struct envelope_keys ring = {.count = 5};
     assert_int_equal(STATUS_OK, load(0, &ring));
     assert_int_equal(0, ring.count);
 }
 
-static void all_keys_are_loaded_in_file_order(void **state)
+TEST(all_keys_are_loaded_in_file_order)
 {
-    (void)state;
     struct envelope_keys ring;
     write_file(0, KEY_B "\n", 0600);
     write_file(1, KEY_A, 0640);
@@ -90,9 +84,8 @@ static void all_keys_are_loaded_in_file_order(void **state)
     assert_int_not_equal(ring.keys[0].id, ring.keys[1].id);
 }
 
-static void a_file_without_a_valid_key_is_rejected(void **state)
+TEST(a_file_without_a_valid_key_is_rejected)
 {
-    (void)state;
     static const char *const texts[] = {"", "\n", "secret", SHORT, KEY_A "AAAA", KEY_A KEY_B};
     struct envelope_keys ring = {.count = 5};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
@@ -104,26 +97,23 @@ static void a_file_without_a_valid_key_is_rejected(void **state)
     assert_int_equal(5, ring.count);
 }
 
-static void a_world_readable_file_is_rejected(void **state)
+TEST(a_world_readable_file_is_rejected)
 {
-    (void)state;
     struct envelope_keys ring;
     write_file(0, KEY_A, 0604);
     assert_int_equal(STATUS_INVALID, load(1, &ring));
 }
 
-static void a_duplicate_key_is_rejected(void **state)
+TEST(a_duplicate_key_is_rejected)
 {
-    (void)state;
     struct envelope_keys ring;
     write_file(0, KEY_A, 0600);
     write_file(1, KEY_A, 0600);
     assert_int_equal(STATUS_INVALID, load(2, &ring));
 }
 
-static void at_most_eight_keys_are_accepted(void **state)
+TEST(at_most_eight_keys_are_accepted)
 {
-    (void)state;
     struct envelope_keys ring;
     for (uint32_t i = 0; i < FILES; i++) {
         char text[] = KEY_A;
@@ -132,17 +122,4 @@ static void at_most_eight_keys_are_accepted(void **state)
     }
     assert_int_equal(STATUS_OK, load(ENVELOPE_KEYS_MAX, &ring));
     assert_int_equal(STATUS_FULL, load(ENVELOPE_KEYS_MAX + 1, &ring));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_files_give_an_empty_ring),
-        cmocka_unit_test(all_keys_are_loaded_in_file_order),
-        cmocka_unit_test(a_file_without_a_valid_key_is_rejected),
-        cmocka_unit_test(a_world_readable_file_is_rejected),
-        cmocka_unit_test(a_duplicate_key_is_rejected),
-        cmocka_unit_test(at_most_eight_keys_are_accepted),
-    };
-    return cmocka_run_group_tests(tests, set_up, tear_down);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/node/peers/test_rpc.c -- RPC between two nodes, over a simulated link that can drop,
  * reorder and duplicate frames. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/bytes.h"
 #include "node/peers/rpc.h"
+#include "tests/lib/test.h"
 
 #define ONE          UINT64_C(101)
 #define TWO          UINT64_C(202)
@@ -167,6 +162,8 @@ static int close_world(void **state)
     return 0;
 }
 
+TEST_FIXTURE(open_world, close_world);
+
 /* Bytes that depend on their offset. */
 static void fill(char *text, size_t bytes, uint64_t seed)
 {
@@ -249,7 +246,7 @@ static void assert_nothing_is_held(const struct world *world)
 
 /* --- HELLO ------------------------------------------------------------------------------------ */
 
-static void who_has_said_nothing_is_not_asked(void **state)
+TEST_WITH(who_has_said_nothing_is_not_asked, open_strangers, close_world)
 {
     struct world *world = *state;
     assert_false(rpc_supported(world->one.rpc, TWO));
@@ -264,7 +261,7 @@ static void who_has_said_nothing_is_not_asked(void **state)
     assert_true(rpc_supported(world->one.rpc, TWO));
 }
 
-static void a_greeting_is_repeated_until_it_was_heard(void **state)
+TEST_WITH(a_greeting_is_repeated_until_it_was_heard, open_strangers, close_world)
 {
     struct world *world = *state;
     rpc_greet(world->one.rpc, TWO);
@@ -277,7 +274,7 @@ static void a_greeting_is_repeated_until_it_was_heard(void **state)
 }
 
 /* HELLO applies to one boot, since the program may have changed. */
-static void a_restarted_node_must_repeat_its_hello(void **state)
+TEST(a_restarted_node_must_repeat_its_hello)
 {
     struct world *world = *state;
     rpc_free(world->two.rpc);
@@ -293,7 +290,7 @@ static void a_restarted_node_must_repeat_its_hello(void **state)
 
 /* --- Requests and responses ------------------------------------------------------------------- */
 
-static void a_rpc_is_answered(void **state)
+TEST(a_rpc_is_answered)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 20, &world->endings[0]) != 0);
@@ -307,7 +304,7 @@ static void a_rpc_is_answered(void **state)
 }
 
 /* Sizes at frame boundaries, and the maximum. */
-static void texts_of_all_lengths_arrive(void **state)
+TEST(texts_of_all_lengths_arrive)
 {
     static const size_t lengths[] = {1, FRAME - 1, FRAME, FRAME + 1, 9 * FRAME, RPC_BYTES_MAX};
     struct world *world = *state;
@@ -322,7 +319,7 @@ static void texts_of_all_lengths_arrive(void **state)
     }
 }
 
-static void the_largest_request_arrives_at_the_longest_round_trip(void **state)
+TEST(the_largest_request_arrives_at_the_longest_round_trip)
 {
     struct world *world = *state;
     const struct timeouts timeouts = timeouts_for(ROUND_TRIP_MS_MAX);
@@ -339,7 +336,7 @@ static void the_largest_request_arrives_at_the_longest_round_trip(void **state)
     assert_answered(&world->endings[0], 10);
 }
 
-static void only_four_frames_are_in_flight(void **state)
+TEST(only_four_frames_are_in_flight)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 9 * FRAME, &world->endings[0]) != 0);
@@ -358,7 +355,7 @@ static void only_four_frames_are_in_flight(void **state)
     assert_nothing_is_held(world);
 }
 
-static void both_ask_at_once(void **state)
+TEST(both_ask_at_once)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 10; i++) {
@@ -382,7 +379,7 @@ static void both_ask_at_once(void **state)
     assert_nothing_is_held(world);
 }
 
-static void a_rejected_call_ends_at_once(void **state)
+TEST(a_rejected_call_ends_at_once)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 20, &world->endings[0]) != 0);
@@ -412,7 +409,7 @@ static void assert_lost_in_time(struct world *world, const struct ending *ending
 }
 
 /* Drops each frame in turn, in both directions. */
-static void a_lost_frame_loses_the_call_without_a_leak(void **state)
+TEST(a_lost_frame_loses_the_call_without_a_leak)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 3; i++) {
@@ -432,7 +429,7 @@ static void a_lost_frame_loses_the_call_without_a_leak(void **state)
 }
 
 /* As when a link is replaced while messages are on the old one. */
-static void pieces_may_come_in_any_order(void **state)
+TEST(pieces_may_come_in_any_order)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 9 * FRAME + 5, &world->endings[0]) != 0);
@@ -456,7 +453,7 @@ static void deliver_twice(struct world *world)
     }
 }
 
-static void what_comes_twice_is_done_once(void **state)
+TEST(what_comes_twice_is_done_once)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++) {
@@ -473,7 +470,7 @@ static void what_comes_twice_is_done_once(void **state)
 }
 
 /* Long after its response, and after other calls. */
-static void a_late_duplicate_is_not_executed_again(void **state)
+TEST(a_late_duplicate_is_not_executed_again)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
@@ -496,7 +493,7 @@ static void a_late_duplicate_is_not_executed_again(void **state)
     assert_int_equal(world->two.asked, 5001);
 }
 
-static void frames_blocked_by_a_full_link_are_sent_later(void **state)
+TEST(frames_blocked_by_a_full_link_are_sent_later)
 {
     struct world *world = *state;
     world->one.full = true;
@@ -520,7 +517,7 @@ static void frames_blocked_by_a_full_link_are_sent_later(void **state)
 
 /* --- Node faults ------------------------------------------------------------------------------ */
 
-static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
+TEST(questions_to_a_start_that_is_over_are_lost_at_once)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
@@ -544,7 +541,7 @@ static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
 
 /* Its call numbers restart and must not count as duplicates. Nor does it get responses meant for
  * its previous boot. */
-static void a_restarted_client_may_reuse_call_numbers(void **state)
+TEST(a_restarted_client_may_reuse_call_numbers)
 {
     struct world *world = *state;
     const char *text;
@@ -570,7 +567,7 @@ static void a_restarted_client_may_reuse_call_numbers(void **state)
     assert_nothing_is_held(world);
 }
 
-static void calls_to_a_removed_node_are_lost_at_once(void **state)
+TEST(calls_to_a_removed_node_are_lost_at_once)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
@@ -580,7 +577,7 @@ static void calls_to_a_removed_node_are_lost_at_once(void **state)
 }
 
 /* Incomplete requests cost little, expire, and leave capacity for others. */
-static void incomplete_requests_are_bounded(void **state)
+TEST(incomplete_requests_are_bounded)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
@@ -609,7 +606,7 @@ static void incomplete_requests_are_bounded(void **state)
 }
 
 /* Requests beyond the total memory limit are rejected. */
-static void memory_for_texts_is_bounded(void **state)
+TEST(memory_for_texts_is_bounded)
 {
     struct world *world = *state;
     uint32_t refused = 0;
@@ -623,7 +620,7 @@ static void memory_for_texts_is_bounded(void **state)
     assert_int_equal(world->endings[19].end, RPC_REJECTED);
 }
 
-static void a_cancelled_call_has_no_callback(void **state)
+TEST(a_cancelled_call_has_no_callback)
 {
     struct world *world = *state;
     const uint64_t number = ask(&world->one, 10, &world->endings[0]);
@@ -656,7 +653,7 @@ static void receive_text(struct world *world, uint8_t kind, const struct written
     rpc_received(world->two.rpc, (struct rpc_peer){ONE, 7}, &frame, world->now_ms);
 }
 
-static void lengths_are_checked_before_memory_is_taken(void **state)
+TEST(lengths_are_checked_before_memory_is_taken)
 {
     static const struct written bad[] = {
         {0, 10, 0, 10},                        /* no number */
@@ -683,7 +680,7 @@ static void lengths_are_checked_before_memory_is_taken(void **state)
 }
 
 /* No client counts this far, but a peer may send it. A duplicate is still executed once. */
-static void the_highest_number_is_one_as_others(void **state)
+TEST(the_highest_number_is_one_as_others)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++)
@@ -691,7 +688,7 @@ static void the_highest_number_is_one_as_others(void **state)
     assert_int_equal(world->two.asked, 1);
 }
 
-static void unexpected_responses_are_ignored(void **state)
+TEST(unexpected_responses_are_ignored)
 {
     struct world *world = *state;
     receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
@@ -702,37 +699,8 @@ static void unexpected_responses_are_ignored(void **state)
     assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_world, close_world)
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(who_has_said_nothing_is_not_asked, open_strangers,
-                                        close_world),
-        cmocka_unit_test_setup_teardown(a_greeting_is_repeated_until_it_was_heard, open_strangers,
-                                        close_world),
-        TEST(a_restarted_node_must_repeat_its_hello),
-        TEST(a_rpc_is_answered),
-        TEST(texts_of_all_lengths_arrive),
-        TEST(the_largest_request_arrives_at_the_longest_round_trip),
-        TEST(only_four_frames_are_in_flight),
-        TEST(both_ask_at_once),
-        TEST(a_rejected_call_ends_at_once),
-        TEST(a_lost_frame_loses_the_call_without_a_leak),
-        TEST(pieces_may_come_in_any_order),
-        TEST(what_comes_twice_is_done_once),
-        TEST(a_late_duplicate_is_not_executed_again),
-        TEST(frames_blocked_by_a_full_link_are_sent_later),
-        TEST(questions_to_a_start_that_is_over_are_lost_at_once),
-        TEST(a_restarted_client_may_reuse_call_numbers),
-        TEST(calls_to_a_removed_node_are_lost_at_once),
-        TEST(incomplete_requests_are_bounded),
-        TEST(memory_for_texts_is_bounded),
-        TEST(a_cancelled_call_has_no_callback),
-        TEST(lengths_are_checked_before_memory_is_taken),
-        TEST(the_highest_number_is_one_as_others),
-        TEST(unexpected_responses_are_ignored),
-    };
     fill(rpc_payload, sizeof rpc_payload, 0);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

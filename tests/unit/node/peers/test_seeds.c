@@ -1,11 +1,4 @@
 /* The addresses that cluster.join expands to, with a fake resolver. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <dlfcn.h>
 #include <netdb.h>
 #include <pthread.h>
@@ -17,6 +10,7 @@
 #include "node/base/log.h"
 #include "node/peers/lookup.h"
 #include "node/peers/seeds.h"
+#include "tests/lib/test.h"
 
 #define NAME    "cairn.test"
 #define WAIT_US UINT64_C(15000000)
@@ -82,9 +76,8 @@ static bool resolve(struct seeds *seeds)
     return changed;
 }
 
-static void a_name_stands_for_all_its_addresses_as_they_change(void **state)
+TEST(a_name_stands_for_all_its_addresses_as_they_change)
 {
-    (void)state;
     struct seeds *seeds = seeds_new(entries, 2, "tcp://127.0.0.1:1");
     const struct seed_list *list = seeds_list(seeds);
     assert_true(list->named);
@@ -107,9 +100,8 @@ static void a_name_stands_for_all_its_addresses_as_they_change(void **state)
     seeds_free(seeds);
 }
 
-static void an_unknown_name_stands_for_itself(void **state)
+TEST(an_unknown_name_stands_for_itself)
 {
-    (void)state;
     struct seeds *seeds = seeds_new(entries, 1, "tcp://127.0.0.1:1");
     PUBLISH(NULL);
     assert_true(resolve(seeds));
@@ -118,9 +110,8 @@ static void an_unknown_name_stands_for_itself(void **state)
     seeds_free(seeds);
 }
 
-static void addresses_of_the_other_family_are_optional_unless_there_are_no_others(void **state)
+TEST(addresses_of_the_other_family_are_optional_unless_there_are_no_others)
 {
-    (void)state;
     struct seeds *seeds = seeds_new(entries, 1, "tcp://127.0.0.1:1");
     const struct seed_list *list = seeds_list(seeds);
     PUBLISH("::1", "127.0.0.1");
@@ -135,9 +126,8 @@ static void addresses_of_the_other_family_are_optional_unless_there_are_no_other
     seeds_free(seeds);
 }
 
-static void a_name_with_too_many_addresses_stays_unresolved(void **state)
+TEST(a_name_with_too_many_addresses_stays_unresolved)
 {
-    (void)state;
     static const uint32_t counts[] = {SEEDS_MAX, SEEDS_MAX + 1, ENDPOINTS_MAX + 1};
     struct seeds *seeds = seeds_new(entries, 1, "tcp://127.0.0.1:1");
     for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
@@ -158,11 +148,5 @@ static void a_name_with_too_many_addresses_stays_unresolved(void **state)
 int main(void)
 {
     log_setup(LOG_LEVEL_ERROR, LOG_FORMAT_TEXT);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_name_stands_for_all_its_addresses_as_they_change),
-        cmocka_unit_test(an_unknown_name_stands_for_itself),
-        cmocka_unit_test(addresses_of_the_other_family_are_optional_unless_there_are_no_others),
-        cmocka_unit_test(a_name_with_too_many_addresses_stays_unresolved),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,16 +1,11 @@
 /* tests/unit/node/relay/test_delivery.c -- The relay's delivery scheduler. An event that the
  * receiver never accepts blocks no others, and a receiver outage loses no events.
  * tests/integration/test_relay.py tests the whole program. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 
 #include "node/relay/delivery.h"
+#include "tests/lib/test.h"
 
 #define ATTEMPTS 12
 
@@ -130,18 +125,16 @@ static void time_out(void)
     }
 }
 
-static void ranges_are_delivered_in_parallel_and_each_in_order(void **state)
+TEST(ranges_are_delivered_in_parallel_and_each_in_order)
 {
-    (void)state;
     begin("", "");
     happen("112132");
     assert_string_equal(go(1), "acebfd");
     assert_true(deliveries_all_closed(&play.deliveries));
 }
 
-static void later_events_overtake_a_rejected_event(void **state)
+TEST(later_events_overtake_a_rejected_event)
 {
-    (void)state;
     begin("a", "");
     happen("1121");
     assert_string_equal(go(1), "ac");
@@ -153,9 +146,8 @@ static void later_events_overtake_a_rejected_event(void **state)
     assert_string_equal(go(1), "aef");
 }
 
-static void an_event_is_dead_lettered_only_while_others_succeed(void **state)
+TEST(an_event_is_dead_lettered_only_while_others_succeed)
 {
-    (void)state;
     begin("a", "");
     happen("1");
     (void)go(1000);
@@ -169,9 +161,8 @@ static void an_event_is_dead_lettered_only_while_others_succeed(void **state)
     assert_true(deliveries_all_closed(&play.deliveries));
 }
 
-static void an_unanswered_event_gets_more_attempts_than_a_rejected_one(void **state)
+TEST(an_unanswered_event_gets_more_attempts_than_a_rejected_one)
 {
-    (void)state;
     begin("b", "a");
     for (uint32_t i = 1; i <= DELIVERY_PATIENCE * ATTEMPTS; i++) {
         assert_string_equal(play.aside, i <= ATTEMPTS ? "" : "b");
@@ -181,9 +172,8 @@ static void an_unanswered_event_gets_more_attempts_than_a_rejected_one(void **st
     assert_string_equal(play.aside, "ba");
 }
 
-static void many_rejected_events_are_dead_lettered_early(void **state)
+TEST(many_rejected_events_are_dead_lettered_early)
 {
-    (void)state;
     char refused[90] = "";
     for (int i = 0, used = 0; i < 90; i++) {
         if (i % 9 != 8)
@@ -201,9 +191,8 @@ static void many_rejected_events_are_dead_lettered_early(void **state)
 }
 
 /* Events that succeed at once hold no slot, so they do not hasten the dead-lettering. */
-static void many_healthy_ranges_do_not_cut_the_retries_short(void **state)
+TEST(many_healthy_ranges_do_not_cut_the_retries_short)
 {
-    (void)state;
     begin("a", "");
     for (int i = 0; i < 4; i++) {
         happen("0123456789:;<=>?@ABCDEFGHIJKLMNO");
@@ -214,9 +203,8 @@ static void many_healthy_ranges_do_not_cut_the_retries_short(void **state)
     assert_string_equal(play.aside, "");
 }
 
-static void later_events_overtake_a_hung_event(void **state)
+TEST(later_events_overtake_a_hung_event)
 {
-    (void)state;
     begin("", "");
     play.hung = "a";
     happen("1121");
@@ -230,9 +218,8 @@ static void later_events_overtake_a_hung_event(void **state)
     assert_string_equal(go(1), "ae");
 }
 
-static void a_hung_event_is_overtaken_when_only_one_range_is_active(void **state)
+TEST(a_hung_event_is_overtaken_when_only_one_range_is_active)
 {
-    (void)state;
     begin("", "");
     play.hung = "a";
     happen("111");
@@ -242,9 +229,8 @@ static void a_hung_event_is_overtaken_when_only_one_range_is_active(void **state
     assert_true(wants_more());
 }
 
-static void a_hung_event_does_not_block_the_next_batch(void **state)
+TEST(a_hung_event_does_not_block_the_next_batch)
 {
-    (void)state;
     begin("", "");
     play.hung = "a";
     happen("1");
@@ -256,9 +242,8 @@ static void a_hung_event_does_not_block_the_next_batch(void **state)
     assert_string_equal(go(1), "b");
 }
 
-static void a_uniformly_slow_receiver_gets_events_in_order(void **state)
+TEST(a_uniformly_slow_receiver_gets_events_in_order)
 {
-    (void)state;
     begin("", "");
     happen("12");
     (void)go(1);
@@ -273,9 +258,8 @@ static void a_uniformly_slow_receiver_gets_events_in_order(void **state)
 }
 
 /* Every request times out during the outage. */
-static void a_receiver_gets_every_event_after_an_outage(void **state)
+TEST(a_receiver_gets_every_event_after_an_outage)
 {
-    (void)state;
     begin("", "");
     play.hung = "abcdef";
     happen("111111");
@@ -292,9 +276,8 @@ static void a_receiver_gets_every_event_after_an_outage(void **state)
     assert_string_equal(play.taken, "abcdef");
 }
 
-static void a_recovered_receiver_gets_every_event_in_order(void **state)
+TEST(a_recovered_receiver_gets_every_event_in_order)
 {
-    (void)state;
     begin("", "");
     play.broken = true;
     happen("111111");
@@ -306,9 +289,8 @@ static void a_recovered_receiver_gets_every_event_in_order(void **state)
     assert_string_equal(play.taken, "abcdef");
 }
 
-static void the_saved_position_stays_before_undelivered_events(void **state)
+TEST(the_saved_position_stays_before_undelivered_events)
 {
-    (void)state;
     static struct relay_position place;
     begin("b", "");
     happen("12121");
@@ -325,9 +307,8 @@ static void the_saved_position_stays_before_undelivered_events(void **state)
     assert_int_equal(place.last[2], 4);
 }
 
-static void no_event_overtakes_a_restore_event(void **state)
+TEST(no_event_overtakes_a_restore_event)
 {
-    (void)state;
     struct relay_position place = {.cursor = "b.7"};
     begin("a", "");
     happen("");
@@ -342,25 +323,4 @@ static void no_event_overtakes_a_restore_event(void **state)
     assert_string_equal(play.aside, "a");
     deliveries_update_position(&play.deliveries, &play.batch, &place);
     assert_string_equal(place.cursor, "c.0.more");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ranges_are_delivered_in_parallel_and_each_in_order),
-        cmocka_unit_test(later_events_overtake_a_rejected_event),
-        cmocka_unit_test(an_event_is_dead_lettered_only_while_others_succeed),
-        cmocka_unit_test(an_unanswered_event_gets_more_attempts_than_a_rejected_one),
-        cmocka_unit_test(many_rejected_events_are_dead_lettered_early),
-        cmocka_unit_test(many_healthy_ranges_do_not_cut_the_retries_short),
-        cmocka_unit_test(later_events_overtake_a_hung_event),
-        cmocka_unit_test(a_hung_event_is_overtaken_when_only_one_range_is_active),
-        cmocka_unit_test(a_hung_event_does_not_block_the_next_batch),
-        cmocka_unit_test(a_uniformly_slow_receiver_gets_events_in_order),
-        cmocka_unit_test(a_receiver_gets_every_event_after_an_outage),
-        cmocka_unit_test(a_recovered_receiver_gets_every_event_in_order),
-        cmocka_unit_test(the_saved_position_stays_before_undelivered_events),
-        cmocka_unit_test(no_event_overtakes_a_restore_event),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/relay/test_relay.c -- Tests of cairn-relay's feed parsing, deduplication and
  * signing. tests/integration/test_relay.py tests the whole program. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,6 +14,7 @@
 #include "node/relay/time_text.h"
 #include "node/relay/webhook_sign.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 /* --- Streams ---------------------------------------------------------------------------------- */
 
@@ -44,9 +39,8 @@ static void assert_events(const char *stream, const char *expected)
     }
 }
 
-static void a_stream_may_come_in_any_portions(void **state)
+TEST(a_stream_may_come_in_any_portions)
 {
-    (void)state;
     assert_events("retry: 2000\n\ndata: {\"a\":1}\n\nid: c.7\ndata: b\n\n: still here\n\n",
                   "{\"a\":1}@;b@c.7;");
     assert_events("id: c.7\r\ndata:b\r\n\r\ndata: c\r\rdata\n\n", "b@c.7;c@c.7;@c.7;");
@@ -56,16 +50,14 @@ static void a_stream_may_come_in_any_portions(void **state)
     assert_events("id: c.7\n\nid\ndata: b\n\n", "@c.7;b@;");
 }
 
-static void a_truncated_event_and_its_id_are_discarded(void **state)
+TEST(a_truncated_event_and_its_id_are_discarded)
 {
-    (void)state;
     assert_events("id: c.7\ndata: b\n\nid: c.9\ndata: c\n", "b@c.7;");
     assert_events("data: {\"a\":", "");
 }
 
-static void a_server_says_how_long_to_wait(void **state)
+TEST(a_server_says_how_long_to_wait)
 {
-    (void)state;
     static struct sse sse;
     struct sse_bytes data, read = {"retry: 2000\nretry: soon\n", 24};
     sse_begin(&sse);
@@ -77,9 +69,8 @@ static void a_server_says_how_long_to_wait(void **state)
     assert_int_equal(sse.retry_ms, SSE_RETRY_MAX);
 }
 
-static void an_oversized_event_breaks_the_stream(void **state)
+TEST(an_oversized_event_breaks_the_stream)
 {
-    (void)state;
     static struct sse sse;
     static char line[SSE_BYTES_MAX + 1];
     memset(line, 'x', sizeof line);
@@ -107,9 +98,8 @@ static enum status read_text(struct relay_event *event, const char *text)
     return event_read(event, text, strlen(text));
 }
 
-static void an_event_is_known_by_range_and_stamp(void **state)
+TEST(an_event_is_known_by_range_and_stamp)
 {
-    (void)state;
     struct relay_event event;
     assert_int_equal(read_text(&event,
                                "{\"id\":\"3-7362692357835874304\",\"type\":\"found\",\"range\":3,"
@@ -123,9 +113,8 @@ static void an_event_is_known_by_range_and_stamp(void **state)
     assert_string_equal(event.id, "3-7362692357835874304");
 }
 
-static void other_messages_are_skipped_or_rejected(void **state)
+TEST(other_messages_are_skipped_or_rejected)
 {
-    (void)state;
     static const char *const refused[] = {
         "",
         "[]",
@@ -156,9 +145,8 @@ static enum status read_erasure(struct relay_event *event, const char *hash)
     return read_text(event, text);
 }
 
-static void an_erasure_needs_the_hash_of_the_old_id(void **state)
+TEST(an_erasure_needs_the_hash_of_the_old_id)
 {
-    (void)state;
     static const char *const invalid[] = {"null",
                                           "7",
                                           "\"\"",
@@ -174,9 +162,8 @@ static void an_erasure_needs_the_hash_of_the_old_id(void **state)
     assert_string_equal(event.was_hash, OLD_HASH);
 }
 
-static void dependent_erasures_do_not_share_a_group(void **state)
+TEST(dependent_erasures_do_not_share_a_group)
 {
-    (void)state;
     static struct erasure_group group;
     struct relay_event first, of_replacement;
     assert_int_equal(read_erasure(&first, "\"" OLD_HASH "\""), STATUS_OK);
@@ -188,9 +175,8 @@ static void dependent_erasures_do_not_share_a_group(void **state)
     assert_true(erasure_group_accepts(&group, &of_replacement));
 }
 
-static void a_full_group_of_erasures_fits_its_encodings(void **state)
+TEST(a_full_group_of_erasures_fits_its_encodings)
 {
-    (void)state;
     static struct erasure_group group;
     struct relay_event event;
     assert_int_equal(read_erasure(&event, "\"" OLD_HASH "\""), STATUS_OK);
@@ -208,9 +194,8 @@ static void a_full_group_of_erasures_fits_its_encodings(void **state)
                      1 + ERASURE_GROUP_MAX * strlen("\\\\x" OLD_HASH ","));
 }
 
-static void cursor_before_repeats_a_batch(void **state)
+TEST(cursor_before_repeats_a_batch)
 {
-    (void)state;
     static struct relay_batch batch;
     char cursor[CURSOR_BYTES];
     batch_clear(&batch);
@@ -227,9 +212,8 @@ static void cursor_before_repeats_a_batch(void **state)
     assert_string_equal(cursor, "6f3c.49");
 }
 
-static void an_event_is_new_above_the_last_of_its_range(void **state)
+TEST(an_event_is_new_above_the_last_of_its_range)
 {
-    (void)state;
     static struct relay_position place;
     assert_true(place_take(&place, &(struct relay_event){.range = 3, .hlc = 7}));
     assert_false(place_take(&place, &(struct relay_event){.range = 3, .hlc = 7}));
@@ -238,9 +222,8 @@ static void an_event_is_new_above_the_last_of_its_range(void **state)
     assert_true(place_take(&place, &(struct relay_event){.range = 3, .hlc = 8}));
 }
 
-static void a_cursor_has_a_stamp(void **state)
+TEST(a_cursor_has_a_stamp)
 {
-    (void)state;
     assert_true(cursor_stamp("6f3c0a1e9d2b7710.7362692357835874303") ==
                 UINT64_C(7362692357835874303));
     assert_true(cursor_stamp("6f3c0a1e9d2b7710.7362692357835874303.AAMAAA") ==
@@ -252,9 +235,8 @@ static void a_cursor_has_a_stamp(void **state)
     assert_false(cursor_is_valid("a\r\nHost: b"));
 }
 
-static void events_of_a_range_are_sent_in_order(void **state)
+TEST(events_of_a_range_are_sent_in_order)
 {
-    (void)state;
     static struct relay_batch batch;
     static const uint32_t ranges[] = {1, 1, 2, 1, 3, 2};
     static const uint32_t expected[] = {0, 2, 4, 1, 5, 3};
@@ -285,17 +267,15 @@ static uint32_t fill_batch(struct relay_batch *batch, size_t bytes)
     return batch->count;
 }
 
-static void a_batch_is_full_by_count_or_by_bytes(void **state)
+TEST(a_batch_is_full_by_count_or_by_bytes)
 {
-    (void)state;
     static struct relay_batch batch;
     assert_int_equal(fill_batch(&batch, 2), BATCH_EVENTS_MAX);
     assert_int_equal(fill_batch(&batch, SSE_BYTES_MAX), BATCH_BYTES_MAX / SSE_BYTES_MAX - 1);
 }
 
-static void more_ranges_than_a_round_takes_all_get_their_turn_in_order(void **state)
+TEST(more_ranges_than_a_round_takes_all_get_their_turn_in_order)
 {
-    (void)state;
     static struct relay_batch batch;
     struct relay_round round = {.count = 0};
     uint32_t sent[RANGES_MAX] = {0}, total = 0;
@@ -311,9 +291,8 @@ static void more_ranges_than_a_round_takes_all_get_their_turn_in_order(void **st
 
 /* --- Webhooks --------------------------------------------------------------------------------- */
 
-static void a_receiver_knows_the_signature(void **state)
+TEST(a_receiver_knows_the_signature)
 {
-    (void)state;
     struct webhook_secret secret;
     char signature[WEBHOOK_SIGNATURE_BYTES];
     assert_int_equal(
@@ -331,17 +310,15 @@ static void a_receiver_knows_the_signature(void **state)
                      STATUS_INVALID);
 }
 
-static void times_are_in_utc(void **state)
+TEST(times_are_in_utc)
 {
-    (void)state;
     char text[TIME_TEXT_BYTES];
     time_text(text, UINT64_C(1797532284614));
     assert_string_equal(text, "2026-12-17T18:31:24.614Z");
 }
 
-static void the_position_survives_a_restart(void **state)
+TEST(the_position_survives_a_restart)
 {
-    (void)state;
     static struct relay_position place, read;
     struct place_file file, second;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16];
@@ -370,9 +347,8 @@ static enum place_file_taken take(void *context, const char *id, char *body)
     return strcmp(id, "3-1") == 0 ? PLACE_FILE_LEFT : PLACE_FILE_TAKEN;
 }
 
-static void dead_letters_can_be_redelivered_until_a_restore(void **state)
+TEST(dead_letters_can_be_redelivered_until_a_restore)
 {
-    (void)state;
     static struct place_file file, second;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16], seen[256] = "";
     folder_make(folder, "relay");
@@ -395,30 +371,4 @@ static void dead_letters_can_be_redelivered_until_a_restore(void **state)
         assert_string_equal(seen, "3-1{\"b\":{}};4-1{};");
     }
     assert_int_equal(folder_remove(folder), 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_stream_may_come_in_any_portions),
-        cmocka_unit_test(a_truncated_event_and_its_id_are_discarded),
-        cmocka_unit_test(a_server_says_how_long_to_wait),
-        cmocka_unit_test(an_oversized_event_breaks_the_stream),
-        cmocka_unit_test(an_event_is_known_by_range_and_stamp),
-        cmocka_unit_test(other_messages_are_skipped_or_rejected),
-        cmocka_unit_test(an_erasure_needs_the_hash_of_the_old_id),
-        cmocka_unit_test(dependent_erasures_do_not_share_a_group),
-        cmocka_unit_test(a_full_group_of_erasures_fits_its_encodings),
-        cmocka_unit_test(cursor_before_repeats_a_batch),
-        cmocka_unit_test(an_event_is_new_above_the_last_of_its_range),
-        cmocka_unit_test(a_cursor_has_a_stamp),
-        cmocka_unit_test(events_of_a_range_are_sent_in_order),
-        cmocka_unit_test(a_batch_is_full_by_count_or_by_bytes),
-        cmocka_unit_test(more_ranges_than_a_round_takes_all_get_their_turn_in_order),
-        cmocka_unit_test(a_receiver_knows_the_signature),
-        cmocka_unit_test(times_are_in_utc),
-        cmocka_unit_test(the_position_survives_a_restart),
-        cmocka_unit_test(dead_letters_can_be_redelivered_until_a_restore),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/replay/test_against.c -- Tests of cairn-replay --against: which claims the other
  * engine gets, when it may answer, and how its answers are reported. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
@@ -21,6 +15,7 @@
 #include "node/replay/against_waiting.h"
 #include "node/replay/against.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define EPOCH_MS   10000
 #define EPOCH_US   (UINT64_C(1000) * EPOCH_MS)
@@ -268,9 +263,8 @@ static void assert_over(struct against_claims *claims)
     assert_int_equal(against_claims_next(claims, &claim, &range), STATUS_NOT_FOUND);
 }
 
-static void claims_of_all_ranges_come_by_rising_stamp(void **state)
+TEST(claims_of_all_ranges_come_by_rising_stamp)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     /* The nth action of an entry has the entry's stamp plus n; 4096 stamps make a microsecond. */
@@ -298,9 +292,8 @@ static void claims_of_all_ranges_come_by_rising_stamp(void **state)
     lab_fini(&lab);
 }
 
-static void unjudged_actions_are_omitted(void **state)
+TEST(unjudged_actions_are_omitted)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     struct action reaction = click(1, 2, 0);
@@ -329,9 +322,8 @@ static void unjudged_actions_are_omitted(void **state)
 }
 
 /* The other engine does not know what was found before the logs begin. */
-static void hunts_that_were_played_before_are_left_out(void **state)
+TEST(hunts_that_were_played_before_are_left_out)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     play_one(&lab, 1, 10, click(1, 1, 0));
@@ -353,9 +345,8 @@ static void hunts_that_were_played_before_are_left_out(void **state)
 }
 
 /* The other engine would treat both as one hunt. */
-static void a_rehearsal_is_left_out_where_a_later_hunt_has_its_id(void **state)
+TEST(a_rehearsal_is_left_out_where_a_later_hunt_has_its_id)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 0));
@@ -378,9 +369,8 @@ static void a_rehearsal_is_left_out_where_a_later_hunt_has_its_id(void **state)
 
 /* --- The program's input and output ----------------------------------------------------------- */
 
-static void a_claim_is_a_line_of_nine_fields(void **state)
+TEST(a_claim_is_a_line_of_nine_fields)
 {
-    (void)state;
     struct lab lab;
     lab_init_on(&lab, PLANE_GEO);
     struct action placed = click(1, 7, -133777000), coded = click(2, 1, 0);
@@ -405,9 +395,8 @@ static void a_claim_is_a_line_of_nine_fields(void **state)
 }
 
 /* One of two players wins, which is known only an epoch later. */
-static void pending_claims_count_as_what_became_of_them(void **state)
+TEST(pending_claims_count_as_what_became_of_them)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 100 * GOLD));
@@ -430,9 +419,8 @@ static void pending_claims_count_as_what_became_of_them(void **state)
     lab_fini(&lab);
 }
 
-static void a_claim_that_is_not_settled_yet_says_nothing(void **state)
+TEST(a_claim_that_is_not_settled_yet_says_nothing)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 100 * GOLD));
@@ -447,9 +435,8 @@ static void a_claim_that_is_not_settled_yet_says_nothing(void **state)
 }
 
 /* More claims than the pipes and a few queue blocks hold. */
-static void a_program_may_answer_when_it_has_read_everything(void **state)
+TEST(a_program_may_answer_when_it_has_read_everything)
 {
-    (void)state;
     enum { ENTRIES = 5000, COUNT = 8 };
     struct lab lab;
     lab_init(&lab);
@@ -466,9 +453,8 @@ static void a_program_may_answer_when_it_has_read_everything(void **state)
     lab_fini(&lab);
 }
 
-static void protocol_errors_are_reported(void **state)
+TEST(protocol_errors_are_reported)
 {
-    (void)state;
     static const struct {
         const char *command, *says;
     } wrongs[] = {
@@ -505,9 +491,8 @@ static void protocol_errors_are_reported(void **state)
 }
 
 /* The shell waits for a process that never reads its input. */
-static void descendants_are_terminated(void **state)
+TEST(descendants_are_terminated)
 {
-    (void)state;
     struct lab lab;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 8], command[2 * FOLDER_BYTES + 100], text[24];
     folder_make(folder, "against");
@@ -528,9 +513,8 @@ static void descendants_are_terminated(void **state)
     lab_fini(&lab);
 }
 
-static void program_output_is_escaped(void **state)
+TEST(program_output_is_escaped)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 0));
@@ -541,9 +525,8 @@ static void program_output_is_escaped(void **state)
     lab_fini(&lab);
 }
 
-static void an_unusable_tmpdir_is_reported(void **state)
+TEST(an_unusable_tmpdir_is_reported)
 {
-    (void)state;
     struct lab lab;
     const char *before = getenv("TMPDIR");
     char *kept = before != NULL ? strdup(before) : NULL;
@@ -559,9 +542,8 @@ static void an_unusable_tmpdir_is_reported(void **state)
     lab_fini(&lab);
 }
 
-static void a_log_that_cannot_be_read_is_named(void **state)
+TEST(a_log_that_cannot_be_read_is_named)
 {
-    (void)state;
     struct lab lab;
     lab_init(&lab);
     for (uint32_t range = 0; range < RANGES; range++)
@@ -669,18 +651,16 @@ static void assert_names_what_overflows(const char *command)
     lab_fini(&lab);
 }
 
-static void a_lua_engine_whose_deadlines_overflow_is_found_out(void **state)
+TEST(a_lua_engine_whose_deadlines_overflow_is_found_out)
 {
-    (void)state;
     if (!is_installed("lua5.1"))
         skip();
     assert_names_what_overflows(
         "lua5.1 docs/clients/against.lua tests/unit/node/replay/against/old.lua judge");
 }
 
-static void overflows_are_found_in_lua_bytecode(void **state)
+TEST(overflows_are_found_in_lua_bytecode)
 {
-    (void)state;
     if (!is_installed("luac5.1"))
         skip();
     assert_names_what_overflows("file=$(mktemp) && trap 'rm \"$file\"' EXIT &&"
@@ -688,18 +668,16 @@ static void overflows_are_found_in_lua_bytecode(void **state)
                                 "lua5.1 docs/clients/against.lua \"$file\" judge");
 }
 
-static void overflows_are_found_in_a_redis_script(void **state)
+TEST(overflows_are_found_in_a_redis_script)
 {
-    (void)state;
     if (!is_installed("redis-check-rdb") || !is_installed("python3"))
         skip();
     assert_names_what_overflows("tests/unit/node/replay/against/redis");
 }
 
 /* A block holds 16384. */
-static void waiting_claims_may_fill_several_blocks(void **state)
+TEST(waiting_claims_may_fill_several_blocks)
 {
-    (void)state;
     struct against_waiting waiting;
     against_waiting_init(&waiting);
     for (unsigned round = 0; round < 2; round++) {
@@ -715,9 +693,8 @@ static void waiting_claims_may_fill_several_blocks(void **state)
     against_waiting_fini(&waiting);
 }
 
-static void names_beyond_the_limit_are_rejected(void **state)
+TEST(names_beyond_the_limit_are_rejected)
 {
-    (void)state;
     struct against_texts texts;
     uint32_t number = 0;
     char text[16];
@@ -730,29 +707,4 @@ static void names_beyond_the_limit_are_rejected(void **state)
     assert_int_equal(against_texts_add(&texts, "7", &number), STATUS_OK);
     assert_int_equal(number, 7);
     against_texts_fini(&texts);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(claims_of_all_ranges_come_by_rising_stamp),
-        cmocka_unit_test(unjudged_actions_are_omitted),
-        cmocka_unit_test(hunts_that_were_played_before_are_left_out),
-        cmocka_unit_test(a_rehearsal_is_left_out_where_a_later_hunt_has_its_id),
-        cmocka_unit_test(a_claim_is_a_line_of_nine_fields),
-        cmocka_unit_test(pending_claims_count_as_what_became_of_them),
-        cmocka_unit_test(a_claim_that_is_not_settled_yet_says_nothing),
-        cmocka_unit_test(a_program_may_answer_when_it_has_read_everything),
-        cmocka_unit_test(protocol_errors_are_reported),
-        cmocka_unit_test(waiting_claims_may_fill_several_blocks),
-        cmocka_unit_test(names_beyond_the_limit_are_rejected),
-        cmocka_unit_test(descendants_are_terminated),
-        cmocka_unit_test(program_output_is_escaped),
-        cmocka_unit_test(an_unusable_tmpdir_is_reported),
-        cmocka_unit_test(a_log_that_cannot_be_read_is_named),
-        cmocka_unit_test(a_lua_engine_whose_deadlines_overflow_is_found_out),
-        cmocka_unit_test(overflows_are_found_in_lua_bytecode),
-        cmocka_unit_test(overflows_are_found_in_a_redis_script),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/replay/test_joined.c -- Tests of merging a backup with archives: every readable
  * entry is returned once and in order, and anything unreadable is reported. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -25,6 +19,7 @@
 #include "node/store/archive_folder.h"
 #include "tests/lib/capture.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define CLUSTER     UINT64_C(0xc1)
 #define EPOCH_MS    1000
@@ -288,6 +283,8 @@ static int remove_fixture(void **state)
     return folder_remove(fixture.folder);
 }
 
+TEST_GROUP_FIXTURE(make_fixture, remove_fixture);
+
 /* --- Reading ---------------------------------------------------------------------------------- */
 
 static struct joined *join(void)
@@ -333,9 +330,8 @@ static enum status read_log(const struct joined_log *log)
 
 /* --- The tests -------------------------------------------------------------------------------- */
 
-static void without_archives_the_backup_is_all(void **state)
+TEST(without_archives_the_backup_is_all)
 {
-    (void)state;
     for (uint64_t snapshot = 0; snapshot <= ENTRIES; snapshot += 20) {
         empty_archives();
         write_backup(snapshot);
@@ -350,9 +346,8 @@ static void without_archives_the_backup_is_all(void **state)
 }
 
 /* Random archives of three nodes, checked against a simple model of which entries exist. */
-static void any_files_are_joined_as_far_as_they_reach(void **state)
+TEST(any_files_are_joined_as_far_as_they_reach)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         char path[PATH_BYTES];
         bool has[ENTRIES + 2] = {false};
@@ -398,9 +393,8 @@ static void any_files_are_joined_as_far_as_they_reach(void **state)
 }
 
 /* The replayed state must match each intermediate snapshot. */
-static void intermediate_snapshots_match_the_replay(void **state)
+TEST(intermediate_snapshots_match_the_replay)
 {
-    (void)state;
     char path[PATH_BYTES];
     struct joined_mark mark;
     struct log_entry entry;
@@ -432,9 +426,8 @@ static void intermediate_snapshots_match_the_replay(void **state)
     joined_close(joined);
 }
 
-static void the_newest_state_that_is_early_enough_is_found(void **state)
+TEST(the_newest_state_that_is_early_enough_is_found)
 {
-    (void)state;
     char path[PATH_BYTES];
     struct joined_log log;
     struct joined_error error;
@@ -468,9 +461,8 @@ static void flip_in_the_middle(const char *path)
     assert_int_equal(0, close(fd));
 }
 
-static void a_damaged_file_is_missed_only_where_nobody_else_has_it(void **state)
+TEST(a_damaged_file_is_missed_only_where_nobody_else_has_it)
 {
-    (void)state;
     char one[PATH_BYTES], other[PATH_BYTES], logged[4096];
     struct capture capture;
     empty_archives();
@@ -498,9 +490,8 @@ static void a_damaged_file_is_missed_only_where_nobody_else_has_it(void **state)
 }
 
 /* A claim was tampered with, and the checksums recomputed. */
-static void files_that_do_not_agree_are_named(void **state)
+TEST(files_that_do_not_agree_are_named)
 {
-    (void)state;
     char one[PATH_BYTES], other[PATH_BYTES];
     empty_archives();
     write_backup(50);
@@ -520,9 +511,8 @@ static void files_that_do_not_agree_are_named(void **state)
 }
 
 /* A file directly in the directory may belong to any cluster. */
-static void files_of_other_clusters_are_passed_over(void **state)
+TEST(files_of_other_clusters_are_passed_over)
 {
-    (void)state;
     char path[PATH_BYTES], moved[PATH_BYTES + 64], logged[4096];
     struct capture capture;
     empty_archives();
@@ -548,9 +538,8 @@ static void files_of_other_clusters_are_passed_over(void **state)
     joined_close(joined);
 }
 
-static void an_invalid_backup_is_rejected(void **state)
+TEST(an_invalid_backup_is_rejected)
 {
-    (void)state;
     struct joined *joined = NULL;
     struct joined_error error;
     const char *directories[] = {"/nowhere"};
@@ -564,19 +553,4 @@ static void an_invalid_backup_is_rejected(void **state)
     assert_int_equal(0, truncate(fixture.backup, 300));
     assert_int_equal(STATUS_CORRUPT, joined_open(&joined, fixture.backup, NULL, 0, &error));
     assert_null(joined);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(without_archives_the_backup_is_all),
-        cmocka_unit_test(any_files_are_joined_as_far_as_they_reach),
-        cmocka_unit_test(intermediate_snapshots_match_the_replay),
-        cmocka_unit_test(the_newest_state_that_is_early_enough_is_found),
-        cmocka_unit_test(a_damaged_file_is_missed_only_where_nobody_else_has_it),
-        cmocka_unit_test(files_that_do_not_agree_are_named),
-        cmocka_unit_test(files_of_other_clusters_are_passed_over),
-        cmocka_unit_test(an_invalid_backup_is_rejected),
-    };
-    return cmocka_run_group_tests(tests, make_fixture, remove_fixture);
 }

@@ -22,10 +22,11 @@
 #include "node/base/token_set.h"
 #include "node/peers/peers.h"
 #include "node/routes/proof/proofs.h"
-#include "node/routes/routes.h"
 #include "node/routes/request/call.h"
+#include "node/routes/routes.h"
 #include "node/store/store.h"
 #include "node/turn/metrics.h"
+#include "tests/lib/test.h"
 
 #define STAGE_NODE     UINT64_C(0x1234567890abcdef)
 #define STAGE_EPOCH_MS 1000

@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_body_reader.c -- The worker thread's job order, threads and
  * cancellation. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <pthread.h>
 #include <semaphore.h>
 #include <stdatomic.h>
@@ -13,6 +7,7 @@
 
 #include "node/base/loop.h"
 #include "node/routes/request/body_reader.h"
+#include "tests/lib/test.h"
 
 #define JOBS 5
 
@@ -98,6 +93,8 @@ static int teardown(void **state)
     return 0;
 }
 
+TEST_FIXTURE(setup, teardown);
+
 static void run_until_done(struct scene *scene, unsigned wanted)
 {
     scene->wanted = wanted;
@@ -115,7 +112,7 @@ static void assert_dropped(struct scene *scene, unsigned jobs)
         assert_true(scene->tasks[i].dropped <= 1);
 }
 
-static void jobs_are_worked_on_elsewhere_and_done_here_in_order(void **state)
+TEST(jobs_are_worked_on_elsewhere_and_done_here_in_order)
 {
     struct scene *scene = *state;
     for (size_t i = 0; i < JOBS; i++)
@@ -142,7 +139,7 @@ static void end_wait(void *context)
     assert_int_equal(sem_post(&scene->go), 0);
 }
 
-static void the_loop_does_not_wait_for_a_job(void **state)
+TEST(the_loop_does_not_wait_for_a_job)
 {
     struct scene *scene = *state;
     struct loop_event *timer = loop_timer_new(scene->base, LOOP_REQUESTS, end_wait, scene);
@@ -154,7 +151,7 @@ static void the_loop_does_not_wait_for_a_job(void **state)
     loop_event_free(timer);
 }
 
-static void a_cancelled_queued_job_does_not_run(void **state)
+TEST(a_cancelled_queued_job_does_not_run)
 {
     struct scene *scene = *state;
     scene->tasks[0].waits = true;
@@ -172,7 +169,7 @@ static void a_cancelled_queued_job_does_not_run(void **state)
     assert_dropped(scene, 4);
 }
 
-static void cancelling_waits_for_a_running_job(void **state)
+TEST(cancelling_waits_for_a_running_job)
 {
     struct scene *scene = *state;
     scene->tasks[0].waits = true;
@@ -188,7 +185,7 @@ static void cancelling_waits_for_a_running_job(void **state)
 }
 
 /* Its completion has already been signalled. */
-static void a_finished_job_can_still_be_cancelled(void **state)
+TEST(a_finished_job_can_still_be_cancelled)
 {
     struct scene *scene = *state;
     body_reader_run(scene->body_reader, &scene->tasks[0].job);
@@ -208,7 +205,7 @@ static void let_it_run(void)
         (void)sched_yield();
 }
 
-static void no_job_begins_before_the_last_one_is_dropped(void **state)
+TEST(no_job_begins_before_the_last_one_is_dropped)
 {
     struct scene *scene = *state;
     for (size_t i = 0; i < JOBS; i++)
@@ -229,7 +226,7 @@ static void be_requested(void *context)
     scene->requested = true;
 }
 
-static void completion_queues_behind_pending_requests(void **state)
+TEST(completion_queues_behind_pending_requests)
 {
     struct scene *scene = *state;
     struct loop_event *request = loop_timer_new(scene->base, LOOP_REQUESTS, be_requested, scene);
@@ -244,7 +241,7 @@ static void completion_queues_behind_pending_requests(void **state)
     loop_event_free(request);
 }
 
-static void creation_fails_without_a_descriptor(void **state)
+TEST(creation_fails_without_a_descriptor)
 {
     struct scene *scene = *state;
     struct rlimit before;
@@ -254,20 +251,4 @@ static void creation_fails_without_a_descriptor(void **state)
     struct body_reader *reader = body_reader_new(scene->base);
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &before), 0);
     assert_null(reader);
-}
-
-int main(void)
-{
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-    const struct CMUnitTest tests[] = {
-        TEST(jobs_are_worked_on_elsewhere_and_done_here_in_order),
-        TEST(the_loop_does_not_wait_for_a_job),
-        TEST(a_cancelled_queued_job_does_not_run),
-        TEST(cancelling_waits_for_a_running_job),
-        TEST(a_finished_job_can_still_be_cancelled),
-        TEST(no_job_begins_before_the_last_one_is_dropped),
-        TEST(completion_queues_behind_pending_requests),
-        TEST(creation_fails_without_a_descriptor),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

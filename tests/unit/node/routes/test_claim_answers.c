@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_claim_answers.c -- Claims with `treasure` and `answer`, in both JSON
  * parsers and in protobuf. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +8,7 @@
 #include "node/routes/codec/json_actions.h"
 #include "proto/actions.h"
 #include "proto/cairn.pb-c.h"
+#include "tests/lib/test.h"
 
 #define ELEPHANT "L5ZYQDQE3PL5TV7D26VENA65"
 #define HEAD     "{\"player\":\"4be0643f-1d98-573b-97cd-%012x\",\"seq\":1,\"time_ms\":5,"
@@ -124,17 +119,15 @@ static void assert_rejected(struct decoded_claim decoded, int status, const char
     assert_string_equal(decoded.fault.field, field);
 }
 
-static void an_answer_becomes_the_same_code_in_every_encoding(void **state)
+TEST(an_answer_becomes_the_same_code_in_every_encoding)
 {
-    (void)state;
     assert_elephant(from_json("\"treasure\":\"zoo\",\"answer\":\"L’Éléphant !\""), true);
     assert_elephant(from_json("\"answer\":\"l'e\\u0301l\\u00e9phant\",\"treasure\":\"zoo\""), true);
     assert_elephant(from_protobuf(claim_with("zoo", "L’Éléphant !")), true);
 }
 
-static void an_answer_may_have_a_position(void **state)
+TEST(an_answer_may_have_a_position)
 {
-    (void)state;
     Cairn__V1__Claim claim = claim_with("zoo", "lelephant");
     claim.placed = true;
     assert_elephant(from_protobuf(claim), false);
@@ -144,9 +137,8 @@ static void an_answer_may_have_a_position(void **state)
                     "missing_field", "y");
 }
 
-static void a_code_is_not_noted_as_an_answer(void **state)
+TEST(a_code_is_not_noted_as_an_answer)
 {
-    (void)state;
     Cairn__V1__Claim claim = claim_with("", "");
     claim.code = writable(ELEPHANT);
     const struct decoded_claim both[] = {from_protobuf(claim),
@@ -157,9 +149,8 @@ static void a_code_is_not_noted_as_an_answer(void **state)
     }
 }
 
-static void an_integer_counts_as_its_digits_and_other_types_are_rejected(void **state)
+TEST(an_integer_counts_as_its_digits_and_other_types_are_rejected)
 {
-    (void)state;
     const struct decoded_claim number = from_json("\"treasure\":\"a\",\"answer\":1889");
     const struct decoded_claim text = from_json("\"treasure\":\"a\",\"answer\":\"١٨٨٩\"");
     assert_int_equal(number.status, STATUS_OK);
@@ -172,9 +163,8 @@ static void an_integer_counts_as_its_digits_and_other_types_are_rejected(void **
     assert_rejected(from_json("\"treasure\":7,\"answer\":\"a\""), 400, "wrong_type", "treasure");
 }
 
-static void half_of_the_pair_is_a_missing_field(void **state)
+TEST(half_of_the_pair_is_a_missing_field)
 {
-    (void)state;
     assert_rejected(from_json("\"answer\":\"a\""), 400, "missing_field", "treasure");
     assert_rejected(from_json("\"treasure\":\"a\",\"x\":0,\"y\":0"), 400, "missing_field",
                     "answer");
@@ -182,9 +172,8 @@ static void half_of_the_pair_is_a_missing_field(void **state)
     assert_rejected(from_protobuf(claim_with("a", "")), 400, "missing_field", "answer");
 }
 
-static void an_answer_with_a_code_is_malformed(void **state)
+TEST(an_answer_with_a_code_is_malformed)
 {
-    (void)state;
     Cairn__V1__Claim claim = claim_with("a", "a");
     claim.code = writable("A");
     assert_rejected(from_protobuf(claim), 400, "malformed", "answer");
@@ -192,9 +181,8 @@ static void an_answer_with_a_code_is_malformed(void **state)
                     "malformed", "answer");
 }
 
-static void impossible_values_are_out_of_range(void **state)
+TEST(impossible_values_are_out_of_range)
 {
-    (void)state;
     assert_rejected(from_json("\"treasure\":\"a\",\"answer\":\"\""), 422, "out_of_range", "answer");
     assert_rejected(from_json("\"treasure\":\"a\",\"answer\":\" ?! \""), 422, "out_of_range",
                     "answer");
@@ -204,9 +192,8 @@ static void impossible_values_are_out_of_range(void **state)
     assert_rejected(from_protobuf(claim_with("a\nb", "a")), 422, "out_of_range", "treasure");
 }
 
-static void an_answer_has_at_most_200_bytes(void **state)
+TEST(an_answer_has_at_most_200_bytes)
 {
-    (void)state;
     char text[ANSWER_BYTES_MAX + 2] = "", members[512];
     memset(text, 'a', ANSWER_BYTES_MAX + 1);
     assert_int_equal(from_protobuf(claim_with("a", text + 1)).status, STATUS_OK);
@@ -215,16 +202,14 @@ static void an_answer_has_at_most_200_bytes(void **state)
     assert_rejected(from_json(members), 422, "out_of_range", "answer");
 }
 
-static void the_protobuf_scanner_rejects_text_that_is_not_utf8(void **state)
+TEST(the_protobuf_scanner_rejects_text_that_is_not_utf8)
 {
-    (void)state;
     assert_rejected(from_protobuf(claim_with("a", "\xe9l\xe9phant")), 400, "malformed", "answer");
     assert_rejected(from_protobuf(claim_with("\xff", "a")), 400, "malformed", "treasure");
 }
 
-static void the_largest_request_of_placed_answers_takes_the_fast_path(void **state)
+TEST(the_largest_request_of_placed_answers_takes_the_fast_path)
 {
-    (void)state;
     static char body[ACTIONS_PER_REQUEST_MAX * 140];
     int used = snprintf(body, sizeof body, "{\"claims\":[");
     for (unsigned i = 0; i < ACTIONS_PER_REQUEST_MAX; i++)
@@ -234,21 +219,4 @@ static void the_largest_request_of_placed_answers_takes_the_fast_path(void **sta
     const struct decoded_claim decoded = decode_json(body, true);
     assert_string_equal(decoded.action.code.text, ELEPHANT);
     assert_int_equal(decoded.answered_plus_1, 1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_answer_becomes_the_same_code_in_every_encoding),
-        cmocka_unit_test(an_answer_may_have_a_position),
-        cmocka_unit_test(a_code_is_not_noted_as_an_answer),
-        cmocka_unit_test(an_integer_counts_as_its_digits_and_other_types_are_rejected),
-        cmocka_unit_test(half_of_the_pair_is_a_missing_field),
-        cmocka_unit_test(an_answer_with_a_code_is_malformed),
-        cmocka_unit_test(impossible_values_are_out_of_range),
-        cmocka_unit_test(an_answer_has_at_most_200_bytes),
-        cmocka_unit_test(the_protobuf_scanner_rejects_text_that_is_not_utf8),
-        cmocka_unit_test(the_largest_request_of_placed_answers_takes_the_fast_path),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/unit/node/routes/test_file_cache.c -- The cache of fetched files: its limits and its order
  * of eviction.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/routes/cache/file_cache.h"
 #include "tests/lib/sample_files.h"
+#include "tests/lib/test.h"
 
 #define FITTING (FILE_CACHE_BYTES_MAX / FILE_BYTES_MAX)
 
@@ -35,9 +30,10 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void the_least_recently_used_file_gives_way(void **state)
+TEST_FIXTURE(NULL, tear_down);
+
+TEST(the_least_recently_used_file_gives_way)
 {
-    (void)state;
     for (uint32_t i = 0; i < 2 * FITTING; i++)
         assert_non_null(add(i % FITTING, FILE_BYTES_MAX));
     assert_true(has(0, FILE_BYTES_MAX));
@@ -47,9 +43,8 @@ static void the_least_recently_used_file_gives_way(void **state)
         assert_int_equal(has(i, FILE_BYTES_MAX), i != 1);
 }
 
-static void the_number_of_files_is_limited(void **state)
+TEST(the_number_of_files_is_limited)
 {
-    (void)state;
     for (uint32_t i = 0; i <= FILE_CACHE_FILES_MAX; i++)
         assert_non_null(add(i, 40));
     assert_int_equal(cache.count, FILE_CACHE_FILES_MAX);
@@ -57,9 +52,8 @@ static void the_number_of_files_is_limited(void **state)
     assert_true(has(1, 40) && has(FILE_CACHE_FILES_MAX, 40));
 }
 
-static void a_file_that_is_being_sent_outlives_its_eviction_as_an_orphan(void **state)
+TEST(a_file_that_is_being_sent_outlives_its_eviction_as_an_orphan)
 {
-    (void)state;
     struct stored_file sending = {.info = sample_file(0, FILE_BYTES_MAX),
                                   .content = add(0, FILE_BYTES_MAX)};
     blob_lend(sending.content);
@@ -70,15 +64,4 @@ static void a_file_that_is_being_sent_outlives_its_eviction_as_an_orphan(void **
     assert_true(blob_is_orphan(sending.content));
     assert_true(sample_is_intact(&sending));
     blob_return(sending.content);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(the_least_recently_used_file_gives_way, tear_down),
-        cmocka_unit_test_teardown(the_number_of_files_is_limited, tear_down),
-        cmocka_unit_test_teardown(a_file_that_is_being_sent_outlives_its_eviction_as_an_orphan,
-                                  tear_down),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/node/routes/test_json_actions.c -- JSON actions: valid input, errors, and the encoding
  * of results. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/bounds.h"
 #include "node/routes/codec/json_actions.h"
+#include "tests/lib/test.h"
 
 #define HUNT     3
 #define PLAYER   "4be0643f-1d98-573b-97cd-ca98a65347dd"
@@ -160,9 +155,8 @@ static void assert_member_refused(const struct member *members, const struct mem
 
 /* Valid input. */
 
-static void a_claim_is_taken_as_it_was_sent(void **state)
+TEST(a_claim_is_taken_as_it_was_sent)
 {
-    (void)state;
     struct reading reading =
         read_text("{ \"hunt\": \"harbour\", \"claims\": [ { \"player\": \"" PLAYER "\", \"seq\": 7,"
                   " \"x\": 1200, \"y\": -340, \"time_ms\": 1790000000000 } ] }");
@@ -183,9 +177,8 @@ static void a_claim_is_taken_as_it_was_sent(void **state)
     free(reading.actions.list);
 }
 
-static void a_reaction_is_taken_as_it_was_sent(void **state)
+TEST(a_reaction_is_taken_as_it_was_sent)
 {
-    (void)state;
     struct reading reading =
         read_text("{\"hunt\":\"harbour\",\"reactions\":[{\"player\":\"" PLAYER "\",\"seq\":\"8\","
                   "\"to\":\"" RECEIVER "\",\"emoji\":\"\xf0\x9f\x94\xa5\",\"time_ms\":-1}]}");
@@ -203,9 +196,8 @@ static void a_reaction_is_taken_as_it_was_sent(void **state)
     free(reading.actions.list);
 }
 
-static void claims_come_before_reactions_whatever_their_order_in_the_text(void **state)
+TEST(claims_come_before_reactions_whatever_their_order_in_the_text)
 {
-    (void)state;
     struct reading reading =
         read_text("{\"reactions\":[{\"player\":\"" PLAYER "\",\"seq\":1,\"to\":\"" RECEIVER
                   "\",\"emoji\":\"!\",\"time_ms\":0}],\"claims\":[{\"player\":\"" PLAYER
@@ -219,9 +211,8 @@ static void claims_come_before_reactions_whatever_their_order_in_the_text(void *
     free(reading.actions.list);
 }
 
-static void a_request_whose_path_names_the_hunt_must_not_name_it_again(void **state)
+TEST(a_request_whose_path_names_the_hunt_must_not_name_it_again)
 {
-    (void)state;
     static const char named[] = "{\"hunt\":\"harbour\",\"claims\":[]}";
     static const char unnamed[] = "{\"claims\":[]}";
     struct reading reading = read_bytes(named, strlen(named), false, PLANE_FLAT);
@@ -230,9 +221,8 @@ static void a_request_whose_path_names_the_hunt_must_not_name_it_again(void **st
     assert_fault(&reading, 422, "no_actions", "");
 }
 
-static void degrees_are_taken_exactly_to_seven_places(void **state)
+TEST(degrees_are_taken_exactly_to_seven_places)
 {
-    (void)state;
     static const struct {
         const char *text;
         int32_t value;
@@ -251,9 +241,8 @@ static void degrees_are_taken_exactly_to_seven_places(void **state)
 }
 
 /* Testing every multiple would take hours. A stride coprime to ten covers all last digits. */
-static void no_multiple_of_the_seventh_place_drifts(void **state)
+TEST(no_multiple_of_the_seventh_place_drifts)
 {
-    (void)state;
     for (int64_t value = -LONGITUDE_MAX; value <= LONGITUDE_MAX; value += 179999) {
         char text[32];
         const int64_t size = value < 0 ? -value : value;
@@ -268,9 +257,8 @@ static void no_multiple_of_the_seventh_place_drifts(void **state)
 
 /* Limits: at, below and above. */
 
-static void limits_are_taken_at_their_ends(void **state)
+TEST(limits_are_taken_at_their_ends)
 {
-    (void)state;
     static const struct {
         const struct member *members;
         const char *name, *value;
@@ -299,9 +287,8 @@ static void limits_are_taken_at_their_ends(void **state)
         assert_taken(cases[i].members, cases[i].name, cases[i].value);
 }
 
-static void whole_numbers_may_be_written_in_any_way(void **state)
+TEST(whole_numbers_may_be_written_in_any_way)
 {
-    (void)state;
     static const struct {
         const char *name, *text;
         int64_t value;
@@ -329,9 +316,8 @@ static void whole_numbers_may_be_written_in_any_way(void **state)
     }
 }
 
-static void values_beyond_a_limit_are_well_formed_but_invalid(void **state)
+TEST(values_beyond_a_limit_are_well_formed_but_invalid)
 {
-    (void)state;
     static const struct {
         const struct member *members;
         struct member changed;
@@ -367,9 +353,8 @@ static void values_beyond_a_limit_are_well_formed_but_invalid(void **state)
         assert_member_refused(cases[i].members, &cases[i].changed, 422, "out_of_range");
 }
 
-static void a_hunts_name_has_its_limits_too(void **state)
+TEST(a_hunts_name_has_its_limits_too)
 {
-    (void)state;
     char text[256];
     char name[65];
     memset(name, 'a', sizeof name);
@@ -387,9 +372,8 @@ static void a_hunts_name_has_its_limits_too(void **state)
 
 /* Structure. */
 
-static void every_member_is_needed(void **state)
+TEST(every_member_is_needed)
 {
-    (void)state;
     const struct member *kinds[] = {claim_members, geo_members, reaction_members};
     for (size_t kind = 0; kind < 3; kind++) {
         for (size_t i = 0; i < MEMBERS; i++)
@@ -398,9 +382,8 @@ static void every_member_is_needed(void **state)
     }
 }
 
-static void the_wrong_type_is_malformed(void **state)
+TEST(the_wrong_type_is_malformed)
 {
-    (void)state;
     static const char *const wrong[] = {"null", "true", "[]", "{}", "\"\"", "\"x\""};
     const struct member *kinds[] = {claim_members, geo_members, reaction_members};
     for (size_t kind = 0; kind < 3; kind++) {
@@ -414,9 +397,8 @@ static void the_wrong_type_is_malformed(void **state)
     }
 }
 
-static void whole_numbers_are_whole(void **state)
+TEST(whole_numbers_are_whole)
 {
-    (void)state;
     static const char *const names[] = {"seq", "x", "y", "time_ms"};
     static const char *const wrong[] = {"0.5", "1.5", "1e-3", "-7.25"};
     for (size_t i = 0; i < 4; i++) {
@@ -433,9 +415,8 @@ static void whole_numbers_are_whole(void **state)
     assert_member_refused(claim_members, &(struct member){"time_ms", "\"7\""}, 400, "wrong_type");
 }
 
-static void a_player_is_a_uuid_and_nothing_else(void **state)
+TEST(a_player_is_a_uuid_and_nothing_else)
 {
-    (void)state;
     static const char *const wrong[] = {
         "\"4be0643f-1d98-573b-97cd-ca98a65347d\"",   "\"4be0643f-1d98-573b-97cd-ca98a65347ddd\"",
         "\"4be0643f1d98573b97cdca98a65347dd\"",      "\"4be0643f-1d98-573b-97cd-ca98a65347dg\"",
@@ -449,9 +430,8 @@ static void a_player_is_a_uuid_and_nothing_else(void **state)
     }
 }
 
-static void unknown_members_are_named(void **state)
+TEST(unknown_members_are_named)
 {
-    (void)state;
     assert_member_refused(claim_members, &(struct member){"z", "1"}, 400, "unknown_field");
     assert_member_refused(claim_members, &(struct member){"emoji", "\"a\""}, 400, "unknown_field");
     assert_member_refused(claim_members, &(struct member){"Seq", "1"}, 400, "unknown_field");
@@ -462,27 +442,24 @@ static void unknown_members_are_named(void **state)
                         "unknown field; expected one of: claims, reactions, hunt");
 }
 
-static void coordinates_of_the_other_plane_are_wrong_plane(void **state)
+TEST(coordinates_of_the_other_plane_are_wrong_plane)
 {
-    (void)state;
     assert_member_refused(claim_members, &(struct member){"lat", "1"}, 422, "wrong_plane");
     assert_member_refused(claim_members, &(struct member){"lon", "1"}, 422, "wrong_plane");
     assert_member_refused(geo_members, &(struct member){"x", "1"}, 422, "wrong_plane");
     assert_member_refused(geo_members, &(struct member){"y", "1"}, 422, "wrong_plane");
 }
 
-static void a_member_that_is_there_twice_is_refused(void **state)
+TEST(a_member_that_is_there_twice_is_refused)
 {
-    (void)state;
     const struct reading reading =
         read_text("{\"hunt\":\"harbour\",\n\"claims\":[{\"seq\":1,\n\"seq\":2}]}");
     assert_fault(&reading, 400, "malformed", "");
     assert_non_null(strstr(reading.fault.detail, "line 3"));
 }
 
-static void what_is_no_json_object_is_malformed(void **state)
+TEST(what_is_no_json_object_is_malformed)
 {
-    (void)state;
     static const char *const wrong[] = {
         "",
         " ",
@@ -512,9 +489,8 @@ static void assert_is_text(const char *text)
 }
 
 /* Covers a name that is truncated within a character, and invalid UTF-8. */
-static void error_messages_are_valid_utf8(void **state)
+TEST(error_messages_are_valid_utf8)
 {
-    (void)state;
     char text[TEXT_MAX] = "{\"hunt\":\"h\",\"a";
     for (size_t i = 0; i < 60; i++)
         append(text, "\xc3\xa9");
@@ -530,9 +506,8 @@ static void error_messages_are_valid_utf8(void **state)
     assert_is_text(wild.fault.detail);
 }
 
-static void nesting_beyond_the_reader_is_malformed(void **state)
+TEST(nesting_beyond_the_reader_is_malformed)
 {
-    (void)state;
     enum { DEPTH = 200000 };
     char *text = malloc(DEPTH);
     assert_non_null(text);
@@ -542,9 +517,8 @@ static void nesting_beyond_the_reader_is_malformed(void **state)
     assert_fault(&reading, 400, "malformed", "");
 }
 
-static void numbers_beyond_64_bits_are_out_of_range(void **state)
+TEST(numbers_beyond_64_bits_are_out_of_range)
 {
-    (void)state;
     static const char *const wrong[] = {"9223372036854775808", "-9223372036854775809",
                                         "99999999999999999999999", "1e400"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
@@ -553,9 +527,8 @@ static void numbers_beyond_64_bits_are_out_of_range(void **state)
     }
 }
 
-static void lists_are_lists_of_objects(void **state)
+TEST(lists_are_lists_of_objects)
 {
-    (void)state;
     assert_refused("{\"hunt\":\"h\",\"claims\":{}}", 400, "wrong_type", "claims");
     assert_refused("{\"hunt\":\"h\",\"claims\":null}", 400, "wrong_type", "claims");
     assert_refused("{\"hunt\":\"h\",\"reactions\":\"\"}", 400, "wrong_type", "reactions");
@@ -563,9 +536,8 @@ static void lists_are_lists_of_objects(void **state)
     assert_refused("{\"hunt\":\"h\",\"reactions\":[[]]}", 400, "wrong_type", "reactions[0]");
 }
 
-static void a_request_without_actions_is_invalid(void **state)
+TEST(a_request_without_actions_is_invalid)
 {
-    (void)state;
     assert_refused("{\"hunt\":\"h\"}", 422, "no_actions", "");
     assert_refused("{\"hunt\":\"h\",\"claims\":[],\"reactions\":[]}", 422, "no_actions", "");
 }
@@ -617,9 +589,8 @@ static void assert_size_accepted(unsigned claims, unsigned reactions, unsigned e
     free(reading.actions.list);
 }
 
-static void a_thousand_actions_are_taken_and_no_more(void **state)
+TEST(a_thousand_actions_are_taken_and_no_more)
 {
-    (void)state;
     assert_size_accepted(999, 0, 1);
     assert_size_accepted(1000, 0, 1);
     assert_size_accepted(0, 1000, 1);
@@ -632,9 +603,8 @@ static void a_thousand_actions_are_taken_and_no_more(void **state)
     assert_fault(&reading, 422, "too_many_actions", "reactions");
 }
 
-static void sixteen_actions_of_a_player_are_taken_and_no_more(void **state)
+TEST(sixteen_actions_of_a_player_are_taken_and_no_more)
 {
-    (void)state;
     assert_size_accepted(15, 0, 16);
     assert_size_accepted(16, 0, 16);
     assert_size_accepted(8, 8, 16);
@@ -647,9 +617,8 @@ static void sixteen_actions_of_a_player_are_taken_and_no_more(void **state)
     assert_fault(&reading, 422, "too_many_actions", "claims[16].player");
 }
 
-static void one_bad_action_refuses_the_whole_request(void **state)
+TEST(one_bad_action_refuses_the_whole_request)
 {
-    (void)state;
     char *text = sized_text(&(struct request_size){1000, 0, 1});
     char *last = strstr(text, "\"seq\":1000");
     assert_non_null(last);
@@ -698,18 +667,16 @@ static void assert_writes(const struct result *result, const char *expected)
     "\"epoch\":\"179000000\",\"hlc\":\"7331840000000000001\",\"range\":5,\"log_index\":\"991\""
 #define REST ORIGIN ",\"definition_version\":1,\"replayed\":false"
 
-static void a_find_reads_as_in_the_contract(void **state)
+TEST(a_find_reads_as_in_the_contract)
 {
-    (void)state;
     struct result result = result_of(OUTCOME_FOUND);
     result.points = 100;
     assert_writes(&result, "\"outcome\":\"found\",\"treasure\":\"anchor\",\"points\":100,"
                            "\"score\":\"300\",\"state\":\"final\"," REST);
 }
 
-static void each_outcome_tells_what_belongs_to_it(void **state)
+TEST(each_outcome_tells_what_belongs_to_it)
 {
-    (void)state;
     for (enum outcome outcome = OUTCOME_TAP; outcome <= OUTCOME_CONFLICT; outcome++) {
         char expected[512];
         const bool tells = outcome == OUTCOME_TAP || outcome == OUTCOME_ALREADY ||
@@ -722,9 +689,8 @@ static void each_outcome_tells_what_belongs_to_it(void **state)
     }
 }
 
-static void a_rejected_seq_includes_recovery_members(void **state)
+TEST(a_rejected_seq_includes_recovery_members)
 {
-    (void)state;
     struct result result = result_of(OUTCOME_STALE);
     result.remark = (struct remark){.known = true, .last_seq = UINT32_MAX};
     assert_writes(&result, "\"outcome\":\"stale\",\"points\":0,\"score\":\"300\","
@@ -747,9 +713,8 @@ static void a_rejected_seq_includes_recovery_members(void **state)
                            "\"points\":0,\"state\":\"final\"},\"replayed\":false");
 }
 
-static void what_waits_for_settling_is_pending(void **state)
+TEST(what_waits_for_settling_is_pending)
 {
-    (void)state;
     struct result result = result_of(OUTCOME_PENDING);
     result.final = false;
     result.points = 50;
@@ -761,9 +726,8 @@ static void what_waits_for_settling_is_pending(void **state)
                            "\"state\":\"pending\"," REST);
 }
 
-static void a_settled_result_has_its_final_epoch(void **state)
+TEST(a_settled_result_has_its_final_epoch)
 {
-    (void)state;
     static const enum outcome outcomes[] = {OUTCOME_WON, OUTCOME_LOST};
     for (size_t i = 0; i < 2; i++) {
         char expected[512];
@@ -779,9 +743,8 @@ static void a_settled_result_has_its_final_epoch(void **state)
     }
 }
 
-static void what_was_not_judged_has_no_origin_and_is_final(void **state)
+TEST(what_was_not_judged_has_no_origin_and_is_final)
 {
-    (void)state;
     struct result result = result_of(OUTCOME_FULL);
     assert_writes(&result,
                   "\"outcome\":\"full\",\"points\":0,\"state\":\"final\",\"replayed\":false");
@@ -790,9 +753,8 @@ static void what_was_not_judged_has_no_origin_and_is_final(void **state)
         &result, "\"outcome\":\"unavailable\",\"points\":0,\"state\":\"final\",\"replayed\":false");
 }
 
-static void a_replay_of_what_was_not_accepted_has_no_place_in_the_log(void **state)
+TEST(a_replay_of_what_was_not_accepted_has_no_place_in_the_log)
 {
-    (void)state;
     struct result result = result_of(OUTCOME_NOTHING);
     result.replayed = true;
     result.log_index = 0;
@@ -802,9 +764,8 @@ static void a_replay_of_what_was_not_accepted_has_no_place_in_the_log(void **sta
                            "\"hlc\":\"7331840000000000001\",\"range\":5,\"replayed\":true");
 }
 
-static void results_are_a_list_in_their_order(void **state)
+TEST(results_are_a_list_in_their_order)
 {
-    (void)state;
     struct result results[2] = {result_of(OUTCOME_FULL), result_of(OUTCOME_FULL)};
     struct json_text text = {0};
     results[1].seq = UINT32_MAX;
@@ -832,9 +793,8 @@ static void assert_text(struct json_text *text, const char *expected)
     json_text_fini(text);
 }
 
-static void numbers_are_written_to_their_ends(void **state)
+TEST(numbers_are_written_to_their_ends)
 {
-    (void)state;
     struct json_text text = {0};
     json_text_array(&text);
     json_text_number(&text, 0);
@@ -853,9 +813,8 @@ static void numbers_are_written_to_their_ends(void **state)
                        "\"fedcba9876543210\",true,false]");
 }
 
-static void degrees_are_written_without_loss_or_idle_zeros(void **state)
+TEST(degrees_are_written_without_loss_or_idle_zeros)
 {
-    (void)state;
     struct json_text text = {0};
     json_text_array(&text);
     json_text_degrees(&text, 436942000);
@@ -867,9 +826,8 @@ static void degrees_are_written_without_loss_or_idle_zeros(void **state)
     assert_text(&text, "[43.6942,-0.0000001,0,90,-179.9999999]");
 }
 
-static void strings_are_escaped_where_they_must_be(void **state)
+TEST(strings_are_escaped_where_they_must_be)
 {
-    (void)state;
     struct json_text text = {0};
     json_text_object(&text);
     json_text_key(&text, "a");
@@ -884,9 +842,8 @@ static void strings_are_escaped_where_they_must_be(void **state)
                        "\"b\":\"\",\"c\":{}}");
 }
 
-static void a_long_text_grows(void **state)
+TEST(a_long_text_grows)
 {
-    (void)state;
     struct json_text text = {0};
     json_text_array(&text);
     for (unsigned i = 0; i < 100000; i++)
@@ -898,49 +855,4 @@ static void a_long_text_grows(void **state)
     assert_int_equal(json_integer_value(json_array_get(list, 99999)), 99999);
     json_decref(list);
     json_text_fini(&text);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_is_taken_as_it_was_sent),
-        cmocka_unit_test(a_reaction_is_taken_as_it_was_sent),
-        cmocka_unit_test(claims_come_before_reactions_whatever_their_order_in_the_text),
-        cmocka_unit_test(a_request_whose_path_names_the_hunt_must_not_name_it_again),
-        cmocka_unit_test(degrees_are_taken_exactly_to_seven_places),
-        cmocka_unit_test(no_multiple_of_the_seventh_place_drifts),
-        cmocka_unit_test(limits_are_taken_at_their_ends),
-        cmocka_unit_test(whole_numbers_may_be_written_in_any_way),
-        cmocka_unit_test(values_beyond_a_limit_are_well_formed_but_invalid),
-        cmocka_unit_test(a_hunts_name_has_its_limits_too),
-        cmocka_unit_test(every_member_is_needed),
-        cmocka_unit_test(the_wrong_type_is_malformed),
-        cmocka_unit_test(whole_numbers_are_whole),
-        cmocka_unit_test(a_player_is_a_uuid_and_nothing_else),
-        cmocka_unit_test(unknown_members_are_named),
-        cmocka_unit_test(coordinates_of_the_other_plane_are_wrong_plane),
-        cmocka_unit_test(a_member_that_is_there_twice_is_refused),
-        cmocka_unit_test(what_is_no_json_object_is_malformed),
-        cmocka_unit_test(error_messages_are_valid_utf8),
-        cmocka_unit_test(nesting_beyond_the_reader_is_malformed),
-        cmocka_unit_test(numbers_beyond_64_bits_are_out_of_range),
-        cmocka_unit_test(lists_are_lists_of_objects),
-        cmocka_unit_test(a_request_without_actions_is_invalid),
-        cmocka_unit_test(a_thousand_actions_are_taken_and_no_more),
-        cmocka_unit_test(sixteen_actions_of_a_player_are_taken_and_no_more),
-        cmocka_unit_test(one_bad_action_refuses_the_whole_request),
-        cmocka_unit_test(a_find_reads_as_in_the_contract),
-        cmocka_unit_test(each_outcome_tells_what_belongs_to_it),
-        cmocka_unit_test(a_rejected_seq_includes_recovery_members),
-        cmocka_unit_test(what_waits_for_settling_is_pending),
-        cmocka_unit_test(a_settled_result_has_its_final_epoch),
-        cmocka_unit_test(what_was_not_judged_has_no_origin_and_is_final),
-        cmocka_unit_test(a_replay_of_what_was_not_accepted_has_no_place_in_the_log),
-        cmocka_unit_test(results_are_a_list_in_their_order),
-        cmocka_unit_test(numbers_are_written_to_their_ends),
-        cmocka_unit_test(degrees_are_written_without_loss_or_idle_zeros),
-        cmocka_unit_test(strings_are_escaped_where_they_must_be),
-        cmocka_unit_test(a_long_text_grows),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

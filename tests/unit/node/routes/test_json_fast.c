@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_json_fast.c -- The fast path for JSON requests: what takes it, what
  * is left to jansson, its limits, and its use by several threads. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,6 +10,7 @@
 #include "node/base/allocations.h"
 #include "node/base/json_scan.h"
 #include "node/routes/codec/json_actions.h"
+#include "tests/lib/test.h"
 
 #define HUNT         3
 #define UUID         "\"4be0643f-1d98-573b-97cd-ca98a65347dd\""
@@ -88,144 +83,6 @@ static enum path path_of_batch(unsigned count, unsigned each)
     return path;
 }
 
-static void ordinary_requests_take_the_fast_path(void **state)
-{
-    (void)state;
-    static const char *const texts[] = {
-        CLAIMS(FLAT),
-        CLAIMS(GEO),
-        CLAIMS(CODED),
-        CLAIMS(CODED "," GEO "," GEO),
-        CLAIMS(CLAIM("\"code\":\"ABCD12\",\"y\":1.0,\"x\":1.2e3")),
-        CLAIMS(CLAIM("\"\\u0078\":-0,\"y\":-0.0")),
-        CLAIMS("{\"y\":2,\"x\":1,\"time_ms\":-1,\"seq\":\"4294967295\",\"player\":" UUID "}"),
-        AT_TIME("9223372036854775807"),
-        AT_TIME("-9223372036854775808"),
-        EMOJI("\xf0\x9f\x94\xa5"),
-        EMOJI("\\ud83d\\udd25"),
-        " {\r\n\t\"reactions\" : [ ] ,\n \"claims\" : [ " FLAT " ]\n}\n",
-    };
-    assert_paths(texts, COUNT(texts), PATH_FAST);
-    assert_int_equal(path_of("{\"claims\":[" FLAT "],\"hunt\":\"harbour\"}", true), PATH_FAST);
-}
-
-static void what_only_simdjson_accepts_is_rejected(void **state)
-{
-    (void)state;
-    static const char *const texts[] = {
-        "\xef\xbb\xbf" CLAIMS(FLAT),
-        AT_TIME("9223372036854775808"),
-        EMOJI("a\\u0000"),
-        CLAIMS(CLAIM("\"x\\u0000\":1,\"y\":2")),
-        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"x\":1")),
-        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"\\u0078\":1")),
-        "{\"claims\":[],\"claims\":[" FLAT "]}",
-    };
-    assert_paths(texts, COUNT(texts), PATH_REJECTED);
-}
-
-static void invalid_requests_are_left_to_jansson(void **state)
-{
-    (void)state;
-    static const char *const texts[] = {
-        CLAIMS(FLAT) "x",
-        CLAIMS(FLAT) "{}",
-        CLAIMS(""),
-        CLAIMS("[" FLAT "]"),
-        CLAIMS(FLAT "," GEO),
-        CLAIMS(CLAIM("\"x\":1")),
-        CLAIMS(CLAIM("\"x\":[1],\"y\":2")),
-        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"code\":null")),
-        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"z\":3")),
-        CLAIMS(CLAIM("\"lat\":90.0000001,\"lon\":0")),
-        AT_TIME("-9223372036854775809"),
-        AT_TIME("1e19"),
-        AT_TIME("1e400"),
-        EMOJI("\\ud83d"),
-        EMOJI("\\udd25"),
-        EMOJI("\\ud83d\\u0041"),
-        EMOJI("\\ud83d\\ue000"),
-        EMOJI("\xed\xa0\x80"),
-        "{\"claims\":" FLAT "}",
-        "{\"hunt\":\"harbour\",\"claims\":[" FLAT "]}",
-    };
-    assert_paths(texts, COUNT(texts), PATH_REJECTED);
-    assert_int_equal(path_of(CLAIMS(FLAT), true), PATH_REJECTED);
-}
-
-static void the_other_plane_is_reported_at_the_first_position(void **state)
-{
-    (void)state;
-    static const char text[] = CLAIMS(CODED "," GEO "," GEO);
-    struct json_request request;
-    struct request_actions actions;
-    struct request_fault fault;
-    assert_int_equal(json_request_read(&request, text, strlen(text), false, &fault), STATUS_OK);
-    assert_null(request.root);
-    assert_int_equal(json_actions_read(&actions, &request, HUNT, PLANE_FLAT, &fault),
-                     STATUS_INVALID);
-    assert_string_equal(fault.code, "wrong_plane");
-    assert_string_equal(fault.field, "claims[1].lat");
-    json_request_fini(&request);
-}
-
-static void batches_take_the_fast_path_up_to_their_limits(void **state)
-{
-    (void)state;
-    assert_int_equal(path_of_batch(ACTIONS_PER_REQUEST_MAX, ACTIONS_PER_PLAYER_MAX), PATH_FAST);
-    assert_int_equal(path_of_batch(ACTIONS_PER_REQUEST_MAX + 1, 1), PATH_REJECTED);
-    assert_int_equal(path_of_batch(100, ACTIONS_PER_PLAYER_MAX + 1), PATH_REJECTED);
-    assert_int_equal(path_of_batch(JSON_SCAN_VALUES_MAX / 7 + 1, 1), PATH_REJECTED);
-}
-
-static void a_body_above_the_size_limit_is_read_by_jansson(void **state)
-{
-    (void)state;
-    char *text = malloc(JSON_SCAN_BYTES_MAX + 2);
-    assert_non_null(text);
-    (void)sprintf(text, "%*s", (int)JSON_SCAN_BYTES_MAX, CLAIMS(FLAT));
-    assert_int_equal(path_of(text, false), PATH_FAST);
-    (void)sprintf(text, "%*s", (int)JSON_SCAN_BYTES_MAX + 1, CLAIMS(FLAT));
-    assert_int_equal(path_of(text, false), PATH_SLOW);
-    free(text);
-}
-
-static bool scans_values(size_t count)
-{
-    char text[2 * JSON_SCAN_VALUES_MAX + 2];
-    size_t used = 0;
-    for (size_t i = 1; i < count; i++) {
-        text[used++] = i == 1 ? '[' : ',';
-        text[used++] = '0';
-    }
-    text[used++] = ']';
-    return json_scan(text, used) != NULL;
-}
-
-static void the_scan_declines_too_many_values_or_levels(void **state)
-{
-    (void)state;
-    assert_true(scans_values(JSON_SCAN_VALUES_MAX));
-    assert_false(scans_values(JSON_SCAN_VALUES_MAX + 1));
-    assert_non_null(json_scan("[[[1]]]", 7));
-    assert_null(json_scan("[[[[]]]]", 8));
-    assert_null(json_scan("[[[{}]]]", 8));
-    assert_null(json_scan(NULL, 0));
-}
-
-static void a_single_claim_is_parsed_without_allocating(void **state)
-{
-    (void)state;
-    static const char text[] = CLAIMS(FLAT);
-    struct json_request request;
-    struct request_fault fault;
-    assert_int_equal(path_of(text, false), PATH_FAST); /* allocates the thread's buffers */
-    const uint64_t before = allocations_count();
-    assert_int_equal(json_request_read(&request, text, strlen(text), false, &fault), STATUS_OK);
-    json_request_fini(&request);
-    assert_int_equal(allocations_count(), before);
-}
-
 #define THREADS  4
 #define REQUESTS 50
 
@@ -263,9 +120,9 @@ static void finish_request(struct json_request *request, unsigned count, unsigne
     json_request_fini(request);
 }
 
-static void open_requests_outlive_the_threads_that_read_them(void **state)
+/* The first case, so that the threads race for simdjson's initialisation. */
+TEST(open_requests_outlive_the_threads_that_read_them)
 {
-    (void)state;
     static struct opened opened[THREADS];
     pthread_t threads[THREADS];
     for (unsigned t = 0; t < THREADS; t++) {
@@ -281,19 +138,132 @@ static void open_requests_outlive_the_threads_that_read_them(void **state)
     }
 }
 
-int main(void)
+TEST(ordinary_requests_take_the_fast_path)
 {
-    const struct CMUnitTest tests[] = {
-        /* First, so that the threads race for simdjson's initialisation. */
-        cmocka_unit_test(open_requests_outlive_the_threads_that_read_them),
-        cmocka_unit_test(ordinary_requests_take_the_fast_path),
-        cmocka_unit_test(what_only_simdjson_accepts_is_rejected),
-        cmocka_unit_test(invalid_requests_are_left_to_jansson),
-        cmocka_unit_test(the_other_plane_is_reported_at_the_first_position),
-        cmocka_unit_test(batches_take_the_fast_path_up_to_their_limits),
-        cmocka_unit_test(a_body_above_the_size_limit_is_read_by_jansson),
-        cmocka_unit_test(the_scan_declines_too_many_values_or_levels),
-        cmocka_unit_test(a_single_claim_is_parsed_without_allocating),
+    static const char *const texts[] = {
+        CLAIMS(FLAT),
+        CLAIMS(GEO),
+        CLAIMS(CODED),
+        CLAIMS(CODED "," GEO "," GEO),
+        CLAIMS(CLAIM("\"code\":\"ABCD12\",\"y\":1.0,\"x\":1.2e3")),
+        CLAIMS(CLAIM("\"\\u0078\":-0,\"y\":-0.0")),
+        CLAIMS("{\"y\":2,\"x\":1,\"time_ms\":-1,\"seq\":\"4294967295\",\"player\":" UUID "}"),
+        AT_TIME("9223372036854775807"),
+        AT_TIME("-9223372036854775808"),
+        EMOJI("\xf0\x9f\x94\xa5"),
+        EMOJI("\\ud83d\\udd25"),
+        " {\r\n\t\"reactions\" : [ ] ,\n \"claims\" : [ " FLAT " ]\n}\n",
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    assert_paths(texts, COUNT(texts), PATH_FAST);
+    assert_int_equal(path_of("{\"claims\":[" FLAT "],\"hunt\":\"harbour\"}", true), PATH_FAST);
+}
+
+TEST(what_only_simdjson_accepts_is_rejected)
+{
+    static const char *const texts[] = {
+        "\xef\xbb\xbf" CLAIMS(FLAT),
+        AT_TIME("9223372036854775808"),
+        EMOJI("a\\u0000"),
+        CLAIMS(CLAIM("\"x\\u0000\":1,\"y\":2")),
+        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"x\":1")),
+        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"\\u0078\":1")),
+        "{\"claims\":[],\"claims\":[" FLAT "]}",
+    };
+    assert_paths(texts, COUNT(texts), PATH_REJECTED);
+}
+
+TEST(invalid_requests_are_left_to_jansson)
+{
+    static const char *const texts[] = {
+        CLAIMS(FLAT) "x",
+        CLAIMS(FLAT) "{}",
+        CLAIMS(""),
+        CLAIMS("[" FLAT "]"),
+        CLAIMS(FLAT "," GEO),
+        CLAIMS(CLAIM("\"x\":1")),
+        CLAIMS(CLAIM("\"x\":[1],\"y\":2")),
+        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"code\":null")),
+        CLAIMS(CLAIM("\"x\":1,\"y\":2,\"z\":3")),
+        CLAIMS(CLAIM("\"lat\":90.0000001,\"lon\":0")),
+        AT_TIME("-9223372036854775809"),
+        AT_TIME("1e19"),
+        AT_TIME("1e400"),
+        EMOJI("\\ud83d"),
+        EMOJI("\\udd25"),
+        EMOJI("\\ud83d\\u0041"),
+        EMOJI("\\ud83d\\ue000"),
+        EMOJI("\xed\xa0\x80"),
+        "{\"claims\":" FLAT "}",
+        "{\"hunt\":\"harbour\",\"claims\":[" FLAT "]}",
+    };
+    assert_paths(texts, COUNT(texts), PATH_REJECTED);
+    assert_int_equal(path_of(CLAIMS(FLAT), true), PATH_REJECTED);
+}
+
+TEST(the_other_plane_is_reported_at_the_first_position)
+{
+    static const char text[] = CLAIMS(CODED "," GEO "," GEO);
+    struct json_request request;
+    struct request_actions actions;
+    struct request_fault fault;
+    assert_int_equal(json_request_read(&request, text, strlen(text), false, &fault), STATUS_OK);
+    assert_null(request.root);
+    assert_int_equal(json_actions_read(&actions, &request, HUNT, PLANE_FLAT, &fault),
+                     STATUS_INVALID);
+    assert_string_equal(fault.code, "wrong_plane");
+    assert_string_equal(fault.field, "claims[1].lat");
+    json_request_fini(&request);
+}
+
+TEST(batches_take_the_fast_path_up_to_their_limits)
+{
+    assert_int_equal(path_of_batch(ACTIONS_PER_REQUEST_MAX, ACTIONS_PER_PLAYER_MAX), PATH_FAST);
+    assert_int_equal(path_of_batch(ACTIONS_PER_REQUEST_MAX + 1, 1), PATH_REJECTED);
+    assert_int_equal(path_of_batch(100, ACTIONS_PER_PLAYER_MAX + 1), PATH_REJECTED);
+    assert_int_equal(path_of_batch(JSON_SCAN_VALUES_MAX / 7 + 1, 1), PATH_REJECTED);
+}
+
+TEST(a_body_above_the_size_limit_is_read_by_jansson)
+{
+    char *text = malloc(JSON_SCAN_BYTES_MAX + 2);
+    assert_non_null(text);
+    (void)sprintf(text, "%*s", (int)JSON_SCAN_BYTES_MAX, CLAIMS(FLAT));
+    assert_int_equal(path_of(text, false), PATH_FAST);
+    (void)sprintf(text, "%*s", (int)JSON_SCAN_BYTES_MAX + 1, CLAIMS(FLAT));
+    assert_int_equal(path_of(text, false), PATH_SLOW);
+    free(text);
+}
+
+static bool scans_values(size_t count)
+{
+    char text[2 * JSON_SCAN_VALUES_MAX + 2];
+    size_t used = 0;
+    for (size_t i = 1; i < count; i++) {
+        text[used++] = i == 1 ? '[' : ',';
+        text[used++] = '0';
+    }
+    text[used++] = ']';
+    return json_scan(text, used) != NULL;
+}
+
+TEST(the_scan_declines_too_many_values_or_levels)
+{
+    assert_true(scans_values(JSON_SCAN_VALUES_MAX));
+    assert_false(scans_values(JSON_SCAN_VALUES_MAX + 1));
+    assert_non_null(json_scan("[[[1]]]", 7));
+    assert_null(json_scan("[[[[]]]]", 8));
+    assert_null(json_scan("[[[{}]]]", 8));
+    assert_null(json_scan(NULL, 0));
+}
+
+TEST(a_single_claim_is_parsed_without_allocating)
+{
+    static const char text[] = CLAIMS(FLAT);
+    struct json_request request;
+    struct request_fault fault;
+    assert_int_equal(path_of(text, false), PATH_FAST); /* allocates the thread's buffers */
+    const uint64_t before = allocations_count();
+    assert_int_equal(json_request_read(&request, text, strlen(text), false, &fault), STATUS_OK);
+    json_request_fini(&request);
+    assert_int_equal(allocations_count(), before);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_routes.c -- The public API, request by request, with a real HTTP
  * server and a real core in one thread, without a disk. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <sys/resource.h>
 
 #include "tests/lib/capture.h"
@@ -13,6 +7,7 @@
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/routes/codec/cursor.h"
+#include "tests/lib/test.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \
@@ -24,7 +19,9 @@
 
 /* --- Paths, methods, queries ------------------------------------------------------------------ */
 
-static void an_unknown_path_is_not_found(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(an_unknown_path_is_not_found)
 {
     static const char actions[] = "/v1/hunts/a/players/" PLAYER "/actions";
     static const char *const paths[] = {"//",
@@ -41,7 +38,7 @@ static void an_unknown_path_is_not_found(void **state)
         assert_get_refused(*state, paths[i], 404, "unknown_path", "");
 }
 
-static void a_malformed_path_is_400(void **state)
+TEST(a_malformed_path_is_400)
 {
     assert_get_refused(*state, "/v1/%zz", 400, "malformed", "path");
     assert_get_refused(*state, "/v1/../hunt", 400, "malformed", "path");
@@ -55,7 +52,7 @@ static void a_malformed_path_is_400(void **state)
     assert_get_refused(*state, "/v1/epochs/newest", 400, "malformed", "epoch");
 }
 
-static void a_405_lists_the_allowed_methods(void **state)
+TEST(a_405_lists_the_allowed_methods)
 {
     call(*state, "GET", "/hunt");
     assert_problem(405, "method_not_allowed", "");
@@ -67,7 +64,7 @@ static void a_405_lists_the_allowed_methods(void **state)
     assert_problem(405, "method_not_allowed", "");
 }
 
-static void head_answers_like_get_without_the_body(void **state)
+TEST(head_answers_like_get_without_the_body)
 {
     call(*state, "HEAD", "/healthz");
     assert_status(200);
@@ -75,7 +72,7 @@ static void head_answers_like_get_without_the_body(void **state)
     assert_string_equal(reply.body, "");
 }
 
-static void monitoring_routes_ignore_the_query(void **state)
+TEST(monitoring_routes_ignore_the_query)
 {
     static const char *const paths[] = {"/healthz?x=1",
                                         "/readyz?t=1&t=2",
@@ -87,7 +84,7 @@ static void monitoring_routes_ignore_the_query(void **state)
         get(*state, paths[i]);
 }
 
-static void unknown_and_double_parameters_are_named(void **state)
+TEST(unknown_and_double_parameters_are_named)
 {
     assert_get_refused(*state, "/v1/cluster?verbose=1", 400, "unknown_field", "verbose");
     assert_non_null(strstr(reply.body, "takes no query parameters"));
@@ -104,7 +101,7 @@ static void unknown_and_double_parameters_are_named(void **state)
                        "consistent");
 }
 
-static void a_node_that_serves_is_healthy_and_ready(void **state)
+TEST(a_node_that_serves_is_healthy_and_ready)
 {
     get(*state, "/healthz");
     assert_string_equal(reply.body, "{\"status\":\"ok\"}");
@@ -116,7 +113,7 @@ static void a_node_that_serves_is_healthy_and_ready(void **state)
     assert_string_equal(reply.body, "{\"status\":\"ready\",\"warnings\":[\"it is full\"]}");
 }
 
-static void a_node_that_stops_is_healthy_but_not_ready(void **state)
+TEST(a_node_that_stops_is_healthy_but_not_ready)
 {
     struct stage *stage = *state;
     stage_step(&stage->node, &(struct cluster_event){.kind = EVENT_STOP});
@@ -131,7 +128,7 @@ static void a_node_that_stops_is_healthy_but_not_ready(void **state)
 
 /* --- Hunts ------------------------------------------------------------------------------------ */
 
-static void a_hunt_is_put_and_read_back(void **state)
+TEST(a_hunt_is_put_and_read_back)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
@@ -158,7 +155,7 @@ static void a_hunt_is_put_and_read_back(void **state)
     json_decref(root);
 }
 
-static void versions_are_counted_and_kept(void **state)
+TEST(versions_are_counted_and_kept)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -173,7 +170,7 @@ static void versions_are_counted_and_kept(void **state)
     assert_get_refused(stage, "/v1/hunts/harbour?version=0", 422, "out_of_range", "version");
 }
 
-static void a_dry_run_checks_and_changes_nothing(void **state)
+TEST(a_dry_run_checks_and_changes_nothing)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour?dry_run=true", HARBOUR);
@@ -188,7 +185,7 @@ static void a_dry_run_checks_and_changes_nothing(void **state)
 #define TRAIL            "hunt: trail\nplane: flat\ntitle: Hunt #1\ntreasures:\n"
 
 /* The summary exposes a file that was truncated in transit. */
-static void an_upload_reports_its_changes(void **state)
+TEST(an_upload_reports_its_changes)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail", TRAIL STOP("a", "1") STOP("b", "1") STOP("c", "1"));
@@ -210,7 +207,7 @@ static void an_upload_reports_its_changes(void **state)
 }
 
 /* For clients that draw the treasures or show a diff. */
-static void a_dry_run_tells_the_whole_hunt_where_that_is_asked_for(void **state)
+TEST(a_dry_run_tells_the_whole_hunt_where_that_is_asked_for)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail?dry_run=true&understood=true", TRAIL STOP("a", "2"));
@@ -228,7 +225,7 @@ static void a_dry_run_tells_the_whole_hunt_where_that_is_asked_for(void **state)
 }
 
 /* The big screen counts down to these times. */
-static void opening_and_closing_times_are_public(void **state)
+TEST(opening_and_closing_times_are_public)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail",
@@ -243,7 +240,7 @@ static void opening_and_closing_times_are_public(void **state)
 }
 
 /* The response to GET is a valid hunt file. */
-static void what_was_got_can_be_put_again(void **state)
+TEST(what_was_got_can_be_put_again)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail", TRAIL STOP("a", "1"));
@@ -257,7 +254,7 @@ static void what_was_got_can_be_put_again(void **state)
     free(body);
 }
 
-static void each_error_in_a_hunt_has_its_line(void **state)
+TEST(each_error_in_a_hunt_has_its_line)
 {
     static const char text[] = "hunt: harbour\n"
                                "plane: flat\n"
@@ -279,7 +276,7 @@ static void each_error_in_a_hunt_has_its_line(void **state)
     json_decref(root);
 }
 
-static void a_forbidden_change_has_its_line(void **state)
+TEST(a_forbidden_change_has_its_line)
 {
     static const char text[] = "hunt: harbour\n"
                                "plane: geo\n"
@@ -296,14 +293,14 @@ static void a_forbidden_change_has_its_line(void **state)
     json_decref(root);
 }
 
-static void a_hunt_must_be_the_one_of_its_path(void **state)
+TEST(a_hunt_must_be_the_one_of_its_path)
 {
     put_hunt(*state, "/v1/hunts/other", HARBOUR);
     assert_problem(422, "invalid_hunt", "");
     assert_non_null(strstr(reply.body, "\"line\":1"));
 }
 
-static void other_types_of_a_hunt_are_refused(void **state)
+TEST(other_types_of_a_hunt_are_refused)
 {
     struct asking asking = {
         .method = "PUT", .path = "/v1/hunts/harbour", .type = "text/plain", .body = HARBOUR};
@@ -316,9 +313,8 @@ static void other_types_of_a_hunt_are_refused(void **state)
     assert_non_null(strstr(reply.head, "Accept-Encoding: identity"));
 }
 
-static void a_token_guards_what_shows_or_changes_hunts(void **state)
+TEST_WITH(a_token_guards_what_shows_or_changes_hunts, NULL, NULL)
 {
-    (void)state;
     static struct stage stage;
     char path[] = "/tmp/cairn-test-token-XXXXXX";
     const int fd = mkstemp(path);
@@ -368,7 +364,7 @@ static void a_token_guards_what_shows_or_changes_hunts(void **state)
 }
 
 /* Draining or removing the only node is rejected. */
-static void the_only_node_can_be_neither_drained_nor_removed(void **state)
+TEST(the_only_node_can_be_neither_drained_nor_removed)
 {
     struct stage *stage = *state;
     post(stage, "/v1/cluster/nodes/n1/drain", "");
@@ -398,7 +394,7 @@ static void the_only_node_can_be_neither_drained_nor_removed(void **state)
     assert_non_null(strstr(reply.body, "\"draining\":false"));
 }
 
-static void an_unreadable_token_file_stops_the_start(void **state)
+TEST(an_unreadable_token_file_stops_the_start)
 {
     struct stage *stage = *state;
     char path[] = "/nonexistent/token";
@@ -424,7 +420,7 @@ static bool refusal_says(struct stage *stage, rlim_t descriptors, const char *pa
     return strstr(said, part) != NULL;
 }
 
-static void startup_failures_are_logged(void **state)
+TEST(startup_failures_are_logged)
 {
     struct stage *stage = *state;
     char path[] = "/nonexistent/token";
@@ -435,7 +431,7 @@ static void startup_failures_are_logged(void **state)
 
 /* --- Actions ---------------------------------------------------------------------------------- */
 
-static void a_claim_is_judged_and_its_receipt_kept(void **state)
+TEST(a_claim_is_judged_and_its_receipt_kept)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -460,7 +456,7 @@ static void a_claim_is_judged_and_its_receipt_kept(void **state)
                        "hunt");
 }
 
-static void a_receipt_that_left_the_window_is_gone(void **state)
+TEST(a_receipt_that_left_the_window_is_gone)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -472,7 +468,7 @@ static void a_receipt_that_left_the_window_is_gone(void **state)
     assert_non_null(strstr(reply.body, "\"outcome\":\"nothing\""));
 }
 
-static void claims_may_name_their_hunt_in_the_path(void **state)
+TEST(claims_may_name_their_hunt_in_the_path)
 {
     static const char text[] =
         "{\"claims\":[{\"player\":\"" PLAYER "\",\"seq\":\"1\",\"x\":0,\"y\":0,\"time_ms\":0},"
@@ -493,7 +489,7 @@ static void claims_may_name_their_hunt_in_the_path(void **state)
     assert_problem(404, "unknown_hunt", "hunt");
 }
 
-static void a_bad_claim_is_refused_and_named(void **state)
+TEST(a_bad_claim_is_refused_and_named)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -511,7 +507,7 @@ static void a_bad_claim_is_refused_and_named(void **state)
     assert_non_null(strstr(reply.body, "\"last_seq\":\"0\""));
 }
 
-static void other_types_of_actions_are_refused(void **state)
+TEST(other_types_of_actions_are_refused)
 {
     struct asking asking = {.method = "POST", .path = "/hunt", .type = "text/plain", .body = "{}"};
     stage_call(*state, &asking, &reply);
@@ -528,7 +524,7 @@ static void other_types_of_actions_are_refused(void **state)
     assert_problem(400, "missing_field", "hunt");
 }
 
-static void an_overloaded_node_sheds_claims(void **state)
+TEST(an_overloaded_node_sheds_claims)
 {
     struct stage *stage = *state;
     stage->node.load = 49999;
@@ -540,7 +536,7 @@ static void an_overloaded_node_sheds_claims(void **state)
     assert_non_null(strstr(reply.head, "Retry-After: 1"));
 }
 
-static void overload_sheds_queries_but_not_cheap_requests(void **state)
+TEST(overload_sheds_queries_but_not_cheap_requests)
 {
     static const char *const shed[] = {
         "/v1/hunts/harbour/players/" PLAYER, "/v1/hunts/harbour/players/" PLAYER "/actions/1",
@@ -562,7 +558,7 @@ static void overload_sheds_queries_but_not_cheap_requests(void **state)
     assert_status(200);
 }
 
-static void a_node_whose_disk_is_nearly_full_takes_nothing_new(void **state)
+TEST(a_node_whose_disk_is_nearly_full_takes_nothing_new)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -596,7 +592,7 @@ static void a_node_whose_disk_is_nearly_full_takes_nothing_new(void **state)
     assert_status(200);
 }
 
-static void a_request_of_which_nothing_is_known_is_unavailable(void **state)
+TEST(a_request_of_which_nothing_is_known_is_unavailable)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -611,7 +607,7 @@ static void a_request_of_which_nothing_is_known_is_unavailable(void **state)
 
 /* --- Players and boards ----------------------------------------------------------------------- */
 
-static void a_page_tells_what_a_player_has_and_what_is_open(void **state)
+TEST(a_page_tells_what_a_player_has_and_what_is_open)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -629,7 +625,7 @@ static void a_page_tells_what_a_player_has_and_what_is_open(void **state)
     assert_non_null(strstr(reply.body, "\"settled_through_epoch\":\""));
 }
 
-static void an_unknown_player_has_an_empty_page(void **state)
+TEST(an_unknown_player_has_an_empty_page)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -641,7 +637,7 @@ static void an_unknown_player_has_an_empty_page(void **state)
     assert_non_null(strstr(reply.body, "\"last_seq\":\"0\""));
 }
 
-static void a_page_is_sent_again_only_when_it_has_changed(void **state)
+TEST(a_page_is_sent_again_only_when_it_has_changed)
 {
     static const char path[] = "/v1/hunts/harbour/players/" PLAYER;
     struct stage *stage = *state;
@@ -664,7 +660,7 @@ static void a_page_is_sent_again_only_when_it_has_changed(void **state)
     assert_status(200);
 }
 
-static void there_is_no_board_before_the_first_epoch_ends(void **state)
+TEST(there_is_no_board_before_the_first_epoch_ends)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
@@ -681,7 +677,7 @@ static json_t *board(struct stage *stage, const char *query)
     return parsed();
 }
 
-static void a_board_lists_the_best_page_by_page(void **state)
+TEST(a_board_lists_the_best_page_by_page)
 {
     struct stage *stage = *state;
     char query[128];
@@ -720,7 +716,7 @@ static void a_board_lists_the_best_page_by_page(void **state)
     json_decref(root);
 }
 
-static void a_complete_board_may_be_kept_for_ever(void **state)
+TEST(a_complete_board_may_be_kept_for_ever)
 {
     struct stage *stage = *state;
     char path[128];
@@ -742,7 +738,7 @@ static void a_complete_board_may_be_kept_for_ever(void **state)
     assert_non_null(strstr(reply.head, "Cache-Control: no-cache"));
 }
 
-static void old_and_future_epochs_have_no_board(void **state)
+TEST(old_and_future_epochs_have_no_board)
 {
     struct stage *stage = *state;
     char path[128];
@@ -764,7 +760,7 @@ static void old_and_future_epochs_have_no_board(void **state)
     assert_get_refused(stage, "/v1/epochs/99999999999999999999999", 404, "unknown_epoch", "epoch");
 }
 
-static void a_cursor_of_our_own_making_is_refused(void **state)
+TEST(a_cursor_of_our_own_making_is_refused)
 {
     struct stage *stage = *state;
     char path[128];
@@ -789,9 +785,8 @@ static void a_cursor_of_our_own_making_is_refused(void **state)
     assert_get_refused(stage, path, 400, "malformed", "cursor");
 }
 
-static void a_cursor_reads_back_as_it_was_written(void **state)
+TEST_WITH(a_cursor_reads_back_as_it_was_written, NULL, NULL)
 {
-    (void)state;
     const struct cursor cursors[] = {
         {0, 0, 1}, {HUNTS_MAX - 1, UINT64_MAX, BOARD_TOP}, {7, 179000000, 50}};
     for (size_t i = 0; i < 3; i++) {
@@ -807,7 +802,7 @@ static void a_cursor_reads_back_as_it_was_written(void **state)
 
 /* --- Cluster ---------------------------------------------------------------------------------- */
 
-static void the_ranges_share_all_hashes(void **state)
+TEST(the_ranges_share_all_hashes)
 {
     get(*state, "/v1/cluster");
     json_t *root = parsed();
@@ -841,7 +836,7 @@ static void the_ranges_share_all_hashes(void **state)
     json_decref(root);
 }
 
-static void the_system_groups_leader_is_named(void **state)
+TEST(the_system_groups_leader_is_named)
 {
     get(*state, "/v1/cluster");
     json_t *root = parsed();
@@ -853,7 +848,7 @@ static void the_system_groups_leader_is_named(void **state)
     json_decref(root);
 }
 
-static void an_epoch_is_open_then_complete(void **state)
+TEST(an_epoch_is_open_then_complete)
 {
     struct stage *stage = *state;
     char path[64];
@@ -886,7 +881,7 @@ static void an_epoch_is_open_then_complete(void **state)
 
 /* --- Shutdown */
 
-static void an_answer_after_the_server_has_closed_goes_nowhere(void **state)
+TEST(an_answer_after_the_server_has_closed_goes_nowhere)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -904,58 +899,4 @@ static void an_answer_after_the_server_has_closed_goes_nowhere(void **state)
                &(struct cluster_event){.kind = EVENT_QUERY, .query = stage->node.kept});
     assert_int_equal(stage->node.asked[0].token, 0);
     (void)close(fd);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(an_unknown_path_is_not_found),
-        TEST(a_malformed_path_is_400),
-        TEST(a_405_lists_the_allowed_methods),
-        TEST(head_answers_like_get_without_the_body),
-        TEST(monitoring_routes_ignore_the_query),
-        TEST(unknown_and_double_parameters_are_named),
-        TEST(a_node_that_serves_is_healthy_and_ready),
-        TEST(a_node_that_stops_is_healthy_but_not_ready),
-        TEST(a_hunt_is_put_and_read_back),
-        TEST(versions_are_counted_and_kept),
-        TEST(a_dry_run_checks_and_changes_nothing),
-        TEST(an_upload_reports_its_changes),
-        TEST(a_dry_run_tells_the_whole_hunt_where_that_is_asked_for),
-        TEST(opening_and_closing_times_are_public),
-        TEST(what_was_got_can_be_put_again),
-        TEST(each_error_in_a_hunt_has_its_line),
-        TEST(a_forbidden_change_has_its_line),
-        TEST(a_hunt_must_be_the_one_of_its_path),
-        TEST(other_types_of_a_hunt_are_refused),
-        cmocka_unit_test(a_token_guards_what_shows_or_changes_hunts),
-        TEST(the_only_node_can_be_neither_drained_nor_removed),
-        TEST(an_unreadable_token_file_stops_the_start),
-        TEST(startup_failures_are_logged),
-        TEST(a_claim_is_judged_and_its_receipt_kept),
-        TEST(a_receipt_that_left_the_window_is_gone),
-        TEST(claims_may_name_their_hunt_in_the_path),
-        TEST(a_bad_claim_is_refused_and_named),
-        TEST(other_types_of_actions_are_refused),
-        TEST(an_overloaded_node_sheds_claims),
-        TEST(overload_sheds_queries_but_not_cheap_requests),
-        TEST(a_node_whose_disk_is_nearly_full_takes_nothing_new),
-        TEST(a_request_of_which_nothing_is_known_is_unavailable),
-        TEST(a_page_tells_what_a_player_has_and_what_is_open),
-        TEST(an_unknown_player_has_an_empty_page),
-        TEST(a_page_is_sent_again_only_when_it_has_changed),
-        TEST(there_is_no_board_before_the_first_epoch_ends),
-        TEST(a_board_lists_the_best_page_by_page),
-        TEST(a_complete_board_may_be_kept_for_ever),
-        TEST(old_and_future_epochs_have_no_board),
-        TEST(a_cursor_of_our_own_making_is_refused),
-        cmocka_unit_test(a_cursor_reads_back_as_it_was_written),
-        TEST(the_ranges_share_all_hashes),
-        TEST(the_system_groups_leader_is_named),
-        TEST(an_epoch_is_open_then_complete),
-        TEST(an_answer_after_the_server_has_closed_goes_nowhere),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/unit/node/routes/test_routes_codes.c -- Treasures with a code: outcomes, and the secrecy of
  * codes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/values/record.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -43,7 +38,7 @@ static void assert_outcome(const char *outcome)
         fail_msg("not %s: %s", outcome, reply.body);
 }
 
-static void the_code_alone_finds_its_treasure(void **state)
+TEST(the_code_alone_finds_its_treasure)
 {
     struct stage *stage = *state;
     claim(stage, PLAYER, 1, CODED("k7qx-m2pl-ra"));
@@ -63,7 +58,7 @@ static void the_code_alone_finds_its_treasure(void **state)
     assert_outcome("rate_limited");
 }
 
-static void a_code_with_a_position_needs_both(void **state)
+TEST(a_code_with_a_position_needs_both)
 {
     struct stage *stage = *state;
     claim(stage, PLAYER, 1, CODED("W8QXM2PLRA"));
@@ -81,7 +76,7 @@ static void a_code_with_a_position_needs_both(void **state)
     assert_outcome("too_fast");
 }
 
-static void codes_of_another_form_are_refused(void **state)
+TEST(codes_of_another_form_are_refused)
 {
     struct stage *stage = *state;
     claim(stage, PLAYER, 1, CODED("K7+QX"));
@@ -103,7 +98,7 @@ static void assert_secret(struct stage *stage, const char *path)
         fail_msg("%s reveals a code: %s", path, reply.body);
 }
 
-static void players_never_see_a_code(void **state)
+TEST(players_never_see_a_code)
 {
     struct stage *stage = *state;
     assert_secret(stage, "/v1/hunts");
@@ -119,7 +114,7 @@ static void players_never_see_a_code(void **state)
     assert_non_null(strstr(reply.body, "{\"id\":\"card\",\"code\":\"K7QXM2PLRA\",\"points\":10,"));
 }
 
-static void a_dry_run_of_cards_alone_has_no_extent(void **state)
+TEST_WITH(a_dry_run_of_cards_alone_has_no_extent, open_stage, close_stage)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/quiz?dry_run=true",
@@ -139,7 +134,7 @@ static int open_third_level(void **state)
     return status;
 }
 
-static void codes_wait_for_the_level(void **state)
+TEST_WITH(codes_wait_for_the_level, open_third_level, close_stage)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
@@ -161,16 +156,4 @@ static int open_harbour(void **state)
     return open_harbour_as(state, HARBOUR);
 }
 
-int main(void)
-{
-#define TEST(name, open) cmocka_unit_test_setup_teardown(name, open, close_stage)
-    const struct CMUnitTest tests[] = {
-        TEST(the_code_alone_finds_its_treasure, open_harbour),
-        TEST(a_code_with_a_position_needs_both, open_harbour),
-        TEST(codes_of_another_form_are_refused, open_harbour),
-        TEST(players_never_see_a_code, open_harbour),
-        TEST(a_dry_run_of_cards_alone_has_no_extent, open_stage),
-        TEST(codes_wait_for_the_level, open_third_level),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
-}
+TEST_FIXTURE(open_harbour, close_stage);

@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_routes_codings.c -- gzip for GET responses, and its effect on ETags.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <zlib.h>
 
 #include "tests/unit/node/routes/routes_stage.h"
@@ -13,6 +7,7 @@
 
 #include "node/http/gzip.h"
 #include "node/routes/cache/page_cache.h"
+#include "tests/lib/test.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \
@@ -64,7 +59,9 @@ static void play(struct stage *stage, unsigned players)
 
 /* --- Content negotiation */
 
-static void gzip_is_sent_to_those_who_take_it(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(gzip_is_sent_to_those_who_take_it)
 {
     static const struct {
         const char *accept;
@@ -113,7 +110,7 @@ static void gzip_is_sent_to_those_who_take_it(void **state)
     assert_true(has("\r\nVary: Accept-Encoding"));
 }
 
-static void what_was_gzipped_reads_as_it_was(void **state)
+TEST(what_was_gzipped_reads_as_it_was)
 {
     struct stage *stage = *state;
     play(stage, 30);
@@ -131,7 +128,7 @@ static void what_was_gzipped_reads_as_it_was(void **state)
     free(plain);
 }
 
-static void head_tells_of_the_gzipped_body(void **state)
+TEST(head_tells_of_the_gzipped_body)
 {
     char length[64];
     struct stage *stage = *state;
@@ -166,7 +163,7 @@ static void fill_page(struct stage *stage, const char *path, size_t bytes)
     } while (reply.body_bytes < bytes);
 }
 
-static void small_bodies_stay_as_they_are(void **state)
+TEST(small_bodies_stay_as_they_are)
 {
     static const char gzip[] = "Accept-Encoding: gzip\r\n";
     static const char path[] = "/v1/hunts/wide/players/" PLAYER;
@@ -182,7 +179,7 @@ static void small_bodies_stay_as_they_are(void **state)
     assert_int_equal(strlen(unzipped()), 1024);
 }
 
-static void answers_of_other_methods_and_problems_stay_as_they_are(void **state)
+TEST(answers_of_other_methods_and_problems_stay_as_they_are)
 {
     struct stage *stage = *state;
     play(stage, 1);
@@ -210,7 +207,7 @@ static void ask_unless(struct stage *stage, const char *accept, const char *tag)
     ask(stage, BOARD, headers);
 }
 
-static void each_coding_has_a_tag_of_its_own(void **state)
+TEST(each_coding_has_a_tag_of_its_own)
 {
     char plain[64];
     char gzip[64];
@@ -234,7 +231,7 @@ static void each_coding_has_a_tag_of_its_own(void **state)
     assert_non_null(strstr(reply.head, plain));
 }
 
-static void a_cached_body_matches_only_if_its_coding_is_accepted(void **state)
+TEST(a_cached_body_matches_only_if_its_coding_is_accepted)
 {
     char plain[64];
     char gzip[64];
@@ -265,7 +262,7 @@ static void a_cached_body_matches_only_if_its_coding_is_accepted(void **state)
 
 /* --- The page cache */
 
-static void different_queries_get_different_pages(void **state)
+TEST(different_queries_get_different_pages)
 {
     char epoch[64];
     char path[128];
@@ -304,9 +301,8 @@ static char *text_page(char letter)
     return text;
 }
 
-static void the_least_recently_used_page_is_evicted(void **state)
+TEST_WITH(the_least_recently_used_page_is_evicted, NULL, NULL)
 {
-    (void)state;
     static struct page_cache cache;
     struct page_key key = {.epoch = 1, .hunt = 2, .offset = 3, .limit = 0};
     for (key.limit = 0; key.limit < PAGE_CACHE_PAGES; key.limit++)
@@ -329,9 +325,8 @@ static void the_least_recently_used_page_is_evicted(void **state)
     page_cache_fini(&cache);
 }
 
-static void gzip_grows_what_cannot_shrink_only_little(void **state)
+TEST_WITH(gzip_grows_what_cannot_shrink_only_little, NULL, NULL)
 {
-    (void)state;
     static unsigned char noise[100000];
     uint32_t seed = 1;
     void *data;
@@ -346,23 +341,4 @@ static void gzip_grows_what_cannot_shrink_only_little(void **state)
     assert_int_equal(gzip_encode(&data, &bytes, noise, 0), STATUS_OK);
     assert_true(bytes >= 18);
     free(data);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(gzip_is_sent_to_those_who_take_it),
-        TEST(what_was_gzipped_reads_as_it_was),
-        TEST(head_tells_of_the_gzipped_body),
-        TEST(small_bodies_stay_as_they_are),
-        TEST(answers_of_other_methods_and_problems_stay_as_they_are),
-        TEST(each_coding_has_a_tag_of_its_own),
-        TEST(a_cached_body_matches_only_if_its_coding_is_accepted),
-        TEST(different_queries_get_different_pages),
-        cmocka_unit_test(the_least_recently_used_page_is_evicted),
-        cmocka_unit_test(gzip_grows_what_cannot_shrink_only_little),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/unit/node/routes/test_routes_corrections.c -- Bans, adjustments and voids, and their effect
  * on players' pages, boards and awards. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -38,7 +33,9 @@ static int open_harbour(void **state)
     return open_harbour_as(state, HUNT);
 }
 
-static void a_ban_lasts_until_it_is_lifted(void **state)
+TEST_FIXTURE(open_harbour, close_stage);
+
+TEST(a_ban_lasts_until_it_is_lifted)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -69,7 +66,7 @@ static void a_ban_lasts_until_it_is_lifted(void **state)
     assert_says("\"players\":1");
 }
 
-static void points_are_given_and_taken_back_under_a_key(void **state)
+TEST(points_are_given_and_taken_back_under_a_key)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -115,7 +112,7 @@ static int open_one_range(void **state)
     return status;
 }
 
-static void a_rejected_adjustment_names_the_limit_that_was_reached(void **state)
+TEST_WITH(a_rejected_adjustment_names_the_limit_that_was_reached, open_one_range, close_stage)
 {
     struct stage *stage = *state;
     for (unsigned number = 0; adjust_until_full(stage, number) == ADJUSTMENTS_MAX; number++) {
@@ -128,7 +125,7 @@ static void a_rejected_adjustment_names_the_limit_that_was_reached(void **state)
 }
 
 /* The place is never given twice. */
-static void a_voided_award_lets_another_one_win(void **state)
+TEST(a_voided_award_lets_another_one_win)
 {
     struct stage *stage = *state;
     const char *frog = PLAYERS PLAYER "/actions/1/void";
@@ -159,7 +156,7 @@ static void a_voided_award_lets_another_one_win(void **state)
     assert_problem(404, "not_judged", "seq");
 }
 
-static void correction_bodies_are_validated(void **state)
+TEST(correction_bodies_are_validated)
 {
     struct stage *stage = *state;
     const char *ban = PLAYERS PLAYER "/ban";
@@ -187,7 +184,7 @@ static void correction_bodies_are_validated(void **state)
 }
 
 /* The audit trail says why a player's points changed, and who changed them. */
-static void corrections_are_listed(void **state)
+TEST(corrections_are_listed)
 {
     struct stage *stage = *state;
     const char *done = PLAYERS PLAYER "/corrections";
@@ -212,7 +209,7 @@ static void corrections_are_listed(void **state)
     assert_null(strstr(reply.body, "\"log_index\":\"0\""));
 }
 
-static void only_the_newest_corrections_are_listed(void **state)
+TEST(only_the_newest_corrections_are_listed)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -233,7 +230,7 @@ static int open_first_level(void **state)
     return status;
 }
 
-static void corrections_require_their_level(void **state)
+TEST_WITH(corrections_require_their_level, open_first_level, close_stage)
 {
     struct stage *stage = *state;
     static const char *const paths[] = {PLAYERS PLAYER "/ban", PLAYERS PLAYER "/actions/1/void"};
@@ -247,23 +244,4 @@ static void corrections_require_their_level(void **state)
     assert_problem(501, "not_supported", "");
     call(stage, "GET", PLAYERS PLAYER "/corrections");
     assert_problem(501, "not_supported", "");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_ban_lasts_until_it_is_lifted),
-        TEST(points_are_given_and_taken_back_under_a_key),
-        cmocka_unit_test_setup_teardown(a_rejected_adjustment_names_the_limit_that_was_reached,
-                                        open_one_range, close_stage),
-        TEST(a_voided_award_lets_another_one_win),
-        TEST(correction_bodies_are_validated),
-        TEST(corrections_are_listed),
-        TEST(only_the_newest_corrections_are_listed),
-        cmocka_unit_test_setup_teardown(corrections_require_their_level, open_first_level,
-                                        close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,5 @@
 /* tests/unit/node/routes/test_routes_cors.c -- CORS, and the trust placed in local requests. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -43,6 +38,8 @@ static int open_listed(void **state)
     return 0;
 }
 
+TEST_FIXTURE(open_listed, close_stage);
+
 static int open_to_all(void **state)
 {
     static char all[] = "*";
@@ -57,7 +54,7 @@ static int open_to_all(void **state)
 
 /* --- Responses */
 
-static void a_listed_origin_may_read(void **state)
+TEST(a_listed_origin_may_read)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY));
     assert_status(200);
@@ -68,7 +65,7 @@ static void a_listed_origin_may_read(void **state)
     assert_true(allows(LOCAL "\r\n"));
 }
 
-static void other_origins_may_not(void **state)
+TEST(other_origins_may_not)
 {
     static const char *const others[] = {"https://evil.example",
                                          "http://play.example",
@@ -93,7 +90,7 @@ static void other_origins_may_not(void **state)
     assert_true(has("\r\nVary: Origin"));
 }
 
-static void nothing_is_said_where_nothing_is_configured(void **state)
+TEST_WITH(nothing_is_said_where_nothing_is_configured, open_stage, close_stage)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY));
     assert_status(200);
@@ -101,7 +98,7 @@ static void nothing_is_said_where_nothing_is_configured(void **state)
     assert_false(has("Origin"));
 }
 
-static void a_star_lets_everybody_read(void **state)
+TEST_WITH(a_star_lets_everybody_read, open_to_all, close_stage)
 {
     ask(*state, "GET", "/healthz", FROM("https://any.example"));
     assert_true(allows("*\r\n"));
@@ -114,7 +111,7 @@ static void a_star_lets_everybody_read(void **state)
 }
 
 /* A page must be able to read why its request was rejected. */
-static void problems_may_be_read_too(void **state)
+TEST(problems_may_be_read_too)
 {
     struct stage *stage = *state;
     ask(stage, "GET", "/nothing", FROM(PLAY));
@@ -137,7 +134,7 @@ static void problems_may_be_read_too(void **state)
 }
 
 /* A malformed head has no trustworthy origin. */
-static void what_cannot_be_read_has_no_origin(void **state)
+TEST(what_cannot_be_read_has_no_origin)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY) "Bad Header: x\r\n");
     assert_problem(400, "malformed_request", "");
@@ -145,7 +142,7 @@ static void what_cannot_be_read_has_no_origin(void **state)
     assert_true(has("\r\nVary: Origin"));
 }
 
-static void an_unchanged_answer_may_be_used(void **state)
+TEST(an_unchanged_answer_may_be_used)
 {
     struct stage *stage = *state;
     char tag[64];
@@ -178,7 +175,7 @@ static void assert_preflight(struct stage *stage, const char *path, const char *
     assert_true(has("\r\nAccess-Control-Max-Age: "));
 }
 
-static void each_path_tells_a_browser_what_it_allows(void **state)
+TEST(each_path_tells_a_browser_what_it_allows)
 {
     static const char read_only[] = "GET, HEAD, OPTIONS";
     static const char receipt[] = "/v1/hunts/h/players/" PLAYER "/actions/1";
@@ -205,7 +202,7 @@ static void each_path_tells_a_browser_what_it_allows(void **state)
         assert_preflight(*state, paths[i], read_only);
 }
 
-static void others_learn_the_methods_only(void **state)
+TEST(others_learn_the_methods_only)
 {
     ask(*state, "OPTIONS", "/v1/hunts", ASKS("https://evil.example", "GET"));
     assert_status(204);
@@ -221,7 +218,7 @@ static void others_learn_the_methods_only(void **state)
     assert_problem(404, "unknown_path", "");
 }
 
-static void a_preflight_of_anybody_is_allowed_by_a_star(void **state)
+TEST_WITH(a_preflight_of_anybody_is_allowed_by_a_star, open_to_all, close_stage)
 {
     ask(*state, "OPTIONS", "/hunt", ASKS("https://any.example", "POST"));
     assert_status(204);
@@ -231,7 +228,8 @@ static void a_preflight_of_anybody_is_allowed_by_a_star(void **state)
 
 /* --- Pages on this machine -------------------------------------------------------------------- */
 
-static void without_a_token_only_listed_pages_may_do_what_an_administrator_may(void **state)
+TEST_WITH(without_a_token_only_listed_pages_may_do_what_an_administrator_may, open_to_all,
+          close_stage)
 {
     struct stage *stage = *state;
     ask(stage, "GET", "/v1/hunts/harbour", FROM("https://any.example"));
@@ -257,7 +255,7 @@ static void expect_as_host(struct stage *stage, const char *host, const char *he
 }
 
 /* A local proxy can relay requests from anywhere, and any DNS name can point to loopback. */
-static void without_a_token_only_requests_of_this_machine_are_trusted(void **state)
+TEST_WITH(without_a_token_only_requests_of_this_machine_are_trusted, open_to_all, close_stage)
 {
     static const char *const passed_on[] = {
         "X-Forwarded-For: 127.0.0.1\r\n", "X-FORWARDED-PROTO: https\r\n",
@@ -276,7 +274,7 @@ static void without_a_token_only_requests_of_this_machine_are_trusted(void **sta
         expect_as_host(stage, foreign[i], NULL, false);
 }
 
-static void a_node_s_own_pages_are_trusted(void **state)
+TEST_WITH(a_node_s_own_pages_are_trusted, open_to_all, close_stage)
 {
     struct stage *stage = *state;
     expect_as_host(stage, "localhost:7801", FROM("http://localhost:7801"), true);
@@ -287,7 +285,7 @@ static void a_node_s_own_pages_are_trusted(void **state)
 }
 
 /* Another port of localhost is the same site. */
-static void a_get_without_an_origin_is_foreign_if_another_page_caused_it(void **state)
+TEST_WITH(a_get_without_an_origin_is_foreign_if_another_page_caused_it, open_to_all, close_stage)
 {
     struct stage *stage = *state;
     ask(stage, "GET", "/v1/backup", "Sec-Fetch-Site: cross-site\r\n");
@@ -299,29 +297,4 @@ static void a_get_without_an_origin_is_foreign_if_another_page_caused_it(void **
     expect_as_host(stage, NULL, "Sec-Fetch-Site: same-origin\r\n", true);
     expect_as_host(stage, NULL, "Sec-Fetch-Site: none\r\n", true);
     expect_as_host(stage, NULL, "Sec-Fetch-Site: cross-site\r\n" FROM(LOCAL), true);
-}
-
-#define LISTED(name) cmocka_unit_test_setup_teardown(name, open_listed, close_stage)
-#define STAR(name)   cmocka_unit_test_setup_teardown(name, open_to_all, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        LISTED(a_listed_origin_may_read),
-        LISTED(other_origins_may_not),
-        cmocka_unit_test_setup_teardown(nothing_is_said_where_nothing_is_configured, open_stage,
-                                        close_stage),
-        STAR(a_star_lets_everybody_read),
-        LISTED(problems_may_be_read_too),
-        LISTED(what_cannot_be_read_has_no_origin),
-        LISTED(an_unchanged_answer_may_be_used),
-        LISTED(each_path_tells_a_browser_what_it_allows),
-        LISTED(others_learn_the_methods_only),
-        STAR(a_preflight_of_anybody_is_allowed_by_a_star),
-        STAR(without_a_token_only_listed_pages_may_do_what_an_administrator_may),
-        STAR(without_a_token_only_requests_of_this_machine_are_trusted),
-        STAR(a_node_s_own_pages_are_trusted),
-        STAR(a_get_without_an_origin_is_foreign_if_another_page_caused_it),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,6 @@
 /* tests/unit/node/routes/test_routes_description.c -- Consistency of the route table with
  * openapi.yaml: paths, methods, parameters and access rules. tests/integration/test_contract.py
  * checks the responses. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <yaml.h>
 
 #include "tests/unit/node/routes/routes_stage.h"
@@ -14,6 +8,7 @@
 
 #include "node/routes/handlers/openapi_file.h"
 #include "node/routes/table.h"
+#include "tests/lib/test.h"
 
 #define PATH "/v1/openapi.yaml"
 
@@ -38,6 +33,8 @@ static int unload(void **state)
     yaml_document_delete(&document);
     return 0;
 }
+
+TEST_FIXTURE(load, unload);
 
 static const char *text_at(int at)
 {
@@ -146,11 +143,10 @@ static void assert_operation(const struct http_route *route, const struct route_
     assert_string_equal(found, expected);
 }
 
-static void every_route_is_described(void **state)
+TEST(every_route_is_described)
 {
     size_t count;
     const struct http_route *table = routes_table(&count);
-    (void)state;
     for (size_t i = 0; i < count; i++) {
         const yaml_node_t *path = child(child(root(), "paths"), table[i].pattern);
         assert_operation(&table[i], &table[i].get, path, "get");
@@ -161,12 +157,11 @@ static void every_route_is_described(void **state)
     }
 }
 
-static void everything_described_is_a_route(void **state)
+TEST(everything_described_is_a_route)
 {
     size_t count;
     const struct http_route *table = routes_table(&count);
     const yaml_node_t *paths = child(root(), "paths");
-    (void)state;
     for (const yaml_node_pair_t *pair = paths->data.mapping.pairs.start;
          pair < paths->data.mapping.pairs.top; pair++) {
         bool found = false;
@@ -262,9 +257,8 @@ static void check_described_access(struct stage *stage, const struct table_row *
         (void)child(child(operation, "responses"), "501");
 }
 
-static void every_row_has_the_access_that_is_described(void **state)
+TEST(every_row_has_the_access_that_is_described)
 {
-    (void)state;
     for_each_row(NULL, check_described_access);
 }
 
@@ -316,7 +310,7 @@ static void check_enforced_access(struct stage *stage, const struct table_row *r
     assert_denial(row, "admin", 0);
 }
 
-static void every_row_enforces_its_access(void **state)
+TEST_WITH(every_row_enforces_its_access, open_stage, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -325,11 +319,10 @@ static void every_row_enforces_its_access(void **state)
     for_each_row(stage, check_enforced_access);
 }
 
-static void a_row_without_access_is_not_routed(void **state)
+TEST_WITH(a_row_without_access_is_not_routed, NULL, NULL)
 {
     const struct http_route route = {"/", .get = {.handle = routes_get_health},
                                      .put = {routes_get_health, .access = ACCESS_PUBLIC}};
-    (void)state;
     assert_null(routes_find_method(&route, HTTP_VERB_GET));
     assert_null(routes_find_method(&route, HTTP_VERB_HEAD));
     assert_ptr_equal(routes_find_method(&route, HTTP_VERB_PUT), &route.put);
@@ -350,7 +343,7 @@ static void check_allowed(struct stage *stage, const struct table_row *row)
     assert_non_null(strstr(reply.head, expected));
 }
 
-static void the_methods_allowed_are_those_that_are_described(void **state)
+TEST_WITH(the_methods_allowed_are_those_that_are_described, open_stage, close_stage)
 {
     (void)load(state);
     for_each_row(*state, check_allowed);
@@ -359,9 +352,8 @@ static void the_methods_allowed_are_those_that_are_described(void **state)
 
 /* --- The document ----------------------------------------------------------------------------- */
 
-static void it_is_of_this_version(void **state)
+TEST(it_is_of_this_version)
 {
-    (void)state;
     assert_string_equal(text(child(root(), "info"), "version"), CAIRN_VERSION);
     assert_int_equal(strncmp(text(root(), "openapi"), "3.1.", 4), 0);
 }
@@ -383,15 +375,14 @@ static const char *read_source(const char *name)
     return data;
 }
 
-static void it_holds_the_protobuf_schema(void **state)
+TEST(it_holds_the_protobuf_schema)
 {
-    (void)state;
     assert_string_equal(text(root(), "x-protobuf"), read_source("proto/cairn.proto"));
 }
 
 /* --- Serving it ------------------------------------------------------------------------------- */
 
-static void it_is_served_as_it_is_written(void **state)
+TEST_WITH(it_is_served_as_it_is_written, open_stage, close_stage)
 {
     char tag[64];
     const struct asking asking = {
@@ -410,23 +401,4 @@ static void it_is_served_as_it_is_written(void **state)
     take_tag(tag);
     get_unless(*state, PATH, tag);
     assert_status(200); /* this client cannot use the gzipped form */
-}
-
-#define READING(name) cmocka_unit_test_setup_teardown(name, load, unload)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        READING(every_route_is_described),
-        READING(everything_described_is_a_route),
-        READING(every_row_has_the_access_that_is_described),
-        cmocka_unit_test_setup_teardown(every_row_enforces_its_access, open_stage, close_stage),
-        cmocka_unit_test(a_row_without_access_is_not_routed),
-        cmocka_unit_test_setup_teardown(the_methods_allowed_are_those_that_are_described,
-                                        open_stage, close_stage),
-        READING(it_is_of_this_version),
-        READING(it_holds_the_protobuf_schema),
-        cmocka_unit_test_setup_teardown(it_is_served_as_it_is_written, open_stage, close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/unit/node/routes/test_routes_events.c -- GET /v1/hunts/{hunt}/events: pagination delivers
  * each event once. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -44,6 +39,8 @@ static int play(void **state)
     return 0;
 }
 
+TEST_FIXTURE(play, close_stage);
+
 static const char *const happened[] = {"found", "pending",  "pending", "won",
                                        "lost",  "adjusted", "voided",  "banned"};
 #define HAPPENED (sizeof happened / sizeof happened[0])
@@ -73,7 +70,7 @@ static void assert_event(const json_t *event, const char *wanted)
     json_decref(members);
 }
 
-static void all_events_are_listed(void **state)
+TEST(all_events_are_listed)
 {
     struct stage *stage = *state;
     json_t *page = get_json(stage, PATH "/events");
@@ -111,7 +108,7 @@ static void go_on(char path[1200], const char *parameters, const json_t *page)
                    text_of(page, "next_cursor"));
 }
 
-static void each_page_goes_on_where_the_last_one_ended(void **state)
+TEST(each_page_goes_on_where_the_last_one_ended)
 {
     struct stage *stage = *state;
     char path[1200] = PATH "/events?limit=3";
@@ -128,7 +125,7 @@ static void each_page_goes_on_where_the_last_one_ended(void **state)
 }
 
 /* No epoch ends during this test, so idle ranges do not advance the cursor. */
-static void only_what_is_new_comes_behind_a_page(void **state)
+TEST(only_what_is_new_comes_behind_a_page)
 {
     struct stage *stage = *state;
     char path[1200] = PATH "/events?cursor=latest&limit=2";
@@ -149,7 +146,7 @@ static void only_what_is_new_comes_behind_a_page(void **state)
     json_decref(page);
 }
 
-static void types_can_be_chosen(void **state)
+TEST(types_can_be_chosen)
 {
     struct stage *stage = *state;
     json_t *page = get_json(stage, PATH "/events?types=won,voided");
@@ -159,7 +156,7 @@ static void types_can_be_chosen(void **state)
     json_decref(page);
 }
 
-static void what_is_wrong_is_refused(void **state)
+TEST(what_is_wrong_is_refused)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, PATH "/events?types=", 400, "malformed", "types");
@@ -175,7 +172,7 @@ static void what_is_wrong_is_refused(void **state)
 }
 
 /* The public view has names, treasures and points, but no player ids. */
-static void everybody_may_see_finds_where_the_hunt_says_so(void **state)
+TEST(everybody_may_see_finds_where_the_hunt_says_so)
 {
     struct stage *stage = *state;
     const struct asking asking = {
@@ -191,7 +188,7 @@ static void everybody_may_see_finds_where_the_hunt_says_so(void **state)
     json_decref(page);
 }
 
-static void a_cursor_of_another_cluster_is_gone(void **state)
+TEST(a_cursor_of_another_cluster_is_gone)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, PATH "/events?cursor=000000000000beef.7362692726475874304", 410,
@@ -204,7 +201,7 @@ static void a_cursor_of_another_cluster_is_gone(void **state)
     json_decref(page);
 }
 
-static void events_require_their_level(void **state)
+TEST(events_require_their_level)
 {
     struct stage *stage = *state;
     stage_close(stage);
@@ -213,21 +210,4 @@ static void events_require_their_level(void **state)
     play_harbour(stage, HARBOUR);
     assert_get_refused(stage, PATH "/events", 501, "not_supported", "");
     stage_level = stage_level_known = 0;
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(all_events_are_listed, play, close_stage),
-        cmocka_unit_test_setup_teardown(each_page_goes_on_where_the_last_one_ended, play,
-                                        close_stage),
-        cmocka_unit_test_setup_teardown(only_what_is_new_comes_behind_a_page, play, close_stage),
-        cmocka_unit_test_setup_teardown(types_can_be_chosen, play, close_stage),
-        cmocka_unit_test_setup_teardown(what_is_wrong_is_refused, play, close_stage),
-        cmocka_unit_test_setup_teardown(everybody_may_see_finds_where_the_hunt_says_so, play,
-                                        close_stage),
-        cmocka_unit_test_setup_teardown(a_cursor_of_another_cluster_is_gone, play, close_stage),
-        cmocka_unit_test_setup_teardown(events_require_their_level, play, close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/unit/node/routes/test_routes_fair_play.c -- The organiser's means against players who abuse
  * a hunt: closed joining, bans by time of joining, lists of misses, locked names. Also the event of
  * an erasure. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -46,6 +41,8 @@ static int end(void **state)
     stage_level = stage_level_known = 0;
     return close_stage(state);
 }
+
+TEST_FIXTURE(NULL, end);
 
 static void ask(const char *method, const char *path, const char *headers, const char *body)
 {
@@ -101,9 +98,8 @@ static void try_code(const char *player, unsigned seq, const char *code)
     assert_status(200);
 }
 
-static void a_closed_hunt_rejects_new_players_and_still_needs_tokens(void **state)
+TEST(a_closed_hunt_rejects_new_players_and_still_needs_tokens)
 {
-    (void)state;
     begin(HARBOUR(""));
     const struct phone anna = join(1);
     play_harbour(stage, HARBOUR(", closed: true"));
@@ -120,9 +116,8 @@ static void a_closed_hunt_rejects_new_players_and_still_needs_tokens(void **stat
     assert_status(200);
 }
 
-static void a_hunt_without_max_leaves_capacity_to_the_others(void **state)
+TEST(a_hunt_without_max_leaves_capacity_to_the_others)
 {
-    (void)state;
     stage_ranges = 1;
     begin(HARBOUR(""));
     put_hunt(stage, "/v1/hunts/other", "hunt: other\n" TREASURES);
@@ -200,21 +195,18 @@ static void ban_a_flood(uint32_t ranges)
     assert_int_equal(ban_joined("", 0, MOMENT_MS_MAX), 2);
 }
 
-static void a_period_is_banned_whole_when_it_exceeds_a_batch(void **state)
+TEST(a_period_is_banned_whole_when_it_exceeds_a_batch)
 {
-    (void)state;
     ban_a_flood(1);
 }
 
-static void a_period_is_banned_whole_when_ranges_outnumber_the_lanes(void **state)
+TEST(a_period_is_banned_whole_when_ranges_outnumber_the_lanes)
 {
-    (void)state;
     ban_a_flood(20);
 }
 
-static void a_period_needs_both_ends_in_order(void **state)
+TEST(a_period_needs_both_ends_in_order)
 {
-    (void)state;
     begin(HARBOUR(""));
     ask("POST", PATH "/bans", NULL, "{\"joined_from_ms\":5}");
     assert_problem(400, "missing_field", "joined_to_ms");
@@ -226,9 +218,8 @@ static void a_period_needs_both_ends_in_order(void **state)
     assert_problem(400, "unknown_field", "from");
 }
 
-static void players_are_listed_by_misses_and_by_wrong_codes(void **state)
+TEST(players_are_listed_by_misses_and_by_wrong_codes)
 {
-    (void)state;
     begin("hunt: harbour\n" TREASURES);
     add_players(0, 30);
     for (unsigned seq = 1; seq <= 3; seq++) {
@@ -246,9 +237,8 @@ static void players_are_listed_by_misses_and_by_wrong_codes(void **state)
     assert_get_refused(stage, PATH "/players?order=misses&cursor=x", 400, "malformed", "cursor");
 }
 
-static void a_banned_player_cannot_rename_and_leaves_the_public_events(void **state)
+TEST(a_banned_player_cannot_rename_and_leaves_the_public_events)
 {
-    (void)state;
     begin(HARBOUR(""));
     const struct phone anna = join(1);
     try_code(anna.player, 1, "OPEN");
@@ -268,9 +258,8 @@ static void a_banned_player_cannot_rename_and_leaves_the_public_events(void **st
     assert_true(tells("\"name\":\"Anna\""));
 }
 
-static void a_removed_name_stays_removed_until_the_organiser_sets_one(void **state)
+TEST(a_removed_name_stays_removed_until_the_organiser_sets_one)
 {
-    (void)state;
     begin(HARBOUR(""));
     const struct phone anna = join(1);
     ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"\"}");
@@ -286,9 +275,8 @@ static void a_removed_name_stays_removed_until_the_organiser_sets_one(void **sta
     assert_status(200);
 }
 
-static void an_erasure_is_an_event_with_a_hash_of_the_old_id(void **state)
+TEST(an_erasure_is_an_event_with_a_hash_of_the_old_id)
 {
-    (void)state;
     begin(HARBOUR(""));
     const struct phone other = join(1);
     claim_at(stage, ANNA, 1, 0, 0);
@@ -313,9 +301,8 @@ static void an_erasure_is_an_event_with_a_hash_of_the_old_id(void **state)
 }
 
 /* The documented exception to idempotent retries. */
-static void a_claim_that_is_retried_after_an_erasure_is_a_new_players(void **state)
+TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
 {
-    (void)state;
     begin("hunt: harbour\n" TREASURES);
     claim_at(stage, ANNA, 1, 0, 0);
     ask_about("DELETE", ANNA, "", NULL, NULL);
@@ -323,9 +310,8 @@ static void a_claim_that_is_retried_after_an_erasure_is_a_new_players(void **sta
     assert_true(tells("\"outcome\":\"found\"") && !tells("\"replayed\":true"));
 }
 
-static void level_6_rejects_what_is_new_and_keeps_its_own_rules(void **state)
+TEST(level_6_rejects_what_is_new_and_keeps_its_own_rules)
 {
-    (void)state;
     stage_level = stage_level_known = 6;
     begin(HARBOUR(""));
     put_hunt(stage, PATH, HARBOUR(", closed: true"));
@@ -346,22 +332,4 @@ static void level_6_rejects_what_is_new_and_keeps_its_own_rules(void **state)
     ask_about("DELETE", anna.player, "", NULL, NULL);
     get(stage, PATH "/events");
     assert_true(tells("\"events\":[]"));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(a_closed_hunt_rejects_new_players_and_still_needs_tokens, end),
-        cmocka_unit_test_teardown(a_hunt_without_max_leaves_capacity_to_the_others, end),
-        cmocka_unit_test_teardown(a_period_is_banned_whole_when_it_exceeds_a_batch, end),
-        cmocka_unit_test_teardown(a_period_is_banned_whole_when_ranges_outnumber_the_lanes, end),
-        cmocka_unit_test_teardown(a_period_needs_both_ends_in_order, end),
-        cmocka_unit_test_teardown(players_are_listed_by_misses_and_by_wrong_codes, end),
-        cmocka_unit_test_teardown(a_banned_player_cannot_rename_and_leaves_the_public_events, end),
-        cmocka_unit_test_teardown(a_removed_name_stays_removed_until_the_organiser_sets_one, end),
-        cmocka_unit_test_teardown(an_erasure_is_an_event_with_a_hash_of_the_old_id, end),
-        cmocka_unit_test_teardown(a_claim_that_is_retried_after_an_erasure_is_a_new_players, end),
-        cmocka_unit_test_teardown(level_6_rejects_what_is_new_and_keeps_its_own_rules, end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

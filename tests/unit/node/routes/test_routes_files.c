@@ -1,14 +1,9 @@
 /* tests/unit/node/routes/test_routes_files.c -- Uploads while the system group is slow: their
  * queue, its limit, and what happens to those that wait. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <sodium.h>
 
 #include "node/routes/views/files.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -51,6 +46,8 @@ static int open_with_full_queue(void **state)
     return 0;
 }
 
+TEST_FIXTURE(open_with_full_queue, close_stage);
+
 /* Fails the withheld proposal, as a lost leadership does. */
 static void fail_proposal(struct stage *stage, uint64_t token)
 {
@@ -59,7 +56,7 @@ static void fail_proposal(struct stage *stage, uint64_t token)
     stage_carry_out(&stage->node, &failure);
 }
 
-static void uploads_are_proposed_one_at_a_time_from_a_bounded_queue(void **state)
+TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue)
 {
     struct stage *stage = *state;
     finish_upload(stage, start_upload(stage, UPLOADS, NULL));
@@ -74,7 +71,7 @@ static void uploads_are_proposed_one_at_a_time_from_a_bounded_queue(void **state
     json_decref(list);
 }
 
-static void uploads_that_wait_for_a_deleted_hunt_get_404(void **state)
+TEST(uploads_that_wait_for_a_deleted_hunt_get_404)
 {
     struct stage *stage = *state;
     const uint64_t token = stage->node.last_token;
@@ -87,7 +84,7 @@ static void uploads_that_wait_for_a_deleted_hunt_get_404(void **state)
     }
 }
 
-static void closing_the_server_releases_the_queue(void **state)
+TEST(closing_the_server_releases_the_queue)
 {
     struct stage *stage = *state;
     http_server_close(stage->server);
@@ -102,7 +99,7 @@ static void closing_the_server_releases_the_queue(void **state)
     }
 }
 
-static void uploads_that_wait_with_a_revoked_token_get_401(void **state)
+TEST_WITH(uploads_that_wait_with_a_revoked_token_get_401, open_stage, close_stage)
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
@@ -119,7 +116,7 @@ static void uploads_that_wait_with_a_revoked_token_get_401(void **state)
     assert_problem(401, "unauthorized", "");
 }
 
-static void an_organiser_has_a_share_of_the_queue(void **state)
+TEST_WITH(an_organiser_has_a_share_of_the_queue, open_stage, close_stage)
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
@@ -140,20 +137,4 @@ static void an_organiser_has_a_share_of_the_queue(void **state)
         finish_upload(stage, fds[i]);
         assert_status(i == 0 ? 503 : 200);
     }
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_with_full_queue, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue),
-        TEST(uploads_that_wait_for_a_deleted_hunt_get_404),
-        TEST(closing_the_server_releases_the_queue),
-        cmocka_unit_test_setup_teardown(an_organiser_has_a_share_of_the_queue, open_stage,
-                                        close_stage),
-        cmocka_unit_test_setup_teardown(uploads_that_wait_with_a_revoked_token_get_401, open_stage,
-                                        close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/node/routes/test_routes_formats.c -- POST /hunt gives the same results in every media
  * type and encoding. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/routes/codec/json_actions.h"
 #include "proto/actions.h"
 #include "proto/frame_lz4.h"
+#include "tests/lib/test.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \
@@ -39,6 +34,8 @@ static int close_harbour(void **state)
     arena_fini(&arena);
     return close_stage(state);
 }
+
+TEST_FIXTURE(open_harbour, close_harbour);
 
 static void send_body(struct stage *stage, const char *type, const char *headers,
                       struct actions_bytes body)
@@ -116,7 +113,7 @@ static struct actions_bytes request_in(bool protobuf)
     return (struct actions_bytes){json_request, sizeof json_request - 1};
 }
 
-static void all_types_and_codings_say_the_same(void **state)
+TEST(all_types_and_codings_say_the_same)
 {
     static const char *const headers[] = {NULL, CODED, ACCEPTED, CODED ACCEPTED};
     struct stage *stage = *state;
@@ -142,7 +139,7 @@ static void all_types_and_codings_say_the_same(void **state)
     json_decref(expected);
 }
 
-static void the_path_may_name_the_hunt_of_a_protobuf_request(void **state)
+TEST(the_path_may_name_the_hunt_of_a_protobuf_request)
 {
     const struct actions_bytes body = protobuf_request("");
     struct asking asking = {.method = "POST",
@@ -161,7 +158,7 @@ static void the_path_may_name_the_hunt_of_a_protobuf_request(void **state)
     assert_problem(400, "unknown_field", "hunt");
 }
 
-static void errors_are_json_in_every_format(void **state)
+TEST(errors_are_json_in_every_format)
 {
     struct stage *stage = *state;
     send_body(stage, PROTOBUF, ACCEPTED, (struct actions_bytes){"\x12\x00\x0a\x07harbour", 11});
@@ -174,7 +171,7 @@ static void errors_are_json_in_every_format(void **state)
     assert_problem(422, "no_actions", "");
 }
 
-static void what_is_no_lz4_frame_is_malformed(void **state)
+TEST(what_is_no_lz4_frame_is_malformed)
 {
     struct asking asking = {.method = "POST",
                             .path = "/hunt",
@@ -189,7 +186,7 @@ static void what_is_no_lz4_frame_is_malformed(void **state)
     assert_problem(400, "malformed", "");
 }
 
-static void the_size_limit_applies_after_decompression(void **state)
+TEST(the_size_limit_applies_after_decompression)
 {
     static char spaces[(1 << 20) + 1];
     struct stage *stage = *state;
@@ -213,18 +210,4 @@ static void the_size_limit_applies_after_decompression(void **state)
             assert_problem(413, "body_too_large", "");
     }
     free(coded);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, close_harbour)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(all_types_and_codings_say_the_same),
-        TEST(the_path_may_name_the_hunt_of_a_protobuf_request),
-        TEST(errors_are_json_in_every_format),
-        TEST(what_is_no_lz4_frame_is_malformed),
-        TEST(the_size_limit_applies_after_decompression),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_routes_forward.c -- Request forwarding in both directions. The test
  * plays the other node: it inspects the frames sent and scripts the responses. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/resource.h>
@@ -18,6 +12,7 @@
 #include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
 #include "node/routes/table.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -213,6 +208,8 @@ static int close_pair(void **state)
     return close_stage(state);
 }
 
+TEST_FIXTURE(open_pair, close_pair);
+
 /* Sends a request that will be forwarded, without waiting for the response. */
 static int begin(struct stage *stage, const struct asking *asking)
 {
@@ -258,7 +255,7 @@ static bool says(const char *text, const char *line)
 
 /* --- Forwarding */
 
-static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
+TEST(a_request_and_its_answer_go_over_the_link_as_they_are)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET",
@@ -289,7 +286,7 @@ static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
 }
 
 /* The other node checks a player token too. */
-static void a_players_token_goes_along_however_it_is_written(void **state)
+TEST(a_players_token_goes_along_however_it_is_written)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET",
@@ -302,7 +299,7 @@ static void a_players_token_goes_along_however_it_is_written(void **state)
     assert_status(200);
 }
 
-static void a_body_goes_along(void **state)
+TEST(a_body_goes_along)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "PUT",
@@ -338,7 +335,7 @@ static int begin_with_unknown_token(struct stage *stage)
     return fd;
 }
 
-static void a_body_follows_an_unknown_organiser_token_only_if_that_is_accepted(void **state)
+TEST(a_body_follows_an_unknown_organiser_token_only_if_that_is_accepted)
 {
     struct stage *stage = *state;
     int fd = begin_with_unknown_token(stage);
@@ -358,7 +355,7 @@ static void a_body_follows_an_unknown_organiser_token_only_if_that_is_accepted(v
 }
 
 /* The write was never sent, so its outcome is known. */
-static void a_lost_check_of_a_token_may_be_retried(void **state)
+TEST(a_lost_check_of_a_token_may_be_retried)
 {
     struct stage *stage = *state;
     end(stage, begin_with_unknown_token(stage));
@@ -366,7 +363,7 @@ static void a_lost_check_of_a_token_may_be_retried(void **state)
     assert_int_equal(frame_count, 1);
 }
 
-static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
+TEST(a_body_beyond_the_limit_of_a_link_is_413)
 {
     static char body[RPC_BYTES_MAX];
     char head[128];
@@ -388,7 +385,7 @@ static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
     assert_int_equal(frame_count, 0);
 }
 
-static void head_is_asked_as_get_and_has_no_body(void **state)
+TEST(head_is_asked_as_get_and_has_no_body)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "HEAD", .path = "/v1/hunts/a"});
@@ -401,7 +398,7 @@ static void head_is_asked_as_get_and_has_no_body(void **state)
     assert_int_equal(reply.body_bytes, 0);
 }
 
-static void a_peer_without_rpc_is_reached_over_http(void **state)
+TEST_WITH(a_peer_without_rpc_is_reached_over_http, open_first_level, close_pair)
 {
     struct stage *stage = *state;
     end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
@@ -411,7 +408,7 @@ static void a_peer_without_rpc_is_reached_over_http(void **state)
     assert_int_equal(frame_count, 0);
 }
 
-static void an_unused_http_connection_to_a_member_is_closed(void **state)
+TEST_WITH(an_unused_http_connection_to_a_member_is_closed, open_first_level, close_pair)
 {
     struct stage *stage = *state;
     const time_t since = time(NULL);
@@ -425,7 +422,7 @@ static void an_unused_http_connection_to_a_member_is_closed(void **state)
 
 /* Such a cluster has no 0.1.0 nodes, so the peer has just started and will announce RPC support
  * soon. */
-static void http_forwarding_is_off_above_level_one(void **state)
+TEST_WITH(http_forwarding_is_off_above_level_one, open_members, close_pair)
 {
     struct stage *stage = *state;
     end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
@@ -435,7 +432,7 @@ static void http_forwarding_is_off_above_level_one(void **state)
 
 /* Two nodes that each believe the other leads must not bounce a request between them, which would
  * amplify the load during an election. */
-static void a_proxied_request_is_not_forwarded_again(void **state)
+TEST(a_proxied_request_is_not_forwarded_again)
 {
     struct stage *stage = *state;
     const struct asking asking = {
@@ -446,8 +443,10 @@ static void a_proxied_request_is_not_forwarded_again(void **state)
     assert_int_equal(other_asked, 0);
 }
 
+TEST_AGAIN(a_proxied_request_is_not_forwarded_again, open_first_level, close_pair);
+
 /* The leader may have changed, even to this node, so the request is dispatched from the start. */
-static void a_lost_read_is_retried_once(void **state)
+TEST(a_lost_read_is_retried_once)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
@@ -466,7 +465,7 @@ static void a_lost_read_is_retried_once(void **state)
     assert_string_equal(reply.body, "good");
 }
 
-static void a_read_lost_twice_fails(void **state)
+TEST(a_read_lost_twice_fails)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
@@ -510,7 +509,7 @@ static int begin_read(struct stage *stage)
     return fd;
 }
 
-static void a_read_without_a_leader_is_retried_for_a_second(void **state)
+TEST(a_read_without_a_leader_is_retried_for_a_second)
 {
     struct stage *stage = *state;
     const int fd = begin_read(stage);
@@ -523,7 +522,7 @@ static void a_read_without_a_leader_is_retried_for_a_second(void **state)
 }
 
 /* A stopping node first rejects a read, and then no longer responds. */
-static void a_read_that_is_rejected_and_then_lost_is_retried(void **state)
+TEST(a_read_that_is_rejected_and_then_lost_is_retried)
 {
     struct stage *stage = *state;
     const int fd = begin_read(stage);
@@ -535,7 +534,7 @@ static void a_read_that_is_rejected_and_then_lost_is_retried(void **state)
     assert_status(200);
 }
 
-static void other_rejections_and_writes_are_not_retried(void **state)
+TEST(other_rejections_and_writes_are_not_retried)
 {
     struct stage *stage = *state;
     int fd = begin_read(stage);
@@ -550,7 +549,7 @@ static void other_rejections_and_writes_are_not_retried(void **state)
     assert_int_equal(frame_count, 2);
 }
 
-static void a_rejected_rpc_is_not_retried(void **state)
+TEST(a_rejected_rpc_is_not_retried)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
@@ -560,7 +559,7 @@ static void a_rejected_rpc_is_not_retried(void **state)
     assert_problem(503, "overloaded", "");
 }
 
-static void a_lost_write_has_an_unknown_outcome(void **state)
+TEST(a_lost_write_has_an_unknown_outcome)
 {
     struct stage *stage = *state;
     const struct asking asking = {
@@ -575,7 +574,7 @@ static void a_lost_write_has_an_unknown_outcome(void **state)
 }
 
 /* A second ban could undo an unban that was acknowledged in between. */
-static void a_lost_correction_is_not_resent(void **state)
+TEST(a_lost_correction_is_not_resent)
 {
     struct stage *stage = *state;
     end(stage,
@@ -584,7 +583,7 @@ static void a_lost_correction_is_not_resent(void **state)
     assert_int_equal(frame_count, 1);
 }
 
-static void an_answer_that_cannot_be_read_is_none(void **state)
+TEST(an_answer_that_cannot_be_read_is_none)
 {
     static const char *const bad[] = {"x",
                                       "HTTP/1.1 200 OK\r\n",
@@ -603,7 +602,7 @@ static void an_answer_that_cannot_be_read_is_none(void **state)
     }
 }
 
-static void one_client_gets_half_of_the_rpcs(void **state)
+TEST(one_client_gets_half_of_the_rpcs)
 {
     static int fds[SHARE_FORWARDS_MAX + 2];
     struct stage *stage = *state;
@@ -630,7 +629,7 @@ static void one_client_gets_half_of_the_rpcs(void **state)
         (void)close(fds[i]);
 }
 
-static void pending_rpcs_per_node_are_bounded(void **state)
+TEST(pending_rpcs_per_node_are_bounded)
 {
     static int fds[RPC_WAITING_MAX];
     struct stage *stage = *state;
@@ -655,7 +654,7 @@ static void pending_rpcs_per_node_are_bounded(void **state)
 }
 
 /* Closing the server releases pending requests, including those queued for a retry. */
-static void what_still_waits_at_the_end_is_forgotten(void **state)
+TEST(what_still_waits_at_the_end_is_forgotten)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
@@ -682,7 +681,7 @@ static void ask_here(struct stage *stage, uint64_t number, const char *text)
     assert_int_equal(frames[count].number, number);
 }
 
-static void forwarded_requests_are_answered(void **state)
+TEST(forwarded_requests_are_answered)
 {
     struct stage *stage = *state;
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nContent-Length: 0\r\n\r\n");
@@ -694,7 +693,7 @@ static void forwarded_requests_are_answered(void **state)
 
 /* A forwarded request needs neither a token nor loopback: the forwarding node has checked
  * access. */
-static void forwarded_requests_are_already_authorised(void **state)
+TEST(forwarded_requests_are_already_authorised)
 {
     struct stage *stage = *state;
     char text[512];
@@ -711,7 +710,7 @@ static void forwarded_requests_are_already_authorised(void **state)
 }
 
 /* Events are the exception: access depends on the hunt, which the forwarding node may not know. */
-static void forwarded_event_requests_are_authorised_here(void **state)
+TEST(forwarded_event_requests_are_authorised_here)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -723,7 +722,7 @@ static void forwarded_event_requests_are_authorised_here(void **state)
 }
 
 /* Another node forwards a stream request only while it does not know the hunt. */
-static void a_forwarded_stream_request_tells_whether_the_hunt_exists(void **state)
+TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists)
 {
     struct stage *stage = *state;
     play_harbour(stage, "public: [finds]\n" HARBOUR);
@@ -737,7 +736,7 @@ static void a_forwarded_stream_request_tells_whether_the_hunt_exists(void **stat
 }
 
 /* The request was already forwarded once, and a second hop could form a loop. */
-static void an_rpc_is_not_forwarded_again(void **state)
+TEST(an_rpc_is_not_forwarded_again)
 {
     struct stage *stage = *state;
     routes_forwarder_serve(stage->routes->forwarder, forwarder);
@@ -796,7 +795,7 @@ static void ignore_result(void *context, const struct effect *defined)
     (void)defined;
 }
 
-static void a_system_write_is_answered_once_this_node_has_applied_it(void **state)
+TEST(a_system_write_is_answered_once_this_node_has_applied_it)
 {
     struct stage *stage = *state;
     assert_relayed(stage, begin_system_write(stage, system_index(stage)));
@@ -808,7 +807,7 @@ static void a_system_write_is_answered_once_this_node_has_applied_it(void **stat
     assert_relayed(stage, fd);
 }
 
-static void a_system_write_is_answered_after_a_second_in_any_case(void **state)
+TEST(a_system_write_is_answered_after_a_second_in_any_case)
 {
     struct stage *stage = *state;
     const int fd = begin_system_write(stage, UINT64_MAX);
@@ -818,7 +817,7 @@ static void a_system_write_is_answered_after_a_second_in_any_case(void **state)
     assert_relayed(stage, fd);
 }
 
-static void closing_the_server_releases_a_held_response(void **state)
+TEST(closing_the_server_releases_a_held_response)
 {
     const int fd = begin_system_write(*state, UINT64_MAX);
     http_server_close(forwarder);
@@ -827,7 +826,7 @@ static void closing_the_server_releases_a_held_response(void **state)
 }
 
 /* An older node would pass the header on to its client. */
-static void a_response_has_the_system_index_only_on_request(void **state)
+TEST(a_response_has_the_system_index_only_on_request)
 {
     struct stage *stage = *state;
     char line[64];
@@ -863,7 +862,7 @@ static int begin_rejected(struct stage *stage, const char *path, const char *hea
     return fd;
 }
 
-static void a_players_reads_are_retried_locally(void **state)
+TEST(a_players_reads_are_retried_locally)
 {
     static const char *const paths[] = {PAGE, PAGE "/actions/1", PAGE "/corrections"};
     struct stage *stage = *state;
@@ -877,7 +876,7 @@ static void a_players_reads_are_retried_locally(void **state)
     }
 }
 
-static void local_retries_end_after_a_second(void **state)
+TEST(local_retries_end_after_a_second)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -890,7 +889,7 @@ static void local_retries_end_after_a_second(void **state)
     assert_problem(503, "no_leader", "");
 }
 
-static void local_retries_count_against_the_clients_share(void **state)
+TEST(local_retries_count_against_the_clients_share)
 {
     static int fds[SHARE_FORWARDS_MAX + 1];
     struct stage *stage = *state;
@@ -903,7 +902,7 @@ static void local_retries_count_against_the_clients_share(void **state)
 }
 
 /* Only the node with the client's connection can send the retry to another node. */
-static void a_forwarded_read_is_rejected_at_once(void **state)
+TEST(a_forwarded_read_is_rejected_at_once)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -916,14 +915,14 @@ static void a_forwarded_read_is_rejected_at_once(void **state)
 
 /* --- Malformed input */
 
-static void a_malformed_frame_is_counted_as_dropped(void **state)
+TEST(a_malformed_frame_is_counted_as_dropped)
 {
     struct stage *stage = *state;
     say(stage, RPC_FRAME_REQUEST, "x", 1);
     assert_int_equal(stage->node.metrics.messages_dropped, 1);
 }
 
-static void what_is_no_request_is_refused(void **state)
+TEST(what_is_no_request_is_refused)
 {
     static const char *const bad[] = {
         "x",
@@ -941,55 +940,8 @@ static void what_is_no_request_is_refused(void **state)
     assert_int_equal(http_server_busy(stage->server), 0);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_pair, close_pair)
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        TEST(a_request_and_its_answer_go_over_the_link_as_they_are),
-        TEST(a_players_token_goes_along_however_it_is_written),
-        TEST(a_body_goes_along),
-        TEST(a_body_follows_an_unknown_organiser_token_only_if_that_is_accepted),
-        TEST(a_lost_check_of_a_token_may_be_retried),
-        TEST(a_body_beyond_the_limit_of_a_link_is_413),
-        TEST(head_is_asked_as_get_and_has_no_body),
-        cmocka_unit_test_setup_teardown(a_peer_without_rpc_is_reached_over_http, open_first_level,
-                                        close_pair),
-        cmocka_unit_test_setup_teardown(an_unused_http_connection_to_a_member_is_closed,
-                                        open_first_level, close_pair),
-        cmocka_unit_test_setup_teardown(http_forwarding_is_off_above_level_one, open_members,
-                                        close_pair),
-        TEST(a_proxied_request_is_not_forwarded_again),
-        cmocka_unit_test_setup_teardown(a_proxied_request_is_not_forwarded_again, open_first_level,
-                                        close_pair),
-        TEST(a_lost_read_is_retried_once),
-        TEST(a_read_lost_twice_fails),
-        TEST(a_read_without_a_leader_is_retried_for_a_second),
-        TEST(a_read_that_is_rejected_and_then_lost_is_retried),
-        TEST(other_rejections_and_writes_are_not_retried),
-        TEST(a_rejected_rpc_is_not_retried),
-        TEST(a_lost_write_has_an_unknown_outcome),
-        TEST(a_lost_correction_is_not_resent),
-        TEST(an_answer_that_cannot_be_read_is_none),
-        TEST(one_client_gets_half_of_the_rpcs),
-        TEST(pending_rpcs_per_node_are_bounded),
-        TEST(what_still_waits_at_the_end_is_forgotten),
-        TEST(forwarded_requests_are_answered),
-        TEST(forwarded_requests_are_already_authorised),
-        TEST(forwarded_event_requests_are_authorised_here),
-        TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists),
-        TEST(an_rpc_is_not_forwarded_again),
-        TEST(a_system_write_is_answered_once_this_node_has_applied_it),
-        TEST(a_system_write_is_answered_after_a_second_in_any_case),
-        TEST(closing_the_server_releases_a_held_response),
-        TEST(a_response_has_the_system_index_only_on_request),
-        TEST(a_players_reads_are_retried_locally),
-        TEST(local_retries_end_after_a_second),
-        TEST(local_retries_count_against_the_clients_share),
-        TEST(a_forwarded_read_is_rejected_at_once),
-        TEST(a_malformed_frame_is_counted_as_dropped),
-        TEST(what_is_no_request_is_refused),
-    };
     /* The tests of the limits hold both ends of more connections than the usual soft limit. */
     struct rlimit descriptors;
     if (getrlimit(RLIMIT_NOFILE, &descriptors) != 0)
@@ -997,5 +949,5 @@ int main(void)
     descriptors.rlim_cur = descriptors.rlim_max;
     if (setrlimit(RLIMIT_NOFILE, &descriptors) != 0)
         return 1;
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

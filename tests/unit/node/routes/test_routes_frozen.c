@@ -1,11 +1,6 @@
 /* tests/unit/node/routes/test_routes_frozen.c -- From `frozen_at` on, no route reveals new results
  * to a caller without a token. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -65,7 +60,22 @@ static int open_frozen(void **state)
     return 0;
 }
 
-static void the_board_stays_as_it_was(void **state)
+static int open_early(void **state)
+{
+    return open_harbour_as(state, FROZEN HARBOUR);
+}
+
+static int open_frozen_at_level_6(void **state)
+{
+    stage_level = stage_level_known = LEVEL_FROZEN_FIXED - 1;
+    (void)open_frozen(state);
+    stage_level = stage_level_known = 0;
+    return 0;
+}
+
+TEST_FIXTURE(open_frozen, close_stage);
+
+TEST(the_board_stays_as_it_was)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/leaderboard");
@@ -82,7 +92,9 @@ static void the_board_stays_as_it_was(void **state)
     assert_tells("\"score\":\"1\"");
 }
 
-static void later_epochs_are_forbidden_and_uncacheable(void **state)
+TEST_AGAIN(the_board_stays_as_it_was, open_frozen_at_level_6, close_stage);
+
+TEST(later_epochs_are_forbidden_and_uncacheable)
 {
     struct stage *stage = *state;
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
@@ -113,7 +125,7 @@ static void put_name(struct stage *stage, const char *body)
     pass_epochs(stage, 3);
 }
 
-static void names_around_a_player_follow_the_frozen_board(void **state)
+TEST(names_around_a_player_follow_the_frozen_board)
 {
     struct stage *stage = *state;
     put_name(stage, "{\"name\":\"Anna\"}");
@@ -124,7 +136,7 @@ static void names_around_a_player_follow_the_frozen_board(void **state)
     assert_hides("name");
 }
 
-static void the_part_around_a_player_is_final_when_the_board_is(void **state)
+TEST(the_part_around_a_player_is_final_when_the_board_is)
 {
     struct stage *stage = *state;
     get(stage, PATH "/leaderboard/around/" PLAYER);
@@ -140,7 +152,7 @@ static void the_part_around_a_player_is_final_when_the_board_is(void **state)
     assert_tells("\"final\":true");
 }
 
-static void players_are_as_they_were(void **state)
+TEST(players_are_as_they_were)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/players/" PLAYER);
@@ -161,7 +173,7 @@ static void players_are_as_they_were(void **state)
     assert_tells("\"score\":\"111\"");
 }
 
-static void receipts_and_awards_are_those_of_then(void **state)
+TEST(receipts_and_awards_are_those_of_then)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/players/" PLAYER "/actions/1");
@@ -176,7 +188,7 @@ static void receipts_and_awards_are_those_of_then(void **state)
     assert_tells(PLAYER);
 }
 
-static void a_version_without_it_reveals_all(void **state)
+TEST(a_version_without_it_reveals_all)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, HARBOUR);
@@ -190,7 +202,7 @@ static void a_version_without_it_reveals_all(void **state)
     assert_tells("\"score\":\"111\"");
 }
 
-static void before_that_nothing_is_hidden(void **state)
+TEST_WITH(before_that_nothing_is_hidden, open_early, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -201,22 +213,9 @@ static void before_that_nothing_is_hidden(void **state)
     assert_tells("\"score\":\"1\"");
 }
 
-static int open_early(void **state)
-{
-    return open_harbour_as(state, FROZEN HARBOUR);
-}
-
 static int open_plain(void **state)
 {
     return open_harbour_as(state, HARBOUR);
-}
-
-static int open_frozen_at_level_6(void **state)
-{
-    stage_level = stage_level_known = LEVEL_FROZEN_FIXED - 1;
-    (void)open_frozen(state);
-    stage_level = stage_level_known = 0;
-    return 0;
 }
 
 static void change(struct stage *stage, const char *method, const char *path)
@@ -257,7 +256,7 @@ static void assert_still_frozen(struct stage *stage)
 
 /* --- Pauses and versions ---------------------------------------------------------------------- */
 
-static void extending_leaves_a_freeze_that_has_begun(void **state)
+TEST(extending_leaves_a_freeze_that_has_begun)
 {
     struct stage *stage = *state;
     change(stage, "PUT", PATH "/pause");
@@ -267,7 +266,7 @@ static void extending_leaves_a_freeze_that_has_begun(void **state)
     assert_still_frozen(stage);
 }
 
-static void extending_moves_a_freeze_that_begins_during_the_pause(void **state)
+TEST_WITH(extending_moves_a_freeze_that_begins_during_the_pause, open_early, close_stage)
 {
     struct stage *stage = *state;
     change(stage, "PUT", PATH "/pause");
@@ -285,7 +284,7 @@ static void extending_moves_a_freeze_that_begins_during_the_pause(void **state)
     assert_tells("\"score\":\"1\"");
 }
 
-static void below_level_7_a_frozen_hunt_cannot_be_extended(void **state)
+TEST_WITH(below_level_7_a_frozen_hunt_cannot_be_extended, open_frozen_at_level_6, close_stage)
 {
     struct stage *stage = *state;
     change(stage, "PUT", PATH "/pause");
@@ -310,7 +309,7 @@ static void upload_burst(struct stage *stage, const char *text)
     assert_int_equal(stage->node.now.physical_us / 1000 / STAGE_EPOCH_MS, epoch);
 }
 
-static void a_burst_of_versions_reveals_nothing(void **state)
+TEST(a_burst_of_versions_reveals_nothing)
 {
     struct stage *stage = *state;
     upload_burst(stage, FROZEN HARBOUR);
@@ -319,7 +318,9 @@ static void a_burst_of_versions_reveals_nothing(void **state)
     assert_still_frozen(stage);
 }
 
-static void a_burst_does_not_evict_the_version_in_effect(void **state)
+TEST_AGAIN(a_burst_of_versions_reveals_nothing, open_frozen_at_level_6, close_stage);
+
+TEST(a_burst_does_not_evict_the_version_in_effect)
 {
     struct stage *stage = *state;
     upload_burst(stage, HARBOUR);
@@ -330,7 +331,7 @@ static void a_burst_does_not_evict_the_version_in_effect(void **state)
     assert_tells("\"players\":2");
 }
 
-static void a_freeze_holds_as_soon_as_it_is_published(void **state)
+TEST_WITH(a_freeze_holds_as_soon_as_it_is_published, open_plain, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -343,7 +344,7 @@ static void a_freeze_holds_as_soon_as_it_is_published(void **state)
     assert_still_frozen(stage);
 }
 
-static void a_freeze_can_lie_further_back_than_boards_are_kept(void **state)
+TEST_WITH(a_freeze_can_lie_further_back_than_boards_are_kept, open_plain, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -357,7 +358,7 @@ static void a_freeze_can_lie_further_back_than_boards_are_kept(void **state)
     assert_still_frozen(stage);
 }
 
-static void a_deleted_hunt_leaves_neither_its_freeze_nor_its_board(void **state)
+TEST(a_deleted_hunt_leaves_neither_its_freeze_nor_its_board)
 {
     struct stage *stage = *state;
     change(stage, "DELETE", PATH);
@@ -395,7 +396,7 @@ static int open_podium(void **state)
     return 0;
 }
 
-static void a_banned_player_leaves_the_board_until_unbanned(void **state)
+TEST_WITH(a_banned_player_leaves_the_board_until_unbanned, open_podium, close_stage)
 {
     struct stage *stage = *state;
     char before[64], after[64];
@@ -427,7 +428,7 @@ static void a_banned_player_leaves_the_board_until_unbanned(void **state)
     assert_string_equal(after, before);
 }
 
-static void cleared_names_and_erased_ids_leave_the_board(void **state)
+TEST_WITH(cleared_names_and_erased_ids_leave_the_board, open_podium, close_stage)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/leaderboard");
@@ -442,7 +443,7 @@ static void cleared_names_and_erased_ids_leave_the_board(void **state)
     assert_tells("\"score\":\"10\"");
 }
 
-static void later_corrections_of_scores_stay_hidden(void **state)
+TEST_WITH(later_corrections_of_scores_stay_hidden, open_podium, close_stage)
 {
     struct stage *stage = *state;
     char before[64], after[64];
@@ -464,7 +465,7 @@ static void later_corrections_of_scores_stay_hidden(void **state)
     assert_hides("voided");
 }
 
-static void an_award_voided_before_the_freeze_stays_voided(void **state)
+TEST_WITH(an_award_voided_before_the_freeze_stays_voided, open_early, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 200, 0);
@@ -478,7 +479,7 @@ static void an_award_voided_before_the_freeze_stays_voided(void **state)
 
 /* --- What responses say ----------------------------------------------------------------------- */
 
-static void every_caller_is_told_of_the_freeze(void **state)
+TEST(every_caller_is_told_of_the_freeze)
 {
     static const char *const paths[] = {PATH "/leaderboard", PATH "/leaderboard/around/" PLAYER,
                                         PATH "/awards"};
@@ -511,7 +512,7 @@ static void await_final(struct stage *stage, const char *winner)
     assert_tells(winner);
 }
 
-static void a_board_is_final_only_with_the_last_award(void **state)
+TEST_WITH(a_board_is_final_only_with_the_last_award, open_plain, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, CLOSES HARBOUR);
@@ -522,7 +523,7 @@ static void a_board_is_final_only_with_the_last_award(void **state)
     await_final(stage, "\"rank\":1,\"player\":\"" OTHER);
 }
 
-static void a_hunt_without_players_becomes_final(void **state)
+TEST_WITH(a_hunt_without_players_becomes_final, open_plain, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, "closes_at: 2026-09-21T14:13:21Z\n" HARBOUR);
@@ -530,7 +531,7 @@ static void a_hunt_without_players_becomes_final(void **state)
 }
 
 /* The version closes the hunt in the past, but claims count until it takes effect. */
-static void a_late_closing_time_makes_no_earlier_board_final(void **state)
+TEST_WITH(a_late_closing_time_makes_no_earlier_board_final, open_plain, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 100, 0);
@@ -550,7 +551,7 @@ static void assert_not_final(struct stage *stage)
     assert_hides("\"final\":true");
 }
 
-static void nothing_is_final_in_a_pause_that_began_before_the_end(void **state)
+TEST_WITH(nothing_is_final_in_a_pause_that_began_before_the_end, open_plain, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, CLOSES HARBOUR);
@@ -563,7 +564,7 @@ static void nothing_is_final_in_a_pause_that_began_before_the_end(void **state)
     await_final(stage, "\"rank\":1,\"player\":\"" PLAYER);
 }
 
-static void a_pause_after_the_end_leaves_the_board_final(void **state)
+TEST_WITH(a_pause_after_the_end_leaves_the_board_final, open_plain, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, CLOSES HARBOUR);
@@ -574,7 +575,7 @@ static void a_pause_after_the_end_leaves_the_board_final(void **state)
     assert_tells("\"final\":true");
 }
 
-static void the_frozen_board_is_never_final(void **state)
+TEST(the_frozen_board_is_never_final)
 {
     struct stage *stage = *state;
     play_harbour(stage, FROZEN CLOSES HARBOUR);
@@ -602,7 +603,7 @@ static void get_own_page(struct stage *stage)
 
 #define JOIN "join: { code: HAFEN }\n"
 
-static void a_rival_sees_the_supply_as_it_was(void **state)
+TEST_WITH(a_rival_sees_the_supply_as_it_was, open_podium, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, FROZEN JOIN HARBOUR);
@@ -619,7 +620,7 @@ static void a_rival_sees_the_supply_as_it_was(void **state)
     assert_tells("\"rank\"");
 }
 
-static void below_level_7_a_rival_sees_no_supply(void **state)
+TEST_WITH(below_level_7_a_rival_sees_no_supply, open_frozen_at_level_6, close_stage)
 {
     struct stage *stage = *state;
     play_harbour(stage, FROZEN JOIN HARBOUR);
@@ -628,7 +629,7 @@ static void below_level_7_a_rival_sees_no_supply(void **state)
     assert_hides("supply_left");
 }
 
-static void no_treasure_is_listed_before_the_hunt_opens(void **state)
+TEST_WITH(no_treasure_is_listed_before_the_hunt_opens, open_stage, close_stage)
 {
     static const char *const paths[] = {PATH "/awards", PATH "/proof", PATH "/players/" PLAYER,
                                         PATH "/events", "/v1/hunts"};
@@ -643,46 +644,4 @@ static void no_treasure_is_listed_before_the_hunt_opens(void **state)
     pass_epochs(stage, 8);
     get_publicly(stage, PATH "/awards");
     assert_tells("rare");
-}
-
-#define AFTER(setup, name) cmocka_unit_test_setup_teardown(name, setup, close_stage)
-#define TEST(name)         AFTER(open_frozen, name)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(the_board_stays_as_it_was),
-        TEST(later_epochs_are_forbidden_and_uncacheable),
-        TEST(players_are_as_they_were),
-        TEST(names_around_a_player_follow_the_frozen_board),
-        TEST(the_part_around_a_player_is_final_when_the_board_is),
-        TEST(receipts_and_awards_are_those_of_then),
-        TEST(a_version_without_it_reveals_all),
-        AFTER(open_early, before_that_nothing_is_hidden),
-        AFTER(open_frozen_at_level_6, the_board_stays_as_it_was),
-        TEST(extending_leaves_a_freeze_that_has_begun),
-        AFTER(open_early, extending_moves_a_freeze_that_begins_during_the_pause),
-        AFTER(open_frozen_at_level_6, below_level_7_a_frozen_hunt_cannot_be_extended),
-        TEST(a_burst_of_versions_reveals_nothing),
-        AFTER(open_frozen_at_level_6, a_burst_of_versions_reveals_nothing),
-        TEST(a_burst_does_not_evict_the_version_in_effect),
-        AFTER(open_plain, a_freeze_holds_as_soon_as_it_is_published),
-        AFTER(open_plain, a_freeze_can_lie_further_back_than_boards_are_kept),
-        TEST(a_deleted_hunt_leaves_neither_its_freeze_nor_its_board),
-        AFTER(open_podium, a_banned_player_leaves_the_board_until_unbanned),
-        AFTER(open_podium, cleared_names_and_erased_ids_leave_the_board),
-        AFTER(open_podium, later_corrections_of_scores_stay_hidden),
-        AFTER(open_early, an_award_voided_before_the_freeze_stays_voided),
-        TEST(every_caller_is_told_of_the_freeze),
-        AFTER(open_plain, a_board_is_final_only_with_the_last_award),
-        AFTER(open_plain, a_hunt_without_players_becomes_final),
-        AFTER(open_plain, a_late_closing_time_makes_no_earlier_board_final),
-        AFTER(open_plain, nothing_is_final_in_a_pause_that_began_before_the_end),
-        AFTER(open_plain, a_pause_after_the_end_leaves_the_board_final),
-        TEST(the_frozen_board_is_never_final),
-        AFTER(open_podium, a_rival_sees_the_supply_as_it_was),
-        AFTER(open_frozen_at_level_6, below_level_7_a_rival_sees_no_supply),
-        AFTER(open_stage, no_treasure_is_listed_before_the_hunt_opens),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

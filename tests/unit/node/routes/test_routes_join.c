@@ -1,11 +1,6 @@
 /* tests/unit/node/routes/test_routes_join.c -- A player who joins plays with their token, and
  * cannot be impersonated. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -90,7 +85,9 @@ static int open_joined(void **state)
     return open_harbour_as(state, JOINED);
 }
 
-static void the_same_key_is_the_same_player_and_token(void **state)
+TEST_FIXTURE(open_joined, close_stage);
+
+TEST(the_same_key_is_the_same_player_and_token)
 {
     struct stage *stage = *state;
     const struct phone first = enter(stage, KEY);
@@ -108,7 +105,7 @@ static void the_same_key_is_the_same_player_and_token(void **state)
     assert_string_not_equal(other.player, first.player);
 }
 
-static void only_the_code_opens(void **state)
+TEST(only_the_code_opens)
 {
     struct stage *stage = *state;
     join(stage, KEY, "Anna", "HAFEM");
@@ -129,7 +126,7 @@ static void only_the_code_opens(void **state)
     assert_status(200);
 }
 
-static void an_id_alone_can_do_nothing(void **state)
+TEST(an_id_alone_can_do_nothing)
 {
     struct stage *stage = *state;
     const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
@@ -157,7 +154,7 @@ static void an_id_alone_can_do_nothing(void **state)
     assert_problem(401, "unauthorized", "");
 }
 
-static void others_see_what_the_board_shows(void **state)
+TEST(others_see_what_the_board_shows)
 {
     struct stage *stage = *state;
     const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
@@ -183,7 +180,7 @@ static void others_see_what_the_board_shows(void **state)
     assert_true(tells("\"found\":[\"gate\"]"));
 }
 
-static void a_new_token_ends_the_old_one_and_its_key(void **state)
+TEST(a_new_token_ends_the_old_one_and_its_key)
 {
     struct stage *stage = *state;
     struct phone anna = enter(stage, KEY);
@@ -213,7 +210,7 @@ static void a_new_token_ends_the_old_one_and_its_key(void **state)
     assert_true(tells("found"));
 }
 
-static void joins_stop_at_the_limit(void **state)
+TEST(joins_stop_at_the_limit)
 {
     struct stage *stage = *state;
     char key[23] = KEY2;
@@ -230,7 +227,7 @@ static void joins_stop_at_the_limit(void **state)
     assert_status(200); /* an existing player can rejoin */
 }
 
-static void a_limit_that_comes_later_counts_who_is_in(void **state)
+TEST(a_limit_that_comes_later_counts_who_is_in)
 {
     struct stage *stage = *state;
     char key[23];
@@ -245,7 +242,7 @@ static void a_limit_that_comes_later_counts_who_is_in(void **state)
     assert_problem(422, "full", "");
 }
 
-static void the_code_is_the_organisers(void **state)
+TEST(the_code_is_the_organisers)
 {
     struct stage *stage = *state;
     ask(stage, "GET", "/v1/hunts", PUBLICLY, NULL);
@@ -268,7 +265,7 @@ static int open_trusted(void **state)
     return open_harbour_as(state, HARBOUR);
 }
 
-static void without_an_entrance_a_back_end_is_trusted_as_ever(void **state)
+TEST_WITH(without_an_entrance_a_back_end_is_trusted_as_ever, open_trusted, close_stage)
 {
     struct stage *stage = *state;
     join(stage, KEY, "Anna", "HAFEN");
@@ -307,7 +304,7 @@ static void finish_upload(struct stage *stage, int fd)
     pass_epochs(stage, 3);
 }
 
-static void a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active(void **state)
+TEST_WITH(a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active, open_stage, close_stage)
 {
     struct stage *stage = *state;
     const int upload = begin_upload(stage, JOINED);
@@ -330,7 +327,7 @@ static bool is_public_in(struct stage *stage, const char *path)
     return tells("harbour");
 }
 
-static void a_hunt_is_unlisted_while_any_current_version_says_so(void **state)
+TEST(a_hunt_is_unlisted_while_any_current_version_says_so)
 {
     struct stage *stage = *state;
     (void)enter(stage, KEY);
@@ -348,7 +345,7 @@ static void a_hunt_is_unlisted_while_any_current_version_says_so(void **state)
     assert_true(is_public_in(stage, "/v1/hunts"));
 }
 
-static void a_deleted_hunt_stays_unlisted(void **state)
+TEST(a_deleted_hunt_stays_unlisted)
 {
     struct stage *stage = *state;
     play_harbour(stage, "listed: false\n" JOINED);
@@ -368,7 +365,7 @@ static void a_deleted_hunt_stays_unlisted(void **state)
     }
 }
 
-static void an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id(void **state)
+TEST(an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id)
 {
     struct stage *stage = *state;
     (void)enter(stage, KEY);
@@ -387,7 +384,7 @@ static void an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id(void *
     assert_false(is_public_in(stage, path));
 }
 
-static void a_new_code_is_not_called_wrong_before_it_is_active(void **state)
+TEST(a_new_code_is_not_called_wrong_before_it_is_active)
 {
     struct stage *stage = *state;
     const int upload = begin_upload(stage, "join: { code: MOLE }\n" HARBOUR);
@@ -425,7 +422,7 @@ static void order(struct stage *stage, const char *method, const struct phone *p
     assert_status(200);
 }
 
-static void a_rejected_token_is_told_why(void **state)
+TEST(a_rejected_token_is_told_why)
 {
     struct stage *stage = *state;
     const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
@@ -470,7 +467,8 @@ static void assert_opens_another_hunt(struct stage *stage, const struct phone *p
     assert_problem(401, "unauthorized", "");
 }
 
-static void a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12(void **state)
+TEST_WITH(a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12, NULL,
+          close_stage)
 {
     stage_level = LEVEL_TOKEN_INSTANCE - 1;
     (void)open_stage(state);
@@ -511,7 +509,20 @@ static void get_around(struct stage *stage, const struct phone *phone)
     assert_status(200);
 }
 
-static void neighbours_have_the_names_that_the_board_may_show(void **state)
+static int open_unlimited(void **state)
+{
+    return open_harbour_as(state, "join: { code: HAFEN }\n" HARBOUR);
+}
+
+static int open_unlimited_at_level_7(void **state)
+{
+    stage_level = 7;
+    const int status = open_unlimited(state);
+    stage_level = 0;
+    return status;
+}
+
+TEST_WITH(neighbours_have_the_names_that_the_board_may_show, open_unlimited, close_stage)
 {
     static const char *const names[] = {"Anna", "Removed", "Banned", "Erased"};
     struct stage *stage = *state;
@@ -537,47 +548,5 @@ static void neighbours_have_the_names_that_the_board_may_show(void **state)
         assert_int_equal(tells(names[i]), i == 0);
 }
 
-static int open_unlimited(void **state)
-{
-    return open_harbour_as(state, "join: { code: HAFEN }\n" HARBOUR);
-}
-
-static int open_unlimited_at_level_7(void **state)
-{
-    stage_level = 7;
-    const int status = open_unlimited(state);
-    stage_level = 0;
-    return status;
-}
-
-#define JOINS(test) cmocka_unit_test_setup_teardown(test, open_joined, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        JOINS(the_same_key_is_the_same_player_and_token),
-        JOINS(only_the_code_opens),
-        JOINS(an_id_alone_can_do_nothing),
-        JOINS(others_see_what_the_board_shows),
-        JOINS(a_new_token_ends_the_old_one_and_its_key),
-        JOINS(a_rejected_token_is_told_why),
-        cmocka_unit_test_teardown(
-            a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12, close_stage),
-        cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
-                                        open_unlimited, close_stage),
-        cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
-                                        open_unlimited_at_level_7, close_stage),
-        JOINS(joins_stop_at_the_limit),
-        JOINS(a_limit_that_comes_later_counts_who_is_in),
-        JOINS(a_hunt_is_unlisted_while_any_current_version_says_so),
-        JOINS(a_deleted_hunt_stays_unlisted),
-        JOINS(an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id),
-        JOINS(the_code_is_the_organisers),
-        JOINS(a_new_code_is_not_called_wrong_before_it_is_active),
-        cmocka_unit_test_setup_teardown(
-            a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active, open_stage, close_stage),
-        cmocka_unit_test_setup_teardown(without_an_entrance_a_back_end_is_trusted_as_ever,
-                                        open_trusted, close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
-}
+TEST_AGAIN(neighbours_have_the_names_that_the_board_may_show, open_unlimited_at_level_7,
+           close_stage);

@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_routes_large.c -- Bodies that are parsed on the worker thread: they
  * behave like small ones, their queue is bounded, and they may outlive the server. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <semaphore.h>
 
 #include "tests/lib/metrics_page.h"
@@ -16,6 +10,7 @@
 #include "node/base/clock.h"
 #include "node/routes/request/hunt_queue.h"
 #include "proto/frame_lz4.h"
+#include "tests/lib/test.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \
@@ -71,7 +66,7 @@ static void assert_outcome(const char *outcome)
     json_decref(root);
 }
 
-static void a_large_body_says_what_a_small_one_says(void **state)
+TEST(a_large_body_says_what_a_small_one_says)
 {
     struct stage *stage = *state;
     static const size_t sizes[] = {ROUTES_LARGE_BYTES - 1, ROUTES_LARGE_BYTES, LARGE_BYTES};
@@ -104,7 +99,7 @@ static void send_coded(struct stage *stage, const char *body)
     send_frame(stage, bytes);
 }
 
-static void a_body_that_is_large_without_its_coding_is_too(void **state)
+TEST(a_body_that_is_large_without_its_coding_is_too)
 {
     struct stage *stage = *state;
     static const size_t sizes[] = {ROUTES_LARGE_BYTES, LARGE_BYTES};
@@ -115,7 +110,7 @@ static void a_body_that_is_large_without_its_coding_is_too(void **state)
 }
 
 /* LZ4 cannot compress these digits to less than half. */
-static void a_large_compressed_body_is_accepted(void **state)
+TEST(a_large_compressed_body_is_accepted)
 {
     struct stage *stage = *state;
     static char body[4 * LARGE_BYTES];
@@ -133,7 +128,7 @@ static void a_large_compressed_body_is_accepted(void **state)
     assert_problem(400, "malformed", "");
 }
 
-static void one_that_is_too_large_without_it_is_refused(void **state)
+TEST(one_that_is_too_large_without_it_is_refused)
 {
     struct stage *stage = *state;
     send_coded(stage, padded(claim(1, ""), MEBIBYTE));
@@ -143,7 +138,7 @@ static void one_that_is_too_large_without_it_is_refused(void **state)
 }
 
 /* For any limit, the same size is accepted plain and compressed. */
-static void the_limit_may_be_near_to_what_is_large(void **state)
+TEST_WITH(the_limit_may_be_near_to_what_is_large, NULL, NULL)
 {
     static const size_t limits[] = {ROUTES_LARGE_BYTES - 1, ROUTES_LARGE_BYTES, LARGE_BYTES};
     for (size_t i = 0; i < 3; i++) {
@@ -162,7 +157,7 @@ static void the_limit_may_be_near_to_what_is_large(void **state)
     }
 }
 
-static void errors_in_a_large_body_are_reported(void **state)
+TEST(errors_in_a_large_body_are_reported)
 {
     struct stage *stage = *state;
     post(stage, "/hunt", padded(claim(1, ",\"z\":1"), LARGE_BYTES));
@@ -177,7 +172,7 @@ static void errors_in_a_large_body_are_reported(void **state)
     assert_outcome("found");
 }
 
-static void a_large_hunt_is_parsed_and_its_errors_reported(void **state)
+TEST(a_large_hunt_is_parsed_and_its_errors_reported)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", padded(HARBOUR "max_speed: 9\n#", LARGE_BYTES));
@@ -282,7 +277,7 @@ static const char *scrape_meanwhile(struct stage *stage)
     return receive_meanwhile(stage, fd);
 }
 
-static void small_ones_do_not_wait_for_it(void **state)
+TEST(small_ones_do_not_wait_for_it)
 {
     struct stage *stage = *state;
     busy(stage, 1);
@@ -299,7 +294,7 @@ static void small_ones_do_not_wait_for_it(void **state)
     (void)close(fd);
 }
 
-static void the_queue_is_bounded(void **state)
+TEST(the_queue_is_bounded)
 {
     struct stage *stage = *state;
     busy(stage, WAITING_MAX - 1);
@@ -320,7 +315,7 @@ static void the_queue_is_bounded(void **state)
 }
 
 /* The stage's clock advances during the wait, but parsing is timed by the real clock. */
-static void the_wait_is_no_part_of_the_time_it_takes_to_read(void **state)
+TEST(the_wait_is_no_part_of_the_time_it_takes_to_read)
 {
     struct stage *stage = *state;
     const struct histogram *parse = &stage->node.metrics.parse;
@@ -335,7 +330,7 @@ static void the_wait_is_no_part_of_the_time_it_takes_to_read(void **state)
     (void)close(fd);
 }
 
-static void a_client_may_vanish_meanwhile(void **state)
+TEST(a_client_may_vanish_meanwhile)
 {
     struct stage *stage = *state;
     busy(stage, 1);
@@ -351,7 +346,7 @@ static void a_client_may_vanish_meanwhile(void **state)
     assert_non_null(strstr(reply.body, "\"replayed\":true"));
 }
 
-static void the_server_may_close_meanwhile(void **state)
+TEST(the_server_may_close_meanwhile)
 {
     struct stage *stage = *state;
     busy(stage, 1);
@@ -406,7 +401,7 @@ static void finish_job(struct stage *stage, int fd, int status)
     assert_status(status);
 }
 
-static void large_claims_do_not_wait_for_hunt_files_previews_or_pictures(void **state)
+TEST(large_claims_do_not_wait_for_hunt_files_previews_or_pictures)
 {
     struct stage *stage = *state;
     occupy(stage->routes->drafts->thread, 1);
@@ -434,7 +429,7 @@ static void large_claims_do_not_wait_for_hunt_files_previews_or_pictures(void **
     finish_job(stage, picture, 422);
 }
 
-static void an_editor_neither_waits_for_imports_nor_shares_their_limits(void **state)
+TEST(an_editor_neither_waits_for_imports_nor_shares_their_limits)
 {
     struct stage *stage = *state;
     int fds[IMPORTS_MAX];
@@ -452,7 +447,7 @@ static void an_editor_neither_waits_for_imports_nor_shares_their_limits(void **s
         finish_job(stage, fds[i], 422);
 }
 
-static void drafts_are_bounded_for_each_hunt_and_for_the_node(void **state)
+TEST(drafts_are_bounded_for_each_hunt_and_for_the_node)
 {
     struct stage *stage = *state;
     int fds[DRAFTS_MAX];
@@ -468,7 +463,7 @@ static void drafts_are_bounded_for_each_hunt_and_for_the_node(void **state)
         finish_job(stage, fds[i], 400);
 }
 
-static void a_draft_waits_for_one_job_of_another_hunt(void **state)
+TEST(a_draft_waits_for_one_job_of_another_hunt)
 {
     static struct body_job second_stop = {.work = hold_up, .done = do_nothing, .drop = do_nothing};
     struct stage *stage = *state;
@@ -487,7 +482,7 @@ static void a_draft_waits_for_one_job_of_another_hunt(void **state)
         finish_job(stage, fds[i], 400);
 }
 
-static void a_stop_waits_only_for_the_draft_that_has_begun(void **state)
+TEST(a_stop_waits_only_for_the_draft_that_has_begun)
 {
     struct stage *stage = *state;
     occupy(stage->routes->drafts->thread, 1);
@@ -501,7 +496,7 @@ static void a_stop_waits_only_for_the_draft_that_has_begun(void **state)
     finish_job(stage, first, 400);
 }
 
-static void the_server_may_close_while_drafts_wait(void **state)
+TEST(the_server_may_close_while_drafts_wait)
 {
     struct stage *stage = *state;
     const struct hunt_queue *queue = stage->routes->drafts;
@@ -515,7 +510,7 @@ static void the_server_may_close_while_drafts_wait(void **state)
     turn_until_done(stage);
 }
 
-static void an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile(void **state)
+TEST(an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile)
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
@@ -550,30 +545,4 @@ static int release_and_close(void **state)
     return close_stage(state);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, release_and_close)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_large_body_says_what_a_small_one_says),
-        TEST(a_body_that_is_large_without_its_coding_is_too),
-        TEST(a_large_compressed_body_is_accepted),
-        TEST(one_that_is_too_large_without_it_is_refused),
-        cmocka_unit_test(the_limit_may_be_near_to_what_is_large),
-        TEST(errors_in_a_large_body_are_reported),
-        TEST(a_large_hunt_is_parsed_and_its_errors_reported),
-        TEST(small_ones_do_not_wait_for_it),
-        TEST(the_queue_is_bounded),
-        TEST(the_wait_is_no_part_of_the_time_it_takes_to_read),
-        TEST(a_client_may_vanish_meanwhile),
-        TEST(the_server_may_close_meanwhile),
-        TEST(large_claims_do_not_wait_for_hunt_files_previews_or_pictures),
-        TEST(an_editor_neither_waits_for_imports_nor_shares_their_limits),
-        TEST(drafts_are_bounded_for_each_hunt_and_for_the_node),
-        TEST(a_draft_waits_for_one_job_of_another_hunt),
-        TEST(a_stop_waits_only_for_the_draft_that_has_begun),
-        TEST(the_server_may_close_while_drafts_wait),
-        TEST(an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
-}
+TEST_FIXTURE(open_harbour, release_and_close);

@@ -1,12 +1,6 @@
 /* tests/unit/node/routes/test_routes_limits.c -- Body limits, and the sharing of queries, commands,
  * readers and joins between clients. X misbehaves, and Y has another address. The node's clock
  * moves only when a test moves it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 #include <semaphore.h>
 
@@ -17,6 +11,7 @@
 #include "node/routes/table.h"
 #include "tests/lib/capture.h"
 #include "tests/lib/metrics_page.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -76,6 +71,8 @@ static int close_hunts(void **state)
     stage_connections = 0;
     return close_stage(state);
 }
+
+TEST_FIXTURE(open_hunts, close_hunts);
 
 static void spin(struct stage *stage)
 {
@@ -216,7 +213,7 @@ static void announce(struct stage *stage, const char *method, const char *path, 
     exchange(stage, X, &(struct asking){.method = method, .path = path, .headers = headers});
 }
 
-static void only_claims_hunts_and_files_take_large_bodies(void **state)
+TEST(only_claims_hunts_and_files_take_large_bodies)
 {
     static const char *const methods[] = {[HTTP_VERB_GET] = "GET",
                                           [HTTP_VERB_HEAD] = "HEAD",
@@ -248,7 +245,7 @@ static void only_claims_hunts_and_files_take_large_bodies(void **state)
                                "PUT /v1/hunts/{hunt};POST /v1/hunts/{hunt}/preview;");
 }
 
-static void a_large_body_that_would_be_rejected_is_not_read(void **state)
+TEST(a_large_body_that_would_be_rejected_is_not_read)
 {
     const size_t bytes = ROUTE_BODY_BYTES + 1;
     announce(*state, "POST", "/nowhere", "", bytes);
@@ -265,7 +262,7 @@ static void a_large_body_that_would_be_rejected_is_not_read(void **state)
     assert_problem(413, "body_too_large", "");
 }
 
-static void chunks_have_the_limit_of_their_route(void **state)
+TEST(chunks_have_the_limit_of_their_route)
 {
     static const char text[] = "POST " PATH "/join HTTP/1.1\r\nHost: a\r\n"
                                "Transfer-Encoding: chunked\r\n\r\n2001\r\n{";
@@ -294,7 +291,7 @@ static void put_as_admin(struct stage *stage, const char *path, const char *body
     stage_call(stage, &asking, &reply);
 }
 
-static void the_longest_valid_bodies_fit_with_every_character_escaped(void **state)
+TEST(the_longest_valid_bodies_fit_with_every_character_escaped)
 {
     char body[2 * ROUTE_BODY_BYTES], path[128];
     const struct phone phone = enter(*state);
@@ -319,7 +316,7 @@ static void the_longest_valid_bodies_fit_with_every_character_escaped(void **sta
     assert_status(200);
 }
 
-static void the_hunt_and_the_token_are_checked_before_the_body(void **state)
+TEST(the_hunt_and_the_token_are_checked_before_the_body)
 {
     const struct phone phone = enter(*state);
     struct asking asking = {
@@ -337,11 +334,10 @@ static void the_hunt_and_the_token_are_checked_before_the_body(void **state)
 }
 
 /* Only after normalising would the message know the number of characters. */
-static void a_long_name_is_rejected_before_it_is_normalised(void **state)
+TEST_WITH(a_long_name_is_rejected_before_it_is_normalised, NULL, NULL)
 {
     struct player_name name;
     struct name_fault fault;
-    (void)state;
     assert_int_equal(player_name_read(&name, repeated("a", 640), &fault), STATUS_INVALID);
     assert_string_equal(fault.text, "has 640 characters; the limit is 40");
     assert_int_equal(player_name_read(&name, repeated("a", 641), &fault), STATUS_INVALID);
@@ -356,7 +352,7 @@ static int open_one_connection(void **state)
     return open_hunts(state);
 }
 
-static void the_reserve_serves_health_checks_and_the_administrator(void **state)
+TEST_WITH(the_reserve_serves_health_checks_and_the_administrator, open_one_connection, close_hunts)
 {
     static const char *const checks[] = {"/healthz", "/readyz", "/metrics"};
     struct stage *stage = *state;
@@ -373,7 +369,7 @@ static void the_reserve_serves_health_checks_and_the_administrator(void **state)
     assert_problem(503, "too_many_connections", "");
 }
 
-static void a_draining_node_is_alive_but_not_ready(void **state)
+TEST(a_draining_node_is_alive_but_not_ready)
 {
     struct stage *stage = *state;
     get(stage, "/readyz");
@@ -387,7 +383,7 @@ static void a_draining_node_is_alive_but_not_ready(void **state)
 
 static const struct asking awards = {.method = "GET", .path = PATH "/awards"};
 
-static void a_client_runs_sixteen_queries_and_others_are_not_delayed(void **state)
+TEST(a_client_runs_sixteen_queries_and_others_are_not_delayed)
 {
     static const char *const paths[] = {PATH "/awards", PATH "/events",
                                         PATH "/leaderboard/around/" PLAYER};
@@ -409,7 +405,7 @@ static void a_client_runs_sixteen_queries_and_others_are_not_delayed(void **stat
     assert_metric(stage, "cairn_http_throttled_total{reason=\"query\"}", 3);
 }
 
-static void a_local_caller_is_not_throttled_without_an_admin_token(void **state)
+TEST(a_local_caller_is_not_throttled_without_an_admin_token)
 {
     struct stage *stage = *state;
     token_set_free(stage->routes->admin);
@@ -419,7 +415,7 @@ static void a_local_caller_is_not_throttled_without_an_admin_token(void **state)
     assert_int_equal(pending(stage), SHARE_RECENT_QUERIES_MAX + 1);
 }
 
-static void a_query_that_ends_starts_the_oldest_waiting_one(void **state)
+TEST(a_query_that_ends_starts_the_oldest_waiting_one)
 {
     struct stage *stage = *state;
     stage->node.deaf = true;
@@ -431,7 +427,7 @@ static void a_query_that_ends_starts_the_oldest_waiting_one(void **state)
     assert_int_equal(stage->node.kept.limit, 7);
 }
 
-static void slow_queries_make_way_up_to_half_the_table(void **state)
+TEST(slow_queries_make_way_up_to_half_the_table)
 {
     struct stage *stage = *state;
     stage->node.deaf = true;
@@ -453,7 +449,7 @@ static void slow_queries_make_way_up_to_half_the_table(void **state)
 }
 
 /* In a flood, rejections can take so long that the first waiting request is always overdue. */
-static void overdue_requests_fill_a_free_share_and_only_the_rest_are_rejected(void **state)
+TEST(overdue_requests_fill_a_free_share_and_only_the_rest_are_rejected)
 {
     struct stage *stage = *state;
     stage->node.deaf = true;
@@ -476,7 +472,7 @@ static int open_many_readers(void **state)
     return 0;
 }
 
-static void a_long_poll_uses_the_share_only_while_it_queries(void **state)
+TEST_WITH(a_long_poll_uses_the_share_only_while_it_queries, open_many_readers, close_hunts)
 {
     struct stage *stage = *state;
     const int last = begin_many(stage, X, &long_poll, 3 * SHARE_RECENT_QUERIES_MAX);
@@ -501,7 +497,7 @@ static void assert_share(struct stage *stage, const struct asking *asking, unsig
     assert_int_equal(pending(stage), count + 1);
 }
 
-static void joins_share_the_player_commands(void **state)
+TEST(joins_share_the_player_commands)
 {
     const struct asking asking = {.method = "POST",
                                   .path = PATH "/join",
@@ -510,7 +506,7 @@ static void joins_share_the_player_commands(void **state)
     assert_share(*state, &asking, SHARE_COMMANDS_MAX);
 }
 
-static void renames_share_the_player_commands(void **state)
+TEST(renames_share_the_player_commands)
 {
     char path[128];
     const struct phone phone = enter(*state);
@@ -523,7 +519,7 @@ static void renames_share_the_player_commands(void **state)
     assert_share(*state, &asking, SHARE_COMMANDS_MAX);
 }
 
-static void receipts_share_the_signer(void **state)
+TEST(receipts_share_the_signer)
 {
     char path[128];
     const struct phone phone = enter(*state);
@@ -532,7 +528,7 @@ static void receipts_share_the_signer(void **state)
                  SHARE_SIGNATURES_MAX);
 }
 
-static void consistent_reads_share_the_log_and_delay_no_other_read(void **state)
+TEST(consistent_reads_share_the_log_and_delay_no_other_read)
 {
     struct stage *stage = *state;
     const struct asking consistent = {.method = "GET",
@@ -543,7 +539,7 @@ static void consistent_reads_share_the_log_and_delay_no_other_read(void **state)
     assert_metric(stage, "cairn_http_throttled_total{reason=\"consistent\"}", 1);
 }
 
-static void a_player_gets_a_quarter_of_the_waiting_actions(void **state)
+TEST(a_player_gets_a_quarter_of_the_waiting_actions)
 {
     struct stage *stage = *state;
     char claim[128], body[512];
@@ -580,7 +576,7 @@ static void do_nothing(void *context)
     (void)context;
 }
 
-static void large_bodies_share_the_parser_and_wait_within_a_limit(void **state)
+TEST(large_bodies_share_the_parser_and_wait_within_a_limit)
 {
     static char body[2 * ROUTES_LARGE_BYTES];
     static struct body_job job = {.work = occupy_parser, .done = do_nothing, .drop = do_nothing};
@@ -627,7 +623,7 @@ static bool has_ended(int fd)
     return got == 0;
 }
 
-static void the_largest_client_gives_up_its_oldest_streams(void **state)
+TEST(the_largest_client_gives_up_its_oldest_streams)
 {
     struct stage *stage = *state;
     struct capture capture;
@@ -652,7 +648,7 @@ static void the_largest_client_gives_up_its_oldest_streams(void **state)
     assert_metric(stage, "cairn_http_evicted_total{resource=\"readers\"}", 3);
 }
 
-static void an_evicted_long_poll_gets_its_page(void **state)
+TEST(an_evicted_long_poll_gets_its_page)
 {
     struct stage *stage = *state;
     const int oldest = begin(stage, X, &long_poll);
@@ -665,7 +661,7 @@ static void an_evicted_long_poll_gets_its_page(void **state)
     assert_int_equal(feeds_measure(stage->routes->feeds).evicted, 1);
 }
 
-static void privileged_readers_evict_the_public_and_are_never_evicted(void **state)
+TEST(privileged_readers_evict_the_public_and_are_never_evicted)
 {
     struct stage *stage = *state;
     const int public = open_stream(stage, Y, STREAM);
@@ -687,7 +683,7 @@ static void assert_deferred(const char *code, const char *retry)
     assert_string_equal(strchr(reply.body, '\n'), retry);
 }
 
-static void a_busy_node_lets_an_event_source_reconnect(void **state)
+TEST(a_busy_node_lets_an_event_source_reconnect)
 {
     struct stage *stage = *state;
     for (size_t i = 0; i < READERS - 1; i++)
@@ -701,7 +697,7 @@ static void a_busy_node_lets_an_event_source_reconnect(void **state)
     assert_problem(503, "overloaded", "");
 }
 
-static void a_starting_node_lets_an_event_source_reconnect(void **state)
+TEST(a_starting_node_lets_an_event_source_reconnect)
 {
     struct stage *stage = *state;
     cluster_free(stage->node.cluster);
@@ -729,7 +725,7 @@ static void guess(struct stage *stage, in_addr_t source, const char *path, unsig
     }
 }
 
-static void wrong_codes_use_up_their_senders_budget_only(void **state)
+TEST(wrong_codes_use_up_their_senders_budget_only)
 {
     struct stage *stage = *state;
     struct capture capture;
@@ -754,7 +750,7 @@ static void wrong_codes_use_up_their_senders_budget_only(void **state)
     assert_metric(stage, "cairn_http_throttled_total{reason=\"join\"}", 2);
 }
 
-static void many_guessers_use_up_the_budget_of_the_node(void **state)
+TEST(many_guessers_use_up_the_budget_of_the_node)
 {
     struct stage *stage = *state;
     guess(stage, X, PATH "/join", JOIN_WRONG_NODE_PER_S / 2);
@@ -766,7 +762,7 @@ static void many_guessers_use_up_the_budget_of_the_node(void **state)
     assert_status(200);
 }
 
-static void other_failures_and_guesses_at_a_long_code_are_free(void **state)
+TEST(other_failures_and_guesses_at_a_long_code_are_free)
 {
     struct stage *stage = *state;
     struct capture capture;
@@ -785,7 +781,7 @@ static void other_failures_and_guesses_at_a_long_code_are_free(void **state)
     assert_status(200);
 }
 
-static void a_busy_second_is_kept_for_clients_with_few_joins(void **state)
+TEST(a_busy_second_is_kept_for_clients_with_few_joins)
 {
     struct stage *stage = *state;
     for (unsigned i = 0; i < JOIN_ACCEPTED_NODE_PER_S + JOIN_ACCEPTED_SLOT_PER_S; i++) {
@@ -806,43 +802,4 @@ static void a_busy_second_is_kept_for_clients_with_few_joins(void **state)
     pass_epochs(stage, 1);
     JOIN_RIGHT(stage, X);
     assert_status(200);
-}
-
-#define TEST(name)           TEST_IN(name, open_hunts)
-#define TEST_IN(name, setup) cmocka_unit_test_setup_teardown(name, setup, close_hunts)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(only_claims_hunts_and_files_take_large_bodies),
-        TEST(a_large_body_that_would_be_rejected_is_not_read),
-        TEST(chunks_have_the_limit_of_their_route),
-        TEST(the_longest_valid_bodies_fit_with_every_character_escaped),
-        TEST(the_hunt_and_the_token_are_checked_before_the_body),
-        cmocka_unit_test(a_long_name_is_rejected_before_it_is_normalised),
-        TEST_IN(the_reserve_serves_health_checks_and_the_administrator, open_one_connection),
-        TEST(a_draining_node_is_alive_but_not_ready),
-        TEST(a_client_runs_sixteen_queries_and_others_are_not_delayed),
-        TEST(a_local_caller_is_not_throttled_without_an_admin_token),
-        TEST(a_query_that_ends_starts_the_oldest_waiting_one),
-        TEST(slow_queries_make_way_up_to_half_the_table),
-        TEST(overdue_requests_fill_a_free_share_and_only_the_rest_are_rejected),
-        TEST_IN(a_long_poll_uses_the_share_only_while_it_queries, open_many_readers),
-        TEST(joins_share_the_player_commands),
-        TEST(renames_share_the_player_commands),
-        TEST(receipts_share_the_signer),
-        TEST(consistent_reads_share_the_log_and_delay_no_other_read),
-        TEST(a_player_gets_a_quarter_of_the_waiting_actions),
-        TEST(large_bodies_share_the_parser_and_wait_within_a_limit),
-        TEST(the_largest_client_gives_up_its_oldest_streams),
-        TEST(an_evicted_long_poll_gets_its_page),
-        TEST(privileged_readers_evict_the_public_and_are_never_evicted),
-        TEST(a_busy_node_lets_an_event_source_reconnect),
-        TEST(a_starting_node_lets_an_event_source_reconnect),
-        TEST(wrong_codes_use_up_their_senders_budget_only),
-        TEST(many_guessers_use_up_the_budget_of_the_node),
-        TEST(other_failures_and_guesses_at_a_long_code_are_free),
-        TEST(a_busy_second_is_kept_for_clients_with_few_joins),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,11 @@
 /* tests/unit/node/routes/test_routes_metrics.c -- GET /metrics reports what has happened. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/lib/metrics_page.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/base/allocations.h"
 #include "node/base/metrics_text.h"
+#include "tests/lib/test.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \
@@ -26,7 +21,9 @@ static const char *scrape(struct stage *stage)
     return reply.body;
 }
 
-static void the_page_is_text_of_version_0_0_4(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(the_page_is_text_of_version_0_0_4)
 {
     (void)scrape(*state);
     assert_non_null(strstr(reply.head, "\r\nContent-Type: text/plain; version=0.0.4\r\n"));
@@ -35,14 +32,14 @@ static void the_page_is_text_of_version_0_0_4(void **state)
     assert_true(strlen(reply.body) < METRICS_TEXT_BYTES / 2);
 }
 
-static void other_methods_are_refused(void **state)
+TEST(other_methods_are_refused)
 {
     call(*state, "DELETE", "/metrics");
     assert_problem(405, "method_not_allowed", "");
     assert_non_null(strstr(reply.head, "\r\nAllow: GET, HEAD, OPTIONS\r\n"));
 }
 
-static void the_page_says_who_and_since_when(void **state)
+TEST(the_page_says_who_and_since_when)
 {
     struct stage *stage = *state;
     stage->node.metrics.started = stage->node.now;
@@ -55,7 +52,7 @@ static void the_page_says_who_and_since_when(void **state)
     assert_true(page_value(page, "cairn_start_time_seconds") >= STAGE_START_US / 1e6);
 }
 
-static void warnings_are_shown_by_cause(void **state)
+TEST(warnings_are_shown_by_cause)
 {
     struct stage *stage = *state;
     alarm_add(stage->node.alarms.text[ALARM_VOTER_LAGS], "it lags");
@@ -64,7 +61,7 @@ static void warnings_are_shown_by_cause(void **state)
     page_assert(page, "cairn_warning{cause=\"join_stalled\"}", 0);
 }
 
-static void requests_are_counted_by_class(void **state)
+TEST(requests_are_counted_by_class)
 {
     struct stage *stage = *state;
     get(stage, "/healthz");
@@ -80,7 +77,7 @@ static void requests_are_counted_by_class(void **state)
     page_assert(page, "cairn_http_connections_accepted_total", 4);
 }
 
-static void bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted(void **state)
+TEST(bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -104,7 +101,7 @@ static void bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted(v
     page_assert(page, "cairn_large_bodies_waiting", 0);
 }
 
-static void players_receipts_and_pending_claims_are_added_up_over_the_ranges(void **state)
+TEST(players_receipts_and_pending_claims_are_added_up_over_the_ranges)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -126,7 +123,7 @@ static void players_receipts_and_pending_claims_are_added_up_over_the_ranges(voi
 }
 
 /* An alert must not fire an epoch early. */
-static void the_lag_counts_from_the_end_of_the_newest_complete_epoch(void **state)
+TEST(the_lag_counts_from_the_end_of_the_newest_complete_epoch)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -143,7 +140,7 @@ static void the_lag_counts_from_the_end_of_the_newest_complete_epoch(void **stat
     }
 }
 
-static void epoch_lag_is_reported(void **state)
+TEST(epoch_lag_is_reported)
 {
     struct stage *stage = *state;
     const char *page = scrape(stage);
@@ -161,7 +158,7 @@ static void epoch_lag_is_reported(void **state)
     assert_true(page_value(page, "cairn_settle_lag_epochs") >= 60);
 }
 
-static void what_the_store_measures_is_on_the_page(void **state)
+TEST(what_the_store_measures_is_on_the_page)
 {
     const char *page = scrape(*state);
     page_assert(page, "cairn_log_turns_total", 102);
@@ -177,7 +174,7 @@ static void what_the_store_measures_is_on_the_page(void **state)
     page_assert(page, "cairn_store_stalled_seconds_total", 111.000001);
 }
 
-static void links_to_other_nodes_are_on_the_page(void **state)
+TEST(links_to_other_nodes_are_on_the_page)
 {
     struct stage *stage = *state;
     stage->node.metrics.messages_dropped = 212;
@@ -207,7 +204,7 @@ static void links_to_other_nodes_are_on_the_page(void **state)
     page_assert(page, "cairn_ranges_without_leader", 0);
 }
 
-static void snapshots_and_room_are_on_the_page(void **state)
+TEST(snapshots_and_room_are_on_the_page)
 {
     struct stage *stage = *state;
     struct metrics *metrics = &stage->node.metrics;
@@ -240,7 +237,7 @@ static void snapshots_and_room_are_on_the_page(void **state)
     page_assert(page, "cairn_disk_full", 1);
 }
 
-static void epochs_and_steps_are_timed(void **state)
+TEST(epochs_and_steps_are_timed)
 {
     struct stage *stage = *state;
     stage->node.metrics.epochs_completed = 3;
@@ -256,7 +253,7 @@ static void epochs_and_steps_are_timed(void **state)
 }
 
 /* Growth is measured from when the node became ready, and is never negative. */
-static void memory_and_its_growth_are_reported(void **state)
+TEST(memory_and_its_growth_are_reported)
 {
     struct stage *stage = *state;
     stage->node.metrics.resident_at_ready_bytes = 1000;
@@ -278,7 +275,7 @@ static void memory_and_its_growth_are_reported(void **state)
     page_assert(page, "cairn_heap_growth_bytes", 0);
 }
 
-static void core_memory_is_reported(void **state)
+TEST(core_memory_is_reported)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -289,7 +286,7 @@ static void core_memory_is_reported(void **state)
     (void)page_value(page, "cairn_ledgers_bytes");
 }
 
-static void allocations_are_counted_where_they_can_be(void **state)
+TEST(allocations_are_counted_where_they_can_be)
 {
     static const char series[] = "cairn_heap_allocations_total";
     const char *page = scrape(*state);
@@ -299,29 +296,4 @@ static void allocations_are_counted_where_they_can_be(void **state)
     }
     const double before = page_value(page, series);
     assert_true(page_value(scrape(*state), series) > before);
-}
-
-#define METRICS_TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        METRICS_TEST(the_page_is_text_of_version_0_0_4),
-        METRICS_TEST(other_methods_are_refused),
-        METRICS_TEST(the_page_says_who_and_since_when),
-        METRICS_TEST(warnings_are_shown_by_cause),
-        METRICS_TEST(requests_are_counted_by_class),
-        METRICS_TEST(bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted),
-        METRICS_TEST(players_receipts_and_pending_claims_are_added_up_over_the_ranges),
-        METRICS_TEST(the_lag_counts_from_the_end_of_the_newest_complete_epoch),
-        METRICS_TEST(epoch_lag_is_reported),
-        METRICS_TEST(what_the_store_measures_is_on_the_page),
-        METRICS_TEST(links_to_other_nodes_are_on_the_page),
-        METRICS_TEST(snapshots_and_room_are_on_the_page),
-        METRICS_TEST(epochs_and_steps_are_timed),
-        METRICS_TEST(memory_and_its_growth_are_reported),
-        METRICS_TEST(core_memory_is_reported),
-        METRICS_TEST(allocations_are_counted_where_they_can_be),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/node/routes/test_routes_pages.c -- Read routes over a whole hunt: limited treasures,
  * reactions, awards, boards, neighbours and settled epochs. Uses a real HTTP server and a real core
  * with three ranges, in one thread with a manual clock. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "cluster/base/hlc.h"
 #include "node/routes/codec/cursor.h"
+#include "tests/lib/test.h"
 
 #define HEAD                                                                                       \
     "hunt: harbour\n"                                                                              \
@@ -146,7 +141,9 @@ static const json_t *open_one(const json_t *root, const char *id)
 
 /* --- Limited treasures ------------------------------------------------------------------------ */
 
-static void a_limited_claim_is_pending_until_its_epoch_is_settled(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(a_limited_claim_is_pending_until_its_epoch_is_settled)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -181,7 +178,7 @@ static void a_limited_claim_is_pending_until_its_epoch_is_settled(void **state)
     json_decref(result);
 }
 
-static void the_earliest_win_and_the_others_have_lost(void **state)
+TEST(the_earliest_win_and_the_others_have_lost)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -205,7 +202,7 @@ static void the_earliest_win_and_the_others_have_lost(void **state)
     assert_claim(stage, 6, 1, CHEST, "sold_out");
 }
 
-static void a_page_tells_how_much_is_left(void **state)
+TEST(a_page_tells_how_much_is_left)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -240,7 +237,7 @@ static void a_page_tells_how_much_is_left(void **state)
     HARBOUR "  - { id: hall, at: { x: 3000, y: 0 }, radius: 50, points: 30, hint: Clap,\n"         \
             "      shown: true, unlock: { reactions: 2 } }\n"
 
-static void reactions_arrive_with_the_settling_of_their_epoch(void **state)
+TEST(reactions_arrive_with_the_settling_of_their_epoch)
 {
     struct stage *stage = *state;
     play(stage, HALLS);
@@ -268,7 +265,7 @@ static void reactions_arrive_with_the_settling_of_their_epoch(void **state)
     json_decref(result);
 }
 
-static void a_locked_treasure_tells_what_is_missing_but_not_where_it_is(void **state)
+TEST(a_locked_treasure_tells_what_is_missing_but_not_where_it_is)
 {
     struct stage *stage = *state;
     play(stage, HALLS);
@@ -295,7 +292,7 @@ static void a_locked_treasure_tells_what_is_missing_but_not_where_it_is(void **s
 
 /* --- What is open ----------------------------------------------------------------------------- */
 
-static void a_page_shows_the_points_that_a_claim_brings_now(void **state)
+TEST(a_page_shows_the_points_that_a_claim_brings_now)
 {
     static const char hunt[] =
         HARBOUR "  - { id: catch, at: { x: 4000, y: 0 }, radius: 50, points: 100,\n"
@@ -319,7 +316,7 @@ static void a_page_shows_the_points_that_a_claim_brings_now(void **state)
     assert_int_equal(before, 20);
 }
 
-static void nothing_is_open_outside_of_the_time_of_the_hunt(void **state)
+TEST(nothing_is_open_outside_of_the_time_of_the_hunt)
 {
     struct stage *stage = *state;
     play(stage, "hunt: harbour\nplane: flat\nopens_at: 2030-01-01T00:00:00Z\n" TREASURES);
@@ -334,7 +331,7 @@ static void nothing_is_open_outside_of_the_time_of_the_hunt(void **state)
     assert_claim(stage, 1, 2, GATE, "ended");
 }
 
-static void a_treasure_is_open_within_its_window_only(void **state)
+TEST(a_treasure_is_open_within_its_window_only)
 {
     struct stage *stage = *state;
     play(stage,
@@ -391,7 +388,7 @@ static void assert_changed(struct stage *stage, unsigned player, struct seen *be
     *before = after;
 }
 
-static void a_page_has_another_tag_whenever_it_reads_otherwise(void **state)
+TEST(a_page_has_another_tag_whenever_it_reads_otherwise)
 {
     struct stage *stage = *state;
     char path[128];
@@ -426,7 +423,7 @@ static json_t *awards(struct stage *stage, const char *query)
     return get_json(stage, path);
 }
 
-static void awards_tell_who_won_what_and_when(void **state)
+TEST(awards_tell_who_won_what_and_when)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -460,7 +457,7 @@ static void awards_tell_who_won_what_and_when(void **state)
     json_decref(result);
 }
 
-static void what_is_not_settled_is_not_awarded(void **state)
+TEST(what_is_not_settled_is_not_awarded)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
@@ -475,7 +472,7 @@ static void what_is_not_settled_is_not_awarded(void **state)
     json_decref(root);
 }
 
-static void a_removed_treasure_keeps_its_awards(void **state)
+TEST(a_removed_treasure_keeps_its_awards)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -543,7 +540,7 @@ static void seven_win(struct stage *stage)
     settle(stage);
 }
 
-static void awards_are_read_page_by_page(void **state)
+TEST(awards_are_read_page_by_page)
 {
     struct stage *stage = *state;
     seven_win(stage);
@@ -556,7 +553,7 @@ static void awards_are_read_page_by_page(void **state)
     }
 }
 
-static void the_cursor_of_awards_stays_with_its_epoch(void **state)
+TEST(the_cursor_of_awards_stays_with_its_epoch)
 {
     struct stage *stage = *state;
     char text[1024] = "";
@@ -578,7 +575,7 @@ static void the_cursor_of_awards_stays_with_its_epoch(void **state)
     assert_string_equal(text, WINNERS "anchor/6/00000008 ");
 }
 
-static void awards_can_be_read_as_of_an_earlier_epoch(void **state)
+TEST(awards_can_be_read_as_of_an_earlier_epoch)
 {
     struct stage *stage = *state;
     char query[96];
@@ -606,7 +603,7 @@ static void awards_can_be_read_as_of_an_earlier_epoch(void **state)
     assert_get_refused(stage, "/v1/hunts/harbour/awards?epoch=1", 404, "unknown_epoch", "epoch");
 }
 
-static void a_finished_treasure_is_not_repeated_on_the_next_page(void **state)
+TEST(a_finished_treasure_is_not_repeated_on_the_next_page)
 {
     struct stage *stage = *state;
     char query[96];
@@ -621,7 +618,7 @@ static void a_finished_treasure_is_not_repeated_on_the_next_page(void **state)
     json_decref(root);
 }
 
-static void other_cursors_of_awards_are_refused(void **state)
+TEST(other_cursors_of_awards_are_refused)
 {
     struct stage *stage = *state;
     char path[128];
@@ -654,9 +651,8 @@ static void other_cursors_of_awards_are_refused(void **state)
     assert_get_refused(stage, "/v1/hunts/other/awards", 404, "unknown_hunt", "hunt");
 }
 
-static void a_cursor_of_awards_reads_back_as_it_was_written(void **state)
+TEST_WITH(a_cursor_of_awards_reads_back_as_it_was_written, NULL, NULL)
 {
-    (void)state;
     const struct award_cursor cursors[] = {
         {0, 0, 0, 1}, {HUNTS_MAX - 1, UINT64_MAX, TREASURE_NUMBERS_MAX - 1, UINT32_MAX}};
     for (size_t i = 0; i < 2; i++) {
@@ -673,7 +669,7 @@ static void a_cursor_of_awards_reads_back_as_it_was_written(void **state)
 
 /* --- Ranks ------------------------------------------------------------------------------------ */
 
-static void a_newcomer_has_no_rank_until_the_next_board(void **state)
+TEST(a_newcomer_has_no_rank_until_the_next_board)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -717,12 +713,12 @@ static void assert_ranks(struct stage *stage, const char *hunt, const json_int_t
     }
 }
 
-static void ties_go_to_the_first_where_the_hunt_says_so(void **state)
+TEST(ties_go_to_the_first_where_the_hunt_says_so)
 {
     assert_ranks(*state, HARBOUR "ties: first\n", (const json_int_t[]){1, 2, 3});
 }
 
-static void ties_are_shared_where_the_hunt_says_so(void **state)
+TEST(ties_are_shared_where_the_hunt_says_so)
 {
     assert_ranks(*state, HARBOUR "ties: shared\n", (const json_int_t[]){1, 1, 3});
 }
@@ -776,7 +772,7 @@ static void climb(struct stage *stage)
     }
 }
 
-static void neighbours_are_found_everywhere_on_the_board(void **state)
+TEST(neighbours_are_found_everywhere_on_the_board)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -809,7 +805,7 @@ static void neighbours_are_found_everywhere_on_the_board(void **state)
 }
 
 /* Players without points share the last rank, sorted by range and then by id. */
-static void those_without_points_have_neighbours_too(void **state)
+TEST(those_without_points_have_neighbours_too)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -838,7 +834,7 @@ static void those_without_points_have_neighbours_too(void **state)
     json_decref(root);
 }
 
-static void an_unknown_player_has_no_neighbours(void **state)
+TEST(an_unknown_player_has_no_neighbours)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -850,7 +846,7 @@ static void an_unknown_player_has_no_neighbours(void **state)
     json_decref(root);
 }
 
-static void a_newcomer_has_neighbours_but_no_rank(void **state)
+TEST(a_newcomer_has_neighbours_but_no_rank)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -867,7 +863,7 @@ static void a_newcomer_has_neighbours_but_no_rank(void **state)
 }
 
 /* Neighbours are ordered by current score, but ranks come from the board, as on every page. */
-static void ranks_around_a_player_are_those_of_the_pages(void **state)
+TEST(ranks_around_a_player_are_those_of_the_pages)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -887,7 +883,7 @@ static void ranks_around_a_player_are_those_of_the_pages(void **state)
     json_decref(root);
 }
 
-static void invalid_neighbour_queries_are_rejected(void **state)
+TEST(invalid_neighbour_queries_are_rejected)
 {
     struct stage *stage = *state;
     static const char path[] = "/v1/hunts/harbour/leaderboard/around/" PLAYER;
@@ -905,7 +901,7 @@ static void invalid_neighbour_queries_are_rejected(void **state)
 
 /* --- Settled epochs --------------------------------------------------------------------------- */
 
-static void an_epoch_tells_how_far_all_ranges_have_settled(void **state)
+TEST(an_epoch_tells_how_far_all_ranges_have_settled)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -926,7 +922,7 @@ static void an_epoch_tells_how_far_all_ranges_have_settled(void **state)
     json_decref(root);
 }
 
-static void nothing_is_settled_at_first(void **state)
+TEST(nothing_is_settled_at_first)
 {
     struct stage *stage = *state;
     char path[64];
@@ -940,42 +936,4 @@ static void nothing_is_settled_at_first(void **state)
     assert_string_equal(text_of(root, "state"), "open");
     assert_null(json_object_get(root, "settled_through_epoch"));
     json_decref(root);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_limited_claim_is_pending_until_its_epoch_is_settled),
-        TEST(the_earliest_win_and_the_others_have_lost),
-        TEST(a_page_tells_how_much_is_left),
-        TEST(reactions_arrive_with_the_settling_of_their_epoch),
-        TEST(a_locked_treasure_tells_what_is_missing_but_not_where_it_is),
-        TEST(a_page_shows_the_points_that_a_claim_brings_now),
-        TEST(nothing_is_open_outside_of_the_time_of_the_hunt),
-        TEST(a_treasure_is_open_within_its_window_only),
-        TEST(a_page_has_another_tag_whenever_it_reads_otherwise),
-        TEST(awards_tell_who_won_what_and_when),
-        TEST(what_is_not_settled_is_not_awarded),
-        TEST(a_removed_treasure_keeps_its_awards),
-        TEST(awards_are_read_page_by_page),
-        TEST(the_cursor_of_awards_stays_with_its_epoch),
-        TEST(awards_can_be_read_as_of_an_earlier_epoch),
-        TEST(a_finished_treasure_is_not_repeated_on_the_next_page),
-        TEST(other_cursors_of_awards_are_refused),
-        cmocka_unit_test(a_cursor_of_awards_reads_back_as_it_was_written),
-        TEST(a_newcomer_has_no_rank_until_the_next_board),
-        TEST(ties_go_to_the_first_where_the_hunt_says_so),
-        TEST(ties_are_shared_where_the_hunt_says_so),
-        TEST(neighbours_are_found_everywhere_on_the_board),
-        TEST(those_without_points_have_neighbours_too),
-        TEST(an_unknown_player_has_no_neighbours),
-        TEST(a_newcomer_has_neighbours_but_no_rank),
-        TEST(ranks_around_a_player_are_those_of_the_pages),
-        TEST(invalid_neighbour_queries_are_rejected),
-        TEST(an_epoch_tells_how_far_all_ranges_have_settled),
-        TEST(nothing_is_settled_at_first),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

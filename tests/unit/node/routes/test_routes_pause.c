@@ -1,11 +1,6 @@
 /* tests/unit/node/routes/test_routes_pause.c -- Hunt commands: pause, resume, message and delete.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -22,6 +17,8 @@ static int open_harbour(void **state)
 {
     return open_harbour_as(state, harbour);
 }
+
+TEST_FIXTURE(open_harbour, close_stage);
 
 static void put_json(struct stage *stage, const char *path, const char *text)
 {
@@ -41,7 +38,7 @@ static void assert_member(const char *key, const char *expected)
     json_decref(root);
 }
 
-static void a_hunt_is_paused_and_goes_on(void **state)
+TEST(a_hunt_is_paused_and_goes_on)
 {
     struct stage *stage = *state;
     get(stage, PATH);
@@ -73,7 +70,7 @@ static void a_hunt_is_paused_and_goes_on(void **state)
 }
 
 /* The commands are idempotent, so a client can retry. */
-static void pause_and_resume_are_idempotent(void **state)
+TEST(pause_and_resume_are_idempotent)
 {
     struct stage *stage = *state;
     call(stage, "DELETE", PAUSE);
@@ -94,7 +91,7 @@ static void pause_and_resume_are_idempotent(void **state)
     assert_member("version", "2");
 }
 
-static void invalid_commands_are_rejected(void **state)
+TEST(invalid_commands_are_rejected)
 {
     struct stage *stage = *state;
     put_json(stage, PAUSE, "{\"why\":\"rain\"}");
@@ -118,7 +115,7 @@ static void invalid_commands_are_rejected(void **state)
     assert_member("play", "\"open\"");
 }
 
-static void a_message_is_set_and_deleted(void **state)
+TEST(a_message_is_set_and_deleted)
 {
     struct stage *stage = *state;
     put_json(stage, PATH "/message", "{\"text\":\"storm: come back\"}");
@@ -138,7 +135,7 @@ static void a_message_is_set_and_deleted(void **state)
     assert_problem(400, "missing_field", "text");
 }
 
-static void a_deleted_hunt_is_unknown_and_may_come_again(void **state)
+TEST(a_deleted_hunt_is_unknown_and_may_come_again)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -157,7 +154,7 @@ static void a_deleted_hunt_is_unknown_and_may_come_again(void **state)
 }
 
 /* A retry can be proposed before the deletion that it repeats is applied. */
-static void a_command_that_a_deletion_overtakes_gets_404(void **state)
+TEST(a_command_that_a_deletion_overtakes_gets_404)
 {
     struct stage *stage = *state;
     const struct asking askings[] = {
@@ -189,7 +186,7 @@ static void a_command_that_a_deletion_overtakes_gets_404(void **state)
 }
 
 /* A 404 would tell an administrator who revokes a link that the hunt is gone with it. */
-static void a_command_that_a_new_run_overtakes_can_be_retried(void **state)
+TEST(a_command_that_a_new_run_overtakes_can_be_retried)
 {
     struct stage *stage = *state;
     const struct asking revocation = {.method = "DELETE", .path = PATH "/organiser"};
@@ -224,7 +221,7 @@ static int open_first_level(void **state)
     return status;
 }
 
-static void the_level_says_whom_it_waits_for(void **state)
+TEST_WITH(the_level_says_whom_it_waits_for, open_first_level, close_stage)
 {
     struct stage *stage = *state;
     put_json(stage, PAUSE, "{}");
@@ -232,22 +229,4 @@ static void the_level_says_whom_it_waits_for(void **state)
     assert_non_null(strstr(reply.body, "\"level\":{\"level\":1"));
     call(stage, "DELETE", PAUSE);
     assert_problem(501, "not_supported", "");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_hunt_is_paused_and_goes_on),
-        TEST(pause_and_resume_are_idempotent),
-        TEST(invalid_commands_are_rejected),
-        TEST(a_message_is_set_and_deleted),
-        TEST(a_deleted_hunt_is_unknown_and_may_come_again),
-        TEST(a_command_that_a_deletion_overtakes_gets_404),
-        TEST(a_command_that_a_new_run_overtakes_can_be_retried),
-        cmocka_unit_test_setup_teardown(the_level_says_whom_it_waits_for, open_first_level,
-                                        close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/unit/node/routes/test_routes_prefix.c -- `http.path_prefix`, with and without HTTP worker
  * threads. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/routes/table.h"
+#include "tests/lib/test.h"
 
 #define PREFIX "/games/cairn"
 #define HUNT                                                                                       \
@@ -20,7 +15,9 @@
     "{\"hunt\":\"harbour\",\"claims\":[{\"player\":\"" PLAYER                                      \
     "\",\"seq\":1,\"time_ms\":5,\"x\":0,\"y\":0}]}"
 
-static void routes_and_pages_are_served_with_and_without_the_prefix(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(routes_and_pages_are_served_with_and_without_the_prefix)
 {
     static const char *const paths[] = {
         "/", "/admin", "/play/harbour", "/pages/style.css", "/healthz", "/v1/hunts", "/metrics?a=b",
@@ -35,13 +32,13 @@ static void routes_and_pages_are_served_with_and_without_the_prefix(void **state
 }
 
 /* The route of a proof has as many segments as a path may have. */
-static void the_prefix_does_not_count_against_the_limit_of_segments(void **state)
+TEST(the_prefix_does_not_count_against_the_limit_of_segments)
 {
     assert_get_refused(*state, PREFIX "/v1/hunts/none/players/" PLAYER "/actions/x/proof", 400,
                        "malformed", "seq");
 }
 
-static void a_claim_takes_the_same_path_through_the_threads(void **state)
+TEST(a_claim_takes_the_same_path_through_the_threads)
 {
     const struct asking claim = {
         .method = "POST", .path = PREFIX "/hunt", .type = "application/json", .body = CLAIM};
@@ -52,7 +49,7 @@ static void a_claim_takes_the_same_path_through_the_threads(void **state)
     assert_int_equal(stage_was_prepared, stage_threads > 0);
 }
 
-static void a_large_body_has_the_limit_of_its_route(void **state)
+TEST(a_large_body_has_the_limit_of_its_route)
 {
     static char text[2 * ROUTE_BODY_BYTES];
     (void)snprintf(text, sizeof text, HUNT "#%*s\n", (int)ROUTE_BODY_BYTES, "");
@@ -60,7 +57,7 @@ static void a_large_body_has_the_limit_of_its_route(void **state)
     assert_status(200);
 }
 
-static void the_prefix_alone_redirects_to_the_start_page(void **state)
+TEST(the_prefix_alone_redirects_to_the_start_page)
 {
     static const char *const paths[] = {PREFIX, PREFIX "?utm_source=poster"};
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
@@ -70,7 +67,7 @@ static void the_prefix_alone_redirects_to_the_start_page(void **state)
     }
 }
 
-static void only_the_whole_prefix_is_removed_and_only_once(void **state)
+TEST(only_the_whole_prefix_is_removed_and_only_once)
 {
     static const char *const paths[] = {
         "/games",           "/games/healthz",   "/cairn/healthz",         PREFIX "healthz",
@@ -80,20 +77,12 @@ static void only_the_whole_prefix_is_removed_and_only_once(void **state)
         assert_get_refused(*state, paths[i], 404, "unknown_path", "");
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        TEST(routes_and_pages_are_served_with_and_without_the_prefix),
-        TEST(the_prefix_does_not_count_against_the_limit_of_segments),
-        TEST(a_claim_takes_the_same_path_through_the_threads),
-        TEST(a_large_body_has_the_limit_of_its_route),
-        TEST(the_prefix_alone_redirects_to_the_start_page),
-        TEST(only_the_whole_prefix_is_removed_and_only_once),
-    };
     stage_path_prefix = PREFIX;
-    const int failed = cmocka_run_group_tests_name("without workers", tests, NULL, NULL);
+    if (test_run() != EXIT_SUCCESS)
+        return EXIT_FAILURE;
+    print_message("with workers:\n");
     stage_threads = 3;
-    return failed + cmocka_run_group_tests_name("with workers", tests, NULL, NULL);
+    return test_run();
 }

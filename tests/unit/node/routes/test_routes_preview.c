@@ -1,16 +1,11 @@
 /* tests/unit/node/routes/test_routes_preview.c -- Previews: they agree with a real hunt, leave it
  * alone, keep their own clock, and are bounded. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <semaphore.h>
 
 #include "cluster/base/rng.h"
 #include "node/hunts/preview.h"
 #include "node/routes/request/hunt_queue.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -135,7 +130,9 @@ static uint32_t compare_step(struct stage *stage, const char *list, json_t *acti
     return UINT32_C(1) << outcome;
 }
 
-static void a_random_game_ends_as_in_a_real_hunt(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(a_random_game_ends_as_in_a_real_hunt)
 {
     static const char *const players[] = {PLAYER, OTHER, "00000000-0000-4000-8000-000000000003"};
     static const char *const moves[] = {"{\"x\":0,\"y\":0}",
@@ -173,7 +170,7 @@ static void a_random_game_ends_as_in_a_real_hunt(void **state)
     json_decref(info);
 }
 
-static void a_preview_neither_changes_nor_reads_the_real_hunt(void **state)
+TEST(a_preview_neither_changes_nor_reads_the_real_hunt)
 {
     struct stage *stage = *state;
     begin(HEAD CARD);
@@ -206,7 +203,7 @@ static void assert_time(struct stage *stage, const char *key, int64_t expected_m
     json_decref(played);
 }
 
-static void a_preview_starts_while_the_hunt_is_open(void **state)
+TEST(a_preview_starts_while_the_hunt_is_open)
 {
     struct stage *stage = *state;
     begin(HEAD "opens_at: 2090-01-01T00:00:00Z\n" CARD);
@@ -225,7 +222,7 @@ static void a_preview_starts_while_the_hunt_is_open(void **state)
     json_decref(played);
 }
 
-static void windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply(void **state)
+TEST(windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply)
 {
     struct stage *stage = *state;
     begin(HEAD "opens_at: 2090-01-01T00:00:00Z\ncloses_at: 2090-01-01T03:00:00Z\n"
@@ -252,7 +249,7 @@ static void windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply(v
     assert_says("\"outcome\":\"ended\"");
 }
 
-static void a_reaction_reaches_the_player_before_their_first_claim(void **state)
+TEST(a_reaction_reaches_the_player_before_their_first_claim)
 {
     begin(HARBOUR);
     add("reactions", OTHER, APPLAUD, 0);
@@ -265,7 +262,7 @@ static void assert_rejects(struct stage *stage, int status, const char *code, co
     assert_problem(status, code, field);
 }
 
-static void a_bad_member_is_named(void **state)
+TEST(a_bad_member_is_named)
 {
     static const struct {
         const char *members;
@@ -297,7 +294,7 @@ static void a_bad_member_is_named(void **state)
     assert_problem(400, "missing_field", "draft");
 }
 
-static void a_game_has_at_most_1000_actions(void **state)
+TEST(a_game_has_at_most_1000_actions)
 {
     struct stage *stage = *state;
     begin(HEAD "treasures:\n- { id: card, code: K7QXM2PLRA, points: 10, supply: 100 }\n");
@@ -330,7 +327,7 @@ static int open_roomy_stage(void **state)
     return status;
 }
 
-static void the_draft_and_the_body_have_limits(void **state)
+TEST_WITH(the_draft_and_the_body_have_limits, open_roomy_stage, close_stage)
 {
     struct stage *stage = *state;
     begin_padded(HUNT_FILE_BYTES_MAX);
@@ -351,7 +348,7 @@ static void do_nothing(void *context)
     (void)context;
 }
 
-static void even_a_small_preview_waits_for_the_worker_thread(void **state)
+TEST(even_a_small_preview_waits_for_the_worker_thread)
 {
     struct stage *stage = *state;
     static sem_t gate;
@@ -378,19 +375,7 @@ static void even_a_small_preview_waits_for_the_worker_thread(void **state)
 
 int main(void)
 {
-#define TEST(name, open) cmocka_unit_test_setup_teardown(name, open, close_stage)
-    const struct CMUnitTest tests[] = {
-        TEST(a_random_game_ends_as_in_a_real_hunt, open_stage),
-        TEST(a_preview_neither_changes_nor_reads_the_real_hunt, open_stage),
-        TEST(a_preview_starts_while_the_hunt_is_open, open_stage),
-        TEST(windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply, open_stage),
-        TEST(a_reaction_reaches_the_player_before_their_first_claim, open_stage),
-        TEST(a_bad_member_is_named, open_stage),
-        TEST(a_game_has_at_most_1000_actions, open_stage),
-        TEST(the_draft_and_the_body_have_limits, open_roomy_stage),
-        TEST(even_a_small_preview_waits_for_the_worker_thread, open_stage),
-    };
-    const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    const int failed = test_run();
     json_decref(game);
     return failed;
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_routes_proof.c -- A list of winners is complete before it is signed,
  * even if this node lags. The test replies in place of the core to simulate lag. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 
 #include "cluster/base/hlc.h"
@@ -14,6 +8,7 @@
 #include "node/routes/proof/text.h"
 #include "proto/proof_check.h"
 #include "node/http/http_connection.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -41,6 +36,8 @@ static int play(void **state)
     pass_epochs(stage, 4);
     return 0;
 }
+
+TEST_FIXTURE(play, close_stage);
 
 /* --- In place of the core --------------------------------------------------------------------- */
 
@@ -87,7 +84,7 @@ static void answer(struct stage *stage, const struct query_reply *result)
 
 /* --- The list --------------------------------------------------------------------------------- */
 
-static void a_lagging_replica_is_awaited(void **state)
+TEST(a_lagging_replica_is_awaited)
 {
     static const struct event_positions nothing;
     struct stage *stage = *state;
@@ -108,7 +105,7 @@ static void a_lagging_replica_is_awaited(void **state)
 }
 
 /* This happens in a cluster that has just been recovered. */
-static void voids_are_queried_before_any_epoch_is_settled(void **state)
+TEST(voids_are_queried_before_any_epoch_is_settled)
 {
     const uint64_t last = STAGE_START_US / 1000 / STAGE_EPOCH_MS - 1;
     const struct award_winner winner = {.award = {.place = 1, .epoch = last}};
@@ -126,7 +123,7 @@ static void voids_are_queried_before_any_epoch_is_settled(void **state)
     assert_status(200);
 }
 
-static void a_treasure_may_be_new_to_this_node(void **state)
+TEST(a_treasure_may_be_new_to_this_node)
 {
     static const struct award_winner winner = {.award = {.treasure = 1, .place = 1}};
     struct stage *stage = *state;
@@ -154,7 +151,7 @@ static void get_kept(struct stage *stage)
     } while (stage->node.last_token != asked);
 }
 
-static void concurrent_requests_share_one_update(void **state)
+TEST(concurrent_requests_share_one_update)
 {
     struct stage *stage = *state;
     int clients[50];
@@ -182,7 +179,7 @@ static void concurrent_requests_share_one_update(void **state)
     free(text);
 }
 
-static void a_list_grows_to_what_it_is_when_it_is_written_at_once(void **state)
+TEST(a_list_grows_to_what_it_is_when_it_is_written_at_once)
 {
     struct stage *stage = *state;
     get_kept(stage);
@@ -204,7 +201,7 @@ static void a_list_grows_to_what_it_is_when_it_is_written_at_once(void **state)
     free(grown);
 }
 
-static void a_node_may_stop_while_a_list_is_written(void **state)
+TEST(a_node_may_stop_while_a_list_is_written)
 {
     struct stage *stage = *state;
     const int fd = begin(stage);
@@ -237,7 +234,7 @@ static void reply_winners(struct stage *stage, uint32_t count)
     }
 }
 
-static void a_list_beyond_the_line_limit_is_rejected_for_good(void **state)
+TEST(a_list_beyond_the_line_limit_is_rejected_for_good)
 {
     struct stage *stage = *state;
     const int fd = begin(stage);
@@ -252,7 +249,7 @@ static void a_list_beyond_the_line_limit_is_rejected_for_good(void **state)
     assert_int_equal(stage->node.last_token, asked);
 }
 
-static void an_unread_list_counts_as_a_buffer_once_the_cache_drops_it(void **state)
+TEST(an_unread_list_counts_as_a_buffer_once_the_cache_drops_it)
 {
     enum { WINNERS = 5000, LINE_BYTES_MIN = 40 };
     struct stage *stage = *state;
@@ -274,7 +271,7 @@ static void an_unread_list_counts_as_a_buffer_once_the_cache_drops_it(void **sta
     (void)close(fd);
 }
 
-static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
+TEST(a_replica_that_stays_behind_is_not_awaited_for_ever)
 {
     static const struct event_positions nothing;
     struct stage *stage = *state;
@@ -289,7 +286,7 @@ static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
 }
 
 /* Lines are written 4096 at a time, and the check remembers as many treasures. */
-static void a_list_of_many_lines_and_treasures_is_sound(void **state)
+TEST(a_list_of_many_lines_and_treasures_is_sound)
 {
     enum { TREASURES = 4096, LINES = 3 * TREASURES };
     static struct proof_entry entries[LINES];
@@ -341,7 +338,7 @@ static int ask_for_frozen(struct stage *stage, unsigned epoch)
 }
 
 /* Four are updated at a time, and 128 are kept. */
-static void more_lists_are_served_than_are_updated_or_kept_at_once(void **state)
+TEST(more_lists_are_served_than_are_updated_or_kept_at_once)
 {
     struct stage *stage = *state;
     struct http_server *server;
@@ -379,7 +376,7 @@ static void take_mark(char mark[64])
     assert_int_equal(sscanf(line, "%*s %*s %*s %*s %*s %*s %*s %*s %63s", mark), 1);
 }
 
-static void an_erased_winners_receipt_is_that_of_the_list(void **state)
+TEST(an_erased_winners_receipt_is_that_of_the_list)
 {
     struct stage *stage = *state;
     char path[200], listed[64], certified[64];
@@ -401,7 +398,7 @@ static void an_erased_winners_receipt_is_that_of_the_list(void **state)
 
 #define OWN PATH "/players/" PLAYER "/actions/1/proof"
 
-static void many_concurrent_receipts_are_signed(void **state)
+TEST(many_concurrent_receipts_are_signed)
 {
     struct stage *stage = *state;
     int clients[100];
@@ -420,7 +417,7 @@ static void many_concurrent_receipts_are_signed(void **state)
     free(text);
 }
 
-static void a_node_may_stop_while_receipts_are_signed(void **state)
+TEST(a_node_may_stop_while_receipts_are_signed)
 {
     struct stage *stage = *state;
     int phones[3];
@@ -432,27 +429,4 @@ static void a_node_may_stop_while_receipts_are_signed(void **state)
         stage_turn(stage);
     for (size_t i = 0; i < 3; i++)
         (void)close(phones[i]);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, play, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_lagging_replica_is_awaited),
-        TEST(voids_are_queried_before_any_epoch_is_settled),
-        TEST(a_treasure_may_be_new_to_this_node),
-        TEST(concurrent_requests_share_one_update),
-        TEST(a_list_grows_to_what_it_is_when_it_is_written_at_once),
-        TEST(a_node_may_stop_while_a_list_is_written),
-        TEST(a_list_beyond_the_line_limit_is_rejected_for_good),
-        TEST(an_unread_list_counts_as_a_buffer_once_the_cache_drops_it),
-        TEST(a_replica_that_stays_behind_is_not_awaited_for_ever),
-        TEST(a_list_of_many_lines_and_treasures_is_sound),
-        TEST(more_lists_are_served_than_are_updated_or_kept_at_once),
-        TEST(an_erased_winners_receipt_is_that_of_the_list),
-        TEST(many_concurrent_receipts_are_signed),
-        TEST(a_node_may_stop_while_receipts_are_signed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

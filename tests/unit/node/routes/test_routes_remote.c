@@ -1,16 +1,11 @@
 /* tests/unit/node/routes/test_routes_remote.c -- Access for clients that are not on loopback. Runs
  * in a private network namespace, which nothing else can reach. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <net/if.h>
 #include <sched.h>
 #include <sys/ioctl.h>
 
 #include "tests/lib/exit_code.h"
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -41,6 +36,8 @@ static int open_remote(void **state)
     return open_stage(state);
 }
 
+TEST_FIXTURE(open_remote, close_stage);
+
 static void assert_loopback_only(struct stage *stage)
 {
     call(stage, "GET", "/v1/hunts/harbour");
@@ -57,7 +54,7 @@ static void assert_loopback_only(struct stage *stage)
     assert_problem(403, "loopback_only", "");
 }
 
-static void without_a_token_only_loopback_is_trusted(void **state)
+TEST(without_a_token_only_loopback_is_trusted)
 {
     assert_loopback_only(*state);
     /* The headers that the client sends make no difference. */
@@ -69,7 +66,7 @@ static void without_a_token_only_loopback_is_trusted(void **state)
     assert_problem(403, "loopback_only", "");
 }
 
-static void all_else_is_for_everybody(void **state)
+TEST(all_else_is_for_everybody)
 {
     get(*state, "/v1/hunts");
     get(*state, "/v1/cluster");
@@ -79,7 +76,7 @@ static void all_else_is_for_everybody(void **state)
     assert_problem(400, "missing_field", "hunt");
 }
 
-static void with_a_token_it_does_not_matter_from_where(void **state)
+TEST(with_a_token_it_does_not_matter_from_where)
 {
     struct stage *stage = *state;
     char path[] = "/tmp/cairn-test-token-XXXXXX";
@@ -99,19 +96,12 @@ static void with_a_token_it_does_not_matter_from_where(void **state)
     assert_int_equal(unlink(path), 0);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_remote, close_stage)
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        TEST(without_a_token_only_loopback_is_trusted),
-        TEST(all_else_is_for_everybody),
-        TEST(with_a_token_it_does_not_matter_from_where),
-    };
     if ((unshare(CLONE_NEWNET) != 0 && unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) ||
         !set_up_address()) {
         print_message("skipped: cannot create a network namespace\n");
         return EXIT_SKIPPED;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

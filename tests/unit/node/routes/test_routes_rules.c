@@ -1,15 +1,10 @@
 /* tests/unit/node/routes/test_routes_rules.c -- API guarantees: atomic rejection of requests,
  * retention, list limits, and the outcomes of uploading a hunt. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "cluster/values/effects.h"
+#include "tests/lib/test.h"
 
 #define HUNT                                                                                       \
     "hunt: quay\n"                                                                                 \
@@ -53,7 +48,9 @@ static size_t length_of(const json_t *root, const char *key)
 
 /* --- Actions ---------------------------------------------------------------------------------- */
 
-static void a_malformed_member_refuses_all_of_the_request(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(a_malformed_member_refuses_all_of_the_request)
 {
     struct stage *stage = *state;
     play(stage);
@@ -66,7 +63,7 @@ static void a_malformed_member_refuses_all_of_the_request(void **state)
     assert_non_null(strstr(reply.body, "\"last_seq\":\"0\""));
 }
 
-static void the_hunt_is_named_in_one_place(void **state)
+TEST(the_hunt_is_named_in_one_place)
 {
     struct stage *stage = *state;
     play(stage);
@@ -79,7 +76,7 @@ static void the_hunt_is_named_in_one_place(void **state)
     assert_problem(400, "missing_field", "hunt");
 }
 
-static void the_receipt_of_an_accepted_claim_is_kept(void **state)
+TEST(the_receipt_of_an_accepted_claim_is_kept)
 {
     struct stage *stage = *state;
     play(stage);
@@ -96,7 +93,7 @@ static void the_receipt_of_an_accepted_claim_is_kept(void **state)
     assert_non_null(strstr(reply.body, "\"outcome\":\"nothing\""));
 }
 
-static void reading_a_page_creates_no_player(void **state)
+TEST(reading_a_page_creates_no_player)
 {
     struct stage *stage = *state;
     play(stage);
@@ -113,7 +110,7 @@ static void reading_a_page_creates_no_player(void **state)
 
 /* --- Lists ------------------------------------------------------------------------------------ */
 
-static void the_default_limit_is_fifty(void **state)
+TEST(the_default_limit_is_fifty)
 {
     struct stage *stage = *state;
     play(stage);
@@ -141,7 +138,7 @@ static void the_default_limit_is_fifty(void **state)
     json_decref(root);
 }
 
-static void the_limits_of_lists_are_kept(void **state)
+TEST(the_limits_of_lists_are_kept)
 {
     static const char around[] = BOARD "/around/00000001-0000-4000-8000-000000000000";
     static const char *const lists[] = {BOARD, around, AWARDS};
@@ -180,7 +177,7 @@ static int status_of(struct stage *stage, const char *before, uint64_t epoch)
     return reply.status;
 }
 
-static void the_newest_sixteen_epochs_are_kept(void **state)
+TEST(the_newest_sixteen_epochs_are_kept)
 {
     struct stage *stage = *state;
     play(stage);
@@ -205,7 +202,7 @@ static void the_newest_sixteen_epochs_are_kept(void **state)
 
 /* If the node's clock were used and were ahead, a backup would wait for an epoch that no range has
  * begun. */
-static void a_backup_ends_with_an_epoch_that_a_range_has_begun(void **state)
+TEST(a_backup_ends_with_an_epoch_that_a_range_has_begun)
 {
     struct stage *stage = *state;
     play(stage);
@@ -219,7 +216,7 @@ static void a_backup_ends_with_an_epoch_that_a_range_has_begun(void **state)
     json_decref(root);
 }
 
-static void a_cursor_goes_with_its_epoch(void **state)
+TEST(a_cursor_goes_with_its_epoch)
 {
     struct stage *stage = *state;
     char path[128];
@@ -239,7 +236,7 @@ static void a_cursor_goes_with_its_epoch(void **state)
 
 /* --- Hunts ------------------------------------------------------------------------------------ */
 
-static void a_hunt_is_active_at_most_two_epochs_after_the_answer(void **state)
+TEST(a_hunt_is_active_at_most_two_epochs_after_the_answer)
 {
     struct stage *stage = *state;
     /* At other moments of the epoch. */
@@ -257,7 +254,7 @@ static void a_hunt_is_active_at_most_two_epochs_after_the_answer(void **state)
     }
 }
 
-static void a_cluster_has_sixty_four_hunts(void **state)
+TEST(a_cluster_has_sixty_four_hunts)
 {
     struct stage *stage = *state;
     char path[64];
@@ -293,7 +290,7 @@ static void put_and_become(struct stage *stage, enum status status)
 }
 
 /* The simulator tests when the core returns these statuses. This tests their HTTP responses. */
-static void upload_failures_map_to_problems(void **state)
+TEST(upload_failures_map_to_problems)
 {
     struct stage *stage = *state;
     put_and_become(stage, STATUS_NOT_FOUND);
@@ -314,7 +311,7 @@ static void upload_failures_map_to_problems(void **state)
     assert_non_null(strstr(reply.head, "\r\nRetry-After: 1"));
 }
 
-static void a_version_that_a_range_lacks_succeeds_only_with_allow_missing(void **state)
+TEST(a_version_that_a_range_lacks_succeeds_only_with_allow_missing)
 {
     struct stage *stage = *state;
     static const uint32_t missing[] = {1};
@@ -339,7 +336,7 @@ static void ignore_reply(void *context, const struct effect *defined)
     (void)defined;
 }
 
-static void an_upload_that_expires_during_its_rollout_has_an_unknown_outcome(void **state)
+TEST(an_upload_that_expires_during_its_rollout_has_an_unknown_outcome)
 {
     struct stage *stage = *state;
     struct treasure treasure = {.id = {"t"}, .radius = RADIUS_MIN};
@@ -348,27 +345,4 @@ static void an_upload_that_expires_during_its_rollout_has_an_unknown_outcome(voi
     node_define(&stage->node, &(struct define_command){.definition = &hunt}, ignore_reply, NULL);
     put_and_become(stage, STATUS_NOT_LEADER);
     assert_problem(504, "unknown", "");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_malformed_member_refuses_all_of_the_request),
-        TEST(the_hunt_is_named_in_one_place),
-        TEST(the_receipt_of_an_accepted_claim_is_kept),
-        TEST(reading_a_page_creates_no_player),
-        TEST(the_default_limit_is_fifty),
-        TEST(the_limits_of_lists_are_kept),
-        TEST(the_newest_sixteen_epochs_are_kept),
-        TEST(a_backup_ends_with_an_epoch_that_a_range_has_begun),
-        TEST(a_cursor_goes_with_its_epoch),
-        TEST(a_hunt_is_active_at_most_two_epochs_after_the_answer),
-        TEST(a_cluster_has_sixty_four_hunts),
-        TEST(upload_failures_map_to_problems),
-        TEST(a_version_that_a_range_lacks_succeeds_only_with_allow_missing),
-        TEST(an_upload_that_expires_during_its_rollout_has_an_unknown_outcome),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

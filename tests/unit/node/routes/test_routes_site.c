@@ -1,15 +1,10 @@
 /* tests/unit/node/routes/test_routes_site.c -- Serving of the web pages, and their security policy.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/routes/handlers/site_files.h"
+#include "tests/lib/test.h"
 
 #define HOME   "https://n1.example.org"
 #define ABROAD "Origin: https://n2.example.org\r\n"
@@ -37,7 +32,9 @@ static int open_public_with_path(void **state)
     return opened;
 }
 
-static void a_page_comes_with_a_strict_policy(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(a_page_comes_with_a_strict_policy)
 {
     get(*state, "/play/harbour");
     assert_true(has("\r\nContent-Type: text/html; charset=utf-8\r\n"));
@@ -49,7 +46,7 @@ static void a_page_comes_with_a_strict_policy(void **state)
     assert_non_null(strstr(reply.body, "<!doctype html>"));
 }
 
-static void every_file_is_served_as_it_was_embedded(void **state)
+TEST(every_file_is_served_as_it_was_embedded)
 {
     char path[128];
     assert_true(site_files_count > 0);
@@ -61,7 +58,7 @@ static void every_file_is_served_as_it_was_embedded(void **state)
     }
 }
 
-static void types_are_those_that_browsers_insist_on(void **state)
+TEST(types_are_those_that_browsers_insist_on)
 {
     get(*state, "/pages/vendor/preact.js");
     assert_true(has("\r\nContent-Type: text/javascript; charset=utf-8\r\n"));
@@ -71,7 +68,7 @@ static void types_are_those_that_browsers_insist_on(void **state)
     assert_true(has("\r\nContent-Type: image/svg+xml\r\n"));
 }
 
-static void what_is_no_page_is_not_found(void **state)
+TEST(what_is_no_page_is_not_found)
 {
     static const char *const paths[] = {
         "/play",
@@ -96,13 +93,13 @@ static void what_is_no_page_is_not_found(void **state)
     assert_true(has("\r\nAllow: GET, HEAD, OPTIONS"));
 }
 
-static void links_may_carry_what_others_append(void **state)
+TEST(links_may_carry_what_others_append)
 {
     get(*state, "/play/harbour?utm_source=poster");
 }
 
 /* This lets a page that is cached on a phone check that its files belong together. */
-static void all_files_of_a_release_have_one_tag(void **state)
+TEST(all_files_of_a_release_have_one_tag)
 {
     char page[64];
     char file[64];
@@ -116,7 +113,7 @@ static void all_files_of_a_release_have_one_tag(void **state)
     assert_true(has("\r\nContent-Security-Policy: "));
 }
 
-static void only_documents_and_the_worker_carry_the_policy(void **state)
+TEST(only_documents_and_the_worker_carry_the_policy)
 {
     static const char *const with[] = {"/pages/play.html", "/pages/icon.svg",
                                        "/pages/play-worker.js"};
@@ -132,7 +129,7 @@ static void only_documents_and_the_worker_carry_the_policy(void **state)
     }
 }
 
-static void a_page_is_gzipped_once_and_small(void **state)
+TEST(a_page_is_gzipped_once_and_small)
 {
     ask(*state, "/pages/play.css", "Accept-Encoding: gzip\r\n");
     assert_status(200);
@@ -142,7 +139,7 @@ static void a_page_is_gzipped_once_and_small(void **state)
     assert_true(bytes * 2 < reply.body_bytes);
 }
 
-static void only_the_worker_may_look_after_pages(void **state)
+TEST(only_the_worker_may_look_after_pages)
 {
     get(*state, "/pages/play-worker.js");
     assert_true(has("\r\nService-Worker-Allowed: ../play/"));
@@ -150,7 +147,7 @@ static void only_the_worker_may_look_after_pages(void **state)
     assert_false(has("Service-Worker-Allowed"));
 }
 
-static void pages_may_ask_the_nodes_that_say_where_they_are(void **state)
+TEST_WITH(pages_may_ask_the_nodes_that_say_where_they_are, open_public, close_stage)
 {
     get(*state, "/play/harbour");
     assert_true(has("; connect-src 'self' " HOME "\r\n"));
@@ -160,7 +157,7 @@ static void pages_may_ask_the_nodes_that_say_where_they_are(void **state)
     json_decref(cluster);
 }
 
-static void pages_of_members_may_read_answers_and_others_not(void **state)
+TEST_WITH(pages_of_members_may_read_answers_and_others_not, open_public, close_stage)
 {
     ask(*state, "/healthz", "Origin: " HOME "\r\n");
     assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
@@ -172,13 +169,13 @@ static void pages_of_members_may_read_answers_and_others_not(void **state)
 }
 
 /* Permission to read responses does not imply admin access, even where loopback is trusted. */
-static void pages_of_members_are_trusted_no_more(void **state)
+TEST_WITH(pages_of_members_are_trusted_no_more, open_public, close_stage)
 {
     ask(*state, "/v1/hunts/harbour", "Origin: " HOME "\r\n");
     assert_problem(403, "foreign_origin", "");
 }
 
-static void a_public_url_with_a_path_allows_exactly_its_origin(void **state)
+TEST_WITH(a_public_url_with_a_path_allows_exactly_its_origin, open_public_with_path, close_stage)
 {
     static const char *const others[] = {"Origin: " HOME "/Games/cairn\r\n",
                                          "Origin: " HOME ".example\r\n",
@@ -192,7 +189,7 @@ static void a_public_url_with_a_path_allows_exactly_its_origin(void **state)
     }
 }
 
-static void only_images_may_come_from_the_tile_server(void **state)
+TEST(only_images_may_come_from_the_tile_server)
 {
     static char tiles[] = "https://tile.example.org:8443/{z}/{x}/{y}.png?key=1";
     struct stage *stage = *state;
@@ -202,29 +199,4 @@ static void only_images_may_come_from_the_tile_server(void **state)
     get(stage, "/play/harbour");
     assert_true(has("; img-src 'self' data: blob: https://tile.example.org:8443; "));
     assert_true(has("; connect-src 'self'\r\n"));
-}
-
-#define TEST(name)   cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-#define PUBLIC(name) cmocka_unit_test_setup_teardown(name, open_public, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_page_comes_with_a_strict_policy),
-        TEST(only_documents_and_the_worker_carry_the_policy),
-        TEST(every_file_is_served_as_it_was_embedded),
-        TEST(types_are_those_that_browsers_insist_on),
-        TEST(what_is_no_page_is_not_found),
-        TEST(links_may_carry_what_others_append),
-        TEST(all_files_of_a_release_have_one_tag),
-        TEST(a_page_is_gzipped_once_and_small),
-        TEST(only_images_may_come_from_the_tile_server),
-        TEST(only_the_worker_may_look_after_pages),
-        PUBLIC(pages_may_ask_the_nodes_that_say_where_they_are),
-        PUBLIC(pages_of_members_may_read_answers_and_others_not),
-        PUBLIC(pages_of_members_are_trusted_no_more),
-        cmocka_unit_test_setup_teardown(a_public_url_with_a_path_allows_exactly_its_origin,
-                                        open_public_with_path, close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

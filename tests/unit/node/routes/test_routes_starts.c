@@ -1,11 +1,6 @@
 /* tests/unit/node/routes/test_routes_starts.c -- `route.starts` keeps its ids, until their player
  * is erased. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -59,7 +54,9 @@ static void erase(struct stage *stage, const char *player)
     pass_epochs(stage, 2);
 }
 
-static void a_start_applies_and_is_returned_as_uploaded(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(a_start_applies_and_is_returned_as_uploaded)
 {
     struct stage *stage = *state;
     play_harbour(stage, HUNT(PLAYER ": zoo, " OTHER ": gate"));
@@ -69,7 +66,7 @@ static void a_start_applies_and_is_returned_as_uploaded(void **state)
     assert_starts_at(stage, OTHER, "gate");
 }
 
-static void an_erasure_hashes_one_id_in_every_version(void **state)
+TEST(an_erasure_hashes_one_id_in_every_version)
 {
     struct stage *stage = *state;
     play_harbour(stage, HUNT(PLAYER ": gate, " OTHER ": gate"));
@@ -94,7 +91,7 @@ static void an_erasure_hashes_one_id_in_every_version(void **state)
     assert_starts_at(stage, OTHER, "gate");
 }
 
-static void an_id_overrides_its_hashed_entry(void **state)
+TEST(an_id_overrides_its_hashed_entry)
 {
     struct stage *stage = *state;
     play_harbour(stage, HUNT(LAST ": zoo"));
@@ -121,7 +118,7 @@ static int open_at_level_11(void **state)
     return status;
 }
 
-static void an_earlier_erasure_takes_effect_at_level_12(void **state)
+TEST_WITH(an_earlier_erasure_takes_effect_at_level_12, open_at_level_11, close_stage)
 {
     struct stage *stage = *state;
     post(stage, "/v1/cluster/level/hold", "");
@@ -136,18 +133,4 @@ static void an_earlier_erasure_takes_effect_at_level_12(void **state)
     pass_epochs(stage, 20);
     get(stage, PATH);
     assert_true(says(HASHED) && !says(PLAYER));
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_start_applies_and_is_returned_as_uploaded),
-        TEST(an_erasure_hashes_one_id_in_every_version),
-        TEST(an_id_overrides_its_hashed_entry),
-        cmocka_unit_test_setup_teardown(an_earlier_erasure_takes_effect_at_level_12,
-                                        open_at_level_11, close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

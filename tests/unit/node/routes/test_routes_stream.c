@@ -1,11 +1,5 @@
 /* tests/unit/node/routes/test_routes_stream.c -- GET /v1/hunts/{hunt}/events: streams and long
  * polls. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <poll.h>
 
 #include "tests/unit/node/routes/routes_stage.h"
@@ -14,6 +8,7 @@
 #include "node/base/clock.h"
 #include "node/feed/feeds.h"
 #include "node/hunts/event_cursor.h"
+#include "tests/lib/test.h"
 
 #define EVENTS "/v1/hunts/harbour/events"
 #define STREAM "Accept: text/event-stream\r\n"
@@ -87,7 +82,9 @@ static int open_harbour(void **state)
     return 0;
 }
 
-static void a_stream_tells_how_the_hunt_stands_and_what_happens(void **state)
+TEST_FIXTURE(open_harbour, close_stage);
+
+TEST(a_stream_tells_how_the_hunt_stands_and_what_happens)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -117,7 +114,7 @@ static void a_stream_tells_how_the_hunt_stands_and_what_happens(void **state)
     assert_string_equal(listener.text + listener.used - 5, "0\r\n\r\n");
 }
 
-static void the_last_id_wins_over_the_cursor(void **state)
+TEST(the_last_id_wins_over_the_cursor)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -137,7 +134,7 @@ static void the_last_id_wins_over_the_cursor(void **state)
     hear_end(&listener);
 }
 
-static void a_page_is_waited_for(void **state)
+TEST(a_page_is_waited_for)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -160,7 +157,7 @@ static void a_page_is_waited_for(void **state)
     hear_end(&listener);
 }
 
-static void a_node_that_stops_answers_who_waits(void **state)
+TEST(a_node_that_stops_answers_who_waits)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -174,7 +171,7 @@ static void a_node_that_stops_answers_who_waits(void **state)
 }
 
 /* A long poll that began before the freeze reveals no more than a request made after it. */
-static void a_long_poll_respects_a_later_freeze(void **state)
+TEST(a_long_poll_respects_a_later_freeze)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -255,7 +252,7 @@ static size_t read_finds(struct stage *stage, char cursor[EVENT_CURSOR_BYTES], c
     return count;
 }
 
-static void pages_of_many_ranges_do_not_wait_for_the_epoch(void **state)
+TEST_WITH(pages_of_many_ranges_do_not_wait_for_the_epoch, open_wide_harbour, close_stage)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -284,7 +281,7 @@ static void pages_of_many_ranges_do_not_wait_for_the_epoch(void **state)
     assert_int_equal(close(listener.fd), 0);
 }
 
-static void cursors_stay_short_unless_the_reader_allows_long_ones(void **state)
+TEST_WITH(cursors_stay_short_unless_the_reader_allows_long_ones, open_widest_harbour, close_stage)
 {
     struct stage *stage = *state;
     char cursor[EVENT_CURSOR_BYTES] = "latest";
@@ -326,7 +323,7 @@ static void find_beyond(struct stage *stage, char text[EVENT_CURSOR_BYTES])
 
 /* The event is delivered when its epoch ends. An earlier empty page would only cause another
  * request. */
-static void a_long_poll_awaits_held_back_events(void **state)
+TEST_WITH(a_long_poll_awaits_held_back_events, open_wide_harbour_unpacked, close_stage)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -343,7 +340,7 @@ static void a_long_poll_awaits_held_back_events(void **state)
 }
 
 /* A client that disconnects frees its place well before its timeout. */
-static void a_disconnect_ends_the_long_poll(void **state)
+TEST(a_disconnect_ends_the_long_poll)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -358,7 +355,7 @@ static void a_disconnect_ends_the_long_poll(void **state)
     }
 }
 
-static void readers_are_limited(void **state)
+TEST(readers_are_limited)
 {
     struct stage *stage = *state;
     struct listener listeners[2];
@@ -377,7 +374,7 @@ static void readers_are_limited(void **state)
     hear_end(&listeners[1]);
 }
 
-static void what_is_wrong_is_refused(void **state)
+TEST(what_is_wrong_is_refused)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, EVENTS "?wait_ms=60001", 422, "out_of_range", "wait_ms");
@@ -393,7 +390,7 @@ static void what_is_wrong_is_refused(void **state)
     assert_problem(403, "loopback_only", "");
 }
 
-static void a_stream_has_a_head(void **state)
+TEST(a_stream_has_a_head)
 {
     struct stage *stage = *state;
     const struct asking asking = {.method = "HEAD", .path = EVENTS, .headers = STREAM};
@@ -402,7 +399,7 @@ static void a_stream_has_a_head(void **state)
     assert_true(has("\r\nContent-Type: text/event-stream"));
 }
 
-static void json_is_preferred_on_a_tie(void **state)
+TEST(json_is_preferred_on_a_tie)
 {
     struct stage *stage = *state;
     static const char *const accepts[] = {
@@ -415,29 +412,4 @@ static void json_is_preferred_on_a_tie(void **state)
         assert_status(200);
         assert_true(has("\r\nContent-Type: application/json"));
     }
-}
-
-#define IN_HARBOUR(name) cmocka_unit_test_setup_teardown(name, open_harbour, close_stage)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        IN_HARBOUR(a_stream_tells_how_the_hunt_stands_and_what_happens),
-        IN_HARBOUR(the_last_id_wins_over_the_cursor),
-        IN_HARBOUR(a_page_is_waited_for),
-        IN_HARBOUR(a_node_that_stops_answers_who_waits),
-        IN_HARBOUR(a_long_poll_respects_a_later_freeze),
-        cmocka_unit_test_setup_teardown(a_long_poll_awaits_held_back_events,
-                                        open_wide_harbour_unpacked, close_stage),
-        cmocka_unit_test_setup_teardown(pages_of_many_ranges_do_not_wait_for_the_epoch,
-                                        open_wide_harbour, close_stage),
-        cmocka_unit_test_setup_teardown(cursors_stay_short_unless_the_reader_allows_long_ones,
-                                        open_widest_harbour, close_stage),
-        IN_HARBOUR(a_disconnect_ends_the_long_poll),
-        IN_HARBOUR(readers_are_limited),
-        IN_HARBOUR(what_is_wrong_is_refused),
-        IN_HARBOUR(a_stream_has_a_head),
-        IN_HARBOUR(json_is_preferred_on_a_tie),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

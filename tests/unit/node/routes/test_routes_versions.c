@@ -1,10 +1,5 @@
 /* tests/unit/node/routes/test_routes_versions.c -- Repeated and concurrent uploads of a hunt. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -37,7 +32,9 @@ static json_int_t number_of(const char *key)
     return number;
 }
 
-static void the_other_editors_version_is_not_lost(void **state)
+TEST_FIXTURE(open_stage, close_stage);
+
+TEST(the_other_editors_version_is_not_lost)
 {
     struct stage *stage = *state;
     char tag[64];
@@ -70,7 +67,7 @@ static void put_treasures(struct stage *stage, unsigned count, const char *more)
         &reply);
 }
 
-static void two_hundred_forbidden_changes_are_listed_and_all_are_counted(void **state)
+TEST(two_hundred_forbidden_changes_are_listed_and_all_are_counted)
 {
     struct stage *stage = *state;
     put_treasures(stage, 250, "");
@@ -83,7 +80,7 @@ static void two_hundred_forbidden_changes_are_listed_and_all_are_counted(void **
     json_decref(root);
 }
 
-static void the_tag_of_a_gzipped_answer_is_as_good(void **state)
+TEST(the_tag_of_a_gzipped_answer_is_as_good)
 {
     struct stage *stage = *state;
     char tag[64];
@@ -96,7 +93,7 @@ static void the_tag_of_a_gzipped_answer_is_as_good(void **state)
     assert_status(200);
 }
 
-static void a_hunt_can_be_put_only_where_there_is_none(void **state)
+TEST(a_hunt_can_be_put_only_where_there_is_none)
 {
     struct stage *stage = *state;
     put_if(stage, "If-Match", "*", HUNT(1));
@@ -110,7 +107,7 @@ static void a_hunt_can_be_put_only_where_there_is_none(void **state)
     assert_int_equal(number_of("version"), 2);
 }
 
-static void the_same_content_is_the_same_version(void **state)
+TEST(the_same_content_is_the_same_version)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, HUNT(1));
@@ -130,7 +127,7 @@ static void the_same_content_is_the_same_version(void **state)
     assert_int_equal(number_of("version"), 3);
 }
 
-static void the_answer_says_when_a_version_starts(void **state)
+TEST(the_answer_says_when_a_version_starts)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, HUNT(1));
@@ -153,7 +150,7 @@ static void the_answer_says_when_a_version_starts(void **state)
     assert_non_null(strstr(reply.body, "\"outcome\":\"found\""));
 }
 
-static void yaml_has_many_names(void **state)
+TEST(yaml_has_many_names)
 {
     static const char *const types[] = {"application/yaml", "application/x-yaml",
                                         "text/yaml; charset=utf-8", "text/x-yaml", "text/vnd.yaml"};
@@ -165,7 +162,7 @@ static void yaml_has_many_names(void **state)
     }
 }
 
-static void info_adds_the_rules_to_the_entry_of_the_list(void **state)
+TEST(info_adds_the_rules_to_the_entry_of_the_list)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, PATH "/info", 404, "unknown_hunt", "hunt");
@@ -204,7 +201,7 @@ static uint16_t number_now(const struct stage *stage)
     return system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "quay")->number;
 }
 
-static void the_instance_outlasts_versions_and_pauses(void **state)
+TEST(the_instance_outlasts_versions_and_pauses)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, HUNT(1));
@@ -219,7 +216,7 @@ static void the_instance_outlasts_versions_and_pauses(void **state)
     assert_int_equal(instance_now(stage), instance);
 }
 
-static void a_hunt_that_reuses_id_and_number_is_another_instance(void **state)
+TEST(a_hunt_that_reuses_id_and_number_is_another_instance)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, HUNT(1));
@@ -239,8 +236,6 @@ static void a_hunt_that_reuses_id_and_number_is_another_instance(void **state)
     assert_int_equal(number_now(stage), number);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
-
 /* The cluster is founded at level 1, which does not support the key. */
 static int open_first_level(void **state)
 {
@@ -250,7 +245,7 @@ static int open_first_level(void **state)
     return status;
 }
 
-static void what_older_nodes_do_not_know_waits_for_the_level(void **state)
+TEST_WITH(what_older_nodes_do_not_know_waits_for_the_level, open_first_level, close_stage)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(1));
@@ -264,23 +259,4 @@ static void what_older_nodes_do_not_know_waits_for_the_level(void **state)
     assert_problem(422, "invalid_hunt", "");
     put_hunt(stage, PATH, HUNT(1));
     assert_status(200);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(the_other_editors_version_is_not_lost),
-        TEST(two_hundred_forbidden_changes_are_listed_and_all_are_counted),
-        TEST(the_tag_of_a_gzipped_answer_is_as_good),
-        TEST(a_hunt_can_be_put_only_where_there_is_none),
-        TEST(the_same_content_is_the_same_version),
-        TEST(the_answer_says_when_a_version_starts),
-        TEST(info_adds_the_rules_to_the_entry_of_the_list),
-        TEST(the_instance_outlasts_versions_and_pauses),
-        TEST(a_hunt_that_reuses_id_and_number_is_another_instance),
-        TEST(yaml_has_many_names),
-        cmocka_unit_test_setup_teardown(what_older_nodes_do_not_know_waits_for_the_level,
-                                        open_first_level, close_stage),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* tests/unit/node/routes/test_routes_workers.c -- Claims that HTTP worker threads prepare get the
  * responses that they get without workers. Each test runs twice, and the transcripts are compared.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/routes/request/prepared_actions.h"
 #include "proto/frame_lz4.h"
+#include "tests/lib/test.h"
 
 #define FLAT_TREASURES                                                                             \
     "plane: flat\n"                                                                                \
@@ -126,9 +121,8 @@ static void compare(void (*test)(struct stage *stage))
 
 #define COMPARED(name)                                                                             \
     static void name##_on(struct stage *stage);                                                    \
-    static void name(void **state)                                                                 \
+    TEST(name)                                                                                     \
     {                                                                                              \
-        (void)state;                                                                               \
         compare(name##_on);                                                                        \
     }                                                                                              \
     static void name##_on(struct stage *stage)
@@ -292,17 +286,4 @@ COMPARED(metrics_count_the_threads_and_all_their_requests)
     assert_int_equal(strstr(reply.body, "{thread=\"http-2\"} ") != NULL, stage_threads > 0);
     assert_int_equal(strstr(reply.body, "\ncairn_http_handoffs_total 6\n") != NULL,
                      stage_threads > 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(json_claims_fit_their_hunts_plane),
-        cmocka_unit_test(protobuf_claims_fit_their_hunts_plane),
-        cmocka_unit_test(the_handler_still_makes_every_check),
-        cmocka_unit_test(a_body_above_the_workers_limit_is_left_to_the_handler),
-        cmocka_unit_test(a_player_token_is_valid_only_for_its_player_hunt_and_generation),
-        cmocka_unit_test(metrics_count_the_threads_and_all_their_requests),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

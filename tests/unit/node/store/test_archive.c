@@ -1,11 +1,5 @@
 /* tests/unit/node/store/test_archive.c -- The archive holds the compacted log without gaps, or
  * counts a gap and adds a snapshot after it. Nothing outlives its retention. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -26,6 +20,7 @@
 #include "node/store/archive_parts.h"
 #include "node/store/snapshots.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define CLUSTER   77
 #define NODE      5
@@ -166,6 +161,8 @@ static int teardown(void **state)
     return result;
 }
 
+TEST_FIXTURE(setup, teardown);
+
 /* Checks the group's files, in order: "1-10 base 20 21-30". */
 static void assert_holds(const struct fixture *fixture, const char *expected)
 {
@@ -231,7 +228,7 @@ static void assert_mode(const char *path, mode_t mode)
     assert_int_equal(about.st_mode & 0777, mode);
 }
 
-static void every_entry_is_there_as_it_was(void **state)
+TEST(every_entry_is_there_as_it_was)
 {
     struct fixture *fixture = *state;
     struct archive_reader reader;
@@ -265,7 +262,7 @@ static void every_entry_is_there_as_it_was(void **state)
 }
 
 /* The log is read, and the file written out, a mebibyte at a time. */
-static void a_segment_of_several_mebibytes_is_complete(void **state)
+TEST(a_segment_of_several_mebibytes_is_complete)
 {
     enum { ENTRIES = 56, WORDS = 8192 };
     static uint64_t data[ENTRIES][WORDS]; /* random, so that it does not compress */
@@ -305,7 +302,7 @@ static void a_segment_of_several_mebibytes_is_complete(void **state)
 }
 
 /* The directory is the only record of what was archived last. */
-static void segments_are_contiguous_across_restarts(void **state)
+TEST(segments_are_contiguous_across_restarts)
 {
     struct fixture *fixture = *state;
     add(fixture, 10, 0);
@@ -319,7 +316,7 @@ static void segments_are_contiguous_across_restarts(void **state)
     assert_holds(fixture, "1-10 11-20 21-30");
 }
 
-static void an_archive_that_begins_late_begins_with_a_snapshot(void **state)
+TEST(an_archive_that_begins_late_begins_with_a_snapshot)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -333,7 +330,7 @@ static void an_archive_that_begins_late_begins_with_a_snapshot(void **state)
     assert_measures(fixture, 1, 0, false);
 }
 
-static void a_run_is_as_long_as_a_day(void **state)
+TEST(a_run_is_as_long_as_a_day)
 {
     struct fixture *fixture = *state;
     assert_true(archive_run_us(KEEP_DAYS) == ARCHIVE_DAY_US);
@@ -350,7 +347,7 @@ static void a_run_is_as_long_as_a_day(void **state)
 }
 
 /* Hard links do not work across file systems. */
-static void a_snapshot_that_cannot_be_linked_is_copied(void **state)
+TEST(a_snapshot_that_cannot_be_linked_is_copied)
 {
     struct fixture *fixture = *state;
     struct stat here;
@@ -380,7 +377,7 @@ static void a_snapshot_that_cannot_be_linked_is_copied(void **state)
 
 /* --- Gaps ------------------------------------------------------------------------------------- */
 
-static void a_gap_is_filled_once_the_directory_exists(void **state)
+TEST(a_gap_is_filled_once_the_directory_exists)
 {
     struct fixture *fixture = *state;
     char away[300];
@@ -395,7 +392,7 @@ static void a_gap_is_filled_once_the_directory_exists(void **state)
     assert_measures(fixture, 2, 1, false);
 }
 
-static void a_snapshot_follows_a_gap(void **state)
+TEST(a_snapshot_follows_a_gap)
 {
     struct fixture *fixture = *state;
     char away[300];
@@ -417,7 +414,7 @@ static void path_of_partial(const struct fixture *fixture, char path[300], int f
                    (unsigned)first, (unsigned)last);
 }
 
-static void a_full_disk_leaves_nothing_behind(void **state)
+TEST(a_full_disk_leaves_nothing_behind)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -431,7 +428,7 @@ static void a_full_disk_leaves_nothing_behind(void **state)
 }
 
 /* The remaining space is reserved for the log, without which the node stops. */
-static void the_disk_reserve_is_left_to_the_log(void **state)
+TEST(the_disk_reserve_is_left_to_the_log)
 {
     struct fixture *fixture = *state;
     log_through(fixture, 10);
@@ -446,7 +443,7 @@ static void the_disk_reserve_is_left_to_the_log(void **state)
 }
 
 /* Not even root can create a folder there. */
-static void a_directory_without_rights_is_a_gap(void **state)
+TEST(a_directory_without_rights_is_a_gap)
 {
     struct fixture *fixture = *state;
     fixture->settings.directory = "/sys";
@@ -468,7 +465,7 @@ int fsync(int fd)
     return -1;
 }
 
-static void a_failed_sync_of_the_folder_is_reported_as_such(void **state)
+TEST(a_failed_sync_of_the_folder_is_reported_as_such)
 {
     struct fixture *fixture = *state;
     const struct archive_segment segment = {
@@ -484,7 +481,7 @@ static void a_failed_sync_of_the_folder_is_reported_as_such(void **state)
 }
 
 /* Opening a FIFO that has no reader blocks. */
-static void a_disk_that_blocks_holds_nobody_up(void **state)
+TEST(a_disk_that_blocks_holds_nobody_up)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -506,7 +503,7 @@ static void a_disk_that_blocks_holds_nobody_up(void **state)
 }
 
 /* Otherwise every snapshot would wait for the timeout while the log grows. */
-static void waits_are_short_after_a_timeout(void **state)
+TEST(waits_are_short_after_a_timeout)
 {
     struct fixture *fixture = *state;
     char first[300];
@@ -527,7 +524,7 @@ static void waits_are_short_after_a_timeout(void **state)
 }
 
 /* The log is gone by then, although its replica has not left the node. */
-static void a_disk_that_blocks_before_the_log_is_read_makes_a_gap(void **state)
+TEST(a_disk_that_blocks_before_the_log_is_read_makes_a_gap)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -543,7 +540,7 @@ static void a_disk_that_blocks_before_the_log_is_read_makes_a_gap(void **state)
     await_measures(fixture, 1, 1);
 }
 
-static void a_replica_that_has_left_makes_no_gap(void **state)
+TEST(a_replica_that_has_left_makes_no_gap)
 {
     struct fixture *fixture = *state;
     log_through(fixture, 20);
@@ -553,7 +550,7 @@ static void a_replica_that_has_left_makes_no_gap(void **state)
 }
 
 /* The node deletes its own copy once the log store refers to the next snapshot. */
-static void a_late_segment_keeps_its_base(void **state)
+TEST(a_late_segment_keeps_its_base)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -596,7 +593,7 @@ static uint32_t remove_at(const struct fixture *fixture, uint64_t after_us)
     return remove_by(fixture, BEGIN_US + after_us);
 }
 
-static void a_run_goes_when_its_oldest_claim_is_old(void **state)
+TEST(a_run_goes_when_its_oldest_claim_is_old)
 {
     struct fixture *fixture = *state;
     add(fixture, 10, 0);
@@ -613,7 +610,7 @@ static void a_run_goes_when_its_oldest_claim_is_old(void **state)
 }
 
 /* Their writer may be gone, or belong to a cluster with a longer retention. */
-static void foreign_files_expire_by_their_own_retention(void **state)
+TEST(foreign_files_expire_by_their_own_retention)
 {
     struct fixture *fixture = *state;
     char others[300];
@@ -628,7 +625,7 @@ static void foreign_files_expire_by_their_own_retention(void **state)
     assert_int_equal(remove_at(fixture, KEEP_DAYS * ARCHIVE_DAY_US + SECOND_US), 1);
 }
 
-static void own_files_expire_by_the_current_retention(void **state)
+TEST(own_files_expire_by_the_current_retention)
 {
     struct fixture *fixture = *state;
     add(fixture, 10, 0);
@@ -639,7 +636,7 @@ static void own_files_expire_by_the_current_retention(void **state)
 }
 
 /* A newer release may have written it, with another retention. */
-static void what_others_wrote_and_we_cannot_read_stays(void **state)
+TEST(what_others_wrote_and_we_cannot_read_stays)
 {
     struct fixture *fixture = *state;
     char others[300];
@@ -656,7 +653,7 @@ static void what_others_wrote_and_we_cannot_read_stays(void **state)
 }
 
 /* A node's clock may be a month ahead when it starts. */
-static void the_time_is_that_of_the_logs(void **state)
+TEST(the_time_is_that_of_the_logs)
 {
     struct fixture *fixture = *state;
     fixture->settings.newest_us = 0;
@@ -669,7 +666,7 @@ static void the_time_is_that_of_the_logs(void **state)
 }
 
 /* A scan may open thousands of files on a slow network share. */
-static void a_segment_does_not_wait_for_the_expiry_scan(void **state)
+TEST(a_segment_does_not_wait_for_the_expiry_scan)
 {
     struct fixture *fixture = *state;
     char folder[300];
@@ -692,7 +689,7 @@ static void a_segment_does_not_wait_for_the_expiry_scan(void **state)
     release(path[2], O_WRONLY);
 }
 
-static void what_was_left_unfinished_goes_after_a_day(void **state)
+TEST(what_was_left_unfinished_goes_after_a_day)
 {
     struct fixture *fixture = *state;
     struct stat about;
@@ -709,7 +706,7 @@ static void what_was_left_unfinished_goes_after_a_day(void **state)
     assert_int_equal(remove_by(fixture, made_us + ARCHIVE_DAY_US), 1);
 }
 
-static void a_log_that_is_too_old_is_not_written(void **state)
+TEST(a_log_that_is_too_old_is_not_written)
 {
     struct fixture *fixture = *state;
     open_archive(fixture, (KEEP_DAYS + 1) * ARCHIVE_DAY_US);
@@ -734,7 +731,7 @@ static void look(void *context, const struct snapshot_report *report)
         observer->archived = measures.files == 1;
 }
 
-static void a_snapshot_is_stored_when_its_log_is_archived(void **state)
+TEST(a_snapshot_is_stored_when_its_log_is_archived)
 {
     struct fixture *fixture = *state;
     struct observer observer = {.fixture = fixture};
@@ -752,39 +749,4 @@ static void a_snapshot_is_stored_when_its_log_is_archived(void **state)
     snapshots_close(snapshots); /* finishes it */
     assert_true(observer.archived);
     assert_holds(fixture, "1-10");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(every_entry_is_there_as_it_was),
-        TEST(a_segment_of_several_mebibytes_is_complete),
-        TEST(segments_are_contiguous_across_restarts),
-        TEST(an_archive_that_begins_late_begins_with_a_snapshot),
-        TEST(a_run_is_as_long_as_a_day),
-        TEST(a_snapshot_that_cannot_be_linked_is_copied),
-        TEST(a_gap_is_filled_once_the_directory_exists),
-        TEST(a_snapshot_follows_a_gap),
-        TEST(a_full_disk_leaves_nothing_behind),
-        TEST(the_disk_reserve_is_left_to_the_log),
-        TEST(a_directory_without_rights_is_a_gap),
-        TEST(a_failed_sync_of_the_folder_is_reported_as_such),
-        TEST(a_disk_that_blocks_holds_nobody_up),
-        TEST(waits_are_short_after_a_timeout),
-        TEST(a_disk_that_blocks_before_the_log_is_read_makes_a_gap),
-        TEST(a_replica_that_has_left_makes_no_gap),
-        TEST(a_late_segment_keeps_its_base),
-        TEST(a_run_goes_when_its_oldest_claim_is_old),
-        TEST(foreign_files_expire_by_their_own_retention),
-        TEST(own_files_expire_by_the_current_retention),
-        TEST(what_others_wrote_and_we_cannot_read_stays),
-        TEST(the_time_is_that_of_the_logs),
-        TEST(a_segment_does_not_wait_for_the_expiry_scan),
-        TEST(what_was_left_unfinished_goes_after_a_day),
-        TEST(a_log_that_is_too_old_is_not_written),
-        TEST(a_snapshot_is_stored_when_its_log_is_archived),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

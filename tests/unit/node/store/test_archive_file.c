@@ -1,11 +1,5 @@
 /* tests/unit/node/store/test_archive_file.c -- Archive files round-trip exactly, damage is
  * described, and file names identify their content. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -20,6 +14,7 @@
 #include "node/store/archive_file.h"
 #include "node/store/archive_folder.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define ENTRY_HEAD_BYTES 16
 #define NOISE_BYTES      (ENTRY_BYTES_MAX + 8) /* entry i begins at its byte i */
@@ -67,6 +62,8 @@ static int teardown(void **state)
     free(fixture);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 /* Writes entries of these lengths. All but the first have the last term. */
 static void write_file(struct fixture *fixture, const struct archive_head *head,
@@ -120,7 +117,7 @@ static void assert_entries(struct fixture *fixture, const struct archive_head *h
 
 /* --- Round trips ------------------------------------------------------------------------------ */
 
-static void entries_of_every_length_come_back(void **state)
+TEST(entries_of_every_length_come_back)
 {
     struct fixture *fixture = *state;
     const uint32_t capacity = ARCHIVE_CHUNK_BYTES - ENTRY_HEAD_BYTES;
@@ -139,7 +136,7 @@ static void entries_of_every_length_come_back(void **state)
     }
 }
 
-static void a_log_may_begin_with_its_first_entry(void **state)
+TEST(a_log_may_begin_with_its_first_entry)
 {
     struct fixture *fixture = *state;
     const struct archive_head head = {
@@ -149,7 +146,7 @@ static void a_log_may_begin_with_its_first_entry(void **state)
 }
 
 /* The buffer for a maximum-size entry is released afterwards. */
-static void a_reader_takes_little_memory_behind_a_long_entry(void **state)
+TEST(a_reader_takes_little_memory_behind_a_long_entry)
 {
     struct fixture *fixture = *state;
     struct archive_reader *reader = &fixture->reader;
@@ -191,7 +188,7 @@ static void assert_refused(struct fixture *fixture, enum status expected, const 
 
 static const uint32_t few[3] = {24, 5, 40};
 
-static void every_changed_byte_is_found(void **state)
+TEST(every_changed_byte_is_found)
 {
     struct fixture *fixture = *state;
     uint8_t bytes[1024];
@@ -209,7 +206,7 @@ static void every_changed_byte_is_found(void **state)
     assert_int_equal(close(fd), 0);
 }
 
-static void a_file_that_is_cut_off_is_refused_before_it_is_read(void **state)
+TEST(a_file_that_is_cut_off_is_refused_before_it_is_read)
 {
     struct fixture *fixture = *state;
     struct stat about;
@@ -223,7 +220,7 @@ static void a_file_that_is_cut_off_is_refused_before_it_is_read(void **state)
     }
 }
 
-static void other_files_are_named_as_such(void **state)
+TEST(other_files_are_named_as_such)
 {
     struct fixture *fixture = *state;
     const struct snapshot_id id = {.cluster = 1, .node = 2, .group = 3, .index = 4, .term = 5};
@@ -238,7 +235,7 @@ static void other_files_are_named_as_such(void **state)
     assert_int_equal(close(fd), 0);
 }
 
-static void a_snapshot_says_whose_it_is(void **state)
+TEST(a_snapshot_says_whose_it_is)
 {
     struct fixture *fixture = *state;
     const struct snapshot_id id = {.cluster = 1, .node = 2, .group = 3, .index = 4, .term = 5};
@@ -262,9 +259,8 @@ static void a_snapshot_says_whose_it_is(void **state)
 
 /* --- Names ------------------------------------------------------------------------------------ */
 
-static void names_say_what_a_file_holds(void **state)
+TEST(names_say_what_a_file_holds)
 {
-    (void)state;
     const struct {
         const char *text;
         struct archive_name name;
@@ -286,9 +282,8 @@ static void names_say_what_a_file_holds(void **state)
     }
 }
 
-static void other_names_are_none_of_ours(void **state)
+TEST(other_names_are_none_of_ours)
 {
-    (void)state;
     static const char *const others[] = {
         "",
         ".",
@@ -331,7 +326,7 @@ static void put_folder(const struct fixture *fixture, const char *name)
 #define OURS   "000000000000004d-0000000000000001/"
 #define OTHERS "000000000000004e-0000000000000001/"
 
-static void the_archives_of_a_clusters_nodes_are_listed_as_one(void **state)
+TEST(the_archives_of_a_clusters_nodes_are_listed_as_one)
 {
     struct fixture *fixture = *state;
     struct archive_list list = {0};
@@ -359,7 +354,7 @@ static void the_archives_of_a_clusters_nodes_are_listed_as_one(void **state)
     archive_list_free(&list);
 }
 
-static void a_directory_that_is_not_there_adds_nothing(void **state)
+TEST(a_directory_that_is_not_there_adds_nothing)
 {
     struct fixture *fixture = *state;
     struct archive_list list = {0};
@@ -369,24 +364,4 @@ static void a_directory_that_is_not_there_adds_nothing(void **state)
     assert_int_equal(errno, ENOENT);
     assert_int_equal(list.count, 1);
     archive_list_free(&list);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(entries_of_every_length_come_back),
-        TEST(a_log_may_begin_with_its_first_entry),
-        TEST(a_reader_takes_little_memory_behind_a_long_entry),
-        TEST(every_changed_byte_is_found),
-        TEST(a_file_that_is_cut_off_is_refused_before_it_is_read),
-        TEST(other_files_are_named_as_such),
-        TEST(a_snapshot_says_whose_it_is),
-        TEST(names_say_what_a_file_holds),
-        TEST(other_names_are_none_of_ours),
-        TEST(the_archives_of_a_clusters_nodes_are_listed_as_one),
-        TEST(a_directory_that_is_not_there_adds_nothing),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

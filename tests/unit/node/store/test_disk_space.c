@@ -1,52 +1,42 @@
 /* tests/unit/node/store/test_disk_space.c -- The disk-full threshold and its hysteresis. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/store/disk_space.h"
 #include "node/store/store.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
-static void a_disk_is_full_below_the_reserve(void **state)
+TEST(a_disk_is_full_below_the_reserve)
 {
-    (void)state;
     assert_false(disk_space_is_full(false, 1001, 1000));
     assert_false(disk_space_is_full(false, 1000, 1000));
     assert_true(disk_space_is_full(false, 999, 1000));
     assert_true(disk_space_is_full(false, 0, 1000));
 }
 
-static void a_full_one_stays_so_until_a_quarter_more_is_free(void **state)
+TEST(a_full_one_stays_so_until_a_quarter_more_is_free)
 {
-    (void)state;
     assert_true(disk_space_is_full(true, 999, 1000));
     assert_true(disk_space_is_full(true, 1249, 1000));
     assert_false(disk_space_is_full(true, 1250, 1000));
     assert_false(disk_space_is_full(true, 1251, 1000));
 }
 
-static void without_a_reserve_no_disk_is_full(void **state)
+TEST(without_a_reserve_no_disk_is_full)
 {
-    (void)state;
     assert_false(disk_space_is_full(false, 0, 0));
     assert_false(disk_space_is_full(true, 0, 0));
 }
 
-static void the_largest_numbers_do_not_overflow(void **state)
+TEST(the_largest_numbers_do_not_overflow)
 {
-    (void)state;
     assert_false(disk_space_is_full(true, UINT64_MAX, UINT32_MAX));
     assert_true(disk_space_is_full(true, UINT64_MAX - 1, UINT64_MAX));
     assert_true(disk_space_is_full(false, 0, UINT64_MAX));
 }
 
-static void the_file_system_is_asked(void **state)
+TEST(the_file_system_is_asked)
 {
-    (void)state;
     struct scratch scratch;
     struct disk_space *space = NULL;
     scratch_init(&scratch, "room");
@@ -56,16 +46,4 @@ static void the_file_system_is_asked(void **state)
     assert_true(disk_space_left(space) > 0);
     disk_space_stop(space);
     assert_int_equal(scratch_fini(&scratch), 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_disk_is_full_below_the_reserve),
-        cmocka_unit_test(a_full_one_stays_so_until_a_quarter_more_is_free),
-        cmocka_unit_test(without_a_reserve_no_disk_is_full),
-        cmocka_unit_test(the_largest_numbers_do_not_overflow),
-        cmocka_unit_test(the_file_system_is_asked),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

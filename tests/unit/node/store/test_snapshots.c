@@ -1,11 +1,5 @@
 /* tests/unit/node/store/test_snapshots.c -- A stored snapshot is read back exactly or rejected, and
  * unfinished or obsolete files are deleted. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -21,6 +15,7 @@
 #include "cluster/values/effects.h"
 #include "node/store/snapshots.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define CONTENT_BYTES_MAX (4 * SNAPSHOT_CHUNK_BYTES_MAX)
 
@@ -160,6 +155,8 @@ static int teardown(void **state)
     return 0;
 }
 
+TEST_FIXTURE(setup, teardown);
+
 /* --- Files ------------------------------------------------------------------------------------ */
 
 static int compare_names(const void *a, const void *b)
@@ -280,7 +277,7 @@ static void assert_refused(struct fixture *fixture, const struct snapshot_id *id
     assert_non_null(strstr(fixture->error.text, "rebuild this node from its peers"));
 }
 
-static void chunks_come_back_as_they_were(void **state)
+TEST(chunks_come_back_as_they_were)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -297,7 +294,7 @@ static void chunks_come_back_as_they_were(void **state)
 }
 
 /* Minimum and maximum sizes, compressible and incompressible. */
-static void chunks_of_every_size_come_back(void **state)
+TEST(chunks_of_every_size_come_back)
 {
     struct fixture *fixture = *state;
     uint8_t *random = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
@@ -340,7 +337,7 @@ static enum status refuse_second(void *context, uint32_t chunk, bool last, const
     return chunk == 1 ? STATUS_NO_MEMORY : STATUS_OK;
 }
 
-static void a_readers_own_status_ends_the_reading(void **state)
+TEST(a_readers_own_status_ends_the_reading)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -353,7 +350,7 @@ static void a_readers_own_status_ends_the_reading(void **state)
 
 #define READ_BYTES_MAX 4096
 
-static void every_changed_byte_is_refused(void **state)
+TEST(every_changed_byte_is_refused)
 {
     struct fixture *fixture = *state;
     static uint8_t bytes[READ_BYTES_MAX];
@@ -378,7 +375,7 @@ static void every_changed_byte_is_refused(void **state)
     assert_int_equal(read_back(fixture, &some, &sum), STATUS_OK);
 }
 
-static void every_lost_or_added_byte_is_refused(void **state)
+TEST(every_lost_or_added_byte_is_refused)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -395,7 +392,7 @@ static void every_lost_or_added_byte_is_refused(void **state)
     assert_files(fixture, "00000003-00000000000003e8.snapshot");
 }
 
-static void a_missing_file_is_named(void **state)
+TEST(a_missing_file_is_named)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -404,7 +401,7 @@ static void a_missing_file_is_named(void **state)
 }
 
 /* The file of another group, under the name of this one. */
-static void another_groups_file_is_refused(void **state)
+TEST(another_groups_file_is_refused)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -415,7 +412,7 @@ static void another_groups_file_is_refused(void **state)
     assert_refused(fixture, &some, &sum, "another group's");
 }
 
-static void an_older_snapshot_is_refused(void **state)
+TEST(an_older_snapshot_is_refused)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -426,7 +423,7 @@ static void an_older_snapshot_is_refused(void **state)
     assert_refused(fixture, &some, &sum, "another log position");
 }
 
-static void another_cluster_node_or_term_is_rejected(void **state)
+TEST(another_cluster_node_or_term_is_rejected)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -442,7 +439,7 @@ static void another_cluster_node_or_term_is_rejected(void **state)
 }
 
 /* A valid file for the same log position, with other content. */
-static void a_file_that_the_log_does_not_refer_to_is_refused(void **state)
+TEST(a_file_that_the_log_does_not_refer_to_is_refused)
 {
     struct fixture *fixture = *state;
     const char *const other[] = {"the last chunk?", three[1], three[2], NULL};
@@ -455,7 +452,7 @@ static void a_file_that_the_log_does_not_refer_to_is_refused(void **state)
 
 /* --- Cleanup ---------------------------------------------------------------------------------- */
 
-static void an_abort_before_the_commit_leaves_nothing(void **state)
+TEST(an_abort_before_the_commit_leaves_nothing)
 {
     struct fixture *fixture = *state;
     begin(fixture, 1, 10);
@@ -468,7 +465,7 @@ static void an_abort_before_the_commit_leaves_nothing(void **state)
     assert_int_equal(fixture->observer.stored_calls, 1);
 }
 
-static void an_abort_behind_the_commit_leaves_nothing(void **state)
+TEST(an_abort_behind_the_commit_leaves_nothing)
 {
     struct fixture *fixture = *state;
     (void)store_texts(fixture, 1, 10, three);
@@ -477,7 +474,7 @@ static void an_abort_behind_the_commit_leaves_nothing(void **state)
     assert_files(fixture, "00000002-0000000000000001.snapshot");
 }
 
-static void an_aborted_writing_is_not_current_even_where_the_next_has_its_place(void **state)
+TEST(an_aborted_writing_is_not_current_even_where_the_next_has_its_place)
 {
     struct fixture *fixture = *state;
     begin(fixture, 1, 10);
@@ -492,7 +489,7 @@ static void an_aborted_writing_is_not_current_even_where_the_next_has_its_place(
 }
 
 /* While the worker is blocked, aborted snapshots and repeated keeps do not fill the queue. */
-static void repeated_aborts_and_keeps_do_not_fill_the_queue(void **state)
+TEST(repeated_aborts_and_keeps_do_not_fill_the_queue)
 {
     struct fixture *fixture = *state;
     hold(fixture, true);
@@ -513,7 +510,7 @@ static void repeated_aborts_and_keeps_do_not_fill_the_queue(void **state)
     assert_files(fixture, "00000001-0000000000001388.snapshot");
 }
 
-static void a_keep_removes_what_is_older_of_its_group_only(void **state)
+TEST(a_keep_removes_what_is_older_of_its_group_only)
 {
     struct fixture *fixture = *state;
     (void)store_texts(fixture, 1, 10, three);
@@ -536,7 +533,7 @@ static bool wants_the_fifth(void *context, uint32_t group, uint64_t index)
     return group == 2 && index == 5;
 }
 
-static void what_nothing_refers_to_is_removed_at_the_start(void **state)
+TEST(what_nothing_refers_to_is_removed_at_the_start)
 {
     struct fixture *fixture = *state;
     (void)store_texts(fixture, 1, 10, three);
@@ -550,7 +547,7 @@ static void what_nothing_refers_to_is_removed_at_the_start(void **state)
     assert_files(fixture, "00000002-0000000000000005.snapshot 00000002-6.snapshot somebody-elses");
 }
 
-static void closing_finishes_what_is_committed(void **state)
+TEST(closing_finishes_what_is_committed)
 {
     struct fixture *fixture = *state;
     begin(fixture, 1, 10);
@@ -561,7 +558,7 @@ static void closing_finishes_what_is_committed(void **state)
     assert_int_equal(fixture->observer.stored_calls, 1);
 }
 
-static void closing_drops_what_is_not_committed(void **state)
+TEST(closing_drops_what_is_not_committed)
 {
     struct fixture *fixture = *state;
     begin(fixture, 1, 10);
@@ -572,7 +569,7 @@ static void closing_drops_what_is_not_committed(void **state)
 }
 
 /* A file size limit simulates a disk error (EFBIG, not ENOSPC). */
-static void what_the_disk_refuses_is_reported_once_and_removed(void **state)
+TEST(what_the_disk_refuses_is_reported_once_and_removed)
 {
     struct fixture *fixture = *state;
     struct rlimit before;
@@ -594,7 +591,7 @@ static void what_the_disk_refuses_is_reported_once_and_removed(void **state)
 }
 
 /* This is not a disk error, so the node keeps running and retries later. */
-static void without_a_descriptor_a_snapshot_waits(void **state)
+TEST(without_a_descriptor_a_snapshot_waits)
 {
     struct fixture *fixture = *state;
     struct rlimit before;
@@ -611,7 +608,7 @@ static void without_a_descriptor_a_snapshot_waits(void **state)
 }
 
 /* The next snapshot gets all chunk buffers, even while chunks of the failed one are queued. */
-static void a_failed_snapshot_releases_its_buffers(void **state)
+TEST(a_failed_snapshot_releases_its_buffers)
 {
     struct fixture *fixture = *state;
     char name[200];
@@ -634,7 +631,7 @@ static void a_failed_snapshot_releases_its_buffers(void **state)
     assert_files(fixture, "00000002-0000000000000001.snapshot");
 }
 
-static void a_directory_that_cannot_be_made_is_an_io_error(void **state)
+TEST(a_directory_that_cannot_be_made_is_an_io_error)
 {
     struct fixture *fixture = *state;
     struct snapshots *none = NULL;
@@ -642,35 +639,4 @@ static void a_directory_that_cannot_be_made_is_an_io_error(void **state)
         snapshots_open(&none, "/proc/nowhere/snapshots", note, &fixture->observer, &fixture->error),
         STATUS_IO);
     assert_non_null(strstr(fixture->error.text, "/proc/nowhere/snapshots"));
-}
-
-#define SNAPSHOT_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        SNAPSHOT_TEST(chunks_come_back_as_they_were),
-        SNAPSHOT_TEST(chunks_of_every_size_come_back),
-        SNAPSHOT_TEST(a_readers_own_status_ends_the_reading),
-        SNAPSHOT_TEST(every_changed_byte_is_refused),
-        SNAPSHOT_TEST(every_lost_or_added_byte_is_refused),
-        SNAPSHOT_TEST(a_missing_file_is_named),
-        SNAPSHOT_TEST(another_groups_file_is_refused),
-        SNAPSHOT_TEST(an_older_snapshot_is_refused),
-        SNAPSHOT_TEST(another_cluster_node_or_term_is_rejected),
-        SNAPSHOT_TEST(a_file_that_the_log_does_not_refer_to_is_refused),
-        SNAPSHOT_TEST(an_abort_before_the_commit_leaves_nothing),
-        SNAPSHOT_TEST(an_abort_behind_the_commit_leaves_nothing),
-        SNAPSHOT_TEST(an_aborted_writing_is_not_current_even_where_the_next_has_its_place),
-        SNAPSHOT_TEST(repeated_aborts_and_keeps_do_not_fill_the_queue),
-        SNAPSHOT_TEST(a_keep_removes_what_is_older_of_its_group_only),
-        SNAPSHOT_TEST(what_nothing_refers_to_is_removed_at_the_start),
-        SNAPSHOT_TEST(closing_finishes_what_is_committed),
-        SNAPSHOT_TEST(closing_drops_what_is_not_committed),
-        SNAPSHOT_TEST(what_the_disk_refuses_is_reported_once_and_removed),
-        SNAPSHOT_TEST(without_a_descriptor_a_snapshot_waits),
-        SNAPSHOT_TEST(a_failed_snapshot_releases_its_buffers),
-        SNAPSHOT_TEST(a_directory_that_cannot_be_made_is_an_io_error),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

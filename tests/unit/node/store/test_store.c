@@ -1,11 +1,5 @@
 /* tests/unit/node/store/test_store.c -- The log store's guarantees on a healthy disk, and that it
  * stops after a disk error. Corruption is tested in tests/integration/test_store_flip.c. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <glob.h>
 #include <limits.h>
 #include <pthread.h>
@@ -23,6 +17,7 @@
 #include "node/store/store_framing.h"
 #include "node/store/store_parts.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 /* The log thread's reports; `held` blocks it in its callback. */
 struct observer {
@@ -133,6 +128,8 @@ static int teardown(void **state)
     return 0;
 }
 
+TEST_FIXTURE(setup, teardown);
+
 static void submit_and_wait(struct fixture *fixture, uint64_t ticket)
 {
     assert_int_equal(store_submit(fixture->store, ticket), STATUS_OK);
@@ -218,12 +215,12 @@ static enum status restore(struct fixture *fixture, uint32_t group, uint64_t com
 
 /* --- Turns ------------------------------------------------------------------------------------ */
 
-static void a_new_store_is_empty(void **state)
+TEST(a_new_store_is_empty)
 {
     assert_holds(*state, "");
 }
 
-static void what_was_submitted_is_there_after_reopening(void **state)
+TEST(what_was_submitted_is_there_after_reopening)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 7, 3, 2, 11);
@@ -241,7 +238,7 @@ static void what_was_submitted_is_there_after_reopening(void **state)
                  "900: term 1 vote 18446744073709551615 replica 18446744073709551614 after 0:\n");
 }
 
-static void closing_writes_what_was_submitted_and_drops_what_was_not(void **state)
+TEST(closing_writes_what_was_submitted_and_drops_what_was_not)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -252,7 +249,7 @@ static void closing_writes_what_was_submitted_and_drops_what_was_not(void **stat
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0:\n");
 }
 
-static void an_append_behind_a_truncation_in_one_turn_leaves_the_new_entry(void **state)
+TEST(an_append_behind_a_truncation_in_one_turn_leaves_the_new_entry)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -269,7 +266,7 @@ static void an_append_behind_a_truncation_in_one_turn_leaves_the_new_entry(void 
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=a 2:2=new\n");
 }
 
-static void a_truncation_behind_an_append_in_one_turn_drops_it(void **state)
+TEST(a_truncation_behind_an_append_in_one_turn_drops_it)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -281,7 +278,7 @@ static void a_truncation_behind_an_append_in_one_turn_drops_it(void **state)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=a\n");
 }
 
-static void a_truncation_leaves_other_groups_alone(void **state)
+TEST(a_truncation_leaves_other_groups_alone)
 {
     struct fixture *fixture = *state;
     for (uint32_t group = 1; group <= 3; group++) {
@@ -296,7 +293,7 @@ static void a_truncation_leaves_other_groups_alone(void **state)
                           "3: term 1 vote 1 replica 11 after 0: 1:1=a\n");
 }
 
-static void a_compaction_drops_what_is_before_it(void **state)
+TEST(a_compaction_drops_what_is_before_it)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -311,7 +308,7 @@ static void a_compaction_drops_what_is_before_it(void **state)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 2: 3:1=c\n");
 }
 
-static void a_compaction_may_lie_behind_the_last_entry(void **state)
+TEST(a_compaction_may_lie_behind_the_last_entry)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -330,7 +327,7 @@ static enum status take_group(void *context, const struct store_group *group)
     return STATUS_OK;
 }
 
-static void a_reference_to_a_snapshot_comes_back(void **state)
+TEST(a_reference_to_a_snapshot_comes_back)
 {
     struct fixture *fixture = *state;
     const struct store_compaction first = {
@@ -364,7 +361,7 @@ static void a_reference_to_a_snapshot_comes_back(void **state)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 1: 2:1=a 3:1=a\n");
 }
 
-static void a_dropped_group_can_be_recreated(void **state)
+TEST(a_dropped_group_can_be_recreated)
 {
     struct fixture *fixture = *state;
     for (uint32_t group = 0; group < 3; group++) {
@@ -392,7 +389,7 @@ static void a_dropped_group_can_be_recreated(void **state)
                           "2: term 1 vote 1 replica 11 after 0: 1:1=a 2:1=b\n");
 }
 
-static void what_is_submitted_counts_as_taken(void **state)
+TEST(what_is_submitted_counts_as_taken)
 {
     struct fixture *fixture = *state;
     const uint64_t before = store_submitted_bytes(fixture->store);
@@ -404,7 +401,7 @@ static void what_is_submitted_counts_as_taken(void **state)
 }
 
 /* Only compacted entries are reclaimed. */
-static void reclaiming_leaves_everything_else(void **state)
+TEST(reclaiming_leaves_everything_else)
 {
     struct fixture *fixture = *state;
     for (uint32_t group = 0; group <= 2; group++) {
@@ -455,7 +452,7 @@ static void purge(struct fixture *fixture)
     assert_int_equal(status, STATUS_OK);
 }
 
-static void a_purge_removes_deleted_entries_from_every_file(void **state)
+TEST(a_purge_removes_deleted_entries_from_every_file)
 {
     static const char *const deleted[] = {"in the last level", "in a table", "in the log",
                                           "truncated", "dropped"};
@@ -490,7 +487,7 @@ static void a_purge_removes_deleted_entries_from_every_file(void **state)
                           "1: term 1 vote 1 replica 11 after 3: 4:1=kept\n");
 }
 
-static void a_purge_is_not_done_while_a_reader_keeps_an_old_table(void **state)
+TEST(a_purge_is_not_done_while_a_reader_keeps_an_old_table)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -524,7 +521,7 @@ static void *purge_repeatedly(void *context)
 }
 
 /* Each purge switches to a new write-ahead log while the log thread is preallocating one. */
-static void writes_during_purges_are_all_recovered(void **state)
+TEST(writes_during_purges_are_all_recovered)
 {
     struct fixture *fixture = *state;
     fixture->settings.level = RULES_NEWEST;
@@ -551,7 +548,7 @@ static void writes_during_purges_are_all_recovered(void **state)
     store_entries_free(&read);
 }
 
-static void turns_that_wait_together_are_one_write(void **state)
+TEST(turns_that_wait_together_are_one_write)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -577,7 +574,7 @@ static void turns_that_wait_together_are_one_write(void **state)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=x 2:1=x 3:1=x 4:1=x 5:1=x\n");
 }
 
-static void an_empty_turn_is_reported_without_a_write(void **state)
+TEST(an_empty_turn_is_reported_without_a_write)
 {
     struct fixture *fixture = *state;
     submit_and_wait(fixture, 12);
@@ -588,7 +585,7 @@ static void an_empty_turn_is_reported_without_a_write(void **state)
     assert_int_equal(fixture->observer.ticket, 12);
 }
 
-static void what_rocksdb_says_of_stalls_is_understood(void **state)
+TEST(what_rocksdb_says_of_stalls_is_understood)
 {
     const struct fixture *fixture = *state;
     uint64_t stalled_us = 7;
@@ -607,7 +604,7 @@ static void what_rocksdb_says_of_stalls_is_understood(void **state)
     rocksdb_free(text);
 }
 
-static void the_callers_memory_is_free_after_the_call(void **state)
+TEST(the_callers_memory_is_free_after_the_call)
 {
     struct fixture *fixture = *state;
     char text[] = "before";
@@ -630,7 +627,7 @@ static void append_zeros(struct store *store, uint64_t index, size_t bytes)
     free(zeros);
 }
 
-static void a_full_store_keeps_the_turn_for_a_later_submit(void **state)
+TEST(a_full_store_keeps_the_turn_for_a_later_submit)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -657,7 +654,7 @@ static void a_full_store_keeps_the_turn_for_a_later_submit(void **state)
     store_entries_free(&entries);
 }
 
-static void a_turn_over_the_bound_is_never_written_in_part(void **state)
+TEST(a_turn_over_the_bound_is_never_written_in_part)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -673,7 +670,7 @@ static void a_turn_over_the_bound_is_never_written_in_part(void **state)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static void a_read_gives_what_fits_and_aligns_it(void **state)
+TEST(a_read_gives_what_fits_and_aligns_it)
 {
     struct fixture *fixture = *state;
     append_text(fixture->store, 1, 1, 1, "");
@@ -694,7 +691,7 @@ static void a_read_gives_what_fits_and_aligns_it(void **state)
     store_entries_free(&entries);
 }
 
-static void the_first_entry_comes_even_if_it_is_over_the_bound(void **state)
+TEST(the_first_entry_comes_even_if_it_is_over_the_bound)
 {
     struct fixture *fixture = *state;
     append_text(fixture->store, 1, 1, 1, "long enough");
@@ -708,7 +705,7 @@ static void the_first_entry_comes_even_if_it_is_over_the_bound(void **state)
     store_entries_free(&entries);
 }
 
-static void a_read_of_what_is_not_there_is_not_found(void **state)
+TEST(a_read_of_what_is_not_there_is_not_found)
 {
     struct fixture *fixture = *state;
     append_text(fixture->store, 1, 1, 1, "a");
@@ -726,7 +723,7 @@ static void a_read_of_what_is_not_there_is_not_found(void **state)
     assert_int_equal(store_read(fixture->store, &span, &entries, NULL), STATUS_NOT_FOUND);
 }
 
-static void meta_values_come_back(void **state)
+TEST(meta_values_come_back)
 {
     struct fixture *fixture = *state;
     char value[16];
@@ -750,7 +747,7 @@ static void meta_values_come_back(void **state)
 
 /* --- Faults ----------------------------------------------------------------------------------- */
 
-static void a_second_opening_is_a_conflict(void **state)
+TEST(a_second_opening_is_a_conflict)
 {
     struct fixture *fixture = *state;
     struct store *second = NULL;
@@ -759,7 +756,7 @@ static void a_second_opening_is_a_conflict(void **state)
     assert_non_null(strstr(fixture->error.text, "in use"));
 }
 
-static void a_missing_entry_is_named(void **state)
+TEST(a_missing_entry_is_named)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 4, 1, 1, 11);
@@ -774,7 +771,7 @@ static void a_missing_entry_is_named(void **state)
     assert_int_equal(store_read(fixture->store, &span, &entries, NULL), STATUS_CORRUPT);
 }
 
-static void a_missing_first_entry_is_corruption(void **state)
+TEST(a_missing_first_entry_is_corruption)
 {
     struct fixture *fixture = *state;
     append_text(fixture->store, 4, 2, 1, "b");
@@ -792,7 +789,7 @@ static enum status any_group(void *context, const struct store_group *group)
     return STATUS_OK;
 }
 
-static void entries_without_a_hard_state_are_corruption(void **state)
+TEST(entries_without_a_hard_state_are_corruption)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 4, 1, 1, 11);
@@ -812,7 +809,7 @@ static enum status refuse_group(void *context, const struct store_group *group)
     return STATUS_CONFLICT;
 }
 
-static void a_readers_own_status_ends_the_reading(void **state)
+TEST(a_readers_own_status_ends_the_reading)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 4, 1, 1, 11);
@@ -851,7 +848,7 @@ static void damage_value(const char *path, const char *key, size_t key_bytes, si
     rocksdb_options_destroy(options);
 }
 
-static void a_damaged_entry_is_named(void **state)
+TEST(a_damaged_entry_is_named)
 {
     struct fixture *fixture = *state;
     static const char key[] = "e\0\0\0\4\0\0\0\0\0\0\0\2";
@@ -873,7 +870,7 @@ static void a_damaged_entry_is_named(void **state)
     assert_int_equal(restore(fixture, 4, 0), STATUS_OK);
 }
 
-static void a_damaged_hard_state_is_corruption(void **state)
+TEST(a_damaged_hard_state_is_corruption)
 {
     struct fixture *fixture = *state;
     static const char key[] = "h\0\0\0\4";
@@ -888,7 +885,7 @@ static void a_damaged_hard_state_is_corruption(void **state)
     assert_non_null(strstr(fixture->error.text, "group 4: its hard state"));
 }
 
-static void a_database_without_its_manifest_is_not_recreated(void **state)
+TEST(a_database_without_its_manifest_is_not_recreated)
 {
     struct fixture *fixture = *state;
     char current[PATH_MAX];
@@ -911,7 +908,7 @@ static off_t info_log_bytes(const struct fixture *fixture)
 }
 
 /* On a full disk, RocksDB 7.8 would abort while logging the failure. */
-static void a_failed_flush_is_reported_without_writing_to_the_info_log(void **state)
+TEST(a_failed_flush_is_reported_without_writing_to_the_info_log)
 {
     struct fixture *fixture = *state;
     struct rlimit before;
@@ -932,7 +929,7 @@ static void a_failed_flush_is_reported_without_writing_to_the_info_log(void **st
 }
 
 /* The file system refuses to let a file grow, as a full disk does. */
-static void a_failed_write_kills_the_store_and_loses_nothing_acknowledged(void **state)
+TEST(a_failed_write_kills_the_store_and_loses_nothing_acknowledged)
 {
     struct fixture *fixture = *state;
     struct rlimit before;
@@ -967,7 +964,7 @@ static void a_failed_write_kills_the_store_and_loses_nothing_acknowledged(void *
     store_entries_free(&entries);
 }
 
-static void a_path_that_cannot_be_made_is_an_io_error(void **state)
+TEST(a_path_that_cannot_be_made_is_an_io_error)
 {
     struct fixture *fixture = *state;
     fixture_close(fixture);
@@ -976,9 +973,8 @@ static void a_path_that_cannot_be_made_is_an_io_error(void **state)
     assert_non_null(strstr(fixture->error.text, "/proc/nowhere/log"));
 }
 
-static void the_checksum_is_castagnolis(void **state)
+TEST_WITH(the_checksum_is_castagnolis, NULL, NULL)
 {
-    (void)state;
     static struct framing_crc crc;
     framing_crc_init(&crc);
     const uint8_t digits[] = "123456789";
@@ -988,7 +984,7 @@ static void the_checksum_is_castagnolis(void **state)
 }
 
 /* A table ends with its format version and a magic number. */
-static void tables_have_the_format_that_rocksdb_7_reads(void **state)
+TEST(tables_have_the_format_that_rocksdb_7_reads)
 {
     struct fixture *fixture = *state;
     char pattern[sizeof fixture->path + 8];
@@ -1006,51 +1002,4 @@ static void tables_have_the_format_that_rocksdb_7_reads(void **state)
     assert_int_equal(fread(version, 1, sizeof version, file), sizeof version);
     (void)fclose(file);
     assert_memory_equal(version, "\5\0\0\0", sizeof version);
-}
-
-#define STORE_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        STORE_TEST(a_new_store_is_empty),
-        STORE_TEST(what_was_submitted_is_there_after_reopening),
-        STORE_TEST(what_rocksdb_says_of_stalls_is_understood),
-        STORE_TEST(closing_writes_what_was_submitted_and_drops_what_was_not),
-        STORE_TEST(an_append_behind_a_truncation_in_one_turn_leaves_the_new_entry),
-        STORE_TEST(a_truncation_behind_an_append_in_one_turn_drops_it),
-        STORE_TEST(a_truncation_leaves_other_groups_alone),
-        STORE_TEST(a_compaction_drops_what_is_before_it),
-        STORE_TEST(a_compaction_may_lie_behind_the_last_entry),
-        STORE_TEST(a_reference_to_a_snapshot_comes_back),
-        STORE_TEST(a_dropped_group_can_be_recreated),
-        STORE_TEST(what_is_submitted_counts_as_taken),
-        STORE_TEST(reclaiming_leaves_everything_else),
-        STORE_TEST(a_purge_removes_deleted_entries_from_every_file),
-        STORE_TEST(a_purge_is_not_done_while_a_reader_keeps_an_old_table),
-        STORE_TEST(writes_during_purges_are_all_recovered),
-        STORE_TEST(turns_that_wait_together_are_one_write),
-        STORE_TEST(an_empty_turn_is_reported_without_a_write),
-        STORE_TEST(the_callers_memory_is_free_after_the_call),
-        STORE_TEST(a_full_store_keeps_the_turn_for_a_later_submit),
-        STORE_TEST(a_turn_over_the_bound_is_never_written_in_part),
-        STORE_TEST(a_read_gives_what_fits_and_aligns_it),
-        STORE_TEST(the_first_entry_comes_even_if_it_is_over_the_bound),
-        STORE_TEST(a_read_of_what_is_not_there_is_not_found),
-        STORE_TEST(meta_values_come_back),
-        STORE_TEST(a_second_opening_is_a_conflict),
-        STORE_TEST(a_missing_entry_is_named),
-        STORE_TEST(a_missing_first_entry_is_corruption),
-        STORE_TEST(entries_without_a_hard_state_are_corruption),
-        STORE_TEST(a_readers_own_status_ends_the_reading),
-        STORE_TEST(a_damaged_entry_is_named),
-        STORE_TEST(a_damaged_hard_state_is_corruption),
-        STORE_TEST(a_database_without_its_manifest_is_not_recreated),
-        STORE_TEST(a_failed_flush_is_reported_without_writing_to_the_info_log),
-        STORE_TEST(a_failed_write_kills_the_store_and_loses_nothing_acknowledged),
-        STORE_TEST(a_path_that_cannot_be_made_is_an_io_error),
-        STORE_TEST(tables_have_the_format_that_rocksdb_7_reads),
-        cmocka_unit_test(the_checksum_is_castagnolis),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/store/test_store_fill.c -- The write-ahead log is preallocated, and the fill is
  * never mistaken for records. Power loss is tested in tests/integration/test_store_flip.c. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +9,7 @@
 #include "node/store/store.h"
 #include "node/store/store_fill.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define SECTOR_BYTES   512
 #define MEMTABLE_BYTES (128 << 10) /* RocksDB begins a new log when it is full */
@@ -32,9 +27,8 @@ static void put_fill(uint8_t *data, size_t begin, size_t size)
         data[at] = (uint8_t)word[at % (sizeof word - 1)];
 }
 
-static void the_fill_begins_where_the_log_ends(void **state)
+TEST(the_fill_begins_where_the_log_ends)
 {
-    (void)state;
     uint8_t data[4 * SECTOR_BYTES];
     for (size_t end = 0; end <= sizeof data; end++) {
         memset(data, 'd', sizeof data);
@@ -45,9 +39,8 @@ static void the_fill_begins_where_the_log_ends(void **state)
     }
 }
 
-static void a_file_may_end_within_a_sector(void **state)
+TEST(a_file_may_end_within_a_sector)
 {
-    (void)state;
     uint8_t data[2 * SECTOR_BYTES];
     memset(data, 'd', sizeof data);
     put_fill(data, 600, sizeof data);
@@ -56,9 +49,8 @@ static void a_file_may_end_within_a_sector(void **state)
     assert_int_equal(300, store_fill_begin(data, 300));
 }
 
-static void an_unwritten_sector_is_detected(void **state)
+TEST(an_unwritten_sector_is_detected)
 {
-    (void)state;
     uint8_t data[4 * SECTOR_BYTES];
     memset(data, 'd', sizeof data);
     assert_false(store_fill_between(data, 0, sizeof data));
@@ -153,7 +145,7 @@ static int teardown(void **state)
 }
 
 /* After a downgrade, an older program would mistake the fill for corruption. */
-static void older_directories_have_none(void **state)
+TEST_WITH(older_directories_have_none, setup, teardown)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];
@@ -164,7 +156,7 @@ static void older_directories_have_none(void **state)
     assert_int_equal(logs[count - 1].written, logs[count - 1].size);
 }
 
-static void each_new_log_is_filled_and_ends_without(void **state)
+TEST_WITH(each_new_log_is_filled_and_ends_without, setup, teardown)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];
@@ -189,7 +181,7 @@ static void each_new_log_is_filled_and_ends_without(void **state)
 }
 
 /* A write that passes the end of the fill can leave zeros in the log after a power cut. */
-static void the_fill_stays_ahead_in_every_new_log(void **state)
+TEST_WITH(the_fill_stays_ahead_in_every_new_log, setup, teardown)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];
@@ -218,7 +210,7 @@ static int setup_with_one_log(void **state)
 }
 
 /* Otherwise each fsync would also have to write the file's new length. */
-static void small_writes_make_no_file_longer(void **state)
+TEST_WITH(small_writes_make_no_file_longer, setup_with_one_log, teardown)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];
@@ -237,21 +229,4 @@ static void small_writes_make_no_file_longer(void **state)
         assert_int_equal((about.st_size - first) % STORE_FILL_BYTES, 0);
     }
     assert_true(about.st_size > first);
-}
-
-#define FILE_TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_fill_begins_where_the_log_ends),
-        cmocka_unit_test(a_file_may_end_within_a_sector),
-        cmocka_unit_test(an_unwritten_sector_is_detected),
-        FILE_TEST(older_directories_have_none),
-        FILE_TEST(each_new_log_is_filled_and_ends_without),
-        FILE_TEST(the_fill_stays_ahead_in_every_new_log),
-        cmocka_unit_test_setup_teardown(small_writes_make_no_file_longer, setup_with_one_log,
-                                        teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,4 @@
 /* tests/unit/node/store/test_store_marks.c -- A data directory's watermark and level. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <dirent.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +8,7 @@
 #include "node/store/store_format.h"
 #include "node/turn/identity.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 static int setup(void **state)
 {
@@ -30,6 +25,8 @@ static int teardown(void **state)
     return scratch_fini(*state);
 }
 
+TEST_FIXTURE(setup, teardown);
+
 static void write_times(struct scratch *scratch, uint32_t times)
 {
     for (uint32_t i = 0; i < times; i++) {
@@ -40,7 +37,7 @@ static void write_times(struct scratch *scratch, uint32_t times)
 
 /* --- Watermark -------------------------------------------------------------------------------- */
 
-static void each_durable_write_counts_one_over_restarts(void **state)
+TEST(each_durable_write_counts_one_over_restarts)
 {
     struct scratch *scratch = *state;
     assert_int_equal(store_durable_write(scratch->store), 0);
@@ -85,7 +82,7 @@ static void copy_folder(const char *from, const char *to)
     (void)closedir(directory);
 }
 
-static void a_copy_that_is_put_back_is_behind(void **state)
+TEST(a_copy_that_is_put_back_is_behind)
 {
     struct scratch *scratch = *state;
     char copy[96];
@@ -109,7 +106,7 @@ static void restart(struct scratch *scratch, struct identity *identity)
     assert_int_equal(identity_load(identity, scratch->store, false, 0), STATUS_OK);
 }
 
-static void a_directory_needs_level_1_until_it_is_marked(void **state)
+TEST(a_directory_needs_level_1_until_it_is_marked)
 {
     struct scratch *scratch = *state;
     struct identity identity;
@@ -121,7 +118,7 @@ static void a_directory_needs_level_1_until_it_is_marked(void **state)
     assert_int_equal(store_durable_write(scratch->store), 1); /* the identity's write */
 }
 
-static void a_mark_counts_when_it_is_durable_and_stays(void **state)
+TEST(a_mark_counts_when_it_is_durable_and_stays)
 {
     struct scratch *scratch = *state;
     struct identity first, second;
@@ -142,7 +139,7 @@ static void a_mark_counts_when_it_is_durable_and_stays(void **state)
     assert_int_equal(store_level(scratch->store), 2);
 }
 
-static void an_older_program_reports_the_required_level(void **state)
+TEST(an_older_program_reports_the_required_level)
 {
     struct scratch *scratch = *state;
     struct store_error error;
@@ -162,9 +159,8 @@ static void an_older_program_reports_the_required_level(void **state)
 }
 
 /* Programs that predate levels read the boot number first, and reject any version but 1. */
-static void the_level_is_the_start_numbers_version(void **state)
+TEST_WITH(the_level_is_the_start_numbers_version, NULL, NULL)
 {
-    (void)state;
     uint8_t value[STORE_SMALL_BYTES_MAX];
     const struct store_key start = store_key_meta("boot");
     const struct store_key other = store_key_meta("node");
@@ -177,19 +173,4 @@ static void the_level_is_the_start_numbers_version(void **state)
     assert_int_equal(store_small_read(&read, &other, value, bytes), STATUS_CORRUPT);
     value[0] = 1;
     assert_int_equal(store_small_read(&read, &start, value, bytes), STATUS_CORRUPT);
-}
-
-#define MARKS_TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        MARKS_TEST(each_durable_write_counts_one_over_restarts),
-        MARKS_TEST(a_copy_that_is_put_back_is_behind),
-        MARKS_TEST(a_directory_needs_level_1_until_it_is_marked),
-        MARKS_TEST(a_mark_counts_when_it_is_durable_and_stays),
-        MARKS_TEST(an_older_program_reports_the_required_level),
-        cmocka_unit_test(the_level_is_the_start_numbers_version),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/unit/node/store/test_store_pace.c -- Pacing of log writes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/store/store_pace.h"
+#include "tests/lib/test.h"
 
 #define BEGAN_US UINT64_C(1000000)
 
@@ -15,17 +10,15 @@ static uint64_t wait_us(uint64_t turns, uint64_t took_us, uint64_t since_us)
     return store_pace_wait_us(&last, BEGAN_US + since_us);
 }
 
-static void turns_that_come_one_by_one_never_wait(void **state)
+TEST(turns_that_come_one_by_one_never_wait)
 {
-    (void)state;
     assert_int_equal(0, store_pace_wait_us(&(struct store_pace){0}, BEGAN_US));
     assert_int_equal(0, wait_us(1, 400, 400));
     assert_int_equal(0, wait_us(1, 1, 0));
 }
 
-static void behind_several_the_next_write_waits_in_proportion(void **state)
+TEST(behind_several_the_next_write_waits_in_proportion)
 {
-    (void)state;
     assert_int_equal(100 * STORE_PACE_FACTOR - 100, wait_us(2, 100, 100));
     assert_int_equal(100 * STORE_PACE_FACTOR - 100, wait_us(1000, 100, 100));
     assert_int_equal(1, wait_us(2, 100, 100 * STORE_PACE_FACTOR - 1));
@@ -33,21 +26,10 @@ static void behind_several_the_next_write_waits_in_proportion(void **state)
     assert_int_equal(0, wait_us(2, 100, UINT32_MAX));
 }
 
-static void no_write_waits_for_long(void **state)
+TEST(no_write_waits_for_long)
 {
-    (void)state;
     assert_int_equal(STORE_PACE_MAX_US - 900, wait_us(2, 900, 900));
     assert_int_equal(0, wait_us(2, STORE_PACE_MAX_US, STORE_PACE_MAX_US));
     assert_int_equal(0, wait_us(2, UINT64_MAX / 2, UINT64_MAX / 2));
     assert_int_equal(STORE_PACE_MAX_US, wait_us(2, UINT64_MAX / 2, 0));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(turns_that_come_one_by_one_never_wait),
-        cmocka_unit_test(behind_several_the_next_write_waits_in_proportion),
-        cmocka_unit_test(no_write_waits_for_long),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
 /* tests/unit/node/store/test_store_recovery.c -- Recovery across several log files: no write may
  * follow a torn tail. Single files are tested in tests/integration/test_store_flip.c. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -14,6 +8,7 @@
 #include "node/store/store_framing.h"
 #include "node/store/store_recovery.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define TURNS        5
 #define SECTOR_BYTES 512
@@ -90,6 +85,8 @@ static int teardown(void **state)
     return scratch_fini(&fixture->scratch);
 }
 
+TEST_FIXTURE(setup, teardown);
+
 static void put_log(const struct fixture *fixture, unsigned nth, const uint8_t *bytes, size_t size)
 {
     char path[128];
@@ -130,7 +127,7 @@ static void assert_holds(const struct fixture *fixture, uint64_t turns)
     store_close(store);
 }
 
-static void whole_logs_in_their_order_are_one(void **state)
+TEST(whole_logs_in_their_order_are_one)
 {
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 0);
@@ -138,7 +135,7 @@ static void whole_logs_in_their_order_are_one(void **state)
     assert_holds(fixture, TURNS);
 }
 
-static void the_last_log_may_have_a_torn_end(void **state)
+TEST(the_last_log_may_have_a_torn_end)
 {
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 0);
@@ -146,7 +143,7 @@ static void the_last_log_may_have_a_torn_end(void **state)
     assert_holds(fixture, 3);
 }
 
-static void whole_writes_behind_a_torn_log_are_damage(void **state)
+TEST(whole_writes_behind_a_torn_log_are_damage)
 {
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 20);
@@ -155,7 +152,7 @@ static void whole_writes_behind_a_torn_log_are_damage(void **state)
 }
 
 /* An empty log does not excuse the torn one before it. */
-static void a_log_of_zeros_between_them_changes_nothing(void **state)
+TEST(a_log_of_zeros_between_them_changes_nothing)
 {
     const struct fixture *fixture = *state;
     static const uint8_t zeros[4096];
@@ -197,14 +194,14 @@ static unsigned flush_writes(const struct fixture *fixture, size_t last)
     return 100;
 }
 
-static void a_last_write_that_lacks_a_sector_is_a_torn_end(void **state)
+TEST(a_last_write_that_lacks_a_sector_is_a_torn_end)
 {
     const struct fixture *fixture = *state;
     put_with_lost_sectors(fixture, 0, 1, TURNS, TURNS);
     assert_holds(fixture, TURNS - 1);
 }
 
-static void lost_sectors_that_held_whole_writes_are_damage(void **state)
+TEST(lost_sectors_that_held_whole_writes_are_damage)
 {
     const struct fixture *fixture = *state;
     for (size_t lost = 1; lost < TURNS; lost++) {
@@ -213,7 +210,7 @@ static void lost_sectors_that_held_whole_writes_are_damage(void **state)
     }
 }
 
-static void the_tables_tell_whether_the_first_write_of_a_log_is_the_torn_one(void **state)
+TEST(the_tables_tell_whether_the_first_write_of_a_log_is_the_torn_one)
 {
     const struct fixture *fixture = *state;
     const unsigned nth = flush_writes(fixture, 2);
@@ -223,7 +220,7 @@ static void the_tables_tell_whether_the_first_write_of_a_log_is_the_torn_one(voi
     assert_holds(fixture, 2);
 }
 
-static void an_older_log_that_lost_whole_writes_at_its_end_is_damage(void **state)
+TEST(an_older_log_that_lost_whole_writes_at_its_end_is_damage)
 {
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 0);
@@ -231,7 +228,7 @@ static void an_older_log_that_lost_whole_writes_at_its_end_is_damage(void **stat
     assert_refused(fixture, "complete writes are missing");
 }
 
-static void writes_that_are_in_tables_may_be_missing_between_logs(void **state)
+TEST(writes_that_are_in_tables_may_be_missing_between_logs)
 {
     const struct fixture *fixture = *state;
     const unsigned nth = flush_writes(fixture, 3);
@@ -240,7 +237,7 @@ static void writes_that_are_in_tables_may_be_missing_between_logs(void **state)
     assert_holds(fixture, TURNS);
 }
 
-static void too_many_logs_are_rejected_with_the_limit(void **state)
+TEST(too_many_logs_are_rejected_with_the_limit)
 {
     const struct fixture *fixture = *state;
     struct store *store = NULL;
@@ -296,7 +293,7 @@ static void assert_cut_at(const struct fixture *fixture, const uint8_t file[FILE
     assert_int_equal(about.st_size, fixture->ends[turns]);
 }
 
-static void zeros_after_any_amount_of_fill_are_ignored(void **state)
+TEST(zeros_after_any_amount_of_fill_are_ignored)
 {
     const struct fixture *fixture = *state;
     uint8_t file[FILE_BYTES];
@@ -310,7 +307,7 @@ static void zeros_after_any_amount_of_fill_are_ignored(void **state)
 }
 
 /* The step of fill that was being written may have reached the disk in part. */
-static void any_sectors_of_the_last_write_may_be_missing_before_fill_and_zeros(void **state)
+TEST(any_sectors_of_the_last_write_may_be_missing_before_fill_and_zeros)
 {
     static const size_t fills[] = {0, 3, 100, 2000};
     const struct fixture *fixture = *state;
@@ -331,7 +328,7 @@ static void any_sectors_of_the_last_write_may_be_missing_before_fill_and_zeros(v
     }
 }
 
-static void lost_whole_writes_are_damage_before_zeros_too(void **state)
+TEST(lost_whole_writes_are_damage_before_zeros_too)
 {
     const struct fixture *fixture = *state;
     uint8_t file[FILE_BYTES];
@@ -341,7 +338,7 @@ static void lost_whole_writes_are_damage_before_zeros_too(void **state)
     assert_refused(fixture, "complete writes are missing");
 }
 
-static void a_missing_first_sector_may_hold_a_few_bytes_of_the_write(void **state)
+TEST(a_missing_first_sector_may_hold_a_few_bytes_of_the_write)
 {
     struct fixture *fixture = *state;
     uint8_t file[FILE_BYTES];
@@ -356,7 +353,7 @@ static void a_missing_first_sector_may_hold_a_few_bytes_of_the_write(void **stat
 }
 
 /* One checksum in 256 begins with the byte that the fill has there. */
-static void a_first_byte_that_looks_like_fill_does_not_excuse_other_damage(void **state)
+TEST(a_first_byte_that_looks_like_fill_does_not_excuse_other_damage)
 {
     struct fixture *fixture = *state;
     uint8_t file[FILE_BYTES];
@@ -367,28 +364,4 @@ static void a_first_byte_that_looks_like_fill_does_not_excuse_other_damage(void 
     file[begin + 100] ^= 1;
     put_log(fixture, 0, file, sizeof file);
     assert_refused(fixture, "a checksum is wrong");
-}
-
-#define RECOVERY_TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        RECOVERY_TEST(whole_logs_in_their_order_are_one),
-        RECOVERY_TEST(the_last_log_may_have_a_torn_end),
-        RECOVERY_TEST(whole_writes_behind_a_torn_log_are_damage),
-        RECOVERY_TEST(a_log_of_zeros_between_them_changes_nothing),
-        RECOVERY_TEST(a_last_write_that_lacks_a_sector_is_a_torn_end),
-        RECOVERY_TEST(lost_sectors_that_held_whole_writes_are_damage),
-        RECOVERY_TEST(the_tables_tell_whether_the_first_write_of_a_log_is_the_torn_one),
-        RECOVERY_TEST(an_older_log_that_lost_whole_writes_at_its_end_is_damage),
-        RECOVERY_TEST(writes_that_are_in_tables_may_be_missing_between_logs),
-        RECOVERY_TEST(zeros_after_any_amount_of_fill_are_ignored),
-        RECOVERY_TEST(any_sectors_of_the_last_write_may_be_missing_before_fill_and_zeros),
-        RECOVERY_TEST(lost_whole_writes_are_damage_before_zeros_too),
-        RECOVERY_TEST(a_missing_first_sector_may_hold_a_few_bytes_of_the_write),
-        RECOVERY_TEST(a_first_byte_that_looks_like_fill_does_not_excuse_other_damage),
-        RECOVERY_TEST(too_many_logs_are_rejected_with_the_limit),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

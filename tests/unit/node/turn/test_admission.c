@@ -1,12 +1,7 @@
 /* tests/unit/node/turn/test_admission.c -- Admission control, with synthetic loads. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/store/store.h"
 #include "node/turn/admission.h"
+#include "tests/lib/test.h"
 
 #define ACTIONS_MAX 1000
 
@@ -15,17 +10,15 @@ static bool admits(struct admission *admission, struct node_load load)
     return admission_admits(admission, &load, ACTIONS_MAX);
 }
 
-static void an_idle_node_admits(void **state)
+TEST(an_idle_node_admits)
 {
-    (void)state;
     struct admission admission = {0};
     assert_true(admits(&admission, (struct node_load){0}));
 }
 
 /* Each measure separately: just below its limit, at it, and above. */
-static void each_measure_sheds_from_its_bound_on(void **state)
+TEST(each_measure_sheds_from_its_bound_on)
 {
-    (void)state;
     static const struct {
         struct node_load load;
         bool admitted;
@@ -61,9 +54,8 @@ static void each_measure_sheds_from_its_bound_on(void **state)
     }
 }
 
-static void shedding_ends_when_all_measures_are_down_to_half(void **state)
+TEST(shedding_ends_when_all_measures_are_down_to_half)
 {
-    (void)state;
     struct admission admission = {0};
     assert_false(admits(&admission, (struct node_load){.actions = ACTIONS_MAX}));
     assert_false(admits(&admission, (struct node_load){.actions = ACTIONS_MAX - 1}));
@@ -78,28 +70,14 @@ static void shedding_ends_when_all_measures_are_down_to_half(void **state)
     assert_true(admits(&admission, (struct node_load){.actions = ACTIONS_MAX - 1}));
 }
 
-static void the_smallest_bound_admits_when_nothing_waits(void **state)
+TEST(the_smallest_bound_admits_when_nothing_waits)
 {
-    (void)state;
     struct admission admission = {0};
     assert_false(admission_admits(&admission, &(struct node_load){.actions = 1}, 1));
     assert_true(admission_admits(&admission, &(struct node_load){.actions = 0}, 1));
 }
 
-static void the_store_fits_the_admitted_backlog_plus_one_turn(void **state)
+TEST(the_store_fits_the_admitted_backlog_plus_one_turn)
 {
-    (void)state;
     assert_true(ADMISSION_BYTES + (UINT64_C(8) << 20) <= STORE_BACKLOG_BYTES);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_idle_node_admits),
-        cmocka_unit_test(each_measure_sheds_from_its_bound_on),
-        cmocka_unit_test(shedding_ends_when_all_measures_are_down_to_half),
-        cmocka_unit_test(the_smallest_bound_admits_when_nothing_waits),
-        cmocka_unit_test(the_store_fits_the_admitted_backlog_plus_one_turn),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

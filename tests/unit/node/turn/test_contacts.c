@@ -1,14 +1,9 @@
 /* tests/unit/node/turn/test_contacts.c -- Persistence of the other members' addresses. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/turn/contacts.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 static int setup(void **state)
 {
@@ -24,6 +19,8 @@ static int teardown(void **state)
     return scratch_fini(*state);
 }
 
+TEST_FIXTURE(setup, teardown);
+
 /* Stores the contacts and loads them again. */
 static void put_and_load(struct scratch *scratch, struct contacts *contacts)
 {
@@ -35,7 +32,7 @@ static void put_and_load(struct scratch *scratch, struct contacts *contacts)
     assert_false(contacts->changed);
 }
 
-static void an_empty_directory_remembers_nobody(void **state)
+TEST(an_empty_directory_remembers_nobody)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 7};
@@ -43,7 +40,7 @@ static void an_empty_directory_remembers_nobody(void **state)
     assert_int_equal(contacts.count, 0);
 }
 
-static void whoever_moved_last_comes_first_after_a_restart(void **state)
+TEST(whoever_moved_last_comes_first_after_a_restart)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
@@ -59,7 +56,7 @@ static void whoever_moved_last_comes_first_after_a_restart(void **state)
 }
 
 /* Links are re-established often, and each time would cost a write. */
-static void the_same_address_again_changes_nothing(void **state)
+TEST(the_same_address_again_changes_nothing)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
@@ -72,7 +69,7 @@ static void the_same_address_again_changes_nothing(void **state)
     assert_false(contacts.changed);
 }
 
-static void the_oldest_are_forgotten_when_there_are_too_many(void **state)
+TEST(the_oldest_are_forgotten_when_there_are_too_many)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
@@ -85,7 +82,7 @@ static void the_oldest_are_forgotten_when_there_are_too_many(void **state)
 }
 
 /* A metadata value holds at most 1024 bytes. */
-static void all_of_the_longest_addresses_are_kept(void **state)
+TEST(all_of_the_longest_addresses_are_kept)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
@@ -100,7 +97,7 @@ static void all_of_the_longest_addresses_are_kept(void **state)
     assert_string_equal(contacts.list[CONTACTS_REMEMBERED - 1].address, address);
 }
 
-static void what_is_malformed_is_corruption(void **state)
+TEST(what_is_malformed_is_corruption)
 {
     struct scratch *scratch = *state;
     static const uint8_t lengths[][10] = {
@@ -123,7 +120,7 @@ static void note_many(struct contacts *contacts)
         contacts_note(contacts, node, "a");
 }
 
-static void forgotten_contacts_do_not_come_back_from_later_pages(void **state)
+TEST(forgotten_contacts_do_not_come_back_from_later_pages)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
@@ -137,7 +134,7 @@ static void forgotten_contacts_do_not_come_back_from_later_pages(void **state)
     assert_int_equal(contacts.list[0].node, 1);
 }
 
-static void a_program_before_level_6_can_read_and_rewrite_the_first_page(void **state)
+TEST(a_program_before_level_6_can_read_and_rewrite_the_first_page)
 {
     struct scratch *scratch = *state;
     static const uint8_t moved[] = {1, 0, 0, 0, 0, 0, 0, 0, 1, 'b'};
@@ -155,21 +152,4 @@ static void a_program_before_level_6_can_read_and_rewrite_the_first_page(void **
     assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_OK);
     assert_int_equal(contacts.count, CONTACTS_REMEMBERED - 16);
     assert_string_equal(contacts.list[0].address, "b");
-}
-
-#define CONTACTS_TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        CONTACTS_TEST(an_empty_directory_remembers_nobody),
-        CONTACTS_TEST(whoever_moved_last_comes_first_after_a_restart),
-        CONTACTS_TEST(the_same_address_again_changes_nothing),
-        CONTACTS_TEST(the_oldest_are_forgotten_when_there_are_too_many),
-        CONTACTS_TEST(all_of_the_longest_addresses_are_kept),
-        CONTACTS_TEST(what_is_malformed_is_corruption),
-        CONTACTS_TEST(forgotten_contacts_do_not_come_back_from_later_pages),
-        CONTACTS_TEST(a_program_before_level_6_can_read_and_rewrite_the_first_page),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,23 +1,17 @@
 /* tests/unit/node/turn/test_identity.c -- Boot numbers, and the state that a directory keeps across
  * restarts. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/turn/identity.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/test.h"
 
 #define NOW_US UINT64_C(1790000000000000)
 
 /* --- Numbers ---------------------------------------------------------------------------------- */
 
-static void a_start_has_a_number_above_the_time_and_the_last_one(void **state)
+TEST(a_start_has_a_number_above_the_time_and_the_last_one)
 {
-    (void)state;
     const uint64_t first = identity_next_boot(0, NOW_US, 5);
     assert_int_equal(((NOW_US / 1000) << 20) + 6, first);
     assert_true(identity_next_boot(first, NOW_US + 1000, 0) > first);
@@ -28,9 +22,8 @@ static void a_start_has_a_number_above_the_time_and_the_last_one(void **state)
 }
 
 /* A rolled-back directory has the number of an earlier boot. */
-static void starts_from_one_directory_differ(void **state)
+TEST(starts_from_one_directory_differ)
 {
-    (void)state;
     const uint64_t old = identity_next_boot(0, NOW_US, 0);
     const uint64_t once = identity_next_boot(old, NOW_US - 1000000, 1234);
     const uint64_t again = identity_next_boot(old, NOW_US - 1000000, 4321);
@@ -38,9 +31,8 @@ static void starts_from_one_directory_differ(void **state)
     assert_true(identity_next_boot(old, NOW_US + 60000000, 0) > once);
 }
 
-static void boot_numbers_do_not_overflow(void **state)
+TEST(boot_numbers_do_not_overflow)
 {
-    (void)state;
     assert_int_equal(0, identity_next_boot(UINT64_MAX, NOW_US, 0));
     assert_int_equal(UINT64_MAX, identity_next_boot(UINT64_MAX - 1, NOW_US, 0));
     assert_true(identity_next_boot(1, UINT64_MAX, 0) > UINT64_MAX >> 1);
@@ -82,7 +74,7 @@ static void belong_to_a_cluster(struct scratch *scratch)
     scratch_submit(scratch);
 }
 
-static void unchecked_boots_keep_the_first_watermark(void **state)
+TEST_WITH(unchecked_boots_keep_the_first_watermark, begin, end)
 {
     struct scratch *scratch = *state;
     struct identity first, second, third;
@@ -98,7 +90,7 @@ static void unchecked_boots_keep_the_first_watermark(void **state)
     assert_true(last > first.directory.write);
 }
 
-static void what_was_heard_and_found_old_is_there_at_the_next_start(void **state)
+TEST_WITH(what_was_heard_and_found_old_is_there_at_the_next_start, begin, end)
 {
     struct scratch *scratch = *state;
     struct identity identity;
@@ -119,7 +111,7 @@ static void what_was_heard_and_found_old_is_there_at_the_next_start(void **state
 }
 
 /* State about the old cluster does not carry over to the new one. */
-static void a_recovered_directory_is_another_clusters(void **state)
+TEST_WITH(a_recovered_directory_is_another_clusters, begin, end)
 {
     struct scratch *scratch = *state;
     struct identity before, after;
@@ -138,18 +130,4 @@ static void a_recovered_directory_is_another_clusters(void **state)
     assert_true(after.node == before.node && after.boot > before.boot);
     assert_true(after.directory.replaced_by == 0 && !after.directory.old);
     assert_int_equal(0, after.directory.heard_count);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_start_has_a_number_above_the_time_and_the_last_one),
-        cmocka_unit_test(starts_from_one_directory_differ),
-        cmocka_unit_test(boot_numbers_do_not_overflow),
-        cmocka_unit_test_setup_teardown(unchecked_boots_keep_the_first_watermark, begin, end),
-        cmocka_unit_test_setup_teardown(a_recovered_directory_is_another_clusters, begin, end),
-        cmocka_unit_test_setup_teardown(what_was_heard_and_found_old_is_there_at_the_next_start,
-                                        begin, end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

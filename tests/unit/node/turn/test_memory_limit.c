@@ -1,14 +1,9 @@
 /* tests/unit/node/turn/test_memory_limit.c -- When the capacity is reported not to fit the memory
  * limit. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "node/turn/alarms.h"
+#include "tests/lib/test.h"
 
 #define MB UINT64_C(1000000)
 
@@ -26,37 +21,24 @@ static bool warns(uint32_t players_max, uint32_t replicas, uint64_t limit_mb, ui
 }
 
 /* A tenth of a machine's memory may go to its kernel. */
-static void the_recommended_machines_get_no_warning(void **state)
+TEST(the_recommended_machines_get_no_warning)
 {
-    (void)state;
     assert_false(warns(1000000, 16, 460, 29));
     assert_false(warns(1000000, 16, 900, 600));
     assert_false(warns(10000000, 16, 7200, 2900));
 }
 
-static void a_small_machine_is_warned_once_it_is_half_full(void **state)
+TEST(a_small_machine_is_warned_once_it_is_half_full)
 {
-    (void)state;
     assert_false(warns(1000000, 16, 512, 255));
     assert_true(warns(1000000, 16, 512, 256));
     assert_true(warns(1000000, 16, 256, 29));
     assert_false(warns(100000, 16, 256, 200));
 }
 
-static void only_the_share_of_this_node_counts(void **state)
+TEST(only_the_share_of_this_node_counts)
 {
-    (void)state;
     assert_false(warns(3000000, 8, 1074, 29));
     assert_true(warns(3000000, 16, 1074, 29));
     assert_non_null(strstr(text, "needs about 1667 MiB"));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_recommended_machines_get_no_warning),
-        cmocka_unit_test(a_small_machine_is_warned_once_it_is_half_full),
-        cmocka_unit_test(only_the_share_of_this_node_counts),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,4 @@
 /* tests/unit/node/turn/test_metrics.c -- The page of metrics to the letter, as scrapers take it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -12,6 +6,7 @@
 #include "node/base/vitals.h"
 #include "node/turn/metrics.h"
 #include "tests/lib/metrics_page.h"
+#include "tests/lib/test.h"
 
 static struct metrics_text text;
 
@@ -33,9 +28,8 @@ static const char *written(void)
     return page;
 }
 
-static void a_family_says_what_it_is_and_then_its_samples(void **state)
+TEST_WITH(a_family_says_what_it_is_and_then_its_samples, begin, NULL)
 {
-    (void)state;
     metrics_text_family(&text, "cairn_epoch", METRICS_GAUGE, "The open epoch.");
     metrics_text_number(&text, NULL, UINT64_MAX);
     metrics_text_family(&text, "cairn_actions_total", METRICS_COUNTER, "Actions.");
@@ -52,9 +46,8 @@ static void a_family_says_what_it_is_and_then_its_samples(void **state)
     page_check(written());
 }
 
-static void seconds_are_exact(void **state)
+TEST_WITH(seconds_are_exact, begin, NULL)
 {
-    (void)state;
     metrics_text_family(&text, "cairn_lag_seconds", METRICS_GAUGE, "Lag.");
     metrics_text_seconds(&text, &(struct metrics_label){"of", "a"}, 0);
     metrics_text_seconds(&text, &(struct metrics_label){"of", "b"}, 1000001);
@@ -65,9 +58,8 @@ static void seconds_are_exact(void **state)
     assert_non_null(strstr(written(), "{of=\"c\"} 18446744073709.551615\n"));
 }
 
-static void no_text_breaks_out_of_its_line_or_its_quotes(void **state)
+TEST_WITH(no_text_breaks_out_of_its_line_or_its_quotes, begin, NULL)
 {
-    (void)state;
     metrics_text_family(&text, "cairn_x", METRICS_GAUGE, "A \\ \"b\"\nc.");
     metrics_text_number(&text, &(struct metrics_label){"of", "a\"} 1\ncairn_y\\"}, 2);
 
@@ -76,9 +68,8 @@ static void no_text_breaks_out_of_its_line_or_its_quotes(void **state)
                                    "cairn_x{of=\"a\\\"} 1\\ncairn_y\\\\\"} 2\n");
 }
 
-static void the_buckets_of_a_histogram_are_cumulative(void **state)
+TEST_WITH(the_buckets_of_a_histogram_are_cumulative, begin, NULL)
 {
-    (void)state;
     static struct histogram histogram;
     histogram_add(&histogram, 7, 1);
     histogram_add(&histogram, 8, 2);
@@ -107,9 +98,8 @@ static void the_buckets_of_a_histogram_are_cumulative(void **state)
 }
 
 /* Not only the bounds that the test above happens to use. */
-static void every_bound_counts_exactly(void **state)
+TEST_WITH(every_bound_counts_exactly, begin, NULL)
 {
-    (void)state;
     static struct histogram empty;
     static struct histogram histogram;
     char bounds[64][32];
@@ -135,9 +125,8 @@ static void every_bound_counts_exactly(void **state)
     }
 }
 
-static void a_page_that_is_too_long_is_known_to_be(void **state)
+TEST_WITH(a_page_that_is_too_long_is_known_to_be, begin, NULL)
 {
-    (void)state;
     metrics_text_family(&text, "cairn_x", METRICS_GAUGE, "X.");
     while (!text.overflowed) {
         assert_true(text.used < METRICS_TEXT_BYTES);
@@ -148,9 +137,8 @@ static void a_page_that_is_too_long_is_known_to_be(void **state)
     assert_int_equal(text.used, used);
 }
 
-static void results_are_counted_by_outcome(void **state)
+TEST(results_are_counted_by_outcome)
 {
-    (void)state;
     static struct metrics metrics;
     const struct result results[3] = {
         {.outcome = OUTCOME_FOUND}, {.outcome = OUTCOME_UNAVAILABLE}, {.outcome = OUTCOME_FOUND}};
@@ -161,9 +149,8 @@ static void results_are_counted_by_outcome(void **state)
     assert_int_equal(metrics.actions[OUTCOME_NOTHING], 0);
 }
 
-static void epochs_are_timed_from_board_to_board(void **state)
+TEST(epochs_are_timed_from_board_to_board)
 {
-    (void)state;
     static struct metrics metrics;
     struct now now = {.monotonic_us = 5000000, .physical_us = 1000300};
     metrics_count_epoch(&metrics, &now, 1000000);
@@ -181,9 +168,8 @@ static void epochs_are_timed_from_board_to_board(void **state)
 }
 
 /* Descriptors are exact, and memory that is touched is seen. */
-static void the_vitals_follow_what_the_process_does(void **state)
+TEST(the_vitals_follow_what_the_process_does)
 {
-    (void)state;
     enum { BYTES = 64 << 20 };
     struct vitals before;
     struct vitals after;
@@ -203,20 +189,4 @@ static void the_vitals_follow_what_the_process_does(void **state)
     assert_true(after.cpu_us >= before.cpu_us);
     free(block);
     (void)close(fd);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(a_family_says_what_it_is_and_then_its_samples, begin),
-        cmocka_unit_test_setup(seconds_are_exact, begin),
-        cmocka_unit_test_setup(no_text_breaks_out_of_its_line_or_its_quotes, begin),
-        cmocka_unit_test_setup(the_buckets_of_a_histogram_are_cumulative, begin),
-        cmocka_unit_test_setup(every_bound_counts_exactly, begin),
-        cmocka_unit_test_setup(a_page_that_is_too_long_is_known_to_be, begin),
-        cmocka_unit_test(results_are_counted_by_outcome),
-        cmocka_unit_test(epochs_are_timed_from_board_to_board),
-        cmocka_unit_test(the_vitals_follow_what_the_process_does),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

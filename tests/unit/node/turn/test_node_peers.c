@@ -1,11 +1,4 @@
 /* Peer traffic that a node drops is counted, and logged at a limited rate. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +12,7 @@
 #include "node/turn/node_parts.h"
 #include "proto/peer_message.h"
 #include "tests/lib/capture.h"
+#include "tests/lib/test.h"
 
 #define US      UINT64_C(1001)
 #define THEM    UINT64_C(2002)
@@ -97,6 +91,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void end_capture(void)
 {
     capture_end(&stage.capture, stage.said, sizeof stage.said);
@@ -138,9 +134,8 @@ static void send_summary(uint32_t bytes)
     free(data);
 }
 
-static void oversized_messages_are_all_counted_and_logged_once(void **state)
+TEST(oversized_messages_are_all_counted_and_logged_once)
 {
-    (void)state;
     capture_begin(&stage.capture);
     send_summary(ENVELOPE_BODY_MAX);
     send_summary(ENVELOPE_BODY_MAX);
@@ -150,9 +145,8 @@ static void oversized_messages_are_all_counted_and_logged_once(void **state)
     assert_int_equal(1, count_said("limit=4194304"));
 }
 
-static void a_message_without_a_link_is_logged(void **state)
+TEST(a_message_without_a_link_is_logged)
 {
-    (void)state;
     capture_begin(&stage.capture);
     send_summary(10);
     assert_false(peers_send_to(stage.node.peers, "no address", false, "x", 1));
@@ -166,9 +160,8 @@ static bool has_dropped_stale(void)
     return measure(stage.theirs).dropped_stale > 0;
 }
 
-static void what_overflows_expires_or_loses_its_link_is_logged(void **state)
+TEST(what_overflows_expires_or_loses_its_link_is_logged)
 {
-    (void)state;
     static uint8_t frame[ENVELOPE_BODY_MAX];
     peers_close(stage.node.peers);
     stage.node.peers = NULL;
@@ -191,9 +184,8 @@ static bool has_received(void)
     return stage.node.metrics.messages_malformed > 0;
 }
 
-static void dropped_incoming_frames_are_logged(void **state)
+TEST(dropped_incoming_frames_are_logged)
 {
-    (void)state;
     uint8_t body[256];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
@@ -223,9 +215,8 @@ static bool has_dropped_connection(void)
     return measure(stage.node.peers).connections_dropped > 0;
 }
 
-static void a_connection_that_breaks_the_protocol_is_logged(void **state)
+TEST(a_connection_that_breaks_the_protocol_is_logged)
 {
-    (void)state;
     struct sockaddr_storage address;
     const socklen_t bytes = endpoint_read(stage.address, &address);
     const int fd = socket(AF_INET, SOCK_STREAM, 0);
@@ -240,9 +231,8 @@ static void a_connection_that_breaks_the_protocol_is_logged(void **state)
     assert_int_equal(1, count_said("an incoming connection broke the protocol"));
 }
 
-static void a_reason_is_logged_again_after_a_minute_with_the_drops_since(void **state)
+TEST_WITH(a_reason_is_logged_again_after_a_minute_with_the_drops_since, NULL, NULL)
 {
-    (void)state;
     struct drop_log log = {0};
     capture_begin(&stage.capture);
     drop_log_note(&log, DROP_BUSY, log_id("node", THEM), 1, 5);
@@ -253,19 +243,9 @@ static void a_reason_is_logged_again_after_a_minute_with_the_drops_since(void **
     assert_int_equal(1, count_said("count=320"));
 }
 
-#define STAGE_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
-
 int main(void)
 {
     if (sodium_init() < 0)
         return 1;
-    const struct CMUnitTest tests[] = {
-        STAGE_TEST(oversized_messages_are_all_counted_and_logged_once),
-        STAGE_TEST(a_message_without_a_link_is_logged),
-        STAGE_TEST(what_overflows_expires_or_loses_its_link_is_logged),
-        STAGE_TEST(dropped_incoming_frames_are_logged),
-        STAGE_TEST(a_connection_that_breaks_the_protocol_is_logged),
-        cmocka_unit_test(a_reason_is_logged_again_after_a_minute_with_the_drops_since),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

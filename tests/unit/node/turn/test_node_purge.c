@@ -1,13 +1,6 @@
 /* tests/unit/node/turn/test_node_purge.c -- When a node rewrites its log store: the pause between
  * rewrites, and the free space that one needs. The store is real; the clock and the sizes are fake.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include <rocksdb/c.h>
 #include <stdio.h>
 #include <string.h>
@@ -16,6 +9,7 @@
 #include "node/turn/node_parts.h"
 #include "tests/lib/capture.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/test.h"
 
 #define GIB     (UINT64_C(1) << 30)
 #define TICK_MS 100
@@ -97,6 +91,8 @@ static int tear_down(void **state)
     return folder_remove(stage.folder);
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 static void pass(uint64_t ms)
 {
     stage.now_ms += ms;
@@ -132,9 +128,8 @@ static bool finish_rewrite(uint64_t took_ms)
     return strstr(said, "not enough free disk space") == NULL;
 }
 
-static void the_pause_is_four_times_the_rewrite_but_from_1_to_30_seconds(void **state)
+TEST(the_pause_is_four_times_the_rewrite_but_from_1_to_30_seconds)
 {
-    (void)state;
     static const struct {
         uint64_t took_ms, pause_ms;
     } cases[] = {{100, 1000}, {2000, 8000}, {7600, 30000}, {600000, 30000}};
@@ -153,22 +148,10 @@ static bool has_space(uint64_t table_bytes, uint64_t free_bytes)
     return finish_rewrite(TICK_MS);
 }
 
-static void a_rewrite_needs_twice_the_tables_but_counts_at_most_1_gib_of_them(void **state)
+TEST(a_rewrite_needs_twice_the_tables_but_counts_at_most_1_gib_of_them)
 {
-    (void)state;
     assert_false(has_space(GIB / 2, GIB));
     assert_true(has_space(GIB / 2, GIB + STORE_MEMTABLE_BYTES));
     assert_false(has_space(100 * GIB, 2 * GIB));
     assert_true(has_space(100 * GIB, 2 * GIB + STORE_MEMTABLE_BYTES));
-}
-
-#define STAGE_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        STAGE_TEST(the_pause_is_four_times_the_rewrite_but_from_1_to_30_seconds),
-        STAGE_TEST(a_rewrite_needs_twice_the_tables_but_counts_at_most_1_gib_of_them),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

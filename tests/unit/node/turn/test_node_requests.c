@@ -1,15 +1,10 @@
 /* Every pending request is answered exactly once, even if replies are late or missing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/turn/node_requests.h"
+#include "tests/lib/test.h"
 
 #define CAPACITY 4
 #define NOW_US   5000
@@ -34,6 +29,8 @@ static int teardown(void **state)
     requests_free(fixture->requests);
     return 0;
 }
+
+TEST_FIXTURE(setup, teardown);
 
 static void trace(struct fixture *fixture, const char *word)
 {
@@ -84,7 +81,7 @@ static uint32_t give_up_all(struct fixture *fixture)
     return requests_expire(fixture->requests, UINT64_MAX);
 }
 
-static void results_are_given_in_their_places_when_all_are_in(void **state)
+TEST(results_are_given_in_their_places_when_all_are_in)
 {
     struct fixture *fixture = *state;
     const uint64_t token = ask(fixture, 0, 3);
@@ -105,7 +102,7 @@ static void on_named(void *context, const struct result *results, uint32_t count
         trace(context, results[i].treasure_id);
 }
 
-static void a_treasures_name_outlives_the_definition_it_came_from(void **state)
+TEST(a_treasures_name_outlives_the_definition_it_came_from)
 {
     struct fixture *fixture = *state;
     const uint64_t token = ask(fixture, 0, 2);
@@ -131,7 +128,7 @@ static void a_treasures_name_outlives_the_definition_it_came_from(void **state)
     assert_string_equal(fixture->story, expected);
 }
 
-static void what_is_late_is_unavailable_and_what_comes_later_is_ignored(void **state)
+TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored)
 {
     struct fixture *fixture = *state;
     const uint64_t token = ask(fixture, 100, 2);
@@ -144,7 +141,7 @@ static void what_is_late_is_unavailable_and_what_comes_later_is_ignored(void **s
     assert_string_equal(fixture->story, "results unavailable found ");
 }
 
-static void a_token_is_not_used_again(void **state)
+TEST(a_token_is_not_used_again)
 {
     struct fixture *fixture = *state;
     const uint64_t first = ask(fixture, 0, 1);
@@ -160,7 +157,7 @@ static void a_token_is_not_used_again(void **state)
     assert_string_equal(fixture->story, "results unavailable results found ");
 }
 
-static void a_full_table_rejects_requests(void **state)
+TEST(a_full_table_rejects_requests)
 {
     struct fixture *fixture = *state;
     for (int round = 0; round < 3; round++) {
@@ -181,7 +178,7 @@ static void a_full_table_rejects_requests(void **state)
     }
 }
 
-static void only_the_old_ones_expire(void **state)
+TEST(only_the_old_ones_expire)
 {
     struct fixture *fixture = *state;
     (void)ask(fixture, 10, 1);
@@ -194,7 +191,7 @@ static void only_the_old_ones_expire(void **state)
     assert_int_equal(requests_count(fixture->requests), 1);
 }
 
-static void queries_and_definitions_are_answered_or_time_out(void **state)
+TEST(queries_and_definitions_are_answered_or_time_out)
 {
     struct fixture *fixture = *state;
     const struct query_reply yes = {.status = STATUS_OK};
@@ -215,7 +212,7 @@ static void queries_and_definitions_are_answered_or_time_out(void **state)
     assert_string_equal(fixture->story, "answer ok defined conflict answer not leader ");
 }
 
-static void strange_tokens_are_ignored(void **state)
+TEST(strange_tokens_are_ignored)
 {
     struct fixture *fixture = *state;
     const uint64_t token = ask(fixture, 0, 1);
@@ -226,7 +223,7 @@ static void strange_tokens_are_ignored(void **state)
     assert_string_equal(fixture->story, "");
 }
 
-static void what_is_answered_is_counted_with_the_time_it_took(void **state)
+TEST(what_is_answered_is_counted_with_the_time_it_took)
 {
     struct fixture *fixture = *state;
     const struct metrics *metrics = &fixture->metrics;
@@ -243,22 +240,4 @@ static void what_is_answered_is_counted_with_the_time_it_took(void **state)
     assert_int_equal(metrics->actions[OUTCOME_UNAVAILABLE], 1);
     assert_int_equal(metrics->commit.count, 1);
     assert_int_equal(metrics->commit.sum_us, NOW_US - 1000);
-}
-
-#define REQUESTS_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        REQUESTS_TEST(results_are_given_in_their_places_when_all_are_in),
-        REQUESTS_TEST(a_treasures_name_outlives_the_definition_it_came_from),
-        REQUESTS_TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored),
-        REQUESTS_TEST(a_token_is_not_used_again),
-        REQUESTS_TEST(a_full_table_rejects_requests),
-        REQUESTS_TEST(only_the_old_ones_expire),
-        REQUESTS_TEST(queries_and_definitions_are_answered_or_time_out),
-        REQUESTS_TEST(strange_tokens_are_ignored),
-        REQUESTS_TEST(what_is_answered_is_counted_with_the_time_it_took),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

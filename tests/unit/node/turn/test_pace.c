@@ -1,23 +1,16 @@
 /* tests/unit/node/turn/test_pace.c -- Pacing of proposals. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "node/turn/pace.h"
+#include "tests/lib/test.h"
 
-static void a_few_claims_never_wait(void **state)
+TEST(a_few_claims_never_wait)
 {
-    (void)state;
     assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = 0}));
     assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = PACE_HIGH_LOAD - 1}));
     assert_int_equal(0, pace_wait_us(&(struct pace){.alone = true, .disk_idle = true}));
 }
 
-static void high_load_is_paced(void **state)
+TEST(high_load_is_paced)
 {
-    (void)state;
     assert_int_equal(PACE_HIGH_LOAD_US, pace_wait_us(&(struct pace){.in_flight = PACE_HIGH_LOAD}));
     assert_int_equal(PACE_HIGH_LOAD_US, pace_wait_us(&(struct pace){.in_flight = UINT32_MAX}));
     assert_int_equal(PACE_HIGH_LOAD_US - 500,
@@ -26,17 +19,15 @@ static void high_load_is_paced(void **state)
                      pace_wait_us(&(struct pace){.in_flight = 99, .since_us = PACE_HIGH_LOAD_US}));
 }
 
-static void only_a_node_that_is_alone_waits_for_its_disk(void **state)
+TEST(only_a_node_that_is_alone_waits_for_its_disk)
 {
-    (void)state;
     assert_int_equal(PACE_DISK,
                      pace_wait_us(&(struct pace){.alone = true, .since_us = UINT64_MAX}));
     assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = 9, .since_us = UINT64_MAX}));
 }
 
-static void a_single_node_waits_only_after_a_batch_of_several(void **state)
+TEST(a_single_node_waits_only_after_a_batch_of_several)
 {
-    (void)state;
     struct pace pace = {.alone = true, .disk_idle = true, .last = 1};
     assert_int_equal(0, pace_wait_us(&pace));
     pace.last = 2;
@@ -47,15 +38,4 @@ static void a_single_node_waits_only_after_a_batch_of_several(void **state)
     assert_int_equal(0, pace_wait_us(&pace));
     pace.disk_idle = false;
     assert_int_equal(PACE_DISK, pace_wait_us(&pace));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_few_claims_never_wait),
-        cmocka_unit_test(high_load_is_paced),
-        cmocka_unit_test(only_a_node_that_is_alone_waits_for_its_disk),
-        cmocka_unit_test(a_single_node_waits_only_after_a_batch_of_several),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

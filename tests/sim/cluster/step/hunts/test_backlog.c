@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/hunts/test_backlog.c -- Ledgers and summaries that exceed the message size
  * limit, or the memory budgets that hold them until settlement. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/hunts/summary_parts.h"
 #include "proto/envelope.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define EPOCH_MS 200
@@ -50,9 +45,8 @@ static enum outcome claim(uint32_t player, uint16_t treasure)
     return play_answer(&play, sent)->outcome;
 }
 
-static void settling_resumes_after_an_outage_that_exceeded_the_ledger_budget(void **state)
+TEST(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget)
 {
-    (void)state;
     begin_small(SMALL_BYTES, 0);
     play.rig.silent_group = DOWN;
     for (uint32_t epoch = 0; epoch < 3 * BOARDS_KEPT; epoch++)
@@ -72,9 +66,8 @@ static void settling_resumes_after_an_outage_that_exceeded_the_ledger_budget(voi
 }
 
 /* The budget holds some 400 of these ledgers, and 256 are taken from a replica at a time. */
-static void settling_resumes_after_a_thousand_epochs(void **state)
+TEST(settling_resumes_after_a_thousand_epochs)
 {
-    (void)state;
     begin_small(5 * SMALL_BYTES, 0);
     play.rig.silent_group = DOWN;
     for (uint32_t epoch = 0; epoch < 1000; epoch++) {
@@ -94,9 +87,8 @@ static enum rig_fate lose_summaries(const struct message *message)
 }
 
 /* Four nodes and three replicas, so that a leader lacks a range and has to pull its ledgers. */
-static void ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds(void **state)
+TEST(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds)
 {
-    (void)state;
     const uint32_t ranges = 4;
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 4, ranges, EPOCH_MS);
@@ -124,9 +116,8 @@ static void ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds(voi
 }
 
 /* Each node lacks several ranges, and has one pull per round for them. */
-static void ledgers_that_do_not_fit_leave_a_pull_for_the_oldest(void **state)
+TEST(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest)
 {
-    (void)state;
     enum { NODES = 6, RANGES = 6, EPOCHS = 2 * BOARDS_KEPT };
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
@@ -154,9 +145,8 @@ static void ledgers_that_do_not_fit_leave_a_pull_for_the_oldest(void **state)
     play_fini(&play);
 }
 
-static void one_epoch_above_the_ledger_budget_is_settled(void **state)
+TEST(one_epoch_above_the_ledger_budget_is_settled)
 {
-    (void)state;
     begin_small(1000, 0);
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
     (void)react_for_an_epoch();
@@ -165,9 +155,8 @@ static void one_epoch_above_the_ledger_budget_is_settled(void **state)
     play_fini(&play);
 }
 
-static void a_full_backlog_rejects_reactions_first(void **state)
+TEST(a_full_backlog_rejects_reactions_first)
 {
-    (void)state;
     begin_small(0, SMALL_BYTES);
     play.rig.silent_group = DOWN;
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
@@ -190,9 +179,8 @@ static void a_full_backlog_rejects_reactions_first(void **state)
     play_fini(&play);
 }
 
-static void twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries(void **state)
+TEST(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries)
 {
-    (void)state;
     const uint32_t fitting = 10;
     begin_small(0, fitting / 2 * sizeof(struct ledger_claim));
     play.rig.silent_group = DOWN;
@@ -273,9 +261,8 @@ static void await_board(uint64_t epoch)
     assert_int_equal(0, play.rig.error_count);
 }
 
-static void a_summary_above_the_size_of_a_message_arrives_at_once(void **state)
+TEST(a_summary_above_the_size_of_a_message_arrives_at_once)
 {
-    (void)state;
     const uint64_t epoch = rush(0, NULL);
     play_run_to_epoch(&play, epoch + 1);
     rig_run(&play.rig, 100);
@@ -292,9 +279,8 @@ static enum rig_fate lose_and_repeat_parts(const struct message *message)
     return ++parts_sent % 5 == 0 ? RIG_LOST : RIG_TWICE;
 }
 
-static void parts_may_be_lost_and_repeated(void **state)
+TEST(parts_may_be_lost_and_repeated)
 {
-    (void)state;
     await_board(rush(0, lose_and_repeat_parts));
     play_fini(&play);
 }
@@ -307,9 +293,8 @@ static enum rig_fate lose_later_parts(const struct message *message)
     return later ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_transfer_restarts_when_its_sender_dies(void **state)
+TEST(a_transfer_restarts_when_its_sender_dies)
 {
-    (void)state;
     const uint64_t epoch = rush(0, lose_later_parts);
     play_run_to_epoch(&play, epoch + 1);
     rig_run(&play.rig, 100);
@@ -334,9 +319,8 @@ static enum rig_fate stall_first_transfer(const struct message *message)
     return first || first_parts_sent > 3 ? RIG_ARRIVES : RIG_LOST;
 }
 
-static void a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up(void **state)
+TEST(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up)
 {
-    (void)state;
     first_parts_sent = 0;
     await_board(rush(0, stall_first_transfer));
     assert_true(first_parts_sent > 3);
@@ -349,9 +333,8 @@ static enum rig_fate count_parts(const struct message *message)
     return RIG_ARRIVES;
 }
 
-static void older_nodes_get_no_parts_and_catch_up_once_upgraded(void **state)
+TEST(older_nodes_get_no_parts_and_catch_up_once_upgraded)
 {
-    (void)state;
     const uint64_t epoch = rush(LEVEL_SUMMARY_PARTS - 1, count_parts);
     play_run_to_epoch(&play, epoch + 1);
     rig_run(&play.rig, 1000);
@@ -366,23 +349,4 @@ static void older_nodes_get_no_parts_and_catch_up_once_upgraded(void **state)
     await_board(epoch);
     assert_int_equal(LEVEL_SUMMARY_PARTS - 1, cluster_level(play.rig.nodes[0].core));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget),
-        cmocka_unit_test(settling_resumes_after_a_thousand_epochs),
-        cmocka_unit_test(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds),
-        cmocka_unit_test(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest),
-        cmocka_unit_test(one_epoch_above_the_ledger_budget_is_settled),
-        cmocka_unit_test(a_full_backlog_rejects_reactions_first),
-        cmocka_unit_test(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries),
-        cmocka_unit_test(a_summary_above_the_size_of_a_message_arrives_at_once),
-        cmocka_unit_test(parts_may_be_lost_and_repeated),
-        cmocka_unit_test(a_transfer_restarts_when_its_sender_dies),
-        cmocka_unit_test(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up),
-        cmocka_unit_test(older_nodes_get_no_parts_and_catch_up_once_upgraded),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/sim/cluster/step/hunts/test_capacity.c -- Every range follows a raise of `players_max`,
  * whatever fails meanwhile, and every node warns of a range that is full or nearly so. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/rng.h"
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/ranges/range_capacity.h"
 #include "node/turn/alarms.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 #include "tests/sim/lib/roster.h"
@@ -131,9 +126,8 @@ static void await_warning(enum alarm_kind kind, const char *text)
 
 /* --- Raising ---------------------------------------------------------------------------------- */
 
-static void a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss(void **state)
+TEST(a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss)
 {
-    (void)state;
     found(NODES, NODES, 0, 0);
     fill(1, FEW);
     assert_int_equal(join(1, FEW), OUTCOME_FULL);
@@ -165,9 +159,8 @@ static enum rig_fate lose_capacity_records(const struct message *message)
     return RIG_ARRIVES;
 }
 
-static void a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one(void **state)
+TEST(a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one)
 {
-    (void)state;
     found(NODES, NODES, 0, 0);
     const uint32_t old = rig_leader(&play.rig, 0);
     play.rig.fate = lose_capacity_records;
@@ -185,9 +178,8 @@ static void a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one(void **
     play_fini(&play);
 }
 
-static void a_moved_replica_has_the_raised_capacity(void **state)
+TEST(a_moved_replica_has_the_raised_capacity)
 {
-    (void)state;
     found(NODES + 1, NODES, 0, 512);
     set_players_max(3 * FEW);
     await_all_follow(3 * FEW);
@@ -204,9 +196,8 @@ static void a_moved_replica_has_the_raised_capacity(void **state)
     play_fini(&play);
 }
 
-static void a_recovery_takes_the_raise_from_the_ranges_that_are_left(void **state)
+TEST(a_recovery_takes_the_raise_from_the_ranges_that_are_left)
 {
-    (void)state;
     found(NODES, NODES, 0, 0);
     set_players_max(2 * FEW);
     await_all_follow(2 * FEW);
@@ -270,18 +261,16 @@ static void raise_under_faults(uint64_t seed)
     play_fini(&play);
 }
 
-static void the_limit_is_exact_after_raises_under_faults(void **state)
+TEST(the_limit_is_exact_after_raises_under_faults)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         print_message("seed=%llu\n", (unsigned long long)seed);
         raise_under_faults(seed);
     }
 }
 
-static void a_full_range_gets_its_new_share_as_soon_as_the_level_rises(void **state)
+TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
 {
-    (void)state;
     enum { OLD_SHARE = 3 };
     found(NODES, NODES, LEVEL_CAPACITY - 1, 0);
     fill(2, OLD_SHARE);
@@ -307,9 +296,8 @@ static void a_full_range_gets_its_new_share_as_soon_as_the_level_rises(void **st
 #define REMEDY                                                                                     \
     ": raise players_max, now 10, with `cairnctl settings set players_max 20`, or delete a hunt"
 
-static void nodes_without_a_replica_of_the_range_warn_too(void **state)
+TEST(nodes_without_a_replica_of_the_range_warn_too)
 {
-    (void)state;
     found(RIG_NODES_MAX, NODES, 0, 0);
     for (uint32_t node = NODES; node < RIG_NODES_MAX; node++)
         roster_add(&play, node, 0);
@@ -335,9 +323,8 @@ static void nodes_without_a_replica_of_the_range_warn_too(void **state)
     play_fini(&play);
 }
 
-static void a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit(void **state)
+TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
 {
-    (void)state;
     static struct alarms alarms;
     const struct cluster_stalls stalls = {.moves = "", .shortages = {.low = 0xff, .full = 1}};
     found(NODES, NODES, 0, 0);
@@ -358,9 +345,8 @@ static void a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit(v
     play_fini(&play);
 }
 
-static void nodes_that_outnumber_the_ranges_are_reported_and_stay_ready(void **state)
+TEST(nodes_that_outnumber_the_ranges_are_reported_and_stay_ready)
 {
-    (void)state;
     found(RANGES + 1, NODES, 0, 0);
     roster_add(&play, NODES, 0);
     assert_string_equal(warning(0, ALARM_FEW_RANGES), "");
@@ -373,20 +359,4 @@ static void nodes_that_outnumber_the_ranges_are_reported_and_stay_ready(void **s
     assert_int_equal(roster_order(&play, 1, MEMBER_STATE_DRAINING, false), STATUS_OK);
     await_warning(ALARM_FEW_RANGES, "");
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss),
-        cmocka_unit_test(a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one),
-        cmocka_unit_test(a_moved_replica_has_the_raised_capacity),
-        cmocka_unit_test(a_recovery_takes_the_raise_from_the_ranges_that_are_left),
-        cmocka_unit_test(the_limit_is_exact_after_raises_under_faults),
-        cmocka_unit_test(a_full_range_gets_its_new_share_as_soon_as_the_level_rises),
-        cmocka_unit_test(nodes_without_a_replica_of_the_range_warn_too),
-        cmocka_unit_test(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit),
-        cmocka_unit_test(nodes_that_outnumber_the_ranges_are_reported_and_stay_ready),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

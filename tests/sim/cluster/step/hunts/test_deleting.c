@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/hunts/test_deleting.c -- Deleting a hunt, as after a rehearsal, leaves
  * nothing behind. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt_numbers.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define EPOCH_MS 1000
@@ -52,9 +47,8 @@ static void rehearse(void)
     assert_true(players_left() > 0);
 }
 
-static void nothing_is_left_in_any_range(void **state)
+TEST(nothing_is_left_in_any_range)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     rehearse();
     const struct rig_defined *deleted = delete_hunt(PLAY_HUNT);
@@ -71,9 +65,8 @@ static void nothing_is_left_in_any_range(void **state)
 }
 
 /* Claims from the rehearsal, resent with the same seqs, count as new in the new hunt. */
-static void a_deleted_id_is_reusable_at_once_and_inherits_nothing(void **state)
+TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     struct play_sent *sent = play_next_claim(&play, 1, 0, PLAY_OWN);
     (void)play_send(&play, sent);
@@ -107,9 +100,8 @@ static void a_deleted_id_is_reusable_at_once_and_inherits_nothing(void **state)
 }
 
 /* Snapshots are taken meanwhile, and nodes restart from them. */
-static void deletion_completes_despite_node_failures(void **state)
+TEST(deletion_completes_despite_node_failures)
 {
-    (void)state;
     rig_init_taking(&play.rig, 3, RANGES, EPOCH_MS, 4096);
     play_begin(&play, play_hunt(2));
     rehearse();
@@ -125,9 +117,8 @@ static void deletion_completes_despite_node_failures(void **state)
     play_fini(&play);
 }
 
-static void deletion_frees_capacity_for_another_hunt(void **state)
+TEST(deletion_frees_capacity_for_another_hunt)
 {
-    (void)state;
     play_init(&play, 1, RANGES, EPOCH_MS, 2);
     for (uint32_t i = 1; i < HUNTS_MAX; i++) {
         struct definition *definition = play_hunt(1);
@@ -173,9 +164,8 @@ static struct definition *hunt_named(const char *id)
     return definition;
 }
 
-static void a_hunt_whose_first_upload_was_cancelled_can_be_deleted(void **state)
+TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
 {
-    (void)state;
     rig_init_at(&play.rig, RIG_TWO_PHASE, 3, RANGES, 200);
     play_begin(&play, play_hunt(2));
     const uint16_t number = PLAY_HUNT + 1;
@@ -232,9 +222,8 @@ static void assert_old_number_is_rejected(void)
     assert_int_equal(await_answer()->status, STATUS_NOT_LEADER);
 }
 
-static void ranges_reject_the_number_of_a_deleted_hunt(void **state)
+TEST(ranges_reject_the_number_of_a_deleted_hunt)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
@@ -268,9 +257,8 @@ static uint32_t make_follower(void)
     return 2;
 }
 
-static void a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id(void **state)
+TEST(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     const uint32_t node = make_follower();
     play.rig.nodes[node].deaf_to = GROUP_SYSTEM;
@@ -316,17 +304,15 @@ static void assert_lease_expires_before_reuse(uint32_t node)
     }
 }
 
-static void a_partitioned_node_stops_using_a_number_before_it_can_be_reused(void **state)
+TEST(a_partitioned_node_stops_using_a_number_before_it_can_be_reused)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     assert_lease_expires_before_reuse(make_follower());
     play_fini(&play);
 }
 
-static void a_partitioned_node_without_replicas_stops_using_a_number_too(void **state)
+TEST(a_partitioned_node_without_replicas_stops_using_a_number_too)
 {
-    (void)state;
     rig_init_beside(&play.rig, 3, 1, EPOCH_MS);
     play_begin(&play, play_hunt(2));
     rig_join(&play.rig, 3, 0);
@@ -338,9 +324,8 @@ static void a_partitioned_node_without_replicas_stops_using_a_number_too(void **
     play_fini(&play);
 }
 
-static void numbers_stay_usable_while_only_the_system_group_is_down(void **state)
+TEST(numbers_stay_usable_while_only_the_system_group_is_down)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     play.rig.silent_group = GROUP_SYSTEM;
     for (uint32_t ms = 0; ms < BOARDS_KEPT * EPOCH_MS; ms += 100) {
@@ -349,21 +334,4 @@ static void numbers_stay_usable_while_only_the_system_group_is_down(void **state
             assert_true(may_hold_write(node) && !is_outdated(node));
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(nothing_is_left_in_any_range),
-        cmocka_unit_test(a_deleted_id_is_reusable_at_once_and_inherits_nothing),
-        cmocka_unit_test(deletion_completes_despite_node_failures),
-        cmocka_unit_test(deletion_frees_capacity_for_another_hunt),
-        cmocka_unit_test(a_hunt_whose_first_upload_was_cancelled_can_be_deleted),
-        cmocka_unit_test(ranges_reject_the_number_of_a_deleted_hunt),
-        cmocka_unit_test(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id),
-        cmocka_unit_test(a_partitioned_node_stops_using_a_number_before_it_can_be_reused),
-        cmocka_unit_test(a_partitioned_node_without_replicas_stops_using_a_number_too),
-        cmocka_unit_test(numbers_stay_usable_while_only_the_system_group_is_down),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/hunts/test_exchange.c -- Summary exchange when no node holds all ranges.
  * Five nodes with three replicas per range must build the same boards and settle the same winners
  * despite lost, late or wrong summaries and node failures. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/system/placement.h"
 #include "tests/lib/summary_bytes.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define NODES    5
@@ -239,9 +234,8 @@ static void assert_earliest_won(uint16_t treasure, uint32_t supply)
 
 /* ---- Scenarios. */
 
-static void a_node_without_all_ranges_builds_the_same_boards(void **state)
+TEST(a_node_without_all_ranges_builds_the_same_boards)
 {
-    (void)state;
     begin();
     /* The founder keeps all its replicas. */
     for (uint32_t node = 1; node < NODES; node++) {
@@ -259,9 +253,8 @@ static void a_node_without_all_ranges_builds_the_same_boards(void **state)
     end();
 }
 
-static void lost_pushes_are_pulled(void **state)
+TEST(lost_pushes_are_pulled)
 {
-    (void)state;
     begin();
     play.rig.pushes_lost = true;
     for (uint32_t i = 0; i < 8; i++) {
@@ -274,9 +267,8 @@ static void lost_pushes_are_pulled(void **state)
 }
 
 /* The last known leader of a range may be dead, but other replicas also have the summary. */
-static void summaries_are_pulled_from_others_when_the_leader_is_dead(void **state)
+TEST(summaries_are_pulled_from_others_when_the_leader_is_dead)
 {
-    (void)state;
     begin();
     const uint32_t range = 2;
     const uint32_t stranger = stranger_to(range);
@@ -300,9 +292,8 @@ static void summaries_are_pulled_from_others_when_the_leader_is_dead(void **stat
 
 /* A node that received nothing fetches every epoch whose boards are retained, not only the
  * newest. */
-static void a_node_that_was_deaf_completes_what_it_missed(void **state)
+TEST(a_node_that_was_deaf_completes_what_it_missed)
 {
-    (void)state;
     begin_with(1, EPOCH_MS);
     const uint32_t deaf = stranger_to(0);
     const uint64_t first = rig_epoch(&play.rig);
@@ -436,21 +427,18 @@ static void go_without_a_quorum(uint32_t epochs)
     end();
 }
 
-static void a_range_without_a_quorum_delays_settling_and_nothing_else(void **state)
+TEST(a_range_without_a_quorum_delays_settling_and_nothing_else)
 {
-    (void)state;
     go_without_a_quorum(8);
 }
 
-static void settling_goes_on_after_360_epochs_without_a_quorum(void **state)
+TEST(settling_goes_on_after_360_epochs_without_a_quorum)
 {
-    (void)state;
     go_without_a_quorum(360);
 }
 
-static void a_node_that_was_away_for_360_epochs_comes_back(void **state)
+TEST(a_node_that_was_away_for_360_epochs_comes_back)
 {
-    (void)state;
     begin();
     const uint32_t away = rig_leader(&play.rig, 0);
     play_claim_everywhere(&play, 20, 1, PLAY_OWN);
@@ -480,9 +468,8 @@ static void a_node_that_was_away_for_360_epochs_comes_back(void **state)
     end();
 }
 
-static void a_new_leader_closes_what_the_one_before_left_open(void **state)
+TEST(a_new_leader_closes_what_the_one_before_left_open)
 {
-    (void)state;
     begin();
     const uint32_t range = 4;
     const uint32_t leader = rig_leader(&play.rig, range);
@@ -502,9 +489,8 @@ static void a_new_leader_closes_what_the_one_before_left_open(void **state)
 }
 
 /* Whatever a node knows, the leader and the term that it reports must belong together. */
-static void a_term_has_one_leader_in_all_that_nodes_say(void **state)
+TEST(a_term_has_one_leader_in_all_that_nodes_say)
 {
-    (void)state;
     enum { TERMS = 32 };
     static uint64_t leaders[RANGES][TERMS];
     memset(leaders, 0, sizeof leaders);
@@ -536,9 +522,8 @@ static void a_term_has_one_leader_in_all_that_nodes_say(void **state)
     end();
 }
 
-static void a_new_version_begins_in_the_same_epoch_everywhere(void **state)
+TEST(a_new_version_begins_in_the_same_epoch_everywhere)
 {
-    (void)state;
     begin();
     struct definition *second = play_hunt(SUPPLY);
     second->treasures[PLAY_OWN].points = 99;
@@ -570,9 +555,8 @@ static void a_new_version_begins_in_the_same_epoch_everywhere(void **state)
 }
 
 /* A node without replicas receives all ledgers, and drops them once they are settled. */
-static void a_node_without_replicas_keeps_only_unsettled_ledgers(void **state)
+TEST(a_node_without_replicas_keeps_only_unsettled_ledgers)
 {
-    (void)state;
     begin_with(1, EPOCH_MS);
     const uint32_t router = stranger_to(0);
     uint64_t most = 0;
@@ -627,9 +611,8 @@ static void deliver_summary(uint32_t node, uint32_t sender, const uint8_t *data,
     rig_event(&play.rig, node, &event);
 }
 
-static void a_summary_with_another_score_is_noticed_and_settling_stops(void **state)
+TEST(a_summary_with_another_score_is_noticed_and_settling_stops)
 {
-    (void)state;
     begin();
     const uint32_t range = 3;
     const uint32_t leader = rig_leader(&play.rig, range);
@@ -661,23 +644,4 @@ static void a_summary_with_another_score_is_noticed_and_settling_stops(void **st
         }
     }
     rig_fini(&play.rig);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_without_all_ranges_builds_the_same_boards),
-        cmocka_unit_test(lost_pushes_are_pulled),
-        cmocka_unit_test(summaries_are_pulled_from_others_when_the_leader_is_dead),
-        cmocka_unit_test(a_node_that_was_deaf_completes_what_it_missed),
-        cmocka_unit_test(a_range_without_a_quorum_delays_settling_and_nothing_else),
-        cmocka_unit_test(settling_goes_on_after_360_epochs_without_a_quorum),
-        cmocka_unit_test(a_node_that_was_away_for_360_epochs_comes_back),
-        cmocka_unit_test(a_new_leader_closes_what_the_one_before_left_open),
-        cmocka_unit_test(a_term_has_one_leader_in_all_that_nodes_say),
-        cmocka_unit_test(a_new_version_begins_in_the_same_epoch_everywhere),
-        cmocka_unit_test(a_node_without_replicas_keeps_only_unsettled_ledgers),
-        cmocka_unit_test(a_summary_with_another_score_is_noticed_and_settling_stops),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

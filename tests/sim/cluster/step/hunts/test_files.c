@@ -1,16 +1,11 @@
 /* tests/sim/cluster/step/hunts/test_files.c -- Files in whole clusters: replicas have their
  * contents and other nodes only a list, through restarts, moves, upgrades, purges and recovery.
  * With --long, more worlds run. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/purge.h"
 #include "cluster/step/nodes/system.h"
 #include "proto/peer_message.h"
 #include "tests/lib/sample_files.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
@@ -128,9 +123,10 @@ static int end(void **state)
     return 0;
 }
 
-static void contents_are_in_neither_changes_nor_copies(void **state)
+TEST_FIXTURE(NULL, end);
+
+TEST(contents_are_in_neither_changes_nor_copies)
 {
-    (void)state;
     found(0, 100000);
     put_files(0, FILES);
     assert_int_equal(assert_files(FILES), 3);
@@ -159,24 +155,21 @@ static void move_the_group_round(void)
     assert_int_equal(rig->oversized, 0);
 }
 
-static void contents_follow_the_replicas_through_the_log(void **state)
+TEST(contents_follow_the_replicas_through_the_log)
 {
-    (void)state;
     found(0, 0);
     move_the_group_round();
 }
 
-static void contents_follow_the_replicas_through_snapshots(void **state)
+TEST(contents_follow_the_replicas_through_snapshots)
 {
-    (void)state;
     found(0, 100000);
     move_the_group_round();
     assert_true(rig->chunks > 2 * FILES);
 }
 
-static void files_wait_for_the_level(void **state)
+TEST(files_wait_for_the_level)
 {
-    (void)state;
     found(LEVEL_FILES - 1, 500);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(put(0), STATUS_UNSUPPORTED);
@@ -207,9 +200,8 @@ static bool disk_has_content(uint32_t node)
     return found;
 }
 
-static void the_files_of_a_deleted_hunt_are_purged(void **state)
+TEST(the_files_of_a_deleted_hunt_are_purged)
 {
-    (void)state;
     found(0, 100000);
     put_files(0, 1);
     rig_run(rig, 500);
@@ -239,9 +231,8 @@ static void recover_from_the_first(void)
     rig_settle(rig);
 }
 
-static void a_recovery_keeps_the_files(void **state)
+TEST(a_recovery_keeps_the_files)
 {
-    (void)state;
     play_init(&play, 3, 2, 1000, 1);
     put_files(0, 2);
     rig_run(rig, 100);
@@ -252,9 +243,8 @@ static void a_recovery_keeps_the_files(void **state)
     assert_true(sample_is_intact(&files->list[0]) && sample_is_intact(&files->list[1]));
 }
 
-static void a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted(void **state)
+TEST(a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted)
 {
-    (void)state;
     play_init(&play, 3, 2, 1000, 1);
     put_files(0, 2);
     rig_run(rig, 100);
@@ -270,9 +260,8 @@ static void a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted
     assert_int_equal(system_files_bytes(state_of(0)), 0);
 }
 
-static void files_survive_random_faults(void **state)
+TEST_WITH(files_survive_random_faults, NULL, NULL)
 {
-    (void)state;
     uint64_t files = 0, adopted = 0;
     for (uint64_t seed = 1; seed <= worlds; seed++) {
         const struct world_options options = {
@@ -288,21 +277,9 @@ static void files_survive_random_faults(void **state)
     assert_true(files > 0 && adopted > 0);
 }
 
-#define TEST(name) cmocka_unit_test_teardown(name, end)
-
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {
-        TEST(contents_are_in_neither_changes_nor_copies),
-        TEST(contents_follow_the_replicas_through_the_log),
-        TEST(contents_follow_the_replicas_through_snapshots),
-        TEST(files_wait_for_the_level),
-        TEST(the_files_of_a_deleted_hunt_are_purged),
-        TEST(a_recovery_keeps_the_files),
-        TEST(a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted),
-        cmocka_unit_test(files_survive_random_faults),
-    };
     if (argc > 1 && strcmp(argv[1], "--long") == 0)
         worlds = 150;
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run();
 }

@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/hunts/test_following.c -- Hunt changes that wait for no range: ranges that
  * are lost, leaders that have not heard, and a system group that fails halfway. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/ranges/version_record.h"
 #include "cluster/step/state.h"
 #include "cluster/system/hunt_versions.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define EPOCH_MS 1000
@@ -116,6 +111,8 @@ static int finish(void **state)
     return 0;
 }
 
+TEST_FIXTURE(NULL, finish);
+
 /* --- A lost range ----------------------------------------------------------------------------- */
 
 static uint32_t down[2];
@@ -176,9 +173,8 @@ static struct result claim_until_judged(uint32_t player, uint16_t treasure)
     return *play_answer(&play, sent);
 }
 
-static void a_publication_that_needs_every_range_changes_nothing_while_one_is_lost(void **state)
+TEST(a_publication_that_needs_every_range_changes_nothing_while_one_is_lost)
 {
-    (void)state;
     lose_a_range(play_hunt(1));
     const uint64_t began_us = rig->now_us;
     const struct rig_defined *reply = publish(play_hunt(2), false);
@@ -189,9 +185,8 @@ static void a_publication_that_needs_every_range_changes_nothing_while_one_is_lo
     assert_int_equal(1, system_hunt(PLAY_HUNT)->newest);
 }
 
-static void a_hunt_is_published_paused_and_resumed_while_a_range_is_lost(void **state)
+TEST(a_hunt_is_published_paused_and_resumed_while_a_range_is_lost)
 {
-    (void)state;
     lose_a_range(play_hunt(1));
     const uint64_t began_us = rig->now_us;
     assert_int_equal(STATUS_OK, publish(play_hunt(2), true)->status);
@@ -214,9 +209,8 @@ static void a_hunt_is_published_paused_and_resumed_while_a_range_is_lost(void **
     assert_int_equal(0, command(HUNT_AWAIT_RANGES, false)->missing_count);
 }
 
-static void a_returning_range_takes_no_claim_during_a_pause_that_it_missed(void **state)
+TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed)
 {
-    (void)state;
     lose_a_range(play_hunt(1));
     assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
     regain_the_range();
@@ -234,9 +228,8 @@ static struct definition *decaying_hunt(uint32_t supply)
 }
 
 /* More versions follow than the system group keeps. */
-static void a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures(void **state)
+TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures)
 {
-    (void)state;
     lose_a_range(play_hunt(1));
     regain_the_range();
     rig_run(rig, 5000);
@@ -300,9 +293,8 @@ static void begin_at(uint32_t level, struct definition *hunt)
     rig_run(rig, 3 * EPOCH_MS);
 }
 
-static void a_late_range_is_reported_and_the_lowest_supply_counts(void **state)
+TEST(a_late_range_is_reported_and_the_lowest_supply_counts)
 {
-    (void)state;
     begin_at(0, play_hunt(3));
     cut_a_leader_off_from_the_system();
     const uint32_t before = rig->defined_count;
@@ -325,9 +317,8 @@ static void a_late_range_is_reported_and_the_lowest_supply_counts(void **state)
     play_assert_replicas_agree(&play);
 }
 
-static void a_silent_leader_delays_the_reply_only_until_the_deadline(void **state)
+TEST(a_silent_leader_delays_the_reply_only_until_the_deadline)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     const struct rig_defined *reply = publish(play_hunt(2), false);
@@ -335,9 +326,8 @@ static void a_silent_leader_delays_the_reply_only_until_the_deadline(void **stat
     assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
 }
 
-static void a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max(void **state)
+TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     struct definition *hunt = other_hunt(1);
     hunt->join.max = 1;
@@ -377,9 +367,8 @@ static void a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max(vo
     assert_int_equal(1, engine_join_counts(play_engine(&play, deaf, range), OTHER).entered);
 }
 
-static void a_repeated_pause_names_exactly_the_ranges_that_lack_it(void **state)
+TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(command(HUNT_PAUSE, false), late_range));
@@ -391,9 +380,8 @@ static void a_repeated_pause_names_exactly_the_ranges_that_lack_it(void **state)
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
 }
 
-static void a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims(void **state)
+TEST(a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     play_define(&play, other_hunt(1));
     cut_a_leader_off_from_the_system();
@@ -439,9 +427,8 @@ static void assert_that_the_late_range_awards_the_last_prize(void)
     play_assert_replicas_agree(&play);
 }
 
-static void a_range_counts_the_awards_of_a_hunt_that_it_lacks(void **state)
+TEST(a_range_counts_the_awards_of_a_hunt_that_it_lacks)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     award_behind_the_late_range();
@@ -450,9 +437,8 @@ static void a_range_counts_the_awards_of_a_hunt_that_it_lacks(void **state)
     assert_that_the_late_range_awards_the_last_prize();
 }
 
-static void a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped(void **state)
+TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, 0, 0, PLAY_BELL).outcome);
     cut_a_leader_off_from_the_system();
@@ -491,9 +477,8 @@ static struct definition *ended_hunt(bool frozen)
     return hunt;
 }
 
-static void a_hunt_is_not_final_while_a_range_may_not_know_of_its_end(void **state)
+TEST(a_hunt_is_not_final_while_a_range_may_not_know_of_its_end)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_int_equal(STATUS_OK, publish(ended_hunt(true), true)->status);
@@ -508,9 +493,8 @@ static void a_hunt_is_not_final_while_a_range_may_not_know_of_its_end(void **sta
     assert_true(is_final());
 }
 
-static void a_new_system_leader_confirms_what_its_predecessor_could_not(void **state)
+TEST(a_new_system_leader_confirms_what_its_predecessor_could_not)
 {
-    (void)state;
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(publish(play_hunt(2), true), late_range));
@@ -523,9 +507,8 @@ static void a_new_system_leader_confirms_what_its_predecessor_could_not(void **s
 
 /* --- The system group fails ------------------------------------------------------------------- */
 
-static void no_claim_waits_wherever_the_system_group_fails_in_a_publication(void **state)
+TEST(no_claim_waits_wherever_the_system_group_fails_in_a_publication)
 {
-    (void)state;
     for (uint32_t ms = 0; ms < 60; ms += 4) {
         if (ms > 0)
             play_fini(&play);
@@ -589,9 +572,8 @@ static void assert_that_the_ranges_have_the_newest_definition(void)
     free(range);
 }
 
-static void resuming_revealing_closing_and_deleting_log_small_records(void **state)
+TEST(resuming_revealing_closing_and_deleting_log_small_records)
 {
-    (void)state;
     begin_at(0, large_hunt("harbour"));
     const size_t in_range = logged_bytes(0), in_system = logged_bytes(GROUP_SYSTEM);
     assert_true(in_range > 500000);
@@ -613,9 +595,8 @@ static void resuming_revealing_closing_and_deleting_log_small_records(void **sta
     assert_in_range(logged_bytes(GROUP_SYSTEM) - in_system, AMENDMENT_BYTES, 1000);
 }
 
-static void a_small_hunt_does_not_wait_for_a_large_one(void **state)
+TEST(a_small_hunt_does_not_wait_for_a_large_one)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init(rig, 1, 64, EPOCH_MS);
     rig_settle(rig);
@@ -628,9 +609,8 @@ static void a_small_hunt_does_not_wait_for_a_large_one(void **state)
     assert_int_equal(0, await_reply(1)->missing_count);
 }
 
-static void a_burst_of_versions_never_displaces_the_one_in_force(void **state)
+TEST(a_burst_of_versions_never_displaces_the_one_in_force)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     play_init(&play, 3, RANGES, EPOCH_MS_MIN, 1);
     for (uint32_t round = 0; round < 4 * HUNT_VERSIONS_KEPT; round++) {
@@ -650,9 +630,8 @@ static void a_burst_of_versions_never_displaces_the_one_in_force(void **state)
 }
 
 /* `cairnctl backup` waits for the removals of the next three epochs, and the lead is longer. */
-static void a_backup_that_follows_a_deletion_sees_its_purge_pending(void **state)
+TEST(a_backup_that_follows_a_deletion_sees_its_purge_pending)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     play_init(&play, 3, RANGES, EPOCH_MS_MIN, 1);
     assert_true(command(HUNT_DELETE, false)->active_from_epoch > rig_epoch(rig) + 3);
@@ -682,9 +661,8 @@ static void upgrade(void)
     assert_true(cluster_level(core(0)) < LEVEL_VERSIONS);
 }
 
-static void the_rise_cancels_an_undecided_version_and_releases_its_promises(void **state)
+TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises)
 {
-    (void)state;
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();
     rig->fate = lose_promises;
@@ -700,9 +678,8 @@ static void the_rise_cancels_an_undecided_version_and_releases_its_promises(void
 }
 
 /* A range never activates a version that is replaced before its epoch. */
-static void the_rise_dates_the_treasures_of_earlier_versions(void **state)
+TEST(the_rise_dates_the_treasures_of_earlier_versions)
 {
-    (void)state;
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
     upgrade();
@@ -712,9 +689,8 @@ static void the_rise_dates_the_treasures_of_earlier_versions(void **state)
     assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
 }
 
-static void a_range_that_has_not_risen_settles_no_award_that_it_would_forget(void **state)
+TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget)
 {
-    (void)state;
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();
     cut_a_leader_off_from_the_system();
@@ -724,34 +700,4 @@ static void a_range_that_has_not_risen_settles_no_award_that_it_would_forget(voi
     assert_true(range_state_rules(leading(late_range)) < LEVEL_VERSIONS);
     let_the_leader_hear();
     assert_that_the_late_range_awards_the_last_prize();
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, finish)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_publication_that_needs_every_range_changes_nothing_while_one_is_lost),
-        TEST(a_hunt_is_published_paused_and_resumed_while_a_range_is_lost),
-        TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed),
-        TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures),
-        TEST(a_late_range_is_reported_and_the_lowest_supply_counts),
-        TEST(a_silent_leader_delays_the_reply_only_until_the_deadline),
-        TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max),
-        TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it),
-        TEST(a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims),
-        TEST(a_range_counts_the_awards_of_a_hunt_that_it_lacks),
-        TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped),
-        TEST(a_hunt_is_not_final_while_a_range_may_not_know_of_its_end),
-        TEST(a_new_system_leader_confirms_what_its_predecessor_could_not),
-        TEST(no_claim_waits_wherever_the_system_group_fails_in_a_publication),
-        TEST(resuming_revealing_closing_and_deleting_log_small_records),
-        TEST(a_small_hunt_does_not_wait_for_a_large_one),
-        TEST(a_burst_of_versions_never_displaces_the_one_in_force),
-        TEST(a_backup_that_follows_a_deletion_sees_its_purge_pending),
-        TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises),
-        TEST(the_rise_dates_the_treasures_of_earlier_versions),
-        TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

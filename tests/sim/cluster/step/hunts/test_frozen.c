@@ -1,11 +1,6 @@
 /* tests/sim/cluster/step/hunts/test_frozen.c -- Frozen boards on nodes that lag or restart, across
  * an upgrade, while a range is lost, and with more players than a board lists. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define EPOCH_MS 200
@@ -90,9 +85,8 @@ static uint32_t find_follower(void)
     }
 }
 
-static void a_node_that_missed_the_freeze_learns_it_from_its_replicas(void **state)
+TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
 {
-    (void)state;
     begin(1, LEVEL_FROZEN_FIXED - 1);
     const uint32_t node = find_follower();
     play.rig.nodes[node].deaf_to = GROUP_SYSTEM;
@@ -107,9 +101,8 @@ static enum rig_fate lose_system_pulls(const struct message *message)
     return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_node_without_replicas_learns_it_from_the_summaries(void **state)
+TEST(a_node_without_replicas_learns_it_from_the_summaries)
 {
-    (void)state;
     rig_init_alone(&play.rig, 3, 1, 1, EPOCH_MS);
     rig_settle(&play.rig);
     rig_join(&play.rig, 1, 0);
@@ -127,9 +120,8 @@ static void a_node_without_replicas_learns_it_from_the_summaries(void **state)
 }
 
 /* The node's own range, which never hears of the freeze, closes each epoch before the other one. */
-static void a_range_that_is_late_for_the_freeze_reveals_no_other(void **state)
+TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
 {
-    (void)state;
     const uint32_t node = 3;
     rig_init_alone(&play.rig, 4, 3, 2, EPOCH_MS);
     rig_settle(&play.rig);
@@ -158,9 +150,8 @@ static void a_range_that_is_late_for_the_freeze_reveals_no_other(void **state)
     play_fini(&play);
 }
 
-static void a_slow_clock_does_not_delay_the_freeze(void **state)
+TEST(a_slow_clock_does_not_delay_the_freeze)
 {
-    (void)state;
     begin(1, 0);
     const uint32_t node = find_follower();
     const uint64_t at_ms = publish_freeze(), slow_us = UINT64_C(1000) * (at_ms - 150);
@@ -174,9 +165,8 @@ static void a_slow_clock_does_not_delay_the_freeze(void **state)
     play_fini(&play);
 }
 
-static void a_restarted_node_knows_that_it_may_have_missed_a_freeze(void **state)
+TEST(a_restarted_node_knows_that_it_may_have_missed_a_freeze)
 {
-    (void)state;
     rig_init_taking(&play.rig, 3, 1, EPOCH_MS, 200);
     play_begin(&play, play_hunt(2));
     pass_epochs(5);
@@ -194,9 +184,8 @@ static void a_restarted_node_knows_that_it_may_have_missed_a_freeze(void **state
     play_fini(&play);
 }
 
-static void an_upgrade_keeps_the_board_and_drops_the_retained_summary(void **state)
+TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
 {
-    (void)state;
     uint64_t last;
     begin(2, LEVEL_FROZEN_FIXED - 1);
     play_through_freeze();
@@ -248,9 +237,8 @@ static bool is_listed(uint32_t node, const struct player_id *player)
     return listed;
 }
 
-static void bans_and_erasures_reach_the_board_while_a_range_is_lost(void **state)
+TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
 {
-    (void)state;
     begin(3, 0);
     play_through_freeze();
     lose_range();
@@ -280,9 +268,8 @@ static void bans_and_erasures_reach_the_board_while_a_range_is_lost(void **state
     play_fini(&play);
 }
 
-static void a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks(void **state)
+TEST(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks)
 {
-    (void)state;
     begin(3, 0);
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
     const uint64_t at_ms = publish_freeze();
@@ -305,9 +292,8 @@ static void a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks(
     play_fini(&play);
 }
 
-static void a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal(void **state)
+TEST(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal)
 {
-    (void)state;
     const uint32_t epoch_ms = 5000;
     struct definition *frozen = play_hunt(2);
     frozen->has_frozen_at = true;
@@ -343,9 +329,8 @@ static void claim_as(uint32_t number, uint32_t seq, uint16_t treasure)
 }
 
 /* The player who moves up was on no list at the freeze, and has taken the lead since. */
-static void a_ban_moves_the_next_player_onto_a_full_board(void **state)
+TEST(a_ban_moves_the_next_player_onto_a_full_board)
 {
-    (void)state;
     rig_init_empty(&play.rig, 1, 1, EPOCH_MS);
     play.rig.settings.players_max = 2 * BOARD_TOP;
     rig_found(&play.rig, 1);
@@ -375,21 +360,4 @@ static void a_ban_moves_the_next_player_onto_a_full_board(void **state)
     }
     global_board_release(board);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_that_missed_the_freeze_learns_it_from_its_replicas),
-        cmocka_unit_test(a_node_without_replicas_learns_it_from_the_summaries),
-        cmocka_unit_test(a_range_that_is_late_for_the_freeze_reveals_no_other),
-        cmocka_unit_test(a_slow_clock_does_not_delay_the_freeze),
-        cmocka_unit_test(a_restarted_node_knows_that_it_may_have_missed_a_freeze),
-        cmocka_unit_test(an_upgrade_keeps_the_board_and_drops_the_retained_summary),
-        cmocka_unit_test(bans_and_erasures_reach_the_board_while_a_range_is_lost),
-        cmocka_unit_test(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks),
-        cmocka_unit_test(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal),
-        cmocka_unit_test(a_ban_moves_the_next_player_onto_a_full_board),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

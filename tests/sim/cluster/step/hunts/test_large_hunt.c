@@ -1,16 +1,11 @@
 /* tests/sim/cluster/step/hunts/test_large_hunt.c -- A hunt with tens of thousands of players: its
  * rank indexes are built in the background, and its deletion is paced and releases the disk space.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/engine_rank.h"
 #include "cluster/purge.h"
 #include "cluster/step/replicas/rank_upkeep.h"
 #include "cluster/step/snapshots/purge.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/play.h"
 
@@ -84,9 +79,8 @@ static void assert_queries_are_cheap(uint32_t node)
     }
 }
 
-static void the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_transfer(void **state)
+TEST(the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_transfer)
 {
-    (void)state;
     begin(3, 3, 2, 100000);
     rig_off(rig, 2);
     rig_settle(rig);
@@ -106,9 +100,8 @@ static void the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_trans
     play_fini(&play);
 }
 
-static void indexing_waits_for_a_busy_node_and_is_limited_per_tick(void **state)
+TEST(indexing_waits_for_a_busy_node_and_is_limited_per_tick)
 {
-    (void)state;
     begin(1, 1, 2 * RANK_UPKEEP_RANGES + 1, 0);
     load(PLAY_HUNT, PLAYERS, 1);
     assert_true(sum(0, engine_rank_backlog) > PLAYERS - 2 * RANK_UPKEEP_BUSY_ACTIONS);
@@ -144,9 +137,8 @@ static size_t stored_bytes(uint32_t node)
     return bytes;
 }
 
-static void the_disk_space_is_released_before_the_boards_expire(void **state)
+TEST(the_disk_space_is_released_before_the_boards_expire)
 {
-    (void)state;
     static const uint32_t thresholds[] = {100000, NEVER};
     for (uint32_t i = 0; i < 2; i++) {
         begin(3, 3, 2, thresholds[i]);
@@ -168,9 +160,8 @@ static void the_disk_space_is_released_before_the_boards_expire(void **state)
     }
 }
 
-static void deleting_a_small_hunt_takes_no_early_snapshot(void **state)
+TEST(deleting_a_small_hunt_takes_no_early_snapshot)
 {
-    (void)state;
     begin(1, 1, 1, NEVER);
     struct definition *other = play_hunt(3);
     other->hunt = (struct name){"other"};
@@ -201,28 +192,13 @@ static void delete_a_few_at_a_time(uint32_t sync_every_ms, uint32_t epochs)
     play_fini(&play);
 }
 
-static void the_ranges_delete_a_hunt_a_few_at_a_time(void **state)
+TEST(the_ranges_delete_a_hunt_a_few_at_a_time)
 {
-    (void)state;
     delete_a_few_at_a_time(1, 3);
 }
 
 /* Each burst of deletions waits for the last to be applied, and so for a sync. */
-static void the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk(void **state)
+TEST(the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk)
 {
-    (void)state;
     delete_a_few_at_a_time(250, 5);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_transfer),
-        cmocka_unit_test(indexing_waits_for_a_busy_node_and_is_limited_per_tick),
-        cmocka_unit_test(the_disk_space_is_released_before_the_boards_expire),
-        cmocka_unit_test(deleting_a_small_hunt_takes_no_early_snapshot),
-        cmocka_unit_test(the_ranges_delete_a_hunt_a_few_at_a_time),
-        cmocka_unit_test(the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

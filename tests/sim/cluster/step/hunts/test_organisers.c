@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/hunts/test_organisers.c -- Organisers in whole clusters: every node knows
  * the same one, through restarts, upgrades, changes of leader, deletion and recovery. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/system.h"
 #include "tests/lib/sample_organiser.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -122,6 +117,8 @@ static int end(void **state)
     return 0;
 }
 
+TEST_FIXTURE(NULL, end);
+
 /* Pushes the earlier records out of the log, so that only snapshots have the organiser. */
 static void compact(uint32_t node)
 {
@@ -135,9 +132,8 @@ static void compact(uint32_t node)
     }
 }
 
-static void replicas_and_copies_get_the_organiser_from_logs_and_snapshots(void **state)
+TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
 {
-    (void)state;
     found(0);
     assert_int_equal(appoint(1), STATUS_OK);
     assert_organiser(1);
@@ -157,9 +153,8 @@ static void replicas_and_copies_get_the_organiser_from_logs_and_snapshots(void *
     assert_organiser(0);
 }
 
-static void organisers_wait_for_the_level(void **state)
+TEST(organisers_wait_for_the_level)
 {
-    (void)state;
     found(LEVEL_ORGANISERS - 1);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
@@ -173,9 +168,8 @@ static void organisers_wait_for_the_level(void **state)
 }
 
 /* The leader fails at each stage of a proposal, and the administrator retries with a new token. */
-static void a_retry_after_a_change_of_leader_wins(void **state)
+TEST(a_retry_after_a_change_of_leader_wins)
 {
-    (void)state;
     found(0);
     for (uint8_t ms = 0; ms < 6; ms++) {
         const uint32_t leader = await_leader();
@@ -191,9 +185,8 @@ static void a_retry_after_a_change_of_leader_wins(void **state)
 }
 
 /* Both pass the checks of the node that proposes them. */
-static void of_a_token_and_a_larger_limit_only_the_first_applies(void **state)
+TEST(of_a_token_and_a_larger_limit_only_the_first_applies)
 {
-    (void)state;
     found(0);
     submit(await_leader(), command_for(1));
     submit_hunt(await_leader(), 1000);
@@ -207,9 +200,8 @@ static void of_a_token_and_a_larger_limit_only_the_first_applies(void **state)
 }
 
 /* The organiser uploads at every moment at which the leader accepts the token. */
-static void an_upload_during_the_deletion_does_not_create_the_hunt_again(void **state)
+TEST(an_upload_during_the_deletion_does_not_create_the_hunt_again)
 {
-    (void)state;
     found(0);
     assert_int_equal(appoint(1), STATUS_OK);
     const uint32_t leader = await_leader();
@@ -244,9 +236,8 @@ static void recover_from_the_first(uint64_t from, uint64_t to)
     rig_settle(rig);
 }
 
-static void a_recovery_keeps_the_organiser_only_with_the_system_group(void **state)
+TEST(a_recovery_keeps_the_organiser_only_with_the_system_group)
 {
-    (void)state;
     play_init_with(&play, 3, 2, 1000, hunt_for(QUOTA));
     assert_int_equal(appoint(1), STATUS_OK);
     rig_run(rig, 100);
@@ -259,19 +250,4 @@ static void a_recovery_keeps_the_organiser_only_with_the_system_group(void **sta
     assert_organiser(0);
     assert_int_equal(appoint(2), STATUS_OK);
     assert_organiser(2);
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots),
-        TEST(organisers_wait_for_the_level),
-        TEST(a_retry_after_a_change_of_leader_wins),
-        TEST(of_a_token_and_a_larger_limit_only_the_first_applies),
-        TEST(an_upload_during_the_deletion_does_not_create_the_hunt_again),
-        TEST(a_recovery_keeps_the_organiser_only_with_the_system_group),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

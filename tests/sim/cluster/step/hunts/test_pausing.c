@@ -1,10 +1,5 @@
 /* tests/sim/cluster/step/hunts/test_pausing.c -- Pausing and resuming a hunt. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define EPOCH_MS 1000
@@ -51,9 +46,8 @@ static void assert_paused(const struct result *result)
 
 /* --- Rules 7 and 9 ---------------------------------------------------------------------------- */
 
-static void a_claim_rejected_in_a_pause_can_be_retried_with_its_seq(void **state)
+TEST(a_claim_rejected_in_a_pause_can_be_retried_with_its_seq)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     struct play_sent *sent[RANGES];
@@ -76,9 +70,8 @@ static void a_claim_rejected_in_a_pause_can_be_retried_with_its_seq(void **state
     play_fini(&play);
 }
 
-static void a_retry_in_a_pause_returns_the_earlier_result(void **state)
+TEST(a_retry_in_a_pause_returns_the_earlier_result)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     struct play_sent *found = play_next_claim(&play, 1, 0, PLAY_OWN);
     (void)play_send(&play, found);
@@ -91,9 +84,8 @@ static void a_retry_in_a_pause_returns_the_earlier_result(void **state)
     play_fini(&play);
 }
 
-static void what_was_pending_is_settled_in_a_pause(void **state)
+TEST(what_was_pending_is_settled_in_a_pause)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct play_sent *sent = play_claim(&play, 2, 0, PLAY_RARE);
     rig_run(&play.rig, 50);
@@ -104,9 +96,8 @@ static void what_was_pending_is_settled_in_a_pause(void **state)
     play_fini(&play);
 }
 
-static void a_range_without_a_leader_is_named_and_takes_the_pause_later(void **state)
+TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     play.rig.silent_group = 1;
     rig_run(&play.rig, 3000);
@@ -124,9 +115,8 @@ static void a_range_without_a_leader_is_named_and_takes_the_pause_later(void **s
     play_fini(&play);
 }
 
-static void a_pause_survives_leader_changes_and_restarts(void **state)
+TEST(a_pause_survives_leader_changes_and_restarts)
 {
-    (void)state;
     rig_init_taking(&play.rig, 3, RANGES, EPOCH_MS, 4096);
     play_begin(&play, play_hunt(1));
     pause_hunt();
@@ -176,9 +166,8 @@ static struct definition *timed_hunt(void)
     return definition;
 }
 
-static void every_time_of_the_hunt_moves_by_the_pause(void **state)
+TEST(every_time_of_the_hunt_moves_by_the_pause)
 {
-    (void)state;
     const int64_t start_ms = (int64_t)(RIG_START_US / 1000);
     play_init_with(&play, 3, RANGES, EPOCH_MS, timed_hunt());
     const uint32_t points = play_now(&play, 0, 0, PLAY_OWN + 1).points;
@@ -215,9 +204,8 @@ static enum outcome claim_made_at(uint32_t number, int64_t time_ms)
     return play_answer(&play, sent)->outcome;
 }
 
-static void extending_a_late_hunt_counts_only_finds_made_before_it_closed(void **state)
+TEST(extending_a_late_hunt_counts_only_finds_made_before_it_closed)
 {
-    (void)state;
     const int64_t closes_ms = (int64_t)(RIG_START_US / 1000) + 8000;
     struct definition *definition = play_hunt(1);
     definition->has_closes_at = true;
@@ -235,9 +223,8 @@ static void extending_a_late_hunt_counts_only_finds_made_before_it_closed(void *
     play_fini(&play);
 }
 
-static void no_time_moves_unless_a_shift_is_requested(void **state)
+TEST(no_time_moves_unless_a_shift_is_requested)
 {
-    (void)state;
     play_init_with(&play, 1, RANGES, EPOCH_MS, timed_hunt());
     pause_hunt();
     rig_run(&play.rig, 30000);
@@ -246,9 +233,8 @@ static void no_time_moves_unless_a_shift_is_requested(void **state)
     play_fini(&play);
 }
 
-static void a_pause_during_a_pending_resume_starts_at_the_resume(void **state)
+TEST(a_pause_during_a_pending_resume_starts_at_the_resume)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     const uint64_t resumes = order(HUNT_RESUME, false)->active_from_epoch;
@@ -265,9 +251,8 @@ static void a_pause_during_a_pending_resume_starts_at_the_resume(void **state)
 }
 
 /* The first reply may have been lost while the resume is in progress. */
-static void a_retried_resume_waits_for_the_same_version(void **state)
+TEST(a_retried_resume_waits_for_the_same_version)
 {
-    (void)state;
     rig_init_at(&play.rig, RIG_TWO_PHASE, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     pause_hunt();
@@ -291,9 +276,8 @@ static void a_retried_resume_waits_for_the_same_version(void **state)
     play_fini(&play);
 }
 
-static void an_upload_does_not_end_a_pause(void **state)
+TEST(an_upload_does_not_end_a_pause)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     play_define(&play, play_hunt(2));
@@ -308,32 +292,12 @@ static void an_upload_does_not_end_a_pause(void **state)
 
 /* --- Rule 11 ---------------------------------------------------------------------------------- */
 
-static void a_pause_is_rejected_at_an_older_level(void **state)
+TEST(a_pause_is_rejected_at_an_older_level)
 {
-    (void)state;
     rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     assert_int_equal(order(HUNT_PAUSE, false)->status, STATUS_UNSUPPORTED);
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_UNSUPPORTED);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_rejected_in_a_pause_can_be_retried_with_its_seq),
-        cmocka_unit_test(a_retry_in_a_pause_returns_the_earlier_result),
-        cmocka_unit_test(what_was_pending_is_settled_in_a_pause),
-        cmocka_unit_test(a_range_without_a_leader_is_named_and_takes_the_pause_later),
-        cmocka_unit_test(a_pause_survives_leader_changes_and_restarts),
-        cmocka_unit_test(every_time_of_the_hunt_moves_by_the_pause),
-        cmocka_unit_test(extending_a_late_hunt_counts_only_finds_made_before_it_closed),
-        cmocka_unit_test(no_time_moves_unless_a_shift_is_requested),
-        cmocka_unit_test(a_pause_during_a_pending_resume_starts_at_the_resume),
-        cmocka_unit_test(a_retried_resume_waits_for_the_same_version),
-        cmocka_unit_test(an_upload_does_not_end_a_pause),
-        cmocka_unit_test(a_pause_is_rejected_at_an_older_level),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

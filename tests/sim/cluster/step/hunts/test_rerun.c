@@ -1,16 +1,11 @@
 /* tests/sim/cluster/step/hunts/test_rerun.c -- Running a hunt again in whole clusters: what the new
  * run keeps, the limits on hunt numbers, and faults in the middle of it. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/state.h"
 #include "cluster/system/hunt_rerun.h"
 #include "tests/lib/sample_files.h"
 #include "tests/lib/sample_organiser.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -155,11 +150,12 @@ static int end(void **state)
     return (int)errors;
 }
 
+TEST_FIXTURE(NULL, end);
+
 /* --- What the new run has --------------------------------------------------------------------- */
 
-static void the_new_run_has_no_scores_prizes_pause_or_message(void **state)
+TEST(the_new_run_has_no_scores_prizes_pause_or_message)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
     (void)play_claim(&play, 0, 1, PLAY_RARE);
@@ -195,9 +191,8 @@ static void the_new_run_has_no_scores_prizes_pause_or_message(void **state)
     play_assert_replicas_agree(&play);
 }
 
-static void the_new_run_keeps_the_route_but_not_the_players_starts(void **state)
+TEST(the_new_run_keeps_the_route_but_not_the_players_starts)
 {
-    (void)state;
     struct definition *definition = play_hunt(1);
     struct name stations[] = {{"t3"}, {"t4"}};
     struct route_start start = {.player = {{1}}, .station = {"t4"}};
@@ -215,9 +210,8 @@ static void the_new_run_keeps_the_route_but_not_the_players_starts(void **state)
 }
 
 /* The first three nodes hold the system group, and the fourth a copy. */
-static void replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser(void **state)
+TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser)
 {
-    (void)state;
     rig_init_empty(rig, 4, RANGES, EPOCH_MS);
     rig->settings.replicas = 3;
     rig->settings.replace_after_ms = 600000;
@@ -245,9 +239,8 @@ static void replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser(vo
         assert_second_run_is_furnished(node);
 }
 
-static void the_system_group_purges_the_previous_run(void **state)
+TEST(the_system_group_purges_the_previous_run)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_int_equal(STATUS_OK, command(rerun_of(harbour(), false)));
     struct cluster_backup backup;
@@ -255,9 +248,8 @@ static void the_system_group_purges_the_previous_run(void **state)
     assert_in_range(backup.purge_epoch, 1, rig_epoch(rig));
 }
 
-static void a_hunt_from_an_earlier_level_runs_again_once_the_level_has_risen(void **state)
+TEST(a_hunt_from_an_earlier_level_runs_again_once_the_level_has_risen)
 {
-    (void)state;
     rig_init_at(rig, LEVEL_HUNT_INSTANCE - 1, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
@@ -282,9 +274,8 @@ static uint32_t count_reruns(void)
     return play_count_records(&play, leader(), GROUP_SYSTEM, 1, RECORD_RERUN);
 }
 
-static void a_repeated_request_starts_one_run(void **state)
+TEST(a_repeated_request_starts_one_run)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct hunt_command rerun = rerun_of(harbour(), true);
     submit(rerun);
@@ -296,9 +287,8 @@ static void a_repeated_request_starts_one_run(void **state)
     assert_int_equal(1, count_reruns());
 }
 
-static void a_publication_and_a_rerun_from_the_same_version_exclude_each_other(void **state)
+TEST(a_publication_and_a_rerun_from_the_same_version_exclude_each_other)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct hunt_command outdated = rerun_of(harbour(), true);
     struct definition *changed = play_hunt(2);
@@ -321,9 +311,8 @@ static void a_publication_and_a_rerun_from_the_same_version_exclude_each_other(v
 
 /* --- Hunt numbers ----------------------------------------------------------------------------- */
 
-static void a_hunt_runs_again_only_once_its_previous_run_is_freed(void **state)
+TEST(a_hunt_runs_again_only_once_its_previous_run_is_freed)
 {
-    (void)state;
     play_init(&play, 1, RANGES, EPOCH_MS, 1);
     run_again();
     for (uint32_t tries = 0; !system_state_hunt(state_on(0), PLAY_HUNT)->freed; tries++) {
@@ -354,9 +343,8 @@ static enum status rerun_status(const char *id, bool by_organiser)
     return rig->defined.status;
 }
 
-static void organisers_leave_the_last_numbers_to_others(void **state)
+TEST(organisers_leave_the_last_numbers_to_others)
 {
-    (void)state;
     play_init(&play, 1, 1, 10000, 1);
     add_hunts_until_free(RERUN_SPARE_YOUNG + 1);
     /* The leader sees enough numbers for each of the two, and the log decides. */
@@ -384,9 +372,8 @@ static void organisers_leave_the_last_numbers_to_others(void **state)
 
 /* --- Faults ----------------------------------------------------------------------------------- */
 
-static void a_lost_range_joins_the_new_run_when_it_returns(void **state)
+TEST(a_lost_range_joins_the_new_run_when_it_returns)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
     rig->silent_group = 1;
@@ -406,7 +393,7 @@ static void a_lost_range_joins_the_new_run_when_it_returns(void **state)
     assert_int_equal(1, engine_players(play_leading(&play, 1)));
 }
 
-static void a_leader_that_fails_at_any_moment_leaves_one_whole_run(void **state)
+TEST_WITH(a_leader_that_fails_at_any_moment_leaves_one_whole_run, NULL, NULL)
 {
     uint32_t reruns = 0;
     const uint32_t moments = 8;
@@ -489,31 +476,10 @@ static void recover_after_a_rerun(enum damage damage, bool in_force)
     run_again();
 }
 
-static void a_recovery_keeps_a_run_that_any_group_knows(void **state)
+TEST_WITH(a_recovery_keeps_a_run_that_any_group_knows, NULL, NULL)
 {
     for (uint32_t i = 0; i < 2 * DAMAGES; i++) {
         recover_after_a_rerun((enum damage)(i / 2), i % 2 == 1);
         assert_int_equal(0, end(state));
     }
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(the_new_run_has_no_scores_prizes_pause_or_message),
-        TEST(the_new_run_keeps_the_route_but_not_the_players_starts),
-        TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser),
-        TEST(the_system_group_purges_the_previous_run),
-        TEST(a_hunt_from_an_earlier_level_runs_again_once_the_level_has_risen),
-        TEST(a_repeated_request_starts_one_run),
-        TEST(a_publication_and_a_rerun_from_the_same_version_exclude_each_other),
-        TEST(a_hunt_runs_again_only_once_its_previous_run_is_freed),
-        TEST(organisers_leave_the_last_numbers_to_others),
-        TEST(a_lost_range_joins_the_new_run_when_it_returns),
-        cmocka_unit_test(a_leader_that_fails_at_any_moment_leaves_one_whole_run),
-        cmocka_unit_test(a_recovery_keeps_a_run_that_any_group_knows),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/sim/cluster/step/hunts/test_rollout.c -- Large hunts and many ranges: the pace of a
  * rollout, its deadlines, and the memory that it leaves in use. The tests of the two-phase commit
  * run at its level. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/raft/group_internal.h"
 #include "cluster/step/hunts/learning.h"
 #include "cluster/step/state.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define EPOCH_MS 1000
@@ -23,6 +18,13 @@ static int two_phase(void **state)
 {
     (void)state;
     level = RIG_TWO_PHASE;
+    return 0;
+}
+
+static int newest_level(void **state)
+{
+    (void)state;
+    level = 0;
     return 0;
 }
 
@@ -94,9 +96,8 @@ static void assert_one_copy(uint32_t node, size_t bytes)
     }
 }
 
-static void a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders(void **state)
+TEST(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders)
 {
-    (void)state;
     begin(3, 6, 0);
     const uint32_t away = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3, other = (away + 1) % 3;
     rig_off(rig, away);
@@ -130,6 +131,9 @@ static void a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders(void
     play_fini(&play);
 }
 
+TEST_AGAIN(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders, two_phase,
+           newest_level);
+
 static uint32_t count_learning(void)
 {
     uint32_t count = 0;
@@ -138,9 +142,8 @@ static uint32_t count_learning(void)
     return count;
 }
 
-static void a_rollout_waits_for_the_disk_with_one_window_in_flight(void **state)
+TEST(a_rollout_waits_for_the_disk_with_one_window_in_flight)
 {
-    (void)state;
     begin(1, 32, 0);
     const size_t bytes = start_rollout(0, 200);
     while (count_learning() == 0)
@@ -154,6 +157,8 @@ static void a_rollout_waits_for_the_disk_with_one_window_in_flight(void **state)
     assert_int_equal(STATUS_OK, rig->defined.status);
     play_fini(&play);
 }
+
+TEST_AGAIN(a_rollout_waits_for_the_disk_with_one_window_in_flight, two_phase, newest_level);
 
 /* Starts a rollout to 16 ranges, one at a time, on a disk that completes a write every `write_ms`.
  * A claim arrives after `claim_ms`. Returns the time until the reply. */
@@ -180,17 +185,15 @@ static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
     return ms;
 }
 
-static void a_slow_rollout_gets_more_time_while_it_makes_progress(void **state)
+TEST_WITH(a_slow_rollout_gets_more_time_while_it_makes_progress, two_phase, newest_level)
 {
-    (void)state;
     assert_true(roll_out_slowly(500, 0) > PROMISES_PATIENCE_MS + 2000);
     assert_int_equal(STATUS_OK, rig->defined.status);
     play_fini(&play);
 }
 
-static void a_slow_rollout_is_cancelled_when_it_holds_up_a_claim(void **state)
+TEST_WITH(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim, two_phase, newest_level)
 {
-    (void)state;
     assert_in_range(roll_out_slowly(500, 5200), 5200, 6200);
     assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
     assert_in_range(rig->defined.missing_count, 1, 15);
@@ -201,18 +204,16 @@ static void a_slow_rollout_is_cancelled_when_it_holds_up_a_claim(void **state)
     play_fini(&play);
 }
 
-static void a_slow_rollout_is_cancelled_after_a_minute(void **state)
+TEST_WITH(a_slow_rollout_is_cancelled_after_a_minute, two_phase, newest_level)
 {
-    (void)state;
     assert_in_range(roll_out_slowly(4500, 0), PROMISES_MS_MAX, PROMISES_MS_MAX + 4600);
     assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
     assert_non_null(strstr(rig->warning, "it takes too long"));
     play_fini(&play);
 }
 
-static void the_most_hunts_can_be_published_at_once_to_the_most_ranges(void **state)
+TEST(the_most_hunts_can_be_published_at_once_to_the_most_ranges)
 {
-    (void)state;
     begin(1, RANGES_MAX, 0);
     for (uint32_t i = 0; i < HUNTS_MAX; i++)
         start_rollout(i, 1);
@@ -227,6 +228,8 @@ static void the_most_hunts_can_be_published_at_once_to_the_most_ranges(void **st
     assert_in_range(core(0)->hunt_pool.count, HUNTS_MAX, 2 * HUNTS_MAX);
     play_fini(&play);
 }
+
+TEST_AGAIN(the_most_hunts_can_be_published_at_once_to_the_most_ranges, two_phase, newest_level);
 
 static void move_a_range_leader_away(uint32_t trip_ms)
 {
@@ -277,17 +280,19 @@ static void claim_during_endless_rollouts(uint32_t hunts)
     play_fini(&play);
 }
 
-static void consecutive_rollouts_do_not_starve_claims(void **state)
+TEST(consecutive_rollouts_do_not_starve_claims)
 {
-    (void)state;
     claim_during_endless_rollouts(1);
 }
 
-static void overlapping_rollouts_starve_neither_claims_nor_each_other(void **state)
+TEST_AGAIN(consecutive_rollouts_do_not_starve_claims, two_phase, newest_level);
+
+TEST(overlapping_rollouts_starve_neither_claims_nor_each_other)
 {
-    (void)state;
     claim_during_endless_rollouts(5);
 }
+
+TEST_AGAIN(overlapping_rollouts_starve_neither_claims_nor_each_other, two_phase, newest_level);
 
 static enum rig_fate lose_promises(const struct message *message)
 {
@@ -343,37 +348,16 @@ static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decid
     return outcome;
 }
 
-static void a_stopping_leader_answers_held_claims_once_the_version_is_decided(void **state)
+TEST_WITH(a_stopping_leader_answers_held_claims_once_the_version_is_decided, two_phase,
+          newest_level)
 {
-    (void)state;
     assert_int_equal(OUTCOME_FOUND, stop_during_rollout(true, true));
     assert_int_equal(OUTCOME_FOUND, stop_during_rollout(false, true));
 }
 
-static void a_stopping_leader_hands_over_although_the_version_stays_undecided(void **state)
+TEST_WITH(a_stopping_leader_hands_over_although_the_version_stays_undecided, two_phase,
+          newest_level)
 {
-    (void)state;
     assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(true, false));
     assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(false, false));
-}
-
-int main(void)
-{
-    const struct CMUnitTest any_level[] = {
-        cmocka_unit_test(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders),
-        cmocka_unit_test(a_rollout_waits_for_the_disk_with_one_window_in_flight),
-        cmocka_unit_test(the_most_hunts_can_be_published_at_once_to_the_most_ranges),
-        cmocka_unit_test(consecutive_rollouts_do_not_starve_claims),
-        cmocka_unit_test(overlapping_rollouts_starve_neither_claims_nor_each_other),
-    };
-    const struct CMUnitTest promises[] = {
-        cmocka_unit_test(a_slow_rollout_gets_more_time_while_it_makes_progress),
-        cmocka_unit_test(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim),
-        cmocka_unit_test(a_slow_rollout_is_cancelled_after_a_minute),
-        cmocka_unit_test(a_stopping_leader_answers_held_claims_once_the_version_is_decided),
-        cmocka_unit_test(a_stopping_leader_hands_over_although_the_version_stays_undecided),
-    };
-    int failed = cmocka_run_group_tests(any_level, NULL, NULL);
-    failed += cmocka_run_group_tests(any_level, two_phase, NULL);
-    return failed + cmocka_run_group_tests(promises, two_phase, NULL);
 }

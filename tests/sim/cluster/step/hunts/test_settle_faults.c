@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/hunts/test_settle_faults.c -- Settlement under faults: power loss, a node
  * that is down for hours, a settlement that is logged twice or in parts, and ranges that disagree.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/epochs/settle.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define RANGES 4
@@ -97,9 +92,8 @@ static uint64_t find_settle(uint32_t range, uint64_t epoch, uint32_t *ret_parts)
     return 0;
 }
 
-static void a_settlement_that_is_logged_twice_counts_once(void **state)
+TEST(a_settlement_that_is_logged_twice_counts_once)
 {
-    (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, RANGES, 10000, 3);
         const uint64_t epoch = rig_epoch(&play.rig);
@@ -200,9 +194,8 @@ static void flood_ranges(struct flood *flood)
 
 /* Power fails when only the first part is on disk. That leftover part must not affect the next
  * leader's settlement. */
-static void a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole(void **state)
+TEST(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole)
 {
-    (void)state;
     struct flood flood = {.receivers = 700};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -234,9 +227,8 @@ static void a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whol
 }
 
 /* The share exceeds the limit on pending writes, so it is logged part by part. */
-static void a_share_larger_than_what_may_wait_for_the_disk_is_settled(void **state)
+TEST(a_share_larger_than_what_may_wait_for_the_disk_is_settled)
 {
-    (void)state;
     struct flood flood = {.receivers = 6000};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -259,9 +251,8 @@ static void a_share_larger_than_what_may_wait_for_the_disk_is_settled(void **sta
 
 /* All ranges log their shares in the same tick. The store limits the size of one write and stops a
  * node that exceeds it, which would then happen again after every restart. */
-static void shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write(void **state)
+TEST(shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write)
 {
-    (void)state;
     const size_t write_bytes_max = (size_t)10 << 20;
     struct flood flood = {.receivers = 16000, .everywhere = true};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
@@ -313,21 +304,18 @@ static void assert_slept(uint64_t epochs)
     play_fini(&play);
 }
 
-static void a_node_off_for_360_epochs_settles_them_with_one_close(void **state)
+TEST(a_node_off_for_360_epochs_settles_them_with_one_close)
 {
-    (void)state;
     assert_slept(360);
 }
 
-static void a_node_off_for_60_hours_settles_them_with_one_close(void **state)
+TEST(a_node_off_for_60_hours_settles_them_with_one_close)
 {
-    (void)state;
     assert_slept(21600);
 }
 
-static void three_nodes_off_for_60_hours_go_on_as_one_does(void **state)
+TEST(three_nodes_off_for_60_hours_go_on_as_one_does)
 {
-    (void)state;
     play_init(&play, 3, RANGES, 10000, 3);
     play_an_epoch();
     rig_run(&play.rig, 200);
@@ -346,9 +334,8 @@ static void three_nodes_off_for_60_hours_go_on_as_one_does(void **state)
 }
 
 /* One of three is off, the others play and settle 360 epochs meanwhile. */
-static void a_node_that_missed_360_epochs_reaches_the_same_state(void **state)
+TEST(a_node_that_missed_360_epochs_reaches_the_same_state)
 {
-    (void)state;
     play_init(&play, 3, RANGES, 200, 3);
     const uint64_t first = rig_epoch(&play.rig);
     const uint32_t away = rig_leader(&play.rig, 0);
@@ -417,9 +404,8 @@ static struct disks lose_power_after(uint32_t nodes, uint32_t ms)
 }
 
 /* At every millisecond from the end of the epoch on, until all is settled on all disks. */
-static void points_are_the_same_everywhere_whenever_the_power_went(void **state)
+TEST(points_are_the_same_everywhere_whenever_the_power_went)
 {
-    (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         uint32_t open = 0, closed = 0, settling = 0;
         struct disks disks = {0};
@@ -452,9 +438,8 @@ static bool all_closed(const uint64_t *end)
 }
 
 /* The disks stall from the CLOSE on, so the SETTLEs are proposed but reach none of them. */
-static void a_settlement_that_reached_no_disk_is_made_again(void **state)
+TEST(a_settlement_that_reached_no_disk_is_made_again)
 {
-    (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, RANGES, 1000, 3);
         const uint64_t epoch = rig_epoch(&play.rig);
@@ -512,9 +497,8 @@ static void forge_settlement(void)
     play_forge_record(&play, 0, 2, &settle);
 }
 
-static void ranges_that_settled_differently_stop_settling_with_an_alarm(void **state)
+TEST(ranges_that_settled_differently_stop_settling_with_an_alarm)
 {
-    (void)state;
     play_init(&play, 1, RANGES, 1000, 3);
     play_an_epoch();
     play_settle(&play, rig_epoch(&play.rig));
@@ -546,22 +530,4 @@ static void ranges_that_settled_differently_stop_settling_with_an_alarm(void **s
     play_assert_points(&play, points);
     assert_int_equal(play.rig.error_count, 1); /* logged once */
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_settlement_that_is_logged_twice_counts_once),
-        cmocka_unit_test(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole),
-        cmocka_unit_test(a_share_larger_than_what_may_wait_for_the_disk_is_settled),
-        cmocka_unit_test(shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write),
-        cmocka_unit_test(a_node_off_for_360_epochs_settles_them_with_one_close),
-        cmocka_unit_test(a_node_off_for_60_hours_settles_them_with_one_close),
-        cmocka_unit_test(three_nodes_off_for_60_hours_go_on_as_one_does),
-        cmocka_unit_test(a_node_that_missed_360_epochs_reaches_the_same_state),
-        cmocka_unit_test(points_are_the_same_everywhere_whenever_the_power_went),
-        cmocka_unit_test(a_settlement_that_reached_no_disk_is_made_again),
-        cmocka_unit_test(ranges_that_settled_differently_stop_settling_with_an_alarm),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

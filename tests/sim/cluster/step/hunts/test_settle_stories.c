@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/hunts/test_settle_stories.c -- Settlement as players see it: the winners
  * of limited treasures, the delivery of reactions, and the effects of a new hunt version or an
  * unavailable range. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define EPOCH_MS 1000
@@ -39,9 +34,8 @@ static void four_hundred_claim(void)
     assert_int_equal(play.sent_count, 400);
 }
 
-static void the_earliest_three_of_four_hundred_win(void **state)
+TEST(the_earliest_three_of_four_hundred_win)
 {
-    (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, 8, EPOCH_MS, 3);
         four_hundred_claim();
@@ -54,9 +48,8 @@ static void the_earliest_three_of_four_hundred_win(void **state)
 }
 
 /* One batch of each range: their stamps overlap, so that some are equal. */
-static void of_equal_stamps_the_lower_range_wins(void **state)
+TEST(of_equal_stamps_the_lower_range_wins)
 {
-    (void)state;
     play_init(&play, 1, 8, EPOCH_MS, 5);
     play_claim_everywhere(&play, 0, 10, PLAY_RARE);
     rig_run(&play.rig, 50);
@@ -73,9 +66,8 @@ static void of_equal_stamps_the_lower_range_wins(void **state)
     play_fini(&play);
 }
 
-static void until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing(void **state)
+TEST(until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing)
 {
-    (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 3);
     const struct play_sent *sent = play_claim(&play, 1, 0, PLAY_RARE);
     play_run_before_end(&play, 1);
@@ -90,9 +82,8 @@ static void until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing(voi
     play_fini(&play);
 }
 
-static void pages_and_retries_show_who_won_and_who_lost(void **state)
+TEST(pages_and_retries_show_who_won_and_who_lost)
 {
-    (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 1);
     struct play_sent *winner = play_next_claim(&play, 2, 0, PLAY_RARE);
     play_send(&play, winner);
@@ -121,9 +112,8 @@ static void pages_and_retries_show_who_won_and_who_lost(void **state)
     play_fini(&play);
 }
 
-static void an_exhausted_treasure_is_sold_out_for_all_but_its_winners(void **state)
+TEST(an_exhausted_treasure_is_sold_out_for_all_but_its_winners)
 {
-    (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 1);
     play_claim(&play, 2, 0, PLAY_RARE);
     rig_run(&play.rig, 5);
@@ -138,9 +128,8 @@ static void an_exhausted_treasure_is_sold_out_for_all_but_its_winners(void **sta
     play_fini(&play);
 }
 
-static void a_loser_may_win_remaining_supply_in_a_later_epoch(void **state)
+TEST(a_loser_may_win_remaining_supply_in_a_later_epoch)
 {
-    (void)state;
     play_init(&play, 1, 4, EPOCH_MS, 4);
     /* Three places are awarded, so a later claim gets the fourth. */
     for (uint32_t i = 0; i < 3; i++)
@@ -156,9 +145,8 @@ static void a_loser_may_win_remaining_supply_in_a_later_epoch(void **state)
 }
 
 /* Claims in every epoch, more of them than there is supply, and two treasures at once. */
-static void over_many_epochs_no_more_is_awarded_than_there_is(void **state)
+TEST(over_many_epochs_no_more_is_awarded_than_there_is)
 {
-    (void)state;
     enum { EPOCHS = 6, SUPPLY = 11 };
     play_init(&play, 3, 4, EPOCH_MS, SUPPLY);
     for (uint32_t i = 0; i < EPOCHS; i++) {
@@ -187,9 +175,8 @@ static const struct play_sent *claim_at_once(uint32_t range, uint16_t treasure)
     return sent;
 }
 
-static void the_last_and_the_first_microsecond_are_settled_apart(void **state)
+TEST(the_last_and_the_first_microsecond_are_settled_apart)
 {
-    (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, 4, EPOCH_MS, 2);
         const uint64_t epoch = rig_epoch(&play.rig);
@@ -237,9 +224,8 @@ static void assert_won_in(uint64_t epoch, uint32_t before, uint32_t won)
     assert_true(at > won);
 }
 
-static void a_supply_counts_as_it_was_in_the_epoch_of_the_claim(void **state)
+TEST(a_supply_counts_as_it_was_in_the_epoch_of_the_claim)
 {
-    (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 2);
     const uint64_t first = rig_epoch(&play.rig);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
@@ -266,9 +252,8 @@ static void a_supply_counts_as_it_was_in_the_epoch_of_the_claim(void **state)
     play_fini(&play);
 }
 
-static void a_supply_lowered_below_what_is_awarded_leaves_none_until_it_is_raised(void **state)
+TEST(a_supply_lowered_below_what_is_awarded_leaves_none_until_it_is_raised)
 {
-    (void)state;
     play_init(&play, 1, 4, EPOCH_MS, 3);
     play_claim_everywhere(&play, 0, 1, PLAY_RARE);
     play_settle(&play, rig_epoch(&play.rig));
@@ -296,9 +281,8 @@ static struct definition *hunt_without_rare(void)
     return definition;
 }
 
-static void claims_on_a_treasure_that_is_removed_meanwhile_are_settled(void **state)
+TEST(claims_on_a_treasure_that_is_removed_meanwhile_are_settled)
 {
-    (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 3);
     play_define(&play, hunt_without_rare());
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -334,9 +318,8 @@ static void assert_version(const struct result *result, uint64_t active_from)
 }
 
 /* Every range has claims pending in each epoch while the version becomes active. */
-static void a_version_that_comes_under_load_judges_every_range_from_one_epoch_on(void **state)
+TEST(a_version_that_comes_under_load_judges_every_range_from_one_epoch_on)
 {
-    (void)state;
     enum { ROUNDS = 50, RANGES = 4, SUPPLY = 120 };
     play_init(&play, 3, RANGES, EPOCH_MS, SUPPLY);
     const uint64_t first = rig_epoch(&play.rig);
@@ -377,9 +360,8 @@ static uint32_t received(uint32_t range, uint32_t number)
     return play_page(&play, range, number)->reactions;
 }
 
-static void reactions_arrive_when_their_epoch_is_settled(void **state)
+TEST(reactions_arrive_when_their_epoch_is_settled)
 {
-    (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 3);
     const uint64_t epoch = rig_epoch(&play.rig);
     play_claim_everywhere(&play, 0, 2, PLAY_OWN);
@@ -413,9 +395,8 @@ static void reactions_arrive_when_their_epoch_is_settled(void **state)
     play_fini(&play);
 }
 
-static void reactions_to_unknown_players_are_dropped(void **state)
+TEST(reactions_to_unknown_players_are_dropped)
 {
-    (void)state;
     play_init(&play, 1, 4, EPOCH_MS, 3);
     const struct play_sent *sent = play_react(&play, 0, 0, &play.players[3][9], &PLAY_FIRE);
     play_react(&play, 0, 1, &play.players[3][9], &PLAY_FIRE);
@@ -431,9 +412,8 @@ static void reactions_to_unknown_players_are_dropped(void **state)
     play_fini(&play);
 }
 
-static void reactions_unlock_treasures_in_all_ranges_once_settled(void **state)
+TEST(reactions_unlock_treasures_in_all_ranges_once_settled)
 {
-    (void)state;
     enum { RANGES = 4 };
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -488,9 +468,8 @@ static uint64_t play_with_a_silent_range(void)
     return epoch;
 }
 
-static void a_silent_range_keeps_the_claims_of_all_pending(void **state)
+TEST(a_silent_range_keeps_the_claims_of_all_pending)
 {
-    (void)state;
     const uint64_t epoch = play_with_a_silent_range();
     for (uint32_t i = 0; i < play.sent_count; i++) {
         if (play.sent[i].range != SILENT)
@@ -508,9 +487,8 @@ static void a_silent_range_keeps_the_claims_of_all_pending(void **state)
     play_fini(&play);
 }
 
-static void unlimited_finds_continue_beside_a_silent_range_and_boards_name_it(void **state)
+TEST(unlimited_finds_continue_beside_a_silent_range_and_boards_name_it)
 {
-    (void)state;
     const uint64_t epoch = play_with_a_silent_range();
     for (uint32_t range = 0; range < 4; range++) {
         if (range != SILENT)
@@ -528,9 +506,8 @@ static void unlimited_finds_continue_beside_a_silent_range_and_boards_name_it(vo
     play_fini(&play);
 }
 
-static void when_a_silent_range_is_back_the_earliest_have_won_all_the_same(void **state)
+TEST(when_a_silent_range_is_back_the_earliest_have_won_all_the_same)
 {
-    (void)state;
     (void)play_with_a_silent_range();
     play.rig.silent_group = RIG_NO_GROUP;
     rig_settle(&play.rig);
@@ -541,29 +518,4 @@ static void when_a_silent_range_is_back_the_earliest_have_won_all_the_same(void 
     play_assert_points(&play, 5 * PLAY_RARE_POINTS);
     play_assert_replicas_agree(&play);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_earliest_three_of_four_hundred_win),
-        cmocka_unit_test(of_equal_stamps_the_lower_range_wins),
-        cmocka_unit_test(until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing),
-        cmocka_unit_test(pages_and_retries_show_who_won_and_who_lost),
-        cmocka_unit_test(an_exhausted_treasure_is_sold_out_for_all_but_its_winners),
-        cmocka_unit_test(a_loser_may_win_remaining_supply_in_a_later_epoch),
-        cmocka_unit_test(over_many_epochs_no_more_is_awarded_than_there_is),
-        cmocka_unit_test(the_last_and_the_first_microsecond_are_settled_apart),
-        cmocka_unit_test(a_supply_counts_as_it_was_in_the_epoch_of_the_claim),
-        cmocka_unit_test(a_supply_lowered_below_what_is_awarded_leaves_none_until_it_is_raised),
-        cmocka_unit_test(claims_on_a_treasure_that_is_removed_meanwhile_are_settled),
-        cmocka_unit_test(a_version_that_comes_under_load_judges_every_range_from_one_epoch_on),
-        cmocka_unit_test(reactions_arrive_when_their_epoch_is_settled),
-        cmocka_unit_test(reactions_to_unknown_players_are_dropped),
-        cmocka_unit_test(reactions_unlock_treasures_in_all_ranges_once_settled),
-        cmocka_unit_test(a_silent_range_keeps_the_claims_of_all_pending),
-        cmocka_unit_test(unlimited_finds_continue_beside_a_silent_range_and_boards_name_it),
-        cmocka_unit_test(when_a_silent_range_is_back_the_earliest_have_won_all_the_same),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

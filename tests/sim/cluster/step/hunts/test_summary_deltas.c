@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/hunts/test_summary_deltas.c -- The cost of hunts that do not change, in
  * bytes sent, bytes encoded, merges and memory. After every epoch, each node's board must equal one
  * that is computed from the engines without any sharing. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/epochs/summary_codec.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define NODES    5 /* three founders, one that joins at the start, and LATE */
@@ -286,9 +281,8 @@ static void end(void)
 
 /* --- Costs ------------------------------------------------------------------------------------ */
 
-static void unchanged_hunts_are_not_encoded_sent_merged_or_stored_again(void **state)
+TEST(unchanged_hunts_are_not_encoded_sent_merged_or_stored_again)
 {
-    (void)state;
     begin_with(SMALL);
     for (uint32_t i = 0; i < BOARDS_KEPT; i++)
         assert_idle_epoch_is_free();
@@ -301,9 +295,8 @@ static void unchanged_hunts_are_not_encoded_sent_merged_or_stored_again(void **s
     end();
 }
 
-static void claims_in_one_hunt_cost_only_that_hunt(void **state)
+TEST(claims_in_one_hunt_cost_only_that_hunt)
 {
-    (void)state;
     begin_with(SMALL);
     for (uint16_t hunt = 0; hunt < HUNTS; hunt++) {
         claim(hunt, 0, PLAYERS, PLAY_OWN + 1);
@@ -318,9 +311,8 @@ static void claims_in_one_hunt_cost_only_that_hunt(void **state)
     end();
 }
 
-static void every_kind_of_change_reaches_the_board(void **state)
+TEST(every_kind_of_change_reaches_the_board)
 {
-    (void)state;
     begin_with(SMALL);
     name(1, 7, "first"); /* changes the layout of all its range's sections */
     (void)close_epoch();
@@ -347,9 +339,8 @@ static void every_kind_of_change_reaches_the_board(void **state)
     end();
 }
 
-static void a_deleted_hunt_leaves_and_its_number_is_used_again(void **state)
+TEST(a_deleted_hunt_leaves_and_its_number_is_used_again)
 {
-    (void)state;
     begin_with(SMALL);
     const struct hunt_command deletion = {.kind = HUNT_DELETE, .hunt = 2};
     assert_int_equal(play_ordered(&play, &deletion)->status, STATUS_OK);
@@ -388,9 +379,8 @@ static void assert_frozen_entry(uint32_t number, const char *text)
     }
 }
 
-static void a_frozen_board_is_free_until_a_name_or_a_ban_changes_it(void **state)
+TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
 {
-    (void)state;
     begin_with(SMALL);
     name(1, 7, "first");
     struct definition *freezing = hunt_named(1);
@@ -427,9 +417,8 @@ static void play_epochs(uint32_t epochs)
     }
 }
 
-static void lost_late_and_repeated_deltas_are_made_up_for_by_deltas(void **state)
+TEST(lost_late_and_repeated_deltas_are_made_up_for_by_deltas)
 {
-    (void)state;
     begin_with(SMALL);
     uint32_t pulls = 0;
     for (loss_period = 3; loss_period < 13; loss_period++) {
@@ -442,9 +431,8 @@ static void lost_late_and_repeated_deltas_are_made_up_for_by_deltas(void **state
 }
 
 /* The periodic pull would come later than this. */
-static void a_node_that_lacks_the_base_pulls_at_once(void **state)
+TEST(a_node_that_lacks_the_base_pulls_at_once)
 {
-    (void)state;
     begin_with(SMALL);
     loss_period = 1;
     claim(0, 0, PLAYERS, PLAY_OWN + 1);
@@ -479,21 +467,18 @@ static void restart_each_node(uint32_t snapshot_bytes)
     end();
 }
 
-static void nodes_restart_from_their_logs_and_leaders_change(void **state)
+TEST(nodes_restart_from_their_logs_and_leaders_change)
 {
-    (void)state;
     restart_each_node(0);
 }
 
-static void nodes_restart_from_snapshots(void **state)
+TEST(nodes_restart_from_snapshots)
 {
-    (void)state;
     restart_each_node(4000);
 }
 
-static void a_node_that_joins_late_gets_each_range_in_full_at_most_twice(void **state)
+TEST(a_node_that_joins_late_gets_each_range_in_full_at_most_twice)
 {
-    (void)state;
     begin_with(SMALL);
     play_epochs(BOARDS_KEPT);
     traffic = (struct traffic){0};
@@ -506,9 +491,8 @@ static void a_node_that_joins_late_gets_each_range_in_full_at_most_twice(void **
     end();
 }
 
-static void deltas_start_when_the_level_rises(void **state)
+TEST(deltas_start_when_the_level_rises)
 {
-    (void)state;
     struct cluster_shape shape = SMALL;
     shape.level = LEVEL_SUMMARY_DIGESTS - 1;
     begin_with(shape);
@@ -542,9 +526,8 @@ static uint32_t count_closed(uint32_t node, uint64_t epoch)
     return closed;
 }
 
-static void closing_and_merging_beyond_the_work_of_a_tick_are_spread(void **state)
+TEST(closing_and_merging_beyond_the_work_of_a_tick_are_spread)
 {
-    (void)state;
     struct cluster_shape shape = SMALL;
     shape.epoch_work = 1000;
     begin_with(shape);
@@ -574,9 +557,8 @@ static bool shows_partial(uint32_t node, uint64_t epoch, uint32_t ranges_in)
     return shown;
 }
 
-static void a_partial_board_is_built_in_steps_and_shared_by_the_next(void **state)
+TEST(a_partial_board_is_built_in_steps_and_shared_by_the_next)
 {
-    (void)state;
     struct cluster_shape shape = SMALL;
     shape.epoch_work = 1000;
     begin_with(shape);
@@ -610,9 +592,8 @@ static void change_all_of_large(uint16_t treasure)
         claim((uint16_t)hunt, 0, 1, treasure);
 }
 
-static void a_large_delta_is_sent_in_parts_and_only_announced_to_replicas(void **state)
+TEST(a_large_delta_is_sent_in_parts_and_only_announced_to_replicas)
 {
-    (void)state;
     begin_with(LARGE);
     (void)close_epoch();
     change_all_of_large(PLAY_OWN + 1);
@@ -639,9 +620,8 @@ static uint32_t begin_announcing(void)
     return follower;
 }
 
-static void a_lagging_replica_pulls_an_announced_summary_only_after_a_second(void **state)
+TEST(a_lagging_replica_pulls_an_announced_summary_only_after_a_second)
 {
-    (void)state;
     const uint32_t follower = begin_announcing();
     play_run_before_end(&play, 1);
     const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
@@ -673,38 +653,12 @@ static void diverge(bool announced_first)
     play_fini(&play);
 }
 
-static void a_replica_that_diverges_from_an_announcement_raises_the_alarm(void **state)
+TEST(a_replica_that_diverges_from_an_announcement_raises_the_alarm)
 {
-    (void)state;
     diverge(true);
 }
 
-static void a_replica_that_has_another_base_raises_the_alarm(void **state)
+TEST(a_replica_that_has_another_base_raises_the_alarm)
 {
-    (void)state;
     diverge(false);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(unchanged_hunts_are_not_encoded_sent_merged_or_stored_again),
-        cmocka_unit_test(claims_in_one_hunt_cost_only_that_hunt),
-        cmocka_unit_test(every_kind_of_change_reaches_the_board),
-        cmocka_unit_test(a_deleted_hunt_leaves_and_its_number_is_used_again),
-        cmocka_unit_test(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it),
-        cmocka_unit_test(lost_late_and_repeated_deltas_are_made_up_for_by_deltas),
-        cmocka_unit_test(a_node_that_lacks_the_base_pulls_at_once),
-        cmocka_unit_test(nodes_restart_from_their_logs_and_leaders_change),
-        cmocka_unit_test(nodes_restart_from_snapshots),
-        cmocka_unit_test(a_node_that_joins_late_gets_each_range_in_full_at_most_twice),
-        cmocka_unit_test(deltas_start_when_the_level_rises),
-        cmocka_unit_test(closing_and_merging_beyond_the_work_of_a_tick_are_spread),
-        cmocka_unit_test(a_partial_board_is_built_in_steps_and_shared_by_the_next),
-        cmocka_unit_test(a_lagging_replica_pulls_an_announced_summary_only_after_a_second),
-        cmocka_unit_test(a_large_delta_is_sent_in_parts_and_only_announced_to_replicas),
-        cmocka_unit_test(a_replica_that_diverges_from_an_announcement_raises_the_alarm),
-        cmocka_unit_test(a_replica_that_has_another_base_raises_the_alarm),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/nodes/test_churn.c -- Clusters that have had more members than they can
  * have at a time. Node ids are never reused, so every table that is keyed by one must forget
  * removed members. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/links.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define EPOCH_MS 1000
@@ -89,9 +84,8 @@ static void assert_old_copy_is_detected(uint32_t node)
     assert_says(node, "this directory is older");
 }
 
-static void a_cluster_restarts_when_its_log_names_more_members_than_fit(void **state)
+TEST(a_cluster_restarts_when_its_log_names_more_members_than_fit)
 {
-    (void)state;
     begin();
     claim(0);
     churn(NODES_MAX);
@@ -104,9 +98,8 @@ static void a_cluster_restarts_when_its_log_names_more_members_than_fit(void **s
     play_fini(&play);
 }
 
-static void links_and_the_old_copy_guard_outlast_any_number_of_members(void **state)
+TEST(links_and_the_old_copy_guard_outlast_any_number_of_members)
 {
-    (void)state;
     begin();
     churn(LINKS_MAX + 1);
     assert_only_members_are_linked();
@@ -116,9 +109,8 @@ static void links_and_the_old_copy_guard_outlast_any_number_of_members(void **st
 }
 
 /* The table as left by a release before level 6, which never dropped a member. */
-static void a_stored_table_full_of_removed_members_is_pruned(void **state)
+TEST(a_stored_table_full_of_removed_members_is_pruned)
 {
-    (void)state;
     begin();
     for (uint32_t node = 0; node < 3; node++) {
         struct cluster_directory *marks = &play.rig.nodes[node].disk.marks;
@@ -151,9 +143,8 @@ static void ask_to_join(uint32_t node, const struct member *member)
     rig_event(&play.rig, node, &event);
 }
 
-static void updates_of_members_are_proposed_many_at_a_time_up_to_a_limit(void **state)
+TEST(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit)
 {
-    (void)state;
     begin();
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint64_t before = play_log_end(&play, leader, GROUP_SYSTEM);
@@ -166,9 +157,8 @@ static void updates_of_members_are_proposed_many_at_a_time_up_to_a_limit(void **
     play_fini(&play);
 }
 
-static void rejected_joiners_do_not_displace_links_to_members(void **state)
+TEST(rejected_joiners_do_not_displace_links_to_members)
 {
-    (void)state;
     begin();
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     struct member joiner = play.rig.members[1]; /* its name is taken */
@@ -184,9 +174,8 @@ static void rejected_joiners_do_not_displace_links_to_members(void **state)
     play_fini(&play);
 }
 
-static void a_removed_node_is_notified_after_its_links_were_closed(void **state)
+TEST(a_removed_node_is_notified_after_its_links_were_closed)
 {
-    (void)state;
     begin();
     roster_add(&play, GUEST, 0);
     rig_run(&play.rig, WATERMARK_MS);
@@ -207,9 +196,8 @@ static enum rig_fate lose_system_snapshots(const struct message *message)
 }
 
 /* It needs a snapshot, whose chunks it must acknowledge, and it knows no member's address. */
-static void a_node_restarts_with_a_system_replica_that_is_still_empty(void **state)
+TEST(a_node_restarts_with_a_system_replica_that_is_still_empty)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 3, 2, 1000);
     play.rig.settings.replicas = 3;
@@ -235,18 +223,4 @@ static void a_node_restarts_with_a_system_replica_that_is_still_empty(void **sta
     roster_await_ready(&play, 1);
     roster_await_stable(&play);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_cluster_restarts_when_its_log_names_more_members_than_fit),
-        cmocka_unit_test(links_and_the_old_copy_guard_outlast_any_number_of_members),
-        cmocka_unit_test(a_stored_table_full_of_removed_members_is_pruned),
-        cmocka_unit_test(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit),
-        cmocka_unit_test(rejected_joiners_do_not_displace_links_to_members),
-        cmocka_unit_test(a_removed_node_is_notified_after_its_links_were_closed),
-        cmocka_unit_test(a_node_restarts_with_a_system_replica_that_is_still_empty),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/nodes/test_directories.c -- Nodes that start from data directories that
  * were rolled back, copied or lost. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/start.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define RANGES   4
@@ -76,9 +71,8 @@ static void go_back_in_time(uint32_t node)
     rig_restart(&play.rig, node);
 }
 
-static void a_rolled_back_directory_does_not_participate(void **state)
+TEST(a_rolled_back_directory_does_not_participate)
 {
-    (void)state;
     begin();
     go_back_in_time(1);
     rig_run(&play.rig, 1000);
@@ -94,9 +88,8 @@ static void a_rolled_back_directory_does_not_participate(void **state)
     play_fini(&play);
 }
 
-static void an_old_copy_is_detected_although_all_others_have_restarted(void **state)
+TEST(an_old_copy_is_detected_although_all_others_have_restarted)
 {
-    (void)state;
     for (uint32_t phase_ms = 0; phase_ms < 10000; phase_ms += 2500) {
         struct disk backup;
         begin();
@@ -117,9 +110,8 @@ static void an_old_copy_is_detected_although_all_others_have_restarted(void **st
 }
 
 /* Each queries the other before that one has learned that it was rolled back. */
-static void of_two_nodes_rolled_back_together_neither_rejoins_empty(void **state)
+TEST(of_two_nodes_rolled_back_together_neither_rejoins_empty)
 {
-    (void)state;
     begin();
     struct disk backups[2];
     for (uint32_t i = 0; i < 2; i++) {
@@ -146,9 +138,8 @@ static void of_two_nodes_rolled_back_together_neither_rejoins_empty(void **state
 
 /* Two of three nodes have rolled-back directories, which hold the only remaining copies of some
  * claims. */
-static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
+TEST(an_old_directory_is_kept_while_it_may_be_needed)
 {
-    (void)state;
     begin();
     rig_off(&play.rig, 2);
     play_claim_everywhere(&play, 9, 1, PLAY_OWN);
@@ -167,9 +158,8 @@ static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
 }
 
 /* With its vote, a node that lacks acknowledged claims could lead. */
-static void nothing_is_lost_when_the_others_lack_a_quorum(void **state)
+TEST(nothing_is_lost_when_the_others_lack_a_quorum)
 {
-    (void)state;
     begin();
     go_back_in_time(1);
     rig_run(&play.rig, 500);
@@ -186,9 +176,8 @@ static void nothing_is_lost_when_the_others_lack_a_quorum(void **state)
     play_fini(&play);
 }
 
-static void a_detected_rollback_is_remembered_without_peers(void **state)
+TEST(a_detected_rollback_is_remembered_without_peers)
 {
-    (void)state;
     begin();
     go_back_in_time(1);
     rig_run(&play.rig, 500);
@@ -243,9 +232,8 @@ static bool lacks_writes(uint64_t count)
     return old;
 }
 
-static void an_old_directory_does_not_become_new_by_writing(void **state)
+TEST(an_old_directory_does_not_become_new_by_writing)
 {
-    (void)state;
     uint32_t old = 0;
     for (uint64_t count = 1; count <= 20; count++)
         old += lacks_writes(count);
@@ -253,9 +241,8 @@ static void an_old_directory_does_not_become_new_by_writing(void **state)
 }
 
 /* Unverified starts also write, which must not make the directory look newer. */
-static void starts_do_not_make_a_directory_newer(void **state)
+TEST(starts_do_not_make_a_directory_newer)
 {
-    (void)state;
     begin();
     struct disk backup;
     disk_init(&backup);
@@ -279,9 +266,8 @@ static void starts_do_not_make_a_directory_newer(void **state)
 
 /* --- Ordinary starts -------------------------------------------------------------------------- */
 
-static void a_restarted_node_needs_only_a_reply_to_start(void **state)
+TEST(a_restarted_node_needs_only_a_reply_to_start)
 {
-    (void)state;
     begin();
     for (uint32_t i = 0; i < 6; i++) {
         rig_restart(&play.rig, i % 3);
@@ -295,9 +281,8 @@ static void a_restarted_node_needs_only_a_reply_to_start(void **state)
     play_fini(&play);
 }
 
-static void all_nodes_can_restart_at_once(void **state)
+TEST(all_nodes_can_restart_at_once)
 {
-    (void)state;
     begin();
     for (uint32_t i = 0; i < 3; i++)
         rig_off(&play.rig, i);
@@ -311,9 +296,8 @@ static void all_nodes_can_restart_at_once(void **state)
     play_fini(&play);
 }
 
-static void a_lone_restarted_node_waits_and_reports_why(void **state)
+TEST(a_lone_restarted_node_waits_and_reports_why)
 {
-    (void)state;
     begin();
     for (uint32_t i = 0; i < 3; i++)
         rig_off(&play.rig, i);
@@ -349,9 +333,8 @@ static void restart_unanswered(void)
     rig_run(&play.rig, 1000);
 }
 
-static void older_versions_count_as_having_heard_nothing(void **state)
+TEST(older_versions_count_as_having_heard_nothing)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
     rig_settle(&play.rig);
@@ -361,9 +344,8 @@ static void older_versions_count_as_having_heard_nothing(void **state)
 }
 
 /* The request may reach a node that has taken over the member's address. */
-static void silence_is_no_answer_once_the_level_has_risen(void **state)
+TEST(silence_is_no_answer_once_the_level_has_risen)
 {
-    (void)state;
     begin();
     restart_unanswered();
     assert_false(cluster_may_use_id(core(1)));
@@ -384,9 +366,8 @@ static void start_copy(void)
     rig_restart(rig, 3);
 }
 
-static void of_two_processes_with_one_directory_the_running_one_stays(void **state)
+TEST(of_two_processes_with_one_directory_the_running_one_stays)
 {
-    (void)state;
     begin();
     start_copy();
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
@@ -400,9 +381,8 @@ static void of_two_processes_with_one_directory_the_running_one_stays(void **sta
     play_fini(&play);
 }
 
-static void an_up_to_date_copy_takes_over_when_the_original_stops(void **state)
+TEST(an_up_to_date_copy_takes_over_when_the_original_stops)
 {
-    (void)state;
     begin();
     rig_run(&play.rig, 2 * WATERMARK_MS); /* until nothing is written any more */
     start_copy();
@@ -416,9 +396,8 @@ static void an_up_to_date_copy_takes_over_when_the_original_stops(void **state)
 
 /* --- Founding --------------------------------------------------------------------------------- */
 
-static void three_empty_nodes_with_one_configuration_make_one_cluster(void **state)
+TEST(three_empty_nodes_with_one_configuration_make_one_cluster)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 3, RANGES, EPOCH_MS);
     rig_start_founder(&play.rig, 2);
@@ -436,9 +415,8 @@ static void three_empty_nodes_with_one_configuration_make_one_cluster(void **sta
     rig_fini(&play.rig);
 }
 
-static void a_founder_that_lost_its_disk_founds_no_second_cluster(void **state)
+TEST(a_founder_that_lost_its_disk_founds_no_second_cluster)
 {
-    (void)state;
     begin();
     rig_off(&play.rig, 0);
     rig_start_founder(&play.rig, 3);
@@ -446,28 +424,4 @@ static void a_founder_that_lost_its_disk_founds_no_second_cluster(void **state)
     assert_int_equal(0, play.rig.founded);
     assert_int_equal(4, system_state_members(cluster_system(core(3))));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_rolled_back_directory_does_not_participate),
-        cmocka_unit_test(an_old_copy_is_detected_although_all_others_have_restarted),
-        cmocka_unit_test(of_two_nodes_rolled_back_together_neither_rejoins_empty),
-        cmocka_unit_test(an_old_directory_is_kept_while_it_may_be_needed),
-        cmocka_unit_test(nothing_is_lost_when_the_others_lack_a_quorum),
-        cmocka_unit_test(a_detected_rollback_is_remembered_without_peers),
-        cmocka_unit_test(an_old_directory_does_not_become_new_by_writing),
-        cmocka_unit_test(starts_do_not_make_a_directory_newer),
-        cmocka_unit_test(a_restarted_node_needs_only_a_reply_to_start),
-        cmocka_unit_test(all_nodes_can_restart_at_once),
-        cmocka_unit_test(a_lone_restarted_node_waits_and_reports_why),
-        cmocka_unit_test(older_versions_count_as_having_heard_nothing),
-        cmocka_unit_test(silence_is_no_answer_once_the_level_has_risen),
-        cmocka_unit_test(of_two_processes_with_one_directory_the_running_one_stays),
-        cmocka_unit_test(an_up_to_date_copy_takes_over_when_the_original_stops),
-        cmocka_unit_test(three_empty_nodes_with_one_configuration_make_one_cluster),
-        cmocka_unit_test(a_founder_that_lost_its_disk_founds_no_second_cluster),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/nodes/test_discovery.c -- Founding a cluster through one host name, and
  * reconnecting through cluster.join. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/inquiry.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define EPOCH_MS       1000
@@ -63,9 +58,8 @@ static void assert_one_cluster(uint32_t count)
         assert_int_equal(count, system_state_members(cluster_system(core(node))));
 }
 
-static void nodes_that_resolve_only_to_themselves_wait_for_each_other(void **state)
+TEST_WITH(nodes_that_resolve_only_to_themselves_wait_for_each_other, set_up_empty, tear_down_empty)
 {
-    (void)state;
     for (uint32_t node = 0; node < 3; node++)
         rig_resolve(rig, node, 1U << node, 0);
     rig_run(rig, 5000);
@@ -75,16 +69,14 @@ static void nodes_that_resolve_only_to_themselves_wait_for_each_other(void **sta
     assert_one_cluster(3);
 }
 
-static void a_node_that_expects_one_founds_alone(void **state)
+TEST_WITH(a_node_that_expects_one_founds_alone, set_up_empty, tear_down_empty)
 {
-    (void)state;
     resolve_all(1, 1);
     assert_one_cluster(1);
 }
 
-static void founding_waits_for_the_expected_number(void **state)
+TEST_WITH(founding_waits_for_the_expected_number, set_up_empty, tear_down_empty)
 {
-    (void)state;
     resolve_all(2, 3);
     rig_run(rig, 5000);
     assert_int_equal(0, rig->founded);
@@ -95,18 +87,16 @@ static void founding_waits_for_the_expected_number(void **state)
     assert_one_cluster(4);
 }
 
-static void more_nodes_than_expected_do_not_found(void **state)
+TEST_WITH(more_nodes_than_expected_do_not_found, set_up_empty, tear_down_empty)
 {
-    (void)state;
     resolve_all(4, 3);
     rig_run(rig, 5000);
     assert_int_equal(0, rig->founded);
     assert_says(0, "the number of empty nodes is 4");
 }
 
-static void a_silent_address_is_awaited_until_dns_drops_it(void **state)
+TEST_WITH(a_silent_address_is_awaited_until_dns_drops_it, set_up_empty, tear_down_empty)
 {
-    (void)state;
     for (uint32_t node = 0; node < 3; node++)
         rig_resolve(rig, node, N0 | N1 | N2 | N3, 3);
     rig_run(rig, 5000);
@@ -117,9 +107,8 @@ static void a_silent_address_is_awaited_until_dns_drops_it(void **state)
 }
 
 /* Nodes 0 and 1 each have the smallest id of those that they know. */
-static void a_stale_answer_of_the_name_server_makes_no_second_founder(void **state)
+TEST_WITH(a_stale_answer_of_the_name_server_makes_no_second_founder, set_up_empty, tear_down_empty)
 {
-    (void)state;
     rig_resolve(rig, 0, N0 | N1 | N2, 0);
     rig_resolve(rig, 1, N1 | N2, 0);
     rig_resolve(rig, 2, N1 | N2, 0);
@@ -130,9 +119,8 @@ static void a_stale_answer_of_the_name_server_makes_no_second_founder(void **sta
 }
 
 /* Node 1 knows of the cluster and cannot join it yet; node 0 knows only node 1. */
-static void a_node_that_is_about_to_join_does_not_count_as_empty(void **state)
+TEST_WITH(a_node_that_is_about_to_join_does_not_count_as_empty, set_up_empty, tear_down_empty)
 {
-    (void)state;
     rig_resolve(rig, 1, N1, 0);
     rig_event(
         rig, 1,
@@ -142,9 +130,8 @@ static void a_node_that_is_about_to_join_does_not_count_as_empty(void **state)
     assert_int_equal(0, rig->founded);
 }
 
-static void waiting_for_a_vanished_candidate_times_out(void **state)
+TEST_WITH(waiting_for_a_vanished_candidate_times_out, set_up_empty, tear_down_empty)
 {
-    (void)state;
     rig_resolve(rig, 0, N0 | N1 | N2 | N3, 0);
     rig_resolve(rig, 1, N1 | N2, 0);
     rig_resolve(rig, 2, N1 | N2, 0);
@@ -174,9 +161,8 @@ static bool answers_competitor(uint32_t node, uint64_t competitor)
            rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }
 
-static void a_candidate_beyond_the_cap_is_not_answered(void **state)
+TEST_WITH(a_candidate_beyond_the_cap_is_not_answered, set_up_empty, tear_down_empty)
 {
-    (void)state;
     rig->members[0].id = 1000;
     resolve_all(1, 0);
     for (uint32_t i = 0; i <= NODES_MAX; i++)
@@ -204,9 +190,8 @@ static void restart_from_snapshot(uint32_t node)
     assert_non_null(cluster_settings(core(node)));
 }
 
-static void nodes_with_snapshots_find_each_other_when_all_have_moved(void **state)
+TEST(nodes_with_snapshots_find_each_other_when_all_have_moved)
 {
-    (void)state;
     begin(2, SNAPSHOT_BYTES, 600000);
     for (uint32_t node = 0; node < 3; node++) {
         rig_off(rig, node);
@@ -222,9 +207,8 @@ static void nodes_with_snapshots_find_each_other_when_all_have_moved(void **stat
 }
 
 /* The log that is applied after the election names the old addresses. */
-static void the_old_member_list_does_not_undo_what_moved_nodes_have_said(void **state)
+TEST(the_old_member_list_does_not_undo_what_moved_nodes_have_said)
 {
-    (void)state;
     begin(1, 0, 600000);
     for (uint32_t round = 0; round < 3; round++) {
         for (uint32_t node = 0; node < 3; node++) {
@@ -245,9 +229,8 @@ static void the_old_member_list_does_not_undo_what_moved_nodes_have_said(void **
     play_fini(&play);
 }
 
-static void a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts(void **state)
+TEST(a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts)
 {
-    (void)state;
     begin(1, SNAPSHOT_BYTES, 3000);
     rig_off(rig, 0);
     for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
@@ -291,41 +274,16 @@ static uint32_t put_back_without_system_replica(bool moved)
     return node;
 }
 
-static void an_old_directory_without_a_system_replica_rejoins_empty(void **state)
+TEST(an_old_directory_without_a_system_replica_rejoins_empty)
 {
-    (void)state;
     const uint32_t node = put_back_without_system_replica(false);
     assert_true(cluster_rejoins(core(node)));
     play_fini(&play);
 }
 
-static void an_old_directory_at_another_address_is_kept_as_a_possible_copy(void **state)
+TEST(an_old_directory_at_another_address_is_kept_as_a_possible_copy)
 {
-    (void)state;
     const uint32_t node = put_back_without_system_replica(true);
     assert_false(cluster_rejoins(core(node)));
     play_fini(&play);
-}
-
-#define EMPTY_TEST(test) cmocka_unit_test_setup_teardown(test, set_up_empty, tear_down_empty)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        EMPTY_TEST(nodes_that_resolve_only_to_themselves_wait_for_each_other),
-        EMPTY_TEST(a_node_that_expects_one_founds_alone),
-        EMPTY_TEST(founding_waits_for_the_expected_number),
-        EMPTY_TEST(more_nodes_than_expected_do_not_found),
-        EMPTY_TEST(a_silent_address_is_awaited_until_dns_drops_it),
-        EMPTY_TEST(a_stale_answer_of_the_name_server_makes_no_second_founder),
-        EMPTY_TEST(a_node_that_is_about_to_join_does_not_count_as_empty),
-        EMPTY_TEST(waiting_for_a_vanished_candidate_times_out),
-        EMPTY_TEST(a_candidate_beyond_the_cap_is_not_answered),
-        cmocka_unit_test(nodes_with_snapshots_find_each_other_when_all_have_moved),
-        cmocka_unit_test(the_old_member_list_does_not_undo_what_moved_nodes_have_said),
-        cmocka_unit_test(a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts),
-        cmocka_unit_test(an_old_directory_without_a_system_replica_rejoins_empty),
-        cmocka_unit_test(an_old_directory_at_another_address_is_kept_as_a_possible_copy),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/nodes/test_grow.c -- Growing a cluster from one node: new nodes join, get
  * replicas, vote and lead their share, and acknowledged claims survive the loss of the founder. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/system/placement.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define RANGES   6
@@ -99,9 +94,8 @@ static void begin(uint32_t nodes, uint32_t replicas)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
 
-static void a_node_that_joins_knows_the_cluster_soon(void **state)
+TEST(a_node_that_joins_knows_the_cluster_soon)
 {
-    (void)state;
     begin(2, 3);
     rig_join(&play.rig, 1, 0);
     rig_run(&play.rig, 500);
@@ -121,9 +115,8 @@ static void a_node_that_joins_knows_the_cluster_soon(void **state)
 }
 
 /* The system state then does not fit into one response. */
-static void a_cluster_with_many_hunts_takes_a_node_in(void **state)
+TEST(a_cluster_with_many_hunts_takes_a_node_in)
 {
-    (void)state;
     begin(3, 3);
     char name[] = "hunt-a";
     for (uint32_t i = 0; i < 20; i++) {
@@ -149,9 +142,8 @@ static void a_cluster_with_many_hunts_takes_a_node_in(void **state)
 
 /* With two voters, neither could make progress alone. A non-voting copy still survives the loss of
  * the first node's disk. */
-static void of_two_nodes_the_second_keeps_a_copy_without_a_vote(void **state)
+TEST(of_two_nodes_the_second_keeps_a_copy_without_a_vote)
 {
-    (void)state;
     begin(2, 3);
     rig_join(&play.rig, 1, 0);
     rig_run(&play.rig, 2000);
@@ -179,9 +171,8 @@ static bool all_copies_there(void)
 }
 
 /* The second node is permanently gone when others join. Its replicas must not count. */
-static void a_node_that_joins_after_a_loss_replaces_the_lost_one(void **state)
+TEST(a_node_that_joins_after_a_loss_replaces_the_lost_one)
 {
-    (void)state;
     begin(4, 3);
     rig_join(&play.rig, 1, 0);
     rig_run(&play.rig, 2000);
@@ -199,9 +190,8 @@ static void a_node_that_joins_after_a_loss_replaces_the_lost_one(void **state)
 }
 
 /* With two voters either one's death would stop the range. */
-static void one_voter_stays_alone_while_one_of_two_new_replicas_is_away(void **state)
+TEST(one_voter_stays_alone_while_one_of_two_new_replicas_is_away)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -220,9 +210,8 @@ static void one_voter_stays_alone_while_one_of_two_new_replicas_is_away(void **s
     play_fini(&play);
 }
 
-static void a_founder_that_gains_two_others_has_three_voters_everywhere(void **state)
+TEST(a_founder_that_gains_two_others_has_three_voters_everywhere)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -238,9 +227,8 @@ static void a_founder_that_gains_two_others_has_three_voters_everywhere(void **s
     play_fini(&play);
 }
 
-static void claims_acknowledged_by_the_founder_survive_its_loss(void **state)
+TEST(claims_acknowledged_by_the_founder_survive_its_loss)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 1); /* by another member */
@@ -259,9 +247,8 @@ static void claims_acknowledged_by_the_founder_survive_its_loss(void **state)
     play_fini(&play);
 }
 
-static void no_claim_is_refused_while_the_cluster_grows(void **state)
+TEST(no_claim_is_refused_while_the_cluster_grows)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -288,9 +275,8 @@ static void no_claim_is_refused_while_the_cluster_grows(void **state)
     play_fini(&play);
 }
 
-static void five_nodes_hold_three_replicas_of_each_range(void **state)
+TEST(five_nodes_hold_three_replicas_of_each_range)
 {
-    (void)state;
     begin(5, 3);
     for (uint32_t node = 1; node < 5; node++) {
         rig_join(&play.rig, node, node - 1);
@@ -309,9 +295,8 @@ static void five_nodes_hold_three_replicas_of_each_range(void **state)
 }
 
 /* It knows the leader only from other nodes, and none reports that the leader hangs. */
-static void a_node_without_replicas_does_not_wait_for_a_leader_that_hangs(void **state)
+TEST(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs)
 {
-    (void)state;
     begin(5, 3);
     for (uint32_t node = 1; node < 5; node++) {
         rig_join(&play.rig, node, node - 1);
@@ -340,9 +325,8 @@ static void a_node_without_replicas_does_not_wait_for_a_leader_that_hangs(void *
     play_fini(&play);
 }
 
-static void five_replicas_are_reached_by_way_of_three(void **state)
+TEST(five_replicas_are_reached_by_way_of_three)
 {
-    (void)state;
     begin(5, 5);
     for (uint32_t node = 1; node < 5; node++)
         rig_join(&play.rig, node, 0);
@@ -350,9 +334,8 @@ static void five_replicas_are_reached_by_way_of_three(void **state)
     play_fini(&play);
 }
 
-static void a_duplicate_name_is_rejected_and_logged(void **state)
+TEST(a_duplicate_name_is_rejected_and_logged)
 {
-    (void)state;
     begin(2, 3);
     play.rig.members[1].name = play.rig.members[0].name;
     rig_join(&play.rig, 1, 0);
@@ -362,9 +345,8 @@ static void a_duplicate_name_is_rejected_and_logged(void **state)
     play_fini(&play);
 }
 
-static void a_restarted_member_keeps_its_identity(void **state)
+TEST(a_restarted_member_keeps_its_identity)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -382,9 +364,8 @@ static void a_restarted_member_keeps_its_identity(void **state)
     play_fini(&play);
 }
 
-static void a_node_that_is_left_alone_knows_whom_its_ranges_wait_for(void **state)
+TEST(a_node_that_is_left_alone_knows_whom_its_ranges_wait_for)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -407,9 +388,8 @@ static void a_node_that_is_left_alone_knows_whom_its_ranges_wait_for(void **stat
 }
 
 /* All nodes lose power at any moment while the cluster grows. Growth must then resume. */
-static void growing_survives_power_loss(void **state)
+TEST(growing_survives_power_loss)
 {
-    (void)state;
     for (uint32_t after_ms = 0; after_ms < 600; after_ms += 60) {
         begin(3, 3);
         rig_join(&play.rig, 1, 0);
@@ -431,9 +411,8 @@ static void growing_survives_power_loss(void **state)
     }
 }
 
-static void a_node_that_stops_hands_over_what_it_leads(void **state)
+TEST(a_node_that_stops_hands_over_what_it_leads)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -454,9 +433,8 @@ static void a_node_that_stops_hands_over_what_it_leads(void **state)
 
 /* A node whose clock was recently off still responds, but would ignore the transfer, leaving the
  * ranges to wait for an election. */
-static void a_stopping_node_transfers_leadership_to_an_eligible_node(void **state)
+TEST(a_stopping_node_transfers_leadership_to_an_eligible_node)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -478,9 +456,8 @@ static void a_stopping_node_transfers_leadership_to_an_eligible_node(void **stat
     play_fini(&play);
 }
 
-static void a_sole_node_stops_without_waiting(void **state)
+TEST(a_sole_node_stops_without_waiting)
 {
-    (void)state;
     begin(1, 3);
     const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, 0, &stop);
@@ -489,9 +466,8 @@ static void a_sole_node_stops_without_waiting(void **state)
 }
 
 /* Their addresses are in the log, and can be committed only after they have connected. */
-static void nodes_that_lost_power_at_once_find_each_other(void **state)
+TEST(nodes_that_lost_power_at_once_find_each_other)
 {
-    (void)state;
     begin(3, 3);
     rig_join(&play.rig, 1, 0);
     rig_join(&play.rig, 2, 0);
@@ -505,9 +481,8 @@ static void nodes_that_lost_power_at_once_find_each_other(void **state)
 }
 
 /* Their new addresses cannot be logged until they are reachable. */
-static void two_of_three_that_come_back_elsewhere_are_found(void **state)
+TEST(two_of_three_that_come_back_elsewhere_are_found)
 {
-    (void)state;
     for (uint32_t stays = 0; stays < 3; stays++) {
         begin(3, 3);
         rig_join(&play.rig, 1, 0);
@@ -543,9 +518,8 @@ static void move_others(uint32_t away, uint32_t moved)
 
 /* Its addresses of the moved nodes are stale, and their messages are addressed to its previous
  * boot. */
-static void one_that_was_away_while_others_moved_is_found(void **state)
+TEST(one_that_was_away_while_others_moved_is_found)
 {
-    (void)state;
     for (uint32_t away = 0; away < 3; away++) {
         for (uint32_t moved = 1; moved < 8; moved++) {
             begin(3, 3);
@@ -573,9 +547,8 @@ static bool newcomer_leads_system(void)
 }
 
 /* At this level a system replica does not fetch the state from a peer. */
-static void at_level_1_a_node_reaches_a_leader_whose_join_it_missed(void **state)
+TEST(at_level_1_a_node_reaches_a_leader_whose_join_it_missed)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 5, RANGES, EPOCH_MS);
     play.rig.settings.replicas = 3;
@@ -602,33 +575,4 @@ static void at_level_1_a_node_reaches_a_leader_whose_join_it_missed(void **state
     run_until(second_knows_all, "the second node catches up");
     assert_int_equal(1, cluster_level(core(1)));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_that_joins_knows_the_cluster_soon),
-        cmocka_unit_test(a_cluster_with_many_hunts_takes_a_node_in),
-        cmocka_unit_test(of_two_nodes_the_second_keeps_a_copy_without_a_vote),
-        cmocka_unit_test(a_node_that_joins_after_a_loss_replaces_the_lost_one),
-        cmocka_unit_test(one_voter_stays_alone_while_one_of_two_new_replicas_is_away),
-        cmocka_unit_test(a_founder_that_gains_two_others_has_three_voters_everywhere),
-        cmocka_unit_test(claims_acknowledged_by_the_founder_survive_its_loss),
-        cmocka_unit_test(no_claim_is_refused_while_the_cluster_grows),
-        cmocka_unit_test(five_nodes_hold_three_replicas_of_each_range),
-        cmocka_unit_test(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs),
-        cmocka_unit_test(five_replicas_are_reached_by_way_of_three),
-        cmocka_unit_test(a_duplicate_name_is_rejected_and_logged),
-        cmocka_unit_test(a_restarted_member_keeps_its_identity),
-        cmocka_unit_test(a_node_that_is_left_alone_knows_whom_its_ranges_wait_for),
-        cmocka_unit_test(growing_survives_power_loss),
-        cmocka_unit_test(a_node_that_stops_hands_over_what_it_leads),
-        cmocka_unit_test(a_stopping_node_transfers_leadership_to_an_eligible_node),
-        cmocka_unit_test(a_sole_node_stops_without_waiting),
-        cmocka_unit_test(nodes_that_lost_power_at_once_find_each_other),
-        cmocka_unit_test(two_of_three_that_come_back_elsewhere_are_found),
-        cmocka_unit_test(one_that_was_away_while_others_moved_is_found),
-        cmocka_unit_test(at_level_1_a_node_reaches_a_leader_whose_join_it_missed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

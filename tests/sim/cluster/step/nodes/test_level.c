@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/nodes/test_level.c -- Rolling upgrades: the cluster's level rises only
  * when no node is left that would skip newer records. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/level.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -95,9 +90,8 @@ static void raise_without(struct play *play, uint32_t node)
                                     .without = {play->rig.members[node].id}});
 }
 
-static void the_level_rises_when_the_last_node_has_been_upgraded_for_a_while(void **state)
+TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
 {
-    (void)state;
     struct play play;
     begin(&play);
     for (uint32_t node = 0; node < NODES; node++) {
@@ -168,9 +162,8 @@ static void restart_from_snapshots(struct play *play)
     }
 }
 
-static void a_player_without_seqs_can_continue_once_the_level_has_risen(void **state)
+TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
 {
-    (void)state;
     struct play play;
     begin(&play);
     play.rig.snapshot_bytes = SNAPSHOT_BYTES;
@@ -203,9 +196,8 @@ static void a_player_without_seqs_can_continue_once_the_level_has_risen(void **s
     play_fini(&play);
 }
 
-static void a_node_can_be_downgraded_until_its_directory_is_marked(void **state)
+TEST(a_node_can_be_downgraded_until_its_directory_is_marked)
 {
-    (void)state;
     struct play play;
     begin(&play);
     upgrade_all(&play);
@@ -226,9 +218,8 @@ static void a_node_can_be_downgraded_until_its_directory_is_marked(void **state)
     play_fini(&play);
 }
 
-static void a_level_hold_survives_leader_changes(void **state)
+TEST(a_level_hold_survives_leader_changes)
 {
-    (void)state;
     struct play play;
     begin(&play);
     upgrade_all(&play);
@@ -251,9 +242,8 @@ static void a_level_hold_survives_leader_changes(void **state)
     play_fini(&play);
 }
 
-static void an_operator_can_raise_the_level_at_once(void **state)
+TEST(an_operator_can_raise_the_level_at_once)
 {
-    (void)state;
     struct play play;
     begin(&play);
     play.rig.level_wait_ms = 100 * WAIT_MS;
@@ -275,9 +265,8 @@ static uint64_t applied(const struct play *play, uint32_t node)
     return sum;
 }
 
-static void a_dead_member_can_be_excluded_and_is_then_ignored(void **state)
+TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
 {
-    (void)state;
     struct play play;
     begin(&play);
     rig_off(&play.rig, 2);
@@ -314,9 +303,8 @@ static void a_dead_member_can_be_excluded_and_is_then_ignored(void **state)
 }
 
 /* The operator wanted to exclude this member, but it returned in time with a newer release. */
-static void a_member_that_is_back_in_time_counts(void **state)
+TEST(a_member_that_is_back_in_time_counts)
 {
-    (void)state;
     struct play play;
     begin(&play);
     rig_off(&play.rig, 2);
@@ -336,9 +324,8 @@ static void a_member_that_is_back_in_time_counts(void **state)
 }
 
 /* The directory was marked, but was then replaced by an earlier copy. */
-static void an_older_release_on_an_older_copy_is_ignored(void **state)
+TEST(an_older_release_on_an_older_copy_is_ignored)
 {
-    (void)state;
     struct play play;
     begin(&play);
     upgrade_all(&play);
@@ -359,9 +346,8 @@ static void an_older_release_on_an_older_copy_is_ignored(void **state)
     play_fini(&play);
 }
 
-static void the_leader_may_die_while_directories_are_marked(void **state)
+TEST(the_leader_may_die_while_directories_are_marked)
 {
-    (void)state;
     for (uint32_t when_ms = 0; when_ms < 12; when_ms++) {
         struct play play;
         begin(&play);
@@ -378,9 +364,8 @@ static void the_leader_may_die_while_directories_are_marked(void **state)
     }
 }
 
-static void a_new_node_must_know_the_level(void **state)
+TEST(a_new_node_must_know_the_level)
 {
-    (void)state;
     struct rig rig;
     rig_init_alone(&rig, 3, 3, 1, EPOCH_MS);
     rig_settle(&rig);
@@ -400,9 +385,8 @@ static void a_new_node_must_know_the_level(void **state)
 }
 
 /* The command was valid when it was issued, or came from a release that did not validate it. */
-static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
+TEST(a_node_that_a_quorum_needs_is_not_excluded)
 {
-    (void)state;
     struct play play;
     begin(&play);
     run_program(&play, 0, 0);
@@ -421,9 +405,8 @@ static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
     play_fini(&play);
 }
 
-static void the_only_copy_is_not_excluded_in_favour_of_empty_replicas(void **state)
+TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
 {
-    (void)state;
     struct play play;
     rig_init_alone_old(&play.rig, NODES, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
@@ -456,9 +439,8 @@ static bool needs_no_recovery(const struct play *play, uint32_t first, uint32_t 
     return recover_is_needless(disks, 2, &config);
 }
 
-static void an_excluded_node_is_no_reason_to_refuse_a_recovery(void **state)
+TEST(an_excluded_node_is_no_reason_to_refuse_a_recovery)
 {
-    (void)state;
     struct play play;
     begin(&play);
     rig_off(&play.rig, 2);
@@ -488,9 +470,8 @@ static void begin_upgraded(struct play *play)
     rig_run(&play->rig, 1100);
 }
 
-static void one_command_raises_the_level_as_far_as_all_nodes_support(void **state)
+TEST(one_command_raises_the_level_as_far_as_all_nodes_support)
 {
-    (void)state;
     struct play play;
     begin_upgraded(&play);
     command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
@@ -499,9 +480,8 @@ static void one_command_raises_the_level_as_far_as_all_nodes_support(void **stat
     play_fini(&play);
 }
 
-static void a_command_does_not_raise_the_level_after_a_later_upgrade(void **state)
+TEST(a_command_does_not_raise_the_level_after_a_later_upgrade)
 {
-    (void)state;
     struct play play;
     begin_upgraded(&play);
     run_program(&play, 2, 4);
@@ -515,9 +495,8 @@ static void a_command_does_not_raise_the_level_after_a_later_upgrade(void **stat
     play_fini(&play);
 }
 
-static void a_member_that_died_after_its_upgrade_is_excluded_on_request(void **state)
+TEST(a_member_that_died_after_its_upgrade_is_excluded_on_request)
 {
-    (void)state;
     struct play play;
     begin_upgraded(&play);
     rig_off(&play.rig, 2);
@@ -532,9 +511,8 @@ static void a_member_that_died_after_its_upgrade_is_excluded_on_request(void **s
     play_fini(&play);
 }
 
-static void an_upgraded_member_that_a_quorum_needs_is_not_excluded(void **state)
+TEST(an_upgraded_member_that_a_quorum_needs_is_not_excluded)
 {
-    (void)state;
     struct play play;
     begin_upgraded(&play);
     rig_off(&play.rig, 1);
@@ -551,9 +529,8 @@ static enum rig_fate lose_levels(const struct message *message)
     return message->kind == MESSAGE_LEVEL ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program(void **state)
+TEST(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program)
 {
-    (void)state;
     struct rig rig;
     rig_init_alone(&rig, 2, 3, 1, EPOCH_MS);
     rig_settle(&rig);
@@ -585,9 +562,8 @@ static void hear_stranger(struct rig *rig, uint64_t id)
                                       .received = {.node = id, .boot = 1, .message = &message}});
 }
 
-static void a_full_table_of_peers_keeps_the_members_and_the_latest_joiners(void **state)
+TEST(a_full_table_of_peers_keeps_the_members_and_the_latest_joiners)
 {
-    (void)state;
     struct play play;
     play_init(&play, NODES, RANGES, EPOCH_MS, 2);
     const struct cluster *core = play.rig.nodes[0].core;
@@ -603,30 +579,4 @@ static void a_full_table_of_peers_keeps_the_members_and_the_latest_joiners(void 
         assert_int_equal(level_shared(core, id), RULES_NEWEST);
     play_on(&play);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while),
-        cmocka_unit_test(a_player_without_seqs_can_continue_once_the_level_has_risen),
-        cmocka_unit_test(a_node_can_be_downgraded_until_its_directory_is_marked),
-        cmocka_unit_test(a_level_hold_survives_leader_changes),
-        cmocka_unit_test(an_operator_can_raise_the_level_at_once),
-        cmocka_unit_test(a_dead_member_can_be_excluded_and_is_then_ignored),
-        cmocka_unit_test(a_member_that_is_back_in_time_counts),
-        cmocka_unit_test(an_older_release_on_an_older_copy_is_ignored),
-        cmocka_unit_test(the_leader_may_die_while_directories_are_marked),
-        cmocka_unit_test(a_new_node_must_know_the_level),
-        cmocka_unit_test(a_node_that_a_quorum_needs_is_not_excluded),
-        cmocka_unit_test(the_only_copy_is_not_excluded_in_favour_of_empty_replicas),
-        cmocka_unit_test(an_excluded_node_is_no_reason_to_refuse_a_recovery),
-        cmocka_unit_test(one_command_raises_the_level_as_far_as_all_nodes_support),
-        cmocka_unit_test(a_command_does_not_raise_the_level_after_a_later_upgrade),
-        cmocka_unit_test(a_member_that_died_after_its_upgrade_is_excluded_on_request),
-        cmocka_unit_test(an_upgraded_member_that_a_quorum_needs_is_not_excluded),
-        cmocka_unit_test(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program),
-        cmocka_unit_test(a_full_table_of_peers_keeps_the_members_and_the_latest_joiners),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/nodes/test_membership.c -- Membership in the core: dead nodes are detected
  * quickly and get no requests, returning nodes are found, and a node with a bad clock does not
  * lead. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/raft/group.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define NODES    3
@@ -84,9 +79,8 @@ static uint32_t led_by(uint32_t node)
     return led + cluster_leads(core(node), GROUP_SYSTEM, &term);
 }
 
-static void members_are_reported_with_their_announced_details(void **state)
+TEST(members_are_reported_with_their_announced_details)
 {
-    (void)state;
     begin(NODES);
     rig_run(&play.rig, 3000);
     uint32_t leads = 0;
@@ -105,9 +99,8 @@ static void members_are_reported_with_their_announced_details(void **state)
     play_fini(&play);
 }
 
-static void a_kill_is_known_to_all_in_half_a_second(void **state)
+TEST(a_kill_is_known_to_all_in_half_a_second)
 {
-    (void)state;
     for (uint32_t killed = 0; killed < NODES; killed++) {
         begin(NODES);
         rig_off(&play.rig, killed);
@@ -116,9 +109,8 @@ static void a_kill_is_known_to_all_in_half_a_second(void **state)
     }
 }
 
-static void silence_is_detected_in_bounded_time_and_can_be_refuted(void **state)
+TEST(silence_is_detected_in_bounded_time_and_can_be_refuted)
 {
-    (void)state;
     begin(NODES);
     play.rig.nodes[1].deaf = play.rig.nodes[1].mute = true;
     (void)run_until_all_say(1, LIVENESS_FAILED, SILENT_MS);
@@ -129,9 +121,8 @@ static void silence_is_detected_in_bounded_time_and_can_be_refuted(void **state)
 }
 
 /* No running node saw it die, and none will hear from it. */
-static void a_node_that_died_before_the_others_started_is_detected(void **state)
+TEST(a_node_that_died_before_the_others_started_is_detected)
 {
-    (void)state;
     begin(NODES);
     rig_off(&play.rig, 2);
     (void)run_until_all_say(2, LIVENESS_FAILED, KILLED_MS);
@@ -149,9 +140,8 @@ static void a_node_that_died_before_the_others_started_is_detected(void **state)
     play_fini(&play);
 }
 
-static void a_node_that_starts_again_is_known_at_its_new_address(void **state)
+TEST(a_node_that_starts_again_is_known_at_its_new_address)
 {
-    (void)state;
     begin(NODES);
     rig_off(&play.rig, 2);
     (void)run_until_all_say(2, LIVENESS_FAILED, KILLED_MS);
@@ -168,9 +158,8 @@ static void a_node_that_starts_again_is_known_at_its_new_address(void **state)
 }
 
 /* Another member relayed the message, and it was delayed. */
-static void an_announcement_from_before_a_move_is_ignored(void **state)
+TEST(an_announcement_from_before_a_move_is_ignored)
 {
-    (void)state;
     begin(NODES);
     const struct member old = play.rig.members[2];
     rig_move(&play.rig, 2);
@@ -204,10 +193,8 @@ static void an_announcement_from_before_a_move_is_ignored(void **state)
     play_fini(&play);
 }
 
-static void
-claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer(void **state)
+TEST(claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer)
 {
-    (void)state;
     begin(NODES);
     const uint32_t leader = rig_leader(&play.rig, 0);
     const uint32_t other = (leader + 1) % NODES;
@@ -228,9 +215,8 @@ claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer(void
     play_fini(&play);
 }
 
-static void a_node_that_stops_is_not_taken_for_dead(void **state)
+TEST(a_node_that_stops_is_not_taken_for_dead)
 {
-    (void)state;
     begin(NODES);
     const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, 1, &stop);
@@ -292,21 +278,18 @@ static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
     play_fini(&play);
 }
 
-static void a_node_with_a_fast_clock_steps_down(void **state)
+TEST(a_node_with_a_fast_clock_steps_down)
 {
-    (void)state;
     stand_aside(2000000, SKEW_AHEAD);
 }
 
-static void a_node_with_a_slow_clock_steps_down(void **state)
+TEST(a_node_with_a_slow_clock_steps_down)
 {
-    (void)state;
     stand_aside(-2000000, SKEW_BEHIND);
 }
 
-static void skew_within_the_bound_is_tolerated(void **state)
+TEST(skew_within_the_bound_is_tolerated)
 {
-    (void)state;
     begin(NODES);
     const uint32_t node = rig_leader(&play.rig, 0);
     play.rig.nodes[node].offset_us = 245000;
@@ -317,9 +300,8 @@ static void skew_within_the_bound_is_tolerated(void **state)
 }
 
 /* Until its clock has been correct for long enough, it does not campaign although it could win. */
-static void a_node_with_a_bad_clock_starts_no_elections(void **state)
+TEST(a_node_with_a_bad_clock_starts_no_elections)
 {
-    (void)state;
     begin(NODES);
     const uint32_t leader = rig_leader(&play.rig, 0);
     const uint32_t bad = (leader + 1) % NODES, third = (leader + 2) % NODES;
@@ -346,9 +328,8 @@ static void a_node_with_a_bad_clock_starts_no_elections(void **state)
     play_fini(&play);
 }
 
-static void two_nodes_whose_clocks_differ_both_report(void **state)
+TEST(two_nodes_whose_clocks_differ_both_report)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_alone(&play.rig, 2, 3, RANGES, EPOCH_MS);
     rig_settle(&play.rig);
@@ -370,9 +351,8 @@ static void two_nodes_whose_clocks_differ_both_report(void **state)
 }
 
 /* With two nodes left it is impossible to tell whose clock is wrong, so neither leads. */
-static void a_stall_caused_by_skew_is_reported_at_both_nodes(void **state)
+TEST(a_stall_caused_by_skew_is_reported_at_both_nodes)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init(&play.rig, 3, RANGES, EPOCH_MS);
     rig_settle(&play.rig);
@@ -393,26 +373,4 @@ static void a_stall_caused_by_skew_is_reported_at_both_nodes(void **state)
     rig_run(&play.rig, 5000); /* its stamps go on from where they were */
     rig_settle(&play.rig);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(members_are_reported_with_their_announced_details),
-        cmocka_unit_test(a_kill_is_known_to_all_in_half_a_second),
-        cmocka_unit_test(silence_is_detected_in_bounded_time_and_can_be_refuted),
-        cmocka_unit_test(a_node_that_died_before_the_others_started_is_detected),
-        cmocka_unit_test(a_node_that_starts_again_is_known_at_its_new_address),
-        cmocka_unit_test(an_announcement_from_before_a_move_is_ignored),
-        cmocka_unit_test(
-            claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer),
-        cmocka_unit_test(a_node_that_stops_is_not_taken_for_dead),
-        cmocka_unit_test(a_node_with_a_fast_clock_steps_down),
-        cmocka_unit_test(a_node_with_a_slow_clock_steps_down),
-        cmocka_unit_test(skew_within_the_bound_is_tolerated),
-        cmocka_unit_test(a_node_with_a_bad_clock_starts_no_elections),
-        cmocka_unit_test(two_nodes_whose_clocks_differ_both_report),
-        cmocka_unit_test(a_stall_caused_by_skew_is_reported_at_both_nodes),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

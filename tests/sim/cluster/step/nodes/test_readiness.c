@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/nodes/test_readiness.c -- What a running node reports while leaders change
  * and replicas move: it stays ready and raises no false alarm, unless a group is left without a
  * leader. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/stalls.h"
 #include "cluster/step/replicas/planning.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
 #define NODES    4
@@ -117,28 +112,26 @@ static int end(void **state)
     return 0;
 }
 
-static void nodes_stay_ready_while_leaders_and_replicas_move(void **state)
+TEST_FIXTURE(begin, end);
+
+TEST(nodes_stay_ready_while_leaders_and_replicas_move)
 {
-    (void)state;
     drain_and_undrain(check_ready);
 }
 
-static void a_new_replica_does_not_make_settling_look_late(void **state)
+TEST(a_new_replica_does_not_make_settling_look_late)
 {
-    (void)state;
     drain_and_undrain(check_settling);
 }
 
-static void the_others_stay_ready_when_a_node_dies(void **state)
+TEST(the_others_stay_ready_when_a_node_dies)
 {
-    (void)state;
     rig_off(&rig, rig_leader(&rig, GROUP_SYSTEM));
     assert_true(run_checking(2 * GROUP_LAGGING_MS, check_ready) > 0);
 }
 
-static void a_restarted_node_is_not_ready_before_it_has_caught_up(void **state)
+TEST(a_restarted_node_is_not_ready_before_it_has_caught_up)
 {
-    (void)state;
     const char *reason;
     rig_off(&rig, LAST);
     rig_restart(&rig, LAST);
@@ -149,9 +142,8 @@ static void a_restarted_node_is_not_ready_before_it_has_caught_up(void **state)
     assert_true(cluster_ready(rig.nodes[LAST].core, &reason));
 }
 
-static void a_node_is_not_ready_if_a_group_stays_without_a_leader(void **state)
+TEST(a_node_is_not_ready_if_a_group_stays_without_a_leader)
 {
-    (void)state;
     const uint32_t node = rig_leader(&rig, 0);
     rig.silent_group = 0;
     rig_run(&rig, GROUP_LAGGING_MS + 5 * GROUP_ELECTION_MS);
@@ -161,18 +153,16 @@ static void a_node_is_not_ready_if_a_group_stays_without_a_leader(void **state)
     assert_true(stays_ready(node));
 }
 
-static void a_node_that_is_cut_off_is_not_ready(void **state)
+TEST(a_node_that_is_cut_off_is_not_ready)
 {
-    (void)state;
     rig.nodes[LAST].deaf = rig.nodes[LAST].mute = true;
     rig_run(&rig, GROUP_LAGGING_MS + 5 * GROUP_ELECTION_MS);
     assert_false(stays_ready(LAST));
     assert_true(stays_ready(0));
 }
 
-static void a_node_without_a_quorum_does_not_wait_for_a_leader(void **state)
+TEST(a_node_without_a_quorum_does_not_wait_for_a_leader)
 {
-    (void)state;
     rig_off(&rig, LAST);
     rig_off(&rig, LAST - 1);
     rig_run(&rig, GROUP_LAGGING_MS * 2 / 3);
@@ -181,9 +171,8 @@ static void a_node_without_a_quorum_does_not_wait_for_a_leader(void **state)
 
 #define NOTICED_MS 5000 /* the availability table holds from then on */
 
-static void a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads(void **state)
+TEST(a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads)
 {
-    (void)state;
     const char *reason;
     set_state(LAST, MEMBER_STATE_DRAINING);
     rig_run(&rig, MOVES_MS);
@@ -194,9 +183,8 @@ static void a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads(voi
         assert_true(cluster_behind_since_ms(rig.nodes[LAST].core, range) != 0);
 }
 
-static void stale_reads_go_to_the_replica_that_has_the_data(void **state)
+TEST_WITH(stale_reads_go_to_the_replica_that_has_the_data, begin_replacing_soon, end)
 {
-    (void)state;
     uint32_t outside = 0, empty_replicas = 0;
     while (cluster_voters(rig.nodes[outside].core, GROUP_SYSTEM) > 0)
         outside++;
@@ -214,12 +202,9 @@ static void stale_reads_go_to_the_replica_that_has_the_data(void **state)
     assert_true(empty_replicas > 0);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-
 /* As when its replica is removed while its clock is wrong. */
-static void a_founder_that_never_hears_the_system_group_gets_the_settings(void **state)
+TEST_WITH(a_founder_that_never_hears_the_system_group_gets_the_settings, NULL, NULL)
 {
-    (void)state;
     rig_init_empty(&rig, 3, 2, 1000);
     rig.nodes[2].deaf_to = GROUP_SYSTEM;
     rig_found(&rig, 3);
@@ -228,22 +213,4 @@ static void a_founder_that_never_hears_the_system_group_gets_the_settings(void *
         rig_run(&rig, 1);
     }
     rig_fini(&rig);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(nodes_stay_ready_while_leaders_and_replicas_move),
-        TEST(a_new_replica_does_not_make_settling_look_late),
-        TEST(the_others_stay_ready_when_a_node_dies),
-        TEST(a_restarted_node_is_not_ready_before_it_has_caught_up),
-        TEST(a_node_is_not_ready_if_a_group_stays_without_a_leader),
-        TEST(a_node_that_is_cut_off_is_not_ready),
-        TEST(a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads),
-        cmocka_unit_test_setup_teardown(stale_reads_go_to_the_replica_that_has_the_data,
-                                        begin_replacing_soon, end),
-        TEST(a_node_without_a_quorum_does_not_wait_for_a_leader),
-        cmocka_unit_test(a_founder_that_never_hears_the_system_group_gets_the_settings),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/sim/cluster/step/nodes/test_rejoin.c -- Nodes that return to a cluster that has more nodes
  * than a group has replicas, and that may have changed meanwhile. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define EPOCH_MS 1000
@@ -62,9 +57,8 @@ static void assert_knows_what_the_leader_knows(uint32_t node)
                 system_state_digest(cluster_system(play.rig.nodes[leader].core)));
 }
 
-static void nodes_join_and_restart_when_the_state_takes_several_answers(void **state)
+TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
 {
-    (void)state;
     begin(8, 60000);
     define_hunts(HUNTS);
     grow();
@@ -99,9 +93,8 @@ static void find_stranger(uint32_t *ret_node, uint32_t *ret_contact)
     fail_msg("every node shares all its ranges with all others");
 }
 
-static void a_replica_starts_although_its_fellow_voters_are_no_contacts(void **state)
+TEST(a_replica_starts_although_its_fellow_voters_are_no_contacts)
 {
-    (void)state;
     uint32_t node = 0, contact = 0;
     begin(8, 60000);
     grow();
@@ -113,9 +106,8 @@ static void a_replica_starts_although_its_fellow_voters_are_no_contacts(void **s
 }
 
 /* A node's links to its contacts are closed by the time its fellow voters start. */
-static void nodes_start_in_any_order_and_far_apart(void **state)
+TEST(nodes_start_in_any_order_and_far_apart)
 {
-    (void)state;
     begin(8, 60000);
     grow();
     for (uint32_t first = 0; first < RIG_NODES_MAX; first++) {
@@ -140,9 +132,8 @@ static void drain(uint32_t node)
 }
 
 /* Of the five voters that node 0 remembers, only it and node 4 are left. */
-static void a_replica_starts_although_its_fellow_voters_were_replaced(void **state)
+TEST(a_replica_starts_although_its_fellow_voters_were_replaced)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 5, 1, EPOCH_MS);
     play.rig.settings.replace_after_ms = 600000;
@@ -171,9 +162,8 @@ static void cut_off(uint32_t node, bool cut)
 }
 
 /* Node 0 is cut off while the system group moves to nodes that joined later. */
-static void a_node_finds_the_system_group_on_members_that_it_never_knew(void **state)
+TEST(a_node_finds_the_system_group_on_members_that_it_never_knew)
 {
-    (void)state;
     begin(1, 3000);
     define_hunts(HUNTS);
     cut_off(0, true);
@@ -191,9 +181,8 @@ static void a_node_finds_the_system_group_on_members_that_it_never_knew(void **s
 }
 
 /* Node 3 has only a copy of the state, and every replica that the copy names is removed. */
-static void a_node_asks_any_member_when_the_holders_that_it_knows_are_gone(void **state)
+TEST(a_node_asks_any_member_when_the_holders_that_it_knows_are_gone)
 {
-    (void)state;
     begin(1, 3000);
     roster_add(&play, 3, 0);
     roster_add(&play, 4, 0);
@@ -217,9 +206,8 @@ static enum rig_fate lose_pulls(const struct message *message)
     return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_transfer_that_stalls_is_logged_and_retried(void **state)
+TEST(a_transfer_that_stalls_is_logged_and_retried)
 {
-    (void)state;
     begin(1, 60000);
     define_hunts(HUNTS);
     play.rig.fate = lose_pulls;
@@ -232,18 +220,4 @@ static void a_transfer_that_stalls_is_logged_and_retried(void **state)
     play.rig.fate = NULL;
     roster_await_ready(&play, 3);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(nodes_join_and_restart_when_the_state_takes_several_answers),
-        cmocka_unit_test(a_replica_starts_although_its_fellow_voters_are_no_contacts),
-        cmocka_unit_test(nodes_start_in_any_order_and_far_apart),
-        cmocka_unit_test(a_replica_starts_although_its_fellow_voters_were_replaced),
-        cmocka_unit_test(a_node_finds_the_system_group_on_members_that_it_never_knew),
-        cmocka_unit_test(a_node_asks_any_member_when_the_holders_that_it_knows_are_gone),
-        cmocka_unit_test(a_transfer_that_stalls_is_logged_and_retried),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

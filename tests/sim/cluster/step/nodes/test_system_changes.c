@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/nodes/test_system_changes.c -- Nodes without a replica of the system
  * group: they receive its log entries, and a full copy only when those do not suffice. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/system_changes.h"
 #include "proto/peer_message.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/wide_hunt.h"
 
@@ -148,9 +143,10 @@ static int end(void **state)
     return 0;
 }
 
-static void a_change_costs_its_own_size_whatever_the_state(void **state)
+TEST_FIXTURE(prepare, end);
+
+TEST(a_change_costs_its_own_size_whatever_the_state)
 {
-    (void)state;
     found(0);
     size_t bytes = 0;
     for (uint32_t version = 0; version < 4; version++) {
@@ -168,9 +164,8 @@ static void a_change_costs_its_own_size_whatever_the_state(void **state)
     assert_non_null(system_state_find_hunt(state_of(4), "harbour"));
 }
 
-static void changes_survive_losses_elections_restarts_and_compaction(void **state)
+TEST(changes_survive_losses_elections_restarts_and_compaction)
 {
-    (void)state;
     rig->snapshot_bytes = 500;
     found(0);
     network = LOSSY;
@@ -188,9 +183,8 @@ static void changes_survive_losses_elections_restarts_and_compaction(void **stat
     assert_int_equal(0, seen.copies);
 }
 
-static void a_long_backlog_arrives_in_several_responses(void **state)
+TEST(a_long_backlog_arrives_in_several_responses)
 {
-    (void)state;
     found(0);
     network = CUT;
     for (uint32_t i = 0; i < SYSTEM_CHANGES_MAX + 10; i++) {
@@ -214,9 +208,8 @@ static void assert_one_copy_each_then_changes(void)
     assert_int_equal(0, seen.copies);
 }
 
-static void a_node_behind_the_entries_kept_gets_one_copy(void **state)
+TEST(a_node_behind_the_entries_kept_gets_one_copy)
 {
-    (void)state;
     rig->caps.system_changes_kept = 10;
     found(0);
     network = CUT;
@@ -227,9 +220,8 @@ static void a_node_behind_the_entries_kept_gets_one_copy(void **state)
     assert_one_copy_each_then_changes();
 }
 
-static void a_node_behind_the_bytes_kept_gets_one_copy(void **state)
+TEST(a_node_behind_the_bytes_kept_gets_one_copy)
 {
-    (void)state;
     found(0);
     network = CUT;
     for (size_t bytes = 0, version = 0; bytes <= SYSTEM_CHANGES_KEPT_BYTES; version++) {
@@ -244,9 +236,8 @@ static void a_node_behind_the_bytes_kept_gets_one_copy(void **state)
     assert_one_copy_each_then_changes();
 }
 
-static void copies_finish_while_entries_keep_coming(void **state)
+TEST(copies_finish_while_entries_keep_coming)
 {
-    (void)state;
     rig->caps.system_copy_chunks = 1;
     found(0);
     for (uint32_t version = 0; version < 6; version++)
@@ -265,9 +256,8 @@ static void copies_finish_while_entries_keep_coming(void **state)
     assert_in_range(seen.copies, 2, 6);
 }
 
-static void the_system_group_moves_without_copies_for_the_others(void **state)
+TEST(the_system_group_moves_without_copies_for_the_others)
 {
-    (void)state;
     found(0);
     const struct cluster_event drain = {
         .kind = EVENT_MEMBER_STATE,
@@ -285,9 +275,8 @@ static void the_system_group_moves_without_copies_for_the_others(void **state)
     assert_in_range(seen.copies, 0, 1); /* for the node whose replica was removed */
 }
 
-static void changes_begin_when_the_level_has_risen(void **state)
+TEST(changes_begin_when_the_level_has_risen)
 {
-    (void)state;
     found(LEVEL_SYSTEM_CHANGES - 1);
     for (uint32_t node = 0; node < NODES; node++) {
         change();
@@ -311,9 +300,8 @@ static void changes_begin_when_the_level_has_risen(void **state)
     assert_int_equal(0, seen.copies);
 }
 
-static void changes_of_another_cluster_or_after_a_gap_are_ignored(void **state)
+TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
 {
-    (void)state;
     found(0);
     network = CUT;
     const uint64_t known = cluster_applied(rig->nodes[0].core, GROUP_SYSTEM);
@@ -340,22 +328,4 @@ static void changes_of_another_cluster_or_after_a_gap_are_ignored(void **state)
         rig_event(rig, 4, &event);
     }
     assert_true(system_state_digest(state_of(0)) == system_state_digest(state_of(4)));
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, prepare, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_change_costs_its_own_size_whatever_the_state),
-        TEST(changes_survive_losses_elections_restarts_and_compaction),
-        TEST(a_long_backlog_arrives_in_several_responses),
-        TEST(a_node_behind_the_entries_kept_gets_one_copy),
-        TEST(a_node_behind_the_bytes_kept_gets_one_copy),
-        TEST(copies_finish_while_entries_keep_coming),
-        TEST(the_system_group_moves_without_copies_for_the_others),
-        TEST(changes_begin_when_the_level_has_risen),
-        TEST(changes_of_another_cluster_or_after_a_gap_are_ignored),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/nodes/test_time_jump.c -- Nodes that start with a clock far ahead of their
  * logs, because they were off for a year or because the clock is wrong. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/nodes/time_jump.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define RANGES   4
@@ -78,9 +73,10 @@ static int finish(void **state)
     return 0;
 }
 
-static void a_lone_node_waits_until_its_clock_is_synchronised(void **state)
+TEST_FIXTURE(NULL, finish);
+
+TEST(a_lone_node_waits_until_its_clock_is_synchronised)
 {
-    (void)state;
     begin_and_switch_off(1);
     start(0, YEAR_US, false);
     assert_waits(0, "365 days ahead of the log: waiting for NTP synchronisation.");
@@ -90,9 +86,8 @@ static void a_lone_node_waits_until_its_clock_is_synchronised(void **state)
     assert_plays_at(YEAR_US);
 }
 
-static void a_jump_within_the_limit_needs_no_evidence(void **state)
+TEST(a_jump_within_the_limit_needs_no_evidence)
 {
-    (void)state;
     begin_and_switch_off(1);
     start(0, TIME_JUMP_DAYS * DAY_US + 60000000, false);
     assert_waits(0, "30 days");
@@ -100,9 +95,8 @@ static void a_jump_within_the_limit_needs_no_evidence(void **state)
     assert_plays_at(TIME_JUMP_DAYS * DAY_US - 60000000);
 }
 
-static void a_corrected_clock_leaves_no_trace_in_the_stamps(void **state)
+TEST(a_corrected_clock_leaves_no_trace_in_the_stamps)
 {
-    (void)state;
     begin_and_switch_off(1);
     start(0, YEAR_US, false);
     assert_waits(0, "NTP");
@@ -110,9 +104,8 @@ static void a_corrected_clock_leaves_no_trace_in_the_stamps(void **state)
     assert_plays_at(0);
 }
 
-static void a_majority_with_the_same_time_starts_without_the_outlier(void **state)
+TEST(a_majority_with_the_same_time_starts_without_the_outlier)
 {
-    (void)state;
     begin_and_switch_off(3);
     start(0, YEAR_US, false);
     start(1, YEAR_US + TIME_JUMP_AGREE_US + 1000000, false);
@@ -124,9 +117,8 @@ static void a_majority_with_the_same_time_starts_without_the_outlier(void **stat
 }
 
 /* With three replicas, the two could be a quorum of some range. */
-static void two_wrong_clocks_of_five_are_no_evidence(void **state)
+TEST(two_wrong_clocks_of_five_are_no_evidence)
 {
-    (void)state;
     begin_and_switch_off(5);
     start(0, YEAR_US, false);
     start(1, YEAR_US, false);
@@ -134,9 +126,8 @@ static void two_wrong_clocks_of_five_are_no_evidence(void **state)
     assert_waits(1, "most members");
 }
 
-static void a_peer_that_has_stopped_no_longer_counts(void **state)
+TEST(a_peer_that_has_stopped_no_longer_counts)
 {
-    (void)state;
     begin_and_switch_off(5);
     start(0, YEAR_US, false);
     start(1, YEAR_US, false);
@@ -147,9 +138,8 @@ static void a_peer_that_has_stopped_no_longer_counts(void **state)
     assert_waits(0, "most members");
 }
 
-static void nodes_without_a_system_replica_follow_the_others(void **state)
+TEST(nodes_without_a_system_replica_follow_the_others)
 {
-    (void)state;
     const char *reason;
     begin_and_switch_off(5);
     for (uint32_t i = 0; i < 5; i++)
@@ -159,27 +149,11 @@ static void nodes_without_a_system_replica_follow_the_others(void **state)
         assert_true(cluster_ready(core(i), &reason));
 }
 
-static void running_nodes_overrule_a_wrong_time_server(void **state)
+TEST(running_nodes_overrule_a_wrong_time_server)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
     play_a_while();
     start(2, YEAR_US, true);
     assert_waits(2, "the running nodes");
     assert_plays_at(0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(a_lone_node_waits_until_its_clock_is_synchronised, finish),
-        cmocka_unit_test_teardown(a_jump_within_the_limit_needs_no_evidence, finish),
-        cmocka_unit_test_teardown(a_corrected_clock_leaves_no_trace_in_the_stamps, finish),
-        cmocka_unit_test_teardown(a_majority_with_the_same_time_starts_without_the_outlier, finish),
-        cmocka_unit_test_teardown(two_wrong_clocks_of_five_are_no_evidence, finish),
-        cmocka_unit_test_teardown(a_peer_that_has_stopped_no_longer_counts, finish),
-        cmocka_unit_test_teardown(nodes_without_a_system_replica_follow_the_others, finish),
-        cmocka_unit_test_teardown(running_nodes_overrule_a_wrong_time_server, finish),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

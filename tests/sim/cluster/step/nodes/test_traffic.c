@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/nodes/test_traffic.c -- Readiness for traffic while groups have no quorum:
  * the nodes that can serve stay in service, and those that a rolling update or an eviction must
  * wait for do not. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/replicas/planning.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
 #define NODES    5
@@ -100,6 +95,8 @@ static int end(void **state)
     return 0;
 }
 
+TEST_FIXTURE(begin, end);
+
 static void check_outage_and_recovery(uint32_t group)
 {
     lose_quorum(group);
@@ -110,21 +107,18 @@ static void check_outage_and_recovery(uint32_t group)
         assert_true(stays_ready(node) && takes_traffic(node));
 }
 
-static void the_survivors_take_traffic_throughout_the_outage_of_a_range(void **state)
+TEST(the_survivors_take_traffic_throughout_the_outage_of_a_range)
 {
-    (void)state;
     check_outage_and_recovery(0);
 }
 
-static void the_survivors_take_traffic_throughout_the_outage_of_the_system_group(void **state)
+TEST(the_survivors_take_traffic_throughout_the_outage_of_the_system_group)
 {
-    (void)state;
     check_outage_and_recovery(GROUP_SYSTEM);
 }
 
-static void a_node_that_restarts_with_a_lost_range_stays_out(void **state)
+TEST(a_node_that_restarts_with_a_lost_range_stays_out)
 {
-    (void)state;
     lose_quorum(0);
     rig_off(&rig, voters.survivor);
     rig_restart(&rig, voters.survivor);
@@ -138,26 +132,23 @@ static void a_node_that_restarts_with_a_lost_range_stays_out(void **state)
     assert_true(takes_traffic(voters.survivor));
 }
 
-static void a_group_with_a_quorum_but_no_leader_is_not_overlooked(void **state)
+TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)
 {
-    (void)state;
     choose_voters(0);
     rig.silent_group = 0;
     rig_run(&rig, DETECT_MS);
     assert_false(takes_traffic(voters.survivor));
 }
 
-static void a_stopping_node_takes_no_traffic_during_an_outage(void **state)
+TEST(a_stopping_node_takes_no_traffic_during_an_outage)
 {
-    (void)state;
     lose_quorum(0);
     rig_event(&rig, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
     assert_false(takes_traffic(voters.survivor));
 }
 
-static void the_nodes_of_a_minority_take_no_traffic(void **state)
+TEST(the_nodes_of_a_minority_take_no_traffic)
 {
-    (void)state;
     lose_quorum(0);
     rig_off(&rig, voters.survivor);
     rig_run(&rig, DETECT_MS);
@@ -165,9 +156,8 @@ static void the_nodes_of_a_minority_take_no_traffic(void **state)
         assert_true(rig.nodes[node].off || !takes_traffic(node));
 }
 
-static void a_node_without_replicas_takes_no_traffic_while_it_is_cut_off(void **state)
+TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
 {
-    (void)state;
     const uint32_t node = NODES - 1;
     rig_event(&rig, rig_leader(&rig, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_MEMBER_STATE,
@@ -196,50 +186,26 @@ static void check_partition(bool deaf, bool mute)
     assert_false(stays_ready(voters.survivor));
 }
 
-static void the_nodes_that_cost_a_quorum_fail_if_they_are_cut_off(void **state)
+TEST(the_nodes_that_cost_a_quorum_fail_if_they_are_cut_off)
 {
-    (void)state;
     check_partition(true, true);
 }
 
-static void the_nodes_that_cost_a_quorum_fail_if_they_only_send(void **state)
+TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_send)
 {
-    (void)state;
     check_partition(true, false);
 }
 
-static void the_nodes_that_cost_a_quorum_fail_if_they_only_receive(void **state)
+TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_receive)
 {
-    (void)state;
     check_partition(false, true);
 }
 
 /* It still gets heartbeats, so on an idle cluster only its own failure detector can tell. */
-static void a_single_node_that_only_receives_fails_within_ten_seconds(void **state)
+TEST(a_single_node_that_only_receives_fails_within_ten_seconds)
 {
-    (void)state;
     choose_voters(0);
     cut(voters.lost[0], false, true);
     run_while_the_others_take_traffic(10000);
     assert_false(takes_traffic(voters.lost[0]));
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(the_survivors_take_traffic_throughout_the_outage_of_a_range),
-        TEST(the_survivors_take_traffic_throughout_the_outage_of_the_system_group),
-        TEST(a_node_that_restarts_with_a_lost_range_stays_out),
-        TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked),
-        TEST(a_stopping_node_takes_no_traffic_during_an_outage),
-        TEST(the_nodes_of_a_minority_take_no_traffic),
-        TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off),
-        TEST(the_nodes_that_cost_a_quorum_fail_if_they_are_cut_off),
-        TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_send),
-        TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_receive),
-        TEST(a_single_node_that_only_receives_fails_within_ten_seconds),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/reads/test_queries.c -- Scatter queries when no node holds all ranges: six
  * nodes with three replicas per range. Replies are compared with the state of the ranges' leaders.
  */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/state.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/play.h"
 
@@ -197,9 +192,8 @@ static uint64_t claim_rare(uint32_t first, uint16_t treasure)
     return epoch;
 }
 
-static void every_node_names_all_winners(void **state)
+TEST(every_node_names_all_winners)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     settle(claim_rare(2, PLAY_BELL));
@@ -217,9 +211,8 @@ static void every_node_names_all_winners(void **state)
     play_fini(&play);
 }
 
-static void awards_of_an_earlier_epoch_leave_out_what_came_later(void **state)
+TEST(awards_of_an_earlier_epoch_leave_out_what_came_later)
 {
-    (void)state;
     begin();
     const uint64_t first = claim_rare(0, PLAY_BELL);
     settle(first);
@@ -244,9 +237,8 @@ static void awards_of_an_earlier_epoch_leave_out_what_came_later(void **state)
     play_fini(&play);
 }
 
-static void pages_put_together_are_the_whole_list(void **state)
+TEST(pages_put_together_are_the_whole_list)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     settle(claim_rare(2, PLAY_BELL));
@@ -290,9 +282,8 @@ static void score(uint16_t players)
     rig_run(&play.rig, EPOCH_MS / 2);
 }
 
-static void every_node_shows_the_same_neighbours(void **state)
+TEST(every_node_shows_the_same_neighbours)
 {
-    (void)state;
     begin();
     score(NODES + 1);
     for (uint32_t node = 0; node < NODES; node++) {
@@ -316,9 +307,8 @@ static void every_node_shows_the_same_neighbours(void **state)
 
 /* The range is reported as missing until its replicas serve stale reads. The reply is then
  * complete, never partial. */
-static void a_range_without_a_leader_is_named_or_answers_late(void **state)
+TEST(a_range_without_a_leader_is_named_or_answers_late)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     const struct query query = awards_query(10);
@@ -353,9 +343,8 @@ static enum rig_fate note_since(const struct message *message)
 
 /* The querying node has no replica of the range, and learned its leader long ago from a claim's
  * result. */
-static void replicas_without_a_leader_report_their_staleness(void **state)
+TEST(replicas_without_a_leader_report_their_staleness)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     uint32_t requester = 0;
@@ -386,9 +375,8 @@ static bool is_held(uint32_t range)
     return false;
 }
 
-static void ranges_without_a_live_replica_are_named(void **state)
+TEST(ranges_without_a_live_replica_are_named)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     uint32_t left = 0;
@@ -422,9 +410,8 @@ static void ranges_without_a_live_replica_are_named(void **state)
 }
 
 /* The query waits for the next leader. */
-static void a_query_survives_the_death_of_a_leader(void **state)
+TEST(a_query_survives_the_death_of_a_leader)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     for (uint32_t dead = 0; dead < NODES; dead++) {
@@ -455,9 +442,8 @@ static enum rig_fate lose_some(const struct message *message)
     return left_to_lose % 2 == 0 ? RIG_LOST : RIG_TWICE;
 }
 
-static void lost_query_messages_are_retried(void **state)
+TEST(lost_query_messages_are_retried)
 {
-    (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
     play.rig.fate = lose_some;
@@ -482,9 +468,8 @@ static void assert_usage_of(uint32_t ranges)
     assert_int_equal(heard.usage.finds, 6 * ranges);
 }
 
-static void every_node_counts_each_range_once(void **state)
+TEST(every_node_counts_each_range_once)
 {
-    (void)state;
     begin();
     score(4);
     play.rig.fate = lose_some;
@@ -497,9 +482,8 @@ static void every_node_counts_each_range_once(void **state)
     play_fini(&play);
 }
 
-static void the_usage_leaves_out_and_names_ranges_without_a_live_replica(void **state)
+TEST(the_usage_leaves_out_and_names_ranges_without_a_live_replica)
 {
-    (void)state;
     begin();
     score(4);
     uint32_t left = 0, held = 0;
@@ -520,9 +504,8 @@ static void the_usage_leaves_out_and_names_ranges_without_a_live_replica(void **
     play_fini(&play);
 }
 
-static void a_system_leader_without_a_range_reports_throttled_changes(void **state)
+TEST(a_system_leader_without_a_range_reports_throttled_changes)
 {
-    (void)state;
     begin_with(1);
     score(4);
     for (uint32_t tries = 0; rig_leader(&play.rig, GROUP_SYSTEM) == rig_leader(&play.rig, 0);
@@ -541,23 +524,4 @@ static void a_system_leader_without_a_range_reports_throttled_changes(void **sta
         assert_true(heard.reply.usage.has_throttled);
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_node_names_all_winners),
-        cmocka_unit_test(awards_of_an_earlier_epoch_leave_out_what_came_later),
-        cmocka_unit_test(pages_put_together_are_the_whole_list),
-        cmocka_unit_test(every_node_shows_the_same_neighbours),
-        cmocka_unit_test(a_range_without_a_leader_is_named_or_answers_late),
-        cmocka_unit_test(replicas_without_a_leader_report_their_staleness),
-        cmocka_unit_test(ranges_without_a_live_replica_are_named),
-        cmocka_unit_test(a_query_survives_the_death_of_a_leader),
-        cmocka_unit_test(lost_query_messages_are_retried),
-        cmocka_unit_test(every_node_counts_each_range_once),
-        cmocka_unit_test(the_usage_leaves_out_and_names_ranges_without_a_live_replica),
-        cmocka_unit_test(a_system_leader_without_a_range_reports_throttled_changes),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/reads/test_queries_lists.c -- Lists of a hunt's players and of a
  * treasure's claimants, when no node holds all ranges. The lists are compared with the results that
  * the players received. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/play.h"
 
@@ -40,6 +35,8 @@ static int end(void **state)
     play_fini(&play);
     return 0;
 }
+
+TEST_GROUP_FIXTURE(begin, end);
 
 /* ---- Expected values, from the results. */
 
@@ -127,9 +124,8 @@ static void play_some(void)
     }
 }
 
-static void every_node_lists_what_was_answered(void **state)
+TEST(every_node_lists_what_was_answered)
 {
-    (void)state;
     static struct list_line expected[LISTS_MAX];
     play_some();
     for (uint32_t round = 0; round < 2; round++) {
@@ -193,9 +189,8 @@ static uint32_t read_pages(struct query query, void (*meanwhile)(void),
     }
 }
 
-static void pages_put_together_are_the_whole_list(void **state)
+TEST(pages_put_together_are_the_whole_list)
 {
-    (void)state;
     static struct list_line expected[LISTS_MAX], list[LISTS_MAX];
     for (uint32_t limit = 1; limit <= 33; limit += 8) {
         const uint32_t found = expect_finders(PLAY_OWN, expected);
@@ -240,9 +235,8 @@ static bool is_listed(const struct list_line *list, uint32_t count, const struct
 
 /* Every player who existed before the first page is listed exactly once, even if others join
  * meanwhile. */
-static void paging_skips_and_repeats_no_player_while_others_join(void **state)
+TEST(paging_skips_and_repeats_no_player_while_others_join)
 {
-    (void)state;
     static struct list_line before[LISTS_MAX], list[LISTS_MAX];
     newcomer = 7;
     for (enum query_kind kind = QUERY_PLAYERS; kind <= QUERY_FINDERS; kind++) {
@@ -279,9 +273,8 @@ static uint32_t ask_events(uint32_t node, const struct event_positions *cursor)
     return heard.reply.events.count;
 }
 
-static void events_wait_for_no_range(void **state)
+TEST(events_wait_for_no_range)
 {
-    (void)state;
     static struct event_positions cursor;
     bool holds[NODES];
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
@@ -322,9 +315,8 @@ static bool is_final(uint32_t node)
     return heard.reply.list.final;
 }
 
-static void a_list_is_final_when_all_is_counted(void **state)
+TEST(a_list_is_final_when_all_is_counted)
 {
-    (void)state;
     struct definition *definition = play_hunt(5);
     definition->has_closes_at = true;
     definition->closes_at_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000) + 6 * EPOCH_MS;
@@ -351,9 +343,8 @@ static void a_list_is_final_when_all_is_counted(void **state)
     assert_true(scores == points);
 }
 
-static void a_list_is_not_final_once_a_reopening_is_published(void **state)
+TEST(a_list_is_not_final_once_a_reopening_is_published)
 {
-    (void)state;
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
     assert_true(is_final(0));
     play_define(&play, play_hunt(5));
@@ -368,9 +359,8 @@ static enum rig_fate lose_summaries(const struct message *message)
     return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void an_end_in_the_past_waits_for_the_claims_since(void **state)
+TEST(an_end_in_the_past_waits_for_the_claims_since)
 {
-    (void)state;
     const int64_t past_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000);
     play_define(&play, play_hunt(100));
     play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 3);
@@ -386,18 +376,4 @@ static void an_end_in_the_past_waits_for_the_claims_since(void **state)
     play.rig.fate = NULL;
     rig_run(&play.rig, 5 * EPOCH_MS);
     assert_true(is_final(0));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_node_lists_what_was_answered),
-        cmocka_unit_test(pages_put_together_are_the_whole_list),
-        cmocka_unit_test(paging_skips_and_repeats_no_player_while_others_join),
-        cmocka_unit_test(events_wait_for_no_range),
-        cmocka_unit_test(a_list_is_final_when_all_is_counted),
-        cmocka_unit_test(a_list_is_not_final_once_a_reopening_is_published),
-        cmocka_unit_test(an_end_in_the_past_waits_for_the_claims_since),
-    };
-    return cmocka_run_group_tests(tests, begin, end);
 }

@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/reads/test_queries_moves.c -- Scatter queries while replicas move. Nodes
  * join, die, are replaced and return. No actions are sent meanwhile, so every node must keep
  * returning the same replies. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/hlc.h"
 #include "cluster/query_message.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/play.h"
 
@@ -185,9 +180,8 @@ static void ask_until_all_are_ready(void)
     }
 }
 
-static void replies_are_stable_while_nodes_join(void **state)
+TEST(replies_are_stable_while_nodes_join)
 {
-    (void)state;
     begin();
     for (uint32_t node = FIRST; node < NODES; node++) {
         rig_join(&play.rig, node, 0);
@@ -197,9 +191,8 @@ static void replies_are_stable_while_nodes_join(void **state)
     play_fini(&play);
 }
 
-static void replies_are_stable_while_dead_nodes_are_replaced(void **state)
+TEST(replies_are_stable_while_dead_nodes_are_replaced)
 {
-    (void)state;
     begin();
     for (uint32_t node = FIRST; node < NODES; node++)
         rig_join(&play.rig, node, 0);
@@ -249,9 +242,8 @@ static bool speaks(uint32_t range, struct query_message ask)
 }
 
 /* Like a deposed leader that is cut off from its group but not from the querying node. */
-static void a_lagging_range_does_not_answer(void **state)
+TEST(a_lagging_range_does_not_answer)
 {
-    (void)state;
     begin();
     play.rig.fate = note_reply;
     const struct range_state *range = cluster_range_state(core(rig_leader(&play.rig, 0)), 0);
@@ -267,14 +259,4 @@ static void a_lagging_range_does_not_answer(void **state)
         assert_false(speaks(0, ask));
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(replies_are_stable_while_nodes_join),
-        cmocka_unit_test(replies_are_stable_while_dead_nodes_are_replaced),
-        cmocka_unit_test(a_lagging_range_does_not_answer),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

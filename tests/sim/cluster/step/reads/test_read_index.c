@@ -1,10 +1,5 @@
 /* tests/sim/cluster/step/reads/test_read_index.c -- Confirmed reads of the system state. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
 #define NODES    3
@@ -89,6 +84,8 @@ static int end(void **state)
     return 0;
 }
 
+TEST_FIXTURE(NULL, end);
+
 /* Cuts the leader off, and keeps it in office with delayed replies until its successor has
  * acknowledged a write. */
 static void depose(void)
@@ -118,9 +115,8 @@ static void depose(void)
     network.heartbeat_reply = reply;
 }
 
-static void a_read_takes_one_round_trip_and_logs_nothing(void **state)
+TEST(a_read_takes_one_round_trip_and_logs_nothing)
 {
-    (void)state;
     struct system_read read = {0};
     start(NODES, 0);
     const uint64_t index = cluster_system_index(rig.nodes[leader].core);
@@ -132,23 +128,20 @@ static void a_read_takes_one_round_trip_and_logs_nothing(void **state)
     assert_int_equal(index, cluster_system_index(rig.nodes[leader].core));
 }
 
-static void a_sole_voter_confirms_at_once(void **state)
+TEST(a_sole_voter_confirms_at_once)
 {
-    (void)state;
     start(1, 0);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &(struct system_read){0}));
 }
 
-static void a_follower_confirms_nothing(void **state)
+TEST(a_follower_confirms_nothing)
 {
-    (void)state;
     start(NODES, 0);
     assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(follower, &(struct system_read){0}));
 }
 
-static void reads_that_arrive_during_a_round_share_the_next(void **state)
+TEST(reads_that_arrive_during_a_round_share_the_next)
 {
-    (void)state;
     struct system_read first = {0}, later[100] = {0};
     start(NODES, 0);
     (void)poll_read(leader, &first);
@@ -163,9 +156,8 @@ static void reads_that_arrive_during_a_round_share_the_next(void **state)
     assert_int_equal(2 * (NODES - 1), network.requests);
 }
 
-static void a_lost_round_is_sent_again(void **state)
+TEST(a_lost_round_is_sent_again)
 {
-    (void)state;
     struct system_read read = {0};
     start(NODES, 0);
     network.loses_echoes = true;
@@ -176,9 +168,8 @@ static void a_lost_round_is_sent_again(void **state)
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
 }
 
-static void a_voter_counts_once_and_only_in_the_rounds_term(void **state)
+TEST(a_voter_counts_once_and_only_in_the_rounds_term)
 {
-    (void)state;
     struct system_read read = {0};
     start(5, 0);
     network.loses_echoes = true;
@@ -199,9 +190,8 @@ static void a_voter_counts_once_and_only_in_the_rounds_term(void **state)
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
 }
 
-static void a_deposed_leader_is_not_misled_by_delayed_replies(void **state)
+TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
 {
-    (void)state;
     struct system_read earlier = {0}, read = {0};
     start(NODES, 0);
     network.loses_echoes = true;
@@ -224,30 +214,12 @@ static void a_deposed_leader_is_not_misled_by_delayed_replies(void **state)
     assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(leader, &read));
 }
 
-static void below_its_level_a_read_waits_for_heartbeat_replies(void **state)
+TEST(below_its_level_a_read_waits_for_heartbeat_replies)
 {
-    (void)state;
     struct system_read read = {0};
     start(NODES, LEVEL_READ_INDEX - 1);
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
     rig_run(&rig, GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
     assert_int_equal(0, network.requests);
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_read_takes_one_round_trip_and_logs_nothing),
-        TEST(a_sole_voter_confirms_at_once),
-        TEST(a_follower_confirms_nothing),
-        TEST(reads_that_arrive_during_a_round_share_the_next),
-        TEST(a_lost_round_is_sent_again),
-        TEST(a_voter_counts_once_and_only_in_the_rounds_term),
-        TEST(a_deposed_leader_is_not_misled_by_delayed_replies),
-        TEST(below_its_level_a_read_waits_for_heartbeat_replies),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/replicas/test_catch_up.c -- A node that was down catches up over a slow
  * link: flow control, readiness, and what the other nodes report. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/stalls.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/mail.h"
 #include "tests/sim/lib/play.h"
 
@@ -135,6 +130,8 @@ static int end(void **state)
     return 0;
 }
 
+TEST_FIXTURE(begin, end);
+
 static uint64_t missing_bytes(void)
 {
     uint64_t bytes = 0;
@@ -203,9 +200,8 @@ static uint32_t reported_lagging(void)
     return ranges;
 }
 
-static void a_slow_link_carries_the_backlog_once_and_heartbeats_do_not_wait_long(void **state)
+TEST(a_slow_link_carries_the_backlog_once_and_heartbeats_do_not_wait_long)
 {
-    (void)state;
     enum { BYTES_PER_MS = 500 };
     stay_away();
     const uint64_t missing = missing_bytes();
@@ -218,9 +214,8 @@ static void a_slow_link_carries_the_backlog_once_and_heartbeats_do_not_wait_long
 }
 
 /* Nothing is acknowledged in the meantime. */
-static void new_entries_do_not_wait_for_the_window(void **state)
+TEST(new_entries_do_not_wait_for_the_window)
 {
-    (void)state;
     stay_away();
     rig_restart(&play.rig, SLOW);
     rig_settle(&play.rig);
@@ -234,9 +229,8 @@ static void new_entries_do_not_wait_for_the_window(void **state)
     assert_in_range(missing_bytes(), 1, slow.entry_bytes);
 }
 
-static void a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn(void **state)
+TEST(a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn)
 {
-    (void)state;
     stay_away();
     open_link(500);
     rig_restart(&play.rig, SLOW);
@@ -254,9 +248,8 @@ static void a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn(void 
     assert_int_equal(reported_lagging(), 0);
 }
 
-static void a_node_that_was_cut_off_is_not_ready_until_it_has_caught_up(void **state)
+TEST(a_node_that_was_cut_off_is_not_ready_until_it_has_caught_up)
 {
-    (void)state;
     play.rig.nodes[SLOW].deaf = play.rig.nodes[SLOW].mute = true;
     rig_run(&play.rig, 1500);
     miss_claims(ROUNDS / 2);
@@ -269,9 +262,8 @@ static void a_node_that_was_cut_off_is_not_ready_until_it_has_caught_up(void **s
     assert_in_range(missing_bytes(), 0, 1000);
 }
 
-static void a_node_catches_up_under_load_and_then_stays_ready(void **state)
+TEST(a_node_catches_up_under_load_and_then_stays_ready)
 {
-    (void)state;
     stay_away();
     open_link(1000); /* the load takes half of it */
     rig_restart(&play.rig, SLOW);
@@ -291,9 +283,8 @@ static void a_node_catches_up_under_load_and_then_stays_ready(void **state)
     }
 }
 
-static void a_node_that_falls_behind_is_no_longer_ready(void **state)
+TEST(a_node_that_falls_behind_is_no_longer_ready)
 {
-    (void)state;
     stay_away();
     rig_restart(&play.rig, SLOW);
     rig_settle(&play.rig);
@@ -325,9 +316,8 @@ static enum rig_fate queue_chunks(const struct message *message)
     return queue_for_link(message);
 }
 
-static void a_snapshot_is_not_sent_again_while_a_slow_link_carries_it(void **state)
+TEST(a_snapshot_is_not_sent_again_while_a_slow_link_carries_it)
 {
-    (void)state;
     rig_off(&play.rig, SLOW);
     for (uint32_t node = 0; node < SLOW; node++)
         rig_restart_taking(&play.rig, node, 8192);
@@ -344,20 +334,4 @@ static void a_snapshot_is_not_sent_again_while_a_slow_link_carries_it(void **sta
     }
     assert_true(distinct_bytes > 1000 * slow.bytes_per_ms);
     assert_in_range(slow.chunk_bytes, distinct_bytes, 4 * distinct_bytes);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_slow_link_carries_the_backlog_once_and_heartbeats_do_not_wait_long),
-        TEST(new_entries_do_not_wait_for_the_window),
-        TEST(a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn),
-        TEST(a_node_that_was_cut_off_is_not_ready_until_it_has_caught_up),
-        TEST(a_node_catches_up_under_load_and_then_stays_ready),
-        TEST(a_node_that_falls_behind_is_no_longer_ready),
-        TEST(a_snapshot_is_not_sent_again_while_a_slow_link_carries_it),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/replicas/test_rebalance.c -- The pace of rebalancing: small ranges move
  * together, large ones and those of unknown size four at a time. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/system/plan.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/wide_hunt.h"
 
@@ -110,9 +105,10 @@ static int end(void **state)
     return 0;
 }
 
-static void small_ranges_move_together_up_to_the_limit(void **state)
+TEST_FIXTURE(NULL, end);
+
+TEST(small_ranges_move_together_up_to_the_limit)
 {
-    (void)state;
     enum { RANGES = 150 };
     _Static_assert(RANGES > PLAN_MOVES_MAX, "the limit is reached");
     begin(RANGES, 0);
@@ -128,9 +124,8 @@ static void small_ranges_move_together_up_to_the_limit(void **state)
     assert_int_equal(0, seen.sizes);
 }
 
-static void ranges_with_large_hunts_move_fewer_at_a_time(void **state)
+TEST(ranges_with_large_hunts_move_fewer_at_a_time)
 {
-    (void)state;
     begin(18, 0);
     size_t bytes = 0;
     for (uint32_t hunt = 0; hunt < 8; hunt++) {
@@ -146,9 +141,8 @@ static void ranges_with_large_hunts_move_fewer_at_a_time(void **state)
     assert_in_range(seen.moving_max, fitting, fitting + 1);
 }
 
-static void senders_of_snapshots_back_off_and_send_each_once(void **state)
+TEST(senders_of_snapshots_back_off_and_send_each_once)
 {
-    (void)state;
     enum { RANGES = 24, SENDERS = 3 };
     begin(RANGES, 0);
     play_define(&play, wide_hunt(0, 0));
@@ -167,9 +161,8 @@ static void senders_of_snapshots_back_off_and_send_each_once(void **state)
     assert_int_equal(3 * RANGES / 2, seen.snapshots);
 }
 
-static void a_follower_passes_on_the_report_of_a_removed_replica(void **state)
+TEST(a_follower_passes_on_the_report_of_a_removed_replica)
 {
-    (void)state;
     begin(1, 0);
     const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
     const struct message left = {.kind = MESSAGE_LEFT, .left = {.replica = 1000}};
@@ -182,9 +175,8 @@ static void a_follower_passes_on_the_report_of_a_removed_replica(void **state)
 }
 
 /* A new leader of an idle range needs an entry of its term before it can transfer leadership. */
-static void idle_ranges_return_to_a_restarted_node_at_the_first_chance(void **state)
+TEST(idle_ranges_return_to_a_restarted_node_at_the_first_chance)
 {
-    (void)state;
     begin(6, 0);
     play_run_to_epoch(&play, rig_epoch(rig) + 1);
     rig_run(rig, 500);
@@ -198,9 +190,8 @@ static void idle_ranges_return_to_a_restarted_node_at_the_first_chance(void **st
     assert_int_equal(2, led);
 }
 
-static void four_ranges_move_at_a_time_below_the_level(void **state)
+TEST(four_ranges_move_at_a_time_below_the_level)
 {
-    (void)state;
     begin(12, LEVEL_RANGE_SIZES - 1);
     grow();
     await_balance();
@@ -208,9 +199,8 @@ static void four_ranges_move_at_a_time_below_the_level(void **state)
     assert_int_equal(0, seen.sizes);
 }
 
-static void many_moves_finish_despite_losses_and_restarts(void **state)
+TEST(many_moves_finish_despite_losses_and_restarts)
 {
-    (void)state;
     begin(48, 0);
     seen.loses = 3;
     grow();
@@ -227,18 +217,4 @@ static void many_moves_finish_despite_losses_and_restarts(void **state)
     rig_settle(rig);
     await_balance();
     assert_int_equal(0, rig->error_count);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(small_ranges_move_together_up_to_the_limit, end),
-        cmocka_unit_test_teardown(ranges_with_large_hunts_move_fewer_at_a_time, end),
-        cmocka_unit_test_teardown(senders_of_snapshots_back_off_and_send_each_once, end),
-        cmocka_unit_test_teardown(a_follower_passes_on_the_report_of_a_removed_replica, end),
-        cmocka_unit_test_teardown(idle_ranges_return_to_a_restarted_node_at_the_first_chance, end),
-        cmocka_unit_test_teardown(four_ranges_move_at_a_time_below_the_level, end),
-        cmocka_unit_test_teardown(many_moves_finish_despite_losses_and_restarts, end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

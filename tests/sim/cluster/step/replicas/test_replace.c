@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/replicas/test_replace.c -- Node replacement. The replicas of a long-dead
  * node move to live nodes, and it deletes its own when it returns. The same happens to a node that
  * an operator drains or removes. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/rng.h"
 #include "cluster/system/placement.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define NODES    4
@@ -140,9 +135,8 @@ static uint32_t follower(void)
     return node;
 }
 
-static void the_replicas_of_a_lost_disk_are_recreated(void **state)
+TEST(the_replicas_of_a_lost_disk_are_recreated)
 {
-    (void)state;
     for (uint32_t lost = 0; lost < 3; lost++) {
         begin();
         rig_off(&play.rig, lost);
@@ -159,9 +153,8 @@ static void the_replicas_of_a_lost_disk_are_recreated(void **state)
     }
 }
 
-static void a_node_that_comes_back_in_time_is_not_replaced(void **state)
+TEST(a_node_that_comes_back_in_time_is_not_replaced)
 {
-    (void)state;
     begin();
     const uint32_t away = follower();
     const uint64_t before = numbers();
@@ -184,9 +177,8 @@ static uint32_t count_old(uint32_t node, uint64_t number)
     return old;
 }
 
-static void a_node_that_comes_back_late_deletes_what_it_held(void **state)
+TEST(a_node_that_comes_back_late_deletes_what_it_held)
 {
-    (void)state;
     begin();
     const uint32_t away = follower();
     const uint64_t before = numbers();
@@ -219,9 +211,8 @@ static void a_node_that_comes_back_late_deletes_what_it_held(void **state)
 
 /* Its replicas may have been deleted since that state, and a replica that has voted must not come
  * back empty. */
-static void a_node_makes_no_replica_by_a_state_older_than_its_last_deletion(void **state)
+TEST(a_node_makes_no_replica_by_a_state_older_than_its_last_deletion)
 {
-    (void)state;
     begin();
     const uint64_t before = numbers();
     rig_off(&play.rig, 3);
@@ -236,9 +227,8 @@ static void a_node_makes_no_replica_by_a_state_older_than_its_last_deletion(void
 }
 
 /* At any moment. */
-static void the_leader_may_die_half_way(void **state)
+TEST(the_leader_may_die_half_way)
 {
-    (void)state;
     for (uint32_t when_ms = 0; when_ms < 400; when_ms += 25) {
         begin();
         rig_off(&play.rig, follower());
@@ -254,9 +244,8 @@ static void the_leader_may_die_half_way(void **state)
     }
 }
 
-static void the_new_node_may_die_half_way(void **state)
+TEST(the_new_node_may_die_half_way)
 {
-    (void)state;
     for (uint32_t when_ms = 0; when_ms < 400; when_ms += 25) {
         begin();
         rig_off(&play.rig, follower());
@@ -275,9 +264,8 @@ static void the_new_node_may_die_half_way(void **state)
 
 /* Each node in turn stays dead until it is replaced. Replica numbers rise, and no replica is left
  * over. */
-static void every_node_may_be_replaced_in_turn(void **state)
+TEST(every_node_may_be_replaced_in_turn)
 {
-    (void)state;
     begin();
     for (uint32_t round = 0; round < 2 * NODES; round++) {
         const uint32_t away = round % NODES;
@@ -313,9 +301,8 @@ static void run_until_leads(uint32_t node, bool leads)
     }
 }
 
-static void a_truncated_plan_is_made_again(void **state)
+TEST(a_truncated_plan_is_made_again)
 {
-    (void)state;
     begin();
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t away = follower();
@@ -359,9 +346,8 @@ static uint32_t count_led(uint32_t node)
     return led;
 }
 
-static void a_node_that_drains_can_stop_and_be_removed(void **state)
+TEST(a_node_that_drains_can_stop_and_be_removed)
 {
-    (void)state;
     begin();
     const uint32_t node = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t other = (node + 1) % NODES;
@@ -421,9 +407,8 @@ static enum rig_fate without_system_pulls(const struct message *message)
 
 /* Removed replicas get no messages, so for a while the node may still consider them its own, and
  * sees no leader for them. */
-static void a_node_that_lost_its_replicas_finds_their_new_leaders(void **state)
+TEST(a_node_that_lost_its_replicas_finds_their_new_leaders)
 {
-    (void)state;
     begin();
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
@@ -448,9 +433,8 @@ static void a_node_that_lost_its_replicas_finds_their_new_leaders(void **state)
     play_fini(&play);
 }
 
-static void with_too_few_other_nodes_a_drain_moves_only_leaders(void **state)
+TEST(with_too_few_other_nodes_a_drain_moves_only_leaders)
 {
-    (void)state;
     begin();
     assert_int_equal(STATUS_OK, roster_order(&play, 3, MEMBER_STATE_DRAINING, false));
     run_until_whole();
@@ -518,9 +502,8 @@ static void problem(struct rng *rng)
     rig_run(&play.rig, (uint32_t)rng_below(rng, 3000));
 }
 
-static void placement_converges_after_random_failures(void **state)
+TEST(placement_converges_after_random_failures)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 12; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
@@ -572,9 +555,8 @@ static uint32_t find_pair(uint32_t pair[2])
     return 0;
 }
 
-static void a_node_that_a_range_needs_is_not_removed(void **state)
+TEST(a_node_that_a_range_needs_is_not_removed)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_alone(&play.rig, MANY + 1, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
@@ -618,9 +600,8 @@ static void a_node_that_a_range_needs_is_not_removed(void **state)
 }
 
 /* Four nodes with three replicas can spare one node. */
-static void of_two_simultaneous_drains_only_the_possible_one_is_accepted(void **state)
+TEST(of_two_simultaneous_drains_only_the_possible_one_is_accepted)
 {
-    (void)state;
     begin();
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t first = (leader + 1) % NODES, second = (leader + 2) % NODES;
@@ -658,9 +639,8 @@ static void lose_the_only_copy(void)
     rig_run(&play.rig, 1500);
 }
 
-static void the_only_copy_is_not_removed_in_favour_of_empty_replicas(void **state)
+TEST(the_only_copy_is_not_removed_in_favour_of_empty_replicas)
 {
-    (void)state;
     lose_the_only_copy();
     assert_int_equal(STATUS_NOT_LEADER, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
     rig_run(&play.rig, 5000);
@@ -672,9 +652,8 @@ static void the_only_copy_is_not_removed_in_favour_of_empty_replicas(void **stat
 }
 
 /* As when the founder restarts without its volume. */
-static void the_only_copy_is_not_replaced_by_an_empty_namesake(void **state)
+TEST(the_only_copy_is_not_replaced_by_an_empty_namesake)
 {
-    (void)state;
     lose_the_only_copy();
     const uint64_t founder = play.rig.members[0].id;
     rig_replace_disk(&play.rig, 0);
@@ -683,27 +662,4 @@ static void the_only_copy_is_not_replaced_by_an_empty_namesake(void **state)
     assert_non_null(system_state_find_member(cluster_system(core(1)), founder));
     assert_non_null(strstr(play.rig.error, "does not take this node in"));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_replicas_of_a_lost_disk_are_recreated),
-        cmocka_unit_test(a_node_that_comes_back_in_time_is_not_replaced),
-        cmocka_unit_test(a_node_that_comes_back_late_deletes_what_it_held),
-        cmocka_unit_test(a_node_makes_no_replica_by_a_state_older_than_its_last_deletion),
-        cmocka_unit_test(the_leader_may_die_half_way),
-        cmocka_unit_test(the_new_node_may_die_half_way),
-        cmocka_unit_test(every_node_may_be_replaced_in_turn),
-        cmocka_unit_test(a_truncated_plan_is_made_again),
-        cmocka_unit_test(a_node_that_drains_can_stop_and_be_removed),
-        cmocka_unit_test(a_node_that_lost_its_replicas_finds_their_new_leaders),
-        cmocka_unit_test(with_too_few_other_nodes_a_drain_moves_only_leaders),
-        cmocka_unit_test(placement_converges_after_random_failures),
-        cmocka_unit_test(a_node_that_a_range_needs_is_not_removed),
-        cmocka_unit_test(the_only_copy_is_not_removed_in_favour_of_empty_replicas),
-        cmocka_unit_test(the_only_copy_is_not_replaced_by_an_empty_namesake),
-        cmocka_unit_test(of_two_simultaneous_drains_only_the_possible_one_is_accepted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

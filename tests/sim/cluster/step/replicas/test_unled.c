@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/replicas/test_unled.c -- Ranges that lose their quorum during a move:
  * other ranges still move, and the log names the blocked ones. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/system/placement.h"
 #include "cluster/system/plan.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define NODES    5
@@ -88,9 +83,8 @@ static void silence_those_that_move(void)
     }
 }
 
-static void a_drain_continues_beside_blocked_ranges(void **state)
+TEST(a_drain_continues_beside_blocked_ranges)
 {
-    (void)state;
     rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     for (uint32_t node = 1; node < NODES; node++)
@@ -122,12 +116,4 @@ static void a_drain_continues_beside_blocked_ranges(void **state)
         rig_run(&play.rig, 10);
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_drain_continues_beside_blocked_ranges),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

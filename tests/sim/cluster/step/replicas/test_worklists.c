@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/replicas/test_worklists.c -- Many ranges: an event visits only the groups
  * that it concerns, and a stall of the node causes no elections. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/hash.h"
 #include "cluster/raft/group_internal.h"
 #include "cluster/step/state.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 #include "tests/sim/lib/worklists_check.h"
 
@@ -64,9 +59,8 @@ static uint32_t claim_range(void)
     return hash_range(hash_player(&CLAIM.player), rig.settings.ranges);
 }
 
-static void a_claim_visits_only_its_range(void **state)
+TEST(a_claim_visits_only_its_range)
 {
-    (void)state;
     begin(MANY_RANGES);
     const uint32_t leader = rig_leader(&rig, claim_range());
     const uint64_t applied = cluster_applied(core(leader), claim_range());
@@ -86,9 +80,8 @@ static void a_claim_visits_only_its_range(void **state)
     rig_fini(&rig);
 }
 
-static void many_idle_ranges_close_their_epoch_at_once(void **state)
+TEST(many_idle_ranges_close_their_epoch_at_once)
 {
-    (void)state;
     rig_init(&rig, NODES, MANY_RANGES, 1030); /* its end is no time for a full tick */
     rig_settle(&rig);
     rig_run(&rig, 100);
@@ -125,16 +118,14 @@ static uint32_t heartbeats_per_s(uint32_t ranges)
     return heartbeats / (NODES - 1);
 }
 
-static void many_ranges_get_half_as_many_heartbeats(void **state)
+TEST(many_ranges_get_half_as_many_heartbeats)
 {
-    (void)state;
     assert_int_equal(heartbeats_per_s(FEW_RANGES), 20);
     assert_int_equal(heartbeats_per_s(MANY_RANGES), 10);
 }
 
-static void the_check_finds_a_missed_wake_up(void **state)
+TEST(the_check_finds_a_missed_wake_up)
 {
-    (void)state;
     begin(FEW_RANGES);
     const uint32_t leader = rig_leader(&rig, claim_range());
     rig_send(&rig, leader, 1, &CLAIM, 1);
@@ -155,9 +146,8 @@ static void stall(uint32_t ms)
         rig_event(&rig, node, &(struct cluster_event){.kind = EVENT_TICK});
 }
 
-static void stalls_cause_no_elections(void **state)
+TEST(stalls_cause_no_elections)
 {
-    (void)state;
     begin(FEW_RANGES);
     const uint64_t terms = sum_of_terms();
     for (uint32_t i = 0; i < 10; i++) {
@@ -170,9 +160,8 @@ static void stalls_cause_no_elections(void **state)
     rig_fini(&rig);
 }
 
-static void a_leader_steps_down_after_a_long_stall(void **state)
+TEST(a_leader_steps_down_after_a_long_stall)
 {
-    (void)state;
     begin(FEW_RANGES);
     stall(RAFT_CLOCK_STALL_MS_MAX + 1000);
     for (uint32_t range = 0; range < FEW_RANGES; range++)
@@ -181,9 +170,8 @@ static void a_leader_steps_down_after_a_long_stall(void **state)
     rig_fini(&rig);
 }
 
-static void a_silent_leader_is_replaced_on_time_after_a_stall(void **state)
+TEST(a_silent_leader_is_replaced_on_time_after_a_stall)
 {
-    (void)state;
     begin(FEW_RANGES);
     stall(1500);
     const uint32_t old = rig_leader(&rig, 0);
@@ -192,18 +180,4 @@ static void a_silent_leader_is_replaced_on_time_after_a_stall(void **state)
     assert_int_not_equal(rig_leader(&rig, 0), RIG_NO_NODE);
     assert_int_not_equal(rig_leader(&rig, 0), old);
     rig_fini(&rig);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_visits_only_its_range),
-        cmocka_unit_test(many_idle_ranges_close_their_epoch_at_once),
-        cmocka_unit_test(many_ranges_get_half_as_many_heartbeats),
-        cmocka_unit_test(the_check_finds_a_missed_wake_up),
-        cmocka_unit_test(stalls_cause_no_elections),
-        cmocka_unit_test(a_leader_steps_down_after_a_long_stall),
-        cmocka_unit_test(a_silent_leader_is_replaced_on_time_after_a_stall),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

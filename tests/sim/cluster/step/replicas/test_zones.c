@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/replicas/test_zones.c -- The preferred zone: leaders gather there, leave
  * while it cannot lead, and return once. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <string.h>
 
 #include "cluster/step/replicas/planning.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
 #define RANGES   12
@@ -121,9 +116,10 @@ static int end(void **state)
     return 0;
 }
 
-static void leaders_follow_the_setting(void **state)
+TEST_FIXTURE(NULL, end);
+
+TEST(leaders_follow_the_setting)
 {
-    (void)state;
     begin("abcabc", 600000);
     await_leaders("222222");
     const uint64_t placed = replicas_placed();
@@ -142,9 +138,8 @@ static void leaders_follow_the_setting(void **state)
     assert_int_equal(placed, replicas_placed());
 }
 
-static void replicas_move_to_the_zone_if_there_are_more_zones_than_replicas(void **state)
+TEST(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas)
 {
-    (void)state;
     begin("abcdee", 600000);
     await_leaders("222222");
     prefer("e");
@@ -157,9 +152,8 @@ static void replicas_move_to_the_zone_if_there_are_more_zones_than_replicas(void
     await_leaders("333300");
 }
 
-static void leaders_return_once_to_a_zone_that_keeps_failing(void **state)
+TEST(leaders_return_once_to_a_zone_that_keeps_failing)
 {
-    (void)state;
     begin("abc", 600000);
     prefer("b");
     await_leaders("0c0");
@@ -179,9 +173,8 @@ static void leaders_return_once_to_a_zone_that_keeps_failing(void **state)
     assert_int_equal(before + RANGES + 1, elections());
 }
 
-static void a_node_with_a_wrong_clock_gives_way_to_its_neighbour(void **state)
+TEST(a_node_with_a_wrong_clock_gives_way_to_its_neighbour)
 {
-    (void)state;
     begin("abcb", 5000);
     prefer("b");
     await_leaders("0606");
@@ -193,9 +186,8 @@ static void a_node_with_a_wrong_clock_gives_way_to_its_neighbour(void **state)
 }
 
 /* A joining node sends its zone only once it knows the cluster's level. */
-static void the_zone_of_a_ready_node_is_known(void **state)
+TEST(the_zone_of_a_ready_node_is_known)
 {
-    (void)state;
     const char *reason;
     begin("abcdef", 30000);
     for (uint32_t ms = 0, ready = 0; ready < rig.count; ms++) {
@@ -213,17 +205,4 @@ static void the_zone_of_a_ready_node_is_known(void **state)
             ready++;
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(leaders_follow_the_setting, end),
-        cmocka_unit_test_teardown(the_zone_of_a_ready_node_is_known, end),
-        cmocka_unit_test_teardown(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas,
-                                  end),
-        cmocka_unit_test_teardown(leaders_return_once_to_a_zone_that_keeps_failing, end),
-        cmocka_unit_test_teardown(a_node_with_a_wrong_clock_gives_way_to_its_neighbour, end),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/requests/test_effect_once.c -- Requests in doubt: when a reply is lost or
  * late, a request takes effect at most once, and no refusal is returned that another copy of it
  * could contradict. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/requests/leaders.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/mail.h"
 #include "tests/sim/lib/roster.h"
 
@@ -199,11 +194,12 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(set_up, tear_down);
+
 /* --- Player commands -------------------------------------------------------------------------- */
 
-static void a_name_whose_reply_is_lost_does_not_undo_a_later_one(void **state)
+TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one)
 {
-    (void)state;
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t first = send_name(follower(), "Rude");
     rig_run(&play.rig, SOON_MS);
@@ -213,9 +209,8 @@ static void a_name_whose_reply_is_lost_does_not_undo_a_later_one(void **state)
     assert_called("Kind");
 }
 
-static void a_name_whose_reply_is_late_is_acknowledged(void **state)
+TEST(a_name_whose_reply_is_late_is_acknowledged)
 {
-    (void)state;
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t token = send_name(follower(), "Anna");
     rig_run(&play.rig, RESENT_MS);
@@ -224,9 +219,8 @@ static void a_name_whose_reply_is_late_is_acknowledged(void **state)
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
-static void a_batch_of_bans_is_not_resent(void **state)
+TEST(a_batch_of_bans_is_not_resent)
 {
-    (void)state;
     struct player_command command = {
         .kind = RECORD_BAN_JOINED, .hunt = PLAY_HUNT, .player = *player()};
     command.bytes = ban_joined_write(&(struct ban_joined){.before = UINT64_MAX}, command.body);
@@ -235,9 +229,8 @@ static void a_batch_of_bans_is_not_resent(void **state)
     assert_int_equal(count_logged(RECORD_BAN_JOINED), 1);
 }
 
-static void a_name_that_outlives_its_leaders_term_is_applied_once(void **state)
+TEST(a_name_that_outlives_its_leaders_term_is_applied_once)
 {
-    (void)state;
     const uint32_t deposed = leader();
     const uint64_t token = send_name(follower(), "Anna");
     while (play_count_records(&play, deposed, RANGE, 1, RECORD_NAME) == 0)
@@ -274,21 +267,19 @@ static void assert_unreplicated_name_is_retried(uint32_t claims)
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
-static void a_name_that_the_next_leader_overwrites_is_retried(void **state)
+TEST(a_name_that_the_next_leader_overwrites_is_retried)
 {
-    (void)state;
     assert_unreplicated_name_is_retried(0);
 }
 
-static void a_name_beyond_the_next_leaders_log_is_retried(void **state)
+TEST(a_name_beyond_the_next_leaders_log_is_retried)
 {
-    (void)state;
     assert_unreplicated_name_is_retried(5);
 }
 
-static void a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again(void **state)
+TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_with_snapshots,
+          tear_down)
 {
-    (void)state;
     const uint32_t deposed = leader();
     const uint64_t first = send_name(deposed, "Rude");
     play.rig.nodes[deposed].deaf_to = RANGE;
@@ -312,9 +303,8 @@ static void a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again(void **
     assert_called("Kind");
 }
 
-static void a_leader_does_not_disown_a_command_that_may_still_commit(void **state)
+TEST(a_leader_does_not_disown_a_command_that_may_still_commit)
 {
-    (void)state;
     count_messages(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint32_t asked = follower();
     play.rig.silent_group = RANGE;
@@ -323,9 +313,8 @@ static void a_leader_does_not_disown_a_command_that_may_still_commit(void **stat
     assert_int_equal(net.count, 0);
 }
 
-static void a_name_that_finds_the_leaders_queue_full_is_retried(void **state)
+TEST(a_name_that_finds_the_leaders_queue_full_is_retried)
 {
-    (void)state;
     for (uint32_t node = 0; node < REPLICAS; node++)
         play.rig.nodes[node].stuck = true;
     for (uint32_t i = 0; i < QUEUE_FULL; i++)
@@ -348,9 +337,8 @@ static struct player_command renewal_to(uint8_t generation)
 }
 
 /* The outsider's cached route still names the dead leader, and replies take several ticks. */
-static void a_command_is_sent_once_while_a_former_leader_is_down(void **state)
+TEST(a_command_is_sent_once_while_a_former_leader_is_down)
 {
-    (void)state;
     rig_off(&play.rig, leader());
     rig_run(&play.rig, DETECT_MS);
     play.rig.trips_ms[leader()][OUTSIDER] = 100;
@@ -359,9 +347,8 @@ static void a_command_is_sent_once_while_a_former_leader_is_down(void **state)
     assert_int_equal(count_logged(RECORD_RENEW), 1);
 }
 
-static void a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token(void **state)
+TEST(a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token)
 {
-    (void)state;
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const struct player_command command = renewal_to(0);
     assert_int_equal(await_status(send_command(follower(), &command)), STATUS_OK);
@@ -370,9 +357,8 @@ static void a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token(void 
 }
 
 /* The first copy could still erase the player once the claim is settled. */
-static void the_refusal_of_a_resent_command_is_not_passed_on(void **state)
+TEST(the_refusal_of_a_resent_command_is_not_passed_on)
 {
-    (void)state;
     const struct player_command command = play_erasure(player(), &play.players[RANGE][59]);
     assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
     assert_int_equal(await_status(send_command(follower(), &command)), STATUS_CONFLICT);
@@ -383,9 +369,8 @@ static void the_refusal_of_a_resent_command_is_not_passed_on(void **state)
 
 /* --- Claims ----------------------------------------------------------------------------------- */
 
-static void a_resent_claim_is_not_refused_while_a_copy_can_still_count(void **state)
+TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count)
 {
-    (void)state;
     correct(CORRECTION_BAN);
     assert_int_equal(await_outcome(send_claim(follower(), 0)), OUTCOME_ENDED);
     withhold_first(MESSAGE_FORWARD);
@@ -398,9 +383,8 @@ static void a_resent_claim_is_not_refused_while_a_copy_can_still_count(void **st
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_ALREADY);
 }
 
-static void a_resent_claim_is_not_refused_for_a_pause(void **state)
+TEST(a_resent_claim_is_not_refused_for_a_pause)
 {
-    (void)state;
     const struct hunt_command pause = {.kind = HUNT_PAUSE, .hunt = PLAY_HUNT};
     assert_int_equal(play_ordered(&play, &pause)->status, STATUS_OK);
     assert_int_equal(await_outcome(send_claim(follower(), 0)), OUTCOME_NOT_OPEN);
@@ -408,18 +392,16 @@ static void a_resent_claim_is_not_refused_for_a_pause(void **state)
     assert_int_equal(await_outcome(send_claim(follower(), 0)), OUTCOME_UNAVAILABLE);
 }
 
-static void a_resent_claim_gets_its_stored_result(void **state)
+TEST(a_resent_claim_gets_its_stored_result)
 {
-    (void)state;
     withhold_first(MESSAGE_RESULTS);
     const struct play_sent *sent = send_claim(follower(), 0);
     assert_int_equal(await_outcome(sent), OUTCOME_ALREADY);
     assert_true(play_answer(&play, sent)->replayed);
 }
 
-static void a_judged_claim_is_not_stale_because_it_was_resent(void **state)
+TEST(a_judged_claim_is_not_stale_because_it_was_resent)
 {
-    (void)state;
     withhold_first(MESSAGE_RESULTS);
     const struct play_sent *sent = send_claim(follower(), 0);
     rig_run(&play.rig, SOON_MS);
@@ -440,55 +422,22 @@ static enum outcome claim_across_terms(uint32_t node)
     return await_outcome(sent);
 }
 
-static void a_forwarded_claim_is_in_doubt_once_its_leader_is_deposed(void **state)
+TEST(a_forwarded_claim_is_in_doubt_once_its_leader_is_deposed)
 {
-    (void)state;
     assert_int_equal(claim_across_terms(OUTSIDER), OUTCOME_UNAVAILABLE);
 }
 
-static void a_local_claim_is_in_doubt_once_its_leader_is_deposed(void **state)
+TEST(a_local_claim_is_in_doubt_once_its_leader_is_deposed)
 {
-    (void)state;
     assert_int_equal(claim_across_terms(leader()), OUTCOME_UNAVAILABLE);
 }
 
-static void a_redirected_claim_is_not_in_doubt(void **state)
+TEST(a_redirected_claim_is_not_in_doubt)
 {
-    (void)state;
     const uint32_t deposed = leader();
     correct(CORRECTION_BAN);
     depose(deposed);
     count_messages(MESSAGE_FORWARD);
     assert_int_equal(await_outcome(send_claim(OUTSIDER, 0)), OUTCOME_ENDED);
     assert_true(net.count > 1);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one),
-        TEST(a_name_whose_reply_is_late_is_acknowledged),
-        TEST(a_batch_of_bans_is_not_resent),
-        TEST(a_name_that_outlives_its_leaders_term_is_applied_once),
-        TEST(a_name_that_the_next_leader_overwrites_is_retried),
-        TEST(a_name_beyond_the_next_leaders_log_is_retried),
-        cmocka_unit_test_setup_teardown(
-            a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_with_snapshots,
-            tear_down),
-        TEST(a_leader_does_not_disown_a_command_that_may_still_commit),
-        TEST(a_name_that_finds_the_leaders_queue_full_is_retried),
-        TEST(a_command_is_sent_once_while_a_former_leader_is_down),
-        TEST(a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token),
-        TEST(the_refusal_of_a_resent_command_is_not_passed_on),
-        TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count),
-        TEST(a_resent_claim_is_not_refused_for_a_pause),
-        TEST(a_resent_claim_gets_its_stored_result),
-        TEST(a_judged_claim_is_not_stale_because_it_was_resent),
-        TEST(a_forwarded_claim_is_in_doubt_once_its_leader_is_deposed),
-        TEST(a_local_claim_is_in_doubt_once_its_leader_is_deposed),
-        TEST(a_redirected_claim_is_not_in_doubt),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* tests/sim/cluster/step/requests/test_forward.c -- Forwarding of claims: any node accepts a claim,
  * forwards it to its range's leader and returns the result, despite leader changes and lost
  * messages. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define NODES    3
@@ -57,9 +52,8 @@ static uint32_t run_until_answered(const struct play_sent *sent, uint32_t ms_max
     return 0;
 }
 
-static void a_claim_at_any_node_is_judged_by_the_leader(void **state)
+TEST(a_claim_at_any_node_is_judged_by_the_leader)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct play_sent *sent = claim_at(another(range), range, 0, PLAY_OWN);
@@ -82,9 +76,8 @@ static void a_claim_at_any_node_is_judged_by_the_leader(void **state)
     play_fini(&play);
 }
 
-static void a_request_over_all_ranges_is_answered_whole_and_once(void **state)
+TEST(a_request_over_all_ranges_is_answered_whole_and_once)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     struct action actions[RANGES * 8];
     uint32_t count = 0;
@@ -106,9 +99,8 @@ static void a_request_over_all_ranges_is_answered_whole_and_once(void **state)
     play_fini(&play);
 }
 
-static void the_actions_of_a_player_are_judged_in_their_order(void **state)
+TEST(the_actions_of_a_player_are_judged_in_their_order)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     struct action actions[10];
     for (uint32_t i = 0; i < 10; i++)
@@ -131,9 +123,8 @@ static void stick(uint32_t node)
     }
 }
 
-static void forwarding_does_not_wait_for_the_local_disk(void **state)
+TEST(forwarding_does_not_wait_for_the_local_disk)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
     stick(node);
@@ -145,9 +136,8 @@ static void forwarding_does_not_wait_for_the_local_disk(void **state)
 }
 
 /* Two of three disks are enough, and the leader's need not be one of them. */
-static void claims_are_proposed_while_the_local_disk_is_busy(void **state)
+TEST(claims_are_proposed_while_the_local_disk_is_busy)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1);
     stick(leader);
@@ -162,9 +152,8 @@ static void claims_are_proposed_while_the_local_disk_is_busy(void **state)
     play_fini(&play);
 }
 
-static void claims_of_a_dead_leader_wait_for_the_next_one(void **state)
+TEST(claims_of_a_dead_leader_wait_for_the_next_one)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t dead = rig_leader(&play.rig, 1);
     rig_off(&play.rig, dead);
@@ -177,9 +166,8 @@ static void claims_of_a_dead_leader_wait_for_the_next_one(void **state)
 
 /* The leader logs the claim and dies before replying. The claim is resent to the next leader, and
  * counts once whether or not the entry was committed. */
-static void a_claim_whose_answer_was_lost_with_the_leader_counts_once(void **state)
+TEST(a_claim_whose_answer_was_lost_with_the_leader_counts_once)
 {
-    (void)state;
     for (uint32_t after_ms = 0; after_ms < 8; after_ms++) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         const uint32_t dead = rig_leader(&play.rig, 1);
@@ -193,9 +181,8 @@ static void a_claim_whose_answer_was_lost_with_the_leader_counts_once(void **sta
     }
 }
 
-static void a_message_that_is_lost_is_sent_again(void **state)
+TEST(a_message_that_is_lost_is_sent_again)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
     play.rig.nodes[node].mute = true;
@@ -207,9 +194,8 @@ static void a_message_that_is_lost_is_sent_again(void **state)
     play_fini(&play);
 }
 
-static void without_any_leader_a_claim_is_unavailable_after_a_while(void **state)
+TEST(without_any_leader_a_claim_is_unavailable_after_a_while)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play.rig.silent_group = 1;
     rig_run(&play.rig, 2000); /* a leader without a quorum has stepped down */
@@ -227,9 +213,8 @@ static void without_any_leader_a_claim_is_unavailable_after_a_while(void **state
     play_fini(&play);
 }
 
-static void other_ranges_do_not_notice_a_range_without_a_leader(void **state)
+TEST(other_ranges_do_not_notice_a_range_without_a_leader)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play.rig.silent_group = 1;
     rig_run(&play.rig, 2000);
@@ -246,9 +231,8 @@ static void other_ranges_do_not_notice_a_range_without_a_leader(void **state)
 }
 
 /* Some are in flight when the leader steps down, and some arrive while it cannot propose. */
-static void claims_that_meet_a_leadership_transfer_are_judged_once(void **state)
+TEST(claims_that_meet_a_leadership_transfer_are_judged_once)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1), first = play.sent_count;
     assert_int_equal(STATUS_OK, roster_order(&play, leader, MEMBER_STATE_DRAINING, true));
@@ -267,9 +251,8 @@ static void claims_that_meet_a_leadership_transfer_are_judged_once(void **state)
     play_fini(&play);
 }
 
-static void a_node_that_stops_answers_what_it_forwarded(void **state)
+TEST(a_node_that_stops_answers_what_it_forwarded)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
     const struct play_sent *before = claim_at(node, 1, 0, PLAY_OWN);
@@ -306,9 +289,8 @@ static void assert_stale(const struct result *result, uint32_t last_seq)
     assert_int_equal(last_seq, result->remark.last_seq);
 }
 
-static void no_seq_from_a_client_locks_its_player_out(void **state)
+TEST(no_seq_from_a_client_locks_its_player_out)
 {
-    (void)state;
     for (uint32_t turn = 0; turn < 2; turn++) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         for (uint32_t seq = SEQ_MAX - 15; seq != 0; seq++) {
@@ -331,9 +313,8 @@ static void no_seq_from_a_client_locks_its_player_out(void **state)
     }
 }
 
-static void a_conflict_returns_the_first_result_at_every_node(void **state)
+TEST(a_conflict_returns_the_first_result_at_every_node)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     assert_int_equal(OUTCOME_FOUND, claim_result(asked(0), 0, 1, PLAY_OWN).outcome);
     for (uint32_t turn = 0; turn < 2; turn++) {
@@ -364,9 +345,8 @@ static struct result reaction(uint32_t node, uint32_t seq, const struct emoji *e
 
 /* An anchor and a red heart. The hunt has one in its usual spelling, and the other as phones send
  * it. */
-static void an_emoji_is_taken_with_and_without_its_variation_selector(void **state)
+TEST(an_emoji_is_taken_with_and_without_its_variation_selector)
 {
-    (void)state;
     static const struct emoji bare[] = {{3, "\xe2\x9a\x93"}, {3, "\xe2\x9d\xa4"}};
     static const struct emoji sent[] = {{6, "\xe2\x9a\x93\xef\xb8\x8f"},
                                         {6, "\xe2\x9d\xa4\xef\xb8\x8f"}};
@@ -390,9 +370,8 @@ static void an_emoji_is_taken_with_and_without_its_variation_selector(void **sta
 }
 
 /* Unsolicited results, and results for a different action, are ignored. */
-static void an_unsolicited_result_is_dropped(void **state)
+TEST(an_unsolicited_result_is_dropped)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1);
     const uint32_t node = another(1);
@@ -423,9 +402,8 @@ static void an_unsolicited_result_is_dropped(void **state)
 }
 
 /* Bounded both by the message size and by the cap on actions in flight. */
-static void forwards_in_flight_are_bounded(void **state)
+TEST(forwards_in_flight_are_bounded)
 {
-    (void)state;
     enum { CAPACITY = 65536, REQUEST = ACTIONS_PER_REQUEST_MAX };
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
@@ -482,9 +460,8 @@ static enum rig_fate count_forwarded(const struct message *message)
 
 /* The holders of the range still name the dead leader, and a node without a replica believes them.
  */
-static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **state)
+TEST(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead)
 {
-    (void)state;
     enum { CLAIMS = 50, WAIT_MS = 200 };
     begin_with_outsider();
     const uint32_t leader = rig_leader(&play.rig, 0);
@@ -500,9 +477,8 @@ static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **
     play_fini(&play);
 }
 
-static void a_repeatedly_redirected_claim_backs_off(void **state)
+TEST(a_repeatedly_redirected_claim_backs_off)
 {
-    (void)state;
     begin_with_outsider();
     uint32_t asked = rig_leader(&play.rig, 0);
     forwarded = 0;
@@ -529,9 +505,8 @@ static void a_repeatedly_redirected_claim_backs_off(void **state)
 }
 
 /* A receiver would keep an old leader with the new term, and ignore that term's real leader. */
-static void during_an_election_a_hint_gives_the_old_leader_its_own_term(void **state)
+TEST(during_an_election_a_hint_gives_the_old_leader_its_own_term)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t dead = rig_leader(&play.rig, 1);
     const uint64_t dead_id = play.rig.members[dead].id;
@@ -547,31 +522,4 @@ static void during_an_election_a_hint_gives_the_old_leader_its_own_term(void **s
         assert_int_equal(hint.leader.node == dead_id, hint.leader.term == term);
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_at_any_node_is_judged_by_the_leader),
-        cmocka_unit_test(a_request_over_all_ranges_is_answered_whole_and_once),
-        cmocka_unit_test(the_actions_of_a_player_are_judged_in_their_order),
-        cmocka_unit_test(forwarding_does_not_wait_for_the_local_disk),
-        cmocka_unit_test(claims_are_proposed_while_the_local_disk_is_busy),
-        cmocka_unit_test(claims_of_a_dead_leader_wait_for_the_next_one),
-        cmocka_unit_test(a_claim_whose_answer_was_lost_with_the_leader_counts_once),
-        cmocka_unit_test(a_message_that_is_lost_is_sent_again),
-        cmocka_unit_test(without_any_leader_a_claim_is_unavailable_after_a_while),
-        cmocka_unit_test(other_ranges_do_not_notice_a_range_without_a_leader),
-        cmocka_unit_test(claims_that_meet_a_leadership_transfer_are_judged_once),
-        cmocka_unit_test(a_node_that_stops_answers_what_it_forwarded),
-        cmocka_unit_test(no_seq_from_a_client_locks_its_player_out),
-        cmocka_unit_test(a_conflict_returns_the_first_result_at_every_node),
-        cmocka_unit_test(an_emoji_is_taken_with_and_without_its_variation_selector),
-        cmocka_unit_test(an_unsolicited_result_is_dropped),
-        cmocka_unit_test(forwards_in_flight_are_bounded),
-        cmocka_unit_test(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead),
-        cmocka_unit_test(a_repeatedly_redirected_claim_backs_off),
-        cmocka_unit_test(during_an_election_a_hint_gives_the_old_leader_its_own_term),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/sim/cluster/step/requests/test_holders.c -- Request routing on a node without replicas: the
  * last of four nodes, with three replicas per range. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define NODES    4
@@ -87,9 +82,8 @@ static uint64_t id_of(uint32_t node)
 
 /* A claim through this node reveals the leader. Leadership is then transferred, and no further
  * claim is sent. */
-static void a_new_leader_is_found_without_a_claim(void **state)
+TEST(a_new_leader_is_found_without_a_claim)
 {
-    (void)state;
     begin(rig_init_alone);
     const uint32_t range = 1;
     const uint32_t home = rig_leader(&play.rig, range);
@@ -115,9 +109,8 @@ static void a_new_leader_is_found_without_a_claim(void **state)
 }
 
 /* Applies while the cluster's level allows nodes that do not support queries to single ranges. */
-static void queries_go_to_a_live_node_that_holds_every_range(void **state)
+TEST(queries_go_to_a_live_node_that_holds_every_range)
 {
-    (void)state;
     begin(rig_init_alone_old);
     for (uint32_t round = 0; round < STRANGER; round++) {
         const uint64_t asked = cluster_scatter_node(stranger(), 0);
@@ -142,21 +135,10 @@ static void queries_go_to_a_live_node_that_holds_every_range(void **state)
     play_fini(&play);
 }
 
-static void a_node_without_replicas_learns_that_all_ranges_have_leaders(void **state)
+TEST(a_node_without_replicas_learns_that_all_ranges_have_leaders)
 {
-    (void)state;
     begin(rig_init_alone);
     rig_run(&play.rig, 5000);
     assert_true(cluster_all_behind_since_ms(stranger()) == 0);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_without_replicas_learns_that_all_ranges_have_leaders),
-        cmocka_unit_test(a_new_leader_is_found_without_a_claim),
-        cmocka_unit_test(queries_go_to_a_live_node_that_holds_every_range),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

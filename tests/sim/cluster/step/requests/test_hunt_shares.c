@@ -1,15 +1,10 @@
 /* tests/sim/cluster/step/requests/test_hunt_shares.c -- One hunt takes all that it can of a range's
  * tables and a node's queues, and another hunt is unaffected. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/given.h"
 #include "cluster/step/requests/corrections.h"
 #include "tests/lib/sample_organiser.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 enum { GREEDY, HONEST };
@@ -260,9 +255,8 @@ static enum status ban_and_unban(enum author_role role, bool long_reasons)
     return STATUS_OK;
 }
 
-static void an_organiser_without_corrections_can_still_ban_erase_and_retry(void **state)
+TEST(an_organiser_without_corrections_can_still_ban_erase_and_retry)
 {
-    (void)state;
     begin(&(struct setup){0});
     const struct correction adjustment = correction_of(CORRECTION_ADJUST, GREEDY, AUTHOR_ORGANISER);
     struct correction second = correction_of(CORRECTION_BAN, GREEDY, AUTHOR_ORGANISER);
@@ -287,9 +281,8 @@ static void an_organiser_without_corrections_can_still_ban_erase_and_retry(void 
     play_fini(&play);
 }
 
-static void long_texts_use_up_an_organisers_corrections_sooner(void **state)
+TEST(long_texts_use_up_an_organisers_corrections_sooner)
 {
-    (void)state;
     begin(&(struct setup){0});
     add_players(GREEDY, 1);
     assert_int_equal(ban_and_unban(AUTHOR_ORGANISER, true), STATUS_TOO_LARGE);
@@ -299,9 +292,8 @@ static void long_texts_use_up_an_organisers_corrections_sooner(void **state)
 }
 
 /* When it arrives, each unban looks like a retry, since the ban before it is still in flight. */
-static void corrections_in_flight_count_towards_the_bound(void **state)
+TEST(corrections_in_flight_count_towards_the_bound)
 {
-    (void)state;
     begin(&(struct setup){0});
     add_players(GREEDY, 1);
     for (uint32_t i = 0; i < 300; i++) {
@@ -313,9 +305,8 @@ static void corrections_in_flight_count_towards_the_bound(void **state)
     play_fini(&play);
 }
 
-static void bans_in_flight_take_no_corrections_from_another_hunt(void **state)
+TEST(bans_in_flight_take_no_corrections_from_another_hunt)
 {
-    (void)state;
     begin(&(struct setup){0});
     add_players(GREEDY, 1);
     add_players(HONEST, 1);
@@ -326,9 +317,8 @@ static void bans_in_flight_take_no_corrections_from_another_hunt(void **state)
     play_fini(&play);
 }
 
-static void a_large_quota_leaves_corrections_for_a_later_hunt(void **state)
+TEST(a_large_quota_leaves_corrections_for_a_later_hunt)
 {
-    (void)state;
     begin(&(struct setup){.players_max = 100, .alone = true});
     add_players(GREEDY, PLAY_EACH);
     assert_int_equal(ban_and_unban(AUTHOR_ORGANISER, false), STATUS_TOO_LARGE);
@@ -349,9 +339,8 @@ static void a_large_quota_leaves_corrections_for_a_later_hunt(void **state)
     play_fini(&play);
 }
 
-static void an_organiser_cannot_spend_all_corrections_on_one_player(void **state)
+TEST(an_organiser_cannot_spend_all_corrections_on_one_player)
 {
-    (void)state;
     begin(&(struct setup){0});
     add_players(GREEDY, PLAY_EACH);
     assert_int_equal(ban_and_unban(AUTHOR_ORGANISER, false), STATUS_TOO_LARGE);
@@ -362,9 +351,8 @@ static void an_organiser_cannot_spend_all_corrections_on_one_player(void **state
     play_fini(&play);
 }
 
-static void a_full_range_takes_a_ban_and_an_erasure_of_every_player(void **state)
+TEST(a_full_range_takes_a_ban_and_an_erasure_of_every_player)
 {
-    (void)state;
     enum { PLAYERS = PLAY_EACH / 2 };
     begin(&(struct setup){.players_max = PLAYERS + 1});
     add_players(GREEDY, 1);
@@ -383,9 +371,8 @@ static void a_full_range_takes_a_ban_and_an_erasure_of_every_player(void **state
     play_fini(&play);
 }
 
-static void below_the_level_only_the_leaders_bounds_hold(void **state)
+TEST(below_the_level_only_the_leaders_bounds_hold)
 {
-    (void)state;
     begin(&(struct setup){.players_max = 10, .level = LEVEL_HUNT_SHARES - 1});
     add_players(GREEDY, 1);
     add_players(HONEST, 1);
@@ -399,9 +386,8 @@ static void below_the_level_only_the_leaders_bounds_hold(void **state)
 
 /* --- Erasures --------------------------------------------------------------------------------- */
 
-static void erasing_an_erased_player_changes_nothing(void **state)
+TEST(erasing_an_erased_player_changes_nothing)
 {
-    (void)state;
     begin(&(struct setup){0});
     add_players(GREEDY, 1);
     assert_int_equal(await_command(GREEDY, erasure_of(0, 1)), STATUS_OK);
@@ -411,9 +397,8 @@ static void erasing_an_erased_player_changes_nothing(void **state)
     play_fini(&play);
 }
 
-static void racing_an_erasure_creates_one_player_at_most(void **state)
+TEST(racing_an_erasure_creates_one_player_at_most)
 {
-    (void)state;
     const struct player_id *player = &play.players[0][0];
     begin(&(struct setup){0});
     const struct player_command entry = {
@@ -440,9 +425,8 @@ static void racing_an_erasure_creates_one_player_at_most(void **state)
 
 /* --- Finds ------------------------------------------------------------------------------------ */
 
-static void finds_follow_the_number_of_an_organisers_players(void **state)
+TEST(finds_follow_the_number_of_an_organisers_players)
 {
-    (void)state;
     enum { TREASURES = 1000, BOUND = 2 * 1024 };
     begin(&(struct setup){.treasures = TREASURES});
     const struct action first = claim_of(GREEDY, 0, 0);
@@ -475,9 +459,8 @@ static uint32_t find_all(const struct setup *setup)
     return engine_usage(play_leading(&play, 0), RESOURCE_FINDS).capacity;
 }
 
-static void a_hunt_with_join_leaves_finds_for_other_hunts(void **state)
+TEST(a_hunt_with_join_leaves_finds_for_other_hunts)
 {
-    (void)state;
     for (int organised = 0; organised < 2; organised++) {
         const uint32_t capacity = find_all(&(struct setup){
             .players_max = 20, .treasures = 500, .unorganised = !organised, .alone = organised});
@@ -489,9 +472,8 @@ static void a_hunt_with_join_leaves_finds_for_other_hunts(void **state)
     }
 }
 
-static void an_administrators_only_hunt_gets_all_finds(void **state)
+TEST(an_administrators_only_hunt_gets_all_finds)
 {
-    (void)state;
     const uint32_t capacity = find_all(
         &(struct setup){.players_max = 20, .treasures = 500, .unorganised = true, .alone = true});
     assert_int_equal(usage(GREEDY, RESOURCE_FINDS), capacity);
@@ -510,9 +492,8 @@ static void flood_with_reactions(uint32_t requests)
     rig_run(rig, 200);
 }
 
-static void a_hunt_gets_its_share_of_an_epochs_reactions(void **state)
+TEST(a_hunt_gets_its_share_of_an_epochs_reactions)
 {
-    (void)state;
     begin(&(struct setup){.epoch_ms = 3000});
     flood_with_reactions(GIVEN_MAX / ACTIONS_PER_REQUEST_MAX + 1);
     assert_share(outcomes[OUTCOME_REACTED], GIVEN_MAX, 1);
@@ -529,9 +510,8 @@ static void a_hunt_gets_its_share_of_an_epochs_reactions(void **state)
 }
 
 /* Retries pass their hunt's bound, and so do actions whose token is not known. */
-static void reactions_that_store_nothing_take_no_other_hunts_share(void **state)
+TEST(reactions_that_store_nothing_take_no_other_hunts_share)
 {
-    (void)state;
     enum { REACTIONS = 100 };
     begin(&(struct setup){.caps.epoch_reactions = REACTIONS});
     struct action copy = reaction_of(GREEDY);
@@ -546,9 +526,8 @@ static void reactions_that_store_nothing_take_no_other_hunts_share(void **state)
     play_fini(&play);
 }
 
-static void a_hunt_that_is_alone_gets_all_reactions(void **state)
+TEST(a_hunt_that_is_alone_gets_all_reactions)
 {
-    (void)state;
     begin(&(struct setup){.alone = true, .caps.epoch_reactions = 900});
     flood_with_reactions(1);
     assert_int_equal(outcomes[OUTCOME_REACTED], 900);
@@ -563,9 +542,8 @@ static void assert_honest_hunt_settles(uint32_t player)
     assert_int_equal(await_action(claim_of(HONEST, player, 0)), OUTCOME_PENDING);
 }
 
-static void a_hunt_gets_its_share_of_the_backlog(void **state)
+TEST(a_hunt_gets_its_share_of_the_backlog)
 {
-    (void)state;
     enum { TREASURES = 200 };
     begin(&(struct setup){.treasures = TREASURES,
                           .supply = PLAY_EACH,
@@ -638,47 +616,17 @@ static void assert_queue_is_shared(void (*send)(uint16_t hunt), uint32_t capacit
     play_fini(&play);
 }
 
-static void a_hunt_gets_its_share_of_the_waiting_corrections(void **state)
+TEST(a_hunt_gets_its_share_of_the_waiting_corrections)
 {
-    (void)state;
     assert_queue_is_shared(send_ban, CORRECTIONS_WAITING_MAX);
 }
 
-static void a_hunt_gets_its_share_of_the_player_commands(void **state)
+TEST(a_hunt_gets_its_share_of_the_player_commands)
 {
-    (void)state;
     assert_queue_is_shared(send_name, 256);
 }
 
-static void a_hunt_gets_its_share_of_the_scatter_queries(void **state)
+TEST(a_hunt_gets_its_share_of_the_scatter_queries)
 {
-    (void)state;
     assert_queue_is_shared(send_query, 256);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_organiser_without_corrections_can_still_ban_erase_and_retry),
-        cmocka_unit_test(long_texts_use_up_an_organisers_corrections_sooner),
-        cmocka_unit_test(corrections_in_flight_count_towards_the_bound),
-        cmocka_unit_test(bans_in_flight_take_no_corrections_from_another_hunt),
-        cmocka_unit_test(a_large_quota_leaves_corrections_for_a_later_hunt),
-        cmocka_unit_test(an_organiser_cannot_spend_all_corrections_on_one_player),
-        cmocka_unit_test(a_full_range_takes_a_ban_and_an_erasure_of_every_player),
-        cmocka_unit_test(below_the_level_only_the_leaders_bounds_hold),
-        cmocka_unit_test(erasing_an_erased_player_changes_nothing),
-        cmocka_unit_test(racing_an_erasure_creates_one_player_at_most),
-        cmocka_unit_test(finds_follow_the_number_of_an_organisers_players),
-        cmocka_unit_test(a_hunt_with_join_leaves_finds_for_other_hunts),
-        cmocka_unit_test(an_administrators_only_hunt_gets_all_finds),
-        cmocka_unit_test(a_hunt_gets_its_share_of_an_epochs_reactions),
-        cmocka_unit_test(reactions_that_store_nothing_take_no_other_hunts_share),
-        cmocka_unit_test(a_hunt_that_is_alone_gets_all_reactions),
-        cmocka_unit_test(a_hunt_gets_its_share_of_the_backlog),
-        cmocka_unit_test(a_hunt_gets_its_share_of_the_waiting_corrections),
-        cmocka_unit_test(a_hunt_gets_its_share_of_the_player_commands),
-        cmocka_unit_test(a_hunt_gets_its_share_of_the_scatter_queries),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/requests/test_join_control.c -- Released places of `join.max`, closed
  * hunts and locked names, with several ranges and under failures. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/base/rng.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 
 #define NODES    3
@@ -87,9 +82,8 @@ static void fill_three(void)
     assert_int_equal(join(1, 0), STATUS_TOO_LARGE);
 }
 
-static void a_ban_or_an_erasure_frees_one_place_for_any_range(void **state)
+TEST(a_ban_or_an_erasure_frees_one_place_for_any_range)
 {
-    (void)state;
     begin((struct entrance){.max = 3, .reuse = true});
     fill_three();
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
@@ -115,9 +109,8 @@ static void expect_hunt_full(const struct query_reply *reply)
     assert_int_equal(reply->done.status, STATUS_TOO_LARGE);
 }
 
-static void at_most_32_joins_wait_for_a_place_to_be_released(void **state)
+TEST(at_most_32_joins_wait_for_a_place_to_be_released)
 {
-    (void)state;
     enum { WAITING = 32, JOINS = 50 };
     begin((struct entrance){.max = 3, .reuse = true});
     fill_three();
@@ -134,9 +127,8 @@ static void at_most_32_joins_wait_for_a_place_to_be_released(void **state)
     play_fini(&play);
 }
 
-static void an_unban_takes_a_place_or_is_rejected(void **state)
+TEST(an_unban_takes_a_place_or_is_rejected)
 {
-    (void)state;
     begin((struct entrance){.max = 3, .reuse = true});
     fill_three();
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
@@ -151,9 +143,8 @@ static void an_unban_takes_a_place_or_is_rejected(void **state)
     play_fini(&play);
 }
 
-static void an_unban_that_cannot_reach_the_system_group_fails_as_unavailable(void **state)
+TEST(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable)
 {
-    (void)state;
     begin((struct entrance){.max = 3, .reuse = true});
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
@@ -163,9 +154,8 @@ static void an_unban_that_cannot_reach_the_system_group_fails_as_unavailable(voi
     play_fini(&play);
 }
 
-static void enabling_reuse_frees_the_places_of_those_who_are_still_banned(void **state)
+TEST(enabling_reuse_frees_the_places_of_those_who_are_still_banned)
 {
-    (void)state;
     begin((struct entrance){.max = 3});
     fill_three();
     for (uint32_t number = 0; number < 3; number++)
@@ -179,9 +169,8 @@ static void enabling_reuse_frees_the_places_of_those_who_are_still_banned(void *
     play_fini(&play);
 }
 
-static void without_reuse_an_unban_takes_no_place(void **state)
+TEST(without_reuse_an_unban_takes_no_place)
 {
-    (void)state;
     begin((struct entrance){.max = 2});
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
@@ -217,9 +206,8 @@ static void send_at_random(struct rng *rng)
         send_correction(rng_chance(rng, 1, 2) ? CORRECTION_BAN : CORRECTION_UNBAN, range, number);
 }
 
-static void joins_bans_and_restarts_in_any_order_keep_the_limit(void **state)
+TEST(joins_bans_and_restarts_in_any_order_keep_the_limit)
 {
-    (void)state;
     enum { MAX = 7 };
     for (uint64_t seed = 1; seed <= 4; seed++) {
         struct rng rng;
@@ -250,9 +238,8 @@ static void joins_bans_and_restarts_in_any_order_keep_the_limit(void **state)
     }
 }
 
-static void a_closed_hunt_admits_only_those_who_have_joined(void **state)
+TEST(a_closed_hunt_admits_only_those_who_have_joined)
 {
-    (void)state;
     begin((struct entrance){0});
     assert_int_equal(join(0, 0), STATUS_OK);
     change((struct entrance){.closed = true});
@@ -265,9 +252,8 @@ static void a_closed_hunt_admits_only_those_who_have_joined(void **state)
     play_fini(&play);
 }
 
-static void the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit(void **state)
+TEST(the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit)
 {
-    (void)state;
     begin((struct entrance){.closed = true, .max = NODES});
     for (uint32_t node = 0; node <= NODES; node++) {
         struct player_command team = entry(0, node);
@@ -278,9 +264,8 @@ static void the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit(vo
     play_fini(&play);
 }
 
-static void a_rename_in_flight_does_not_undo_the_removal_of_a_name(void **state)
+TEST(a_rename_in_flight_does_not_undo_the_removal_of_a_name)
 {
-    (void)state;
     begin((struct entrance){0});
     const struct player_id *player = &play.players[0][0];
     const struct player_command removal = play_naming(player, "");
@@ -295,21 +280,4 @@ static void a_rename_in_flight_does_not_undo_the_removal_of_a_name(void **state)
     assert_int_equal(command((leader + 1) % NODES, rename), STATUS_LOCKED);
     assert_false(engine_name(play_leading(&play, 0), PLAY_HUNT, player, &name));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_ban_or_an_erasure_frees_one_place_for_any_range),
-        cmocka_unit_test(at_most_32_joins_wait_for_a_place_to_be_released),
-        cmocka_unit_test(an_unban_takes_a_place_or_is_rejected),
-        cmocka_unit_test(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable),
-        cmocka_unit_test(enabling_reuse_frees_the_places_of_those_who_are_still_banned),
-        cmocka_unit_test(without_reuse_an_unban_takes_no_place),
-        cmocka_unit_test(joins_bans_and_restarts_in_any_order_keep_the_limit),
-        cmocka_unit_test(a_closed_hunt_admits_only_those_who_have_joined),
-        cmocka_unit_test(the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit),
-        cmocka_unit_test(a_rename_in_flight_does_not_undo_the_removal_of_a_name),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

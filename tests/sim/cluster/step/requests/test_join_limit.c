@@ -1,11 +1,6 @@
 /* tests/sim/cluster/step/requests/test_join_limit.c -- Exactly `join.max` players join, whichever
  * ranges they hash to: after the limit changes, during outages, and across an upgrade. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 
 #define EPOCH_MS   1000
@@ -58,6 +53,8 @@ static int tear_down(void **state)
     return 0;
 }
 
+TEST_FIXTURE(NULL, tear_down);
+
 static void send_join(uint32_t node, uint16_t hunt, uint32_t range)
 {
     struct player_command command = {.kind = RECORD_ENTER, .hunt = hunt, .bytes = ENTER_NAME_AT};
@@ -108,9 +105,8 @@ static void join_some(uint32_t count)
         assert_int_equal(join_hunt(PLAY_HUNT, ANY_RANGE), STATUS_OK);
 }
 
-static void a_lowered_limit_admits_exactly_that_many(void **state)
+TEST_WITH(a_lowered_limit_admits_exactly_that_many, NULL, NULL)
 {
-    (void)state;
     static const struct {
         uint32_t ranges, first, lowered;
     } cases[] = {{16, 200, 12}, {16, 200, 30}, {16, 200, 60},  {16, 200, 199},   {16, 500, 15},
@@ -124,17 +120,15 @@ static void a_lowered_limit_admits_exactly_that_many(void **state)
     }
 }
 
-static void one_range_can_take_every_place(void **state)
+TEST(one_range_can_take_every_place)
 {
-    (void)state;
     begin_at(0, 16, 70);
     assert_int_equal(fill(5), 70);
     assert_int_equal(fill_every_range(), 0);
 }
 
-static void those_who_have_joined_count_whenever_the_limit_changes(void **state)
+TEST(those_who_have_joined_count_whenever_the_limit_changes)
 {
-    (void)state;
     begin_at(0, 8, 0);
     join_some(20);
     set_max(25);
@@ -157,9 +151,8 @@ static void count_answer(const struct query_reply *reply)
     turned_away += reply->done.status == STATUS_TOO_LARGE;
 }
 
-static void a_rush_takes_every_place_and_no_more(void **state)
+TEST(a_rush_takes_every_place_and_no_more)
 {
-    (void)state;
     enum { MAX = 100, JOINS = 180 };
     begin_at(0, 16, MAX);
     admitted = turned_away = 0;
@@ -172,9 +165,8 @@ static void a_rush_takes_every_place_and_no_more(void **state)
 }
 
 /* Such a leader hears of each grant only when it next polls the system state. */
-static void a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group(void **state)
+TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group)
 {
-    (void)state;
     enum { RANGES = 8, MAX = 50, JOINS = 60 };
     begin_spread(6, RANGES, MAX);
     uint32_t range = 0;
@@ -189,9 +181,8 @@ static void a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group(v
     assert_int_equal(turned_away, JOINS - MAX);
 }
 
-static void a_full_hunt_logs_nothing_for_those_that_it_turns_away(void **state)
+TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away)
 {
-    (void)state;
     begin_at(0, 4, 40);
     assert_int_equal(fill(0), 40);
     rig_run(rig, 500);
@@ -206,9 +197,8 @@ static void a_full_hunt_logs_nothing_for_those_that_it_turns_away(void **state)
     assert_int_equal(play_count_records(&play, 0, 1, 1, RECORD_RETURN), returns);
 }
 
-static void returned_places_survive_snapshots_and_a_restart(void **state)
+TEST(returned_places_survive_snapshots_and_a_restart)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_taking(rig, 3, 4, EPOCH_MS, 256);
     rig_settle(rig);
@@ -223,9 +213,8 @@ static void returned_places_survive_snapshots_and_a_restart(void **state)
     assert_int_equal(fill_every_range(), 0);
 }
 
-static void a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage(void **state)
+TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage)
 {
-    (void)state;
     begin_at(0, 4, 16);
     rig->silent_group = 3; /* it keeps its two places */
     for (uint32_t i = 0; i < 14; i++)
@@ -237,9 +226,8 @@ static void a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage(v
     assert_int_equal(fill(0), 2);
 }
 
-static void only_the_places_of_a_lost_range_stay_unused(void **state)
+TEST(only_the_places_of_a_lost_range_stay_unused)
 {
-    (void)state;
     enum { NODES = 6, RANGES = 8, HELD = 3, MAX = 2 * RANGES * HELD };
     begin_spread(NODES, RANGES, MAX);
     /* Two nodes that hold a range, and are no quorum of the system group. */
@@ -276,9 +264,8 @@ static enum rig_fate lose_requests_of_first_hunt(const struct message *message)
                : RIG_ARRIVES;
 }
 
-static void joins_that_wait_for_places_do_not_delay_those_of_another_hunt(void **state)
+TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt)
 {
-    (void)state;
     enum { OTHER = 1 };
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 3, 4, EPOCH_MS);
@@ -303,17 +290,15 @@ static void joins_that_wait_for_places_do_not_delay_those_of_another_hunt(void *
     assert_int_equal(rig->answer.done.status, STATUS_OK);
 }
 
-static void without_returns_a_lowered_limit_is_divided_without_a_remainder(void **state)
+TEST(without_returns_a_lowered_limit_is_divided_without_a_remainder)
 {
-    (void)state;
     begin_at(LEVEL_RETURNED_PLACES - 1, 16, 200);
     set_max(12);
     assert_int_equal(fill_every_range(), 12);
 }
 
-static void a_limit_that_was_lowered_before_the_upgrade_becomes_exact(void **state)
+TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact)
 {
-    (void)state;
     begin_at(LEVEL_RETURNED_PLACES - 1, 16, 200);
     join_some(9);
     set_max(12);
@@ -328,25 +313,4 @@ static void a_limit_that_was_lowered_before_the_upgrade_becomes_exact(void **sta
     rig_run(rig, 100);
     assert_int_equal(fill(ANY_RANGE), 3);
     assert_int_equal(fill_every_range(), 0);
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_lowered_limit_admits_exactly_that_many),
-        TEST(one_range_can_take_every_place),
-        TEST(those_who_have_joined_count_whenever_the_limit_changes),
-        TEST(a_rush_takes_every_place_and_no_more),
-        TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group),
-        TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away),
-        TEST(returned_places_survive_snapshots_and_a_restart),
-        TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage),
-        TEST(only_the_places_of_a_lost_range_stay_unused),
-        TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt),
-        TEST(without_returns_a_lowered_limit_is_divided_without_a_remainder),
-        TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/requests/test_lost_range.c -- Requests while nodes are dead or cut off:
  * none goes to a dead node, and those for a range without a quorum fail at once. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/step/requests/leaders.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/roster.h"
 
@@ -81,6 +76,8 @@ static int tear_down(void **state)
     play_fini(&play);
     return 0;
 }
+
+TEST_FIXTURE(set_up, tear_down);
 
 /* --- Faults ----------------------------------------------------------------------------------- */
 
@@ -162,27 +159,24 @@ static void assert_contained(uint32_t nodes)
 
 /* --- Lost ranges ------------------------------------------------------------------------------ */
 
-static void requests_for_a_range_whose_nodes_died_fail_at_once(void **state)
+TEST(requests_for_a_range_whose_nodes_died_fail_at_once)
 {
-    (void)state;
     const uint32_t dead = two_of(holders[0]);
     switch_off(dead);
     rig_run(&play.rig, NOTICED_MS);
     assert_contained(~dead);
 }
 
-static void requests_for_a_range_behind_a_partition_fail_at_once(void **state)
+TEST(requests_for_a_range_behind_a_partition_fail_at_once)
 {
-    (void)state;
     const uint32_t silent = two_of(holders[0]);
     silence(silent, true);
     rig_run(&play.rig, NOTICED_MS);
     assert_contained(~silent);
 }
 
-static void requests_fail_at_once_on_a_node_that_is_cut_off(void **state)
+TEST(requests_fail_at_once_on_a_node_that_is_cut_off)
 {
-    (void)state;
     for (uint32_t node = 0; node < NODES; node++) {
         silence(1U << node, true);
         rig_run(&play.rig, NOTICED_MS);
@@ -193,9 +187,8 @@ static void requests_fail_at_once_on_a_node_that_is_cut_off(void **state)
     }
 }
 
-static void requests_fail_at_once_in_a_minority(void **state)
+TEST(requests_fail_at_once_in_a_minority)
 {
-    (void)state;
     for (uint32_t node = 0; node < NODES; node++) {
         const uint32_t minority = 1U << node | 1U << (node + 1) % NODES;
         silence(~minority, true);
@@ -207,9 +200,8 @@ static void requests_fail_at_once_in_a_minority(void **state)
     }
 }
 
-static void a_query_of_all_ranges_fails_at_once_without_a_replica_of_one(void **state)
+TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one)
 {
-    (void)state;
     const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
     const uint32_t node = lowest(~holders[0]);
     switch_off(two_of(holders[0]));
@@ -227,9 +219,8 @@ static void a_query_of_all_ranges_fails_at_once_without_a_replica_of_one(void **
     assert_int_equal(heard.reply.missing.count, without_replica);
 }
 
-static void a_failover_never_makes_a_range_lost(void **state)
+TEST(a_failover_never_makes_a_range_lost)
 {
-    (void)state;
     const uint32_t silent = 1U << rig_leader(&play.rig, 0);
     silence(silent, true);
     for (uint32_t ms = 0; ms < 2 * NOTICED_MS; ms += 10) {
@@ -241,9 +232,8 @@ static void a_failover_never_makes_a_range_lost(void **state)
     assert_contained(~silent);
 }
 
-static void requests_ride_out_a_brief_loss_of_the_quorum(void **state)
+TEST(requests_ride_out_a_brief_loss_of_the_quorum)
 {
-    (void)state;
     const uint32_t dead = two_of(holders[0]);
     switch_off(dead);
     rig_run(&play.rig, 700);
@@ -285,9 +275,8 @@ static void assert_never_chosen(uint32_t dead)
     }
 }
 
-static void no_request_goes_to_a_dead_replica_of_the_system_group(void **state)
+TEST(no_request_goes_to_a_dead_replica_of_the_system_group)
 {
-    (void)state;
     for (uint32_t dead = 0; dead != system_holders;) {
         const uint32_t next = 1U << lowest(system_holders & ~dead);
         dead |= next;
@@ -299,17 +288,15 @@ static void no_request_goes_to_a_dead_replica_of_the_system_group(void **state)
     assert_false(cluster_system_caught_up(core_of(lowest(~system_holders))));
 }
 
-static void no_request_goes_to_a_dead_replica_of_a_range(void **state)
+TEST(no_request_goes_to_a_dead_replica_of_a_range)
 {
-    (void)state;
     switch_off(holders[0]);
     rig_run(&play.rig, 1500);
     assert_never_chosen(holders[0]);
 }
 
-static void no_summary_is_pulled_from_a_dead_node(void **state)
+TEST(no_summary_is_pulled_from_a_dead_node)
 {
-    (void)state;
     const uint32_t dead = lowest(holders[0]);
     rig_off(&play.rig, dead);
     rig_run(&play.rig, 1500);
@@ -318,23 +305,4 @@ static void no_summary_is_pulled_from_a_dead_node(void **state)
     rig_run(&play.rig, 5 * EPOCH_MS);
     for (uint32_t node = 0; node < NODES; node++)
         assert_int_equal(play.rig.pulls[dead][node], 0);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(requests_for_a_range_whose_nodes_died_fail_at_once),
-        TEST(requests_for_a_range_behind_a_partition_fail_at_once),
-        TEST(requests_fail_at_once_on_a_node_that_is_cut_off),
-        TEST(requests_fail_at_once_in_a_minority),
-        TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one),
-        TEST(a_failover_never_makes_a_range_lost),
-        TEST(requests_ride_out_a_brief_loss_of_the_quorum),
-        TEST(no_request_goes_to_a_dead_replica_of_the_system_group),
-        TEST(no_request_goes_to_a_dead_replica_of_a_range),
-        TEST(no_summary_is_pulled_from_a_dead_node),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

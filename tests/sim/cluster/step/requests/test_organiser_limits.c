@@ -1,15 +1,10 @@
 /* tests/sim/cluster/step/requests/test_organiser_limits.c -- The limits on an organiser's requests
  * to the system group: each is exceeded, other hunts go on, and an honest event reaches none. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/step/hunts/rollout.h"
 #include "tests/lib/sample_files.h"
 #include "tests/lib/sample_organiser.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 
 #define QUOTA 200
@@ -156,6 +151,8 @@ static int end(void **state)
     return 0;
 }
 
+TEST_FIXTURE(NULL, end);
+
 /* Returns the number of messages that were accepted. */
 static uint32_t use_up_changes(uint32_t number)
 {
@@ -173,9 +170,8 @@ static uint64_t throttled(uint32_t number)
 
 /* --- Rates ------------------------------------------------------------------------------------ */
 
-static void changes_run_out_for_one_link_and_come_back_when_the_reply_says(void **state)
+TEST(changes_run_out_for_one_link_and_come_back_when_the_reply_says)
 {
-    (void)state;
     rig_init(rig, 3, 2, 1000);
     create_hunts(3);
     assert_in_range(use_up_changes(GREEDY), ORGANISER_CHANGES_BURST, ORGANISER_CHANGES_BURST + 5);
@@ -212,9 +208,8 @@ static uint64_t use_up_bytes(uint32_t number)
            (1 + rig->settings.ranges);
 }
 
-static void a_debt_of_bytes_stops_only_definitions_and_pictures(void **state)
+TEST(a_debt_of_bytes_stops_only_definitions_and_pictures)
 {
-    (void)state;
     rig_init(rig, 1, 8, 1000);
     create_hunts(3);
     const uint64_t burst = ORGANISER_BYTES_BURST(8);
@@ -236,9 +231,8 @@ static void a_debt_of_bytes_stops_only_definitions_and_pictures(void **state)
     assert_ok(publish(GREEDY, LARGEST));
 }
 
-static void replacing_pictures_uses_up_the_bytes(void **state)
+TEST(replacing_pictures_uses_up_the_bytes)
 {
-    (void)state;
     rig_init(rig, 1, 1, 1000);
     create_hunts(1);
     uint32_t count = 0;
@@ -251,9 +245,8 @@ static void replacing_pictures_uses_up_the_bytes(void **state)
     assert_in_range(count, fitting, fitting + 1);
 }
 
-static void running_a_hunt_again_does_not_refill_its_balances(void **state)
+TEST(running_a_hunt_again_does_not_refill_its_balances)
 {
-    (void)state;
     rig_init(rig, 1, 1, 1000);
     create_hunts(1);
     (void)use_up_changes(GREEDY);
@@ -277,25 +270,22 @@ static void hold_a_busy_event(uint32_t ranges, uint16_t treasures)
     }
 }
 
-static void the_largest_hunt_is_published_twenty_times_with_thirty_pictures(void **state)
+TEST(the_largest_hunt_is_published_twenty_times_with_thirty_pictures)
 {
-    (void)state;
     hold_a_busy_event(16, LARGEST);
     assert_true(definition_bytes(hunt_newest_active(hunt_of(HONEST))->definition) >
                 ORGANISER_HUNT_BYTES_MAX / 10 * 9);
 }
 
-static void a_busy_event_fits_with_many_ranges(void **state)
+TEST(a_busy_event_fits_with_many_ranges)
 {
-    (void)state;
     hold_a_busy_event(256, 60);
 }
 
 /* --- Repeats ---------------------------------------------------------------------------------- */
 
-static void a_repeated_pause_message_or_picture_logs_nothing(void **state)
+TEST(a_repeated_pause_message_or_picture_logs_nothing)
 {
-    (void)state;
     rig_init(rig, 3, 2, 1000);
     create_hunts(3);
     const uint32_t hunts[] = {GREEDY, ADMINS};
@@ -314,9 +304,8 @@ static void a_repeated_pause_message_or_picture_logs_nothing(void **state)
     }
 }
 
-static void a_leader_without_a_quorum_confirms_no_repeat(void **state)
+TEST(a_leader_without_a_quorum_confirms_no_repeat)
 {
-    (void)state;
     rig_init(rig, 3, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, message(1)));
@@ -324,9 +313,8 @@ static void a_leader_without_a_quorum_confirms_no_repeat(void **state)
     assert_int_equal(request(GREEDY, message(1))->status, STATUS_NOT_LEADER);
 }
 
-static void a_message_that_undoes_a_pending_one_is_logged(void **state)
+TEST(a_message_that_undoes_a_pending_one_is_logged)
 {
-    (void)state;
     rig_init(rig, 3, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, message(1)));
@@ -336,9 +324,8 @@ static void a_message_that_undoes_a_pending_one_is_logged(void **state)
     assert_string_equal(hunt_of(GREEDY)->message, "1");
 }
 
-static void a_new_leader_confirms_a_repeated_pause_for_all_ranges(void **state)
+TEST(a_new_leader_confirms_a_repeated_pause_for_all_ranges)
 {
-    (void)state;
     rig_init(rig, 3, 2, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, PAUSE));
@@ -350,9 +337,8 @@ static void a_new_leader_confirms_a_repeated_pause_for_all_ranges(void **state)
 }
 
 /* Pausing is free, so it must not be possible to log pauses that have no effect. */
-static void a_pause_during_a_resume_is_refused_without_an_entry(void **state)
+TEST(a_pause_during_a_resume_is_refused_without_an_entry)
 {
-    (void)state;
     rig_init(rig, 1, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, PAUSE));
@@ -377,9 +363,8 @@ static uint32_t submit_until_refused(uint32_t number, bool by_organiser)
     }
 }
 
-static void organisers_leave_pending_requests_for_each_other_and_the_administrator(void **state)
+TEST(organisers_leave_pending_requests_for_each_other_and_the_administrator)
 {
-    (void)state;
     enum { GREEDY_ONES = SYSTEM_REQUESTS_MAX / 2 / ORGANISER_REQUESTS_MAX };
     enum { SERVED = GREEDY_ONES + SYSTEM_REQUESTS_MAX / 4 };
     rig_init(rig, 1, 1, 1000);
@@ -394,9 +379,8 @@ static void organisers_leave_pending_requests_for_each_other_and_the_administrat
     assert_ok(request(HONEST, message(++serial)));
 }
 
-static void organisers_leave_a_quarter_of_the_space_for_pictures(void **state)
+TEST(organisers_leave_a_quarter_of_the_space_for_pictures)
 {
-    (void)state;
     enum { EACH = HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX };
     enum { FULL_HUNTS = ORGANISERS_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX };
     rig_init(rig, 1, 1, 1000);
@@ -436,25 +420,22 @@ static uint32_t publish_in_a_loop_beside_other_hunts(uint32_t level)
     return accepted;
 }
 
-static void a_publishing_loop_blocks_no_other_hunt(void **state)
+TEST(a_publishing_loop_blocks_no_other_hunt)
 {
-    (void)state;
     assert_int_equal(publish_in_a_loop_beside_other_hunts(0), COMING_MAX + 10);
     rig_run(rig, 200);
     assert_int_equal(versions_waiting_in_range(), 4); /* one each, and the tombstone */
 }
 
-static void a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts(void **state)
+TEST(a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts)
 {
-    (void)state;
     assert_int_equal(publish_in_a_loop_beside_other_hunts(RIG_TWO_PHASE),
                      ORGANISER_VERSIONS_MAX - 1);
     assert_limit(&rig->defined, ORGANISER_LIMIT_VERSIONS);
 }
 
-static void with_two_phase_rollouts_a_resume_costs_the_definition(void **state)
+TEST(with_two_phase_rollouts_a_resume_costs_the_definition)
 {
-    (void)state;
     rig_init_empty(rig, 1, 2, 1000);
     rig->nodes[0].knows = RIG_TWO_PHASE;
     rig->caps.organiser_bytes = 3 * ORGANISER_HUNT_BYTES_MAX;
@@ -465,29 +446,4 @@ static void with_two_phase_rollouts_a_resume_costs_the_definition(void **state)
     assert_ok(request(GREEDY, RESUME));
     assert_ok(request(GREEDY, PAUSE));
     assert_limit(request(GREEDY, RESUME), ORGANISER_LIMIT_BYTES);
-}
-
-#define TEST(name) cmocka_unit_test_teardown(name, end)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(changes_run_out_for_one_link_and_come_back_when_the_reply_says),
-        TEST(a_debt_of_bytes_stops_only_definitions_and_pictures),
-        TEST(replacing_pictures_uses_up_the_bytes),
-        TEST(running_a_hunt_again_does_not_refill_its_balances),
-        TEST(the_largest_hunt_is_published_twenty_times_with_thirty_pictures),
-        TEST(a_busy_event_fits_with_many_ranges),
-        TEST(a_repeated_pause_message_or_picture_logs_nothing),
-        TEST(a_leader_without_a_quorum_confirms_no_repeat),
-        TEST(a_message_that_undoes_a_pending_one_is_logged),
-        TEST(a_new_leader_confirms_a_repeated_pause_for_all_ranges),
-        TEST(a_pause_during_a_resume_is_refused_without_an_entry),
-        TEST(organisers_leave_pending_requests_for_each_other_and_the_administrator),
-        TEST(organisers_leave_a_quarter_of_the_space_for_pictures),
-        TEST(a_publishing_loop_blocks_no_other_hunt),
-        TEST(a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts),
-        TEST(with_two_phase_rollouts_a_resume_costs_the_definition),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/requests/test_player_commands.c -- Player commands: they reach the
  * player's range from any node, despite leader changes and lost messages, and show on boards from
  * their epoch on. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 
 #define NODES    3
@@ -86,9 +81,8 @@ static void assert_on_board(uint64_t epoch, const struct player_id *player, cons
     }
 }
 
-static void any_node_names_a_player_of_any_range(void **state)
+TEST(any_node_names_a_player_of_any_range)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     for (uint32_t range = 0; range < RANGES; range++) {
         for (uint32_t node = 0; node < NODES; node++) {
@@ -102,9 +96,8 @@ static void any_node_names_a_player_of_any_range(void **state)
     play_fini(&play);
 }
 
-static void boards_show_a_name_as_of_the_end_of_their_epoch(void **state)
+TEST(boards_show_a_name_as_of_the_end_of_their_epoch)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct player_id *player = &play.players[1][0];
     (void)play_now(&play, 1, 0, PLAY_OWN);
@@ -124,9 +117,8 @@ static void boards_show_a_name_as_of_the_end_of_their_epoch(void **state)
     play_fini(&play);
 }
 
-static void setting_a_name_creates_the_player(void **state)
+TEST(setting_a_name_creates_the_player)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     name(0, 2, 5, "");
     assert_int_equal(engine_players(play_leading(&play, 2)), 0);
@@ -140,9 +132,8 @@ static void setting_a_name_creates_the_player(void **state)
     play_fini(&play);
 }
 
-static void winners_and_receipts_have_names(void **state)
+TEST(winners_and_receipts_have_names)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     asking_begin(&play.rig);
     const struct play_sent *sent = play_claim(&play, 3, 0, PLAY_RARE);
@@ -164,9 +155,8 @@ static void winners_and_receipts_have_names(void **state)
     play_fini(&play);
 }
 
-static void a_command_waits_while_the_range_has_no_leader(void **state)
+TEST(a_command_waits_while_the_range_has_no_leader)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(2);
     rig_off(&play.rig, rig_leader(&play.rig, 2));
@@ -190,9 +180,8 @@ static void send_join(uint32_t node, uint32_t range, const char *name)
     play_ask_player_command(&play, node, &command);
 }
 
-static void a_join_lost_with_its_leader_is_applied_by_the_next(void **state)
+TEST(a_join_lost_with_its_leader_is_applied_by_the_next)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
     send_join(node, 1, "Anna");
@@ -214,9 +203,8 @@ static enum rig_fate lose_an_answer(const struct message *message)
     return RIG_LOST;
 }
 
-static void a_join_is_retried_when_its_reply_is_lost(void **state)
+TEST(a_join_is_retried_when_its_reply_is_lost)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     answers_lost = 0;
     play.rig.fate = lose_an_answer;
@@ -229,9 +217,8 @@ static void a_join_is_retried_when_its_reply_is_lost(void **state)
     play_fini(&play);
 }
 
-static void without_a_quorum_the_result_of_a_command_is_unknown(void **state)
+TEST(without_a_quorum_the_result_of_a_command_is_unknown)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     rig_off(&play.rig, 1);
     rig_off(&play.rig, 2);
@@ -258,9 +245,8 @@ static struct engine_award award_of(uint32_t place)
     return award;
 }
 
-static void an_erased_players_results_stay_under_the_new_id(void **state)
+TEST(an_erased_players_results_stay_under_the_new_id)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct player_id *player = &play.players[2][0];
     const struct player_id other = other_of(player, 0xee);
@@ -306,9 +292,8 @@ static void an_erased_players_results_stay_under_the_new_id(void **state)
     play_fini(&play);
 }
 
-static void a_retried_erasure_spares_a_new_player_with_the_same_id(void **state)
+TEST(a_retried_erasure_spares_a_new_player_with_the_same_id)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct player_id *player = &play.players[1][0];
     const struct player_id other = other_of(player, 0xee);
@@ -324,9 +309,8 @@ static void a_retried_erasure_spares_a_new_player_with_the_same_id(void **state)
     play_fini(&play);
 }
 
-static void player_commands_are_rejected_at_an_older_level(void **state)
+TEST(player_commands_are_rejected_at_an_older_level)
 {
-    (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(SUPPLY));
     const uint64_t digest = engine_digest(play_leading(&play, 0));
@@ -340,9 +324,8 @@ static void player_commands_are_rejected_at_an_older_level(void **state)
     play_fini(&play);
 }
 
-static void commands_beyond_the_cap_are_rejected(void **state)
+TEST(commands_beyond_the_cap_are_rejected)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     rig_off(&play.rig, 1);
     rig_off(&play.rig, 2);
@@ -353,23 +336,4 @@ static void commands_beyond_the_cap_are_rejected(void **state)
     (void)answered(0);
     assert_int_equal(play.rig.answer.status, STATUS_FULL);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(any_node_names_a_player_of_any_range),
-        cmocka_unit_test(boards_show_a_name_as_of_the_end_of_their_epoch),
-        cmocka_unit_test(setting_a_name_creates_the_player),
-        cmocka_unit_test(winners_and_receipts_have_names),
-        cmocka_unit_test(a_command_waits_while_the_range_has_no_leader),
-        cmocka_unit_test(a_join_lost_with_its_leader_is_applied_by_the_next),
-        cmocka_unit_test(a_join_is_retried_when_its_reply_is_lost),
-        cmocka_unit_test(without_a_quorum_the_result_of_a_command_is_unknown),
-        cmocka_unit_test(an_erased_players_results_stay_under_the_new_id),
-        cmocka_unit_test(a_retried_erasure_spares_a_new_player_with_the_same_id),
-        cmocka_unit_test(player_commands_are_rejected_at_an_older_level),
-        cmocka_unit_test(commands_beyond_the_cap_are_rejected),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

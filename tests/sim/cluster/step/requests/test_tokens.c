@@ -1,12 +1,7 @@
 /* tests/sim/cluster/step/requests/test_tokens.c -- Player tokens: players join at any node, never
  * beyond the limit, and a replaced token is rejected under any leader. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/raft/group_internal.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 
 #define NODES    3
@@ -95,9 +90,8 @@ static void assert_refused(const struct result *result)
     assert_int_equal(result->why, WHY_TOKEN);
 }
 
-static void any_node_lets_a_player_into_any_range_once(void **state)
+TEST(any_node_lets_a_player_into_any_range_once)
 {
-    (void)state;
     begin(0);
     for (uint32_t range = 0; range < RANGES; range++) {
         for (uint32_t node = 0; node < NODES; node++) {
@@ -118,9 +112,8 @@ static void any_node_lets_a_player_into_any_range_once(void **state)
     play_fini(&play);
 }
 
-static void claims_need_the_present_token(void **state)
+TEST(claims_need_the_present_token)
 {
-    (void)state;
     begin(0);
     for (uint32_t node = 0; node < NODES; node++) {
         const struct result stranger = claim(node, 2, 1, 1);
@@ -140,9 +133,8 @@ static void claims_need_the_present_token(void **state)
     play_fini(&play);
 }
 
-static void replacing_a_token_revokes_the_key_and_always_gives_a_new_token(void **state)
+TEST(replacing_a_token_revokes_the_key_and_always_gives_a_new_token)
 {
-    (void)state;
     begin(0);
     send_renewal(0, 3, 0);
     assert_int_equal(answered(HELD_MS)->done.status, STATUS_NOT_FOUND);
@@ -158,9 +150,8 @@ static void replacing_a_token_revokes_the_key_and_always_gives_a_new_token(void 
     play_fini(&play);
 }
 
-static void a_token_replacement_survives_the_death_of_its_leader(void **state)
+TEST(a_token_replacement_survives_the_death_of_its_leader)
 {
-    (void)state;
     begin(0);
     assert_int_equal(enter(0, 1, 0, "").status, STATUS_OK);
     const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
@@ -230,9 +221,8 @@ static enum status rename_self(uint32_t node, uint16_t generation)
     return play.rig.answer.done.status;
 }
 
-static void a_deposed_leader_does_not_reject_a_claim_with_a_new_token(void **state)
+TEST(a_deposed_leader_does_not_reject_a_claim_with_a_new_token)
 {
-    (void)state;
     for (uint16_t generation = 1; generation <= 2; generation++) {
         const enum outcome outcome =
             claim(begin_with_deposed_leader(generation), 1, 0, generation).outcome;
@@ -241,9 +231,8 @@ static void a_deposed_leader_does_not_reject_a_claim_with_a_new_token(void **sta
     }
 }
 
-static void a_deposed_leader_does_not_reject_a_read_with_a_new_token(void **state)
+TEST(a_deposed_leader_does_not_reject_a_read_with_a_new_token)
 {
-    (void)state;
     for (uint16_t generation = 1; generation <= 2; generation++) {
         assert_int_equal(read_page(begin_with_deposed_leader(generation), generation),
                          STATUS_NOT_LEADER);
@@ -251,9 +240,8 @@ static void a_deposed_leader_does_not_reject_a_read_with_a_new_token(void **stat
     }
 }
 
-static void a_deposed_leader_does_not_reject_a_rename_with_a_new_token(void **state)
+TEST(a_deposed_leader_does_not_reject_a_rename_with_a_new_token)
 {
-    (void)state;
     for (uint16_t generation = 1; generation <= 2; generation++) {
         assert_int_equal(rename_self(begin_with_deposed_leader(generation), generation), STATUS_OK);
         play_fini(&play);
@@ -268,9 +256,8 @@ static void count_rejection(const struct reply *reply)
     rejections++;
 }
 
-static void unknown_tokens_are_rejected_in_batches_and_change_nothing(void **state)
+TEST(unknown_tokens_are_rejected_in_batches_and_change_nothing)
 {
-    (void)state;
     enum { REQUESTS = ENTRY_ACTIONS_MAX / ACTIONS_PER_REQUEST_MAX + 1 };
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     struct cluster_event events[REQUESTS];
@@ -316,9 +303,8 @@ static uint32_t flood_with_reads(uint32_t node)
     return rejections;
 }
 
-static void every_read_of_a_flood_with_an_unknown_token_is_answered(void **state)
+TEST(every_read_of_a_flood_with_an_unknown_token_is_answered)
 {
-    (void)state;
     begin(0);
     assert_int_equal(flood_with_reads(rig_leader(&play.rig, 1)), GROUP_PENDING_ENTRIES_MAX);
     play_fini(&play);
@@ -332,9 +318,8 @@ static enum rig_fate answers_come_twice(const struct message *message)
     return message->kind == MESSAGE_PLAYER_COMMAND ? RIG_TWICE : RIG_ARRIVES;
 }
 
-static void a_token_that_was_given_is_not_replaced_by_its_own_request(void **state)
+TEST(a_token_that_was_given_is_not_replaced_by_its_own_request)
 {
-    (void)state;
     begin(0);
     assert_int_equal(enter(0, 0, 0, "").status, STATUS_OK);
     play.rig.fate = answers_come_twice;
@@ -354,9 +339,8 @@ static uint32_t count_entered(void)
     return entered;
 }
 
-static void players_can_join_up_to_the_limit(void **state)
+TEST(players_can_join_up_to_the_limit)
 {
-    (void)state;
     enum { MAX = 50 };
     begin(MAX);
     uint32_t in = 0;
@@ -374,9 +358,8 @@ static void players_can_join_up_to_the_limit(void **state)
     play_fini(&play);
 }
 
-static void concurrent_joins_do_not_exceed_the_limit(void **state)
+TEST(concurrent_joins_do_not_exceed_the_limit)
 {
-    (void)state;
     enum { MAX = 20 };
     begin(MAX);
     for (uint32_t number = 0; number < 15; number++) {
@@ -395,9 +378,8 @@ static void concurrent_joins_do_not_exceed_the_limit(void **state)
     play_fini(&play);
 }
 
-static void the_cluster_secret_is_shared_and_stable(void **state)
+TEST(the_cluster_secret_is_shared_and_stable)
 {
-    (void)state;
     uint8_t secret[SECRET_BYTES];
     begin(0);
     const uint8_t *first = system_state_secret(cluster_system(play.rig.nodes[0].core));
@@ -417,34 +399,12 @@ static void the_cluster_secret_is_shared_and_stable(void **state)
     play_fini(&play);
 }
 
-static void joins_are_rejected_at_an_older_level(void **state)
+TEST(joins_are_rejected_at_an_older_level)
 {
-    (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     send_entry(0, &play.players[0][0], "");
     assert_int_equal(answered(0)->status, STATUS_UNSUPPORTED);
     assert_null(system_state_secret(cluster_system(play.rig.nodes[0].core)));
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(any_node_lets_a_player_into_any_range_once),
-        cmocka_unit_test(claims_need_the_present_token),
-        cmocka_unit_test(replacing_a_token_revokes_the_key_and_always_gives_a_new_token),
-        cmocka_unit_test(a_token_replacement_survives_the_death_of_its_leader),
-        cmocka_unit_test(a_deposed_leader_does_not_reject_a_claim_with_a_new_token),
-        cmocka_unit_test(a_deposed_leader_does_not_reject_a_read_with_a_new_token),
-        cmocka_unit_test(a_deposed_leader_does_not_reject_a_rename_with_a_new_token),
-        cmocka_unit_test(unknown_tokens_are_rejected_in_batches_and_change_nothing),
-        cmocka_unit_test(every_read_of_a_flood_with_an_unknown_token_is_answered),
-        cmocka_unit_test(a_token_that_was_given_is_not_replaced_by_its_own_request),
-        cmocka_unit_test(players_can_join_up_to_the_limit),
-        cmocka_unit_test(concurrent_joins_do_not_exceed_the_limit),
-        cmocka_unit_test(the_cluster_secret_is_shared_and_stable),
-        cmocka_unit_test(joins_are_rejected_at_an_older_level),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* tests/sim/cluster/step/snapshots/test_backup.c -- Backups at the end of an epoch: what nodes
  * report, what they retain on disk during a backup, and the state of a restored cluster. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+#include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 
@@ -67,9 +62,8 @@ static void restore(uint64_t epoch, uint64_t boards[RANGES])
     assert_true(system_state_backed_up(cluster_system(core(0))) == epoch);
 }
 
-static void a_restore_has_all_of_the_epoch_and_nothing_later(void **state)
+TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
 {
-    (void)state;
     struct engine_award before[SUPPLY], after;
     uint64_t boards[RANGES];
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -113,9 +107,8 @@ static const char *called(uint32_t number, struct player_name *ret_name)
     return ret_name->text;
 }
 
-static void a_restore_keeps_names_and_erasures(void **state)
+TEST(a_restore_keeps_names_and_erasures)
 {
-    (void)state;
     struct player_name name;
     uint64_t boards[RANGES];
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -148,9 +141,8 @@ static void a_restore_keeps_names_and_erasures(void **state)
 }
 
 /* A player who joined before the backup can still play. */
-static void tokens_stay_valid_after_a_restore(void **state)
+TEST(tokens_stay_valid_after_a_restore)
 {
-    (void)state;
     uint8_t secret[SECRET_BYTES];
     uint64_t boards[RANGES];
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -172,9 +164,8 @@ static void tokens_stay_valid_after_a_restore(void **state)
     play_fini(&play);
 }
 
-static void a_range_is_reported_once_its_epoch_has_ended(void **state)
+TEST(a_range_is_reported_once_its_epoch_has_ended)
 {
-    (void)state;
     struct cluster_backup backup;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -201,9 +192,8 @@ static uint64_t snapshot_after_claims(uint32_t first)
     return snapshot.index;
 }
 
-static void stored_data_is_retained_while_a_backup_reads(void **state)
+TEST(stored_data_is_retained_while_a_backup_reads)
 {
-    (void)state;
     const struct cluster_event reads = {.kind = EVENT_BACKUP};
     play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
     rig_restart_taking(&play.rig, 0, 1000);
@@ -234,9 +224,8 @@ static enum status note(uint64_t epoch)
     return play.rig.defined.status;
 }
 
-static void all_nodes_know_of_the_newest_backup_after_a_restart_too(void **state)
+TEST(all_nodes_know_of_the_newest_backup_after_a_restart_too)
 {
-    (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint64_t epoch = rig_epoch(&play.rig);
     assert_int_equal(STATUS_INVALID, note(epoch + 1)); /* would mask all backups until then */
@@ -249,17 +238,4 @@ static void all_nodes_know_of_the_newest_backup_after_a_restart_too(void **state
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(system_state_backed_up(cluster_system(core(node))) == epoch);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_restore_has_all_of_the_epoch_and_nothing_later),
-        cmocka_unit_test(a_restore_keeps_names_and_erasures),
-        cmocka_unit_test(tokens_stay_valid_after_a_restore),
-        cmocka_unit_test(a_range_is_reported_once_its_epoch_has_ended),
-        cmocka_unit_test(all_nodes_know_of_the_newest_backup_after_a_restart_too),
-        cmocka_unit_test(stored_data_is_retained_while_a_backup_reads),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* tests/sim/cluster/step/snapshots/test_purge.c -- Erased players and deleted hunts leave every
  * replica's snapshot and log in time, despite crashes, backups, transfers and lagging replicas. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/hunt/route_starts.h"
 #include "cluster/purge.h"
 #include "cluster/step/snapshots/purge.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/play.h"
 
@@ -154,9 +149,8 @@ static uint64_t purge_epoch(uint32_t node, uint32_t group)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-static void an_erased_player_leaves_every_replica_with_one_snapshot(void **state)
+TEST(an_erased_player_leaves_every_replica_with_one_snapshot)
 {
-    (void)state;
     begin(ONLY_PURGES);
     erase(0);
     rig_run(&play.rig, RETAINED_MS / 2);
@@ -196,9 +190,8 @@ static void give_starts(uint16_t players)
     play_define(&play, definition);
 }
 
-static void an_id_leaves_the_starts_although_the_system_group_missed_the_erasure(void **state)
+TEST(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure)
 {
-    (void)state;
     begin(ONLY_PURGES);
     give_starts(1);
     give_starts(2);
@@ -235,9 +228,8 @@ static uint32_t count_nodes_with_that_player(void)
     return count;
 }
 
-static void a_player_who_is_on_no_board_is_purged_at_once(void **state)
+TEST(a_player_who_is_on_no_board_is_purged_at_once)
 {
-    (void)state;
     begin(ONLY_PURGES);
     erase_a_player_who_is_on_no_board();
     rig_run(&play.rig, WORK_MS);
@@ -245,9 +237,8 @@ static void a_player_who_is_on_no_board_is_purged_at_once(void **state)
     play_fini(&play);
 }
 
-static void a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires(void **state)
+TEST(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires)
 {
-    (void)state;
     begin(ONLY_PURGES);
     for (uint32_t i = 0; i < PURGE_LEDGER_BYTES_MAX / 10; i++) {
         struct player_id recipient = {.bytes = {0xee}};
@@ -265,9 +256,8 @@ static void a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expir
     play_fini(&play);
 }
 
-static void a_new_player_with_the_old_id_does_not_hide_the_old_boards(void **state)
+TEST(a_new_player_with_the_old_id_does_not_hide_the_old_boards)
 {
-    (void)state;
     begin(ONLY_PURGES);
     const struct player_command naming = play_naming(&play.players[0][0], "Successor");
     erase(0);
@@ -279,9 +269,8 @@ static void a_new_player_with_the_old_id_does_not_hide_the_old_boards(void **sta
 }
 
 /* With frequent snapshots, the log forgets the erasure before the boards forget the player. */
-static void a_power_failure_at_any_time_only_delays_a_purge(void **state)
+TEST(a_power_failure_at_any_time_only_delays_a_purge)
 {
-    (void)state;
     for (uint32_t ms = 0; ms < RETAINED_MS; ms += 433) {
         begin(ms % 2 == 0 ? ONLY_PURGES : OFTEN);
         erase(0);
@@ -297,9 +286,8 @@ static void a_power_failure_at_any_time_only_delays_a_purge(void **state)
     }
 }
 
-static void a_crash_at_each_step_of_the_snapshot_loses_nothing(void **state)
+TEST(a_crash_at_each_step_of_the_snapshot_loses_nothing)
 {
-    (void)state;
     for (uint32_t ms = 0; ms < 30; ms += ms < 12 ? 2 : 8) {
         begin(ONLY_PURGES);
         erase(0);
@@ -317,9 +305,8 @@ static void a_crash_at_each_step_of_the_snapshot_loses_nothing(void **state)
     }
 }
 
-static void the_log_waits_one_period_for_a_replica_that_is_down(void **state)
+TEST(the_log_waits_one_period_for_a_replica_that_is_down)
 {
-    (void)state;
     begin(ONLY_PURGES);
     const uint32_t away = follower(), other = (away + 1) % NODES;
     rig_off(&play.rig, away);
@@ -351,9 +338,8 @@ static uint32_t strand_one(void)
     return away;
 }
 
-static void a_replica_purges_a_snapshot_that_it_was_sent(void **state)
+TEST(a_replica_purges_a_snapshot_that_it_was_sent)
 {
-    (void)state;
     const uint32_t away = strand_one();
     erase(0);
     play.rig.snapshot_bytes = ONLY_PURGES;
@@ -369,9 +355,8 @@ static void a_replica_purges_a_snapshot_that_it_was_sent(void **state)
     play_fini(&play);
 }
 
-static void a_series_of_erasures_shares_snapshots(void **state)
+TEST(a_series_of_erasures_shares_snapshots)
 {
-    (void)state;
     enum { STEP_MS = 3 * EPOCH_MS };
     begin(ONLY_PURGES);
     for (uint32_t number = 0; number < PLAY_EACH / 2; number++) {
@@ -393,9 +378,8 @@ static void a_series_of_erasures_shares_snapshots(void **state)
     play_fini(&play);
 }
 
-static void a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it(void **state)
+TEST(a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it)
 {
-    (void)state;
     begin(ONLY_PURGES);
     erase(0);
     rig_event(&play.rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
@@ -428,9 +412,8 @@ static enum rig_fate crawling(const struct message *message)
     return RIG_ARRIVES;
 }
 
-static void a_purge_interrupts_a_slow_transfer_but_not_the_next(void **state)
+TEST(a_purge_interrupts_a_slow_transfer_but_not_the_next)
 {
-    (void)state;
     const uint32_t away = strand_one();
     const uint32_t leader = rig_leader(&play.rig, 0);
     rig_restart_taking(&play.rig, leader, ONLY_PURGES);
@@ -458,9 +441,8 @@ static void a_purge_interrupts_a_slow_transfer_but_not_the_next(void **state)
     play_fini(&play);
 }
 
-static void a_deleted_hunt_leaves_the_ranges_and_the_system_group(void **state)
+TEST(a_deleted_hunt_leaves_the_ranges_and_the_system_group)
 {
-    (void)state;
     static const char message[] = "Meet at the crypt";
     begin(ONLY_PURGES);
     const struct hunt_command tell = {
@@ -483,24 +465,4 @@ static void a_deleted_hunt_leaves_the_ranges_and_the_system_group(void **state)
     for (uint32_t node = 0; node < NODES; node++)
         assert_int_equal(0, play.rig.nodes[node].disk.adopted);
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_erased_player_leaves_every_replica_with_one_snapshot),
-        cmocka_unit_test(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure),
-        cmocka_unit_test(a_player_who_is_on_no_board_is_purged_at_once),
-        cmocka_unit_test(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires),
-        cmocka_unit_test(a_new_player_with_the_old_id_does_not_hide_the_old_boards),
-        cmocka_unit_test(a_power_failure_at_any_time_only_delays_a_purge),
-        cmocka_unit_test(a_crash_at_each_step_of_the_snapshot_loses_nothing),
-        cmocka_unit_test(the_log_waits_one_period_for_a_replica_that_is_down),
-        cmocka_unit_test(a_replica_purges_a_snapshot_that_it_was_sent),
-        cmocka_unit_test(a_series_of_erasures_shares_snapshots),
-        cmocka_unit_test(a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it),
-        cmocka_unit_test(a_purge_interrupts_a_slow_transfer_but_not_the_next),
-        cmocka_unit_test(a_deleted_hunt_leaves_the_ranges_and_the_system_group),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* tests/sim/cluster/step/snapshots/test_snapshot_send.c -- Snapshot transfer: a replica that needs
  * compacted entries catches up despite crashes, full disks and lost messages. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/play.h"
 
@@ -151,9 +146,8 @@ static void assert_too_late_for(uint32_t node, uint64_t epoch)
     assert_false(cluster_backup(core(node), 0, epoch, &backup));
 }
 
-static void a_node_that_was_down_for_long_catches_up(void **state)
+TEST(a_node_that_was_down_for_long_catches_up)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     const uint64_t then = play.rig.defined.active_from_epoch;
     rig_restart(&play.rig, away);
@@ -172,9 +166,8 @@ static void a_node_that_was_down_for_long_catches_up(void **state)
     play_fini(&play);
 }
 
-static void logs_are_bounded_while_one_is_away(void **state)
+TEST(logs_are_bounded_while_one_is_away)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     const uint32_t other = (away + 1) % 3;
     for (uint32_t i = 0; i < 5; i++) {
@@ -192,9 +185,8 @@ static void logs_are_bounded_while_one_is_away(void **state)
 
 /* With archiving, the entries that the receiver skips must soon be in some node's archive, even if
  * no snapshot is otherwise due. */
-static void a_sender_takes_its_own_snapshot_after_a_transfer(void **state)
+TEST(a_sender_takes_its_own_snapshot_after_a_transfer)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     play.rig.snapshot_bytes = UINT32_MAX;
     play.rig.snapshot_us = UINT64_MAX;
@@ -219,9 +211,8 @@ static void a_sender_takes_its_own_snapshot_after_a_transfer(void **state)
     play_fini(&play);
 }
 
-static void no_claim_is_rejected_during_a_transfer(void **state)
+TEST(no_claim_is_rejected_during_a_transfer)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     rig_restart(&play.rig, away);
     run_until_receiving(away);
@@ -237,9 +228,8 @@ static void no_claim_is_rejected_during_a_transfer(void **state)
     play_fini(&play);
 }
 
-static void the_receiver_dies_in_the_middle(void **state)
+TEST(the_receiver_dies_in_the_middle)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     rig_restart(&play.rig, away);
     for (uint32_t times = 0; times < 3; times++) {
@@ -255,9 +245,8 @@ static void the_receiver_dies_in_the_middle(void **state)
 }
 
 /* The transfer to a dead node is abandoned, and the others keep taking snapshots. */
-static void a_receiver_that_stays_away_is_left_alone(void **state)
+TEST(a_receiver_that_stays_away_is_left_alone)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     rig_restart(&play.rig, away);
     run_until_receiving(away);
@@ -271,9 +260,8 @@ static void a_receiver_that_stays_away_is_left_alone(void **state)
     play_fini(&play);
 }
 
-static void the_leader_dies_in_the_middle(void **state)
+TEST(the_leader_dies_in_the_middle)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     rig_restart(&play.rig, away);
     run_until_receiving(away);
@@ -289,9 +277,8 @@ static void the_leader_dies_in_the_middle(void **state)
     play_fini(&play);
 }
 
-static void a_full_disk_at_either_end_only_delays_a_transfer(void **state)
+TEST(a_full_disk_at_either_end_only_delays_a_transfer)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     for (uint32_t node = 0; node < 3; node++)
         play.rig.nodes[node].full = true;
@@ -328,9 +315,8 @@ static enum rig_fate overtaking(const struct message *message)
     return is_chunk(message) && faults++ % 2 == 1 ? RIG_LATE : RIG_ARRIVES;
 }
 
-static void chunks_may_be_lost_repeated_and_reordered(void **state)
+TEST(chunks_may_be_lost_repeated_and_reordered)
 {
-    (void)state;
     enum rig_fate (*const wires[])(const struct message *) = {lossy, doubling, overtaking};
     for (uint32_t i = 0; i < 3; i++) {
         const uint32_t away = leave_one_behind();
@@ -349,9 +335,8 @@ static enum rig_fate damaging(const struct message *message)
                                                              : RIG_ARRIVES;
 }
 
-static void a_damaged_chunk_is_refused(void **state)
+TEST(a_damaged_chunk_is_refused)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     play.rig.fate = damaging;
     rig_restart(&play.rig, away);
@@ -381,9 +366,8 @@ static void hold_log_until(uint32_t away, uint64_t percent)
     }
 }
 
-static void a_transfer_succeeds_while_a_backup_holds_a_long_log(void **state)
+TEST(a_transfer_succeeds_while_a_backup_holds_a_long_log)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     hold_log_until(away, 500);
     const uint32_t leader = rig_leader(&play.rig, 0);
@@ -404,9 +388,8 @@ static enum rig_fate stalling(const struct message *message)
     return lost ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup(void **state)
+TEST(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup)
 {
-    (void)state;
     const uint32_t away = leave_one_behind();
     play.rig.caps.snapshot_hold_bytes = 1;
     for (uint32_t i = 1; i < 3; i++)
@@ -430,9 +413,8 @@ static void a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup(void *
 }
 
 /* Lagging nodes are served one after another, without waiting for a timeout. */
-static void two_lagging_nodes_catch_up_together(void **state)
+TEST(two_lagging_nodes_catch_up_together)
 {
-    (void)state;
     begin_with(5);
     const uint32_t leader = rig_leader(&play.rig, 0);
     const uint32_t away[] = {(leader + 1) % 5, (leader + 2) % 5};
@@ -457,9 +439,8 @@ static void two_lagging_nodes_catch_up_together(void **state)
 
 /* The first node leads all groups, and the last one has no snapshot of the system group: when it
  * starts it cannot read any range's before it knows the settings. */
-static void a_node_without_the_settings_is_sent_them_first(void **state)
+TEST(a_node_without_the_settings_is_sent_them_first)
 {
-    (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
     rig_off(&play.rig, 1); /* so that its logs are shorter, and it is not elected */
     rig_settle(&play.rig);
@@ -498,9 +479,8 @@ static bool votes_everywhere(uint32_t voters)
 }
 
 /* Two nodes join a founder whose logs, including the system group's, are compacted. */
-static void a_node_that_joins_a_compacted_cluster_becomes_a_voter(void **state)
+TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_alone(&play.rig, 3, 3, RANGES, EPOCH_MS);
     rig_restart_taking(&play.rig, 0, SNAPSHOT_BYTES / 4);
@@ -532,9 +512,8 @@ static void a_node_that_joins_a_compacted_cluster_becomes_a_voter(void **state)
 }
 
 /* A newly placed replica writes nothing until it hears from its group. */
-static void a_replica_that_heard_nothing_is_there_after_a_restart(void **state)
+TEST(a_replica_that_heard_nothing_is_there_after_a_restart)
 {
-    (void)state;
     memset(&play, 0, sizeof play);
     rig_init_alone(&play.rig, 3, 3, RANGES, EPOCH_MS);
     rig_restart_taking(&play.rig, 0, SNAPSHOT_BYTES / 4);
@@ -556,27 +535,4 @@ static void a_replica_that_heard_nothing_is_there_after_a_restart(void **state)
         rig_run(&play.rig, 10);
     }
     play_fini(&play);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_that_was_down_for_long_catches_up),
-        cmocka_unit_test(logs_are_bounded_while_one_is_away),
-        cmocka_unit_test(a_sender_takes_its_own_snapshot_after_a_transfer),
-        cmocka_unit_test(no_claim_is_rejected_during_a_transfer),
-        cmocka_unit_test(the_receiver_dies_in_the_middle),
-        cmocka_unit_test(a_receiver_that_stays_away_is_left_alone),
-        cmocka_unit_test(the_leader_dies_in_the_middle),
-        cmocka_unit_test(a_full_disk_at_either_end_only_delays_a_transfer),
-        cmocka_unit_test(chunks_may_be_lost_repeated_and_reordered),
-        cmocka_unit_test(a_damaged_chunk_is_refused),
-        cmocka_unit_test(a_transfer_succeeds_while_a_backup_holds_a_long_log),
-        cmocka_unit_test(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup),
-        cmocka_unit_test(two_lagging_nodes_catch_up_together),
-        cmocka_unit_test(a_node_without_the_settings_is_sent_them_first),
-        cmocka_unit_test(a_node_that_joins_a_compacted_cluster_becomes_a_voter),
-        cmocka_unit_test(a_replica_that_heard_nothing_is_there_after_a_restart),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

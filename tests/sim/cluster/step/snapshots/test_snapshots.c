@@ -1,16 +1,11 @@
 /* tests/sim/cluster/step/snapshots/test_snapshots.c -- Local snapshots: restarting from one, log
  * compaction, and snapshots that cannot be stored. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 
 #include "cluster/base/hash.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/rig.h"
 
@@ -108,9 +103,8 @@ static uint64_t state_digest(uint32_t node, uint32_t range)
     return range_state_digest(state) ^ engine_digest(range_state_engine(state));
 }
 
-static void a_restart_needs_only_the_log_after_the_snapshot(void **state)
+TEST(a_restart_needs_only_the_log_after_the_snapshot)
 {
-    (void)state;
     play(1, 2);
     claim(0, 4, 1, 30);
     struct cluster_snapshot snapshot;
@@ -147,9 +141,8 @@ static void a_restart_needs_only_the_log_after_the_snapshot(void **state)
     rig_fini(&rig);
 }
 
-static void the_system_group_starts_from_a_snapshot_too(void **state)
+TEST(the_system_group_starts_from_a_snapshot_too)
 {
-    (void)state;
     play(1, 2);
     /* Restarts are announced in its log, with addresses; versions of the hunt are longer. */
     for (uint32_t version = 2; stored(0, GROUP_SYSTEM)->snapshot_index == 0; version++) {
@@ -172,9 +165,8 @@ static void the_system_group_starts_from_a_snapshot_too(void **state)
     rig_fini(&rig);
 }
 
-static void a_full_disk_stops_no_claim_and_is_tried_again(void **state)
+TEST(a_full_disk_stops_no_claim_and_is_tried_again)
 {
-    (void)state;
     play(1, 1);
     const uint64_t before = stored(0, 0)->snapshot_index;
     rig.nodes[0].full = true;
@@ -200,9 +192,8 @@ static bool is_writing(void)
     return snapshot != NULL && !snapshot->committed;
 }
 
-static void a_stopping_node_aborts_its_snapshot(void **state)
+TEST(a_stopping_node_aborts_its_snapshot)
 {
-    (void)state;
     play(1, 1);
     for (uint32_t seq = 1; !is_writing(); seq++) {
         assert_true(seq < 200);
@@ -219,9 +210,8 @@ static void a_stopping_node_aborts_its_snapshot(void **state)
     rig_fini(&rig);
 }
 
-static void a_power_cut_during_a_snapshot_keeps_the_old_one(void **state)
+TEST(a_power_cut_during_a_snapshot_keeps_the_old_one)
 {
-    (void)state;
     play(1, 1);
     claim(0, 4, 1, 20);
     const uint64_t old = stored(0, 0)->snapshot_index;
@@ -246,9 +236,8 @@ static void a_power_cut_during_a_snapshot_keeps_the_old_one(void **state)
 }
 
 /* All replicas keep the log for one that is down, and compact it once it returns. */
-static void the_log_stays_for_a_replica_that_is_away(void **state)
+TEST(the_log_stays_for_a_replica_that_is_away)
 {
-    (void)state;
     play(3, 1);
     claim(0, 2, 1, 3);
     const uint32_t away = (rig_leader(&rig, 0) + 1) % 3;
@@ -291,9 +280,8 @@ static void flood(uint32_t range, uint32_t seq)
 }
 
 /* Otherwise one busy range would starve the others, whose logs would grow. */
-static void a_range_that_is_always_due_waits_for_the_others(void **state)
+TEST(a_range_that_is_always_due_waits_for_the_others)
 {
-    (void)state;
     play(1, 2);
     rig.nodes[0].full = true;
     claim(0, 4, 1, 40); /* it took the last snapshot */
@@ -332,9 +320,8 @@ static uint32_t taken_in(uint32_t group, uint32_t seconds)
 
 /* An idle range still logs the ends of its epochs. The system group logs nothing, and needs no
  * second snapshot. */
-static void an_old_snapshot_is_replaced_however_short_the_log_is(void **state)
+TEST(an_old_snapshot_is_replaced_however_short_the_log_is)
 {
-    (void)state;
     rig_init_taking(&rig, 1, 1, 1000, UINT32_MAX);
     rig_settle(&rig);
     rig.snapshot_us = 5000000;
@@ -351,9 +338,8 @@ static void an_old_snapshot_is_replaced_however_short_the_log_is(void **state)
 }
 
 /* With the default limits, and restarts that must not reset the count. */
-static void idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little(void **state)
+TEST(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little)
 {
-    (void)state;
     enum { RANGES = 4, EPOCH_MS = 100 };
     rig_init_taking(&rig, 1, RANGES, EPOCH_MS, SNAPSHOT_LOG_BYTES);
     rig_settle(&rig);
@@ -380,9 +366,8 @@ static void idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little(vo
 }
 
 /* The log of a node that is catching up also lags behind its clock. */
-static void a_fast_clock_makes_no_snapshot_due(void **state)
+TEST(a_fast_clock_makes_no_snapshot_due)
 {
-    (void)state;
     rig_init_taking(&rig, 3, 1, 100, UINT32_MAX);
     rig_settle(&rig);
     rig_off(&rig, 0);
@@ -396,31 +381,12 @@ static void a_fast_clock_makes_no_snapshot_due(void **state)
     rig_fini(&rig);
 }
 
-static void no_snapshot_is_taken_when_disabled(void **state)
+TEST(no_snapshot_is_taken_when_disabled)
 {
-    (void)state;
     rig_init(&rig, 1, 1, 1000);
     rig_settle(&rig);
     rig_run(&rig, 20000);
     assert_null(rig.nodes[0].disk.snapshots);
     assert_int_equal(stored(0, 0)->snapshot_index, 0);
     rig_fini(&rig);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_restart_needs_only_the_log_after_the_snapshot),
-        cmocka_unit_test(the_system_group_starts_from_a_snapshot_too),
-        cmocka_unit_test(a_full_disk_stops_no_claim_and_is_tried_again),
-        cmocka_unit_test(a_stopping_node_aborts_its_snapshot),
-        cmocka_unit_test(a_power_cut_during_a_snapshot_keeps_the_old_one),
-        cmocka_unit_test(the_log_stays_for_a_replica_that_is_away),
-        cmocka_unit_test(a_range_that_is_always_due_waits_for_the_others),
-        cmocka_unit_test(an_old_snapshot_is_replaced_however_short_the_log_is),
-        cmocka_unit_test(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little),
-        cmocka_unit_test(a_fast_clock_makes_no_snapshot_due),
-        cmocka_unit_test(no_snapshot_is_taken_when_disabled),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }
