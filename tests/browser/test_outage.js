@@ -9,15 +9,29 @@ import { eventually, huntOf, phoneIn, Player, said, storedMe, visit, visitAdmin 
 
 const RANGES = 8;
 
+/**
+ * Whether the placement is final. Ranges move in batches, so none may be moving although more will, and a node can
+ * still report the voters of a replica that it has just given up.
+ */
+function isSettled(views) {
+  const votersOf = ({ ranges }) => ranges.map(({ voters }) => [...voters].sort().join()).join(" ");
+  return views.every((view) => {
+    const shares = view.members.map(({ replicas }) => replicas);
+    const isEven = shares.length === views.length && Math.max(...shares) - Math.min(...shares) <= 1;
+    return isEven && view.ranges_moving === 0 && votersOf(view) === votersOf(views[0]);
+  });
+}
+
 /** Resolves to two nodes, other than the first, without which a range has no quorum but the system group has one. */
 function findVictims(cluster) {
   return waitUntil("two nodes that share a range", async () => {
-    const { ranges, ranges_moving, system } = await cluster.nodes[0].ask("GET", "/v1/cluster");
+    const views = await Promise.all(cluster.nodes.map((node) => node.ask("GET", "/v1/cluster")));
+    const [{ ranges, system }] = views;
     const others = cluster.nodes.slice(1);
     const pairs = others.flatMap((one, at) => others.slice(at + 1).map((other) => [one, other]));
     const loses = (pair, { voters }) => pair.every((node) => voters.includes(node.name));
     const fits = (pair) => !loses(pair, system) && ranges.some((range) => loses(pair, range));
-    const victims = ranges_moving === 0 && pairs.find(fits);
+    const victims = isSettled(views) && pairs.find(fits);
     return victims && { victims, lost: ranges.filter((range) => loses(victims, range)).map(({ range }) => range) };
   });
 }
