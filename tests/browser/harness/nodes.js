@@ -33,14 +33,23 @@ export function makeCertificate(folder) {
   return { cert, key };
 }
 
-/** Held for a moment: the node's own address is in its configuration. */
-function freePort() {
+function listenAt(...address) {
   return new Promise((resolve) => {
-    const server = createServer().listen(0, "127.0.0.1", () => {
-      const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-      server.close(() => resolve(port));
-    });
+    const server = createServer().once("error", () => resolve(undefined));
+    server.listen(...address, () => resolve(server.unref()));
   });
+}
+
+/**
+ * A node's configuration names its own URL, so it cannot listen on port 0. These ports lie below those that the kernel
+ * hands out, and an abstract socket reserves each against other tests until this process ends.
+ */
+async function reservePort() {
+  for (let port = 21000; port < 22000; port++) {
+    const probe = (await listenAt(`\0cairn-test-port-${port}`)) && (await listenAt(port, "127.0.0.1"));
+    if (probe) return new Promise((resolve) => probe.close(() => resolve(port)));
+  }
+  throw new Error("no free port from 21000 to 21999");
 }
 
 /** Asks again and again for a value; what is missing or false is none yet. */
@@ -167,7 +176,7 @@ export class Cluster {
     cluster.token = TOKEN;
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
-      cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate, prefix, ranges));
+      cluster.nodes.push(new Node(cluster.folder, name, await reservePort(), cluster.certificate, prefix, ranges));
     for (const node of cluster.nodes) Object.assign(node, { program, level });
     await cluster.startNodes();
     return cluster;
@@ -183,7 +192,7 @@ export class Cluster {
   /** Starts one more node. It shares the first one's host name, which the browser resolves. */
   async addNode(name) {
     const [first] = this.nodes;
-    const node = new Node(this.folder, name, await freePort(), this.certificate, first.prefix, first.ranges);
+    const node = new Node(this.folder, name, await reservePort(), this.certificate, first.prefix, first.ranges);
     Object.assign(node, { host: first.host, url: `https://${first.host}:${node.port}` });
     this.nodes.push(node);
     await node.start(first.peer);
