@@ -29,7 +29,8 @@
 
 uint64_t process_seed(void)
 {
-    const uint64_t seed = environment_number("CAIRN_SEED", (uint64_t)time(NULL));
+    const bool fresh = environment_number("CAIRN_FRESH_SEEDS", 0) != 0;
+    const uint64_t seed = environment_number("CAIRN_SEED", fresh ? (uint64_t)time(NULL) : 1);
     print_message("seed=%llu\n", (unsigned long long)seed);
     return seed;
 }
