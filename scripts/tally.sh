@@ -4,23 +4,33 @@
 PASSED=0
 FAILURES=()
 SKIPS=()
+SKIPS_FAIL=
+
+# The name and the seconds of each test that has passed, latest last.
+DURATIONS=build/durations.txt
 
 # The end of each failed test's output. The summary repeats it, because CI shows only the end of a log.
 FAILURE_OUTPUT=
 
+# For a machine that has every tool and privilege, where a skip means lost coverage.
+tally_forbid_skips() { SKIPS_FAIL=yes; }
+
 # Adds the results of one ctest run. A cmocka case that skips itself counts as a skip of its own,
 # although ctest reports its program as passed.
 tally_ctest() { # preset exit-code ctest-output LastTest.log
-    local before=${#FAILURES[@]} result name
-    while read -r result name; do
+    local before=${#FAILURES[@]} result name seconds
+    while read -r result name seconds; do
         case $result in
-        passed) PASSED=$((PASSED + 1)) ;;
-        skipped) SKIPS+=("$name ($1)") ;;
+        passed)
+            PASSED=$((PASSED + 1))
+            if [[ $1 == release && -z ${CAIRN_ONLY-} ]]; then say "$name $seconds" >>"$DURATIONS"; fi
+            ;;
+        skipped) if [[ -n $SKIPS_FAIL ]]; then FAILURES+=("$name ($1) was skipped"); else SKIPS+=("$name ($1)"); fi ;;
         failed) FAILURES+=("$name ($1)") ;;
         esac
     done <<<"$(
         awk '/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: / {
-            print (/ Passed +[0-9.]+ sec$/ ? "passed" : /\*\*\*Skipped/ ? "skipped" : "failed"), $4
+            print (/ Passed +[0-9.]+ sec$/ ? "passed" : /\*\*\*Skipped/ ? "skipped" : "failed"), $4, $(NF - 1)
         }' "$3"
         if [[ -f $4 ]]; then
             awk '/^[0-9]+\/[0-9]+ Test: / { test = $3 }

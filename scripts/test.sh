@@ -1,10 +1,13 @@
 # shellcheck shell=bash
-# ./dev test, lint and soak. tests/CMakeLists.txt decides which tests belong to the gate. Sourced by ./dev.
+# ./dev test, lint and soak. tests/CMakeLists.txt gives each test its tier. Sourced by ./dev.
 
 CORES=$(nproc)
 STEP=
+STEP_COUNT=
 STEP_TIMES=()
 declare -A BACKGROUND_PIDS=()
+
+clock() { printf '%2d:%02d' $(($1 / 60)) $(($1 % 60)); }
 
 # Runs a step and records its duration. Failed tests do not end the run, so that it reports them
 # all; a failed build does.
@@ -12,10 +15,10 @@ step() { # title command...
     local began=$SECONDS
     STEP=$1
     say
-    say "== $STEP"
+    say "== $(clock $SECONDS) ${STEP_COUNT:+step $((${#STEP_TIMES[@]} + 1)) of $STEP_COUNT: }$STEP"
     # Not `if ! "$@"`, which would turn off set -e inside the command.
     "${@:2}"
-    STEP_TIMES+=("$(printf '%5d s  %s' $((SECONDS - began)) "$STEP")")
+    STEP_TIMES+=("$(clock $((SECONDS - began)))  $STEP")
     STEP=
 }
 
@@ -25,7 +28,7 @@ finish() {
     # After a signal, the code is that of the last command that completed.
     if [[ $code != 0 || -n $STEP ]]; then FAILURES+=("${STEP:-./dev}"); fi
     say
-    printf '%s\n' "${STEP_TIMES[@]}" "$(printf '%5d s  in all' "$SECONDS")"
+    printf '%s\n' "${STEP_TIMES[@]}" "$(clock $SECONDS)  in all"
     tally_summary
     exit $((${#FAILURES[@]} > 0))
 }
@@ -48,34 +51,46 @@ run_ctest() { # preset arguments...
     tally_ctest "$preset" "$code" "$log" "$(last_test_log "$preset")"
 }
 
-# Runs the tests of a build folder at the lowest priority, in a process group of their own. Each ctest
-# needs its own folder, where it keeps its logs.
-start_background() { # folder arguments...
+# Linters, simulations and builds do not depend on the clock. They run at the lowest priority, on the CPU
+# time that tests with real nodes leave while they wait. Each job has a process group of its own.
+start_background() { # job command...
     set -m
-    nice -n 19 ctest --test-dir "build/$1" --output-on-failure --no-tests=error -j "$CORES" "${@:2}" \
-        >"build/$1.ctest" 2>&1 </dev/null &
+    (
+        renice -n 19 -p $BASHPID >/dev/null
+        "${@:2}"
+    ) >"build/$1.log" 2>&1 </dev/null &
     BACKGROUND_PIDS[$1]=$!
     set +m
 }
 
-finish_background() {
-    local folder code
-    for folder in "${!BACKGROUND_PIDS[@]}"; do
+# Prints a job's output until it ends, and returns its exit code.
+await_background() { # job
+    local pid=${BACKGROUND_PIDS[$1]} code=0
+    tail -n +1 -f -s 0.2 --pid="$pid" "build/$1.log"
+    wait "$pid" || code=$?
+    unset 'BACKGROUND_PIDS[$1]'
+    return $code
+}
+
+# ctest keeps its logs in the folder that it runs in, so this is not the preset's own.
+start_background_tests() { # preset arguments...
+    start_background "$1" ctest --test-dir "build/$1/tests" --output-on-failure --no-tests=error -j "$CORES" "${@:2}"
+}
+
+await_background_tests() { # preset...
+    local preset code
+    for preset in "$@"; do
         code=0
-        wait "${BACKGROUND_PIDS[$folder]}" || code=$?
-        unset 'BACKGROUND_PIDS[$folder]'
-        cat "build/$folder.ctest"
-        tally_ctest "${folder%/*}" "$code" "build/$folder.ctest" "$(last_test_log "$folder")"
+        await_background "$preset" || code=$?
+        tally_ctest "$preset" "$code" "build/$preset.log" "$(last_test_log "$preset/tests")"
     done
 }
 
 # --- lint ---------------------------------------------------------------------------------------
 
-LINT_TESTS=(-L '^lint$' -L '^gate$')
-
 lint() {
     build dev build_lint_tidy
-    run_ctest dev "${LINT_TESTS[@]}"
+    run_ctest dev -L '^lint$' -LE '^soak$'
 }
 
 dev_lint() {
@@ -105,48 +120,97 @@ test_some() { # name preset
     run_ctest "$2" -R "$pattern"
 }
 
-# Linters and simulations do not depend on the clock, so they run in the background, on the CPU time
-# that the other steps leave while they wait.
-test_quick() {
+# Tests with real nodes mostly wait, so more of them run at once than there are cores.
+run_integration_tests() { run_ctest release -L '^integration$' -j $((2 * CORES)) "$@"; }
+
+build_sanitizers() {
+    build tsan full
+    build asan full
+}
+
+test_fast() {
+    step 'build' build release fast
+    start_background_tests release -L '^(lint|sim)$' -L '^fast$'
+    step 'unit tests' run_ctest release -L '^(unit|fuzz|style)$' -L '^fast$'
+    step 'real clusters and browsers' run_integration_tests -L '^fast$'
+    step 'linters and simulator' await_background_tests release
+}
+
+build_slow_tests() {
+    build release full
     build dev build_lint_tidy
-    start_background dev "${LINT_TESTS[@]}"
-    start_background release/tests -L '^sim$' -L '^gate$'
-    run_ctest release -L '^(unit|fuzz|style)$' -L '^gate$'
 }
 
-test_thorough() {
-    # Early, while there is background work for the idle cores. The rig skips itself if it lags.
+test_thorough() { # tiers
     step 'chaos' run_ctest release -L '^chaos$'
-    step 'build: TSan' build tsan gate
-    step 'tests: TSan' run_ctest tsan -L '^gate$'
-    # These tests mostly wait, so twice as many run at once as there are cores.
-    step 'integration tests' run_ctest release -L '^integration$' -L '^gate$' -j $((2 * CORES))
-    step 'build: ASan and UBSan' build asan gate
-    step 'tests: ASan and UBSan' run_ctest asan -L '^gate$'
+    start_background sanitizers build_sanitizers
+    step 'slow tests with real clusters and browsers' run_integration_tests -L "$1"
+    step 'build with sanitizers' await_background sanitizers
+    step 'ThreadSanitizer' run_ctest tsan -L '^full$'
+    step 'AddressSanitizer and UBSan' run_ctest asan -L '^full$'
 }
 
-test_gate() { # all|quick|thorough
-    step 'build: release' build release gate
-    if [[ $1 != thorough ]]; then step 'unit tests' test_quick; fi
-    if [[ $1 != quick ]]; then test_thorough; fi
-    if [[ $1 != thorough ]]; then step 'lint and simulator (the rest)' finish_background; fi
+test_full() {
+    test_fast
+    say "The tests of ./dev test took $(clock $SECONDS)."
+    step 'build the slow tests' build_slow_tests
+    start_background_tests dev -L '^lint$' -L '^full$'
+    start_background_tests release -L '^sim$' -L '^full$'
+    test_thorough '^full$'
+    step 'slow linters and simulations' await_background_tests release dev
+}
+
+# Copies the durations of the latest runs into the tree, for ctest to schedule by.
+record_durations() {
+    [[ -f $DURATIONS ]] || die "no durations were measured yet: run ./dev test full"
+    configure release
+    test_names release >build/names
+    {
+        grep '^#' tests/durations.txt
+        awk 'FILENAME == "build/names" { known[$1]; next }
+             $1 in known { seconds[$1] = int($2 + 0.5) }
+             END { for (name in seconds) if (seconds[name] > 1) print name, seconds[name] }' \
+            build/names tests/durations.txt "$DURATIONS" | sort
+    } >build/durations.new
+    mv build/durations.new tests/durations.txt
 }
 
 dev_test() {
-    (($# <= 2)) || die "test takes a name and a preset, quick, thorough, list, or nothing"
-    case "${1-all}" in
-    all | quick | thorough)
+    (($# <= 2)) || die "test takes at most two arguments; see ./dev help"
+    case "${1-fast}" in
+    fast)
+        STEP_COUNT=5
         begin install_test_tools
-        test_gate "${1-all}"
+        test_fast
         ;;
+    full | all)
+        [[ ${2---no-skips} == --no-skips ]] || die "test $1 takes --no-skips, or nothing"
+        if (($# == 2)); then tally_forbid_skips; fi
+        STEP_COUNT=12
+        begin install_test_tools
+        test_full
+        ;;
+    quick)
+        begin install_test_tools
+        step 'build' build release fast full
+        step 'unit tests and simulator' run_ctest release -L '^(unit|fuzz|style|sim)$' -LE '^soak$'
+        step 'lint' lint
+        ;;
+    thorough)
+        begin install_test_tools
+        step 'build' build release fast full
+        test_thorough '^(fast|full)$'
+        ;;
+    durations) record_durations ;;
     list)
         install_missing "${BUILD_PACKAGES[@]}" >&2
         configure "${2-dev}"
         test_names "${2-dev}"
         ;;
     *)
+        if [[ $1 == *:* ]]; then export CAIRN_ONLY=${1#*:}; fi
         begin install_test_tools
-        step "$1" test_some "$1" "${2-dev}"
+        step "$1" test_some "${1%%:*}" "${2-dev}"
         ;;
     esac
 }
@@ -155,17 +219,17 @@ dev_test() {
 
 soak_tests() {
     build release
-    run_ctest release -LE '^(gate|lint|package|kubernetes)$' -E '^integration_(cluster_large|journey_.*)$'
+    run_ctest release -L '^soak$' -LE '^(lint|package|kubernetes)$' -E '^integration_(cluster_large|journey_.*)$'
 }
 
 soak_asan() {
     build asan
-    run_ctest asan -LE '^gate$'
+    run_ctest asan -L '^soak$'
 }
 
 soak_tsan() {
     build tsan
-    run_ctest tsan -L '^threads$' -LE '^gate$'
+    run_ctest tsan -L '^threads$' -L '^soak$'
 }
 
 soak_analyzer() { test_some lint_analyzer dev; }
@@ -215,11 +279,18 @@ soak_recovery() {
     tally_command env CAIRN_SEED="$(new_seed)" CAIRN_SEEDS=500 build/release/tests/test_sim_recover_random
 }
 
+# The gate runs these with a fixed seed.
+soak_faults() {
+    build release fast full
+    run_integration_tests -L '^seeded$' -LE '^soak$'
+}
+
 soak_chaos() { tally_command ./dev chaos --all; }
 
 dev_soak() {
-    local parts='tests asan tsan analyzer fuzz package kubernetes browsers nodes seeds recovery chaos' part
+    local parts='tests asan tsan analyzer fuzz package kubernetes browsers nodes seeds recovery faults chaos' part
     [[ $# == 0 || ($# == 1 && " $parts " == *" $1 "*) ]] || die "soak takes one of: $parts; or nothing for all"
+    export CAIRN_FRESH_SEEDS=1
     begin dev_install
     for part in ${1-$parts}; do step "soak: $part" "soak_$part"; done
 }

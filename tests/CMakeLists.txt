@@ -1,29 +1,46 @@
 # Functions that declare tests, and the choice of what ./dev test runs. The tests themselves are declared in the
-# subfolders. Each has a kind (unit, sim, integration, chaos, fuzz, package, kubernetes, lint, style) as its
-# label, and a target build_NAME that builds what it needs. Test programs go to build/<preset>/tests.
+# subfolders. Each has a kind (unit, sim, integration, chaos, fuzz, package, kubernetes, lint, style) and a tier
+# as its labels, and a target build_NAME that builds what it needs. Test programs go to build/<preset>/tests.
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
 find_program(nodejs node NO_CACHE)
 
-# --- The gate -----------------------------------------------------------------------------------
+# --- Tiers --------------------------------------------------------------------------------------
 
-# A test gets the label `gate` if its name matches `gate` and not `not_gate`. ./dev test runs those, and ./dev soak runs
-# all others, so a test cannot be left out of both.
+# Each test is in one tier, so none can be left out: ./dev test runs `fast`, ./dev test full adds `full`, and
+# ./dev soak runs `soak`. A tier is a label, and a target that builds what its tests need. `soak` and `full` list
+# regular expressions for whole names, and are tried in that order.
+set(default_tier soak)
 if(CAIRN_SANITIZE STREQUAL "thread")
-    set(gate "^integration_(cluster_rpc_threads|overload_threads|peers_messages|snapshot_kill|transport)$|^unit_(http_limits_threads|http_workers|routes_workers)$")
-    set(not_gate "^$")
+    set(full "unit_(http_limits_threads|http_workers|routes_workers)"
+        "integration_(cluster_rpc_threads|overload_threads|peers_messages|snapshot_kill|transport)")
 elseif(CAIRN_SANITIZE)
-    set(gate "^(unit|fuzz)_|^integration_(bad_input|contract_threads)$|^sim_three_nodes$")
-    set(not_gate "^$")
+    set(full "(unit|fuzz)_.*" "integration_(bad_input|contract_threads)" sim_three_nodes)
 else()
-    set(gate ".")
-    set(not_gate "^(kubernetes|package)_|_long$|^lint_analyzer$|^integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
-    string(APPEND not_gate "|^integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads$")
-    # These need a build of an older release. The gate upgrades from the latest one, and opens stored data of all.
-    string(APPEND not_gate "|^integration_(first_release|level_5_.*|mixed|poll_upgrade|relay_upgrade|upgrade)$")
+    set(default_tier fast)
+    set(full lint_tidy "chaos_.*" sim_world sim_what_if "integration_browser_[0-9]"
+        "integration_(backup|cluster_(aged|behind|pause|peers)|purge|relay.*|shedding|stored_data|tools_load)"
+        # The gate upgrades from the latest release, and opens stored data of all.
+        "integration_(latest_release|files_upgrade|upgrade_(boards|five|page))")
+    set(soak "(kubernetes|package)_.*" ".*_long" lint_analyzer
+        "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
+        "integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads"
+        "integration_(first_release|level_5_.*|mixed|poll_upgrade|relay_upgrade|upgrade)")
 endif()
-add_custom_target(gate)
+list(JOIN soak "|" soak)
+list(JOIN full "|" full)
+foreach(tier IN ITEMS fast full soak)
+    add_custom_target(${tier})
+endforeach()
+
+# ctest starts the longest tests first, and knows no durations in a fresh clone.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS durations.txt)
+file(STRINGS durations.txt durations REGEX "^[a-z]")
+foreach(line IN LISTS durations)
+    separate_arguments(line)
+    set(seconds_of_${line})
+endforeach()
 
 # --- Build time ---------------------------------------------------------------------------------
 
@@ -76,10 +93,15 @@ function(cairn_test name kind timeout_s)
     if(arg_NEEDS)
         add_dependencies(build_${name} ${arg_NEEDS})
     endif()
-    set(labels ${kind})
-    if(name MATCHES "${gate}" AND NOT name MATCHES "${not_gate}")
-        list(APPEND labels gate)
-        add_dependencies(gate build_${name})
+    set(tier ${default_tier})
+    if(name MATCHES "^(${soak})$")
+        set(tier soak)
+    elseif(name MATCHES "^(${full})$")
+        set(tier full)
+    endif()
+    add_dependencies(${tier} build_${name})
+    if(DEFINED seconds_of_${name})
+        set_tests_properties(${name} PROPERTIES COST ${seconds_of_${name}})
     endif()
     math(EXPR timeout_s "${timeout_s} * ${slowdown}")
     # The gate runs these at the lowest priority, so they may wait for the CPU until its other tests have ended.
@@ -87,7 +109,7 @@ function(cairn_test name kind timeout_s)
         math(EXPR timeout_s "${timeout_s} + 2400")
     endif()
     set_tests_properties(${name} PROPERTIES
-        LABELS "${labels}"
+        LABELS "${kind};${tier}"
         TIMEOUT ${timeout_s}
         SKIP_RETURN_CODE 77
         WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
@@ -119,16 +141,6 @@ function(cairn_fewer_rounds name setting)
     if(NOT CAIRN_SANITIZE)
         cairn_test(${test}_long ${kind} 240 COMMAND ${test} NEEDS ${test})
     endif()
-endfunction()
-
-# cairn_slow_tests(NAME SECONDS ...): ctest starts the longest first, and knows no durations in a fresh clone.
-function(cairn_slow_tests)
-    while(ARGN)
-        list(POP_FRONT ARGN name seconds)
-        if(TEST ${name})
-            set_tests_properties(${name} PROPERTIES COST ${seconds})
-        endif()
-    endwhile()
 endfunction()
 
 # What ./dev up, bench and chaos run.

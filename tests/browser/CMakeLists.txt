@@ -7,14 +7,22 @@ cairn_test(unit_page_colour unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_
 cairn_test(unit_page_words unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/words.js")
 
 set(run "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js")
+
+# cairn_browser_test(NAME arguments of run.js...)
+function(cairn_browser_test name)
+    cairn_test(integration_browser_${name} integration 1200 COMMAND ${run} ${ARGN} NEEDS cairnd cairnctl)
+endfunction()
+
+# The main journeys, for ./dev test.
+set(player play island teams riddles delivery)
+set(organiser rally import finale screen)
+cairn_browser_test(player ${player})
+cairn_browser_test(organiser ${organiser})
 foreach(part RANGE 1 2)
-    cairn_test(integration_browser_${part} integration 1200 COMMAND ${run} --part=${part}/2 NEEDS cairnd cairnctl)
-    cairn_slow_tests(integration_browser_${part} 300)
+    cairn_browser_test(${part} --part=${part}/2 --except ${player} ${organiser})
 endforeach()
 foreach(part RANGE 1 4)
-    cairn_test(integration_browser_${part}_long integration 1200
-        COMMAND ${run} --long --part=${part}/4 NEEDS cairnd cairnctl)
-    cairn_slow_tests(integration_browser_${part}_long 240)
+    cairn_browser_test(${part}_long --part=${part}/4 --long)
 endforeach()
 
 # ./dev soak browsers installs these browsers and runs the tests.

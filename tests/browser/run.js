@@ -1,13 +1,14 @@
 /**
  * The pages in a real Chromium, at real nodes:
  *
- *     node tests/browser/run.js [--long | --earlier=CAIRND] [--part=2/3] [play ...]
+ *     node tests/browser/run.js [--long | --earlier=CAIRND] [--part=2/3] [--except] [play ...]
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. The
  * tests of a file share a cluster, so each must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
  * `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
  * `--part=2/3` runs the second of every three files, so that ctest can run several browsers side by side.
+ * `--except` runs the files that are not named.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
@@ -180,8 +181,11 @@ if (program !== undefined && !existsSync(program)) {
 const group = program ? "upgradeTests" : process.argv.includes("--long") ? "longTests" : "tests";
 const wanted = process.argv.slice(2).filter((argument) => !argument.startsWith("--"));
 const [, part, parts] = (/--part=(\d+)\/(\d+)/.exec(process.argv.join(" ")) ?? [0, 1, 1]).map(Number);
+const unknown = wanted.find((name) => !existsSync(join(HERE, `test_${name}.js`)));
+if (unknown !== undefined) throw new Error(`there is no test_${unknown}.js`);
+const except = wanted.length === 0 || process.argv.includes("--except");
 const files = readdirSync(HERE)
-  .filter((file) => /^test_.*\.js$/.test(file) && (wanted.length === 0 || wanted.includes(file.slice(5, -3))))
+  .filter((file) => /^test_.*\.js$/.test(file) && wanted.includes(file.slice(5, -3)) !== except)
   .filter((_, i) => i % parts === part - 1);
 console.log(execFileSync(BROWSER, ["--version"]).toString().trim());
 const folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
@@ -201,5 +205,9 @@ for (const file of files) {
     await cluster.stop();
   }
 }
-await browser?.close();
+if (browser === undefined) {
+  console.log("skipped: no test matches");
+  process.exit(SKIPPED);
+}
+await browser.close();
 process.exit(failed > 0 ? 1 : 0);

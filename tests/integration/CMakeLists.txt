@@ -9,6 +9,9 @@ endif()
 function(cairn_integration_test name)
     cairn_cmocka_test(integration ${name} 240 ${ARGN})
     add_dependencies(integration_${name} ${node_programs})
+    if(cairn_process IN_LIST ARGN)
+        set_property(TEST integration_${name} APPEND PROPERTY LABELS seeded)
+    endif()
 endfunction()
 
 cairn_integration_test(bad_clients cairn_process)
@@ -61,6 +64,10 @@ cairn_integration_test(transport cairn_node)
 foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools_ctl tools_load)
     add_dependencies(integration_${name} ${all_programs})
 endforeach()
+
+# These bound a latency, so they leave room for fewer tests beside them.
+set_tests_properties(integration_cluster_kill integration_cluster_pause integration_overload integration_snapshot_kill
+    PROPERTIES PROCESSORS 2)
 
 cairn_fewer_rounds(cluster_kill CAIRN_KILLS=8)
 cairn_fewer_rounds(kill CAIRN_KILLS=25)
@@ -169,6 +176,8 @@ foreach(name IN LISTS with_threads)
     set_property(TEST integration_${name} integration_${name}_threads APPEND PROPERTY LABELS threads)
 endforeach()
 
+set_tests_properties(integration_overload_threads PROPERTIES PROCESSORS 2)
+
 # Other tests in which threads and nodes interact, for ThreadSanitizer.
 foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_parted cluster_pause cluster_peers
                       cluster_return disk_errors kill node peers peers_messages peers_names snapshot_kill transport)
@@ -246,13 +255,3 @@ else()
         "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd"
         "CAIRN_LATEST_RELEASE=${latest}/bin/cairnd")
 endif()
-
-cairn_slow_tests(
-    integration_latest_release 400 integration_level_5_release 400 integration_first_release 300 integration_store_flip 200
-    integration_upgrade_five 190 integration_contract 40 integration_upgrade 130 integration_cluster_aged 120
-    integration_cluster_kill 100 integration_relay 80 integration_tools_load 50 integration_cluster_behind 60
-    integration_cluster_pause 55 integration_power 45 integration_backup 45 integration_cluster_peers 45
-    integration_clients 40 integration_cluster_parted 40 integration_peers 35 integration_stop 35
-    integration_stored_data 45 integration_kill 30 integration_description 30 integration_cluster_hunts 25
-    integration_cluster_return 25 integration_cluster_ranges 25 integration_snapshot_kill 20
-    integration_shedding_tls 115 integration_shedding 70 integration_public_hunt 20 integration_purge 85)

@@ -79,5 +79,3 @@ if(NOT CAIRN_SANITIZE)
     cairn_fewer_rounds(differential CAIRN_DIFFERENTIAL_ACTIONS=250000)
     cairn_fewer_rounds(members CAIRN_SEEDS=60)
 endif()
-
-cairn_slow_tests(sim_world 40 sim_what_if 15 sim_more_three_nodes 10 sim_members 10 sim_differential 10)

@@ -28,7 +28,6 @@ cairn_test(lint_tidy lint ${limit}
     COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
 cairn_test(lint_analyzer lint ${limit}
     COMMAND env CAIRN_ANALYZE=all "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
-cairn_slow_tests(lint_tidy 100)
 
 # Checks of what was built.
 cairn_test(style_symbols style 60
