@@ -5,7 +5,7 @@
 import { backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "../shared/cluster.js";
 import { clearPictures } from "../shared/picture-store.js";
 import { checkAccess, isRejectedToken } from "./access.js";
-import { Identity, isBusy, playerOf, runOf } from "./identity.js";
+import { Identity, isBusy, playerOf } from "./identity.js";
 import { Outbox } from "./outbox.js";
 import { poll, repeat } from "./poll.js";
 import { clearProof, Proof } from "./proof.js";
@@ -26,6 +26,13 @@ const QUIET_MS = 15000;
 const BUSY_MS = 2000;
 /** How long saving a proof waits for newer receipts. */
 const SAVE_MS = 3000;
+
+/**
+ * The part of a token that holds the hunt's number. It is the same in all of a player's tokens for one run.
+ *
+ * @param {string} [token]
+ */
+const runOf = (token) => token?.slice(24, 27);
 
 export class Game {
   /**

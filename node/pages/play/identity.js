@@ -47,13 +47,6 @@ export function playerOf(token) {
   return digits.join("").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
-/**
- * The part of a token that holds the hunt's number. It is the same in all of a player's tokens for one run.
- *
- * @param {string} [token]
- */
-export const runOf = (token) => token?.slice(24, 27);
-
 export class Identity {
   /** @param {string} hunt */
   constructor(hunt) {

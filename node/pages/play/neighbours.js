@@ -4,7 +4,7 @@ import { namesOf } from "../shared/names.js";
 import { react } from "./actions.js";
 import { fetchNeighbours } from "./poll.js";
 import { game, wording, words } from "./session.js";
-import { isFrozen, isPartial, phaseOf } from "../shared/hunt-model.js";
+import { isFrozen, phaseOf } from "../shared/hunt-model.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
 import { count } from "../shared/words.js";
 
@@ -110,7 +110,7 @@ function List({ around }) {
   if (entries.length < 2) return null;
   return html`<section>
     <h2>${wording().neighbours}</h2>
-    ${isPartial(around) && html`<p class="quiet">${words.partial}</p>`}
+    ${Boolean(around?.missing_ranges?.length) && html`<p class="quiet">${words.partial}</p>`}
     <ol class="rows card neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
       ${entries.map(({ player, rank, score }, at) => {
         const me = player === game.me.player;
