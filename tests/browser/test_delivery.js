@@ -3,10 +3,9 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit } from "./harness/steps.js";
+import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 const claim = (page, treasure) => page.getByRole("button", { name: `Claim: ${treasure}`, exact: true }).tap();
-const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();
 const lateResults = (page) => page.getByRole("region", { name: "Sent later" });
 
 /** Ten stations in a row, 100 units apart, of 10 points each. */

@@ -2,14 +2,12 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { servePlain } from "./harness/plain_proxy.js";
-import { huntOf, join, said, visit, visitAdmin } from "./harness/steps.js";
+import { servePlain } from "./harness/proxies.js";
+import { goTo, huntOf, join, press, said, visit, visitAdmin } from "./harness/steps.js";
 
-const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const confirm = (page, name) => press(page.getByRole("dialog"), name);
 const fileOf = (page) => page.getByLabel("Hunt file");
 const textOf = (page) => waitUntil("the file", () => fileOf(page).inputValue());
-const goTo = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
 const storageOf = (page) => page.evaluate(() => JSON.stringify([{ ...sessionStorage }, { ...localStorage }]));
 
 async function replace(page, before, after) {

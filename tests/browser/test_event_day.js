@@ -5,13 +5,12 @@ import { createHash, randomUUID } from "node:crypto";
 import { cairnctl } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
-import { huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { goTo, huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const range = (length) => [...Array(length).keys()];
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const link = (scope, name) => scope.getByRole("link", { name, exact: true });
 const rowOf = (page, name) => page.locator(".standings li", { hasText: name });
-const goTo = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
 
 /** Seven stations with codes on a rotating route, for teams with cards. */
 function rallyOf(id, join, more = {}) {

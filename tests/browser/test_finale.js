@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { assertSameExport, codeHunt, Crowd, fits, past, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { inviteOrganiser, recordFrames, said, visit, visitOrganiser } from "./harness/steps.js";
+import { goTo, inviteOrganiser, recordFrames, said, visit, visitOrganiser } from "./harness/steps.js";
 
 const AWKWARD = [
   ...["=1+1", "+49 30", "-x", "@home", 'Say "hi"', "a,b;c", "<b>Ole</b>", "'quoted", "007", "Zoë 🦜", "王小明"],
@@ -18,7 +18,6 @@ const confirm = (page, name) => button(page.getByRole("dialog"), name).tap();
 const rowOf = (page, player, prize) =>
   page.locator(".winners li", { has: page.locator(`a[href$="${player.id}"]`), hasText: prize });
 const tallyIs = (page, text) => page.getByText(`Handed over: ${text}`, { exact: true }).waitFor();
-const goTo = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
 
 async function look(stage, page, name) {
   assert.ok(await fits(page), name);

@@ -3,12 +3,10 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, phoneIn, said, scoreIs, sendCode } from "./harness/steps.js";
+import { eventually, phoneIn, said, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
 const HOUR_MS = 3600000;
 const OWN_CLOCK = { timing: "player", claim_ttl_ms: HOUR_MS };
-
-const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();
 
 function huntOf(id, { finds, keys }, closesMs, late_ms) {
   const treasures = [

@@ -2,9 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, join, Player, poll, recordFrames, storedMe, visit, visitAdmin } from "./harness/steps.js";
-
-const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
+import { huntOf, join, Player, poll, press, recordFrames, storedMe, visit, visitAdmin } from "./harness/steps.js";
 
 async function bannedOf(players) {
   const pages = await Promise.all(players.map(({ node, path }) => node.ask("GET", `${path}?consistent=true`)));

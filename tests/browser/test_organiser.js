@@ -1,9 +1,7 @@
 /** Organiser links: the administrator issues, replaces and revokes them, and an organiser sees only their hunt. */
 import assert from "node:assert/strict";
 
-import { huntOf, inviteOrganiser, Player, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
-
-const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+import { huntOf, inviteOrganiser, Player, press, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 /** Reads the link from the dialog that shows it, and closes the dialog. Resolves to the link's path. */
 async function takeLink(admin) {

@@ -1,66 +1,15 @@
 /** The pages below a path: behind a proxy that strips it, and on nodes with `http.path_prefix`. */
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { createServer, request } from "node:https";
 
-import { Cluster, waitUntil } from "./harness/nodes.js";
-import { huntOf, join, poll, scoreIs, sendCode } from "./harness/steps.js";
+import { withCluster } from "./harness/map_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { withProxy } from "./harness/proxies.js";
+import { huntOf, join, open, poll, scoreIs, sendCode } from "./harness/steps.js";
 
 const treasures = [
   { id: "gate", code: "K7QXM2PLRA", points: 10 },
   { id: "frog", code: "W3HJD9TNCF", points: 5 },
 ];
-
-/**
- * Runs `work` with a reverse proxy that strips prefixes. `mounts` maps each prefix to a node; the first match applies.
- * While `proxy.down` is set, it drops every request, as a lost network does.
- */
-async function withProxy(stage, mounts, work) {
-  const [cert, key] = [stage.cluster.certificate.cert, stage.cluster.certificate.key].map((file) => readFileSync(file));
-  const proxy = { down: false, strays: [] };
-  const server = createServer({ cert, key }, (incoming, outgoing) => {
-    if (proxy.down) return incoming.socket.destroy();
-    const [prefix, node] = Object.entries(mounts).find(([path]) => incoming.url.startsWith(`${path}/`)) ?? [];
-    if (node === undefined) {
-      proxy.strays.push(incoming.url);
-      return outgoing.writeHead(404).end();
-    }
-    const { method, headers, url } = incoming;
-    const options = { host: "127.0.0.1", port: node.port, ca: cert, method, headers, path: url.slice(prefix.length) };
-    const upstream = request(options, (response) =>
-      response.pipe(outgoing.writeHead(response.statusCode, response.headers)),
-    );
-    upstream.on("error", () => outgoing.destroy());
-    outgoing.on("close", () => upstream.destroy());
-    incoming.pipe(upstream);
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  proxy.url = `https://${stage.cluster.nodes[0].host}:${server.address().port}`;
-  stage.origins.push(proxy.url);
-  try {
-    await work(proxy);
-  } finally {
-    server.close();
-    server.closeAllConnections();
-  }
-}
-
-async function withCluster(stage, prefix, work) {
-  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, prefix });
-  stage.origins.push(...cluster.nodes.map((node) => node.url));
-  try {
-    await work(cluster);
-  } finally {
-    await cluster.stop();
-  }
-}
-
-async function open(context, url) {
-  const page = await context.newPage();
-  await page.goto(url);
-  return page;
-}
 
 /** Resolves to the path of the scope of the service worker that controls the page, once there is one. */
 function workerScope(page) {
@@ -132,7 +81,7 @@ export const longTests = {
   },
 
   async "clusters at the root and below a path of one origin keep their own players, queues and caches"(stage) {
-    await withCluster(stage, "", async (other) => {
+    await withCluster(stage, { prefix: "" }, async (other) => {
       await Promise.all([stage.cluster, other].map((cluster) => cluster.play(huntOf("twin", { treasures }))));
       await withProxy(stage, { "/other": other.nodes[0], "": stage.cluster.nodes[0] }, async (proxy) => {
         const context = await stage.profile();
@@ -162,7 +111,7 @@ export const longTests = {
   },
 
   async "a page fails over to a node whose public URL has a path"(stage) {
-    await withCluster(stage, "/Games/cairn", async (cluster) => {
+    await withCluster(stage, { prefix: "/Games/cairn" }, async (cluster) => {
       await cluster.play(huntOf("moved", { treasures }));
       const page = await open(await stage.profile(), `${cluster.nodes[0].url}/Games/cairn`);
       await page.getByRole("link", { name: "Play: Harbour Night" }).click();

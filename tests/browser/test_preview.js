@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 
 import { cachedPaths, pictureOf, upload, withCluster } from "./harness/map_steps.js";
-import { huntOf, inviteOrganiser, said, scoreIs, sendCode, visitOrganiser } from "./harness/steps.js";
+import { huntOf, inviteOrganiser, press, said, scoreIs, sendCode, visitOrganiser } from "./harness/steps.js";
 
 const [SHIP, BEACH] = [pictureOf("ship"), pictureOf("beach")];
 
@@ -34,7 +34,6 @@ async function openEditor(stage, hunt, options) {
   return visitOrganiser(stage, link, { route: `#/edit/${hunt.hunt}/stations`, ...options });
 }
 
-const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const heading = (phone, name) => phone.getByRole("heading", { name, exact: true }).waitFor();
 const standAt = (page, label) => page.getByLabel("Pretend to stand at").selectOption({ label });
 

@@ -5,12 +5,11 @@ import { createHash, randomUUID } from "node:crypto";
 import { assertSameExport, fits, past, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { drawing } from "./harness/photos.js";
-import { eventually, huntOf, inviteOrganiser, join, phoneIn, said, scoreIs, storedMe } from "./harness/steps.js";
+import { eventually, huntOf, inviteOrganiser, join, phoneIn, press, said, scoreIs, storedMe } from "./harness/steps.js";
 import { visit, visitAdmin } from "./harness/steps.js";
 
 const RESET = "The organiser has started this hunt again.";
 
-const press = (within, name) => within.getByRole("button", { name, exact: true }).click();
 const smallHunt = (id, more) => huntOf(id, { join: { code: "TENT", max: 30 }, ...more });
 
 async function look(stage, page, name, fullPage = false) {

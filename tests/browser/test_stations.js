@@ -5,13 +5,12 @@ import { randomBytes } from "node:crypto";
 import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, withTiles } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
-import { servePlain } from "./harness/plain_proxy.js";
-import { inviteOrganiser, visitOrganiser } from "./harness/steps.js";
+import { servePlain } from "./harness/proxies.js";
+import { inviteOrganiser, press, visitOrganiser } from "./harness/steps.js";
 
 const DESK = { viewport: { width: 1400, height: 900 } };
 const CELLAR = { id: "cellar", title: "Cellar", code: "K7QXM2PLRA44", points: 5 };
 
-const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const field = (page, name) => page.getByRole("textbox", { name, exact: true });
 const check = (page, name) => page.getByLabel(name, { exact: true }).check();
 const told = (page, text) => page.getByText(text).first().waitFor();

@@ -3,12 +3,11 @@ import assert from "node:assert/strict";
 
 import { cairnctl } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
-import { poll, said, scoreIs, sendCode, storedMe, visit } from "./harness/steps.js";
+import { poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 /** Four phones that draw every celebration would keep a small machine busy. */
 const PLAIN = { deviceScaleFactor: 1, reducedMotion: "reduce" };
 
-const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();
 const nothingWaits = (page) => page.getByText(/finds? to send/).waitFor({ state: "detached" });
 const signedOut = (page) => page.getByText("Your team has a new card").waitFor();
 const range = (length) => [...Array(length).keys()];

@@ -1,8 +1,8 @@
 /** Phones that have cached /play of release 0.2.0, while their cluster is upgraded to this build. */
 import assert from "node:assert/strict";
 
-import { programOf, waitUntil } from "./harness/nodes.js";
-import { huntOf, join, said, scoreIs, sendCode, storedMe, visit } from "./harness/steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, join, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 const OLD = {
   name: "Your name",
@@ -25,7 +25,6 @@ const PATH = "/play/harbour";
 const claimOnOld = (page, treasure) => page.getByRole("button", { name: `I am there: ${treasure}` }).tap();
 const isOld = (page) => page.getByRole("heading", { name: OLD.open }).waitFor();
 const isNew = (page) => page.getByRole("heading", { name: "Treasures to find" }).waitFor();
-const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();
 
 /** A player who has joined, has the page in the cache, and has found the crane. */
 async function oldPhone(stage, name) {
@@ -39,12 +38,7 @@ async function oldPhone(stage, name) {
 }
 
 async function upgrade(cluster) {
-  for (const node of cluster.nodes) {
-    await cluster.kill(node);
-    node.program = programOf("cairnd");
-    await node.start(cluster.nodes.find((other) => other !== node).peer, node.peer);
-    await cluster.becomeWhole();
-  }
+  for (const node of cluster.nodes) await cluster.upgrade(node);
   await cluster.nodes[0].ask("POST", "/v1/cluster/level/raise", "");
   for (const node of cluster.nodes)
     await waitUntil("the newest level", async () => {

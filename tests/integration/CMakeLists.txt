@@ -224,8 +224,12 @@ else()
         endforeach()
     endif()
 
-    cairn_test(integration_upgrade_page_long integration 300 COMMAND
-        "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js" "--earlier=${level_5}/bin/cairnd" NEEDS cairnd cairnctl)
+    set(browser "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js")
+    cairn_test(integration_upgrade_page integration 300
+        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade NEEDS cairnd)
+    set_tests_properties(integration_upgrade_page PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_test(integration_upgrade_page_long integration 300
+        COMMAND ${browser} "--earlier=${level_5}/bin/cairnd" upgrade NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_page_long PROPERTIES FIXTURES_REQUIRED level_5_release)
 
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py

@@ -239,6 +239,14 @@ export class Cluster {
     await this.becomeWhole();
   }
 
+  /** Restarts a node with this build's program, at the same addresses. */
+  async upgrade(node) {
+    await node.kill();
+    node.program = programOf("cairnd");
+    await node.start(this.nodes.find((other) => other !== node).peer, node.peer);
+    await this.becomeWhole();
+  }
+
   /** Puts a hunt, as YAML or a value, and waits until it is active. */
   async play(hunt) {
     const [node] = this.nodes;

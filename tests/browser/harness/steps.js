@@ -87,6 +87,14 @@ export async function sendCode(page, code, words = ENGLISH) {
   await page.getByRole("button", { name: words.send, exact: true }).tap();
 }
 
+export const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
+
+/** Waits until /play shows this many finds as queued. */
+export const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();
+
+/** Goes to a route of /admin. */
+export const goTo = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
+
 export function scoreIs(page, text) {
   return page.locator(".score strong").getByText(text, { exact: true }).waitFor();
 }
@@ -116,12 +124,14 @@ export function eventually(page, locator) {
   });
 }
 
-/** Opens a path at the first node. */
-export async function visit(stage, context, path) {
+export async function open(context, url) {
   const page = await context.newPage();
-  await page.goto(stage.cluster.nodes[0].url + path);
+  await page.goto(url);
   return page;
 }
+
+/** Opens a path at the first node. */
+export const visit = (stage, context, path) => open(context, stage.cluster.nodes[0].url + path);
 
 /** The organiser's page, signed in, at the address after `#`. */
 export async function visitAdmin(stage, route, options) {
@@ -139,10 +149,9 @@ export async function inviteOrganiser(stage, hunt, players_max = 500) {
 
 /** Opens an organiser's link in a new profile on a large screen, or else in `context`, and goes to `route`. */
 export async function visitOrganiser(stage, link, { route, context, node = stage.cluster.nodes[0], ...options } = {}) {
-  const page = await (context ?? (await stage.screen(options))).newPage();
-  await page.goto(node.url + link);
+  const page = await open(context ?? (await stage.screen(options)), node.url + link);
   await page.waitForURL(/#\/(hunt|edit)\//);
-  if (route) await page.evaluate((hash) => (location.hash = hash), route);
+  if (route) await goTo(page, route);
   return page;
 }
 
