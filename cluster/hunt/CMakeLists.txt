@@ -30,6 +30,7 @@ cairn_sources(cairn_cluster
     engine_settle.c
     engine_snapshot.c
     engine_tokens.c
+    fault.c
     geo.c
     given.c
     graveyard.c

@@ -1,6 +1,5 @@
 #include "cluster/hunt/definition.h"
 
-#include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +9,7 @@
 #include "cluster/base/intern.h"
 #include "cluster/hunt/definition_index.h"
 #include "cluster/values/record.h"
+#include "cluster/hunt/fault_table.h"
 
 /* Texts are stored in blocks that never move, so pointers to them stay valid. */
 #define TEXT_BLOCK_BYTES 4096
@@ -210,18 +210,13 @@ struct definition_feature definition_feature(const struct definition *definition
     return (struct definition_feature){"timing", "`timing: player`"};
 }
 
-void definition_fault(struct definition_faults *faults, const char *field, const char *detail, ...)
+void definition_fault(struct definition_faults *faults, const char *field, struct hunt_fault fault)
 {
     CHECK(faults != NULL);
     CHECK(field != NULL);
-    if (faults->count < faults->capacity) {
-        struct definition_fault *fault = &faults->list[faults->count];
-        (void)snprintf(fault->field, sizeof fault->field, "%s", field);
-        va_list arguments;
-        va_start(arguments, detail);
-        (void)vsnprintf(fault->detail, sizeof fault->detail, detail, arguments);
-        va_end(arguments);
-    }
+    (void)snprintf(fault.field, sizeof fault.field, "%s", field);
+    if (faults->count < faults->capacity)
+        faults->list[faults->count] = fault;
     faults->count++;
 }
 
@@ -249,10 +244,8 @@ static void check_limit(bool was_limited, const struct treasure *after, uint16_t
     if (was_limited == (after->supply > 0))
         return;
     (void)snprintf(field, sizeof field, "treasures[%u].supply", (unsigned)at);
-    definition_fault(
-        faults, field,
-        was_limited ? "the treasure is limited in an earlier version and must stay limited"
-                    : "the treasure is unlimited in an earlier version and must stay unlimited");
+    definition_fault(faults, field,
+                     was_limited ? fault_must_stay_limited() : fault_must_stay_unlimited());
 }
 
 /* Checks a treasure that an earlier version had and the active version omits. */
@@ -265,10 +258,7 @@ static void check_return(const struct treasure *treasure, bool was_limited, uint
         return;
     }
     (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)at);
-    definition_fault(faults, field,
-                     "%s was removed by an earlier version; its id cannot be reused until all "
-                     "nodes are upgraded",
-                     treasure->id.text);
+    definition_fault(faults, field, fault_id_retired(treasure->id.text));
 }
 
 void definition_check_change(const struct definition *before, const struct definition *after,
@@ -282,10 +272,9 @@ void definition_check_change(const struct definition *before, const struct defin
     if (before != NULL) {
         index_treasures(&old, before);
         if (!name_equal(&before->hunt, &after->hunt))
-            definition_fault(faults, "hunt", "does not match the existing hunt %s",
-                             before->hunt.text);
+            definition_fault(faults, "hunt", fault_wrong_hunt__existing(before->hunt.text));
         if (before->plane != after->plane)
-            definition_fault(faults, "plane", "cannot change between versions");
+            definition_fault(faults, "plane", fault_plane_changed());
     }
     index_names(&known, names);
 
@@ -302,9 +291,7 @@ void definition_check_change(const struct definition *before, const struct defin
             check_return(treasure, names->limited[number], i, rules, faults);
     }
     if (numbers > TREASURE_NUMBERS_MAX)
-        definition_fault(faults, "treasures",
-                         "the hunt would have %u treasures over all its versions; at most %d",
-                         numbers, TREASURE_NUMBERS_MAX);
+        definition_fault(faults, "treasures", fault_too_many_ids(numbers, TREASURE_NUMBERS_MAX));
 }
 
 enum status definition_number(struct definition *definition, struct definition_names *names)

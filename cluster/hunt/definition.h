@@ -16,6 +16,7 @@
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
 #include "cluster/values/code.h"
+#include "cluster/hunt/fault.h"
 
 /* Implementation limits; the others are in bounds.h. They are far above what hunts need, and low
  * enough that a token bucket's claims x per_ms x 1000 units fit into 64 bits. */
@@ -203,20 +204,14 @@ void *definition_array(struct definition *definition, uint16_t count, size_t ite
 /* Returns the length of the longest prefix that is valid UTF-8 (RFC 3629). */
 size_t utf8_prefix(const char *text, size_t length);
 
-struct definition_fault {
-    char field[80];   /* "treasures[3].radius" */
-    char detail[160]; /* a human-readable description */
-};
-
 struct definition_faults {
-    struct definition_fault *list; /* owned by the caller */
+    struct hunt_fault *list; /* owned by the caller */
     uint32_t capacity;
     uint32_t count; /* faults found; may exceed the capacity */
 };
 
 /* Adds a fault. Beyond the capacity, it is only counted. */
-PRINTF_LIKE(3, 4)
-void definition_fault(struct definition_faults *faults, const char *field, const char *detail, ...);
+void definition_fault(struct definition_faults *faults, const char *field, struct hunt_fault fault);
 
 /* Reports every fault within the definition: limits, characters, the order of times, duplicate ids,
  * and `requires` entries that are unknown, self-referential, repeated or cyclic. A definition

@@ -8,6 +8,7 @@
 #include "cluster/hunt/definition_index.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt/treasure_codes.h"
+#include "cluster/hunt/fault_table.h"
 
 /* Returns the length of the UTF-8 sequence at `bytes`, or 0 if it is invalid: RFC 3629, table 3-7
  * of the Unicode standard (no surrogates, nothing above U+10FFFF, no overlong forms). */
@@ -59,29 +60,20 @@ static bool has_control(const char *text)
     return false;
 }
 
-/* Returns a description of what is wrong with the text, or NULL. */
-static const char *text_fault(const char *text)
-{
-    const size_t length = strlen(text);
-    if (length == 0)
-        return "must not be empty";
-    if (utf8_prefix(text, length) != length)
-        return "must be UTF-8";
-    if (has_control(text))
-        return "must not contain control characters";
-    return NULL;
-}
-
 static void check_text(const char *text, size_t bytes_max, const char *field,
                        struct definition_faults *faults)
 {
     if (text == NULL)
         return;
-    const char *fault = text_fault(text);
-    if (fault != NULL)
-        definition_fault(faults, field, "%s", fault);
-    else if (strlen(text) > bytes_max)
-        definition_fault(faults, field, "has %zu bytes; at most %zu", strlen(text), bytes_max);
+    const size_t length = strlen(text);
+    if (length == 0)
+        definition_fault(faults, field, fault_missing__empty());
+    else if (utf8_prefix(text, length) != length)
+        definition_fault(faults, field, fault_invalid_character__encoding());
+    else if (has_control(text))
+        definition_fault(faults, field, fault_invalid_character());
+    else if (length > bytes_max)
+        definition_fault(faults, field, fault_too_long((int64_t)length, (int64_t)bytes_max));
 }
 
 static void check_name(const struct name *name, const char *field, struct definition_faults *faults)
@@ -89,7 +81,7 @@ static void check_name(const struct name *name, const char *field, struct defini
     struct name same;
     const char *end = memchr(name->text, 0, sizeof name->text);
     if (end == NULL || name_set(&same, name->text, (size_t)(end - name->text)) != STATUS_OK)
-        definition_fault(faults, field, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+        definition_fault(faults, field, fault_invalid_id(NAME_LENGTH_MAX));
 }
 
 /* The context of a check: a treasure's faults are reported under its own field. */
@@ -98,29 +90,26 @@ struct definition_position {
     const char *prefix; /* "treasures[3]." or "" */
 };
 
-static void fault_at(const struct definition_position *place, const char *field, const char *detail)
+static void fault_at(const struct definition_position *place, const char *field,
+                     struct hunt_fault fault)
 {
-    char path[sizeof((struct definition_fault *)0)->field];
+    char path[sizeof fault.field];
     (void)snprintf(path, sizeof path, "%s%s", place->prefix, field);
-    definition_fault(place->faults, path, "%s", detail);
+    definition_fault(place->faults, path, fault);
 }
 
 static void check_range(const struct definition_position *place, const char *field, int64_t value,
                         const int64_t limits[2])
 {
-    if (value >= limits[0] && value <= limits[1])
-        return;
-    char detail[80];
-    (void)snprintf(detail, sizeof detail, "must be from %lld to %lld", (long long)limits[0],
-                   (long long)limits[1]);
-    fault_at(place, field, detail);
+    if (value < limits[0] || value > limits[1])
+        fault_at(place, field, fault_out_of_range(limits[0], limits[1]));
 }
 
 static void check_moment(const struct definition_position *place, const char *field,
                          int64_t moment_ms)
 {
     if (moment_ms < 0 || moment_ms > MOMENT_MS_MAX)
-        fault_at(place, field, "must be in the years 1970 to 9999");
+        fault_at(place, field, fault_invalid_time__year());
 }
 
 static bool emoji_is_well_formed(const struct emoji *emoji)
@@ -135,7 +124,7 @@ static void check_emoji(const struct definition *definition, struct definition_f
 {
     uint16_t count = definition->emoji_count;
     if (count > EMOJI_MAX) {
-        definition_fault(faults, "reactions", "%u items; at most %d", (unsigned)count, EMOJI_MAX);
+        definition_fault(faults, "reactions", fault_too_many_items(count, EMOJI_MAX));
         count = EMOJI_MAX;
     }
     for (uint16_t i = 0; i < count; i++) {
@@ -143,15 +132,13 @@ static void check_emoji(const struct definition *definition, struct definition_f
         (void)snprintf(field, sizeof field, "reactions[%u]", (unsigned)i);
         const struct emoji *emoji = &definition->emoji[i];
         if (!emoji_is_well_formed(emoji)) {
-            definition_fault(faults, field, "must be 1 to %d bytes", EMOJI_BYTES_MAX);
+            definition_fault(faults, field, fault_invalid_reaction(EMOJI_BYTES_MAX));
             continue;
         }
-        const char *fault = text_fault(emoji->text);
-        if (fault != NULL)
-            definition_fault(faults, field, "%s", fault);
+        check_text(emoji->text, EMOJI_BYTES_MAX, field, faults);
         for (uint16_t j = 0; j < i; j++) {
             if (strcmp(definition->emoji[j].text, emoji->text) == 0)
-                definition_fault(faults, field, "is the same as reactions[%u]", (unsigned)j);
+                definition_fault(faults, field, fault_duplicate_reaction(j));
         }
     }
 }
@@ -168,9 +155,9 @@ static void check_join(const struct definition_position *place, const struct ent
 {
     if (!code_given(&join->code) &&
         (join->max != 0 || join->reuse || join->closed || join->fixed_names))
-        fault_at(place, "join.code", "is missing");
+        fault_at(place, "join.code", fault_missing());
     if (code_given(&join->code) && !code_is_well_formed(&join->code))
-        fault_at(place, "join.code", "must be 1 to 24 letters A-Z and digits");
+        fault_at(place, "join.code", fault_invalid_code__form(CODE_LENGTH_MAX));
     check_range(place, "join.max", join->max, (const int64_t[]){0, PLAYERS_MAX_LIMIT});
 }
 
@@ -181,9 +168,9 @@ static void check_head(const struct definition *definition, struct definition_fa
     check_text(definition->title, TITLE_BYTES_MAX, "title", faults);
     check_text(definition->display, HUNT_DISPLAY_BYTES_MAX, "look", faults);
     if (definition->plane != PLANE_FLAT && definition->plane != PLANE_GEO)
-        definition_fault(faults, "plane", "must be flat or geo");
+        definition_fault(faults, "plane", fault_invalid_choice("flat", "geo"));
     if (definition->ties != TIES_FIRST && definition->ties != TIES_SHARED)
-        definition_fault(faults, "ties", "must be first or shared");
+        definition_fault(faults, "ties", fault_invalid_choice("first", "shared"));
 
     if (definition->has_opens_at)
         check_moment(&place, "opens_at", definition->opens_at_ms);
@@ -192,27 +179,25 @@ static void check_head(const struct definition *definition, struct definition_fa
     if (definition->has_frozen_at)
         check_moment(&place, "frozen_at", definition->frozen_at_ms);
     if (definition->paused_at_ms != 0 && definition->resumes == 0)
-        definition_fault(faults, "paused_at", "is only valid in a version that ends a pause");
+        definition_fault(faults, "paused_at", fault_inconsistent__pause());
     check_moment(&place, "paused_at", definition->paused_at_ms);
     if (definition->has_opens_at && definition->has_closes_at &&
         definition->opens_at_ms >= definition->closes_at_ms)
-        definition_fault(faults, "closes_at", "must be after opens_at");
+        definition_fault(faults, "closes_at", fault_ends_too_early("opens_at"));
     if (definition->late_ms != 0)
         check_range(&place, "late_ms", definition->late_ms, (const int64_t[]){1, LATE_MS_MAX});
     if (definition->late_ms != 0 && !definition->has_closes_at)
-        fault_at(&place, "late_ms", "needs `closes_at`");
+        fault_at(&place, "late_ms", fault_needs_key("closes_at"));
 
     check_range(&place, "claim_ttl_ms", definition->claim_ttl_ms,
                 (const int64_t[]){0, CLAIM_TTL_MS_MAX});
     if (definition->player_timing && definition->claim_ttl_ms == 0)
-        definition_fault(
-            faults, "timing",
-            "`player` needs claim_ttl_ms, which limits how old a player's time may be");
+        definition_fault(faults, "timing", fault_timing_needs_ttl());
     check_range(&place, "clock_tolerance_ms", definition->clock_tolerance_ms,
                 (const int64_t[]){0, CLOCK_TOLERANCE_MS_MAX});
     check_range(&place, "max_speed", definition->max_speed, (const int64_t[]){0, SPEED_MAX});
     if (definition->max_speed_misses && definition->max_speed == 0)
-        fault_at(&place, "max_speed_misses", "needs `max_speed`");
+        fault_at(&place, "max_speed_misses", fault_needs_key("max_speed"));
     if (definition->rate_claims > 0 || definition->rate_per_ms > 0) {
         check_range(&place, "rate.claims", definition->rate_claims,
                     (const int64_t[]){1, RATE_CLAIMS_MAX});
@@ -232,19 +217,17 @@ static void check_place(const struct definition_position *place, const struct tr
         return;
     }
     if (treasure->y < -LATITUDE_MAX || treasure->y > LATITUDE_MAX)
-        fault_at(place, "at.lat", "must be from -90 to 90 degrees");
+        fault_at(place, "at.lat", fault_invalid_degrees(-90, 90));
     if (treasure->x < -LONGITUDE_MAX || treasure->x > LONGITUDE_MAX)
-        fault_at(place, "at.lon", "must be from -180 to 180 degrees");
+        fault_at(place, "at.lon", fault_invalid_degrees(-180, 180));
 }
-
-_Static_assert(CODE_LENGTH_MAX == 24, "the messages state this limit");
 
 static void check_code(const struct definition_position *place, const struct treasure *treasure)
 {
     if (treasure->placeless && !treasure_needs_code(treasure))
-        fault_at(place, "code", "is missing: a treasure without `at` needs one");
+        fault_at(place, "code", fault_inconsistent__code());
     if (code_given(&treasure->code) && !code_is_well_formed(&treasure->code))
-        fault_at(place, "code", "must be 1 to 24 letters A-Z and digits");
+        fault_at(place, "code", fault_invalid_code__form(CODE_LENGTH_MAX));
 }
 
 static void check_answers(const struct definition_position *place, const struct treasure *treasure)
@@ -252,10 +235,10 @@ static void check_answers(const struct definition_position *place, const struct 
     char field[48];
     (void)snprintf(field, sizeof field, "%sanswers", place->prefix);
     if (treasure->answer_count > 0 && code_given(&treasure->code))
-        definition_fault(place->faults, field, "cannot be combined with `code`");
+        definition_fault(place->faults, field, fault_answers_and_code());
     if (treasure->answer_count > ANSWERS_MAX) {
-        definition_fault(place->faults, field, "%u items; at most %d",
-                         (unsigned)treasure->answer_count, ANSWERS_MAX);
+        definition_fault(place->faults, field,
+                         fault_too_many_items(treasure->answer_count, ANSWERS_MAX));
         return;
     }
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
@@ -265,7 +248,7 @@ static void check_answers(const struct definition_position *place, const struct 
         check_text(answer->text != NULL ? answer->text : "", ANSWER_BYTES_MAX, field,
                    place->faults);
         if (place->faults->count == before && !code_is_well_formed(&answer->code))
-            definition_fault(place->faults, field, "has no valid code");
+            definition_fault(place->faults, field, fault_inconsistent__answer());
     }
 }
 
@@ -292,9 +275,9 @@ static void check_site(const struct definition_position *place, const struct tre
         return;
     }
     if (treasure->x != 0 || treasure->y != 0 || treasure->radius != 0)
-        fault_at(place, "radius", "is not allowed for a treasure without `at`");
+        fault_at(place, "radius", fault_needs_position__radius());
     if (treasure->shown)
-        fault_at(place, "shown", "needs a position: set `at` and `radius`");
+        fault_at(place, "shown", fault_needs_position());
 }
 
 static void check_window(const struct definition_position *place, const struct treasure *treasure)
@@ -304,7 +287,7 @@ static void check_window(const struct definition_position *place, const struct t
     check_moment(place, "window.from", treasure->window_from_ms);
     check_moment(place, "window.to", treasure->window_to_ms);
     if (treasure->window_from_ms >= treasure->window_to_ms)
-        fault_at(place, "window.to", "must be after from");
+        fault_at(place, "window.to", fault_ends_too_early("from"));
 }
 
 static void check_taps(const struct definition_position *place, const struct treasure *treasure)
@@ -325,7 +308,7 @@ static void check_decay(const struct definition_position *place, const struct tr
                 (const int64_t[]){1, DECAY_PER_MS_MAX});
     check_range(place, "decay.points", treasure->decay_points, (const int64_t[]){1, POINTS_MAX});
     if (treasure->decay_floor > treasure->points)
-        fault_at(place, "decay.floor", "must not be above points");
+        fault_at(place, "decay.floor", fault_floor_above_points());
     check_range(place, "decay.delay_ms", treasure->decay_delay_ms,
                 (const int64_t[]){0, MOMENT_MS_MAX});
 }
@@ -343,13 +326,13 @@ static void check_requires(const struct definition_position *place,
         char field[24];
         (void)snprintf(field, sizeof field, "requires[%u]", (unsigned)i);
         if (treasure->requires[i] >= definition->treasure_count)
-            fault_at(place, field, "is not a treasure of this hunt");
+            fault_at(place, field, fault_unknown_treasure__index());
         else if (treasure->requires[i] == at)
-            fault_at(place, field, "refers to the treasure itself");
+            fault_at(place, field, fault_cycle__self());
         for (uint16_t j = 0; j < i; j++) {
             if (treasure->requires[j] != treasure->requires[i])
                 continue;
-            fault_at(place, field, "is required twice");
+            fault_at(place, field, fault_listed_twice__required());
             break;
         }
     }
@@ -403,7 +386,7 @@ static void check_distinct(const struct definition *definition, struct definitio
         const uint16_t first = name_index_find(&index, &treasure->id);
         if (first < i) {
             (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)i);
-            definition_fault(faults, field, "is the same as treasures[%u].id", (unsigned)first);
+            definition_fault(faults, field, fault_duplicate_id(first));
         }
         if (!numbered)
             continue;
@@ -411,7 +394,7 @@ static void check_distinct(const struct definition *definition, struct definitio
         const uint8_t bit = (uint8_t)(1u << number % 8u);
         if (number >= TREASURE_NUMBERS_MAX || (used[number / 8] & bit) != 0) {
             (void)snprintf(field, sizeof field, "treasures[%u].number", (unsigned)i);
-            definition_fault(faults, field, "must be unique and below %d", TREASURE_NUMBERS_MAX);
+            definition_fault(faults, field, fault_inconsistent__number(TREASURE_NUMBERS_MAX));
             continue;
         }
         used[number / 8] |= bit;
@@ -468,8 +451,11 @@ static void check_codes(const struct definition *definition, struct definition_f
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
                        code_key(&definition->treasures[i]));
-        definition_fault(faults, field, "is the same as treasures[%u].%s", (unsigned)twins[i],
-                         code_key(&definition->treasures[twins[i]]));
+        const char *key = code_key(&definition->treasures[twins[i]]);
+        definition_fault(faults, field,
+                         definition->treasures[i].answer_count > 0
+                             ? fault_duplicate_answer(twins[i], key)
+                             : fault_duplicate_code(twins[i], key));
     }
 }
 
@@ -493,10 +479,8 @@ static void check_size(const struct definition *definition, struct definition_fa
             bytes += text_bytes(treasure->answers[k].text);
     }
     if (bytes > HUNT_FILE_BYTES_MAX)
-        definition_fault(
-            faults, "treasures",
-            "their titles, hints, questions and answers have %zu bytes in all; at most %u", bytes,
-            HUNT_FILE_BYTES_MAX);
+        definition_fault(faults, "treasures",
+                         fault_hunt_too_large((int64_t)bytes, HUNT_FILE_BYTES_MAX));
 }
 
 enum colour {
@@ -543,8 +527,8 @@ static void walk_step(struct definition_check_walk *walk)
         char field[48];
         (void)snprintf(field, sizeof field, "treasures[%u].requires[%u]", (unsigned)at,
                        (unsigned)which);
-        definition_fault(walk->faults, field, "creates a cycle: %s requires %s",
-                         walk->definition->treasures[to].id.text, treasure->id.text);
+        definition_fault(walk->faults, field,
+                         fault_cycle(walk->definition->treasures[to].id.text, treasure->id.text));
     }
 }
 
@@ -569,10 +553,9 @@ void definition_check(const struct definition *definition, struct definition_fau
     check_head(definition, faults);
     uint16_t count = definition->treasure_count;
     if (count == 0)
-        definition_fault(faults, "treasures", "must contain at least one treasure");
+        definition_fault(faults, "treasures", fault_no_treasures());
     if (count > TREASURES_MAX) {
-        definition_fault(faults, "treasures", "%u items; at most %d", (unsigned)count,
-                         TREASURES_MAX);
+        definition_fault(faults, "treasures", fault_too_many_items(count, TREASURES_MAX));
         count = TREASURES_MAX;
     }
     for (uint16_t i = 0; i < count; i++)

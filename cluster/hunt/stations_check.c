@@ -4,8 +4,9 @@
 
 #include "cluster/hunt/definition_index.h"
 #include "cluster/hunt/stations.h"
+#include "cluster/hunt/fault_table.h"
 
-#define FIELD_BYTES sizeof((struct definition_fault *)0)->field
+#define FIELD_BYTES sizeof((struct hunt_fault *)0)->field
 
 struct stations_checker {
     const struct definition *definition;
@@ -38,12 +39,12 @@ static void check_group(const struct stations_checker *checker, uint16_t place)
     struct name name;
     treasure_field(field, place, "one_of");
     if (name_set(&name, group, strlen(group)) != STATUS_OK)
-        definition_fault(checker->faults, field, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+        definition_fault(checker->faults, field, fault_invalid_id(NAME_LENGTH_MAX));
     else if (name_index_find(&checker->ids, &name) != NAME_INDEX_NONE)
-        definition_fault(checker->faults, field, "a group cannot have a treasure's id");
+        definition_fault(checker->faults, field, fault_duplicate_id__group());
     else if (members != 0 && (members < ONE_OF_MIN || members > ONE_OF_MAX))
-        definition_fault(checker->faults, field, "a group must have %d to %d treasures; %s has %u",
-                         ONE_OF_MIN, ONE_OF_MAX, group, members);
+        definition_fault(checker->faults, field,
+                         fault_group_size(ONE_OF_MIN, ONE_OF_MAX, group, members));
 }
 
 /* Returns the key that could keep a station closed and so block the route, or NULL. */
@@ -60,16 +61,16 @@ static const char *blocking_key(const struct treasure *treasure)
 
 static void check_treasure(const struct stations_checker *checker, uint16_t place)
 {
-    static const char member[] = "a `one_of` member cannot have `supply` or be required";
     const struct definition *definition = checker->definition;
     const struct treasure *treasure = &definition->treasures[place];
     const char *key = blocking_key(treasure);
     char field[FIELD_BYTES];
     if (checker->stations->treasures[place].station != STATIONS_NONE && key != NULL)
         definition_fault(checker->faults, treasure_field(field, place, key),
-                         "a station cannot have `requires`, `unlock`, `window` or `supply`");
+                         fault_station_blocks_route());
     else if (treasure->one_of != NULL && treasure->supply > 0)
-        definition_fault(checker->faults, treasure_field(field, place, "supply"), "%s", member);
+        definition_fault(checker->faults, treasure_field(field, place, "supply"),
+                         fault_group_member());
     if (treasure->one_of != NULL)
         check_group(checker, place);
     for (uint16_t i = 0; i < treasure->requires_count && i < REQUIRES_MAX; i++) {
@@ -79,7 +80,7 @@ static void check_treasure(const struct stations_checker *checker, uint16_t plac
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].requires[%u]", (unsigned)place,
                        (unsigned)i);
-        definition_fault(checker->faults, field, "%s", member);
+        definition_fault(checker->faults, field, fault_group_member());
     }
 }
 
@@ -91,12 +92,12 @@ static void check_station(const struct stations_checker *checker, uint16_t stati
     char field[FIELD_BYTES];
     (void)snprintf(field, sizeof field, "route.stations[%u]", (unsigned)station);
     if (first == STATIONS_NONE && member != NAME_INDEX_NONE)
-        definition_fault(checker->faults, field, "is a `one_of` member; list its group %s instead",
-                         definition->treasures[member].one_of);
+        definition_fault(checker->faults, field,
+                         fault_group_member__station(definition->treasures[member].one_of));
     else if (first == STATIONS_NONE)
-        definition_fault(checker->faults, field, "names no treasure or group");
+        definition_fault(checker->faults, field, fault_unknown_treasure__station());
     else if (checker->stations->treasures[first].station != station)
-        definition_fault(checker->faults, field, "is listed twice");
+        definition_fault(checker->faults, field, fault_listed_twice());
 }
 
 static void check_last(const struct stations_checker *checker)
@@ -106,8 +107,7 @@ static void check_last(const struct stations_checker *checker)
         return;
     if (last == STATIONS_NONE || checker->definition->treasures[last].one_of != NULL ||
         checker->stations->treasures[last].station != STATIONS_NONE)
-        definition_fault(checker->faults, "route.last",
-                         "`last` must be a treasure outside stations and groups");
+        definition_fault(checker->faults, "route.last", fault_invalid_last());
 }
 
 static void check_start(const struct hunt_route *route, uint16_t at,
@@ -120,12 +120,13 @@ static void check_start(const struct hunt_route *route, uint16_t at,
     const int order =
         at > 0 ? player_id_compare(&route->starts[at - 1].player, &start->player) : -1;
     if (order >= 0)
-        definition_fault(faults, field, order == 0 ? "is listed twice" : "is out of order");
+        definition_fault(faults, field,
+                         order == 0 ? fault_listed_twice() : fault_inconsistent__starts());
     for (uint16_t i = 0; i < route->station_count; i++) {
         if (name_equal(&route->stations[i], &start->station))
             return;
     }
-    definition_fault(faults, field, "names none of `route.stations`");
+    definition_fault(faults, field, fault_unknown_treasure__start());
 }
 
 static void check_route(const struct stations_checker *checker)
@@ -133,19 +134,19 @@ static void check_route(const struct stations_checker *checker)
     const struct hunt_route *route = &checker->definition->route;
     struct definition_faults *faults = checker->faults;
     if (route->order != ROUTE_ORDER_ROTATE && route->order != ROUTE_ORDER_SHUFFLE)
-        definition_fault(faults, "route.order", "must be rotate or shuffle");
+        definition_fault(faults, "route.order", fault_invalid_choice("rotate", "shuffle"));
     if (route->ahead < 1 || route->ahead > STATIONS_MAX)
-        definition_fault(faults, "route.ahead", "must be from 1 to %d", STATIONS_MAX);
+        definition_fault(faults, "route.ahead", fault_out_of_range(1, STATIONS_MAX));
     if (route->station_count < STATIONS_MIN)
-        definition_fault(faults, "route.stations", "must list at least %d stations", STATIONS_MIN);
+        definition_fault(faults, "route.stations", fault_route_too_short(STATIONS_MIN));
     for (uint16_t i = 0; i < route->station_count; i++)
         check_station(checker, i);
     check_last(checker);
     if (route->start_count > 0 && route->order == ROUTE_ORDER_SHUFFLE) {
-        definition_fault(faults, "route.starts", "`starts` needs `order: rotate`");
+        definition_fault(faults, "route.starts", fault_starts_need_rotate());
     } else if (route->start_count > STARTS_MAX) {
-        definition_fault(faults, "route.starts", "%u items; at most %d",
-                         (unsigned)route->start_count, STARTS_MAX);
+        definition_fault(faults, "route.starts",
+                         fault_too_many_items(route->start_count, STARTS_MAX));
     } else {
         for (uint16_t i = 0; i < route->start_count; i++)
             check_start(route, i, faults);
@@ -163,8 +164,8 @@ void stations_check(const struct definition *definition, struct definition_fault
     if (!has_route(&definition->route) && !stations_needed(definition))
         return;
     if (definition->route.station_count > STATIONS_MAX) {
-        definition_fault(faults, "route.stations", "%u items; at most %d",
-                         (unsigned)definition->route.station_count, STATIONS_MAX);
+        definition_fault(faults, "route.stations",
+                         fault_too_many_items(definition->route.station_count, STATIONS_MAX));
         return;
     }
     union stations_storage storage;

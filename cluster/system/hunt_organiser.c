@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/system/system_state_internal.h"
+#include "cluster/hunt/fault_table.h"
 
 bool hunt_organiser_matches(const struct hunt *hunt, const uint8_t hash[ORGANISER_HASH_BYTES])
 {
@@ -53,15 +54,13 @@ void hunt_organiser_check_join(const struct definition *definition, uint32_t pla
 {
     const struct entrance *join = &definition->join;
     if (!code_given(&join->code))
-        definition_fault(faults, "join", "is required in this hunt, with a `max` of at most %u",
-                         players_max);
+        definition_fault(faults, "join", fault_over_quota__no_join(players_max));
     else if (join->max == 0)
-        definition_fault(faults, "join.max", "is required in this hunt, and must be at most %u",
-                         players_max);
+        definition_fault(faults, "join.max", fault_over_quota__no_max(players_max));
     else if (join->max > players_max)
-        definition_fault(faults, "join.max", "must be at most %u in this hunt", players_max);
+        definition_fault(faults, "join.max", fault_over_quota(players_max));
     if (join->reuse)
-        definition_fault(faults, "join.reuse", "is not allowed in a hunt with an organiser");
+        definition_fault(faults, "join.reuse", fault_not_for_organisers());
 }
 
 void hunt_organiser_check_size(const struct definition *definition,
@@ -70,9 +69,8 @@ void hunt_organiser_check_size(const struct definition *definition,
     const size_t bytes = uploaded_bytes(definition);
     if (bytes > ORGANISER_HUNT_BYTES_MAX)
         definition_fault(faults, "treasures",
-                         "must take at most %u KiB in this hunt, but take %zu KiB; remove some, or "
-                         "shorten their texts",
-                         ORGANISER_HUNT_BYTES_MAX >> 10, (bytes + 1023) >> 10);
+                         fault_hunt_too_large__organiser(ORGANISER_HUNT_BYTES_MAX >> 10,
+                                                         (int64_t)((bytes + 1023) >> 10)));
 }
 
 static void check_version(const struct hunt_version *version, uint32_t players_max,

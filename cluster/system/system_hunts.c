@@ -10,6 +10,7 @@
 #include "cluster/system/hunt_versions.h"
 #include "cluster/system/system_state_internal.h"
 #include "cluster/values/levels.h"
+#include "cluster/hunt/fault_table.h"
 
 uint32_t system_state_hunts(const struct system_state *state)
 {
@@ -155,9 +156,7 @@ void system_state_check(const struct system_state *state, const struct definitio
     }
     if (definition_rules(definition) > state->rules)
         definition_fault(faults, news.field,
-                         "%s requires cluster level %u, but the cluster is at level %u; the level "
-                         "rises once all nodes are upgraded",
-                         news.what, definition_rules(definition), state->rules);
+                         fault_needs_level(news.what, definition_rules(definition), state->rules));
     const struct hunt_version *before = version_before(hunt);
     if (before != NULL && before->definition != NULL)
         definition_check_change(before->definition, definition, &hunt->names, state->rules, faults);

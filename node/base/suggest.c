@@ -44,6 +44,7 @@ void suggestion_offer(struct suggestion *suggestion, const char *known, size_t l
     const size_t found = distance(suggestion->unknown, unknown_length, known, length);
     if (found > allowed || (suggestion->text[0] != '\0' && found >= suggestion->distance))
         return;
+    suggestion->nearest = known;
     suggestion->distance = found;
     (void)snprintf(suggestion->text, sizeof suggestion->text, "; did you mean `%.*s`?", (int)length,
                    known);

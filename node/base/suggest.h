@@ -14,6 +14,7 @@
 /* Set `unknown`, zero the rest, and offer every known word. */
 struct suggestion {
     const char *unknown; /* any bytes; borrowed */
+    const char *nearest; /* the winning offer; unchanged if nothing is near */
     size_t distance;
     char text[SUGGEST_LENGTH_MAX + 24]; /* "; did you mean `taps`?", or "" if nothing is near */
 };

@@ -9,6 +9,7 @@
 #include "cluster/base/check.h"
 #include "node/ctl/print.h"
 #include "node/http/http_trust.h"
+#include "node/hunts/hunt_json.h"
 
 /* Publishing a hunt version alone can take five seconds. */
 #define ANSWER_MS 15000
@@ -131,14 +132,11 @@ struct ctl_answer ctl_get(struct ctl *ctl, const char *target)
 
 json_t *ctl_list_faults(const struct hunt_faults *faults)
 {
-    json_t *list = json_array();
-    for (uint32_t i = 0; i < faults->listed; i++) {
-        const struct hunt_fault *fault = &faults->list[i];
-        json_t *error = json_pack("{s:s, s:s}", "field", fault->field, "detail", fault->detail);
-        if (fault->line > 0)
-            (void)json_object_set_new(error, "line", json_integer(fault->line));
-        (void)json_array_append_new(list, error);
-    }
+    json_t *list = hunt_faults_json(faults);
+    /* Unlike the API, cairnctl gives the whole file's faults an empty `field`. */
+    for (uint32_t i = 0; i < faults->listed; i++)
+        (void)json_object_set_new(json_array_get(list, i), "field",
+                                  json_string(faults->list[i].field));
     return list;
 }
 

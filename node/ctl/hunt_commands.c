@@ -13,6 +13,7 @@
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file.h"
+#include "cluster/hunt/fault_table.h"
 
 /* List. */
 
@@ -131,7 +132,7 @@ static struct ctl_answer check_here(const struct file *file)
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     if (hunt_file_read(&definition, &hunt_file, &faults) == STATUS_TOO_LARGE)
-        hunt_fault(&faults, 0, "", "a hunt file must not exceed %u bytes", HUNT_FILE_BYTES_MAX);
+        hunt_fault(&faults, 0, "", fault_file_too_large__hunt(HUNT_FILE_BYTES_MAX));
     struct ctl_answer answer = ctl_problem("the file has no valid hunt id, so it was not sent");
     (void)json_object_set_new(answer.json, "errors", ctl_list_faults(&faults));
     hunt_faults_fini(&faults);

@@ -142,7 +142,6 @@ static int write_hunt(const struct ctl *ctl, struct import_places *places, const
 static int import(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                   const char *file)
 {
-    char detail[120];
     if (places->count > 0 && places->count <= TREASURES_MAX)
         return write_hunt(ctl, places, hunt, file);
     print_summary(file, summary_of_ignored(places));
@@ -150,8 +149,8 @@ static int import(const struct ctl *ctl, struct import_places *places, const str
         print_faults(&places->notes, file);
         return fail(ctl, &places->faults, file, "the file has no readable places");
     }
-    (void)snprintf(detail, sizeof detail, IMPORT_TOO_MANY, (unsigned)places->count, TREASURES_MAX);
-    return fail(ctl, &places->faults, file, detail);
+    const struct hunt_fault fault = fault_too_many_places(places->count, TREASURES_MAX);
+    return fail(ctl, &places->faults, file, fault.detail);
 }
 
 int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)

@@ -45,8 +45,7 @@ static void read_emoji(const struct section *section)
         } else {
             char key[24];
             (void)snprintf(key, sizeof key, "reactions[%u]", (unsigned)definition->emoji_count);
-            section_fault(section, item->line, key, "must be a string of 1 to %d bytes",
-                          EMOJI_BYTES_MAX);
+            section_fault(section, item->line, key, fault_invalid_reaction__file(EMOJI_BYTES_MAX));
         }
         definition->emoji_count++;
     }
@@ -65,9 +64,11 @@ static void read_join(const struct section *top)
     if (code == NULL || tree_is_null(code))
         return;
     const char *text = section_word(&section, code);
-    struct code_fault fault = {"must be 1 to 24 letters A-Z and digits"};
+    struct code_fault fault;
     if (text == NULL || typed_code_read(&join->code, text, strlen(text), &fault) != STATUS_OK) {
-        section_fault(&section, code->line, "code", "%s", fault.text);
+        section_fault(&section, code->line, "code",
+                      text == NULL ? fault_invalid_code__form(CODE_LENGTH_MAX)
+                                   : fault_invalid_code(fault.text));
         return;
     }
     (void)section_get_number(&section, "max", (struct limits){1, PLAYERS_MAX_LIMIT}, &join->max);
@@ -90,7 +91,7 @@ static void read_public(const struct section *section)
         if (word != NULL && strcmp(word, "finds") == 0)
             section->definition->public_finds = true;
         else
-            section_fault(section, item->line, key, "must be `finds`");
+            section_fault(section, item->line, key, fault_invalid_choice__single("finds"));
     }
 }
 
@@ -181,8 +182,8 @@ static void check_hunt(const struct section *top, const struct name *hunt)
     const struct definition *definition = top->definition;
     if (hunt == NULL || definition->hunt.text[0] == '\0' || name_equal(&definition->hunt, hunt))
         return;
-    section_fault(top, tree_member(top->map, "hunt")->line, "hunt", "is %s, but the URL names %s",
-                  definition->hunt.text, hunt->text);
+    section_fault(top, tree_member(top->map, "hunt")->line, "hunt",
+                  fault_wrong_hunt(definition->hunt.text, hunt->text));
 }
 
 /* Returns true if a parse error already covers a later error: it has the same field and line, or
@@ -213,9 +214,9 @@ static void add_uncovered(const struct tree *tree, const struct definition_fault
         covered[i] = is_covered(faults, tree_line(tree, field), field);
     }
     for (uint32_t i = 0; i < listed; i++) {
-        const struct definition_fault *fault = &found->list[i];
+        const struct hunt_fault *fault = &found->list[i];
         if (!covered[i])
-            hunt_fault(faults, tree_line(tree, fault->field), fault->field, "%s", fault->detail);
+            hunt_fault(faults, tree_line(tree, fault->field), fault->field, *fault);
     }
     faults->count += found->count - listed;
 }
@@ -273,7 +274,7 @@ static enum status read_definition(const struct hunt_file *file, const struct tr
                                    struct hunt_faults *faults, struct definition **ret_definition)
 {
     if (tree->root->kind != TREE_MAP) {
-        hunt_fault(faults, tree->root->line, "", "the file must be a mapping of keys to values");
+        hunt_fault(faults, tree->root->line, "", fault_not_mapping__file());
         return STATUS_INVALID;
     }
     const struct tree_node *list = tree_member(tree->root, "treasures");
@@ -310,7 +311,7 @@ enum status hunt_file_read(struct definition **ret_definition, const struct hunt
     struct tree_fault fault;
     enum status status = read_tree(file, tree, &fault);
     if (status == STATUS_INVALID)
-        hunt_fault(faults, fault.line, "", "%s", fault.detail);
+        hunt_fault(faults, fault.line, "", fault_syntax(fault.detail));
     if (status == STATUS_OK)
         status = read_definition(file, tree, faults, ret_definition);
     if (status == STATUS_OK && file->kept != NULL)
@@ -339,13 +340,13 @@ static void tree_close(const struct hunt_file *file, struct tree *tree)
         tree_free(tree);
 }
 
-static void add_listed(const struct hunt_file *file, const struct definition_fault *list,
-                       uint32_t count, struct hunt_faults *faults)
+static void add_listed(const struct hunt_file *file, const struct hunt_fault *list, uint32_t count,
+                       struct hunt_faults *faults)
 {
     struct tree *tree = tree_open(file);
     for (uint32_t i = 0; i < count; i++)
-        hunt_fault(faults, tree != NULL ? tree_line(tree, list[i].field) : 0, list[i].field, "%s",
-                   list[i].detail);
+        hunt_fault(faults, tree != NULL ? tree_line(tree, list[i].field) : 0, list[i].field,
+                   list[i]);
     tree_close(file, tree);
 }
 

@@ -23,7 +23,7 @@ static void read_picture(const struct section *section, const char *key,
 {
     const struct tree_node *node = section_find(section, key);
     if (node != NULL && !copy_hex(ret_hash, section_word(section, node), PICTURE_HASH_LENGTH))
-        (void)section_reject(section, node, key, "must be a file's SHA-256 (64 hex digits)");
+        (void)section_reject(section, node, key, fault_invalid_picture());
 }
 
 /* --- The hunt --------------------------------------------------------------------------------- */
@@ -63,11 +63,10 @@ static void read_language(const struct section *section, char ret_tag[LANGUAGE_B
         return;
     const char *text = section_word(section, node);
     if (text != NULL && strlen(text) > LANGUAGE_BYTES_MAX)
-        section_fault(section, node->line, "language", "has %zu bytes; at most %d", strlen(text),
-                      LANGUAGE_BYTES_MAX);
+        section_fault(section, node->line, "language",
+                      fault_too_long((int64_t)strlen(text), LANGUAGE_BYTES_MAX));
     else if (text == NULL || !copy_language(ret_tag, text))
-        (void)section_reject(section, node, "language",
-                             "must be a language tag (BCP 47) such as fr or pt-BR");
+        (void)section_reject(section, node, "language", fault_invalid_language());
 }
 
 static void read_colour(const struct section *section, char ret_colour[COLOUR_LENGTH + 1])
@@ -79,10 +78,9 @@ static void read_colour(const struct section *section, char ret_colour[COLOUR_LE
     if (text != NULL && text[0] == '#' && copy_hex(ret_colour + 1, text + 1, COLOUR_LENGTH - 1))
         ret_colour[0] = '#';
     else if (tree_is_empty(node) && node->remark)
-        section_fault(section, node->line, "colour",
-                      "must be #rrggbb in quotes, because an unquoted # starts a comment");
+        section_fault(section, node->line, "colour", fault_colour_unquoted());
     else
-        (void)section_reject(section, node, "colour", "must be #rrggbb, such as \"#c8102e\"");
+        (void)section_reject(section, node, "colour", fault_invalid_colour());
 }
 
 static void read_look(const struct section *top, struct hunt_look *look)
@@ -110,10 +108,11 @@ static void check_corners(const struct section *section, uint32_t line,
     const bool up = corners[1].y > corners[0].y;
     if (across && up)
         return;
-    const char *x = geo ? "`lon`" : "`x`", *y = geo ? "`lat`" : "`y`";
-    section_fault(section, line, "bounds", "must be %s: the first needs the lower %s%s%s",
-                  geo ? "the south-west corner, then the north-east" : "two opposite corners",
-                  up ? x : y, up || across ? "" : " and ", up || across ? "" : x);
+    const char *x = geo ? "lon" : "x", *y = geo ? "lat" : "y";
+    const char *first = up ? x : y, *second = up || across ? "" : x;
+    section_fault(section, line, "bounds",
+                  geo ? fault_corners_reversed(first, second)
+                      : fault_corners_reversed__flat(first, second));
 }
 
 static void read_bounds(const struct section *section, struct hunt_map *map)
@@ -122,8 +121,7 @@ static void read_bounds(const struct section *section, struct hunt_map *map)
     if (list == NULL)
         return;
     if (tree_length(list) != 2) {
-        section_fault(section, list->line, "bounds",
-                      "must be two positions: the south-west and the north-east corner");
+        section_fault(section, list->line, "bounds", fault_corners_missing());
         return;
     }
     map->has_bounds = true;
@@ -149,11 +147,10 @@ static void read_map(const struct section *top, struct hunt_map *map)
     read_bounds(&section, map);
     section_get_flag(&section, "tiles", &map->tiles);
     if (section_has(&section, "picture") && !section_has(&section, "bounds"))
-        section_fault(&section, section.map->line, "bounds",
-                      "is missing: `picture` needs its south-west and north-east corners");
+        section_fault(&section, section.map->line, "bounds", fault_corners_missing__picture());
     if (map->tiles && section.plane_known && section.definition->plane == PLANE_FLAT)
         section_fault(&section, section_find(&section, "tiles")->line, "tiles",
-                      "needs `plane: geo`: give a flat hunt a `picture` instead");
+                      fault_tiles_need_geo());
 }
 
 enum status hunt_file_read_display(const struct section *top)
@@ -197,7 +194,7 @@ enum status hunt_file_read_treasure_display(const struct section *section,
         !hunt_point_within(definition->plane, display.area_at,
                            (struct hunt_point){treasure->x, treasure->y}, display.area_radius))
         section_fault(section, section_find(section, "area")->line, "area",
-                      "must contain the treasure's place");
+                      fault_area_misses_place());
     if (title[0] != '\0') {
         treasure->title = definition_text(definition, title, strlen(title));
         if (treasure->title == NULL)

@@ -1,9 +1,10 @@
 #include "node/hunts/hunt_file_fault.h"
 
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+
+#include "cluster/base/check.h"
 
 void hunt_faults_fini(struct hunt_faults *faults)
 {
@@ -27,20 +28,17 @@ static bool faults_grow(struct hunt_faults *faults)
     return true;
 }
 
-void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field, const char *detail,
-                ...)
+void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field,
+                struct hunt_fault fault)
 {
+    CHECK(fault.row != NULL);
     faults->count++;
     if (!faults_grow(faults))
         return;
     uint32_t at = faults->listed++;
     for (; at > 0 && faults->list[at - 1].line > line; at--)
         faults->list[at] = faults->list[at - 1];
-    struct hunt_fault *fault = &faults->list[at];
-    fault->line = line;
-    (void)snprintf(fault->field, sizeof fault->field, "%s", field);
-    va_list arguments;
-    va_start(arguments, detail);
-    (void)vsnprintf(fault->detail, sizeof fault->detail, detail, arguments);
-    va_end(arguments);
+    fault.line = line;
+    (void)snprintf(fault.field, sizeof fault.field, "%s", field);
+    faults->list[at] = fault;
 }

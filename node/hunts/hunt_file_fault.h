@@ -4,16 +4,10 @@
 
 #include <stdint.h>
 
-#include "cluster/base/status.h"
+#include "cluster/hunt/fault.h"
 
 /* Errors beyond this limit are only counted. */
 #define HUNT_FAULTS_MAX 1000
-
-struct hunt_fault {
-    uint32_t line;    /* from 1; 0 if there is no line */
-    char field[80];   /* "treasures[3].radius"; "" for the whole file */
-    char detail[160]; /* the message, in UTF-8 */
-};
 
 /* Sorted by line, then in the order found. A zeroed struct is empty. */
 struct hunt_faults {
@@ -25,9 +19,8 @@ struct hunt_faults {
 
 void hunt_faults_fini(struct hunt_faults *faults);
 
-/* Adds a fault; `detail` is a printf format. If it cannot be stored, it is only counted. */
-PRINTF_LIKE(4, 5)
-void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field, const char *detail,
-                ...);
+/* Adds a fault at this line and field. If it cannot be stored, it is only counted. */
+void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field,
+                struct hunt_fault fault);
 
 #endif

@@ -6,6 +6,7 @@
 #include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "proto/answer_code.h"
+#include "cluster/hunt/fault_table.h"
 
 #define DIGITS "0123456789"
 
@@ -17,11 +18,11 @@ struct noted_treasure {
     uint16_t at;
 };
 
-static void note(const struct noted_treasure *noted, const char *key, const char *detail)
+static void note(const struct noted_treasure *noted, const char *key, struct hunt_fault fault)
 {
     char field[48];
     (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)noted->at, key);
-    hunt_fault(noted->notes, tree_line(noted->tree, field), field, "%s", detail);
+    hunt_fault(noted->notes, tree_line(noted->tree, field), field, fault);
 }
 
 /* --- Answers ---------------------------------------------------------------------------------- */
@@ -73,21 +74,17 @@ static bool accepts(const struct treasure *treasure, const char *text)
     return false;
 }
 
-/* Returns the warning about one answer, or NULL. */
-static const char *answer_doubt(const struct tree_node *item, bool listed)
+static void note_answer(const struct noted_treasure *noted, const char *key,
+                        const struct tree_node *item, bool listed)
 {
     if (item->remark)
-        return HUNT_NOTE_COMMENT;
-    if (has_punctuated_number(item->word))
-        return "is compared without punctuation, so 3.14 equals 314 and -5 equals 5: ask for a "
-               "whole, positive number if that matters";
-    if (listed && is_split_number(item))
-        return "ends at the comma, which starts the next answer: put a number with a comma in "
-               "quotes";
-    if (!listed && item->plain && strpbrk(item->word, ",;|") != NULL)
-        return "is one answer, and players must type all of it: to accept several, write a list "
-               "such as [cat, kitten]";
-    return NULL;
+        note(noted, key, fault_cut_by_comment());
+    else if (has_punctuated_number(item->word))
+        note(noted, key, fault_punctuation_ignored());
+    else if (listed && is_split_number(item))
+        note(noted, key, fault_answer_split());
+    else if (!listed && item->plain && strpbrk(item->word, ",;|") != NULL)
+        note(noted, key, fault_answer_not_split());
 }
 
 static void note_treasure_answers(const struct noted_treasure *noted, const struct tree_node *node)
@@ -96,19 +93,15 @@ static void note_treasure_answers(const struct noted_treasure *noted, const stru
     const struct tree_node *item = listed ? node->first : node;
     for (uint16_t i = 0; i < noted->treasure->answer_count; i++, item = item->next) {
         char key[24];
-        const char *doubt = answer_doubt(item, listed);
         (void)snprintf(key, sizeof key, "answers[%u]", (unsigned)i);
-        if (doubt != NULL)
-            note(noted, key, doubt);
+        note_answer(noted, key, item, listed);
     }
     if (accepts(noted->treasure, noted->treasure->title))
-        note(noted, "title", "is visible to players, and is the answer");
+        note(noted, "title", fault_reveals_answer());
     if (accepts(noted->treasure, noted->treasure->id.text))
-        note(noted, "id", "is visible to players, and is the answer: use ids such as question-1");
+        note(noted, "id", fault_reveals_answer__id());
     if (noted->treasure->supply > 0)
-        note(noted, "supply",
-             "goes to the first correct answers, and answers can be guessed or passed on: give a "
-             "valuable prize a generated `code` instead");
+        note(noted, "supply", fault_guessable_prize());
 }
 
 void hunt_note_answers(const struct tree *tree, const struct definition *definition,
@@ -123,13 +116,9 @@ void hunt_note_answers(const struct tree *tree, const struct definition *definit
             note_treasure_answers(&noted, tree_member(item, "answers"));
     }
     if (definition->rate_claims == 0)
-        hunt_fault(notes, tree_line(tree, "rate"), "rate",
-                   "is missing, so players can guess answers without limit: add "
-                   "`rate: { claims: 10, per_ms: 60000 }`");
+        hunt_fault(notes, tree_line(tree, "rate"), "rate", fault_no_rate__answers());
     if (definition->player_timing)
-        hunt_fault(notes, tree_line(tree, "timing"), "timing",
-                   "is `player`, so a script can backdate its answers and make all the guesses "
-                   "that `rate` allows in `claim_ttl_ms` at once");
+        hunt_fault(notes, tree_line(tree, "timing"), "timing", fault_backdated_answers());
 }
 
 /* --- Display content -------------------------------------------------------------------------- */
@@ -138,16 +127,12 @@ void hunt_note_answers(const struct tree *tree, const struct definition *definit
 struct noted_findings {
     unsigned count;
     char field[48]; /* of the first */
-    char others[32];
 };
 
 static void found(struct noted_findings *findings, const char *field)
 {
     if (findings->count++ == 0)
         (void)snprintf(findings->field, sizeof findings->field, "%s", field);
-    else
-        (void)snprintf(findings->others, sizeof findings->others, " (and %u more)",
-                       findings->count - 1);
 }
 
 static void note_area(const struct noted_treasure *noted, enum plane plane)
@@ -158,9 +143,7 @@ static void note_area(const struct noted_treasure *noted, enum plane plane)
     if (display.area_radius > 0 && !treasure->placeless && !treasure->shown &&
         hunt_point_within(plane, display.area_at, (struct hunt_point){treasure->x, treasure->y},
                           treasure->radius))
-        note(noted, "area",
-             "has its centre within the treasure's radius, so players need not search: move the "
-             "centre");
+        note(noted, "area", fault_area_centred());
 }
 
 /* With tiles, the map continues beyond its bounds. */
@@ -181,11 +164,10 @@ static void note_outside(const struct tree *tree, const struct definition *defin
             found(&outside, field);
     }
     if (outside.count > 1 && outside.count == placed)
-        hunt_fault(notes, tree_line(tree, "map.bounds"), "map.bounds",
-                   "contains none of the places: check its digits, signs and axes");
+        hunt_fault(notes, tree_line(tree, "map.bounds"), "map.bounds", fault_map_empty());
     else if (outside.count > 0 && !map->tiles)
         hunt_fault(notes, tree_line(tree, outside.field), outside.field,
-                   "is outside `map.bounds`%s: check the place, or extend the map", outside.others);
+                   fault_outside_map(outside.count - 1));
 }
 
 void hunt_note_display(const struct tree *tree, const struct definition *definition,
@@ -194,9 +176,7 @@ void hunt_note_display(const struct tree *tree, const struct definition *definit
     struct hunt_display display;
     (void)hunt_display_unpack(&display, definition);
     if (display.look.teams && definition->max_speed > 0)
-        hunt_fault(notes, tree_line(tree, "max_speed"), "max_speed",
-                   "applies to all of a team's phones together, so members who split up get "
-                   "`too_fast`");
+        hunt_fault(notes, tree_line(tree, "max_speed"), "max_speed", fault_team_speed());
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         note_area(&(struct noted_treasure){tree, notes, &definition->treasures[i], i},
                   definition->plane);
@@ -223,8 +203,5 @@ void hunt_note_pictures(const struct definition *definition,
             found(&missing, field);
     }
     if (missing.count > 0)
-        hunt_fault(notes, 0, missing.field,
-                   "is not uploaded%s, so pages omit it: once the hunt exists, run `cairnctl "
-                   "files put`",
-                   missing.others);
+        hunt_fault(notes, 0, missing.field, fault_picture_missing(missing.count - 1));
 }

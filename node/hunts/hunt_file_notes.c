@@ -9,6 +9,7 @@
 #include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_play_notes.h"
 #include "node/hunts/hunt_route_notes.h"
+#include "cluster/hunt/fault_table.h"
 
 static void note_remark(const struct tree_node *map, const char *key, const char *path,
                         struct hunt_faults *notes)
@@ -18,7 +19,7 @@ static void note_remark(const struct tree_node *map, const char *key, const char
     if (node == NULL || !node->remark)
         return;
     (void)snprintf(field, sizeof field, "%s%s", path, key);
-    hunt_fault(notes, node->line, field, HUNT_NOTE_COMMENT);
+    hunt_fault(notes, node->line, field, fault_cut_by_comment());
 }
 
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
@@ -105,8 +106,7 @@ static void note_locked(const struct tree *tree, const struct definition *defini
         if (definition->treasures[i].unlock_reactions == 0)
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].unlock", (unsigned)i);
-        hunt_fault(notes, tree_line(tree, field), field,
-                   "cannot be met, because the hunt lists no `reactions` that players could send");
+        hunt_fault(notes, tree_line(tree, field), field, fault_unlock_impossible());
     }
 }
 
@@ -123,9 +123,8 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
                        definition->treasures[i].placeless ? "area" : "at");
-        hunt_fault(notes, tree_line(tree, field), field, "%s",
-                   swapped[i] ? HUNT_NOTE_SWAPPED
-                              : "is far from the other places: check its digits and signs");
+        hunt_fault(notes, tree_line(tree, field), field,
+                   swapped[i] ? fault_swapped() : fault_far_away());
     }
     note_locked(tree, definition, notes);
 }
@@ -155,15 +154,13 @@ static bool has_guessable(const struct definition *definition)
 }
 
 /* Anticipates the notes that adding `rate` would cause. */
-static const char *rate_advice(const struct definition *definition)
+static struct hunt_fault rate_warning(const struct definition *definition)
 {
     if (!code_given(&definition->join.code))
-        return "";
+        return fault_no_rate();
     if (!definition->join.closed && has_guessable(definition))
-        return ": add it with `timing: player` and `claim_ttl_ms`. It will not stop someone who "
-               "joins many times";
-    return ": add it with `timing: player` and `claim_ttl_ms`, so that it does not delay finds "
-           "made offline";
+        return fault_no_rate__joins();
+    return fault_no_rate__offline();
 }
 
 void hunt_note_codes(const struct tree *tree, const struct definition *definition,
@@ -177,14 +174,11 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
         if (!code_given(code) || !is_short(code))
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].code", (unsigned)i);
-        hunt_fault(notes, tree_line(tree, field), field,
-                   "is short enough to be guessed: `cairnctl codes` generates safe codes");
+        hunt_fault(notes, tree_line(tree, field), field, fault_short_code());
     }
     /* With answers, hunt_note_answers asks for `rate`. */
     if (codes > 0 && definition->rate_claims == 0 && !hunt_has_answers(definition))
-        hunt_fault(notes, tree_line(tree, "rate"), "rate",
-                   "is missing, so players can guess codes without limit%s",
-                   rate_advice(definition));
+        hunt_fault(notes, tree_line(tree, "rate"), "rate", rate_warning(definition));
 }
 
 /* --- Ids -------------------------------------------------------------------------------------- */
@@ -237,17 +231,14 @@ uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles
 static void note_ids(const struct tree *tree, const struct definition *definition,
                      struct hunt_faults *notes)
 {
-    char field[32], others[48] = "";
+    char field[32];
     uint16_t first = 0;
     const uint16_t count = hunt_count_telling_ids(definition, true, &first);
     if (count == 0)
         return;
-    if (count > 1)
-        (void)snprintf(others, sizeof others, " (as may %u more)", count - 1u);
     (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)first);
     hunt_fault(notes, tree_line(tree, field), field,
-               "is visible to players, and `%s` may give the place away%s: use ids such as place-1",
-               definition->treasures[first].id.text, others);
+               fault_id_reveals_place(definition->treasures[first].id.text, count - 1));
 }
 
 /* --- Joining ---------------------------------------------------------------------------------- */
@@ -266,18 +257,12 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
         return;
     if (strlen(join->code.text) < JOIN_CODE_SAFE_LENGTH)
         hunt_fault(notes, tree_line(tree, "join.code"), "join.code",
-                   "can be guessed, and one guesser can block joining for their whole network: use "
-                   "%d or more letters and digits",
-                   JOIN_CODE_SAFE_LENGTH);
+                   fault_short_join_code(JOIN_CODE_SAFE_LENGTH));
     if (join->max == 0)
-        hunt_fault(notes, tree_line(tree, "join"), "join.max",
-                   "is missing, so anyone with the code can fill this hunt until the cluster has "
-                   "little or no room for other players");
+        hunt_fault(notes, tree_line(tree, "join"), "join.max", fault_no_join_max());
     /* Answers always call for `rate`, and no key makes them unguessable. */
     if (definition->rate_claims > 0 && has_guessable(definition) && !hunt_has_answers(definition))
-        hunt_fault(notes, tree_line(tree, "rate"), "rate",
-                   "applies to each player, and one person can join many times: it does not stop "
-                   "them from guessing short codes or hidden places");
+        hunt_fault(notes, tree_line(tree, "rate"), "rate", fault_rate_per_player());
 }
 
 void hunt_note_change(const struct definition *before, const struct definition *after,
@@ -289,11 +274,7 @@ void hunt_note_change(const struct definition *before, const struct definition *
     if (!code_given(&before->join.code))
         return;
     if (!code_given(&after->join.code))
-        hunt_fault(notes, 0, "join",
-                   "is removed, so players' tokens no longer protect their pages and claims: to "
-                   "stop new players, keep it and set join.closed");
+        hunt_fault(notes, 0, "join", fault_join_removed());
     else if (before->join.closed && !after->join.closed)
-        hunt_fault(notes, 0, "join.closed",
-                   "is no longer set, so new players can join again: add `closed: true` to `join` "
-                   "to keep joining closed");
+        hunt_fault(notes, 0, "join.closed", fault_join_reopened());
 }

@@ -11,13 +11,10 @@
 
 /* Warns about an unquoted text that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
-#define HUNT_NOTE_COMMENT                                                                          \
-    "ends at the #, which starts a comment: quote the text if the # is part of it"
 
 /* Marks the treasures that are far from the others, but would be among them with latitude and
  * longitude swapped. */
 void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
-#define HUNT_NOTE_SWAPPED "is far from the other places: are latitude and longitude swapped?"
 
 /* Warns about treasures that nobody will reach: those that are swapped or far from the others, and
  * those with `unlock` in a hunt without `reactions`. */

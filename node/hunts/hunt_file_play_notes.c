@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file_game_notes.h"
+#include "cluster/hunt/fault_table.h"
 
 /* --- The map of a flat hunt ------------------------------------------------------------------- */
 
@@ -46,18 +47,15 @@ static bool is_in_view(const struct shown_box *box, const struct treasure *treas
     return hypot(fmax(beside, 0), fmax(above, 0)) < treasure->radius;
 }
 
-/* Returns why a player cannot find an open treasure on the page, or NULL if they can. */
-static const char *obstacle(const struct shown_box *box, const struct treasure *treasure)
+static bool has_map(const struct shown_box *box)
 {
-    if (treasure->placeless)
-        return NULL;
-    if (box->left > box->right)
-        return "there is no map to tap: add `map`, an `area` or `shown: true`, or use a code "
-               "instead of `at`";
-    if (!is_in_view(box, treasure))
-        return "it is outside the map's first view; give it an `area`, show a place near it, or "
-               "use a code instead of `at`";
-    return NULL;
+    return box->left <= box->right;
+}
+
+/* Returns true if a player can find an open treasure on the page. */
+static bool is_reachable(const struct shown_box *box, const struct treasure *treasure)
+{
+    return treasure->placeless || (has_map(box) && is_in_view(box, treasure));
 }
 
 static bool is_open(const struct treasure *treasure, const bool found[TREASURES_MAX])
@@ -84,7 +82,7 @@ static unsigned play_through(const struct definition *definition, bool found[TRE
                 opened[i] = progress = true;
                 box_open(box, treasure);
             }
-            if (opened[i] && !found[i] && obstacle(box, treasure) == NULL) {
+            if (opened[i] && !found[i] && is_reachable(box, treasure)) {
                 found[i] = progress = true;
                 left--;
             }
@@ -113,13 +111,11 @@ void hunt_note_unplayable(const struct tree *tree, const struct definition *defi
         first++;
         CHECK(first < definition->treasure_count);
     }
-    const char *why = obstacle(&box, &definition->treasures[first]);
-    CHECK(why != NULL);
-    char field[32], others[32] = "";
+    CHECK(!is_reachable(&box, &definition->treasures[first]));
+    char field[32];
     (void)snprintf(field, sizeof field, "treasures[%u]", (unsigned)first);
-    if (left > 1)
-        (void)snprintf(others, sizeof others, " (nor can %u more)", left - 1);
-    hunt_fault(notes, tree_line(tree, field), field, "cannot be found on /play%s: %s", others, why);
+    hunt_fault(notes, tree_line(tree, field), field,
+               has_map(&box) ? fault_unreachable__view(left - 1) : fault_unreachable(left - 1));
 }
 
 /* --- Offline finds ---------------------------------------------------------------------------- */
@@ -146,12 +142,9 @@ void hunt_note_offline(const struct tree *tree, const struct definition *definit
     /* With answers, `timing: player` would allow a burst of guesses. */
     if (limit != NULL && !definition->player_timing && !hunt_has_answers(definition))
         hunt_fault(notes, tree_line(tree, limit), "timing",
-                   "is `server`, so finds made offline arrive only as fast as `%s` allows: set "
-                   "`timing: player` with `claim_ttl_ms: %u`",
-                   limit, (unsigned)needed_ms);
+                   definition->rate_claims > 0 ? fault_rate_delays_finds(needed_ms)
+                                               : fault_speed_delays_finds(needed_ms));
     if (expires)
         hunt_fault(notes, tree_line(tree, "claim_ttl_ms"), "claim_ttl_ms",
-                   "is short, so a find expires if the phone stays offline for longer: raise it to "
-                   "%u if players may lose their connection",
-                   (unsigned)needed_ms);
+                   fault_short_ttl(needed_ms));
 }

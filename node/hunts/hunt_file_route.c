@@ -31,13 +31,12 @@ static bool read_start(const struct section *section, const struct tree_node *it
 {
     const struct hunt_route *route = &section->definition->route;
     if (player_id_parse(&ret_start->player, item->key, strlen(item->key)) != STATUS_OK) {
-        section_fault(section, item->line, item->key,
-                      "must be a player's id (a UUID), not a name: `cairnctl export` lists both");
+        section_fault(section, item->line, item->key, fault_invalid_player());
         return false;
     }
     for (uint16_t i = 0; i < route->start_count; i++) {
         if (player_id_equal(&route->starts[i].player, &ret_start->player)) {
-            section_fault(section, item->line, item->key, "is listed twice");
+            section_fault(section, item->line, item->key, fault_listed_twice());
             return false;
         }
     }
@@ -77,7 +76,8 @@ enum status hunt_file_read_route(const struct section *top)
     section_keys(&section, known);
     unsigned which = 0;
     if (section_get_word(&section, "order", orders, &which) == GOT_NOTHING)
-        section_fault(&section, section.map->line, "order", "is missing: rotate or shuffle");
+        section_fault(&section, section.map->line, "order",
+                      fault_choice_missing(orders[0], orders[1]));
     route->order = which == 0 ? ROUTE_ORDER_ROTATE : ROUTE_ORDER_SHUFFLE;
     route->ahead = 1;
     (void)section_get_number(&section, "ahead", (struct limits){1, STATIONS_MAX}, &route->ahead);

@@ -1,6 +1,5 @@
 #include "node/hunts/hunt_file_section.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -24,17 +23,12 @@ const char *quoted(char text[QUOTED_BYTES], const char *from)
 }
 
 void section_fault(const struct section *section, uint32_t line, const char *key,
-                   const char *detail, ...)
+                   struct hunt_fault fault)
 {
-    char field[sizeof((struct hunt_fault *)0)->field];
-    char text[sizeof((struct hunt_fault *)0)->detail];
+    char field[sizeof fault.field];
     char shown[QUOTED_BYTES];
     (void)snprintf(field, sizeof field, "%s%s", section->path, quoted(shown, key));
-    va_list arguments;
-    va_start(arguments, detail);
-    (void)vsnprintf(text, sizeof text, detail, arguments);
-    va_end(arguments);
-    hunt_fault(section->faults, line, field, "%s", text);
+    hunt_fault(section->faults, line, field, fault);
 }
 
 /* --- Commas inside { } ------------------------------------------------------------------------ */
@@ -96,16 +90,15 @@ static void reject_cut_value(const struct section *section, const struct tree_no
     char head[QUOTED_BYTES], rest[QUOTED_BYTES];
     (void)quoted(head, node->word);
     (void)quoted(rest, node->next->key);
-    const int digits = (int)strspn(rest, DIGITS);
-    if (is_prose_key(node->key))
-        section_fault(section, node->line, node->key,
-                      "ends at the comma before `%s`: put the text in quotes", rest);
-    else if (strcmp(node->key, "lat") == 0 || strcmp(node->key, "lon") == 0)
-        section_fault(section, node->line, node->key, "needs a decimal point, not a comma: %s.%.*s",
-                      head, digits, rest);
+    if (is_prose_key(node->key)) {
+        section_fault(section, node->line, node->key, fault_comma_in_text(rest));
+        return;
+    }
+    rest[strspn(rest, DIGITS)] = '\0';
+    if (strcmp(node->key, "lat") == 0 || strcmp(node->key, "lon") == 0)
+        section_fault(section, node->line, node->key, fault_decimal_comma__cut(head, rest));
     else
-        section_fault(section, node->line, node->key, "must not contain a comma, got '%s,%.*s'",
-                      head, digits, rest);
+        section_fault(section, node->line, node->key, fault_comma_in_number(head, rest));
 }
 
 #define COMMA_ADVICE " (or put the text before the comma in quotes)"
@@ -131,21 +124,18 @@ static bool value_may_continue(const struct section *section, const struct tree_
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
-static void reject_key(const struct section *section, const char *const *known,
-                       const struct tree_node *node, const char *advice)
+static struct hunt_fault explain_unknown(const struct section *section, const char *const *known,
+                                         const char *key)
 {
     char shown[QUOTED_BYTES];
-    const char *name = text_invisible(node->key);
-    if (name != NULL) {
-        section_fault(section, node->line, node->key, "contains %s: retype it%s", name, advice);
-        return;
-    }
-    struct suggestion nearest = {.unknown = node->key};
+    const char *name = text_invisible(key);
+    if (name != NULL)
+        return fault_invalid_character__invisible(name);
+    struct suggestion suggestion = {.unknown = key, .nearest = ""};
     /* Faults beyond the limit are only counted, so they need no suggestion. */
     for (; *known != NULL && section->faults->count < HUNT_FAULTS_MAX; known++)
-        suggestion_offer(&nearest, *known, strlen(*known));
-    section_fault(section, node->line, node->key, "unknown key `%s`%s%s", quoted(shown, node->key),
-                  nearest.text, advice);
+        suggestion_offer(&suggestion, *known, strlen(*known));
+    return fault_unknown_key(quoted(shown, key), suggestion.nearest);
 }
 
 void section_keys(const struct section *section, const char *const *known)
@@ -159,14 +149,15 @@ void section_keys(const struct section *section, const char *const *known)
         while (known[i] != NULL && strcmp(known[i], node->key) != 0)
             i++;
         CHECK(i < SECTION_KEYS_MAX);
-        const char *advice = may_continue(section, before, node) ? COMMA_ADVICE : "";
-        if (known[i] == NULL)
-            reject_key(section, known, node, advice);
-        else if (first[i] != NULL)
-            section_fault(section, node->line, node->key, "duplicate key, first set on line %u%s",
-                          (unsigned)first[i]->line, advice);
-        else
+        if (known[i] != NULL && first[i] == NULL) {
             first[i] = node;
+        } else {
+            struct hunt_fault fault = known[i] == NULL ? explain_unknown(section, known, node->key)
+                                                       : fault_duplicate_key(first[i]->line);
+            if (may_continue(section, before, node))
+                fault_append(&fault, COMMA_ADVICE, NULL);
+            section_fault(section, node->line, node->key, fault);
+        }
         if (next_member(section, node) != node->next)
             reject_cut_value(section, node);
     }
@@ -198,26 +189,23 @@ void section_require(const struct section *section, const char *key)
 {
     const struct tree_node *node = member(section, key);
     if (node == NULL || tree_is_null(node))
-        section_fault(section, node != NULL ? node->line : section->map->line, key, "is missing");
+        section_fault(section, node != NULL ? node->line : section->map->line, key,
+                      fault_missing());
 }
 
 enum got section_reject(const struct section *section, const struct tree_node *node,
-                        const char *key, const char *must, ...)
+                        const char *key, struct hunt_fault fault)
 {
-    char text[sizeof((struct hunt_fault *)0)->detail - QUOTED_BYTES - sizeof ", got ''"];
     char shown[QUOTED_BYTES];
-    va_list arguments;
-    va_start(arguments, must);
-    (void)vsnprintf(text, sizeof text, must, arguments);
-    va_end(arguments);
     const char *name = node->kind == TREE_SCALAR ? text_invisible(node->word) : NULL;
-    if (name != NULL)
-        section_fault(section, node->line, key, "contains %s: retype it", name);
-    else if (node->kind == TREE_SCALAR && !tree_is_empty(node))
-        section_fault(section, node->line, key, "%s, got '%s'%s", text, quoted(shown, node->word),
-                      value_may_continue(section, node) ? COMMA_ADVICE : "");
-    else
-        section_fault(section, node->line, key, "%s", text);
+    if (name != NULL) {
+        fault = fault_invalid_character__invisible(name);
+    } else if (node->kind == TREE_SCALAR && !tree_is_empty(node)) {
+        fault_append(&fault, ", got '{got}'", quoted(shown, node->word));
+        if (value_may_continue(section, node))
+            fault_append(&fault, COMMA_ADVICE, NULL);
+    }
+    section_fault(section, node->line, key, fault);
     return GOT_FAULT;
 }
 
@@ -259,8 +247,7 @@ enum got section_get_int64(const struct section *section, const char *key, struc
         *ret_value = value;
         return GOT_VALUE;
     }
-    return section_reject(section, node, key, "must be a whole number from %lld to %lld",
-                          (long long)limits.low, (long long)limits.high);
+    return section_reject(section, node, key, fault_out_of_range__whole(limits.low, limits.high));
 }
 
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
@@ -291,10 +278,9 @@ static void get_degrees(const struct section *section, const char *key, int32_t 
         return;
     const int degrees = (int)(limit / 10000000);
     if (node->kind == TREE_SCALAR && has_decimal_comma(node->word))
-        (void)section_reject(section, node, key, "needs a decimal point, not a comma");
+        (void)section_reject(section, node, key, fault_decimal_comma());
     else if (node->kind != TREE_SCALAR || scalar_degrees(node->word, limit, ret_value) != STATUS_OK)
-        (void)section_reject(section, node, key, "must be degrees from -%d to %d, such as 43.6942",
-                             degrees, degrees);
+        (void)section_reject(section, node, key, fault_invalid_degrees__file(-degrees, degrees));
 }
 
 bool section_get_position(const struct section *section, int32_t *ret_x, int32_t *ret_y)
@@ -326,14 +312,11 @@ enum got section_get_time(const struct section *section, const char *key, int64_
     case STATUS_OK:
         return GOT_VALUE;
     case STATUS_TOO_LARGE:
-        return section_reject(section, node, key, "must be in the years 1970 to 9999");
+        return section_reject(section, node, key, fault_invalid_time__year());
     case STATUS_TRUNCATED:
-        return section_reject(section, node, key,
-                              "needs a time zone: Z for UTC, or an offset such as +02:00");
+        return section_reject(section, node, key, fault_time_zone_missing());
     default:
-        return section_reject(
-            section, node, key,
-            "must be a time such as 2026-12-01T18:00:00Z, no finer than milliseconds");
+        return section_reject(section, node, key, fault_invalid_time());
     }
 }
 
@@ -343,7 +326,7 @@ void section_get_flag(const struct section *section, const char *key, bool *ret_
     if (node == NULL)
         return;
     if (node->kind != TREE_SCALAR || !word_parse_bool(node->word, ret_flag))
-        (void)section_reject(section, node, key, "must be true or false");
+        (void)section_reject(section, node, key, fault_not_boolean());
 }
 
 enum got section_get_word(const struct section *section, const char *key,
@@ -358,16 +341,16 @@ enum got section_get_word(const struct section *section, const char *key,
             return GOT_VALUE;
         }
     }
-    return section_reject(section, node, key, "must be %s or %s", words[0], words[1]);
+    return section_reject(section, node, key, fault_invalid_choice(words[0], words[1]));
 }
 
 bool section_parse_name(const struct section *section, const struct tree_node *node,
                         const char *key, struct name *ret_name)
 {
     if (!is_text(section, node))
-        (void)section_reject(section, node, key, "must be a string");
+        (void)section_reject(section, node, key, fault_not_string());
     else if (name_set(ret_name, node->word, strlen(node->word)) != STATUS_OK)
-        (void)section_reject(section, node, key, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+        (void)section_reject(section, node, key, fault_invalid_id(NAME_LENGTH_MAX));
     else
         return true;
     return false;
@@ -387,11 +370,11 @@ enum got section_get_code(const struct section *section, const char *key, struct
     if (node == NULL)
         return GOT_NOTHING;
     if (!is_text(section, node))
-        return section_reject(section, node, key, "must be a string");
+        return section_reject(section, node, key, fault_not_string());
     struct code_fault fault;
     if (typed_code_read(ret_code, node->word, strlen(node->word), &fault) == STATUS_OK)
         return GOT_VALUE;
-    section_fault(section, node->line, key, "%s", fault.text);
+    section_fault(section, node->line, key, fault_invalid_code(fault.text));
     return GOT_FAULT;
 }
 
@@ -404,7 +387,7 @@ static const struct tree_node *find_prose(const struct section *section, const c
         return NULL;
     if (is_text(section, node))
         return node;
-    (void)section_reject(section, node, key, "must be a string: put the text in quotes");
+    (void)section_reject(section, node, key, fault_not_string__prose());
     return NULL;
 }
 
@@ -448,9 +431,10 @@ void section_get_text(const struct section *section, const char *key, char *ret_
             ret_text[bytes] = *from;
     }
     if (control)
-        section_fault(section, node->line, key, "must not contain control characters");
+        section_fault(section, node->line, key, fault_invalid_character());
     else if (bytes >= capacity)
-        section_fault(section, node->line, key, "has %zu bytes; at most %zu", bytes, capacity - 1);
+        section_fault(section, node->line, key,
+                      fault_too_long((int64_t)bytes, (int64_t)(capacity - 1)));
     ret_text[control || bytes >= capacity ? 0 : bytes] = '\0';
 }
 
@@ -470,7 +454,7 @@ bool section_enter(const struct section *outer, const char *key, struct section 
     if (node == NULL)
         return false;
     if (node->kind != TREE_MAP) {
-        (void)section_reject(outer, node, key, "must be a mapping of keys to values");
+        (void)section_reject(outer, node, key, fault_not_mapping());
         return false;
     }
     *ret_inner = descend(outer, node, key);
@@ -483,7 +467,7 @@ bool section_enter_item(const struct section *outer, const struct tree_node *lis
     char key[24];
     (void)snprintf(key, sizeof key, "%s[%u]", list->key, (unsigned)at);
     if (item->kind != TREE_MAP) {
-        section_fault(outer, item->line, key, "must be a mapping of keys to values");
+        section_fault(outer, item->line, key, fault_not_mapping());
         return false;
     }
     *ret_inner = descend(outer, item, key);
@@ -495,8 +479,7 @@ uint16_t section_count(const struct section *section, const struct tree_node *no
     const uint32_t count = node != NULL ? tree_length(node) : 0;
     if (count <= max)
         return (uint16_t)count;
-    section_fault(section, node->line, node->key, "has %u items; at most %u are allowed",
-                  (unsigned)count, (unsigned)max);
+    section_fault(section, node->line, node->key, fault_too_many_items__file(count, max));
     return max;
 }
 
@@ -506,7 +489,7 @@ const struct tree_node *section_get_list(const struct section *section, const ch
     if (node != NULL && node->kind == TREE_LIST)
         return node;
     if (node != NULL)
-        (void)section_reject(section, node, key, "must be a list");
+        (void)section_reject(section, node, key, fault_not_list());
     return NULL;
 }
 

@@ -11,6 +11,7 @@
 #include "cluster/hunt/definition.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
+#include "cluster/hunt/fault_table.h"
 
 /* Fits the longest path before a key, "treasures[60000].area.at.", and a NUL. */
 #define SECTION_PATH_BYTES 40
@@ -46,18 +47,16 @@ struct limits {
 const char *quoted(char text[QUOTED_BYTES], const char *from);
 
 /* Reports an error in the member `key`, whose name goes through quoted(). */
-PRINTF_LIKE(4, 5)
 void section_fault(const struct section *section, uint32_t line, const char *key,
-                   const char *detail, ...);
+                   struct hunt_fault fault);
 
 /* Reports unknown keys, each with the nearest known one, duplicates, and unquoted values that a
  * comma has cut short inside { }. `known` ends with NULL. Of duplicates, the first counts. */
 void section_keys(const struct section *section, const char *const *known);
 
 /* Reports an invalid value, quoting it after the requirement. Returns GOT_FAULT. */
-PRINTF_LIKE(4, 5)
 enum got section_reject(const struct section *section, const struct tree_node *node,
-                        const char *key, const char *must, ...);
+                        const char *key, struct hunt_fault fault);
 
 /* Returns the member, or NULL if it is missing or null. */
 const struct tree_node *section_find(const struct section *section, const char *key);

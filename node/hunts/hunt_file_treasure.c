@@ -14,16 +14,15 @@ static const char *read_answer(const struct section *section, const struct tree_
                                const char *key, const struct name *id, struct code *ret_code)
 {
     if (item->kind != TREE_SCALAR || tree_is_null(item) || (tree_is_empty(item) && item->remark)) {
-        section_fault(section, item->line, key, "must be a string: put the text in quotes");
+        section_fault(section, item->line, key, fault_not_string__prose());
         return NULL;
     }
     const size_t bytes = strlen(item->word);
     const enum status status = answer_code(ret_code, id, item->word, bytes);
     if (status == STATUS_TOO_LARGE)
-        section_fault(section, item->line, key, "has %zu bytes; at most %d", bytes,
-                      ANSWER_BYTES_MAX);
+        section_fault(section, item->line, key, fault_too_long((int64_t)bytes, ANSWER_BYTES_MAX));
     else if (status != STATUS_OK)
-        section_fault(section, item->line, key, "has only spaces or punctuation");
+        section_fault(section, item->line, key, fault_empty_answer());
     return status == STATUS_OK ? item->word : NULL;
 }
 
@@ -51,8 +50,8 @@ static enum status read_answers(const struct section *section, struct treasure *
         return STATUS_NO_MEMORY;
     treasure->answer_count = count;
     if (item == NULL || tree_is_empty(node)) {
-        section_fault(section, node->line, "answers", "must contain at least one answer%s",
-                      node->remark ? ": put a text that begins with # in quotes" : "");
+        section_fault(section, node->line, "answers",
+                      node->remark ? fault_no_answers__comment() : fault_no_answers());
         treasure->answers[0] = placeholder(&treasure->id);
         return STATUS_OK;
     }
@@ -78,8 +77,7 @@ static enum status read_group(const struct section *section, struct treasure *tr
     if (node == NULL)
         return STATUS_OK;
     if (node->kind == TREE_LIST) {
-        section_fault(section, node->line, "one_of",
-                      "must be a name, not a list: give each treasure of the group the same name");
+        section_fault(section, node->line, "one_of", fault_not_string__group());
         return STATUS_OK;
     }
     if (!section_parse_name(section, node, "one_of", &group))
@@ -165,7 +163,7 @@ static void read_decay(const struct section *outer, struct treasure *treasure, b
                             &treasure->decay_delay_ms);
     if (points_known && !whole && treasure->decay_floor > treasure->points)
         section_fault(&section, tree_member(section.map, "floor")->line, "floor",
-                      "must not be above points");
+                      fault_floor_above_points());
     if (!points_known || !whole)
         treasure->decay_per_ms = treasure->decay_points = treasure->decay_floor = 0;
     if (treasure->decay_per_ms == 0)
@@ -213,15 +211,14 @@ static uint16_t resolve(const struct section *section, const struct name_index *
     const char *text = section_word(section, item);
     (void)snprintf(key, sizeof key, "requires[%u]", (unsigned)at);
     if (text == NULL) {
-        section_fault(section, item->line, key, "must be the id of a treasure");
+        section_fault(section, item->line, key, fault_not_string__id());
         return UINT16_MAX;
     }
     uint16_t place = NAME_INDEX_NONE;
     if (name_set(&id, text, strlen(text)) == STATUS_OK)
         place = name_index_find(ids, &id);
     if (place == NAME_INDEX_NONE)
-        section_fault(section, item->line, key, "no treasure has the id \"%s\"",
-                      quoted(shown, text));
+        section_fault(section, item->line, key, fault_unknown_treasure(quoted(shown, text)));
     return place;
 }
 

@@ -2,6 +2,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_display.h"
@@ -237,6 +238,23 @@ json_t *hunt_json(const struct definition *definition)
     return NULL;
 }
 
+json_t *hunt_fault_arguments_json(const struct hunt_fault *fault)
+{
+    json_t *object = json_object();
+    for (uint8_t i = 0; object != NULL && i < fault->argument_count; i++) {
+        const struct fault_argument *argument = &fault->arguments[i];
+        json_t *value = argument->is_text
+                            ? json_stringn(fault->detail + argument->start, argument->length)
+                            : json_integer(argument->number);
+        if (json_object_setn_new(object, argument->name, strcspn(argument->name, "}"), value) !=
+            0) {
+            json_decref(object);
+            object = NULL;
+        }
+    }
+    return object;
+}
+
 /* Appends one fault, omitting members that do not apply. */
 static bool append_fault(json_t *errors, const struct hunt_fault *fault)
 {
@@ -246,11 +264,11 @@ static bool append_fault(json_t *errors, const struct hunt_fault *fault)
         ok = ok && json_object_set_new(error, "line", json_integer(fault->line)) == 0;
     if (fault->field[0] != '\0')
         ok = ok && json_object_set_new(error, "field", json_string(fault->field)) == 0;
-    ok = ok && json_object_set_new(error, "detail", json_string(fault->detail)) == 0;
-    if (ok)
-        return json_array_append_new(errors, error) == 0;
-    json_decref(error);
-    return false;
+    ok = ok && json_object_set_new(error, "detail", json_string(fault->detail)) == 0 &&
+         json_object_set_new(error, "code", json_stringn(fault->row, fault_code_length(fault))) ==
+             0 &&
+         json_object_set_new(error, "args", hunt_fault_arguments_json(fault)) == 0;
+    return json_array_append_new(errors, error) == 0 && ok;
 }
 
 json_t *hunt_faults_json(const struct hunt_faults *faults)

@@ -20,4 +20,7 @@ json_t *hunt_json(const struct definition *definition);
 /* Returns a new array of the listed faults, or NULL if out of memory. */
 json_t *hunt_faults_json(const struct hunt_faults *faults);
 
+/* Returns a new object of the fault's arguments, or NULL if out of memory. */
+json_t *hunt_fault_arguments_json(const struct hunt_fault *fault);
+
 #endif

@@ -5,6 +5,7 @@
 
 #include "cluster/hunt/definition_index.h"
 #include "cluster/hunt/route_starts.h"
+#include "cluster/hunt/fault_table.h"
 
 /* --- The route -------------------------------------------------------------------------------- */
 
@@ -108,21 +109,15 @@ void hunt_note_route_change(const struct definition *before, const struct defini
 {
     const char *key = displacing_key(&before->route, &after->route);
     if (key != NULL)
-        hunt_fault(notes, 0, key,
-                   "changes which stations are open to players: if play has begun, a find that "
-                   "still waits on a phone may become `nothing`");
+        hunt_fault(notes, 0, key, fault_route_changed());
     const struct treasure *added = find_extra_member(after, before);
     if (added != NULL) {
         char field[32];
         (void)snprintf(field, sizeof field, "treasures[%u].one_of",
                        (unsigned)(added - after->treasures));
-        hunt_fault(notes, 0, field,
-                   "extends the group, so some players who are looking for another of its "
-                   "treasures get this one instead");
+        hunt_fault(notes, 0, field, fault_group_changed());
     }
     const struct treasure *removed = find_extra_member(before, after);
     if (removed != NULL)
-        hunt_fault(notes, 0, "treasures",
-                   "`%s` leaves its `one_of` group, which opens again for the players who found it",
-                   removed->id.text);
+        hunt_fault(notes, 0, "treasures", fault_group_changed__left(removed->id.text));
 }

@@ -1,6 +1,7 @@
 #include "node/hunts/hunt_summary.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/hunt/definition_index.h"
@@ -249,15 +250,11 @@ void hunt_summary_write_change(struct json_text *text, const struct definition *
 
 void hunt_summary_write_notes(struct json_text *text, const struct hunt_faults *notes)
 {
-    json_text_add_array(text, "notes");
-    for (uint32_t i = 0; i < notes->listed; i++) {
-        const struct hunt_fault *note = &notes->list[i];
-        json_text_object(text);
-        if (note->line > 0)
-            json_text_add_number(text, "line", note->line);
-        json_text_add_string(text, "field", note->field);
-        json_text_add_string(text, "detail", note->detail);
-        json_text_object_end(text);
-    }
-    json_text_array_end(text);
+    json_t *list = hunt_faults_json(notes);
+    char *data = json_dumps(list, JSON_COMPACT);
+    json_text_key(text, "notes");
+    json_text_json(text, data != NULL ? data : "");
+    text->failed |= data == NULL;
+    free(data);
+    json_decref(list);
 }

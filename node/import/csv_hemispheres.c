@@ -88,14 +88,12 @@ void csv_choose_unnamed_hemispheres(struct csv_table *table, struct import_place
             found[i]->role = ROLE_UNSURE;
         if (found[i]->role == ROLE_HEMISPHERE && !touches && found[i]->negative > 0)
             places_report(&places->notes, table->line, "",
-                          "the column '%s' is read as the hemisphere", found[i]->heading.text);
+                          fault_hemisphere_column(found[i]->heading.text));
     }
     for (struct csv_column *column = table->columns; column < csv_table_end(table); column++) {
         if (is_unexplained(column) && has_letters(column) && column->negative > 0 &&
             !(covered[0] && covered[1]))
             places_report(&places->notes, table->line, "",
-                          "the column '%s' has compass letters, but is ignored: if they are "
-                          "hemispheres, name it Hemisphere",
-                          column->heading.text);
+                          fault_hemisphere_ignored(column->heading.text));
     }
 }

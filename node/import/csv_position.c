@@ -88,8 +88,7 @@ static void offer(struct csv_row *row, const struct csv_column *column, struct p
         row->source = column;
     } else if (comparable && !agree(&row->position, &position)) {
         row->position = position_invalid(
-            "the columns '%s' and '%s' give different positions: delete the wrong one",
-            row->source->heading.text, column->heading.text);
+            fault_several_positions__columns(row->source->heading.text, column->heading.text));
     }
 }
 
@@ -167,8 +166,7 @@ static void offer_spare(struct csv_row *row, const struct csv_column *column,
         ignored_add_name(fields->ignored, column->heading.text);
         if (position.state == POSITION_FOUND && position.remark == NULL &&
             row->position.state == POSITION_FOUND && !agree(&row->position, &position))
-            row->position.remark =
-                "an ignored column gives a different position: check which is right";
+            row->position.remark = fault_position_ignored;
     }
 }
 
@@ -181,9 +179,8 @@ static struct position read_row(const struct csv_table *table, const struct csv_
     for (const struct csv_column *column = table->columns; column < end; column++) {
         if ((column->role == ROLE_HEMISPHERE || column->role == ROLE_UNSURE) &&
             !read_hemisphere(&row, column))
-            return position_invalid("the hemisphere '%s' does not fit the column '%s': use N or S, "
-                                    "and E or W",
-                                    quoted(shown, cell_of(&row, column)), column->heading.text);
+            return position_invalid(fault_unclear_hemisphere__column(
+                quoted(shown, cell_of(&row, column)), column->heading.text));
     }
     offer_pairs(&row);
     for (const struct csv_column *column = table->columns; column < end; column++) {
@@ -200,8 +197,7 @@ static struct position read_row(const struct csv_table *table, const struct csv_
     for (const struct csv_column *column = table->columns; column < end; column++) {
         const char *cell = cell_of(&row, column);
         if (column->role == ROLE_CRS && !plain_is_blank(cell) && !heading_names_wgs84(cell))
-            return position_invalid("the CRS '%s' is projected or unknown: " POSITION_CONVERT,
-                                    quoted(shown, cell));
+            return position_invalid(fault_projected__crs(quoted(shown, cell)));
     }
     return row.position;
 }

@@ -113,15 +113,12 @@ static enum status take_row(struct csv_reading *reading)
     struct place_fields *fields = &reading->fields;
     const unsigned count = csv_rows_filled(rows);
     if (rows->damaged) {
-        hunt_fault(&reading->places->faults, rows->line, "",
-                   "a quoted field is not closed, or text follows its closing quote");
+        hunt_fault(&reading->places->faults, rows->line, "", fault_invalid_row__quote());
         return STATUS_OK;
     }
     if (count > table->count) {
         hunt_fault(&reading->places->faults, rows->line, "",
-                   "has %u cells for %u columns: quote any cell that contains the separator, "
-                   "including a decimal comma",
-                   count, table->count);
+                   fault_invalid_row(count, table->count));
         return STATUS_OK;
     }
     if (count == 0)
@@ -166,9 +163,7 @@ static enum status read_tables(struct csv_reading *reading, const char *text, si
     if (status != STATUS_OK)
         return status;
     if (header.rating == 0) {
-        hunt_fault(&places->faults, 0, "",
-                   "no header row found: add a first row that names the columns, such as name, lat "
-                   "and lon, separated by commas, semicolons or tabs");
+        hunt_fault(&places->faults, 0, "", fault_columns_missing__header());
         return STATUS_OK;
     }
     places_add_form(places, header.separator->name);

@@ -190,8 +190,10 @@ static void choose_sources(struct csv_table *table)
 
 /* --- Tables without positions ----------------------------------------------------------------- */
 
+typedef struct hunt_fault column_fault_fn(const char *heading);
+
 /* Returns why an unused column rules out a table of codes, or NULL. */
-static const char *find_obstacle(const struct csv_column *column)
+static column_fault_fn *find_obstacle(const struct csv_column *column)
 {
     const struct heading *heading = &column->heading;
     const bool angle = heading_is_angle(heading);
@@ -200,26 +202,21 @@ static const char *find_obstacle(const struct csv_column *column)
         (angle && heading->certainty == HEADING_AXIS && column->angles + column->too_large == 0))
         return NULL;
     if (heading->partial && column->decimals > 0)
-        return "has a word that is not understood: rename it lat or lon, and give south and west a "
-               "minus sign";
+        return fault_unclear_heading;
     if ((angle || sure) && heading->not_degrees)
-        return "is projected, or in a unit other than degrees: " POSITION_CONVERT;
+        return fault_projected__heading;
     if (angle && heading->certainty == HEADING_AXIS && column->too_large > 0)
-        return "has projected coordinates (UTM, Web Mercator or a local grid): convert them to WGS "
-               "84 degrees";
+        return fault_projected__column;
     if (angle && heading->cartesian)
-        return "may be projected, or metres on a plan: if X and Y are degrees, rename X to lon and "
-               "Y "
-               "to lat";
+        return fault_unclear_heading__xy;
     if (angle && (heading->certainty != HEADING_AXIS || column->decimals > 0))
-        return heading->axis == AXIS_LATITUDE
-                   ? "has no longitude column to go with it: name the two columns lat and lon"
-                   : "has no latitude column to go with it: name the two columns lat and lon";
+        return heading->axis == AXIS_LATITUDE ? fault_columns_missing__longitude
+                                              : fault_columns_missing__latitude;
     if (sure)
-        return "has no positions: paste coordinates such as 52.5163, 13.3777 into each cell";
+        return fault_address__column;
     if ((heading->field == PLACE_FIELD_NONE || heading->field == PLACE_FIELD_POSITION) &&
         column->decimals >= DECIMALS_CERTAIN)
-        return "may have coordinates, but its heading is unknown: name the two columns lat and lon";
+        return fault_columns_missing__unknown;
     return NULL;
 }
 
@@ -265,14 +262,12 @@ static bool choose_codes(struct csv_table *table, struct import_places *places)
             obstacle = column;
     }
     if (obstacle != NULL)
-        places_report(&places->faults, table->line, "", "the column '%s' %s",
-                      obstacle->heading.text, find_obstacle(obstacle));
+        places_report(&places->faults, table->line, "",
+                      find_obstacle(obstacle)(obstacle->heading.text));
     else if (code != NULL)
         code->heading.certainty = HEADING_SURE;
     else if (rows && !has_answers(table))
-        places_report(&places->faults, table->line, "",
-                      "no column has positions or codes, and addresses are not looked up: add the "
-                      "columns lat and lon, coordinates, or code");
+        places_report(&places->faults, table->line, "", fault_columns_missing());
     return obstacle == NULL && (code != NULL || has_answers(table) || !rows);
 }
 
@@ -288,20 +283,17 @@ static void note_assumptions(struct csv_table *table, struct import_places *plac
         cartesian |= used && column->heading.cartesian;
         if (used && column->heading.field == PLACE_FIELD_NONE)
             places_report(&places->notes, table->line, "",
-                          "the positions are taken from the column '%s'", column->heading.text);
+                          fault_position_column(column->heading.text));
     }
     if (cartesian)
-        places_report(&places->notes, table->line, "",
-                      "X is read as the longitude and Y as the latitude, in degrees: check the "
-                      "position in the summary");
+        places_report(&places->notes, table->line, "", fault_x_and_y());
     if (latitude != NULL && longitude != NULL && latitude->heading.certainty == HEADING_WEAK &&
         longitude->heading.certainty == HEADING_WEAK && latitude->decimals < DECIMALS_PLAUSIBLE &&
         longitude->decimals < DECIMALS_PLAUSIBLE &&
         csv_find_role(table, ROLE_PART, AXIS_UNKNOWN) == NULL)
-        places_report(&places->notes, table->line, "",
-                      "'%s' and '%s' are read as degrees, but have few decimals: are they a width "
-                      "and a length?",
-                      latitude->heading.text, longitude->heading.text);
+        places_report(
+            &places->notes, table->line, "",
+            fault_doubtful_degrees__columns(latitude->heading.text, longitude->heading.text));
 }
 
 bool csv_assign_roles(struct csv_table *table, struct import_places *places)

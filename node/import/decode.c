@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "cluster/hunt/definition.h"
+#include "node/import/fault_table.h"
 
 struct encoding {
     const char *name; /* for iconv */
@@ -120,8 +121,7 @@ static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faul
             characters += (bytes[i] & 0xc0) == 0xc0;
         at += good;
         if (at < size && (is_foreign(bytes, size, at) || is_other_script(bytes, size, at))) {
-            hunt_fault(faults, line_of(bytes, at), "",
-                       "the encoding is neither UTF-8 nor Windows-1252: save the file as UTF-8");
+            hunt_fault(faults, line_of(bytes, at), "", fault_wrong_encoding__unknown());
             return false;
         }
         first = others == 0 ? at : first;
@@ -129,8 +129,7 @@ static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faul
     }
     if (characters <= others)
         return true;
-    hunt_fault(faults, line_of(bytes, first), "",
-               "this line is not UTF-8, although others are: save the file as UTF-8");
+    hunt_fault(faults, line_of(bytes, first), "", fault_wrong_encoding__mixed());
     return false;
 }
 
@@ -145,7 +144,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
     char *in = (char *)(uintptr_t)bytes; /* iconv does not write to it */
     const iconv_t converter = iconv_open("UTF-8", name);
     if (converter == (iconv_t)-1) {
-        hunt_fault(faults, 0, "", "this system cannot convert %s: save the file as UTF-8", name);
+        hunt_fault(faults, 0, "", fault_wrong_encoding__unsupported(name));
         return STATUS_INVALID;
     }
     const size_t converted = iconv(converter, &in, &size, &out, &capacity);
@@ -154,7 +153,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
     if (converted != (size_t)-1)
         return STATUS_OK;
     hunt_fault(faults, line_of(decoded->text, decoded->size), "",
-               "invalid %s from here on: save the file as UTF-8", name);
+               fault_wrong_encoding__invalid(name));
     return STATUS_INVALID;
 }
 
@@ -191,14 +190,14 @@ static enum status fill(struct decoded *decoded, const char *bytes, size_t size,
         memcpy(decoded->text, bytes, size);
         decoded->size = utf8_prefix(bytes, size);
         if (decoded->size < size) {
-            hunt_fault(faults, line_of(bytes, decoded->size), "", "invalid UTF-8");
+            hunt_fault(faults, line_of(bytes, decoded->size), "", fault_wrong_encoding());
             status = STATUS_INVALID;
         }
     }
     if (status != STATUS_OK)
         return status;
     if (memchr(decoded->text, '\0', decoded->size) != NULL) {
-        hunt_fault(faults, 0, "", "this is not a text file");
+        hunt_fault(faults, 0, "", fault_unknown_format());
         return STATUS_INVALID;
     }
     decoded->encoding = encoding.shown;

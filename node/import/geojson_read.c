@@ -39,12 +39,10 @@ static struct position read_point(const struct tree_node *list)
     for (unsigned i = 0; i < 4 && item != NULL; i++, item = item->next)
         numbers[i] = text_of(item);
     if (numbers[3][0] != '\0' && strchr(numbers[0], '.') == NULL && strchr(numbers[1], '.') == NULL)
-        return position_invalid(POSITION_DECIMAL_COMMAS);
+        return position_invalid(fault_decimal_comma__pair());
     const struct position position = position_read_angles(numbers[1], numbers[0], NULL);
-    return position.state != POSITION_ABSENT
-               ? position
-               : position_invalid(
-                     "the point has no coordinates: write them like [13.3777, 52.5163]");
+    return position.state != POSITION_ABSENT ? position
+                                             : position_invalid(fault_invalid_point__geojson());
 }
 
 static struct position read_simple(const struct tree_node *geometry)
@@ -58,7 +56,7 @@ static struct position read_simple(const struct tree_node *geometry)
         return (struct position){.state = POSITION_SHAPE};
     /* Map programs save a whole layer as MultiPoint if any feature may have several points. */
     return coordinates->first == coordinates->last ? read_point(coordinates->first)
-                                                   : position_invalid(POSITION_SEVERAL);
+                                                   : position_invalid(fault_several_positions());
 }
 
 /* A collection counts as a place if it has exactly one point. */
@@ -74,7 +72,9 @@ static struct position read_geometry(struct ignored *ignored, const struct tree_
         if (next.state == POSITION_ABSENT || next.state == POSITION_SHAPE)
             shapes = true;
         else
-            position = position.state == POSITION_SHAPE ? next : position_invalid(POSITION_SEVERAL);
+            position = position.state == POSITION_SHAPE
+                           ? next
+                           : position_invalid(fault_several_positions());
     }
     ignored->counts[IGNORED_SHAPE] += shapes && position.state != POSITION_SHAPE;
     return position;
@@ -91,9 +91,7 @@ static bool check_crs(struct import_places *places, const struct tree_node *node
         name = text_of(find(find(crs, "properties"), keys[i]));
     if (crs == NULL || heading_names_wgs84(name))
         return true;
-    places_report(&places->faults, crs->line, "",
-                  "the crs '%s' is projected or unknown: export the file in WGS 84 (EPSG:4326)",
-                  quoted(shown, name));
+    places_report(&places->faults, crs->line, "", fault_projected__geojson(quoted(shown, name)));
     return false;
 }
 
@@ -153,7 +151,7 @@ static enum status read_one(struct geojson_reading *reading, const struct tree_n
     if ((fields->position.state == POSITION_ABSENT || fields->position.zero) &&
         reading->link.state == POSITION_FOUND && reading->link.remark == NULL) {
         fields->position = reading->link;
-        fields->position.remark = "has no position of its own, so that of its map link is used";
+        fields->position.remark = fault_position_from_link;
     }
     if (fields->position.state != POSITION_ABSENT)
         return places_take(reading->places, fields);
@@ -170,8 +168,7 @@ static enum status read_root(struct geojson_reading *reading, const struct tree_
     if (list == NULL && (find(root, "coordinates") != NULL || has_type(root, "Feature")))
         return read_one(reading, root);
     if (list == NULL)
-        hunt_fault(&reading->places->faults, root->line, "",
-                   "this JSON is not GeoJSON: export the places as GeoJSON, CSV, GPX or KML");
+        hunt_fault(&reading->places->faults, root->line, "", fault_unknown_format__json());
     if (list == NULL || !check_crs(reading->places, root))
         return STATUS_OK;
     for (const struct tree_node *item = list->first; item != NULL && status == STATUS_OK;
@@ -192,10 +189,9 @@ enum status geojson_read(struct import_places *places, const char *text, size_t 
         places_add_form(places, "GeoJSON");
         status = read_root(&reading, tree->root);
     } else if (status != STATUS_NO_MEMORY) {
-        hunt_fault(&places->faults, fault.line, "", "%s%s", fault.detail,
-                   tree->count == TREE_NODES_MAX
-                       ? ": export only the points, without lines and shapes"
-                       : "");
+        hunt_fault(&places->faults, fault.line, "",
+                   tree->count == TREE_NODES_MAX ? fault_file_too_large__json(fault.detail)
+                                                 : fault_syntax(fault.detail));
         status = STATUS_OK;
     }
     tree_free(tree);

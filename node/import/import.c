@@ -15,12 +15,13 @@
 
 /* Binary formats, by their magic number. */
 static const struct {
-    const char *begin, *what;
+    const char *begin;
+    fault_fn *fault;
 } others[] = {
-    {"\xd0\xcf\x11\xe0", "this is an Excel workbook: save it as CSV"},
-    {"\x1f\x8b", "this file is compressed: unpack it with gunzip"},
-    {"%PDF", "this is a PDF: import the original table instead"},
-    {"SQLite format", "this is a database or a GeoPackage: export its points as GeoJSON or CSV"},
+    {"\xd0\xcf\x11\xe0", fault_spreadsheet__excel},
+    {"\x1f\x8b", fault_needs_unpacking__gzip},
+    {"%PDF", fault_unknown_format__pdf},
+    {"SQLite format", fault_database},
 };
 
 static bool begins(const char *bytes, size_t size, const char *magic)
@@ -28,14 +29,14 @@ static bool begins(const char *bytes, size_t size, const char *magic)
     return size >= strlen(magic) && memcmp(bytes, magic, strlen(magic)) == 0;
 }
 
-/* Returns the error message for a file that is not read, or NULL. */
-static const char *find_other(const char *bytes, size_t size)
+/* Returns the error for a file that is not read, or NULL. */
+static fault_fn *find_other(const char *bytes, size_t size)
 {
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         if (begins(bytes, size, others[i].begin))
-            return others[i].what;
+            return others[i].fault;
     }
-    return size > IMPORT_TEXT_BYTES_MAX ? "the file exceeds 16 MiB: export only the places" : NULL;
+    return size > IMPORT_TEXT_BYTES_MAX ? fault_file_too_large : NULL;
 }
 
 /* Blanks out the XML declaration. The encoding is already known, and many files misplace the
@@ -58,7 +59,7 @@ static enum status read_text(struct import_places *places, struct decoded *decod
         return geojson_read(places, decoded->text, decoded->size);
     if (*first != '\0')
         return csv_read(places, decoded->text, decoded->size);
-    hunt_fault(&places->faults, 0, "", "the file is empty");
+    hunt_fault(&places->faults, 0, "", fault_no_places__empty());
     return STATUS_OK;
 }
 
@@ -66,9 +67,9 @@ static enum status read_file(struct import_places *places, const char *bytes, si
                              bool archived)
 {
     struct decoded decoded;
-    const char *other = find_other(bytes, size);
+    fault_fn *other = find_other(bytes, size);
     if (other != NULL) {
-        hunt_fault(&places->faults, 0, "", "%s", other);
+        hunt_fault(&places->faults, 0, "", other());
         return STATUS_OK;
     }
     enum status status = decode(&decoded, bytes, size, &places->faults);
@@ -87,14 +88,12 @@ static enum status read_file(struct import_places *places, const char *bytes, si
 static void explain_nothing(struct import_places *places)
 {
     const unsigned *counts = places->ignored.counts;
-    const char *reason = "the file has no points: add the places, and export it again";
+    fault_fn *reason = fault_no_places;
     if (counts[IGNORED_LINK] > 0)
-        reason = "the file only links to a map that is kept elsewhere (a NetworkLink): export it "
-                 "again without \"Keep data up to date\", or import the linked file";
+        reason = fault_only_network_link;
     else if (counts[IGNORED_ROUTE] + counts[IGNORED_TRACK] + counts[IGNORED_SHAPE] > 0)
-        reason = "only points become treasures, not tracks, routes or shapes: mark each place with "
-                 "a waypoint or a pin";
-    hunt_fault(&places->faults, 0, "", "%s", reason);
+        reason = fault_only_lines;
+    hunt_fault(&places->faults, 0, "", reason());
 }
 
 enum status import_read(struct import_places *places, const char *bytes, size_t size)
@@ -124,8 +123,7 @@ enum status import_read_position(struct import_places *places, const char *bytes
         fields.position = notation_read(text, NULL);
     }
     if (fields.position.state == POSITION_ABSENT || fields.position.state == POSITION_SHAPE)
-        fields.position =
-            position_invalid("the position cannot be parsed: write it like 52.5163, 13.3777");
+        fields.position = position_invalid(fault_invalid_position__pasted());
     const enum status status = places_take(places, &fields);
     place_ids_assign(places);
     return status;
@@ -143,10 +141,9 @@ enum status import_write(struct import_hunt *ret_hunt, struct import_places *pla
     const enum status status = hunt_file_read(&hunt.definition, &file, &faults);
     /* The user never sees the generated file, so its line numbers would not help. */
     if (status == STATUS_TOO_LARGE)
-        hunt_fault(&places->faults, 0, "",
-                   "the hunt file would exceed 1 MiB: shorten the hints and descriptions");
+        hunt_fault(&places->faults, 0, "", fault_hunt_too_large__import());
     for (uint32_t i = 0; i < faults.listed; i++)
-        hunt_fault(&places->faults, 0, faults.list[i].field, "%s", faults.list[i].detail);
+        hunt_fault(&places->faults, 0, faults.list[i].field, faults.list[i]);
     hunt_faults_fini(&faults);
     if (status != STATUS_OK) {
         free(hunt.yaml);

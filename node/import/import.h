@@ -17,8 +17,6 @@
 #define IMPORT_RADIUS 30
 #define IMPORT_POINTS 10
 
-#define IMPORT_TOO_MANY "the file has %u places; a hunt can have at most %d"
-
 /* A track with a point every second takes a few MiB. No list of places comes close. */
 #define IMPORT_TEXT_BYTES_MAX ((size_t)16 << 20)
 

@@ -58,16 +58,15 @@ static struct position read_tuple(const char *text)
     }
     const bool whole = strchr(numbers[0], '.') == NULL && strchr(numbers[1], '.') == NULL;
     if (count >= 4 && whole)
-        return position_invalid(POSITION_DECIMAL_COMMAS);
+        return position_invalid(fault_decimal_comma__pair());
     if (count >= 2 && in_first == 1)
-        return position_invalid("the coordinates lack a comma: write them like 13.3777,52.5163, "
-                                "with the longitude first");
+        return position_invalid(fault_invalid_point__kml());
     if (count > 3 && in_first > 0 && in_first < count)
-        return position_invalid(POSITION_SEVERAL);
+        return position_invalid(fault_several_positions());
     /* A fourth number may be the decimals of the height. */
     if (count > 4 || (count == 4 && (later_point || strchr(numbers[0], '.') == NULL ||
                                      strchr(numbers[1], '.') == NULL)))
-        return position_invalid(POSITION_DECIMAL_COMMAS);
+        return position_invalid(fault_decimal_comma__pair());
     return position_read_angles(numbers[1], numbers[0], NULL);
 }
 
@@ -83,9 +82,9 @@ static enum status end_placemark(struct xml_reading *reading)
         return STATUS_OK;
     }
     if (kml->points > 1)
-        reading->fields.position = position_invalid(POSITION_SEVERAL);
+        reading->fields.position = position_invalid(fault_several_positions());
     else if (reading->fields.position.state == POSITION_ABSENT)
-        reading->fields.position = position_invalid("the point is empty: enter its coordinates");
+        reading->fields.position = position_invalid(fault_invalid_point());
     return places_take(reading->places, &reading->fields);
 }
 
@@ -111,8 +110,8 @@ enum status kml_end(struct xml_reading *reading, const char *name)
     else if (reading->depth == reading->place_depth)
         return end_placemark(reading);
     else if (kml->in_point && strcmp(name, "coordinates") == 0)
-        reading->fields.position =
-            reading->truncated ? position_invalid(POSITION_SEVERAL) : read_tuple(reading->text);
+        reading->fields.position = reading->truncated ? position_invalid(fault_several_positions())
+                                                      : read_tuple(reading->text);
     else if (strcmp(name, "Point") == 0)
         kml->in_point = false;
     else if (reading->depth == reading->place_depth + 1 && !is_one_of(name, styling))

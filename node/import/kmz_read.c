@@ -18,7 +18,7 @@
 struct kmz_index {
     unsigned count; /* may exceed KMZ_FILES_MAX */
     zip_uint64_t files[KMZ_FILES_MAX];
-    const char *other; /* the error message if there is no KML */
+    fault_fn *other; /* the error if there is no KML */
 };
 
 static bool ends_with(const char *name, const char *end)
@@ -36,39 +36,40 @@ static bool is_kml(const char *name)
 
 static struct kmz_index list_files(zip_t *archive)
 {
-    static const char *const others[][2] = {
-        {"xl/workbook.xml", "this is an Excel workbook: save it as CSV"},
-        {"xl/workbook.bin", "this is an Excel workbook: save it as CSV"},
-        {"content.xml", "this is an OpenDocument file: save its table as CSV"},
-        {".iwa", "this is a Numbers spreadsheet: export it as CSV"},
-        {"word/document.xml", "this is a Word document: paste its table into a spreadsheet, and "
-                              "save that as CSV"},
-        {".shp", "this is a zipped shapefile: save it as CSV or GeoJSON, in WGS 84"},
+    static const struct {
+        const char *end;
+        fault_fn *fault;
+    } others[] = {
+        {"xl/workbook.xml", fault_spreadsheet__excel},
+        {"xl/workbook.bin", fault_spreadsheet__excel},
+        {"content.xml", fault_spreadsheet__opendocument},
+        {".iwa", fault_spreadsheet__numbers},
+        {"word/document.xml", fault_unknown_format__word},
+        {".shp", fault_unknown_format__shapefile},
     };
-    struct kmz_index index = {.other = "this zip archive has no KML file: unzip it and import a "
-                                       "file from it, or save the places as CSV"};
+    struct kmz_index index = {.other = fault_unknown_format__zip};
     const zip_int64_t entries = zip_get_num_entries(archive, 0);
     for (zip_int64_t i = 0; i < entries; i++) {
         const char *name = zip_get_name(archive, (zip_uint64_t)i, ZIP_FL_ENC_RAW);
         if (name != NULL && is_kml(name) && index.count++ < KMZ_FILES_MAX)
             index.files[index.count - 1] = (zip_uint64_t)i;
         for (size_t j = 0; name != NULL && j < sizeof others / sizeof others[0]; j++) {
-            if (ends_with(name, others[j][0]))
-                index.other = others[j][1];
+            if (ends_with(name, others[j].end))
+                index.other = others[j].fault;
         }
     }
     return index;
 }
 
-/* Unpacks a file into a buffer of `capacity` + 1 bytes. Returns an error message, or NULL. */
-static const char *unpack(zip_t *archive, zip_uint64_t entry, char *buffer, size_t capacity,
-                          size_t *ret_size)
+/* Unpacks a file into a buffer of `capacity` + 1 bytes. Returns an error, or NULL. */
+static fault_fn *unpack(zip_t *archive, zip_uint64_t entry, char *buffer, size_t capacity,
+                        size_t *ret_size)
 {
     zip_file_t *file = zip_fopen_index(archive, entry, 0);
     if (file == NULL && zip_error_code_zip(zip_get_error(archive)) == ZIP_ER_NOPASSWD)
-        return "the KMZ is encrypted: unzip it, and import the KML file";
+        return fault_needs_unpacking__encrypted;
     if (file == NULL)
-        return "the KMZ cannot be unpacked: unzip it, and import the KML file";
+        return fault_needs_unpacking;
     size_t size = 0;
     zip_int64_t bytes = 1;
     /* The checksum is verified by the read that finds the end. */
@@ -76,19 +77,19 @@ static const char *unpack(zip_t *archive, zip_uint64_t entry, char *buffer, size
         size += (size_t)bytes;
     (void)zip_fclose(file);
     if (bytes < 0)
-        return "the KMZ is damaged: download or export it again";
+        return fault_damaged__kmz;
     *ret_size = size;
-    return size > capacity ? "the KML in the archive exceeds 16 MiB: export only the places" : NULL;
+    return size > capacity ? fault_file_too_large__kml : NULL;
 }
 
 static enum status read_archive(struct import_places *places, zip_t *archive, file_reader read_file)
 {
     const struct kmz_index index = list_files(archive);
-    const char *problem = index.count == 0 ? index.other : NULL;
+    fault_fn *problem = index.count == 0 ? index.other : NULL;
     enum status status = STATUS_OK;
     size_t capacity = IMPORT_TEXT_BYTES_MAX;
     if (index.count > KMZ_FILES_MAX)
-        problem = "the KMZ has more than 64 KML files: export only the places";
+        problem = fault_file_too_large__kmz;
     char *buffer = malloc(capacity + 1);
     if (buffer == NULL)
         return STATUS_NO_MEMORY;
@@ -103,11 +104,9 @@ static enum status read_archive(struct import_places *places, zip_t *archive, fi
     }
     free(buffer);
     if (problem != NULL)
-        hunt_fault(&places->faults, 0, "", "%s", problem);
+        hunt_fault(&places->faults, 0, "", problem());
     else if (index.count > 1)
-        hunt_fault(&places->notes, 0, "",
-                   "all %u KML files in the archive are read; line numbers count within each",
-                   index.count);
+        hunt_fault(&places->notes, 0, "", fault_several_files(index.count));
     return status;
 }
 
@@ -120,24 +119,24 @@ static size_t count_records(const char *bytes, size_t size, const char signature
     return count;
 }
 
-/* Returns the error message for an archive that is too costly to open, or NULL. */
-static const char *check_size(const char *bytes, size_t size)
+/* Returns the error for an archive that is too costly to open, or NULL. */
+static fault_fn *check_size(const char *bytes, size_t size)
 {
     const size_t tail = size < TAIL_BYTES ? size : TAIL_BYTES;
     if (size > IMPORT_BYTES_MAX)
-        return "the archive exceeds 512 MiB: unzip it, and import the KML file";
+        return fault_needs_unpacking__large;
     if (count_records(bytes, size, "PK\x01\x02") > ENTRIES_MAX ||
         count_records(bytes + size - tail, tail, "PK\x05\x06") > ENDS_MAX)
-        return "the archive has too many files: export only the places";
+        return fault_file_too_large__zip;
     return NULL;
 }
 
 enum status kmz_read(struct import_places *places, const char *bytes, size_t size,
                      file_reader read_file)
 {
-    const char *problem = check_size(bytes, size);
+    fault_fn *problem = check_size(bytes, size);
     if (problem != NULL) {
-        hunt_fault(&places->faults, 0, "", "%s", problem);
+        hunt_fault(&places->faults, 0, "", problem());
         return STATUS_OK;
     }
     zip_source_t *source = zip_source_buffer_create(bytes, size, 0, NULL);
@@ -146,9 +145,7 @@ enum status kmz_read(struct import_places *places, const char *bytes, size_t siz
     zip_t *archive = zip_open_from_source(source, ZIP_RDONLY, NULL);
     if (archive == NULL) {
         zip_source_free(source);
-        hunt_fault(&places->faults, 0, "",
-                   "this zip archive is damaged or incomplete: download it again, or save the "
-                   "places as CSV");
+        hunt_fault(&places->faults, 0, "", fault_damaged__zip());
         return STATUS_OK;
     }
     const enum status status = read_archive(places, archive, read_file);

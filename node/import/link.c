@@ -10,8 +10,6 @@
 
 #define HOST_BYTES_MAX 253
 
-#define PASTE "paste the place's coordinates"
-
 enum link_form {
     LINK_NUMBERS,  /* 52.5,13.4 */
     LINK_REVERSED, /* 13.4,52.5 */
@@ -179,7 +177,7 @@ static struct position read_split(const char *first, const char *second, enum ax
         return (struct position){0};
     const size_t digits = strspn(first, "-0123456789");
     if (first[digits] == ',')
-        return position_invalid(POSITION_DECIMAL_COMMAS);
+        return position_invalid(fault_decimal_comma__pair());
     (void)snprintf(text, sizeof text, "%.*s&%s", (int)strcspn(first, "&#"), first, second);
     return position_read_numbers(text, "&", axis);
 }
@@ -208,7 +206,7 @@ static struct position read_numbers(const char *value, enum axis first)
     unsigned commas = 0;
     for (size_t i = 0; i < length; i++)
         commas += value[i] == ',';
-    return commas < 3 ? position : position_invalid(POSITION_DECIMAL_COMMAS);
+    return commas < 3 ? position : position_invalid(fault_decimal_comma__pair());
 }
 
 static struct position apply(const struct link_rule *rule, const char *link)
@@ -236,7 +234,7 @@ static struct position apply(const struct link_rule *rule, const char *link)
 static struct position read_site(const char *link, const char *site)
 {
     if (is_route(link))
-        return position_invalid("the link is a route: " PASTE ", or a link to the place alone");
+        return position_invalid(fault_link_without_position__route());
     for (size_t i = 0; i < RULES; i++) {
         if (strcmp(rules[i].site, site) != 0)
             continue;
@@ -244,12 +242,10 @@ static struct position read_site(const char *link, const char *site)
         if (position.state == POSITION_ABSENT)
             continue;
         if (rules[i].view)
-            position.remark = "the link has no pin, so the centre of its view is used: check that "
-                              "this is the place";
+            position.remark = fault_view_centre;
         return position;
     }
-    return position_invalid("the link has no coordinates: open it, and " PASTE
-                            " or the full address from the browser");
+    return position_invalid(fault_link_without_position());
 }
 
 static struct position read_geo_uri(const char *rest)
@@ -257,13 +253,13 @@ static struct position read_geo_uri(const char *rest)
     const char *search = find_value(rest, "q=");
     const char *crs = strcasestr(rest, ";crs=");
     if (crs != NULL && strncasecmp(crs + 5, "wgs84", 5) != 0)
-        return position_invalid("the geo: URI is in another coordinate system: " POSITION_CONVERT);
+        return position_invalid(fault_projected__uri());
     struct position position = search != NULL ? read_search(search) : (struct position){0};
     if (position.state != POSITION_ABSENT)
         return position;
     position = read_numbers(rest, AXIS_LATITUDE);
     if (position.state == POSITION_ABSENT || (search != NULL && position.state != POSITION_FOUND))
-        return position_invalid("the geo: URI has no coordinates: " PASTE);
+        return position_invalid(fault_invalid_link__uri());
     return position;
 }
 
@@ -272,19 +268,18 @@ static struct position read_link(const char *text, bool geo)
 {
     char link[LINK_BYTES_MAX + 1] = "";
     if (strlen(text) > LINK_BYTES_MAX)
-        return position_invalid("the link has more than %d bytes: " PASTE, LINK_BYTES_MAX);
+        return position_invalid(fault_invalid_link(LINK_BYTES_MAX));
     if (strstr(text, " http") != NULL || strstr(text, "\nhttp") != NULL)
-        return position_invalid("has several links: keep one");
+        return position_invalid(fault_several_positions__links());
     unescape(link, text);
     if (geo)
         return read_geo_uri(link);
     if (is_short(link))
-        return position_invalid("a short link has no coordinates: open it, and " PASTE
-                                " or the full address from the browser");
+        return position_invalid(fault_link_without_position__short());
     const char *site = find_site(link);
     if (site != NULL)
         return read_site(link, site);
-    struct position position = position_invalid("the link is not to a known map site: " PASTE);
+    struct position position = position_invalid(fault_link_without_position__site());
     position.recognised = false;
     return position;
 }

@@ -31,7 +31,7 @@ static struct name with_number(const struct name *name, uint32_t number)
 static void note_lost_names(struct import_places *places, uint32_t listed)
 {
     const struct import_place *first = NULL;
-    char others[48] = "";
+    char id[sizeof first->id.text];
     for (uint32_t i = 0; i < listed; i++) {
         const struct import_place *place = &places->list[i];
         if (place->name[0] != '\0' && !slug_is_complete(place->name) && places->lost_names++ == 0)
@@ -39,12 +39,10 @@ static void note_lost_names(struct import_places *places, uint32_t listed)
     }
     if (first == NULL)
         return;
-    if (places->lost_names > 1)
-        (void)snprintf(others, sizeof others, " (and %u more)", (unsigned)places->lost_names - 1);
+    (void)snprintf(id, sizeof id, "%.24s%s", first->id.text,
+                   strlen(first->id.text) > 24 ? "..." : "");
     places_report(&places->notes, first->line, first->name,
-                  "an id cannot carry this name%s, so players see `%.24s%s`: the name is kept in a "
-                  "YAML comment",
-                  others, first->id.text, strlen(first->id.text) > 24 ? "..." : "");
+                  fault_name_dropped(places->lost_names - 1, id));
 }
 
 void place_ids_assign(struct import_places *places)

@@ -1,7 +1,6 @@
 #include "node/import/places.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,19 +13,14 @@
 #include "proto/answer_code.h"
 #include "proto/typed_code.h"
 
-void places_report(struct hunt_faults *list, uint32_t line, const char *name, const char *detail,
-                   ...)
+void places_report(struct hunt_faults *list, uint32_t line, const char *name,
+                   struct hunt_fault fault)
 {
-    char text[sizeof list->list->detail];
     char shown[QUOTED_BYTES];
     char field[QUOTED_BYTES + 2] = "";
-    va_list arguments;
-    va_start(arguments, detail);
-    (void)vsnprintf(text, sizeof text, detail, arguments);
-    va_end(arguments);
     if (name[0] != '\0')
         (void)snprintf(field, sizeof field, "\"%s\"", quoted(shown, name));
-    hunt_fault(list, line, field, "%.*s", (int)utf8_prefix(text, strlen(text)), text);
+    hunt_fault(list, line, field, fault);
 }
 
 /* --- Conversion ------------------------------------------------------------------------------- */
@@ -38,12 +32,15 @@ struct places_reading {
     struct import_place place;
 };
 
-#define REJECT(reading, ...)                                                                       \
-    places_report(&(reading)->places->faults, (reading)->place.line, (reading)->place.name,        \
-                  __VA_ARGS__)
-#define WARN(reading, ...)                                                                         \
-    places_report(&(reading)->places->notes, (reading)->place.line, (reading)->place.name,         \
-                  __VA_ARGS__)
+static void reject(const struct places_reading *reading, struct hunt_fault fault)
+{
+    places_report(&reading->places->faults, reading->place.line, reading->place.name, fault);
+}
+
+static void warn(const struct places_reading *reading, struct hunt_fault fault)
+{
+    places_report(&reading->places->notes, reading->place.line, reading->place.name, fault);
+}
 
 static const char *text_of(const struct places_reading *reading, enum place_field field)
 {
@@ -65,20 +62,20 @@ static void read_position(struct places_reading *reading)
     reading->places->at_zero += position->zero;
     reading->places->too_large += position->too_large;
     if (position->state == POSITION_INVALID) {
-        REJECT(reading, "%s", position->problem);
+        reject(reading, position->problem);
     } else if (position->state == POSITION_FOUND) {
         reading->place.latitude = position->latitude;
         reading->place.longitude = position->longitude;
         reading->places->commas |= position->comma;
         if (position->remark != NULL)
-            WARN(reading, "%s", position->remark);
+            warn(reading, position->remark());
         if (position->decimals == 0)
-            WARN(reading, "has whole-degree coordinates: were the decimals lost?");
+            warn(reading, fault_whole_degrees());
     } else if (text_of(reading, PLACE_FIELD_CODE)[0] != '\0' ||
                riddle_text(reading, PLACE_FIELD_ANSWERS)[0] != '\0') {
         reading->place.placeless = true;
     } else {
-        REJECT(reading, "has neither a position nor a code: enter one of them");
+        reject(reading, fault_no_position());
     }
 }
 
@@ -103,19 +100,16 @@ static void read_number(struct places_reading *reading, enum place_field field,
     const enum status status = length ? quantity_read_length(raw->text, &style, &quantity)
                                       : quantity_read_count(raw->text, &style, &quantity);
     if (status == STATUS_CONFLICT) {
-        REJECT(reading,
-               "the radius '%s' may have decimals or a thousands separator: write it as a whole "
-               "number without separators",
-               shown);
+        reject(reading, fault_unclear_radius(shown));
     } else if (status != STATUS_OK || quantity.value < limits.low || quantity.value > limits.high) {
-        REJECT(reading, "%s must be %sfrom %lld to %lld%s, got '%s'", names[field],
-               length ? "" : "a whole number ", (long long)limits.low, (long long)limits.high,
-               length ? " metres" : "", shown);
+        reject(reading, length ? fault_invalid_radius(limits.low, limits.high, shown)
+                        : field == PLACE_FIELD_POINTS
+                            ? fault_invalid_points(limits.low, limits.high, shown)
+                            : fault_invalid_supply(limits.low, limits.high, shown));
     } else {
         *ret_value = (uint32_t)quantity.value;
         if (quantity.uncertain)
-            WARN(reading, "%s '%s' is read as %u: if those are decimals, remove them", names[field],
-                 shown, (unsigned)*ret_value);
+            warn(reading, fault_doubtful_number(names[field], shown, *ret_value));
     }
 }
 
@@ -169,11 +163,10 @@ static void read_code(struct places_reading *reading)
     const char *text = text_of(reading, PLACE_FIELD_CODE);
     struct code_fault fault;
     if (is_missing_value(text))
-        REJECT(reading, "the code '%s' marks a missing value: enter a code, or empty the cell",
-               quoted(shown, text));
+        reject(reading, fault_missing_value__code(quoted(shown, text)));
     else if (text[0] != '\0' &&
              typed_code_read(&reading->place.code, text, strlen(text), &fault) != STATUS_OK)
-        REJECT(reading, "the code '%s' %s", quoted(shown, text), fault.text);
+        reject(reading, fault_invalid_code__cell(quoted(shown, text), fault.text));
 }
 
 /* A hint under a heading that may mean something else does not cost the place. */
@@ -183,16 +176,16 @@ static void read_hint(struct places_reading *reading)
     if (strlen(raw->text) <= HINT_BYTES_MAX)
         copy_clean(reading->place.hint, sizeof reading->place.hint, raw->text, "\n\t");
     else if (raw->heading.certainty == HEADING_SURE)
-        REJECT(reading, "the hint has more than %d bytes: shorten it", HINT_BYTES_MAX);
+        reject(reading, fault_text_too_long("hint", HINT_BYTES_MAX));
     else
-        WARN(reading, "the hint has more than %d bytes, and is left out", HINT_BYTES_MAX);
+        warn(reading, fault_hint_dropped(HINT_BYTES_MAX));
 }
 
 static void read_question(struct places_reading *reading)
 {
     const char *text = riddle_text(reading, PLACE_FIELD_QUESTION);
     if (strlen(text) > QUESTION_BYTES_MAX)
-        REJECT(reading, "the question has more than %d bytes: shorten it", QUESTION_BYTES_MAX);
+        reject(reading, fault_text_too_long("question", QUESTION_BYTES_MAX));
     else
         copy_clean(reading->place.question, sizeof reading->place.question, text, "\n\t");
 }
@@ -205,15 +198,13 @@ static bool check_answer(struct places_reading *reading, const char *answer)
     const enum status status = answer_code(&code, &reading->place.id, answer, strlen(answer));
     (void)quoted(shown, answer);
     if (status == STATUS_TOO_LARGE)
-        REJECT(reading, "the answer '%s' has more than %d bytes: shorten it", shown,
-               ANSWER_BYTES_MAX);
+        reject(reading, fault_text_too_long__answer(shown, ANSWER_BYTES_MAX));
     else if (status != STATUS_OK)
-        REJECT(reading, "the answer '%s' has only spaces or punctuation", shown);
+        reject(reading, fault_empty_answer__item(shown));
     else if (answer[0] == '#' && isupper((unsigned char)answer[1]) && is_missing_value(answer))
-        REJECT(reading, "the answer '%s' marks a missing value: enter one, or empty the cell",
-               shown);
+        reject(reading, fault_missing_value__answer(shown));
     else if (reading->place.answer_count == ANSWERS_MAX)
-        REJECT(reading, "has more than %d answers: remove some", ANSWERS_MAX);
+        reject(reading, fault_too_many_answers(ANSWERS_MAX));
     else
         return true;
     return false;
@@ -225,11 +216,11 @@ static void read_answers(struct places_reading *reading)
     struct import_place *place = &reading->place;
     const char *text = riddle_text(reading, PLACE_FIELD_ANSWERS);
     if (text[0] != '\0' && code_given(&place->code)) {
-        WARN(reading, "has a code, so its answer is left out: remove one of them");
+        warn(reading, fault_answer_dropped());
         return;
     }
     if (strlen(text) > QUESTION_BYTES_MAX) {
-        REJECT(reading, "the answers have more than %d bytes: shorten them", QUESTION_BYTES_MAX);
+        reject(reading, fault_text_too_long__answers(QUESTION_BYTES_MAX));
         return;
     }
     char cell[PLACE_FIELD_BYTES], *rest = NULL, *out = place->answers;
@@ -247,7 +238,7 @@ static void read_answers(struct places_reading *reading)
         place->answer_count++;
     }
     if (text[0] != '\0' && place->answer_count == 0)
-        REJECT(reading, "the answer has only spaces or punctuation");
+        reject(reading, fault_empty_answer__cell());
 }
 
 /* Detects a total row by its lack of a position; review.c finds those that have one. In a table of
@@ -296,7 +287,7 @@ enum status places_take(struct import_places *places, const struct place_fields 
     struct import_place *place = &reading.place;
     copy_line(place->name, text_of(&reading, PLACE_FIELD_NAME));
     if (is_bare_total(fields)) {
-        REJECT(&reading, PLACE_IS_TOTAL);
+        reject(&reading, fault_row_of_totals());
         return STATUS_OK;
     }
     read_note(&reading);
@@ -319,8 +310,7 @@ void places_skip(struct import_places *places, const struct place_fields *fields
 {
     places->ignored.counts[IGNORED_UNPLACED]++;
     places_report(&places->notes, fields->line, fields->texts[PLACE_FIELD_NAME].text,
-                  "has no position, and addresses are not looked up: put a pin on it and export "
-                  "the file again");
+                  fault_no_position__pin());
 }
 
 void places_add_form(struct import_places *places, const char *what)

@@ -57,8 +57,6 @@ struct import_places {
     struct import_interrupt interrupt;
 };
 
-#define PLACE_IS_TOTAL "looks like a row of totals: delete it, or rename it if it is a place"
-
 /* Returns true if names become titles. With neutral ids, they are secret. */
 static inline bool places_have_titles(const struct import_places *places)
 {
@@ -71,9 +69,8 @@ void places_fini(struct import_places *places);
 MUST_USE enum status places_take(struct import_places *places, const struct place_fields *fields);
 
 /* Adds an error or a warning about the place with this line and name. */
-PRINTF_LIKE(4, 5)
-void places_report(struct hunt_faults *list, uint32_t line, const char *name, const char *detail,
-                   ...);
+void places_report(struct hunt_faults *list, uint32_t line, const char *name,
+                   struct hunt_fault fault);
 
 /* Counts a placemark or a feature that has no geometry, and names it in a warning. */
 void places_skip(struct import_places *places, const struct place_fields *fields);

@@ -40,7 +40,7 @@ static struct position decode_full(const char *code, size_t count)
         columns *= 4;
     }
     if (row >= 180 * rows || column >= 360 * columns)
-        return position_invalid("the plus code is not on the map: check its first two characters");
+        return position_invalid(fault_invalid_plus_code());
     return (struct position){.state = POSITION_FOUND,
                              .latitude = centre(row, rows, -90),
                              .longitude = centre(column, columns, -180),
@@ -60,12 +60,8 @@ struct position plus_code_read(const char *text)
     if (isalnum((unsigned char)next) || next == '.' || (padded < PREFIX_DIGITS && suffix < 2))
         return (struct position){0};
     if (padded < PREFIX_DIGITS)
-        return position_invalid("'%s' is a short plus code: paste the full code, such as "
-                                "9F4MG98H+G3, or the coordinates",
-                                quoted(shown, text));
+        return position_invalid(fault_short_plus_code(quoted(shown, text)));
     if (prefix < PREFIX_DIGITS || suffix < 2)
-        return position_invalid("the plus code '%s' covers a large area: paste one with at least "
-                                "two characters after the +",
-                                quoted(shown, text));
+        return position_invalid(fault_invalid_plus_code__coarse(quoted(shown, text)));
     return decode_full(text, prefix + suffix);
 }

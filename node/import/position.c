@@ -1,6 +1,5 @@
 #include "node/import/position.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,15 +12,9 @@
 static const char *const axis_names[] = {"latitude", "longitude"};
 static const struct position_context no_context;
 
-struct position position_invalid(const char *problem, ...)
+struct position position_invalid(struct hunt_fault problem)
 {
-    struct position position = {.state = POSITION_INVALID, .recognised = true};
-    va_list arguments;
-    va_start(arguments, problem);
-    (void)vsnprintf(position.problem, sizeof position.problem, problem, arguments);
-    va_end(arguments);
-    position.problem[utf8_prefix(position.problem, strlen(position.problem))] = '\0';
-    return position;
+    return (struct position){.state = POSITION_INVALID, .recognised = true, .problem = problem};
 }
 
 /* --- Hemispheres ------------------------------------------------------------------------------ */
@@ -95,8 +88,7 @@ static const char *apply_hemisphere(struct angle *angle, unsigned axis,
 
 static struct position at_zero(void)
 {
-    struct position position = position_invalid(
-        "is at 0, 0, which programs write when they have no position: enter its coordinates");
+    struct position position = position_invalid(fault_no_position__zero());
     position.zero = true;
     return position;
 }
@@ -106,20 +98,20 @@ static struct position combine(const struct angle written[2], bool reversed,
                                const struct position_context *context)
 {
     if (written[0].axis != AXIS_UNKNOWN && written[0].axis == written[1].axis)
-        return position_invalid("has two %ss: check the compass letters",
-                                axis_names[written[0].axis == AXIS_LONGITUDE]);
+        return position_invalid(
+            fault_unclear_hemisphere__axis(axis_names[written[0].axis == AXIS_LONGITUDE]));
     if (written[0].axis != AXIS_UNKNOWN || written[1].axis != AXIS_UNKNOWN)
         reversed = written[0].axis == AXIS_LONGITUDE || written[1].axis == AXIS_LATITUDE;
     struct angle angles[2] = {written[reversed ? 1 : 0], written[reversed ? 0 : 1]};
     for (unsigned i = 0; i < 2; i++) {
         const char *conflict = apply_hemisphere(&angles[i], i, context);
         if (conflict != NULL)
-            return position_invalid("the %s %s", axis_names[i], conflict);
+            return position_invalid(fault_unclear_hemisphere(axis_names[i], conflict));
     }
     if (abs(angles[0].value) > LATITUDE_MAX)
         return position_invalid(abs(angles[1].value) <= LATITUDE_MAX
-                                    ? "latitude and longitude are swapped"
-                                    : "the latitude is beyond 90 degrees");
+                                    ? fault_swapped__certain()
+                                    : fault_invalid_position__pole());
     if (angles[0].value == 0 && angles[1].value == 0)
         return at_zero();
     return (struct position){
@@ -136,10 +128,7 @@ static struct position combine(const struct angle written[2], bool reversed,
 static struct position projected(const char *text)
 {
     char shown[QUOTED_BYTES];
-    struct position position = position_invalid(
-        "'%s' is not in degrees: if it is projected (UTM, Web Mercator), convert it to WGS 84; or "
-        "restore its decimal point",
-        quoted(shown, text));
+    struct position position = position_invalid(fault_projected(quoted(shown, text)));
     position.too_large = true;
     return position;
 }
@@ -154,13 +143,13 @@ struct position position_read_angles(const char *latitude, const char *longitude
         return (struct position){0};
     for (unsigned i = 0; i < 2; i++) {
         if (plain_is_blank(texts[i]))
-            return position_invalid("the %s is missing", axis_names[i]);
+            return position_invalid(fault_no_position__axis(axis_names[i]));
         const enum status status = angle_read(texts[i], &angles[i]);
         if (status == STATUS_TOO_LARGE)
             return projected(texts[i]);
         if (status != STATUS_OK)
-            return position_invalid("the %s '%s' cannot be parsed: write it like 52.5163",
-                                    axis_names[i], quoted(shown, texts[i]));
+            return position_invalid(
+                fault_invalid_position__axis(axis_names[i], quoted(shown, texts[i])));
     }
     return combine(angles, false, context != NULL ? context : &no_context);
 }
@@ -200,21 +189,16 @@ static struct position explain_pair(const char *text, const char *plain, enum st
 {
     char shown[QUOTED_BYTES];
     if (is_grid_reference(plain))
-        return position_invalid("'%s' is a projected (UTM or MGRS) position: " POSITION_CONVERT,
-                                quoted(shown, text));
+        return position_invalid(fault_projected__grid(quoted(shown, text)));
     if (status == STATUS_TOO_LARGE)
         return projected(text);
     struct angle lone;
     if (angle_read(text, &lone) == STATUS_OK && lone.decimals >= 3)
-        return position_invalid(
-            "the position '%s' has only one coordinate: write it like 52.5163, 13.3777",
-            quoted(shown, text));
+        return position_invalid(fault_invalid_position__half(quoted(shown, text)));
     const bool resembles = resembles_pair(plain);
-    struct position position = position_invalid(
-        resembles ? "the position '%s' cannot be parsed: write it like 52.5163, 13.3777"
-                  : "'%s' is not a position, and addresses are not looked up: paste coordinates "
-                    "such as 52.5163, 13.3777",
-        quoted(shown, text));
+    struct position position =
+        position_invalid(resembles ? fault_invalid_position(quoted(shown, text))
+                                   : fault_address(quoted(shown, text)));
     position.recognised = resembles;
     return position;
 }
@@ -233,9 +217,7 @@ struct position position_read_pair(const char *text, const struct position_conte
     /* GeoJSON writes [longitude, latitude], and most map libraries the reverse. */
     if ((context->order_needed || plain[0] == '[') && context->first == AXIS_UNKNOWN &&
         angles[0].axis == AXIS_UNKNOWN && angles[1].axis == AXIS_UNKNOWN)
-        return position_invalid("the order of '%s' is unclear: add (lat, lon) or (lon, lat) to the "
-                                "heading",
-                                quoted(shown, text));
+        return position_invalid(fault_unclear_order(quoted(shown, text)));
     struct position position = combine(angles, context->first == AXIS_LONGITUDE, context);
     /* "3/12" is more likely a floor and a room. */
     position.recognised = angles[0].decimals > 0 || angles[1].decimals > 0;

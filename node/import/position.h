@@ -6,8 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "node/hunts/hunt_file_fault.h"
 #include "node/import/angle.h"
+#include "node/import/fault_table.h"
 
 enum position_state {
     POSITION_ABSENT,
@@ -26,8 +26,8 @@ struct position {
     bool link;                   /* it is from a map link */
     bool too_large;              /* it is invalid because its numbers cannot be degrees */
     bool zero;                   /* it is invalid because it is 0, 0 */
-    const char *remark;          /* a warning about a found position, or NULL */
-    char problem[sizeof((struct hunt_fault *)0)->detail];
+    fault_fn *remark;            /* a warning about a found position, or NULL */
+    struct hunt_fault problem;
 };
 
 /* In position_context.column: the cell is empty, or may not be a hemisphere at all. */
@@ -43,13 +43,7 @@ struct position_context {
     bool order_needed; /* unknown means that a bare pair is ambiguous */
 };
 
-#define POSITION_SEVERAL "has several points: split it into one place for each"
-#define POSITION_DECIMAL_COMMAS                                                                    \
-    "the coordinates have four or more numbers: replace their decimal commas with points"
-#define POSITION_CONVERT "convert the coordinates to WGS 84 latitude and longitude"
-
-/* Returns an invalid position. The message says why, and what to do. */
-PRINTF_LIKE(1, 2) struct position position_invalid(const char *problem, ...);
+struct position position_invalid(struct hunt_fault problem);
 
 /* Reads separate angles. Compass letters override the order. `context` may be NULL. */
 struct position position_read_angles(const char *latitude, const char *longitude,

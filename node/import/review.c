@@ -71,10 +71,8 @@ static void remove_totals(struct import_places *places)
         const bool labelled = place->label != AGGREGATE_NONE;
         const bool outer = i == 0 || i + 1 == places->count;
         if (!place->placeless && (labelled || outer) && is_total(place, all, &section)) {
-            places_report(&places->faults, place->line, place->name, "%s",
-                          labelled ? PLACE_IS_TOTAL
-                                   : "its coordinates are the sum of all others: delete this "
-                                     "row of totals");
+            places_report(&places->faults, place->line, place->name,
+                          labelled ? fault_row_of_totals() : fault_row_of_totals__sum());
             section = (struct column_sums){0};
             continue;
         }
@@ -98,10 +96,9 @@ static void remove_repeated_codes(struct import_places *places)
         if (first == kept)
             places->list[kept++] = *place;
         else
-            places_report(&places->faults, place->line, place->name,
-                          "line %u and line %u have the same code, %s: change one of them",
-                          (unsigned)places->list[first].line, (unsigned)place->line,
-                          place->code.text);
+            places_report(
+                &places->faults, place->line, place->name,
+                fault_repeated_code(places->list[first].line, place->line, place->code.text));
     }
     places->count = kept;
 }
@@ -121,9 +118,7 @@ static void note_codes(struct import_places *places)
         if (!code_given(&places->list[i].code) || places->list[i].placeless)
             continue;
         hunt_fault(&places->notes, 0, "",
-                   "standing at a place with a code finds nothing until the player enters the "
-                   "code: if the codes are not secrets, rename their %s",
-                   places->ignored.table ? "column" : "property");
+                   fault_code_required(places->ignored.table ? "column" : "property"));
         return;
     }
 }
@@ -138,16 +133,13 @@ void review_hunt(struct import_places *places, const struct definition *definiti
         const struct import_place *place = &places->list[i];
         const char *name = place->name[0] != '\0' ? place->name : place->id.text;
         if (swapped[i])
-            places_report(&places->notes, place->line, name, HUNT_NOTE_SWAPPED);
+            places_report(&places->notes, place->line, name, fault_swapped());
         else if (far_km[i] > 0)
             places_report(&places->notes, place->line, name,
-                          "is far from the other places (%u km): %s", (unsigned)far_km[i],
-                          place->label == AGGREGATE_SUM ? "is it a row of totals?"
-                                                        : "check its digits and signs");
+                          place->label == AGGREGATE_SUM ? fault_outlier__totals(far_km[i])
+                                                        : fault_outlier(far_km[i]));
     }
     if (places->too_large > places->count)
-        hunt_fault(&places->notes, 0, "",
-                   "most coordinates in the file are not degrees, so the imported ones may not be "
-                   "either: check them");
+        hunt_fault(&places->notes, 0, "", fault_doubtful_degrees());
     note_codes(places);
 }

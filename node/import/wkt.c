@@ -53,7 +53,7 @@ static bool is_shape(const char *text)
 static struct position read_point(const char *text, bool multiple)
 {
     if (*text != '(')
-        return position_invalid("the point is empty: enter its coordinates");
+        return position_invalid(fault_invalid_point());
     text += strspn(text, "(" SPACES);
     const char *end = text + strspn(text, NUMBER SPACES);
     const char *rest = end + strspn(end, ")" SPACES);
@@ -61,9 +61,8 @@ static struct position read_point(const char *text, bool multiple)
     if (position.state != POSITION_ABSENT && *end == ')' && *rest == '\0')
         return position;
     if (position.state != POSITION_ABSENT && multiple && *rest == ',')
-        return position_invalid(POSITION_SEVERAL);
-    return position_invalid("the WKT is malformed: write it like POINT (13.3777 52.5163), with the "
-                            "longitude first and no commas");
+        return position_invalid(fault_several_positions());
+    return position_invalid(fault_invalid_point__wkt());
 }
 
 struct position wkt_read(const char *text)
@@ -83,7 +82,6 @@ struct position wkt_read(const char *text)
                    ? (struct position){.state = POSITION_SHAPE, .recognised = true}
                    : (struct position){0};
     if (!vocabulary_is_wgs84(srid))
-        return position_invalid("SRID %s is a projected or unknown coordinate system: %s", srid,
-                                POSITION_CONVERT);
+        return position_invalid(fault_projected__wkt(srid));
     return read_point(text, multiple || collection);
 }

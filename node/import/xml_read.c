@@ -10,13 +10,11 @@
 #include "node/import/xml_memory.h"
 #include "node/import/xml_reading.h"
 
-#define WEB_PAGE "this is a web page: download the file itself"
-
 struct xml_parsing {
     XML_Parser parser;
     struct xml_reading reading;
-    enum status status;  /* from the dialect */
-    const char *refusal; /* why parsing was stopped, or NULL */
+    enum status status; /* from the dialect */
+    fault_fn *refusal;  /* why parsing was stopped, or NULL */
     bool kml;
     size_t used; /* of reading.text */
 };
@@ -62,7 +60,7 @@ static const char *local_name(const char *name)
     return colon != NULL ? colon + 1 : name;
 }
 
-static void stop(struct xml_parsing *parsing, const char *refusal)
+static void stop(struct xml_parsing *parsing, fault_fn *refusal)
 {
     if (parsing->refusal == NULL)
         parsing->refusal = refusal;
@@ -73,7 +71,8 @@ static void on_doctype(void *context, const char *name, const char *system_id,
                        const char *public_id, int has_subset)
 {
     (void)system_id, (void)public_id, (void)has_subset;
-    stop(context, strcasecmp(name, "html") == 0 ? WEB_PAGE : "a DOCTYPE is not allowed: delete it");
+    stop(context,
+         strcasecmp(name, "html") == 0 ? fault_unknown_format__html : fault_syntax__doctype);
 }
 
 /* Some programs omit the kml element. */
@@ -84,9 +83,9 @@ static void begin_root(struct xml_parsing *parsing, const char *name)
     if (parsing->kml || strcmp(name, "gpx") == 0)
         places_add_form(parsing->reading.places, parsing->kml ? "KML" : "GPX");
     else if (strcasecmp(name, "html") == 0)
-        stop(parsing, WEB_PAGE);
+        stop(parsing, fault_unknown_format__html);
     else
-        stop(parsing, "this XML is neither GPX nor KML: export one of those, or save it as CSV");
+        stop(parsing, fault_unknown_format__xml);
 }
 
 static void on_start(void *context, const char *full_name, const char **attributes)
@@ -128,7 +127,7 @@ static void on_end(void *context, const char *full_name)
     if (parsing->status == STATUS_OK)
         parsing->status = parsing->kml ? kml_end(reading, name) : gpx_end(reading, name);
     if (parsing->status != STATUS_OK)
-        stop(parsing, "");
+        stop(parsing, NULL);
     if (reading->depth-- == reading->place_depth)
         reading->place_depth = 0;
     parsing->used = 0;
@@ -162,13 +161,12 @@ static void parse(struct xml_parsing *parsing, const char *text, size_t size)
         return;
     const uint32_t line = current_line(parsing->parser);
     if (parsing->refusal != NULL)
-        hunt_fault(faults, line, "", "%s", parsing->refusal);
+        hunt_fault(faults, line, "", parsing->refusal());
     else if (XML_GetErrorCode(parsing->parser) == XML_ERROR_NO_MEMORY)
-        hunt_fault(faults, line, "",
-                   "the XML needs more than 32 MiB of memory: export only the places");
+        hunt_fault(faults, line, "", fault_file_too_large__xml());
     else
-        hunt_fault(faults, line, "", "malformed XML, so the rest of the file is ignored: %s",
-                   XML_ErrorString(XML_GetErrorCode(parsing->parser)));
+        hunt_fault(faults, line, "",
+                   fault_damaged__xml(XML_ErrorString(XML_GetErrorCode(parsing->parser))));
 }
 
 enum status xml_read(struct import_places *places, const char *text, size_t size, bool archived)

@@ -3141,17 +3141,7 @@ components:
     HuntProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       properties:
-        errors:
-          type: array
-          minItems: 1
-          items:
-            type: object
-            additionalProperties: false
-            required: [detail]
-            properties:
-              line: { type: integer, minimum: 1 }
-              field: { type: string, minLength: 1 }
-              detail: { type: string, minLength: 1 }
+        errors: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Fault" } }
       unevaluatedProperties: false
     TokenProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -3175,6 +3165,7 @@ components:
       required: [level]
       properties:
         level: { $ref: "#/components/schemas/Level" }
+        args: { $ref: "#/components/schemas/FaultArguments", description: Those of the fault `needs_level`. }
       unevaluatedProperties: false
 
     # Actions.
@@ -4090,17 +4081,80 @@ components:
       additionalProperties: false
       required: [text]
       properties: { text: { $ref: "#/components/schemas/Text" } }
+    Fault:
+      description: An error or a warning about a hunt file or an import.
+      type: object
+      additionalProperties: false
+      required: [detail]
+      dependentRequired: { code: [args], args: [code] }
+      properties:
+        line: { type: integer, minimum: 1 }
+        field: { type: string, minLength: 1, description: "A key, such as `treasures[3].radius`, or an imported place's name in quotes." }
+        detail: { type: string, minLength: 1, description: "In English, for people. Its wording may change." }
+        code: { $ref: "#/components/schemas/FaultCode", description: Absent if a node of 0.3.0 or earlier has answered. }
+        args: { $ref: "#/components/schemas/FaultArguments" }
+    FaultCode:
+      description: A stable identifier for programs. Later releases add codes, so show `detail` for one that you do not know.
+      enum:
+        [address, answer_dropped, answer_not_split, answer_split, answers_and_code, area_centred, area_misses_place,
+        backdated_answers, cancelled_hunt, choice_missing, code_required, colour_unquoted, columns_missing,
+        comma_in_number, comma_in_text, corners_missing, corners_reversed, cut_by_comment, cycle, damaged, database,
+        decimal_comma, doubtful_degrees, doubtful_number, duplicate_answer, duplicate_code, duplicate_id, duplicate_key,
+        duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points, group_changed,
+        group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored, hint_dropped, hunt_reopened,
+        hunt_too_large, id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code,
+        invalid_colour, invalid_degrees, invalid_id, invalid_language, invalid_last, invalid_link, invalid_picture,
+        invalid_player, invalid_plus_code, invalid_point, invalid_points, invalid_position, invalid_radius,
+        invalid_reaction, invalid_row, invalid_supply, invalid_time, join_removed, join_reopened, link_without_position,
+        listed_twice, map_empty, missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped,
+        needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_places, no_position,
+        no_rate, no_treasures, not_boolean, not_for_organisers, not_list, not_mapping, not_string, only_lines,
+        only_network_link, out_of_range, outlier, outside_map, over_quota, picture_missing, plane_changed,
+        position_column, position_from_link, position_ignored, projected, punctuation_ignored, rate_delays_finds,
+        rate_per_player, repeated_code, reveals_answer, route_changed, route_too_short, row_of_totals, several_files,
+        several_positions, short_code, short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet,
+        starts_need_rotate, station_blocks_route, stays_unlisted, swapped, syntax, team_speed, text_too_long,
+        tiles_need_geo, time_zone_missing, timing_needs_ttl, too_long, too_many_answers, too_many_hunts, too_many_ids,
+        too_many_items, too_many_places, unclear_heading, unclear_hemisphere, unclear_order, unclear_radius,
+        unknown_format, unknown_key, unknown_treasure, unlock_impossible, unreachable, view_centre, whole_degrees,
+        wrong_encoding, wrong_hunt, x_and_y]
+    FaultArguments:
+      type: object
+      additionalProperties: { oneOf: [{ type: integer }, { type: string }] }
+      description: |
+        The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
+        are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.
+
+        Integers: `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`, `line`, `low`,
+        `max_kib`, `max`, `min`, `more`, `needed`, `ttl_ms`, `value`.
+
+        By code: `address(got)`, `cancelled_hunt(id)`, `choice_missing(first, second)`, `code_required(source)`,
+        `columns_missing(column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`,
+        `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`, `decimal_comma(head?, rest?)`,
+        `doubtful_degrees(first?, second?)`, `doubtful_number(key, got, value)`, `duplicate_answer(index, key)`,
+        `duplicate_code(index, key)`, `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`,
+        `empty_answer(got?)`, `ends_too_early(key)`, `file_too_large(max?, reason?)`, `group_changed(id?)`,
+        `group_member(group?)`, `group_size(low, high, group, count)`, `hemisphere_column(column)`,
+        `hemisphere_ignored(column)`, `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`,
+        `id_retired(id)`, `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
+        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_degrees(low, high)`,
+        `invalid_id(max)`, `invalid_link(max?)`, `invalid_plus_code(got?)`, `invalid_points(low, high, got)`,
+        `invalid_position(got?, axis?)`, `invalid_radius(low, high, got)`, `invalid_reaction(max)`,
+        `invalid_row(count?, max?)`, `invalid_supply(low, high, got)`, `missing_value(got)`, `name_dropped(more?, id)`,
+        `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`, `out_of_range(low, high)`,
+        `outlier(km)`, `outside_map(more?)`, `over_quota(max)`, `picture_missing(more?)`, `position_column(column)`,
+        `projected(got?, column?)`, `rate_delays_finds(ttl_ms)`, `repeated_code(first_line, line, got)`,
+        `route_too_short(min)`, `several_files(count)`, `several_positions(first?, second?)`, `short_join_code(min)`,
+        `short_plus_code(got)`, `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `syntax(reason?)`,
+        `text_too_long(key?, max, got?)`, `too_long(bytes, max)`, `too_many_answers(max)`,
+        `too_many_hunts(max, epochs)`, `too_many_ids(count, max)`, `too_many_items(count, max)`,
+        `too_many_places(count, max)`, `unclear_heading(column)`, `unclear_hemisphere(axis?, reason?, got?, column?)`,
+        `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_treasure(id?)`,
+        `unreachable(more?)`, `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
     ImportFaults:
       description: At most 1000, in the order of their lines.
       type: array
-      items:
-        type: object
-        additionalProperties: false
-        required: [detail]
-        properties:
-          line: { type: integer, minimum: 1 }
-          field: { type: string, minLength: 1, description: "The place's name, in quotes." }
-          detail: { type: string, minLength: 1 }
+      items: { $ref: "#/components/schemas/Fault" }
     ImportReport:
       type: object
       required: [errors, error_count, notes, ignored]
@@ -4270,14 +4324,7 @@ components:
     Notes:
       description: Warnings about a hunt file.
       type: array
-      items:
-        type: object
-        additionalProperties: false
-        required: [field, detail]
-        properties:
-          line: { type: integer, minimum: 1 }
-          field: { type: string, minLength: 1 }
-          detail: { type: string, minLength: 1 }
+      items: { $ref: "#/components/schemas/Fault", required: [field] }
     Checked:
       type: object
       description: "The result of a dry run: what was parsed, for the author to review, and what publishing it would change."

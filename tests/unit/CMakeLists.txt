@@ -12,8 +12,8 @@ cairn_library(cairn_import_checks SYSTEM LINKS cairn_test cairn_node PkgConfig::
 cairn_unit_tests(cluster/base arena base cut hlc table LINKS cairn_cluster)
 cairn_unit_tests(cluster/values action effects record timeouts LINKS cairn_cluster)
 cairn_unit_tests(cluster/members members skew LINKS cairn_cluster)
-cairn_unit_tests(cluster/hunt board definition definition_game names nearest phase places players rules tap_pool
-    LINKS cairn_cluster)
+cairn_unit_tests(cluster/hunt board definition definition_game fault names nearest phase places players rules
+    tap_pool LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt corrections definition_share engine engine_delete_hunt engine_events engine_fair_play
     engine_game engine_rank engine_scan settling LINKS cairn_engine_checks)
 cairn_unit_tests(cluster/hunt geo LINKS cairn_cluster m)

@@ -23,6 +23,7 @@
 #include "node/routes/request/reply.h"
 #include "node/routes/table.h"
 #include "node/routes/request/throttling.h"
+#include "cluster/hunt/fault_table.h"
 
 /* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
 #define CHECKED_FAULTS_MAX 200
@@ -42,17 +43,11 @@ void routes_refuse_faults(struct http_request *request, const struct hunt_faults
 /* Names the cancelled hunts, which count towards the limit but appear in no list. */
 static void explain_no_capacity(const struct system_state *system, struct definition_faults *faults)
 {
-    definition_fault(faults, "hunt",
-                     "the cluster already has the maximum of %d hunts; deleting one frees its "
-                     "place after about %d epochs",
-                     HUNTS_MAX, BOARDS_KEPT + 2);
+    definition_fault(faults, "hunt", fault_too_many_hunts(HUNTS_MAX, BOARDS_KEPT + 2));
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);
         if (hunt_cancelled(hunt))
-            definition_fault(faults, "hunt",
-                             "the upload of `%s` was cancelled, but it still counts as a hunt: "
-                             "delete it to free its place",
-                             hunt->name.text);
+            definition_fault(faults, "hunt", fault_cancelled_hunt(hunt->name.text));
     }
 }
 
@@ -61,7 +56,7 @@ static bool check_definition(const struct call *call, const struct hunt_file *fi
                              const struct definition *definition, struct hunt_faults *faults)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
-    struct definition_fault list[CHECKED_FAULTS_MAX];
+    struct hunt_fault list[CHECKED_FAULTS_MAX];
     struct definition_faults found = {.list = list, .capacity = CHECKED_FAULTS_MAX};
     system_state_check(system, definition, &found);
     if (system_state_find_hunt(system, definition->hunt.text) == NULL &&
@@ -181,7 +176,7 @@ struct outcome_of_put {
 
 static void note_kept_unlisted(struct hunt_faults *notes)
 {
-    hunt_fault(notes, 0, "listed", "stays false: only the administrator can list this hunt");
+    hunt_fault(notes, 0, "listed", fault_stays_unlisted());
 }
 
 /* Returns false only if the newest board shows that the hunt has no players. */
@@ -211,9 +206,7 @@ static void note_reopening(const struct node *node, const struct definition *bef
             : NOT_PAUSED;
     if (hunt_phase(before, paused_at_ms, now_ms) == PHASE_ENDED &&
         hunt_phase(after, paused_at_ms, now_ms) != PHASE_ENDED && may_have_players(cluster, hunt))
-        hunt_fault(notes, 0, "closes_at",
-                   "reopens the ended hunt: its result is no longer final, and its players can "
-                   "play on; to start without them, use `cairnctl hunts rerun`");
+        hunt_fault(notes, 0, "closes_at", fault_hunt_reopened());
 }
 
 /* A risky change is reported even to those who skip the dry run. */

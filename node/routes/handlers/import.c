@@ -52,7 +52,7 @@ static void write_result(struct import_job *job, struct import_places *places)
     if (places->count > TREASURES_MAX) {
         /* It must be listed, however many errors the places have. */
         hunt_faults_fini(&places->faults);
-        hunt_fault(&places->faults, 0, "", IMPORT_TOO_MANY, (unsigned)places->count, TREASURES_MAX);
+        hunt_fault(&places->faults, 0, "", fault_too_many_places(places->count, TREASURES_MAX));
     } else if (places->count > 0) {
         status = import_write(&hunt, places, &job->reading.hunt, "");
     }
@@ -74,8 +74,7 @@ static void read_file(struct import_job *job, const char *bytes, size_t size)
                               : import_read(&places, bytes, size);
     if (job->read == STATUS_TOO_LARGE) {
         places_fini(&places);
-        hunt_fault(&places.faults, 0, "",
-                   "reading the file takes too long: export only the places");
+        hunt_fault(&places.faults, 0, "", fault_file_too_large__slow());
     }
     if (job->read != STATUS_NO_MEMORY)
         write_result(job, &places);

@@ -1,12 +1,13 @@
 /* The cluster's level (cluster/step/nodes/level.c): its status, and the commands to hold, release
  * and raise it. Any node accepts a command and propagates it to the others. */
-#include <stdio.h>
 #include <string.h>
 
 #include <jansson.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/fault_table.h"
 #include "cluster/hunt_numbers.h"
+#include "node/hunts/hunt_json.h"
 #include "node/routes/request/params.h"
 #include "node/routes/request/reply.h"
 #include "node/routes/table.h"
@@ -64,17 +65,6 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
     json_text_object_end(text);
 }
 
-#define DETAIL_BYTES 192
-
-static void describe_shortfall(char detail[DETAIL_BYTES], const char *what, uint32_t needed,
-                               uint32_t level)
-{
-    (void)snprintf(detail, DETAIL_BYTES,
-                   "%s requires cluster level %u, but the cluster is at level %u; the level rises "
-                   "once all nodes are upgraded",
-                   what, needed, level);
-}
-
 /* Clients do not retry a 501, and a node that is behind, for example while it replays its log after
  * a restart, may have missed a rise. Returns false after replying 503. */
 static bool admit_known_level(const struct call *call)
@@ -96,18 +86,18 @@ void routes_refuse_level(const struct call *call, const char *field, const char 
         return;
     const struct cluster *cluster = node_cluster(call->routes->node);
     struct json_text text = {0};
-    char detail[DETAIL_BYTES];
-    describe_shortfall(detail, what, needed, cluster_level(cluster));
+    const struct hunt_fault fault = fault_needs_level(what, needed, cluster_level(cluster));
     json_text_object(&text);
     json_text_key(&text, "level");
     routes_write_level(&text, cluster);
     json_text_object_end(&text);
     json_t *members = json_text_ok(&text) ? json_loadb(text.data, text.used, 0, NULL) : NULL;
     json_text_fini(&text);
+    (void)json_object_set_new(members, "args", hunt_fault_arguments_json(&fault));
     http_reply_problem(call->request, &(struct http_problem){.status = 501,
                                                              .code = "not_supported",
                                                              .field = field,
-                                                             .detail = detail,
+                                                             .detail = fault.detail,
                                                              .members = members});
     json_decref(members);
 }
@@ -125,13 +115,12 @@ bool routes_admit_level_brief(const struct call *call, const char *field)
 {
     const struct route_level *needed = &call->method->level;
     const uint32_t level = cluster_level(node_cluster(call->routes->node));
-    char detail[DETAIL_BYTES];
     if (level >= needed->minimum)
         return true;
     if (!admit_known_level(call))
         return false;
-    describe_shortfall(detail, needed->feature, needed->minimum, level);
-    routes_refuse(call->request, 501, "not_supported", field, detail);
+    const struct hunt_fault fault = fault_needs_level(needed->feature, needed->minimum, level);
+    routes_refuse(call->request, 501, "not_supported", field, fault.detail);
     return false;
 }
 

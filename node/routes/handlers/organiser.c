@@ -70,14 +70,14 @@ static bool take_quota(const struct call *call, json_t *body, uint32_t *ret_play
 /* Names the first key of the hunt that an organiser with this quota could not publish. */
 static void refuse_hunt(const struct token_issue *issue)
 {
-    struct definition_fault fault;
+    struct hunt_fault fault;
     struct definition_faults faults = {.list = &fault, .capacity = 1};
-    char detail[sizeof fault + 128] = "the hunt was being changed; retry";
+    char detail[sizeof fault.field + sizeof fault.detail + 128] =
+        "the hunt was being changed; retry";
     hunt_organiser_check(routes_waiting_hunt(issue->waiting), issue->players_max, &faults);
     if (faults.count > 0) {
-        /* No quota admits a hunt without `join.max`. */
-        const bool too_high =
-            strcmp(fault.field, "join.max") == 0 && strstr(fault.detail, "is required") == NULL;
+        /* No quota admits a hunt without `join.max`, which is another row. */
+        const bool too_high = strcmp(fault.row, "over_quota") == 0;
         (void)snprintf(detail, sizeof detail,
                        "publish a version that is within an organiser's limits first%s: `%s` %s",
                        too_high ? ", or raise " QUOTA : "", fault.field, fault.detail);

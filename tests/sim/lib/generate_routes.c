@@ -211,7 +211,7 @@ void generate_routes(struct rng *rng, const struct generate_hunt *hunt,
         draw_route(rng, players, definition);
 
     /* A cluster would reject an invalid version, and the test would go on without it. */
-    struct definition_fault fault;
+    struct hunt_fault fault;
     struct definition_faults faults = {.list = &fault, .capacity = 1};
     definition_check(definition, &faults);
     if (faults.count > 0)

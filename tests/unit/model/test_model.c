@@ -853,7 +853,7 @@ TEST_WITH(generated_hunts_are_valid, NULL, NULL)
                                            .start_ms = seed % 2 == 0 ? 0 : 1790000000000,
                                            .length_ms = 30000};
         struct definition *definition = generate_definition(&rng, &hunt);
-        struct definition_fault list[1];
+        struct hunt_fault list[1];
         struct definition_faults faults = {.list = list, .capacity = 1};
         definition_check(definition, &faults);
         if (faults.count > 0)

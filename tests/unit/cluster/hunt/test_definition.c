@@ -9,7 +9,7 @@
 
 #define FAULTS 64
 
-static struct definition_fault list[FAULTS];
+static struct hunt_fault list[FAULTS];
 
 static struct name name_of(const char *text)
 {

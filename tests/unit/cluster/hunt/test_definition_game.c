@@ -84,7 +84,7 @@ static void give_route(uint16_t stations, uint16_t starts)
 /* Asserts that the hunt is valid and survives its encoding, and returns the encoding's size. */
 static size_t assert_valid(void)
 {
-    struct definition_fault list[FAULTS];
+    struct hunt_fault list[FAULTS];
     struct definition_faults faults = {.list = list, .capacity = FAULTS};
     definition_check(hunt, &faults);
     if (faults.count > 0)
@@ -105,7 +105,7 @@ static size_t assert_valid(void)
 
 static void assert_fault(const char *field, const char *words)
 {
-    struct definition_fault list[FAULTS];
+    struct hunt_fault list[FAULTS];
     struct definition_faults faults = {.list = list, .capacity = FAULTS};
     definition_check(hunt, &faults);
     assert_int_equal(faults.count, 1);

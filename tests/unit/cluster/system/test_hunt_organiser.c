@@ -14,7 +14,7 @@
 static struct system_state *replica;
 static uint8_t body[2 * ORGANISER_HUNT_BYTES_MAX];
 static struct treasure treasures[TREASURES_MAX];
-static struct definition_fault listed[4];
+static struct hunt_fault listed[4];
 
 static enum status apply(struct record record)
 {

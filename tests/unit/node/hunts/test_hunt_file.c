@@ -6,6 +6,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/definition.h"
+#include "cluster/hunt/fault_table.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_scalar.h"
@@ -599,17 +600,17 @@ TEST(the_hunt_must_be_the_one_of_the_address)
 
 TEST(faults_found_elsewhere_get_their_lines)
 {
-    struct definition_fault list[8];
+    struct hunt_fault list[8];
     struct definition_faults found = {.list = list, .capacity = 8};
     struct hunt_faults faults = {0};
     const struct hunt_file file = {.text = full_yaml, .size = strlen(full_yaml)};
     struct definition *definition = read_good(full_yaml, HUNT_FILE_YAML);
-    definition_fault(&found, "treasures[1].id", "is old");
-    definition_fault(&found, "treasures[1].hint", "is not there");
-    definition_fault(&found, "treasures[7].radius", "is not there");
-    definition_fault(&found, "reactions", "not good");
-    definition_fault(&found, "treasures[1].supply", "not good");
-    definition_fault(&found, "treasures[1].unlock", "not good");
+    definition_fault(&found, "treasures[1].id", fault_syntax("is old"));
+    definition_fault(&found, "treasures[1].hint", fault_syntax("is not there"));
+    definition_fault(&found, "treasures[7].radius", fault_syntax("is not there"));
+    definition_fault(&found, "reactions", fault_syntax("not good"));
+    definition_fault(&found, "treasures[1].supply", fault_syntax("not good"));
+    definition_fault(&found, "treasures[1].unlock", fault_syntax("not good"));
     hunt_file_add(&file, &found, &faults);
     assert_faults(&faults, (const char *const[]){
                                "11 reactions: not good", "12 treasures[7].radius: is not there",
@@ -623,7 +624,7 @@ TEST(faults_found_elsewhere_get_their_lines)
 TEST(a_file_with_nothing_to_add_is_not_read_again)
 {
     const struct hunt_file unreadable = {.text = NULL, .size = 1 << 10};
-    struct definition_fault list[1];
+    struct hunt_fault list[1];
     const struct definition_faults none = {.list = list, .capacity = 1};
     const struct definition_faults unlisted = {.count = 2};
     struct hunt_faults faults = {0};
@@ -701,13 +702,13 @@ TEST(a_kept_tree_saves_parsing_the_file_again)
 {
     struct tree *tree = NULL;
     struct hunt_file file = {.text = full_yaml, .size = strlen(full_yaml), .kept = &tree};
-    struct definition_fault list[1];
+    struct hunt_fault list[1];
     struct definition_faults found = {.list = list, .capacity = 1};
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     assert_int_equal(hunt_file_read(&definition, &file, &faults), STATUS_OK);
     file.text = NULL;
-    definition_fault(&found, "reactions", "not good");
+    definition_fault(&found, "reactions", fault_syntax("not good"));
     hunt_file_add(&file, &found, &faults);
     assert_faults(&faults, (const char *const[]){"11 reactions: not good", NULL});
     hunt_faults_fini(&faults);

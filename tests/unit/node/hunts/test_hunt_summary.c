@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cluster/hunt/fault_table.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_summary.h"
 #include "tests/lib/test.h"
@@ -169,12 +170,14 @@ TEST(notes_have_the_format_of_errors)
 {
     struct hunt_faults notes = {0};
     struct json_text text = {0};
-    hunt_fault(&notes, 3, "title", "ends at \"#\"");
-    hunt_fault(&notes, 0, "treasures", "are far");
+    hunt_fault(&notes, 3, "title", fault_unknown_treasure("#"));
+    hunt_fault(&notes, 0, "treasures", fault_missing());
     json_text_object(&text);
     hunt_summary_write_notes(&text, &notes);
-    assert_text(&text, "{\"notes\":[{\"field\":\"treasures\",\"detail\":\"are far\"},"
-                       "{\"line\":3,\"field\":\"title\",\"detail\":\"ends at \\\"#\\\"\"}]}");
+    assert_text(&text, "{\"notes\":[{\"field\":\"treasures\",\"detail\":\"is missing\","
+                       "\"code\":\"missing\",\"args\":{}},{\"line\":3,\"field\":\"title\","
+                       "\"detail\":\"no treasure has the id \\\"#\\\"\","
+                       "\"code\":\"unknown_treasure\",\"args\":{\"id\":\"#\"}}]}");
     hunt_faults_fini(&notes);
 }
 

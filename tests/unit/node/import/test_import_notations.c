@@ -18,9 +18,9 @@ static void assert_notation(const char *text, const char *expected)
     if (position.state == POSITION_FOUND)
         (void)snprintf(found, sizeof found, "%.4f %.4f%s%.19s", position.latitude / 1e7,
                        position.longitude / 1e7, position.remark != NULL ? " " : "",
-                       position.remark != NULL ? position.remark : "");
+                       position.remark != NULL ? position.remark().detail : "");
     else if (position.state != POSITION_SHAPE)
-        (void)snprintf(found, sizeof found, "%s", position.problem);
+        (void)snprintf(found, sizeof found, "%s", position.problem.detail);
     if (position.state == POSITION_FOUND ? strcmp(found, expected) != 0
                                          : strstr(found, expected) == NULL)
         fail_msg("%s\ngives %s\nnot %s", text, found, expected);
