@@ -8,7 +8,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "node/base/json_scan.h"
-#include "node/routes/codec/json_actions.h"
+#include "node/routes/codec/json_results.h"
 #include "proto/answer_code.h"
 #include "proto/frame_lz4.h"
 

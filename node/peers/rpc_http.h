@@ -22,7 +22,7 @@ struct http_request;
 #define RPC_SYSTEM_INDEX "Cairn-System-Index"
 
 struct rpc_marks {
-    bool sees_all;    /* the client is trusted (routes/request/auth.h) */
+    bool sees_all;    /* the client is trusted (routes/request/caller.h) */
     bool wants_index; /* ask for RPC_SYSTEM_INDEX */
 };
 

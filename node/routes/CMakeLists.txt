@@ -1,6 +1,7 @@
 cairn_sources(cairn_node
+    dispatch.c
     routes.c
-    routes_common.c)
+    table.c)
 
 add_subdirectory(codec)
 add_subdirectory(cache)

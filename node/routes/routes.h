@@ -4,7 +4,7 @@
 #ifndef CAIRN_NODE_ROUTES_ROUTES_H
 #define CAIRN_NODE_ROUTES_ROUTES_H
 
-#include "node/http/http.h"
+#include "node/routes/dispatch.h"
 #include "node/turn/node.h"
 
 struct routes;
@@ -37,8 +37,5 @@ void routes_stop(struct routes *routes);
 /* Sets the server's callbacks, and starts serving requests forwarded by other nodes through it. Its
  * handler must be routes_handle(). Logs an error and returns false if out of memory. */
 MUST_USE bool routes_attach(struct routes *routes, struct http_server *server);
-
-/* The HTTP server's handler. Its context is the `struct routes`. */
-http_handler routes_handle;
 
 #endif

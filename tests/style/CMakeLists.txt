@@ -38,5 +38,7 @@ cairn_test(style_symbols_proto style 60
     COMMAND "${here}/symbols" "${CMAKE_NM}" "$<TARGET_FILE:cairn_proto>" NEEDS cairn_proto)
 cairn_test(style_installed_manual style 60
     COMMAND "${here}/installed_manual" "${root}" "${CMAKE_COMMAND}" "${PROJECT_BINARY_DIR}")
+cairn_test(style_calls style 60
+    COMMAND "${here}/calls" "${CMAKE_NM}" "$<TARGET_OBJECTS:cairn_node>" NEEDS cairn_node)
 cairn_python_test(style_cairnctl_reference style 60 style/reference_cairnctl.py "${root}" NEEDS cairnctl)
 cairn_python_test(style_metrics_reference style 60 style/reference_metrics.py "${root}" NEEDS cairnd)

@@ -27,6 +27,7 @@ struct file_cache {
     uint32_t count;
     size_t bytes;
     uint64_t uses;
+    uint64_t fetches; /* downloads that its owner has passed to another node, in total */
 };
 
 void file_cache_fini(struct file_cache *cache);

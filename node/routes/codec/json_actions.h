@@ -1,4 +1,4 @@
-/* node/routes/codec/json_actions.h -- JSON decoding of actions, and encoding of their results.
+/* node/routes/codec/json_actions.h -- JSON decoding of actions.
  *
  * Parsing is strict: the first invalid member rejects the whole request before anything is judged,
  * and the error names it. A structural error (a missing, unknown or duplicate member, or a wrong
@@ -25,8 +25,6 @@
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/values/action.h"
-#include "cluster/values/result.h"
-#include "node/base/json_text.h"
 #include "node/routes/codec/json_fast.h"
 #include "proto/request.h"
 
@@ -65,15 +63,5 @@ MUST_USE enum status json_object_read(json_t **ret_root, const void *body, size_
 MUST_USE enum status json_actions_read_history(struct request_actions *ret_actions,
                                                const json_t *root, enum plane plane,
                                                struct request_fault *ret_fault);
-
-/* Writes one element of `results`. A receipt has the same form. */
-void json_result_write(struct json_text *text, const struct result *result);
-/* Writes the same members without the braces. */
-void json_result_members(struct json_text *text, const struct result *result);
-
-/* Writes the member `results`. */
-void json_results_member(struct json_text *text, const struct result *results, uint32_t count);
-/* Writes the whole response. */
-void json_results_write(struct json_text *text, const struct result *results, uint32_t count);
 
 #endif

@@ -1,5 +1,4 @@
-/* The encoding of results, for json_actions.h. */
-#include "node/routes/codec/json_actions.h"
+#include "node/routes/codec/json_results.h"
 
 #include "proto/result_fields.h"
 

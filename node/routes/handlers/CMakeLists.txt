@@ -13,6 +13,7 @@ cairn_sources(cairn_node
     file_reads.c
     file_writes.c
     hunt_commands.c
+    hunt_list.c
     hunts.c
     import.c
     join.c
@@ -24,8 +25,8 @@ cairn_sources(cairn_node
     players.c
     preview.c
     proof.c
+    receipts.c
     runs.c
     settings.c
     site.c
-    stream.c
     usage.c)

@@ -1,17 +1,14 @@
-/* Submission of actions (POST /hunt, POST .../claims), and their receipts. */
+/* Submission of actions (POST /hunt, POST .../claims). */
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
 #include "node/base/clock.h"
-#include "node/routes/codec/json_actions.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/player_tokens.h"
 #include "node/routes/request/prepared_actions.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/request/reading.h"
 #include "node/routes/request/wire.h"
 #include "node/turn/metrics.h"
 
@@ -46,7 +43,7 @@ static bool any_old_token(const struct result *results, uint32_t count)
 static bool any_of_ended_hunt(const struct waiting *waiting, const struct result *results,
                               uint32_t count)
 {
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct system_state *system = routes_system_state(waiting->routes);
     const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
     for (uint32_t i = 0; i < count; i++) {
         if (results[i].outcome == OUTCOME_NOT_OPEN && results[i].definition_version == 0 &&
@@ -172,7 +169,7 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
                          struct request_actions *ret_actions)
 {
     if (status != STATUS_OK) {
-        routes_wire_refuse(call, status, fault);
+        routes_refuse_body(call->request, status, fault);
         return false;
     }
     enum plane plane;
@@ -196,7 +193,7 @@ static void judge(const struct call *call, const struct request_actions *actions
     const bool admitted = !routes_is_player(call) || routes_admit_share(call, &need);
     struct waiting *waiting = admitted ? routes_wait(call) : NULL;
     if (waiting != NULL) {
-        const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+        const struct system_state *system = routes_system_state(call->routes);
         waiting->hunt = actions->list[0].hunt;
         waiting->name = system_state_hunt(system, waiting->hunt)->name;
         node_actions(call->routes->node, actions->list, actions->count, judged, waiting);
@@ -314,92 +311,4 @@ void routes_post_hunt(const struct call *call)
 void routes_post_claims(const struct call *call)
 {
     post_actions(call, false);
-}
-
-static void reply_receipt(struct http_request *request, const struct query_reply *reply)
-{
-    struct json_text text = {0};
-    switch (reply->status) {
-    case STATUS_OK:
-        json_text_object(&text);
-        json_result_members(&text, &reply->receipt);
-        routes_write_name(&text, reply->name.text);
-        routes_write_behind(&text, reply->behind_since_ms);
-        json_text_object_end(&text);
-        routes_reply(request, &text);
-        return;
-    case STATUS_NOT_FOUND:
-        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
-        return;
-    case STATUS_UNSUPPORTED:
-        routes_refuse_frozen(request);
-        return;
-    case STATUS_CONFLICT:
-        routes_refuse_generation(request, reply);
-        return;
-    case STATUS_TRUNCATED:
-        routes_refuse(request, 410, "receipt_gone", "seq", "this receipt has expired");
-        return;
-    default:
-        routes_refuse_leaderless(request);
-    }
-}
-
-static void receipt_read(void *context, const struct query_reply *reply)
-{
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && waiting->is_signed && reply->status == STATUS_OK) {
-        if (!routes_reply_signed(waiting, &reply->receipt))
-            routes_refuse(waiting->request, 409, "nothing_to_prove", "seq",
-                          "only finds and claims of limited treasures have proofs");
-    } else if (waiting->request != NULL && reply->status == STATUS_NOT_LEADER) {
-        routes_retry_leaderless(waiting);
-    } else if (waiting->request != NULL) {
-        reply_receipt(waiting->request, reply);
-    }
-    free(waiting);
-}
-
-static void get_receipt(const struct call *call, bool is_signed)
-{
-    const struct number_rule rule = {"seq", SEQ_MIN, SEQ_MAX};
-    struct query query = {.kind = QUERY_RECEIPT};
-    uint64_t seq = 0;
-    if (!routes_path_player(call, 4, &query.player) ||
-        !routes_number(call, &rule, call->path->segments[6], &seq))
-        return;
-    const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_level(call) ||
-        !routes_verify_player_token(call, hunt, &query.player, &query.generation))
-        return;
-    if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call)) {
-        if (routes_has_organiser_token(call))
-            routes_refuse_organiser(call);
-        else
-            routes_challenge(call->request, "this receipt requires the player's own token");
-        return;
-    }
-    if (routes_forward_to_owner(call))
-        return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    query.hunt = hunt->number;
-    query.seq = (uint32_t)seq;
-    /* A signed receipt is shown to others, so it must agree with the list that they can see. */
-    query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
-    waiting->hunt = hunt->number;
-    waiting->is_signed = is_signed;
-    waiting->retry_until_ms = routes_retry_deadline_ms(call);
-    node_query(call->routes->node, &query, receipt_read, waiting);
-}
-
-void routes_get_receipt(const struct call *call)
-{
-    get_receipt(call, false);
-}
-
-void routes_get_signed_receipt(const struct call *call)
-{
-    get_receipt(call, true);
 }

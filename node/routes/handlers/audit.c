@@ -4,10 +4,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
 
 /* The same names as the event types. */
 static const char *const types[CORRECTION_KINDS] = {
@@ -58,7 +55,7 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
 static void reply_done(const struct waiting *waiting, const struct query_reply *reply)
 {
     const struct audit_answer *answer = &reply->by_hand;
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct system_state *system = routes_system_state(waiting->routes);
     const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
     struct json_text text = {0};
     CHECK(hunt != NULL);

@@ -5,12 +5,8 @@
 #include "cluster/system/hunt_versions.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/codec/cursor.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
-#include "node/routes/table.h"
 
 _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 

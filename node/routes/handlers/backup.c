@@ -6,14 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_state.h"
 #include "node/backup/backup_log.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/reading.h"
 
 /* Maximum snapshot bytes in one response. */
 #define CHUNK_BYTES ((size_t)1 << 20)
@@ -123,15 +120,6 @@ void routes_get_backup(const struct call *call)
 }
 
 /* --- Recording a completed backup */
-
-uint64_t routes_last_backup_ms(const struct routes *routes)
-{
-    const struct system_state *system = cluster_system(node_cluster(routes->node));
-    const uint64_t epoch = system_state_backed_up(system);
-    return epoch == 0
-               ? 0
-               : hlc_us(epoch_start(epoch + 1, system_state_settings(system)->epoch_ms)) / 1000;
-}
 
 static void noted(void *context, const struct effect *defined)
 {

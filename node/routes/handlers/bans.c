@@ -7,9 +7,7 @@
 #include "cluster/base/hlc.h"
 #include "node/base/loop.h"
 #include "node/routes/codec/json_correction.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/throttling.h"
 
 /* The ranges that are worked on at once, well below the limit on pending player commands. */

@@ -1,19 +1,15 @@
 /* Leaderboards and epochs. */
-#include "node/routes/handlers/boards.h"
-
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/epochs/summary_codec.h"
-#include "cluster/system/hunt_versions.h"
 #include "node/http/gzip.h"
+#include "node/routes/cache/page_cache.h"
 #include "node/routes/codec/cursor.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
+#include "node/routes/views/board.h"
 #include "node/routes/views/hunt_info.h"
-#include "node/routes/table.h"
 
 /* The parsed leaderboard request. */
 struct board_request {
@@ -87,11 +83,6 @@ static void refuse_epoch(const struct call *call, const struct settings *setting
         routes_refuse(call->request, 404, "unknown_epoch", "epoch", "unknown epoch");
 }
 
-void routes_refuse_boardless(struct http_request *request)
-{
-    routes_refuse(request, 503, "no_board", NULL, "no epoch has been published yet");
-}
-
 /* The board in a response, and what the response says about it. */
 struct shown_board {
     struct global_board *board;
@@ -137,21 +128,6 @@ static struct global_board *find_board(const struct call *call, const struct boa
     else
         routes_refuse_boardless(call->request);
     return NULL;
-}
-
-void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
-                        const char *name)
-{
-    json_text_object(text);
-    if (rank > 0)
-        json_text_add_number(text, "rank", rank);
-    json_text_add_player(text, "player", &entry->player);
-    routes_write_name(text, name);
-    json_text_add_quoted_signed(text, "score", entry->score);
-    /* The stamp of the last claim that scored. */
-    if (entry->hlc > 0)
-        json_text_add_quoted(text, "hlc", entry->hlc);
-    json_text_object_end(text);
 }
 
 static void write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
@@ -244,13 +220,6 @@ static void reply_complete(const struct call *call, const struct board_request *
                                             .gzip_bytes = page->gzip_bytes});
 }
 
-bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
-                           uint64_t settled_next)
-{
-    const struct settings *settings = cluster_settings(node_cluster(routes->node));
-    return hunt_is_final(hunt, settings->epoch_ms, settled_next);
-}
-
 /* A response that is pinned to an earlier epoch is immutable, so it says nothing about the present.
  * A frozen board is never final. */
 static void describe_board(const struct call *call, const struct board_request *wanted,
@@ -290,7 +259,7 @@ void routes_get_leaderboard(const struct call *call)
 static void write_hunts(struct json_text *text, const struct call *call,
                         const struct global_board *board, uint64_t epoch)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     json_text_add_array(text, "hunts");
     for (uint32_t i = 0; board != NULL && i < board->hunt_count; i++) {
         const struct global_hunt *played = board->hunts[i];
@@ -345,7 +314,7 @@ static void write_ranges(struct json_text *text, const struct global_board *boar
 /* `board` is NULL if no range has reported yet. */
 static void reply_epoch(const struct call *call, const struct global_board *board, uint64_t epoch)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     const struct settings *settings = system_state_settings(system);
     const bool complete = board != NULL && board->complete;
     const bool open = epoch >= routes_present_epoch(call->routes, settings);

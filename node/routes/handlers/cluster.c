@@ -2,10 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
-
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
 
 static const char *member_name(const struct system_state *system, uint64_t node)
 {
@@ -279,7 +276,7 @@ static void write_cluster(struct json_text *text, const struct cluster_report *r
 static void reply_cluster(struct http_request *request, const struct routes *routes,
                           const struct query_reply *reply)
 {
-    const struct system_state *system = cluster_system(node_cluster(routes->node));
+    const struct system_state *system = routes_system_state(routes);
     struct cluster_report report = {
         .routes = routes,
         .system = system,
@@ -353,11 +350,13 @@ static void refuse_not_ready(struct http_request *request, const struct alarms *
         reason = alarms->text[ALARM_MAJORITY];
     else if (alarms->text[ALARM_JOINING][0] != '\0')
         reason = alarms->text[ALARM_JOINING];
-    json_t *members = warnings != NULL ? json_pack("{s:o}", "warnings", warnings) : NULL;
-    http_reply_problem(
-        request, &(struct http_problem){
-                     .status = 503, .code = "not_ready", .detail = reason, .members = members});
-    json_decref(members);
+    routes_refuse_problem(
+        request, &(struct http_problem){.status = 503,
+                                        .code = "not_ready",
+                                        .detail = reason,
+                                        .members = warnings != NULL
+                                                       ? json_pack("{s:o}", "warnings", warnings)
+                                                       : NULL});
 }
 
 /* The query is not validated. Any other gets the stricter check, as it does from older releases. */

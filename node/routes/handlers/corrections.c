@@ -6,14 +6,8 @@
 #include <string.h>
 
 #include "cluster/base/hlc.h"
-#include "node/hunts/organiser_text.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/codec/json_actions.h"
-#include "node/routes/codec/json_correction.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/codec/json_results.h"
+#include "node/routes/handlers/handlers.h"
 
 /* A correction that awaits the core's reply. */
 struct pending_correction {
@@ -69,11 +63,11 @@ static void refuse_organiser(struct http_request *request)
     const char *detail =
         "the hunt has no space for more corrections of this player, and a retry will not help. "
         "You can still ban and erase players; ask the administrator for other corrections";
-    json_t *members = json_pack("{s:s}", "why", "organiser_limit");
-    http_reply_problem(request,
-                       &(struct http_problem){
-                           .status = 409, .code = "full", .detail = detail, .members = members});
-    json_decref(members);
+    routes_refuse_problem(
+        request, &(struct http_problem){.status = 409,
+                                        .code = "full",
+                                        .detail = detail,
+                                        .members = json_pack("{s:s}", "why", "organiser_limit")});
 }
 
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
@@ -120,7 +114,7 @@ static void log_correction(const struct pending_correction *pending)
         [CORRECTION_VOID] = "void",
     };
     const struct correction *correction = &pending->correction;
-    const struct system_state *system = cluster_system(node_cluster(pending->routes->node));
+    const struct system_state *system = routes_system_state(pending->routes);
     const struct hunt *hunt = system_state_hunt(system, correction->hunt);
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &correction->player);
@@ -162,34 +156,6 @@ static void on_released(void *state)
 {
     struct pending_correction *pending = state;
     pending->request = NULL;
-}
-
-bool routes_take_correction(const struct call *call, struct correction *correction,
-                            struct joined_period *ret_period)
-{
-    struct http_request *request = call->request;
-    const size_t bytes = http_request_body_bytes(request);
-    struct request_fault fault;
-    if (bytes > 0 && !http_request_is_type(request, "application/json")) {
-        routes_refuse(request, 415, "unsupported_type", NULL,
-                      "Content-Type must be application/json");
-        return false;
-    }
-    if (!routes_body_is_plain(call))
-        return false;
-    const enum status status =
-        json_correction_read(correction, ret_period, http_request_body(request), bytes, &fault);
-    if (status == STATUS_NO_MEMORY)
-        routes_refuse_memory(request);
-    else if (status != STATUS_OK)
-        routes_refuse(request, fault.status, fault.code,
-                      fault.field[0] != '\0' ? fault.field : NULL, fault.detail);
-    correction->reason.role = (uint8_t)routes_author_role(call);
-    if (correction->reason.role == AUTHOR_ORGANISER) {
-        organiser_text_sanitise(correction->reason.text);
-        organiser_text_sanitise(correction->reason.by);
-    }
-    return status == STATUS_OK;
 }
 
 static void command(const struct call *call, struct correction *correction)

@@ -1,8 +1,7 @@
 /* GET /v1/openapi.yaml: the machine-readable description of the API. */
 #include "cluster/base/hash.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/handlers/openapi_file.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
 
 void routes_get_description(const struct call *call)
 {

@@ -1,41 +1,41 @@
-#include "node/routes/handlers/events.h"
-
+/* A hunt's event feed: pages, long polls and Server-Sent Events. */
 #include <stdlib.h>
 #include <string.h>
-
-#include <jansson.h>
 
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
 #include "node/feed/feeds.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
+#include "node/hunts/event_cursor.h"
+#include "node/hunts/event_json.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
-#include "node/routes/table.h"
+#include "node/routes/views/hunt_feed.h"
+
+/* Maximum duration of a long poll. */
+#define EVENTS_WAIT_MS_MAX 60000
+
+/* The events that a caller may see. */
+struct events_access {
+    enum event_view view;
+    uint64_t before;    /* events from this stamp on are hidden; 0: none are */
+    uint64_t organiser; /* routes_organiser_tag() if the view depends on that token, else 0 */
+};
+
+struct events_request {
+    uint16_t hunt;
+    struct events_access access;
+    uint32_t types; /* a bit per event type */
+    uint32_t limit;
+    bool newest; /* `cursor=latest` */
+    bool long_cursors;
+    struct event_cursor cursor;
+};
 
 /* --- Access */
 
-bool routes_finds_are_public(const struct routes *routes, const struct hunt *hunt)
-{
-    const struct settings *settings = cluster_settings(node_cluster(routes->node));
-    return hunt_finds_public(hunt, routes_present_epoch(routes, settings));
-}
-
-uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt)
-{
-    const struct cluster *cluster = node_cluster(routes->node);
-    const struct settings *settings = cluster_settings(cluster);
-    uint64_t last;
-    return cluster_frozen(cluster, hunt, routes_present_epoch(routes, settings), &last)
-               ? epoch_start(last + 1, settings->epoch_ms)
-               : 0;
-}
-
 /* Implements ACCESS_EVENTS. Replies and returns false if the caller may not read the events. */
-static bool routes_admit_events(const struct call *call, const struct hunt *hunt,
-                                struct events_access *ret_access)
+static bool admit_events(const struct call *call, const struct hunt *hunt,
+                         struct events_access *ret_access)
 {
     if (!routes_sees_hunt(call) && routes_finds_are_public(call->routes, hunt)) {
         *ret_access = (struct events_access){.view = EVENT_VIEW_FINDS,
@@ -51,6 +51,57 @@ static bool routes_admit_events(const struct call *call, const struct hunt *hunt
         return false;
     }
     return routes_authorize(call, ACCESS_BACKEND);
+}
+
+/* --- Streams */
+
+/* Retry-After when the reader limit is reached. Capacity returns only when other readers leave. */
+#define OVERLOAD_RETRY_S 5
+
+static void refuse_reader(struct http_request *request)
+{
+    const struct http_problem problem = {.status = 503,
+                                         .code = "too_many_readers",
+                                         .detail = "this node has reached its limit of event "
+                                                   "readers (limits.readers); try another node",
+                                         .retry_after_s = OVERLOAD_RETRY_S};
+    routes_refuse_problem(request, &problem);
+}
+
+/* A node forwards a stream request only to learn whether the hunt exists, and the stream cannot
+ * travel back that way. A node that is catching up may see an earlier level or version of the hunt,
+ * and must not reject the request for good on that account. */
+static bool admit_stream(const struct call *call, const struct hunt *hunt)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const bool allowed = cluster_level(cluster) >= call->method->level.minimum &&
+                         (routes_finds_are_public(call->routes, hunt) || routes_sees_hunt(call));
+    if (!http_request_is_inside(call->request) && (allowed || cluster_system_caught_up(cluster)))
+        return true;
+    if (!allowed && routes_has_organiser_token(call))
+        return true; /* admit_events() rejects it */
+    routes_refuse(call->request, 503, "not_ready", NULL,
+                  "this node has not received the hunt yet; retry shortly");
+    return false;
+}
+
+static void open_stream(const struct call *call, const struct events_request *wanted)
+{
+    struct event_positions positions;
+    event_cursor_positions(&wanted->cursor, &positions);
+    const struct feed_subscription followed = {.hunt = wanted->hunt,
+                                               .view = wanted->access.view,
+                                               .organiser = wanted->access.organiser,
+                                               .types = wanted->types,
+                                               .newest = wanted->newest ? wanted->limit : 0,
+                                               .after = &positions,
+                                               .caller = http_request_caller(call->request)};
+    if (!feeds_admit(call->routes->feeds, &followed))
+        refuse_reader(call->request);
+    else if (http_request_verb(call->request) == HTTP_VERB_HEAD)
+        http_reply(call->request, &routes_stream_head);
+    else
+        feeds_follow(call->routes->feeds, &followed, call->request, &routes_stream_head);
 }
 
 /* --- Parameters */
@@ -86,8 +137,7 @@ static void refuse_gone(const struct call *call)
     char restart[EVENT_CURSOR_BYTES];
     const struct event_cursor start = {.cluster = routes_settings(call)->cluster_id};
     event_cursor_format(restart, &start);
-    json_t *members = json_pack("{s:s}", "restart_cursor", restart);
-    http_reply_problem(
+    routes_refuse_problem(
         call->request,
         &(struct http_problem){
             .status = 410,
@@ -95,14 +145,12 @@ static void refuse_gone(const struct call *call)
             .field = "cursor",
             .detail = "the cursor is from another cluster, or from before a restore or recovery; "
                       "discard the hunt's events and read them again from restart_cursor",
-            .members = members});
-    json_decref(members);
+            .members = json_pack("{s:s}", "restart_cursor", restart)});
 }
 
 /* Parses `latest` or a cursor. Replies and returns false if it is invalid or from another
  * cluster. */
-static bool routes_events_cursor(const struct call *call, const char *text,
-                                 struct events_request *wanted)
+static bool parse_cursor(const struct call *call, const char *text, struct events_request *wanted)
 {
     const struct settings *settings = routes_settings(call);
     if (settings == NULL)
@@ -126,19 +174,19 @@ static bool take_cursor(const struct call *call, struct events_request *wanted)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     const char *last = http_request_header(call->request, "Last-Event-ID");
-    if (last != NULL && last[0] != '\0' && routes_wants_stream(call))
-        return routes_events_cursor(call, last, wanted);
-    return !routes_text_parameter(call, "cursor", text) || routes_events_cursor(call, text, wanted);
+    if (last != NULL && last[0] != '\0' && routes_wants_stream(call->request))
+        return parse_cursor(call, last, wanted);
+    return !routes_text_parameter(call, "cursor", text) || parse_cursor(call, text, wanted);
 }
 
 /* Parses and authorises the request. Replies and returns false if it is invalid or denied, or if
  * the cluster's level is too low. */
-static bool routes_events_request(const struct call *call, struct events_request *ret_request)
+static bool take_request(const struct call *call, struct events_request *ret_request)
 {
     const struct hunt *hunt = routes_path_hunt(call);
     struct events_request wanted = {.limit = ROUTES_LIMIT_DEFAULT};
-    if (hunt == NULL || (routes_wants_stream(call) && !routes_admit_stream(call, hunt)) ||
-        !routes_admit_events(call, hunt, &wanted.access) || !routes_admit_level(call))
+    if (hunt == NULL || (routes_wants_stream(call->request) && !admit_stream(call, hunt)) ||
+        !admit_events(call, hunt, &wanted.access) || !routes_admit_level(call))
         return false;
     wanted.hunt = hunt->number;
     wanted.types = event_view_types(wanted.access.view);
@@ -151,8 +199,8 @@ static bool routes_events_request(const struct call *call, struct events_request
 }
 
 /* Builds the query. It points to `positions`, which must stay valid until it is submitted. */
-static struct query routes_events_query(const struct events_request *wanted,
-                                        struct event_positions *positions)
+static struct query make_query(const struct events_request *wanted,
+                               struct event_positions *positions)
 {
     event_cursor_positions(&wanted->cursor, positions);
     return (struct query){
@@ -175,26 +223,6 @@ static bool can_name_all(const struct hunt *hunt, const struct events_answer *an
             return false;
     }
     return true;
-}
-
-/* Writes the epoch before `open`. Until an epoch has ended, that is the one before the first. */
-static void write_epoch(struct json_text *text, const char *key, const struct settings *settings,
-                        uint64_t open)
-{
-    const uint64_t first = settings->first_epoch > 0 ? settings->first_epoch : 1;
-    json_text_add_quoted(text, key, (open > first ? open : first) - 1);
-}
-
-void routes_write_hunt_state(struct json_text *text, const struct routes *routes,
-                             const struct hunt *hunt)
-{
-    const struct cluster *cluster = node_cluster(routes->node);
-    const struct settings *settings = cluster_settings(cluster);
-    const struct merge *merge = cluster_merge(cluster);
-    uint64_t epoch;
-    const bool complete = merge != NULL && merge_complete(merge, &epoch);
-    event_json_write_state(text, hunt, routes_present_epoch(routes, settings));
-    write_epoch(text, "epoch", settings, complete ? epoch + 1 : 0);
 }
 
 /* Space in a request's head for everything but the cursor. */
@@ -230,8 +258,8 @@ static bool holds_all_back(const struct event_cursor *next, const struct events_
 
 /* Writes the page and advances the request's cursor. Returns false, and changes nothing, if this
  * node does not know one of the treasures yet. */
-static bool routes_write_events(struct json_text *text, const struct routes *routes,
-                                struct events_request *wanted, const struct events_answer *answer)
+static bool write_page(struct json_text *text, const struct routes *routes,
+                       struct events_request *wanted, const struct events_answer *answer)
 {
     const struct cluster *cluster = node_cluster(routes->node);
     const struct hunt *hunt = system_state_hunt(cluster_system(cluster), wanted->hunt);
@@ -255,8 +283,8 @@ static bool routes_write_events(struct json_text *text, const struct routes *rou
     json_text_array_end(text);
     /* The last epoch whose events have all been delivered, by this page or earlier ones. */
     const struct settings *settings = cluster_settings(cluster);
-    write_epoch(text, "told_through_epoch", settings,
-                epoch_of(hlc_add(answer->complete, 1), settings->epoch_ms));
+    routes_write_epoch_before(text, "told_through_epoch", settings,
+                              epoch_of(hlc_add(answer->complete, 1), settings->epoch_ms));
     routes_write_flag(text, "more", answer->more && !holds_all_back(&wanted->cursor, answer));
     json_text_add_string(text, "next_cursor", next);
     json_text_object_end(text);
@@ -303,7 +331,7 @@ static void on_released(void *context)
 static void reply_page(struct reading_events *reading, const struct events_answer *answer)
 {
     struct json_text text = {0};
-    if (routes_write_events(&text, reading->routes, &reading->wanted, answer))
+    if (write_page(&text, reading->routes, &reading->wanted, answer))
         routes_reply(reading->request, &text);
     else
         routes_refuse(reading->request, 503, "not_ready", NULL,
@@ -380,7 +408,7 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
         /* A request whose wait was ended by eviction or by shutdown gets its page. */
         if (reading->has_waited)
             return false;
-        routes_refuse_reader(reading->request);
+        refuse_reader(reading->request);
         free_reading(reading);
         return true;
     }
@@ -419,7 +447,7 @@ static void ask(void *context)
         return;
     reading->asking = true;
     struct event_positions positions;
-    struct query query = routes_events_query(&reading->wanted, &positions);
+    struct query query = make_query(&reading->wanted, &positions);
     if (reading->resume != NULL)
         query.cursor = reading->resume;
     query.newest = query.newest && reading->resume == NULL;
@@ -442,11 +470,11 @@ void routes_get_events(const struct call *call)
 {
     struct events_request wanted;
     uint64_t until_us;
-    if (!routes_events_request(call, &wanted) || !take_wait(call, &until_us) ||
+    if (!take_request(call, &wanted) || !take_wait(call, &until_us) ||
         !routes_flag_parameter(call, "long_cursors", &wanted.long_cursors))
         return;
-    if (routes_wants_stream(call)) {
-        routes_stream_events(call, &wanted);
+    if (routes_wants_stream(call->request)) {
+        open_stream(call, &wanted);
         return;
     }
     if (routes_forward_to_owner(call))

@@ -3,38 +3,14 @@
  * A replica of the system group serves a file from its state. Any other node fetches it from a
  * replica, and caches it. Anyone may download, so fetches are limited for each client and for the
  * node (SHARE_FILES), and responses share one content however many clients are slow to read it. */
-#include <string.h>
-
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/hunt_numbers.h"
-#include "node/routes/views/files.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/cache/file_cache.h"
+#include "node/routes/handlers/handlers.h"
 
 /* Not longer, so that a deleted file does not stay in shared caches. */
 #define CACHE_CONTROL "max-age=86400, immutable"
-
-bool routes_path_file(const struct call *call, struct file_hash *ret_hash)
-{
-    if (file_hash_parse(ret_hash, call->path->segments[4]))
-        return true;
-    routes_refuse(call->request, 400, "malformed", "file",
-                  "a file is named by the SHA-256 of its content: 64 hex digits");
-    return false;
-}
-
-void routes_write_file(struct json_text *text, const struct file_info *info)
-{
-    char hash[FILE_HASH_TEXT_BYTES];
-    json_text_object(text);
-    json_text_add_string(text, "file", file_hash_format(&info->hash, hash));
-    json_text_add_number(text, "bytes", info->bytes);
-    json_text_add_string(text, "type", file_type_name(info->type));
-    json_text_object_end(text);
-}
 
 void routes_get_files(const struct call *call)
 {
@@ -115,9 +91,8 @@ static bool reply_locally(const struct call *call, const struct name *name,
     const struct stored_file *file = hunt_files_find(&hunt->files, hash);
     if (file == NULL)
         return false;
-    struct blob *content = file->content != NULL
-                               ? file->content
-                               : file_cache_find(&call->routes->file_downloads->cache, hash);
+    struct blob *content =
+        file->content != NULL ? file->content : file_cache_find(call->routes->files, hash);
     if (content == NULL || blob_size(content) != file->info.bytes)
         return false;
     reply_file(call->request, &file->info, blob_data(content), content);
@@ -141,8 +116,7 @@ static void fetched(struct http_request *request, const struct http_answer *answ
                       "another node sent something other than this file; retry shortly");
         return;
     }
-    struct blob *blob =
-        file_cache_add(&routes->file_downloads->cache, &info.hash, answer->body, info.bytes);
+    struct blob *blob = file_cache_add(routes->files, &info.hash, answer->body, info.bytes);
     if (blob != NULL && blob_size(blob) == info.bytes)
         reply_file(request, &info, blob_data(blob), blob);
     else
@@ -169,7 +143,7 @@ static bool fetch_from_replica(const struct call *call)
     struct cluster_member members[NODES_MAX];
     const uint32_t count = cluster_members(cluster, members);
     for (uint32_t i = 0; i < placed->count; i++) {
-        const uint64_t turn = call->routes->file_downloads->fetches + i;
+        const uint64_t turn = call->routes->files->fetches + i;
         const uint64_t node = placed->list[turn % placed->count].node;
         if (node != node_id(call->routes->node) && is_alive(members, count, node) &&
             routes_forward(call, node))
@@ -184,7 +158,7 @@ static void fetch(const struct call *call, const struct hunt *hunt, const struct
     const uint64_t leader = routes_system_node(call);
     const bool known = hunt_files_find(&hunt->files, hash) != NULL;
     if ((known && fetch_from_replica(call)) || routes_forward(call, leader))
-        call->routes->file_downloads->fetches++;
+        call->routes->files->fetches++;
     else if (known || leader != 0)
         routes_refuse_leaderless(call->request);
     else if (routes_confirm_system(call))

@@ -12,12 +12,10 @@
 
 #include "cluster/base/check.h"
 #include "node/base/loop.h"
-#include "node/routes/views/files.h"
-#include "node/routes/request/forward.h"
+#include "node/routes/handlers/file_writes.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_queue.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/request/reading.h"
 #include "node/routes/request/throttling.h"
 
 _Static_assert(crypto_hash_sha256_BYTES == FILE_HASH_BYTES, "files are named by SHA-256");
@@ -40,22 +38,17 @@ struct file_uploads {
     struct file_change *proposed; /* NULL: none */
 };
 
-static const struct system_state *system_of(const struct routes *routes)
-{
-    return cluster_system(node_cluster(routes->node));
-}
-
 /* Returns NULL if the hunt has been deleted meanwhile. */
 static const struct hunt *hunt_of(const struct file_change *change)
 {
-    return system_state_find_hunt(system_of(change->routes), change->hunt.text);
+    return system_state_find_hunt(routes_system_state(change->routes), change->hunt.text);
 }
 
 /* --- Errors ----------------------------------------------------------------------------------- */
 
 static void refuse_full(const struct file_change *change, const struct hunt *hunt)
 {
-    const struct system_state *system = system_of(change->routes);
+    const struct system_state *system = routes_system_state(change->routes);
     const enum file_limit limit = hunt_files_limit(system, &hunt->files, &change->info);
     char detail[192] = "the hunt or the cluster had reached its limit of files; retry";
     if (limit == FILE_LIMIT_HUNT_FILES)
@@ -89,7 +82,7 @@ static void refuse(const struct file_change *change, const struct effect *define
     if (status == STATUS_FORBIDDEN)
         routes_challenge_organiser(change->request);
     else if (hunt == NULL)
-        routes_refuse(change->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+        routes_refuse_no_hunt(change->request);
     else if (status == STATUS_FULL)
         refuse_full(change, hunt);
     else
@@ -218,8 +211,8 @@ static void propose_next(void *context)
         fail_upload(change, STATUS_FORBIDDEN);
     } else if (hunt == NULL) {
         fail_upload(change, STATUS_INVALID);
-    } else if (hunt_files_limit(system_of(uploads->routes), &hunt->files, &change->info) !=
-               FILE_LIMIT_NONE) {
+    } else if (hunt_files_limit(routes_system_state(uploads->routes), &hunt->files,
+                                &change->info) != FILE_LIMIT_NONE) {
         fail_upload(change, STATUS_FULL);
     } else {
         const struct hunt_command command = {.kind = HUNT_PUT_FILE,

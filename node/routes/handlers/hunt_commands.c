@@ -4,29 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
-
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/log.h"
 #include "node/hunts/organiser_text.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/hunt_changes.h"
+#include "node/routes/views/hunt_info.h"
 
 /* Limit for `reason` and `by`. */
 #define TEXT_BYTES_MAX 200
-
-bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
-{
-    const struct node *node = call->routes->node;
-    const struct settings *settings = system_state_settings(cluster_system(node_cluster(node)));
-    CHECK(settings != NULL);
-    return hunt_paused(hunt, routes_present_epoch(call->routes, settings));
-}
 
 /* --- Parsing */
 
@@ -91,8 +79,7 @@ static void begin_reply(struct json_text *text, const struct hunt *hunt, bool pa
 static void reply_resumed(const struct call *call, const struct hunt *hunt, const uint32_t *missing,
                           uint32_t missing_count)
 {
-    const struct settings *settings =
-        system_state_settings(cluster_system(node_cluster(call->routes->node)));
+    const struct settings *settings = system_state_settings(routes_system_state(call->routes));
     const struct hunt_version *version = hunt_newest_active(hunt);
     const uint64_t until = hunt->pause.until_epoch;
     struct json_text text = {0};
@@ -166,22 +153,6 @@ static void resumed(void *context, const struct effect *defined)
 }
 
 /* --- Pausing and resuming */
-
-const struct hunt *routes_hunt_to_command(const struct call *call)
-{
-    const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || routes_forward_to_owner(call))
-        return NULL;
-    if (hunt_newest_active(hunt) != NULL)
-        return routes_admit_growth(call) ? hunt : NULL;
-    /* A node that has just started may not have replayed that far. */
-    if (cluster_system_caught_up(node_cluster(call->routes->node)))
-        routes_refuse(call->request, 409, "conflict", NULL,
-                      "the hunt's first version is still being published; retry shortly");
-    else
-        routes_refuse_leaderless(call->request);
-    return NULL;
-}
 
 static void command(const struct call *call, const struct hunt *hunt,
                     const struct hunt_command *given, node_defined_fn *fn)
@@ -341,7 +312,7 @@ static void deleted(void *context, const struct effect *defined)
     struct waiting *waiting = context;
     if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
         const struct settings *settings =
-            system_state_settings(cluster_system(node_cluster(waiting->routes->node)));
+            system_state_settings(routes_system_state(waiting->routes));
         const uint64_t from = defined->defined.active_from_epoch;
         struct json_text text = {0};
         json_text_object(&text);
@@ -363,8 +334,8 @@ static void deleted(void *context, const struct effect *defined)
 
 void routes_delete_hunt(const struct call *call)
 {
-    const struct hunt *hunt = system_state_find_hunt(
-        cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
+    const struct hunt *hunt =
+        system_state_find_hunt(routes_system_state(call->routes), call->path->segments[2]);
     if (hunt == NULL || !hunt_cancelled(hunt))
         hunt = routes_hunt_to_command(call);
     else if (routes_forward_to_owner(call) || !routes_admit_growth(call))

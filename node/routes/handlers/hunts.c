@@ -1,14 +1,8 @@
 /* Uploading and reading hunt definitions. */
-#include "node/routes/handlers/hunts.h"
-
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
-
-#include "cluster/base/check.h"
-#include "cluster/base/hlc.h"
+#include "cluster/hunt/fault_table.h"
 #include "cluster/hunt/phase.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file.h"
@@ -16,29 +10,13 @@
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/hunt_changes.h"
 #include "node/routes/request/hunt_queue.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
-#include "node/routes/request/throttling.h"
-#include "cluster/hunt/fault_table.h"
+#include "node/routes/request/reading.h"
 
 /* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
 #define CHECKED_FAULTS_MAX 200
-
-void routes_refuse_faults(struct http_request *request, const struct hunt_faults *faults)
-{
-    char detail[64];
-    json_t *members = json_pack("{s:o}", "errors", hunt_faults_json(faults));
-    (void)snprintf(detail, sizeof detail, "the hunt has %u error%s", faults->count,
-                   faults->count == 1 ? "" : "s");
-    http_reply_problem(
-        request, &(struct http_problem){
-                     .status = 422, .code = "invalid_hunt", .detail = detail, .members = members});
-    json_decref(members);
-}
 
 /* Names the cancelled hunts, which count towards the limit but appear in no list. */
 static void explain_no_capacity(const struct system_state *system, struct definition_faults *faults)
@@ -55,7 +33,7 @@ static void explain_no_capacity(const struct system_state *system, struct defini
 static bool check_definition(const struct call *call, const struct hunt_file *file,
                              const struct definition *definition, struct hunt_faults *faults)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     struct hunt_fault list[CHECKED_FAULTS_MAX];
     struct definition_faults found = {.list = list, .capacity = CHECKED_FAULTS_MAX};
     system_state_check(system, definition, &found);
@@ -64,78 +42,6 @@ static bool check_definition(const struct call *call, const struct hunt_file *fi
         explain_no_capacity(system, &found);
     hunt_file_add(file, &found, faults);
     return found.count == 0;
-}
-
-static void refuse_missing(struct http_request *request, const struct effect *defined)
-{
-    const struct http_problem problem = {
-        .status = 503,
-        .code = "ranges_unavailable",
-        .detail =
-            defined->defined.version != 0
-                ? "the new version was cancelled because some ranges did not accept it in time"
-                : "nothing was changed, because some ranges have no quorum",
-    };
-    routes_refuse_ranges(request, &problem, defined->defined.missing,
-                         defined->defined.missing_count);
-}
-
-static void refuse_failed_proposal(struct http_request *request, const struct effect *defined)
-{
-    if (routes_refuse_limit(request, defined))
-        return;
-    switch (defined->defined.status) {
-    case STATUS_CONFLICT:
-        routes_refuse(request, 409, "conflict", NULL,
-                      "another version of the hunt is being published; retry shortly");
-        return;
-    case STATUS_NOT_FOUND:
-        refuse_missing(request, defined);
-        return;
-    case STATUS_FULL:
-        routes_refuse(
-            request, 422, "full", NULL,
-            "the cluster has reached its limit of hunts, or the hunt its limit of treasures");
-        return;
-    case STATUS_INVALID:
-        routes_refuse(
-            request, 422, "invalid_hunt", NULL,
-            "another version was published first, and this one is not compatible with it");
-        return;
-    case STATUS_TOO_LARGE:
-        routes_refuse(request, 422, "too_large", NULL, "the hunt is too large to be replicated");
-        return;
-    default:
-        routes_refuse_leaderless(request);
-    }
-}
-
-void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hunt *hunt,
-                                  const struct effect *defined)
-{
-    uint64_t term;
-    /* A request expires with this status, and a large hunt's rollout can outlast it. */
-    if (defined->defined.status == STATUS_NOT_LEADER && hunt != NULL &&
-        hunt_undecided(hunt) != NULL &&
-        cluster_leads(node_cluster(waiting->routes->node), GROUP_SYSTEM, &term))
-        routes_refuse(
-            waiting->request, 504, "unknown", NULL,
-            "the change is still being rolled out to the ranges, which can take a minute; "
-            "check the hunt before you retry");
-    else
-        refuse_failed_proposal(waiting->request, defined);
-}
-
-void routes_refuse_failed_command(const struct waiting *waiting, const struct effect *defined)
-{
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
-    if (defined->defined.status != STATUS_INVALID)
-        refuse_failed_proposal(waiting->request, defined);
-    else if (hunt->ended_from != 0 && system_state_find_hunt(system, hunt->name.text) != NULL)
-        routes_refuse_stale(waiting->request); /* it was run again, and a retry finds the new run */
-    else
-        routes_refuse(waiting->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
 }
 
 /* Returns the definition of the newest active version before this one, or NULL if there is none or
@@ -148,18 +54,6 @@ static const struct definition *definition_before(const struct hunt *hunt, uint3
             before = hunt->versions[i].definition;
     }
     return before;
-}
-
-void routes_write_start(struct json_text *text, const struct node *node, uint64_t epoch)
-{
-    const struct settings *settings = system_state_settings(cluster_system(node_cluster(node)));
-    CHECK(settings != NULL);
-    const uint64_t from_us = hlc_us(epoch_start(epoch, settings->epoch_ms));
-    const uint64_t now_us = node_now(node).physical_us;
-    json_text_add_quoted(text, "active_from_epoch", epoch);
-    json_text_add_number(text, "active_from_ms", from_us / 1000);
-    json_text_add_number(text, "active_in_s",
-                         from_us > now_us ? (from_us - now_us + 999999) / 1000000 : 0);
 }
 
 /* The result of a PUT. The response lists what the version adds, changes and removes, so that a
@@ -265,7 +159,7 @@ static void decided(void *context, const struct effect *defined)
     if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
         reply_new_version(waiting, defined);
     } else if (waiting->request != NULL) {
-        const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+        const struct system_state *system = routes_system_state(waiting->routes);
         routes_refuse_failed_rollout(waiting, system_state_find_hunt(system, waiting->name.text),
                                      defined);
     }
@@ -274,18 +168,16 @@ static void decided(void *context, const struct effect *defined)
 
 static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)
 {
-    json_t *members = json_pack("{s:I}", "version", (json_int_t)defined->defined.version);
     const struct http_problem problem = {
         .status = 504,
         .code = "unknown",
         .detail =
             "the version is published, but some ranges have not confirmed it in time, and may "
             "judge claims by the previous one; repeat the request until it succeeds",
-        .members = members,
+        .members = json_pack("{s:I}", "version", (json_int_t)defined->defined.version),
     };
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);
-    json_decref(members);
 }
 
 /* Without `allow_missing`, success promises that all players get the version in the same epoch. */
@@ -341,70 +233,12 @@ static void define(const struct call *call, const struct hunt_reading *reading,
                     fn, waiting);
 }
 
-/* Returns the body of a GET for this version, or NULL if out of memory. */
-static char *version_text(const struct call *call, const struct hunt *hunt,
-                          const struct hunt_version *version)
-{
-    const bool paused = routes_hunt_paused(call, hunt);
-    char epoch[24];
-    (void)snprintf(epoch, sizeof epoch, "%llu", (unsigned long long)version->active_from_epoch);
-    json_t *object = hunt_json(version->definition);
-    if (object == NULL)
-        return NULL;
-    char *text = NULL;
-    if (json_object_set_new(object, "version", json_integer(version->version)) == 0 &&
-        json_object_set_new(object, "active_from_epoch", json_string(epoch)) == 0 &&
-        json_object_set_new(object, "play", json_string(paused ? "paused" : "open")) == 0 &&
-        (!paused ||
-         json_object_set_new(object, "paused_since_ms",
-                             json_integer((json_int_t)(hunt->pause.since_us / 1000))) == 0) &&
-        (hunt->message[0] == '\0' ||
-         json_object_set_new(object, "message", json_string(hunt->message)) == 0))
-        text = json_dumps(object, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
-    json_decref(object);
-    return text;
-}
-
-/* Returns the version that a GET returns by default, or NULL. */
-static const struct hunt_version *present_version(const struct hunt *hunt)
-{
-    const struct hunt_version *newest = hunt != NULL ? hunt_newest_active(hunt) : NULL;
-    return newest != NULL && newest->definition != NULL ? newest : NULL;
-}
-
-bool routes_admit_preconditions(const struct call *call, const struct hunt *hunt)
-{
-    struct http_request *request = call->request;
-    if (http_request_header(request, "If-Match") == NULL &&
-        http_request_header(request, "If-None-Match") == NULL)
-        return true;
-    if (hunt != NULL && hunt_undecided(hunt) != NULL) {
-        routes_refuse(request, 409, "conflict", NULL,
-                      "another version of the hunt is being published; retry shortly");
-        return false;
-    }
-    const struct hunt_version *version = present_version(hunt);
-    char *text = version != NULL ? version_text(call, hunt, version) : NULL;
-    const bool lacks_memory = version != NULL && text == NULL;
-    const bool may_change = !lacks_memory && routes_may_change(request, text);
-    free(text);
-    if (lacks_memory)
-        routes_refuse_memory(request);
-    else if (!may_change)
-        routes_refuse(
-            request, 412, "version_changed", NULL,
-            version == NULL
-                ? "the hunt does not exist yet"
-                : "the precondition does not match the hunt's current version; fetch it again");
-    return may_change;
-}
-
 /* Makes PUT idempotent: if the definition equals the current version, replies and returns true.
  * Clients retry after a timeout, and deployment tools upload the same file daily. */
 static bool answer_same(const struct call *call, const struct hunt *hunt,
                         const struct hunt_reading *reading)
 {
-    const struct hunt_version *version = present_version(hunt);
+    const struct hunt_version *version = routes_present_version(hunt);
     if (version == NULL || hunt_undecided(hunt) != NULL)
         return false;
     json_t *present = hunt_json(version->definition);
@@ -463,8 +297,8 @@ static bool has_file(const void *context, const char *text)
 static void reply_checked(const struct call *call, struct hunt_reading *reading)
 {
     const struct definition *definition = reading->definition;
-    const struct hunt *hunt = system_state_find_hunt(
-        cluster_system(node_cluster(call->routes->node)), definition->hunt.text);
+    const struct hunt *hunt =
+        system_state_find_hunt(routes_system_state(call->routes), definition->hunt.text);
     const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
     hunt_note_change(before, definition, &reading->notes);
@@ -487,8 +321,8 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
 /* Handles a valid file. Nothing else runs between these checks and the DEFINE proposal. */
 static void take_definition(const struct call *call, struct hunt_reading *reading)
 {
-    const struct hunt *hunt = system_state_find_hunt(
-        cluster_system(node_cluster(call->routes->node)), reading->name.text);
+    const struct hunt *hunt =
+        system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
     if (!routes_admit_preconditions(call, hunt))
         return;
     if (reading->dry_run)
@@ -523,8 +357,8 @@ static bool is_unlisted(const struct hunt_version *version)
  * accepted all the same, as it usually just omits `listed`. */
 static void keep_unlisted(const struct call *call, struct hunt_reading *reading)
 {
-    const struct hunt *hunt = system_state_find_hunt(
-        cluster_system(node_cluster(call->routes->node)), reading->name.text);
+    const struct hunt *hunt =
+        system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
     reading->kept_unlisted =
         reading->file.by_organiser && !reading->definition->unlisted && hunt != NULL &&
         (is_unlisted(hunt_newest_active(hunt)) || is_unlisted(hunt_undecided(hunt)));
@@ -606,7 +440,7 @@ static bool take_format(const struct call *call, enum hunt_file_format *ret_form
  * must therefore be current. */
 static bool may_publish_here(const struct call *call, const struct name *name)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     const bool unlogged = system_state_find_hunt(system, name->text) != NULL ||
                           http_request_header(call->request, "If-Match") != NULL;
     return !routes_forward_to_owner(call) && (!unlogged || routes_confirm_system(call));
@@ -654,7 +488,7 @@ void routes_get_hunt(const struct call *call)
     const struct hunt_version *version = hunt != NULL ? find_version(call, hunt) : NULL;
     if (version == NULL)
         return;
-    char *data = version_text(call, hunt, version);
+    char *data = routes_version_text(call, hunt, version);
     if (data == NULL) {
         routes_refuse_memory(call->request);
         return;

@@ -1,5 +1,4 @@
 /* POST /v1/hunts/{hunt}/import: a file of places as treasures. Nothing is stored or forwarded. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -8,10 +7,9 @@
 #include "node/http/gzip.h"
 #include "node/hunts/hunt_json.h"
 #include "node/import/import_json.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_queue.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/request/reading.h"
 
 /* Far more than a real file takes. CPU time does not depend on the node's load. */
 #define CPU_MS_MAX 3000
@@ -135,17 +133,12 @@ static void reply(const struct call *call, struct reading *reading)
 
 static bool take_coding(const struct call *call, bool *ret_gzipped)
 {
-    static const struct http_header accepted = {"Accept-Encoding", "gzip, identity"};
     const char *coding = http_request_header(call->request, "Content-Encoding");
     *ret_gzipped = coding != NULL && strcasecmp(coding, "gzip") == 0;
     if (coding == NULL || *ret_gzipped || strcasecmp(coding, "identity") == 0)
         return true;
-    http_reply_problem(call->request,
-                       &(struct http_problem){.status = 415,
-                                              .code = "unsupported_coding",
-                                              .detail = "Content-Encoding must be gzip or identity",
-                                              .headers = &accepted,
-                                              .headers_count = 1});
+    routes_refuse_coding(call->request, "gzip, identity",
+                         "Content-Encoding must be gzip or identity");
     return false;
 }
 

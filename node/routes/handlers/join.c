@@ -4,18 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
 #include <sodium.h>
 
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
 #include "node/hunts/hunt_file_notes.h"
-#include "node/routes/request/auth.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/join_budget.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/request/player_tokens.h"
 #include "proto/typed_code.h"
 
 /* --- Parsing */
@@ -117,7 +114,7 @@ static bool take_request(const struct call *call, struct join_request *ret_reque
 static bool write_token(struct json_text *text, const struct waiting *waiting, uint16_t generation)
 {
     const struct call call = {.routes = waiting->routes, .request = waiting->request};
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct system_state *system = routes_system_state(waiting->routes);
     const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
     const struct player_keys *keys = routes_player_keys(&call);
     char written[PLAYER_TOKEN_BYTES];

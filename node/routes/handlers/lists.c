@@ -5,13 +5,7 @@
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/codec/cursor.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
-
-/* Shared caches must not store these lists. */
-#define CACHE_PRIVATE "private, no-cache"
+#include "node/routes/handlers/handlers.h"
 
 static void write_player(struct json_text *text, const struct hunt *hunt,
                          const struct list_line *line)
@@ -79,7 +73,7 @@ static void reply_players(const struct waiting *waiting, const struct query_repl
     json_text_array_end(&text);
     write_next(&text, waiting, list);
     json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, CACHE_PRIVATE);
+    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_PRIVATE);
 }
 
 static void reply_finders(const struct waiting *waiting, const struct query_reply *reply)
@@ -95,7 +89,7 @@ static void reply_finders(const struct waiting *waiting, const struct query_repl
     json_text_array_end(&text);
     write_next(&text, waiting, list);
     json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, CACHE_PRIVATE);
+    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_PRIVATE);
 }
 
 static void list_read(void *context, const struct query_reply *reply)
@@ -107,7 +101,7 @@ static void list_read(void *context, const struct query_reply *reply)
     else if (waiting->request != NULL && reply->status == STATUS_OK)
         reply_finders(waiting, reply);
     else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
-        routes_refuse(waiting->request, 503, "no_board", NULL, "no epoch has been published yet");
+        routes_refuse_boardless(waiting->request);
     else if (waiting->request != NULL)
         routes_refuse_unanswered(waiting->request, reply);
     free(waiting);

@@ -3,55 +3,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
 #include <sodium.h>
 
 #include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
 #include "node/base/loop.h"
-#include "node/hunts/player_name.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/proof/proofs.h"
+#include "node/routes/request/player_tokens.h"
 #include "proto/proof_line.h"
 
-void routes_refuse_player_command(struct http_request *request, enum status status)
-{
-    switch (status) {
-    case STATUS_FULL:
-        routes_refuse(request, 503, "overloaded", NULL,
-                      "too many commands are waiting for other nodes; retry shortly");
-        return;
-    default:
-        routes_refuse(request, 503, "unavailable", NULL,
-                      "the outcome is unknown; it is safe to retry");
-    }
-}
-
 /* --- Parsing */
-
-static void refuse_name(struct http_request *request, const struct name_fault *fault)
-{
-    json_t *members = json_pack("{s:s}", "why", fault->why);
-    http_reply_problem(request, &(struct http_problem){.status = 422,
-                                                       .code = "invalid_name",
-                                                       .field = "name",
-                                                       .detail = fault->text,
-                                                       .members = members});
-    json_decref(members);
-}
-
-bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name)
-{
-    struct name_fault fault;
-    const enum status status = player_name_read(ret_name, text, &fault);
-    if (status == STATUS_NO_MEMORY)
-        routes_refuse_memory(call->request);
-    else if (status != STATUS_OK)
-        refuse_name(call->request, &fault);
-    return status == STATUS_OK;
-}
 
 /* Accepts exactly `{"name":"Anna"}`. */
 static bool take_member(const struct call *call, const json_t *body, struct player_name *ret_name)
@@ -299,6 +261,20 @@ static struct player_id draw_other(const struct player_id *player, uint32_t rang
     return other;
 }
 
+/* Computes the player's tag, which stands for their id in the hunt's proofs. Returns false if the
+ * hunt cannot have issued a proof yet. */
+static bool find_tag(const struct call *call, const struct hunt *hunt,
+                     const struct player_id *player, uint8_t ret_tag[PROOF_TAG_BYTES])
+{
+    const struct proof_keys *keys = proofs_keys(call->routes->proofs);
+    struct proof_name name;
+    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_PROOFS || keys == NULL ||
+        !proofs_name(call->routes->proofs, hunt, &name))
+        return false;
+    proof_tag(ret_tag, keys, &name, player);
+    return true;
+}
+
 void routes_erase_player(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_ERASE};
@@ -306,7 +282,7 @@ void routes_erase_player(const struct call *call)
         return;
     const struct hunt *hunt = find_hunt(call, &command.player);
     uint8_t tag[PROOF_TAG_BYTES];
-    const bool tagged = hunt != NULL && routes_player_tag(call, hunt, &command.player, tag);
+    const bool tagged = hunt != NULL && find_tag(call, hunt, &command.player, tag);
     struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;
     if (waiting == NULL)
         return;

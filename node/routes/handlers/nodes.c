@@ -4,25 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
-
-static const struct system_state *system_of(const struct routes *routes)
-{
-    return cluster_system(node_cluster(routes->node));
-}
-
-const struct member *routes_find_member(const struct routes *routes, const struct name *name)
-{
-    const struct system_state *system = system_of(routes);
-    for (uint32_t i = 0; i < system_state_members(system); i++) {
-        if (name_equal(&system_state_member(system, i)->name, name))
-            return system_state_member(system, i);
-    }
-    return NULL;
-}
+#include "node/routes/handlers/handlers.h"
 
 static void refuse_unknown(struct http_request *request)
 {
@@ -46,8 +28,8 @@ static bool take_node(const struct call *call, struct name *ret_name)
 
 static void refuse_few(const struct waiting *waiting)
 {
-    const uint32_t replicas = system_state_settings(system_of(waiting->routes))->replicas;
-    const uint32_t members = system_state_members(system_of(waiting->routes));
+    const uint32_t replicas = system_state_settings(routes_system_state(waiting->routes))->replicas;
+    const uint32_t members = system_state_members(routes_system_state(waiting->routes));
     char detail[320];
     if (replicas == 1)
         (void)snprintf(detail, sizeof detail,
@@ -144,7 +126,8 @@ static void decided(void *context, const struct effect *defined)
 /* The only node cannot be drained, since no other can take over, or removed, since it is alive. */
 static bool refuse_only(const struct call *call, enum member_state member_state)
 {
-    if (member_state == MEMBER_STATE_FULL || system_state_members(system_of(call->routes)) > 1)
+    if (member_state == MEMBER_STATE_FULL ||
+        system_state_members(routes_system_state(call->routes)) > 1)
         return false;
     routes_refuse(call->request, 409, "only_node", "name",
                   "it is the only node, so no other can take over its ranges");

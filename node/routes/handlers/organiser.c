@@ -3,14 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
 #include <sodium.h>
 
 #include "cluster/system/hunt_organiser.h"
 #include "node/base/log.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/hunt_changes.h"
 #include "proto/organiser_token.h"
 
 #define QUOTA "players_max"

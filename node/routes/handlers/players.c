@@ -6,16 +6,12 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt_numbers.h"
-#include "cluster/system/hunt_versions.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/views/player_page.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/handlers/around.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/frozen.h"
+#include "node/routes/request/player_tokens.h"
+#include "node/routes/views/board.h"
 #include "node/routes/views/hunt_info.h"
-#include "node/routes/handlers/players.h"
-#include "node/routes/table.h"
+#include "node/routes/views/player_page.h"
 
 /* Small, because the page is built for each request and is not limited by a client's share. */
 #define NEIGHBOURS_LIMIT_MAX 50
@@ -47,58 +43,16 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
         json_text_key(text, "info");
         routes_write_info(text, call, hunt);
     }
-    if (extras.neighbours > 0)
-        routes_write_neighbours(text, call, hunt, player, (uint32_t)extras.neighbours);
+    /* A node that may have missed a freeze shows no board to the public. */
+    if (extras.neighbours > 0 &&
+        (cluster_freezes_known(node_cluster(call->routes->node)) || routes_sees_hunt(call)))
+        (void)routes_write_neighbours(text, "neighbours", call, hunt, player,
+                                      (uint32_t)extras.neighbours);
     json_text_object_end(text);
     routes_reply_cached(call->request, text, ROUTES_CACHE_CHECKED);
 }
 
 /* --- The page --------------------------------------------------------------------------------- */
-
-static void write_reactions(struct json_text *text, const struct player_answer *answer)
-{
-    json_text_add_object(text, "reactions");
-    for (uint32_t i = 0; i < answer->received_count; i++) {
-        json_text_key_text(text, answer->received[i].emoji.text);
-        json_text_number(text, answer->received[i].count);
-    }
-    json_text_object_end(text);
-}
-
-static void write_head(struct json_text *text, const struct player_id *player,
-                       const struct query_reply *reply)
-{
-    const struct player_answer *answer = &reply->player;
-    json_text_add_player(text, "player", player);
-    routes_write_name(text, reply->name.text);
-    json_text_add_quoted_signed(text, "score", answer->page.score);
-    if (answer->page.banned)
-        json_text_add_bool(text, "banned", true);
-    if (!answer->ranked)
-        return;
-    json_text_add_number(text, "rank", answer->rank);
-    json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
-}
-
-static void write_page(struct json_text *text, const struct hunt *hunt,
-                       const struct player_id *player, const struct query_reply *reply,
-                       bool hide_open)
-{
-    const struct player_answer *answer = &reply->player;
-    write_head(text, player, reply);
-    page_treasures_write(text, hunt, answer, hide_open);
-    json_text_add_quoted(text, "last_seq", answer->page.last_seq);
-    write_reactions(text, answer);
-    json_text_add_quoted(text, "epoch", answer->epoch);
-    routes_write_settled(text, answer->settled, answer->settled_through);
-    routes_write_behind(text, reply->behind_since_ms);
-}
-
-void routes_write_page(struct json_text *text, const struct hunt *hunt,
-                       const struct player_id *player, const struct query_reply *reply)
-{
-    write_page(text, hunt, player, reply, false);
-}
 
 /* Routes and groups follow from the player's id, so made-up ids would reveal every station. Without
  * a back-end token, anyone can become such a player by claiming. */
@@ -114,12 +68,10 @@ static void reply_page(const struct waiting *waiting, const struct query_reply *
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
-    if (waiting->brief) {
-        write_head(&text, &waiting->player, reply);
-        json_text_add_quoted(&text, "epoch", reply->player.epoch);
-    } else {
-        write_page(&text, hunt, &waiting->player, reply, hides_open(&call, &reply->player));
-    }
+    if (waiting->brief)
+        player_page_write_brief(&text, &waiting->player, reply);
+    else
+        player_page_write(&text, hunt, &waiting->player, reply, hides_open(&call, &reply->player));
     finish_page(&call, hunt, &waiting->player, &text);
 }
 

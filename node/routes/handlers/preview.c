@@ -2,12 +2,10 @@
  * whatever the size of the body: a short draft can still hold a thousand actions. */
 #include <stdlib.h>
 
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_queue.h"
+#include "node/routes/request/reading.h"
 #include "node/routes/views/json_preview.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/request/wire.h"
-#include "node/routes/table.h"
 
 struct preview_reading {
     struct reading reading; /* must be first */
@@ -35,7 +33,7 @@ static void reply(const struct call *call, struct reading *reading)
     else if (job->status == STATUS_INVALID && job->request.faults.count > 0)
         routes_refuse_faults(call->request, &job->request.faults);
     else
-        routes_wire_refuse(call, job->status, &job->request.fault);
+        routes_refuse_body(call->request, job->status, &job->request.fault);
 }
 
 static void free_job(struct reading *reading)

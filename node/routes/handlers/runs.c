@@ -4,12 +4,8 @@
 
 #include "cluster/system/hunt_rerun.h"
 #include "node/base/log.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/handlers/hunts.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/hunt_changes.h"
 
 static void reply_started(const struct waiting *waiting, const struct effect *defined)
 {
@@ -36,7 +32,7 @@ static void refuse_too_soon(struct http_request *request, const struct settings 
 
 static void refuse_full(const struct call *call, const struct hunt *hunt)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     const uint32_t base = hunt_newest_active(hunt)->version;
     const char *remedy = "delete a hunt that is no longer needed, and retry in a few minutes";
     if (routes_has_organiser_token(call))
@@ -52,7 +48,7 @@ static void refuse_full(const struct call *call, const struct hunt *hunt)
 
 static void refuse(const struct waiting *waiting, const struct effect *defined)
 {
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct system_state *system = routes_system_state(waiting->routes);
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     const enum status status = defined->defined.status;
     if (status == STATUS_CONFLICT && hunt_rerun_awaits_free(system, hunt))

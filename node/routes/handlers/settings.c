@@ -4,13 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <jansson.h>
-
 #include "node/base/suggest.h"
-#include "node/routes/request/forward.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
 
 #define DETAIL_BYTES 192
 

@@ -18,8 +18,8 @@
 #include "cluster/base/hash.h"
 #include "node/http/gzip.h"
 #include "node/routes/cache/origins.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/table.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/handlers/site.h"
 #include "node/routes/handlers/site_files.h"
 
 /* The only script that may control pages outside its own directory. The scope is relative to it. */
@@ -153,7 +153,7 @@ static bool is_plain(const char *origin, size_t length)
 
 static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
 {
-    const struct system_state *system = cluster_system(node_cluster(routes->node));
+    const struct system_state *system = routes_system_state(routes);
     const char *tiles = node_config(routes->node)->http.map_tiles;
     size_t used = (size_t)snprintf(text, POLICY_BYTES, POLICY_TO_IMAGES "%s%.*s" POLICY_TO_NODES,
                                    tiles[0] != '\0' ? " " : "", (int)origins_length(tiles), tiles);

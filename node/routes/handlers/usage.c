@@ -2,10 +2,9 @@
  * because it is needed most when something is wrong. */
 #include <stdlib.h>
 
-#include "node/routes/request/reply.h"
-#include "node/routes/views/hunt_info.h"
-#include "node/routes/table.h"
 #include "node/routes/cache/usage.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/views/hunt_info.h"
 
 static void write_hunt(struct json_text *text, const struct hunt *hunt,
                        const struct usage_report *report)
@@ -29,7 +28,7 @@ static void write_hunt(struct json_text *text, const struct hunt *hunt,
 
 static void reply_usage(const struct waiting *waiting, const struct usage_report *report)
 {
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct system_state *system = routes_system_state(waiting->routes);
     uint32_t missing[RANGES_MAX];
     struct json_text text = {0};
     json_text_object(&text);

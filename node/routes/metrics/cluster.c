@@ -1,22 +1,10 @@
 /* The metrics of peers, members, epochs and this node's replicas. */
-#include <stdio.h>
-#include <stdlib.h>
-
-#include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/ranges/range_state.h"
-#include "node/base/allocations.h"
-#include "node/base/clock.h"
 #include "node/base/metrics_text.h"
-#include "node/base/vitals.h"
-#include "node/feed/feeds.h"
 #include "node/peers/peers.h"
-#include "node/routes/views/files.h"
-#include "node/routes/request/join_budget.h"
 #include "node/routes/metrics/page.h"
-#include "node/store/store.h"
-#include "node/turn/metrics.h"
 
 /* Incoming peer messages that were rejected. */
 static void write_refused(const struct metrics_page *page, const struct peers_measures *peers)

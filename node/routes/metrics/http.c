@@ -1,22 +1,12 @@
 /* The metrics of the HTTP server, and of the pictures and event streams that it serves. */
 #include <stdio.h>
-#include <stdlib.h>
 
-#include "cluster/base/check.h"
-#include "cluster/base/hlc.h"
-#include "cluster/hunt/engine_capacity.h"
-#include "cluster/ranges/range_state.h"
-#include "node/base/allocations.h"
 #include "node/base/clock.h"
 #include "node/base/metrics_text.h"
-#include "node/base/vitals.h"
 #include "node/feed/feeds.h"
-#include "node/peers/peers.h"
-#include "node/routes/views/files.h"
-#include "node/routes/request/join_budget.h"
+#include "node/routes/cache/file_cache.h"
 #include "node/routes/metrics/page.h"
-#include "node/store/store.h"
-#include "node/turn/metrics.h"
+#include "node/routes/request/join_budget.h"
 
 static void write_connections(const struct metrics_page *page, const struct http_counters *http)
 {
@@ -70,11 +60,11 @@ static void write_fairness(const struct metrics_page *page, const struct http_co
 static void write_files(const struct metrics_page *page)
 {
     const struct routes *routes = page->call->routes;
-    gauge(page, "cairn_files_bytes", system_files_bytes(cluster_system(node_cluster(routes->node))),
+    gauge(page, "cairn_files_bytes", system_files_bytes(routes_system_state(routes)),
           "Size of the pictures of all hunts; at most 64 MiB.");
-    gauge(page, "cairn_file_cache_bytes", routes->file_downloads->cache.bytes,
+    gauge(page, "cairn_file_cache_bytes", routes->files->bytes,
           "Size of the pictures that this node has fetched and cached; at most 32 MiB.");
-    counter(page, "cairn_file_fetches_total", routes->file_downloads->fetches,
+    counter(page, "cairn_file_fetches_total", routes->files->fetches,
             "Downloads of pictures that this node passed to another node.");
 }
 

@@ -1,9 +1,9 @@
 /* The metrics of what each hunt uses. They are cluster-wide, so every node reports the same. */
-#include "cluster/hunt_numbers.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/metrics/page.h"
-#include "node/routes/views/hunt_info.h"
 #include "node/routes/cache/usage.h"
+#include "node/routes/metrics/page.h"
+#include "node/routes/request/caller.h"
+#include "node/routes/request/frozen.h"
+#include "node/routes/views/hunt_info.h"
 
 enum hunt_metric {
     HUNT_PLAYERS,

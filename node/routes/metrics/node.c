@@ -4,25 +4,15 @@
  * Every label but `hunt` has a fixed set of values, so cardinality does not grow with players or
  * ranges. This file has the metrics of the node, its store and its process; the other files here
  * have the others. docs/metrics.md is generated from the output. */
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-#include "cluster/base/hlc.h"
-#include "cluster/hunt/engine_capacity.h"
-#include "cluster/ranges/range_state.h"
 #include "node/base/allocations.h"
-#include "node/base/clock.h"
 #include "node/base/metrics_text.h"
 #include "node/base/vitals.h"
-#include "node/feed/feeds.h"
-#include "node/peers/peers.h"
-#include "node/routes/views/files.h"
-#include "node/routes/request/join_budget.h"
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/metrics/page.h"
-#include "node/routes/request/reply.h"
-#include "node/routes/routes.h"
-#include "node/routes/table.h"
+#include "node/routes/request/hunt_queue.h"
 #include "node/store/store.h"
 #include "node/turn/metrics.h"
 
@@ -71,7 +61,7 @@ static void write_queues(const struct metrics_page *page)
     gauge(page, "cairn_requests_waiting", load.requests,
           "Requests waiting for a reply from the core.");
     gauge(page, "cairn_actions_waiting", load.actions, "Actions waiting for the core.");
-    gauge(page, "cairn_large_bodies_waiting", routes_bodies_waiting(page->call->routes),
+    gauge(page, "cairn_large_bodies_waiting", routes_readings_waiting(page->call->routes),
           "Large request bodies queued or being parsed.");
     gauge(page, "cairn_log_backlog_bytes", load.write_backlog,
           "Log bytes waiting to be written to disk.");

@@ -20,9 +20,10 @@
 #include "cluster/base/hlc.h"
 #include "node/base/loop.h"
 #include "node/routes/proof/gather.h"
-#include "node/routes/proof/text.h"
-#include "node/routes/request/reply.h"
 #include "node/routes/proof/signer.h"
+#include "node/routes/proof/text.h"
+#include "node/routes/request/body_reader.h"
+#include "node/routes/request/reply.h"
 
 /* Maximum number of lists that are updated concurrently. */
 #define BUSY_MAX 4
@@ -445,6 +446,16 @@ const struct proof_keys *proofs_keys(struct proofs *proofs)
         proof_keys_derive(&proofs->keys, secret); /* the secret never changes */
     proofs->keys_known = true;
     return &proofs->keys;
+}
+
+bool proofs_name(const struct proofs *proofs, const struct hunt *hunt, struct proof_name *ret_name)
+{
+    const struct cluster *cluster = node_cluster(proofs->node);
+    uint64_t began;
+    if (cluster_settings(cluster) == NULL || !cluster_hunt_began(cluster, hunt->number, &began))
+        return false;
+    proof_name_make(ret_name, cluster_settings(cluster)->cluster_id, &hunt->name, began);
+    return true;
 }
 
 void proofs_answer(struct proofs *proofs, const struct proof_list_key *key,

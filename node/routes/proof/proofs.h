@@ -14,6 +14,7 @@
 #include "proto/proof_list.h"
 
 struct http_request;
+struct hunt;
 struct node;
 struct proofs;
 
@@ -24,6 +25,8 @@ void proofs_free(struct proofs *proofs);
 
 /* Returns the cluster's signing keys, or NULL until it has a secret. */
 const struct proof_keys *proofs_keys(struct proofs *proofs);
+/* Builds the name of the hunt's proofs. Returns false if the hunt has not begun. */
+bool proofs_name(const struct proofs *proofs, const struct hunt *hunt, struct proof_name *ret_name);
 
 /* Identifies a list. */
 struct proof_list_key {

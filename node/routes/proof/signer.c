@@ -4,6 +4,7 @@
 
 #include <sodium.h>
 
+#include "node/routes/request/body_reader.h"
 #include "node/routes/request/reply.h"
 
 /* Batch size. It bounds the time that the event loop spends on the replies of one round. */

@@ -1,10 +1,14 @@
 cairn_sources(cairn_node
+    admit.c
     auth.c
-    auth_organiser.c
+    body.c
     body_reader.c
+    call.c
+    caller.c
     forward.c
     frozen.c
     held_responses.c
+    hunt_changes.c
     hunt_queue.c
     join_budget.c
     params.c
@@ -14,4 +18,5 @@ cairn_sources(cairn_node
     reply.c
     shares.c
     throttling.c
+    waiting.c
     wire.c)

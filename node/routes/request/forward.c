@@ -20,6 +20,8 @@
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
  * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. A request for a
  * lost range (cluster_range_lost()) is not retried, and only a read of it is forwarded. */
+#include "node/routes/request/forward.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -32,14 +34,13 @@
 #include "node/base/address.h"
 #include "node/base/loop.h"
 #include "node/http/http_head.h"
+#include "node/http/proxy.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
-#include "node/routes/routes.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/forward.h"
+#include "node/routes/request/admit.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/held_responses.h"
 #include "node/routes/request/reply.h"
-#include "node/routes/table.h"
 #include "node/turn/metrics.h"
 
 /* Timeout of one idempotent attempt. Other writes get twice as long, because their leader gives up
@@ -555,7 +556,7 @@ void routes_refuse_unknown_hunt(const struct call *call)
     const bool at_once = is_read(call->request) && routes_system_node(call) == 0 &&
                          cluster_system_caught_up(core_of(call));
     if (at_once || routes_require_system_leader(call))
-        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+        routes_refuse_no_hunt(call->request);
 }
 
 /* --- Serving forwarded requests */

@@ -2,15 +2,7 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 #define CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 
-#include "node/routes/request/call.h"
-
-/* The node that answers a method. */
-enum route_owner {
-    OWNER_ANY,        /* the receiving node; the core routes claims and player commands itself */
-    OWNER_PLAYER,     /* the leader of the range of the path's player (fifth segment) */
-    OWNER_SYSTEM,     /* the leader of the system group */
-    OWNER_ALL_RANGES, /* a node that can run a scatter query */
-};
+#include "node/routes/request/waiting.h"
 
 /* Forwards the request to `node`. Returns false, and the caller keeps the request, if `node` is 0
  * or unreachable, or if the request may not be forwarded again. A request that has to wait for its

@@ -1,9 +1,8 @@
-/* Frozen boards: from `frozen_at` on, only organisers and back ends see new results, until a later
- * version of the hunt reveals them. */
-#include "cluster/base/hlc.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/reply.h"
 #include "node/routes/request/frozen.h"
+
+#include "cluster/base/hlc.h"
+#include "node/routes/request/caller.h"
+#include "node/routes/request/reply.h"
 
 bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
 {
@@ -26,6 +25,11 @@ uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt)
 {
     const uint64_t since = since_of(call->routes, hunt);
     return since != 0 && !routes_sees_hunt(call) ? since : 0;
+}
+
+bool routes_frozen_now(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
+{
+    return routes_frozen(call, hunt, ret_last) && routes_frozen_since(call, hunt) != 0;
 }
 
 uint64_t routes_frozen_epoch(const struct routes *routes, const struct hunt *hunt)

@@ -1,9 +1,20 @@
-/* node/routes/request/frozen.h -- A freeze in responses. The access rules are in auth.h. */
+/* node/routes/request/frozen.h -- Frozen boards: from `frozen_at` on, only organisers and back ends
+ * see new results, until a later version of the hunt reveals them. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_FROZEN_H
 #define CAIRN_NODE_ROUTES_REQUEST_FROZEN_H
 
-#include "node/routes/request/reply.h"
+#include "node/base/json_text.h"
 #include "node/routes/request/call.h"
+
+/* Returns true, and the last epoch with a visible board, if a freeze limits the caller. */
+bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last);
+/* The same, but only once the freeze has begun. */
+bool routes_frozen_now(const struct call *call, const struct hunt *hunt, uint64_t *ret_last);
+/* Returns the first stamp that is hidden from the caller, or 0 if the caller is trusted or the
+ * freeze has not begun. */
+uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt);
+/* Replies with an uncacheable 403. */
+void routes_refuse_frozen(struct http_request *request);
 
 #define ROUTES_NOT_FROZEN UINT64_MAX
 

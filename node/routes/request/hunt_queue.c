@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "node/routes/request/body_reader.h"
 #include "node/routes/request/reply.h"
 
 const struct hunt_queue_limits hunt_queue_imports = {"imports", IMPORTS_MAX, IMPORTS_HUNT_MAX};
@@ -104,6 +105,11 @@ void hunt_queue_add(struct hunt_queue *queue, const struct call *call, const str
     TAILQ_INSERT_TAIL(&queue->readings, reading, entry);
     if (queue->count++ == 0)
         begin_next(queue);
+}
+
+unsigned routes_readings_waiting(const struct routes *routes)
+{
+    return body_reader_waiting(routes->body_reader) + routes->drafts->count;
 }
 
 void hunt_queue_stop(struct hunt_queue *queue)

@@ -11,7 +11,7 @@
 
 #include <sys/queue.h>
 
-#include "node/routes/request/call.h"
+#include "node/routes/request/reading.h"
 
 struct hunt_queue_limits {
     const char *jobs; /* what a refusal calls them */
@@ -44,6 +44,9 @@ void hunt_queue_free(struct hunt_queue *queue);
 /* Like routes_read_large(), but replies 503 at either limit instead of taking a share. */
 void hunt_queue_add(struct hunt_queue *queue, const struct call *call, const struct name *hunt,
                     struct reading *reading);
+
+/* Returns the number of large bodies and drafts that wait or are being parsed. */
+unsigned routes_readings_waiting(const struct routes *routes);
 
 /* Replies 503 to the jobs that have not begun, and to all later ones. */
 void hunt_queue_stop(struct hunt_queue *queue);

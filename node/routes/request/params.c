@@ -2,16 +2,13 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
-
-#include <jansson.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
-#include "node/routes/request/auth.h"
+#include "node/routes/request/admit.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
-#include "node/routes/table.h"
 
 bool routes_hunt_name(const struct call *call, struct name *ret_name)
 {
@@ -26,7 +23,7 @@ bool routes_hunt_name(const struct call *call, struct name *ret_name)
 
 const struct hunt *routes_find_hunt(const struct call *call, const struct name *name)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     if (routes_settings(call) == NULL)
         return NULL;
     const struct hunt *hunt = system_state_find_hunt(system, name->text);
@@ -35,7 +32,7 @@ const struct hunt *routes_find_hunt(const struct call *call, const struct name *
      */
     if (unknown && http_request_body_bytes(call->request) > ROUTE_BODY_BYTES &&
         routes_has_forged_token(call, name))
-        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+        routes_refuse_no_hunt(call->request);
     else if (unknown)
         routes_refuse_unknown_hunt(call);
     else if (!cluster_hunt_outdated(node_cluster(call->routes->node), hunt))
@@ -59,6 +56,15 @@ bool routes_path_player(const struct call *call, size_t at, struct player_id *re
         return true;
     routes_refuse(call->request, 400, "malformed", "player",
                   "a player id must be a UUID in the form 8-4-4-4-12");
+    return false;
+}
+
+bool routes_path_file(const struct call *call, struct file_hash *ret_hash)
+{
+    if (file_hash_parse(ret_hash, call->path->segments[4]))
+        return true;
+    routes_refuse(call->request, 400, "malformed", "file",
+                  "a file is named by the SHA-256 of its content: 64 hex digits");
     return false;
 }
 
@@ -131,50 +137,4 @@ bool routes_flag_parameter(const struct call *call, const char *name, bool *ret_
         return true;
     routes_refuse(call->request, 400, "malformed", name, "must be true or false");
     return false;
-}
-
-bool routes_body_is_empty(const struct call *call)
-{
-    if (http_request_body_bytes(call->request) == 0)
-        return true;
-    routes_refuse(call->request, 400, "malformed", NULL, "this request must not have a body");
-    return false;
-}
-
-bool routes_body_is_plain(const struct call *call)
-{
-    const char *coding = http_request_header(call->request, "Content-Encoding");
-    if (coding == NULL || strcasecmp(coding, "identity") == 0)
-        return true;
-    const struct http_header accepted = {"Accept-Encoding", "identity"};
-    http_reply_problem(
-        call->request,
-        &(struct http_problem){.status = 415,
-                               .code = "unsupported_coding",
-                               .detail = "the body must not be compressed: omit Content-Encoding",
-                               .headers = &accepted,
-                               .headers_count = 1});
-    return false;
-}
-
-bool routes_body_is_json(const struct call *call)
-{
-    if (http_request_is_type(call->request, "application/json"))
-        return routes_body_is_plain(call);
-    routes_refuse(call->request, 415, "unsupported_type", NULL,
-                  "Content-Type must be application/json");
-    return false;
-}
-
-json_t *routes_take_object(const struct call *call)
-{
-    if (!routes_body_is_json(call))
-        return NULL;
-    json_t *body = json_loadb(http_request_body(call->request),
-                              http_request_body_bytes(call->request), JSON_REJECT_DUPLICATES, NULL);
-    if (json_is_object(body))
-        return body;
-    routes_refuse(call->request, 400, "malformed", NULL, "the body must be a JSON object");
-    json_decref(body);
-    return NULL;
 }

@@ -1,46 +1,18 @@
-/* Player tokens. Any node verifies that the cluster issued a token; the leader of the player's
- * range checks that it has not been revoked. */
-#include <string.h>
+#include "node/routes/request/player_tokens.h"
 
 #include <stdio.h>
 
 #include "node/routes/request/auth.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
 #include "node/routes/request/prepared_actions.h"
 #include "node/routes/request/reply.h"
-
-const struct player_keys *routes_player_keys(const struct call *call)
-{
-    struct derived_keys *keys = call->routes->player_keys;
-    const uint8_t *secret = system_state_secret(cluster_system(node_cluster(call->routes->node)));
-    if (secret == NULL)
-        return NULL;
-    if (!keys->known) {
-        player_keys_derive(&keys->keys, secret); /* the secret never changes */
-        keys->known = true;
-    }
-    return &keys->keys;
-}
 
 uint64_t routes_token_instance(const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     const struct definition *definition = version != NULL ? version->definition : NULL;
     return definition != NULL && definition->binds_tokens ? definition->instance : 0;
-}
-
-/* Returns the request's player token, or NULL. */
-static const char *token_of(const struct http_request *request)
-{
-    const char *text = http_request_bearer(request);
-    if (text == NULL)
-        return NULL;
-    return strncmp(text, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;
-}
-
-bool routes_is_player(const struct call *call)
-{
-    return token_of(call->request) != NULL;
 }
 
 void routes_refuse_token(struct http_request *request)
@@ -69,36 +41,13 @@ static void refuse_other_hunt(const struct call *call)
                              "other_hunt");
 }
 
-static bool verify(const struct http_request *request, const struct player_keys *keys,
-                   const struct name *hunt, struct player_token *ret_token)
-{
-    const char *text = token_of(request);
-    return text != NULL && keys != NULL && player_token_read(ret_token, text) == STATUS_OK &&
-           player_token_verify(keys, hunt, ret_token);
-}
-
-bool routes_verify_token_early(const struct call *call, const struct name *hunt,
-                               struct player_token *ret_token)
-{
-    const struct derived_keys *keys = call->routes->player_keys;
-    return keys->known && verify(call->request, &keys->keys, hunt, ret_token);
-}
-
-bool routes_has_forged_token(const struct call *call, const struct name *hunt)
-{
-    struct player_token token;
-    const struct player_keys *keys = routes_player_keys(call);
-    return call->routes->backend != NULL && keys != NULL && routes_is_player(call) &&
-           !routes_has_token(call) && !verify(call->request, keys, hunt, &token);
-}
-
 /* `hunt` is the one that the request names. */
 static bool was_issued(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)
 {
     const struct prepared_actions *prepared = prepared_actions_of(call->request);
     if (prepared == NULL || !prepared->has_token)
-        return verify(call->request, routes_player_keys(call), &hunt->name, ret_token);
+        return routes_verify_token(call, &hunt->name, ret_token);
     *ret_token = prepared->token;
     return true;
 }

@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
-#include "node/routes/request/auth.h"
+#include "node/routes/request/caller.h"
 
 static void reply(struct http_request *request, struct http_prepared *base)
 {

@@ -1,9 +1,10 @@
-/* Parsing of large bodies on a worker thread, so that they do not block the event loop. */
+#include "node/routes/request/reading.h"
+
 #include "cluster/base/check.h"
+#include "node/routes/request/admit.h"
 #include "node/routes/request/auth.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
-#include "node/routes/request/hunt_queue.h"
-#include "node/routes/routes.h"
 #include "node/routes/request/reply.h"
 #include "node/turn/metrics.h"
 
@@ -80,9 +81,4 @@ void routes_read_large(const struct call *call, struct reading *reading)
     routes_reading_init(reading, call, done);
     http_request_hold(call->request, reading, on_released);
     body_reader_run(reader, &reading->job);
-}
-
-unsigned routes_bodies_waiting(const struct routes *routes)
-{
-    return body_reader_waiting(routes->body_reader) + routes->drafts->count;
 }

@@ -1,4 +1,5 @@
-/* Responses: ETags, gzip and conditional requests; problems; shared JSON members. */
+#include "node/routes/request/reply.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,8 +8,10 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "node/feed/feeds.h"
 #include "node/http/gzip.h"
-#include "node/routes/request/reply.h"
+#include "node/hunts/hunt_json.h"
+#include "proto/request.h"
 
 /* A smaller body fits in one packet with its head, compressed or not. */
 #define GZIP_BYTES_MIN 1024
@@ -193,15 +196,84 @@ void routes_reply_cached(struct http_request *request, struct json_text *text,
     reply_json(request, text, true, cache_control);
 }
 
+void routes_reply_note(struct http_request *request, const char *text, size_t bytes)
+{
+    routes_reply_body(request, &(struct routes_body){.type = "text/plain; charset=utf-8",
+                                                     .cache_control = ROUTES_CACHE_CHECKED,
+                                                     .data = text,
+                                                     .bytes = bytes,
+                                                     .tagged = true,
+                                                     .digest = hash_bytes(text, bytes)});
+}
+
+/* --- Event streams ---------------------------------------------------------------------------- */
+
+#define STREAM_TYPE "text/event-stream"
+
+bool routes_wants_stream(const struct http_request *request)
+{
+    return http_request_prefers_type(request, STREAM_TYPE, "application/json");
+}
+
+/* A stream is live and specific to a reader, so caches and proxies must not store or buffer it. */
+static const struct http_header stream_headers[] = {{"Cache-Control", "no-store"},
+                                                    {"Vary", "Accept-Encoding, Accept"},
+                                                    {"X-Accel-Buffering", "no"}};
+
+const struct http_answer routes_stream_head = {.status = 200,
+                                               .content_type = STREAM_TYPE,
+                                               .headers = stream_headers,
+                                               .headers_count = sizeof stream_headers /
+                                                                sizeof stream_headers[0]};
+
+/* An EventSource cannot send a token. */
+static bool may_be_event_source(const struct http_request *request)
+{
+    const char *last = strrchr(http_request_path(request), '/');
+    return http_request_verb(request) == HTTP_VERB_GET && last != NULL &&
+           strcmp(last, "/events") == 0 && http_request_bearer(request) == NULL &&
+           routes_wants_stream(request);
+}
+
+/* Other clients should learn that a node is busy and try another, so these codes are withheld only
+ * from a request with the Cache-Control header that an EventSource always sends. */
+static bool must_see(const struct http_request *request, const char *code)
+{
+    const char *cache = http_request_header(request, "Cache-Control");
+    return (strcmp(code, "overloaded") == 0 || strcmp(code, "too_many_readers") == 0) &&
+           (cache == NULL || strcmp(cache, "no-cache") != 0);
+}
+
+static bool defer_stream(struct http_request *request, const struct http_problem *problem)
+{
+    char body[256];
+    if (problem->status != 503 || !may_be_event_source(request) || must_see(request, problem->code))
+        return false;
+    /* No blank line follows: it would reset the last event id of a strict client. */
+    const unsigned retry_ms =
+        problem->retry_after_s != 0 ? problem->retry_after_s * 1000 : FEED_RETRY_MS;
+    const int bytes = snprintf(body, sizeof body, ": %.32s: %.160s\nretry: %u\n", problem->code,
+                               problem->detail != NULL ? problem->detail : "", retry_ms);
+    struct http_answer answer = routes_stream_head;
+    answer.body = body;
+    answer.body_bytes = (size_t)bytes;
+    http_reply(request, &answer);
+    return true;
+}
+
 /* --- Problems --------------------------------------------------------------------------------- */
+
+void routes_refuse_problem(struct http_request *request, const struct http_problem *problem)
+{
+    if (!defer_stream(request, problem))
+        http_reply_problem(request, problem);
+    json_decref(problem->members);
+}
 
 void routes_refuse(struct http_request *request, int status, const char *code, const char *field,
                    const char *detail)
 {
-    const struct http_problem problem = {
-        .status = status, .code = code, .field = field, .detail = detail};
-    if (!routes_defer_stream(request, &problem))
-        http_reply_problem(request, &problem);
+    routes_refuse_problem(request, &(struct http_problem){status, code, detail, .field = field});
 }
 
 void routes_refuse_leaderless(struct http_request *request)
@@ -219,9 +291,9 @@ void routes_refuse_ranges(struct http_request *request, const struct http_proble
     json_t *members = ranges != NULL ? json_pack("{s:o}", "missing_ranges", ranges) : NULL;
     if (members != NULL && problem->members != NULL)
         (void)json_object_update(members, problem->members);
+    json_decref(problem->members);
     named.members = members;
-    http_reply_problem(request, &named);
-    json_decref(members);
+    routes_refuse_problem(request, &named);
 }
 
 void routes_refuse_unanswered(struct http_request *request, const struct query_reply *reply)
@@ -248,6 +320,56 @@ void routes_refuse_stale(struct http_request *request)
 {
     routes_refuse(request, 503, "unavailable", NULL,
                   "this node's view of the hunt may be out of date; it is safe to retry");
+}
+
+void routes_refuse_player_command(struct http_request *request, enum status status)
+{
+    if (status == STATUS_FULL)
+        routes_refuse(request, 503, "overloaded", NULL,
+                      "too many commands are waiting for other nodes; retry shortly");
+    else
+        routes_refuse(request, 503, "unavailable", NULL,
+                      "the outcome is unknown; it is safe to retry");
+}
+
+void routes_refuse_boardless(struct http_request *request)
+{
+    routes_refuse(request, 503, "no_board", NULL, "no epoch has been published yet");
+}
+
+void routes_refuse_no_hunt(struct http_request *request)
+{
+    routes_refuse(request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+}
+
+void routes_refuse_coding(struct http_request *request, const char *accepted, const char *detail)
+{
+    const struct http_header header = {"Accept-Encoding", accepted};
+    routes_refuse_problem(request, &(struct http_problem){415, "unsupported_coding", detail,
+                                                          .headers = &header, .headers_count = 1});
+}
+
+void routes_refuse_body(struct http_request *request, enum status status,
+                        const struct request_fault *fault)
+{
+    if (status == STATUS_NO_MEMORY)
+        routes_refuse_memory(request);
+    else
+        routes_refuse(request, fault->status, fault->code,
+                      fault->field[0] != '\0' ? fault->field : NULL, fault->detail);
+}
+
+void routes_refuse_faults(struct http_request *request, const struct hunt_faults *faults)
+{
+    char detail[64];
+    (void)snprintf(detail, sizeof detail, "the hunt has %u error%s", faults->count,
+                   faults->count == 1 ? "" : "s");
+    routes_refuse_problem(
+        request,
+        &(struct http_problem){.status = 422,
+                               .code = "invalid_hunt",
+                               .detail = detail,
+                               .members = json_pack("{s:o}", "errors", hunt_faults_json(faults))});
 }
 
 /* --- JSON members ----------------------------------------------------------------------------- */
@@ -298,4 +420,64 @@ void routes_write_behind(struct json_text *text, uint64_t since_ms)
     if (since_ms == 0)
         return;
     json_text_add_number(text, "behind_since_ms", since_ms);
+}
+
+void routes_write_file(struct json_text *text, const struct file_info *info)
+{
+    char hash[FILE_HASH_TEXT_BYTES];
+    json_text_object(text);
+    json_text_add_string(text, "file", file_hash_format(&info->hash, hash));
+    json_text_add_number(text, "bytes", info->bytes);
+    json_text_add_string(text, "type", file_type_name(info->type));
+    json_text_object_end(text);
+}
+
+static const char *wait_name(enum level_waits waits)
+{
+    switch (waits) {
+    case LEVEL_WAITS_FOR_NOTHING:
+        return NULL;
+    case LEVEL_WAITS_FOR_NODES:
+        return "nodes";
+    case LEVEL_WAITS_FOR_OPERATOR:
+        return "operator";
+    case LEVEL_WAITS_FOR_REST:
+        return "rest";
+    case LEVEL_WAITS_FOR_MARKS:
+        return "marks";
+    }
+    UNREACHABLE();
+}
+
+static void write_nodes(struct json_text *text, const struct system_state *system,
+                        const struct cluster_level_view *view)
+{
+    json_text_add_array(text, "nodes");
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct member *member = system_state_find_member(system, view->nodes[i]);
+        if (member != NULL)
+            json_text_string(text, member->name.text);
+    }
+    json_text_array_end(text);
+}
+
+void routes_write_level(struct json_text *text, const struct cluster *cluster)
+{
+    struct cluster_level_view view;
+    cluster_level_view(cluster, &view);
+    const char *waits = wait_name(view.waits);
+    json_text_object(text);
+    json_text_add_number(text, "level", view.level);
+    json_text_add_number(text, "known", view.known);
+    if (view.next != 0)
+        json_text_add_number(text, "next", view.next);
+    if (waits != NULL)
+        json_text_add_string(text, "waits_for", waits);
+    if (view.count > 0)
+        write_nodes(text, cluster_system(cluster), &view);
+    json_text_add_bool(text, "held", view.held_until_us != 0);
+    const uint64_t until_us = view.held_until_us != 0 ? view.held_until_us : view.rest_until_us;
+    if (until_us != 0 && until_us != LEVEL_HELD_FOREVER)
+        json_text_add_number(text, "until_ms", until_us / 1000);
+    json_text_object_end(text);
 }

@@ -8,14 +8,14 @@
 
 /* --- Problems --------------------------------------------------------------------------------- */
 
-/* Replies with a problem. `field` and `detail` may be NULL. See also routes_defer_stream(). */
+/* Replies with the problem, and releases its `members`. Any status but 200 ends a browser's
+ * EventSource for good (HTML 9.2.2), so in place of a 503 it gets an empty stream, and reconnects.
+ */
+void routes_refuse_problem(struct http_request *request, const struct http_problem *problem);
+/* The same for a plain problem. `field` and `detail` may be NULL. */
 void routes_refuse(struct http_request *request, int status, const char *code, const char *field,
                    const char *detail);
-/* Any status but 200 ends a browser's EventSource for good (HTML 9.2.2). If the problem is a 503
- * and the request may come from one, this replies with an empty stream, after which it reconnects,
- * and returns true. */
-bool routes_defer_stream(struct http_request *request, const struct http_problem *problem);
-/* Replies with the problem, extended by `missing_ranges`. */
+/* The same for a problem that is extended by `missing_ranges`. */
 void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,
                           const uint32_t *missing, uint32_t count);
 /* 503: the range or the system group has no reachable leader. */
@@ -27,10 +27,17 @@ void routes_refuse_stale(struct http_request *request);
 /* 503: node_player_command() failed with this status. */
 void routes_refuse_player_command(struct http_request *request, enum status status);
 void routes_refuse_memory(struct http_request *request);
-/* 501: `what` needs a higher cluster level. The problem's `level` object says what the upgrade is
- * waiting for. `field` may be NULL. */
-void routes_refuse_level(const struct call *call, const char *field, const char *what,
-                         uint32_t needed);
+/* 503: there is no board to show yet. */
+void routes_refuse_boardless(struct http_request *request);
+/* 404: the hunt is known not to exist. See also routes_refuse_unknown_hunt(). */
+void routes_refuse_no_hunt(struct http_request *request);
+/* 415: the body's Content-Encoding is not one of `accepted`. */
+void routes_refuse_coding(struct http_request *request, const char *accepted, const char *detail);
+/* Replies to a body that failed to parse with this status: 503 if out of memory, or else `fault`.
+ */
+struct request_fault;
+void routes_refuse_body(struct http_request *request, enum status status,
+                        const struct request_fault *fault);
 /* 422 `invalid_hunt`, with the errors of a hunt file. */
 struct hunt_faults;
 void routes_refuse_faults(struct http_request *request, const struct hunt_faults *faults);
@@ -68,11 +75,13 @@ void routes_reply_cached(struct http_request *request, struct json_text *text,
                          const char *cache_control);
 /* Replies with a signed note or a public key, as plain text. */
 void routes_reply_note(struct http_request *request, const char *text, size_t bytes);
-/* Signs the result and replies later. Returns false if it cannot be proved, or not yet. */
-bool routes_reply_signed(const struct waiting *waiting, const struct result *result);
 /* Evaluates If-Match and If-None-Match (RFC 9110 13.1) for a write. `text` is what a GET returns,
  * or NULL if the resource does not exist. */
 bool routes_may_change(struct http_request *request, const char *text);
+
+/* Returns true if the client prefers Server-Sent Events to JSON. */
+bool routes_wants_stream(const struct http_request *request);
+extern const struct http_answer routes_stream_head;
 
 /* --- JSON members ----------------------------------------------------------------------------- */
 
@@ -91,8 +100,8 @@ void routes_write_settled(struct json_text *text, bool settled, uint64_t epoch);
 void routes_write_name(struct json_text *text, const char *name);
 /* Writes `behind_since_ms` for a stale read, or nothing if it is 0. */
 void routes_write_behind(struct json_text *text, uint64_t since_ms);
-/* Writes the hunt's `message`, if it has one. */
-void routes_write_message(struct json_text *text, const struct hunt *hunt);
+/* Writes an object with `file`, `bytes` and `type`. */
+void routes_write_file(struct json_text *text, const struct file_info *info);
 /* Writes an object with the cluster's level and what the next level is waiting for. */
 void routes_write_level(struct json_text *text, const struct cluster *cluster);
 

@@ -6,7 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/rate.h"
-#include "node/routes/request/auth.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/reply.h"
 
 /* `why` names the balance for programs, and `what` for people. */
@@ -18,13 +18,12 @@ static void refuse_throttled(struct http_request *request, const char *why, cons
     char detail[256];
     (void)snprintf(detail, sizeof detail, "%s; nothing was changed, retry in %u %s%s", what,
                    (unsigned)shown, seconds < 120 ? "second" : "minute", shown == 1 ? "" : "s");
-    json_t *members = json_pack("{s:s}", "why", why);
-    http_reply_problem(request, &(struct http_problem){.status = 429,
-                                                       .code = "too_many_changes",
-                                                       .detail = detail,
-                                                       .retry_after_s = seconds,
-                                                       .members = members});
-    json_decref(members);
+    routes_refuse_problem(request,
+                          &(struct http_problem){.status = 429,
+                                                 .code = "too_many_changes",
+                                                 .detail = detail,
+                                                 .retry_after_s = seconds,
+                                                 .members = json_pack("{s:s}", "why", why)});
 }
 
 bool routes_refuse_limit(struct http_request *request, const struct effect *defined)

@@ -1,12 +1,14 @@
 #include "node/routes/request/wire.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #include "cluster/base/check.h"
-#include "proto/frame_lz4.h"
+#include "node/routes/codec/json_fast.h"
+#include "node/routes/codec/json_results.h"
+#include "node/routes/request/reading.h"
 #include "node/routes/request/reply.h"
+#include "proto/frame_lz4.h"
 
 /* Scratch memory retained between requests. The largest requests and responses need less. */
 #define SCRATCH_BYTES_KEPT ((size_t)1 << 20)
@@ -74,16 +76,6 @@ static void scratch_leave(struct wire_scratch *scratch)
 
 /* Requests. */
 
-void routes_wire_refuse(const struct call *call, enum status status,
-                        const struct request_fault *fault)
-{
-    if (status == STATUS_NO_MEMORY)
-        routes_refuse_memory(call->request);
-    else
-        routes_refuse(call->request, fault->status, fault->code,
-                      fault->field[0] != '\0' ? fault->field : NULL, fault->detail);
-}
-
 /* Decompresses the body, whose size limit also applies afterwards. Returns STATUS_TOO_LARGE if it
  * exceeds this buffer but may fit a full-size one. */
 static enum status decode(struct wire_request *wire, struct request_fault *ret_fault)
@@ -117,13 +109,12 @@ static bool decode_small(const struct call *call, struct wire_request *wire)
     wire->large = status == STATUS_TOO_LARGE;
     if (status == STATUS_OK || wire->large)
         return true;
-    routes_wire_refuse(call, status, &fault);
+    routes_refuse_body(call->request, status, &fault);
     return false;
 }
 
 static bool take_body(const struct call *call, struct wire_request *wire)
 {
-    static const struct http_header accepted = {"Accept-Encoding", "lz4, identity"};
     const enum wire_coding coding = coding_of(call->request);
     wire->body = body_of(call->request);
     wire->large = wire->body.bytes > ROUTES_LARGE_BYTES;
@@ -132,13 +123,8 @@ static bool take_body(const struct call *call, struct wire_request *wire)
     wire->coded = coding == WIRE_LZ4;
     if (wire->coded)
         return wire->large || decode_small(call, wire);
-    http_reply_problem(
-        call->request,
-        &(struct http_problem){.status = 415,
-                               .code = "unsupported_coding",
-                               .detail = "Content-Encoding must be lz4 (one LZ4 frame) or identity",
-                               .headers = &accepted,
-                               .headers_count = 1});
+    routes_refuse_coding(call->request, "lz4, identity",
+                         "Content-Encoding must be lz4 (one LZ4 frame) or identity");
     return false;
 }
 
@@ -233,7 +219,7 @@ bool routes_wire_actions(const struct call *call, const struct wire_request *wir
             ? actions_read(ret_actions, &wire->protobuf, hunt->number, plane, &fault)
             : json_actions_read(ret_actions, &wire->json, hunt->number, plane, &fault);
     if (status != STATUS_OK)
-        routes_wire_refuse(call, status, &fault);
+        routes_refuse_body(call->request, status, &fault);
     return status == STATUS_OK;
 }
 

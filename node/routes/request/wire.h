@@ -8,8 +8,8 @@
 #include <stdint.h>
 
 #include "cluster/base/arena.h"
-#include "node/routes/codec/json_actions.h"
 #include "node/base/json_text.h"
+#include "node/routes/codec/json_actions.h"
 #include "node/routes/request/call.h"
 #include "proto/actions.h"
 
@@ -57,10 +57,6 @@ bool routes_wire_detach(const struct call *call, struct wire_request *wire);
 /* Decompresses the body if necessary, and parses it as far as the hunt's name. Errors as for
  * json_request_read(). */
 MUST_USE enum status routes_wire_read(struct wire_request *wire, struct request_fault *ret_fault);
-
-/* Replies with the error from routes_wire_read(). */
-void routes_wire_refuse(const struct call *call, enum status status,
-                        const struct request_fault *fault);
 
 /* Decodes the actions into a list that the caller frees. */
 bool routes_wire_actions(const struct call *call, const struct wire_request *wire,

@@ -1,4 +1,6 @@
 cairn_sources(cairn_node
+    board.c
+    hunt_feed.c
     hunt_info.c
     json_preview.c
     player_page.c)

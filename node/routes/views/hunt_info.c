@@ -5,11 +5,9 @@
 #include "cluster/hunt_numbers.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/hunts/display_json.h"
-#include "node/routes/request/auth.h"
-#include "node/routes/request/params.h"
-#include "node/routes/request/reply.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/frozen.h"
-#include "node/routes/table.h"
+#include "node/routes/request/reply.h"
 
 static bool is_listed(const struct routes *routes, const struct hunt *hunt)
 {
@@ -24,7 +22,7 @@ bool routes_lists_hunt(const struct call *call, const struct hunt *hunt)
 
 const char *routes_hunt_list_cache(const struct call *call)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const struct system_state *system = routes_system_state(call->routes);
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         if (!is_listed(call->routes, system_state_hunt(system, i)))
             return routes_sees_all(call) ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED;
@@ -94,28 +92,17 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
         json_text_add_bool(text, "listed", false);
 }
 
+void routes_write_listed_hunt(struct json_text *text, const struct call *call,
+                              const struct hunt *hunt)
+{
+    json_text_object(text);
+    write_entry(text, hunt, status_of(call, hunt));
+    json_text_object_end(text);
+}
+
 bool routes_hunt_exists(const struct hunt *hunt)
 {
     return hunt->ended_from == 0 && routes_has_info(hunt);
-}
-
-void routes_get_hunts(const struct call *call)
-{
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_array(&text, "hunts");
-    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
-        const struct hunt *hunt = system_state_hunt(system, i);
-        if (!routes_hunt_exists(hunt) || !routes_lists_hunt(call, hunt))
-            continue;
-        json_text_object(&text);
-        write_entry(&text, hunt, status_of(call, hunt));
-        json_text_object_end(&text);
-    }
-    json_text_array_end(&text);
-    json_text_object_end(&text);
-    routes_reply_cached(call->request, &text, routes_hunt_list_cache(call));
 }
 
 static bool has_placed_code(const struct definition *definition)
@@ -151,8 +138,7 @@ static void write_rules(struct json_text *text, const struct definition *definit
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 
-/* Writes `tiles` if this node has a tile server. */
-static void write_tile_source(struct json_text *text, const struct config *config)
+void routes_write_tile_source(struct json_text *text, const struct config *config)
 {
     if (config->http.map_tiles[0] == '\0')
         return;
@@ -162,25 +148,13 @@ static void write_tile_source(struct json_text *text, const struct config *confi
     json_text_object_end(text);
 }
 
-void routes_get_tiles(const struct call *call)
-{
-    struct name name;
-    if (!routes_hunt_name(call, &name))
-        return;
-    struct json_text text = {0};
-    json_text_object(&text);
-    write_tile_source(&text, node_config(call->routes->node));
-    json_text_object_end(&text);
-    routes_reply(call->request, &text);
-}
-
 /* Writes `tiles` if both the hunt and this node enable them. Every poll comes here, so `display` is
  * searched, not parsed: it is compact, only `map` has this key, and strings escape their quotes. */
 static void write_tiles(struct json_text *text, const struct config *config, const char *display)
 {
     if (config->http.map_tiles[0] != '\0' && display != NULL &&
         strstr(display, "\"tiles\":true") != NULL)
-        write_tile_source(text, config);
+        routes_write_tile_source(text, config);
 }
 
 bool routes_has_info(const struct hunt *hunt)
@@ -220,19 +194,4 @@ void routes_write_info(struct json_text *text, const struct call *call, const st
         cluster_system_current(node_cluster(call->routes->node)))
         json_text_add_hex(text, "instance", version->definition->instance);
     json_text_object_end(text);
-}
-
-void routes_get_hunt_info(const struct call *call)
-{
-    const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL)
-        return;
-    if (!routes_has_info(hunt)) {
-        routes_refuse(call->request, 503, "not_ready", NULL,
-                      "the hunt is being published; retry shortly");
-        return;
-    }
-    struct json_text text = {0};
-    routes_write_info(&text, call, hunt);
-    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
 }

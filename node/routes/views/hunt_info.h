@@ -1,5 +1,5 @@
-/* node/routes/views/hunt_info.h -- The list of hunts, a hunt's public description, and the rule
- * that keeps a hunt with `listed: false` out of every public list.
+/* node/routes/views/hunt_info.h -- A hunt's public description, and the rule that keeps a hunt with
+ * `listed: false` out of every public list.
  *
  * All functions need the cluster's settings to be known. */
 #ifndef CAIRN_NODE_ROUTES_VIEWS_HUNT_INFO_H
@@ -23,5 +23,12 @@ void routes_write_info(struct json_text *text, const struct call *call, const st
 /* The same for a hunt outside the cluster (preview.h). It needs no settings; any thread. */
 void routes_write_draft_info(struct json_text *text, const struct config *config,
                              const struct hunt *hunt);
+/* Writes the shorter object that the list of hunts has. */
+void routes_write_listed_hunt(struct json_text *text, const struct call *call,
+                              const struct hunt *hunt);
+/* Writes the hunt's `message`, if it has one. */
+void routes_write_message(struct json_text *text, const struct hunt *hunt);
+/* Writes `tiles` if this node has a tile server. */
+void routes_write_tile_source(struct json_text *text, const struct config *config);
 
 #endif

@@ -3,10 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "node/hunts/hunt_file.h"
 #include "node/routes/codec/json_actions.h"
+#include "node/routes/codec/json_results.h"
 #include "node/routes/views/hunt_info.h"
-#include "node/routes/handlers/players.h"
+#include "node/routes/views/player_page.h"
 
 /* --- The request */
 
@@ -131,7 +134,7 @@ void json_preview_answer(struct json_text *text, const struct json_preview *requ
         json_text_object(text);
         json_results_member(text, results, actions->count);
         json_text_add_object(text, "player");
-        routes_write_page(text, hunt, &request->player, preview_player(preview));
+        player_page_write(text, hunt, &request->player, preview_player(preview), false);
         json_text_object_end(text);
         json_text_key(text, "info");
         routes_write_draft_info(text, config, hunt);

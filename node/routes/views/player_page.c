@@ -126,8 +126,8 @@ static void write_claimed(struct json_text *text, const struct definition *defin
     map_end(&places);
 }
 
-void page_treasures_write(struct json_text *text, const struct hunt *hunt,
-                          const struct player_answer *answer, bool hide_open)
+static void write_treasures(struct json_text *text, const struct hunt *hunt,
+                            const struct player_answer *answer, bool hide_open)
 {
     const struct player_page *page = &answer->page;
     /* A page as of a freeze has no definition, no open treasures and no count of the others. */
@@ -140,4 +140,50 @@ void page_treasures_write(struct json_text *text, const struct hunt *hunt,
     write_open(text, answer, hide_open);
     if (current)
         json_text_add_number(text, "remaining", page->remaining);
+}
+
+static void write_reactions(struct json_text *text, const struct player_answer *answer)
+{
+    json_text_add_object(text, "reactions");
+    for (uint32_t i = 0; i < answer->received_count; i++) {
+        json_text_key_text(text, answer->received[i].emoji.text);
+        json_text_number(text, answer->received[i].count);
+    }
+    json_text_object_end(text);
+}
+
+static void write_head(struct json_text *text, const struct player_id *player,
+                       const struct query_reply *reply)
+{
+    const struct player_answer *answer = &reply->player;
+    json_text_add_player(text, "player", player);
+    routes_write_name(text, reply->name.text);
+    json_text_add_quoted_signed(text, "score", answer->page.score);
+    if (answer->page.banned)
+        json_text_add_bool(text, "banned", true);
+    if (!answer->ranked)
+        return;
+    json_text_add_number(text, "rank", answer->rank);
+    json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
+}
+
+void player_page_write_brief(struct json_text *text, const struct player_id *player,
+                             const struct query_reply *reply)
+{
+    write_head(text, player, reply);
+    json_text_add_quoted(text, "epoch", reply->player.epoch);
+}
+
+void player_page_write(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply,
+                       bool hide_open)
+{
+    const struct player_answer *answer = &reply->player;
+    write_head(text, player, reply);
+    write_treasures(text, hunt, answer, hide_open);
+    json_text_add_quoted(text, "last_seq", answer->page.last_seq);
+    write_reactions(text, answer);
+    json_text_add_quoted(text, "epoch", answer->epoch);
+    routes_write_settled(text, answer->settled, answer->settled_through);
+    routes_write_behind(text, reply->behind_since_ms);
 }

@@ -1,5 +1,5 @@
-/* node/routes/views/player_page.h -- The treasures on a player's page: those that the player has
- * claimed, with their titles and places, and those that are open to them. */
+/* node/routes/views/player_page.h -- The members of a player's page, written into an open object.
+ * Any thread. */
 #ifndef CAIRN_NODE_ROUTES_VIEWS_PLAYER_PAGE_H
 #define CAIRN_NODE_ROUTES_VIEWS_PLAYER_PAGE_H
 
@@ -7,9 +7,12 @@
 #include "cluster/system/system_state.h"
 #include "node/base/json_text.h"
 
-/* Writes `found`, `pending`, `won`, `lost`, `titles`, `places`, `open` and `remaining` into the
- * open object. Only for callers who may see the player's hints. `hide_open` leaves `open` empty. */
-void page_treasures_write(struct json_text *text, const struct hunt *hunt,
-                          const struct player_answer *answer, bool hide_open);
+/* Only for callers who may see the player's hints. `hide_open` leaves `open` empty. */
+void player_page_write(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply,
+                       bool hide_open);
+/* Writes no more than the board shows. */
+void player_page_write_brief(struct json_text *text, const struct player_id *player,
+                             const struct query_reply *reply);
 
 #endif

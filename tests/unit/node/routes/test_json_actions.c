@@ -6,6 +6,7 @@
 
 #include "cluster/base/bounds.h"
 #include "node/routes/codec/json_actions.h"
+#include "node/routes/codec/json_results.h"
 #include "tests/lib/test.h"
 
 #define HUNT     3

@@ -6,6 +6,7 @@
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
+#include "node/routes/handlers/handlers.h"
 #include "node/routes/handlers/openapi_file.h"
 #include "node/routes/table.h"
 #include "tests/lib/test.h"

@@ -4,6 +4,7 @@
 #include "tests/unit/node/routes/routes_talk.h"
 
 #include "node/routes/codec/json_actions.h"
+#include "node/routes/codec/json_results.h"
 #include "proto/actions.h"
 #include "proto/frame_lz4.h"
 #include "tests/lib/test.h"

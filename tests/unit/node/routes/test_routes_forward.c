@@ -7,8 +7,9 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/values/settings.h"
+#include "node/http/proxy.h"
 #include "node/peers/rpc.h"
-#include "node/routes/request/auth.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
 #include "node/routes/table.h"

@@ -1,0 +1,142 @@
+/* The receipts of actions, plain or signed (proto/proof_note.h). */
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/routes/codec/json_results.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/proof/proofs.h"
+#include "node/routes/request/frozen.h"
+#include "node/routes/request/player_tokens.h"
+
+static bool is_provable(const struct result *result, enum proof_word *ret_word)
+{
+    switch (result->outcome) {
+    case OUTCOME_FOUND:
+        *ret_word = PROOF_FOUND;
+        return true;
+    case OUTCOME_PENDING:
+        *ret_word = PROOF_PENDING;
+        return true;
+    case OUTCOME_WON:
+        *ret_word = PROOF_WON;
+        return true;
+    case OUTCOME_LOST:
+        *ret_word = PROOF_LOST;
+        return true;
+    default:
+        return false;
+    }
+}
+
+/* Signs the result and replies later. Returns false if it cannot be proved, or not yet. */
+static bool reply_signed(const struct waiting *waiting, const struct result *result)
+{
+    const struct cluster *cluster = node_cluster(waiting->routes->node);
+    const struct hunt *hunt = system_state_hunt(cluster_system(cluster), waiting->hunt);
+    struct proof_entry entry = {.line = {.epoch = result->epoch,
+                                         .hlc = result->hlc,
+                                         .range = result->range,
+                                         .log_index = result->log_index,
+                                         .seq = result->seq}};
+    struct proof_name name;
+    if (hunt == NULL || proofs_keys(waiting->routes->proofs) == NULL ||
+        result->treasure >= hunt->names.count || !is_provable(result, &entry.line.word) ||
+        !proofs_name(waiting->routes->proofs, hunt, &name))
+        return false;
+    entry.line.treasure = hunt->names.names[result->treasure];
+    /* As in the list, an erased player keeps the tag of the id with which they won. */
+    struct player_id tag = result->player;
+    entry.open = !cluster_player_tag(cluster, hunt->number, &result->player, &tag);
+    memcpy(entry.line.tag, tag.bytes, sizeof entry.line.tag);
+    http_request_detach(waiting->request);
+    proofs_certify(waiting->routes->proofs, &name, &entry, waiting->request);
+    return true;
+}
+
+static void reply_receipt(struct http_request *request, const struct query_reply *reply)
+{
+    struct json_text text = {0};
+    switch (reply->status) {
+    case STATUS_OK:
+        json_text_object(&text);
+        json_result_members(&text, &reply->receipt);
+        routes_write_name(&text, reply->name.text);
+        routes_write_behind(&text, reply->behind_since_ms);
+        json_text_object_end(&text);
+        routes_reply(request, &text);
+        return;
+    case STATUS_NOT_FOUND:
+        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
+        return;
+    case STATUS_UNSUPPORTED:
+        routes_refuse_frozen(request);
+        return;
+    case STATUS_CONFLICT:
+        routes_refuse_generation(request, reply);
+        return;
+    case STATUS_TRUNCATED:
+        routes_refuse(request, 410, "receipt_gone", "seq", "this receipt has expired");
+        return;
+    default:
+        routes_refuse_leaderless(request);
+    }
+}
+
+static void receipt_read(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && waiting->is_signed && reply->status == STATUS_OK) {
+        if (!reply_signed(waiting, &reply->receipt))
+            routes_refuse(waiting->request, 409, "nothing_to_prove", "seq",
+                          "only finds and claims of limited treasures have proofs");
+    } else if (waiting->request != NULL && reply->status == STATUS_NOT_LEADER) {
+        routes_retry_leaderless(waiting);
+    } else if (waiting->request != NULL) {
+        reply_receipt(waiting->request, reply);
+    }
+    free(waiting);
+}
+
+static void get_receipt(const struct call *call, bool is_signed)
+{
+    const struct number_rule rule = {"seq", SEQ_MIN, SEQ_MAX};
+    struct query query = {.kind = QUERY_RECEIPT};
+    uint64_t seq = 0;
+    if (!routes_path_player(call, 4, &query.player) ||
+        !routes_number(call, &rule, call->path->segments[6], &seq))
+        return;
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !routes_admit_level(call) ||
+        !routes_verify_player_token(call, hunt, &query.player, &query.generation))
+        return;
+    if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call)) {
+        if (routes_has_organiser_token(call))
+            routes_refuse_organiser(call);
+        else
+            routes_challenge(call->request, "this receipt requires the player's own token");
+        return;
+    }
+    if (routes_forward_to_owner(call))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    query.hunt = hunt->number;
+    query.seq = (uint32_t)seq;
+    /* A signed receipt is shown to others, so it must agree with the list that they can see. */
+    query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
+    waiting->hunt = hunt->number;
+    waiting->is_signed = is_signed;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
+    node_query(call->routes->node, &query, receipt_read, waiting);
+}
+
+void routes_get_receipt(const struct call *call)
+{
+    get_receipt(call, false);
+}
+
+void routes_get_signed_receipt(const struct call *call)
+{
+    get_receipt(call, true);
+}

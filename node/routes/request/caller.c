@@ -1,0 +1,207 @@
+#include "node/routes/request/caller.h"
+
+#include <string.h>
+
+#include <sodium.h>
+
+#include "cluster/base/bytes.h"
+#include "cluster/system/hunt_organiser.h"
+#include "node/base/token_set.h"
+#include "node/peers/rpc_http.h"
+#include "proto/organiser_token.h"
+
+bool routes_presents(const struct http_request *request, struct token_set *tokens)
+{
+    const char *text = tokens != NULL ? http_request_bearer(request) : NULL;
+    return text != NULL && token_set_has(tokens, text);
+}
+
+/* A local browser acts for any page that is open in it, so the Origin is checked too. "*" in
+ * http.cors grants only read access. The GET of an image or a link has no Origin, but the browser
+ * says whether another page caused it; "none" means the user. */
+static bool is_foreign_origin(const struct http_request *request)
+{
+    if (http_request_header(request, "Origin") != NULL)
+        return !http_request_origin_listed(request) && !http_request_origin_is_own(request);
+    const char *site = http_request_header(request, "Sec-Fetch-Site");
+    return site != NULL && strcmp(site, "same-origin") != 0 && strcmp(site, "none") != 0;
+}
+
+#define NO_ADMIN_TOKEN "no admin token is configured, "
+
+/* The peer address is not enough: behind a proxy every request comes from loopback, and DNS
+ * rebinding lets a remote page use a browser on this machine. */
+const struct http_problem *routes_loopback_problem(const struct http_request *request)
+{
+    static const struct http_problem remote = {403, "loopback_only",
+                                               .detail = NO_ADMIN_TOKEN
+                                               "so this request is accepted only from loopback"};
+    static const struct http_problem proxied = {
+        403, "loopback_only",
+        .detail =
+            NO_ADMIN_TOKEN "so requests through a proxy are rejected: set http.admin_token_file"};
+    static const struct http_problem rebound = {
+        403, "loopback_only",
+        .detail = NO_ADMIN_TOKEN "so the Host header must be localhost or a loopback address"};
+    static const struct http_problem foreign = {
+        403, "foreign_origin", .detail = NO_ADMIN_TOKEN "and http.cors does not list this origin"};
+    if (!http_request_is_loopback(request))
+        return &remote;
+    if (http_request_is_forwarded(request))
+        return &proxied;
+    if (!http_request_names_loopback(request))
+        return &rebound;
+    return is_foreign_origin(request) ? &foreign : NULL;
+}
+
+bool routes_has_token(const struct call *call)
+{
+    const struct routes *routes = call->routes;
+    return routes_presents(call->request, routes->backend) ||
+           routes_presents(call->request, routes->admin);
+}
+
+bool routes_is_admin(const struct call *call)
+{
+    const struct http_request *request = call->request;
+    const struct routes *routes = call->routes;
+    if (routes->admin != NULL)
+        return routes_presents(request, routes->admin);
+    return !routes_presents(request, routes->backend) && !routes_is_player(call) &&
+           !routes_has_organiser_token(call) && routes_loopback_problem(request) == NULL;
+}
+
+bool routes_sees_all(const struct call *call)
+{
+    if (http_request_is_inside(call->request))
+        return http_request_header(call->request, RPC_SEES_ALL) != NULL;
+    return routes_has_token(call) || routes_is_admin(call);
+}
+
+bool routes_sees_hunt(const struct call *call)
+{
+    return routes_sees_all(call) || routes_is_organiser(call);
+}
+
+bool routes_may_submit(const struct call *call)
+{
+    return !routes_has_organiser_token(call) &&
+           (call->routes->backend == NULL || http_request_is_inside(call->request) ||
+            routes_has_token(call) || routes_is_player(call));
+}
+
+/* --- Organiser tokens ------------------------------------------------------------------------- */
+
+bool routes_has_organiser_token(const struct call *call)
+{
+    const char *text = http_request_bearer(call->request);
+    return text != NULL &&
+           strncmp(text, ORGANISER_TOKEN_PREFIX, sizeof ORGANISER_TOKEN_PREFIX - 1) == 0 &&
+           !routes_has_token(call);
+}
+
+/* Returns the hunt id in the request's path, or NULL. It points into `path`, which is parsed anew
+ * because the calls of callbacks have none. */
+static const char *hunt_id(const struct call *call, struct http_path *path)
+{
+    const bool in_hunt = http_path_segments(path, http_request_path(call->request)) == STATUS_OK &&
+                         path->count > 2 && strcmp(path->segments[0], "v1") == 0 &&
+                         strcmp(path->segments[1], "hunts") == 0;
+    return in_hunt ? path->segments[2] : NULL;
+}
+
+bool routes_may_be_organiser(const struct call *call)
+{
+    struct http_path path;
+    return routes_has_organiser_token(call) &&
+           strlen(http_request_bearer(call->request)) == ORGANISER_TOKEN_BYTES - 1 &&
+           hunt_id(call, &path) != NULL;
+}
+
+bool routes_is_organiser(const struct call *call)
+{
+    struct http_path path;
+    uint8_t hash[ORGANISER_HASH_BYTES];
+    const char *id = routes_has_organiser_token(call) ? hunt_id(call, &path) : NULL;
+    if (id == NULL)
+        return false;
+    organiser_token_hash(hash, http_request_bearer(call->request));
+    const struct hunt *hunt = system_state_find_hunt(routes_system_state(call->routes), id);
+    return hunt != NULL && sodium_memcmp(hunt->organiser.token_hash, hash, sizeof hash) == 0 &&
+           hunt_organiser_matches(hunt, hash);
+}
+
+enum author_role routes_author_role(const struct call *call)
+{
+    return routes_has_organiser_token(call) ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
+}
+
+uint64_t routes_organiser_tag(const struct hunt *hunt)
+{
+    struct reader reader;
+    reader_init(&reader, hunt->organiser.token_hash, sizeof hunt->organiser.token_hash);
+    return hunt->organiser.players_max != 0 ? take_u64(&reader) | 1 : 0;
+}
+
+bool routes_organiser_lapsed(const struct call *call)
+{
+    return routes_has_organiser_token(call) && !routes_is_organiser(call);
+}
+
+/* --- Player tokens ---------------------------------------------------------------------------- */
+
+const struct player_keys *routes_player_keys(const struct call *call)
+{
+    struct derived_keys *keys = call->routes->player_keys;
+    const uint8_t *secret = system_state_secret(routes_system_state(call->routes));
+    if (secret == NULL)
+        return NULL;
+    if (!keys->known) {
+        player_keys_derive(&keys->keys, secret); /* the secret never changes */
+        keys->known = true;
+    }
+    return &keys->keys;
+}
+
+/* Returns the request's player token, or NULL. */
+static const char *token_of(const struct http_request *request)
+{
+    const char *text = http_request_bearer(request);
+    if (text == NULL)
+        return NULL;
+    return strncmp(text, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;
+}
+
+bool routes_is_player(const struct call *call)
+{
+    return token_of(call->request) != NULL;
+}
+
+static bool verify(const struct http_request *request, const struct player_keys *keys,
+                   const struct name *hunt, struct player_token *ret_token)
+{
+    const char *text = token_of(request);
+    return text != NULL && keys != NULL && player_token_read(ret_token, text) == STATUS_OK &&
+           player_token_verify(keys, hunt, ret_token);
+}
+
+bool routes_verify_token(const struct call *call, const struct name *hunt,
+                         struct player_token *ret_token)
+{
+    return verify(call->request, routes_player_keys(call), hunt, ret_token);
+}
+
+bool routes_verify_token_early(const struct call *call, const struct name *hunt,
+                               struct player_token *ret_token)
+{
+    const struct derived_keys *keys = call->routes->player_keys;
+    return keys->known && verify(call->request, &keys->keys, hunt, ret_token);
+}
+
+bool routes_has_forged_token(const struct call *call, const struct name *hunt)
+{
+    struct player_token token;
+    const struct player_keys *keys = routes_player_keys(call);
+    return call->routes->backend != NULL && keys != NULL && routes_is_player(call) &&
+           !routes_has_token(call) && !verify(call->request, keys, hunt, &token);
+}

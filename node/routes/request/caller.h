@@ -1,0 +1,64 @@
+/* node/routes/request/caller.h -- The caller's identity, from their token or their connection.
+ * These functions never reply; auth.h enforces the access rules.
+ *
+ * An organiser token is valid only under its own hunt's path. Unlike the admin token, it travels
+ * with a forwarded request, and every node that handles the request verifies it against its own
+ * system state. So a node that has missed a revocation cannot vouch for the token, and a node that
+ * has missed its issue can leave the verdict to the system group's leader. */
+#ifndef CAIRN_NODE_ROUTES_REQUEST_CALLER_H
+#define CAIRN_NODE_ROUTES_REQUEST_CALLER_H
+
+#include "node/routes/request/call.h"
+
+/* Returns true if the caller is trusted with all hunts: it has the admin or back-end token, or it
+ * is local and no admin token is configured. */
+bool routes_sees_all(const struct call *call);
+/* Returns true if the caller is trusted with the path's hunt: routes_sees_all(), or
+ * routes_is_organiser(). */
+bool routes_sees_hunt(const struct call *call);
+/* Returns true if the request has the admin or back-end token. */
+bool routes_has_token(const struct call *call);
+/* Returns true if ACCESS_ADMIN admits this request from a socket. */
+bool routes_is_admin(const struct call *call);
+/* Returns true if routes_authorize() admits it for ACCESS_ACTIONS. */
+bool routes_may_submit(const struct call *call);
+/* Returns true if the request's bearer token is one of these, which may be NULL. */
+bool routes_presents(const struct http_request *request, struct token_set *tokens);
+/* Returns the problem that says why a request without a token is not trusted, or NULL if it is. */
+const struct http_problem *routes_loopback_problem(const struct http_request *request);
+
+/* --- Organiser tokens ------------------------------------------------------------------------- */
+
+/* Returns true if the bearer token has an organiser token's prefix. Does not verify it. Any thread.
+ */
+bool routes_has_organiser_token(const struct call *call);
+/* Returns true if it also has the right length, and the path names a hunt. Any thread. */
+bool routes_may_be_organiser(const struct call *call);
+/* Returns true if it is the current token of the path's hunt. */
+bool routes_is_organiser(const struct call *call);
+/* Returns the role of a caller whom ACCESS_ORGANISER has admitted. */
+enum author_role routes_author_role(const struct call *call);
+/* For a request that needed a token, and has waited since it was authorised: returns true if that
+ * was an organiser token which is no longer valid. */
+bool routes_organiser_lapsed(const struct call *call);
+/* Returns a number that changes with the hunt's token, or 0 if it has none. */
+uint64_t routes_organiser_tag(const struct hunt *hunt);
+
+/* --- Player tokens ---------------------------------------------------------------------------- */
+
+/* Returns NULL until the cluster has a secret. */
+const struct player_keys *routes_player_keys(const struct call *call);
+/* Returns true if the bearer token has a player token's prefix. Does not verify it. */
+bool routes_is_player(const struct call *call);
+/* Returns true if the request has a player token that this cluster issued for a hunt of this name.
+ */
+bool routes_verify_token(const struct call *call, const struct name *hunt,
+                         struct player_token *ret_token);
+/* The same for an HTTP worker thread. Returns false until the event loop has derived the keys. */
+bool routes_verify_token_early(const struct call *call, const struct name *hunt,
+                               struct player_token *ret_token);
+/* Returns true if the caller needs a token, and has a player token that this cluster did not issue
+ * for a hunt of this name. */
+bool routes_has_forged_token(const struct call *call, const struct name *hunt);
+
+#endif

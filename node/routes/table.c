@@ -1,0 +1,254 @@
+#include "node/routes/table.h"
+
+#include <string.h>
+
+#include "cluster/values/levels.h"
+#include "node/import/import.h"
+#include "node/routes/handlers/handlers.h"
+
+/* clang-format off */
+#define NEEDS_CORRECTIONS   {LEVEL_CORRECTIONS, "correcting a player", .deferred = true}
+#define NEEDS_FILES         {LEVEL_FILES, "storing pictures", .deferred = false}
+#define NEEDS_HUNT_COMMANDS {LEVEL_HUNT_COMMANDS, "this operation", .deferred = false}
+#define NEEDS_LISTS         {LEVEL_LISTS, "listing players or finders", .deferred = true}
+#define NEEDS_MOVES         {LEVEL_MOVES, "moving replicas", .deferred = true}
+#define NEEDS_ORGANISERS    {LEVEL_ORGANISERS, "an organiser token", .deferred = false}
+#define NEEDS_PROOFS        {LEVEL_PROOFS, "a signed proof", .deferred = true}
+
+/* Searched in order, so the busiest routes come first. */
+static const struct http_route table[] = {
+    {"/hunt",
+     .post = {routes_post_hunt, .access = ACCESS_ACTIONS, .sheds = true,
+              .body_bytes_max = ROUTE_BODY_LARGE}},
+    {"/v1/hunts/{hunt}/claims",
+     .post = {routes_post_claims, .access = ACCESS_ACTIONS, .sheds = true,
+              .body_bytes_max = ROUTE_BODY_LARGE}},
+    {"/v1/hunts/{hunt}/players/{player}",
+     .get = {routes_get_player, .access = ACCESS_PLAYER_PAGE, .owner = OWNER_PLAYER, .sheds = true,
+             .parameters = {"consistent", "info", "neighbours"}},
+     .remove = {routes_erase_player, .access = ACCESS_ORGANISER,
+                .level = {LEVEL_PLAYER_COMMANDS, "erasing a player", .deferred = true},
+                .sheds = true, .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}",
+     .get = {routes_get_receipt, .access = ACCESS_RECEIPT, .owner = OWNER_PLAYER, .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/proof",
+     .get = {routes_get_signed_receipt, .access = ACCESS_RECEIPT, .owner = OWNER_PLAYER,
+             .level = NEEDS_PROOFS, .sheds = true, .share = SHARE_SIGNATURES}},
+    {"/v1/hunts/{hunt}/players/{player}/name",
+     .put = {routes_put_name, .access = ACCESS_SELF_OR_BACKEND,
+             .level = {LEVEL_PLAYER_COMMANDS, "naming a player", .deferred = true}, .sheds = true,
+             .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/join",
+     .post = {routes_join_hunt, .access = ACCESS_JOIN_CODE, .sheds = true,
+              .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/players/{player}/token",
+     .put = {routes_renew_token, .access = ACCESS_ORGANISER,
+             .level = {LEVEL_TOKENS, "a player token", .deferred = true}, .sheds = true,
+             .parameters = {"keep"}, .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/players/{player}/ban",
+     .put = {routes_ban_player, .access = ACCESS_ORGANISER, .owner = OWNER_PLAYER,
+             .level = NEEDS_CORRECTIONS, .share = SHARE_COMMANDS},
+     .remove = {routes_unban_player, .access = ACCESS_ORGANISER, .owner = OWNER_PLAYER,
+                .level = NEEDS_CORRECTIONS, .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/players/{player}/corrections",
+     .get = {routes_get_corrections, .access = ACCESS_ORGANISER, .owner = OWNER_PLAYER,
+             .level = {LEVEL_AUDIT, "listing corrections", .deferred = true}, .sheds = true,
+             .parameters = {"consistent"}}},
+    {"/v1/hunts/{hunt}/players/{player}/adjustments/{key}",
+     .put = {routes_put_adjustment, .access = ACCESS_ORGANISER, .owner = OWNER_PLAYER,
+             .level = NEEDS_CORRECTIONS, .share = SHARE_COMMANDS},
+     .remove = {routes_delete_adjustment, .access = ACCESS_ORGANISER, .owner = OWNER_PLAYER,
+                .level = NEEDS_CORRECTIONS, .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/void",
+     .put = {routes_void_claim, .access = ACCESS_ORGANISER, .owner = OWNER_PLAYER,
+             .level = NEEDS_CORRECTIONS, .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/leaderboard",
+     .get = {routes_get_leaderboard, .access = ACCESS_UNTIL_FROZEN, .sheds = true,
+             .parameters = {"limit", "cursor", "epoch"}}},
+    {"/v1/hunts/{hunt}/leaderboard/around/{player}",
+     .get = {routes_get_around, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
+             .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit"}}},
+    {"/v1/hunts/{hunt}/info",
+     .get = {routes_get_hunt_info, .access = ACCESS_PUBLIC}},
+    {"/v1/hunts/{hunt}/tiles",
+     .get = {routes_get_tiles, .access = ACCESS_ORGANISER}},
+    /* The handler takes SHARE_FILES itself, if it has to ask another node. */
+    {"/v1/hunts/{hunt}/files/{file}",
+     .get = {routes_get_file, .access = ACCESS_PUBLIC, .level = NEEDS_FILES, .sheds = true,
+             .needs_cluster = true},
+     .put = {routes_put_file, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+             .level = NEEDS_FILES, .needs_cluster = true, .body_bytes_max = FILE_BYTES_MAX,
+             .share = SHARE_CHANGES},
+     .remove = {routes_delete_file, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+                .level = NEEDS_FILES, .needs_cluster = true, .share = SHARE_CHANGES}},
+    {"/v1/hunts/{hunt}/files",
+     .get = {routes_get_files, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+             .level = NEEDS_FILES, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/import",
+     .post = {routes_post_import, .access = ACCESS_ORGANISER, .sheds = true,
+              .parameters = {"position"}, .body_bytes_max = IMPORT_TEXT_BYTES_MAX}},
+    {"/v1/hunts/{hunt}/awards",
+     .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
+             .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit", "cursor", "epoch"}}},
+    {"/v1/hunts/{hunt}/proof",
+     .get = {routes_get_proof, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_PROOFS, .sheds = true}},
+    {"/v1/hunts/{hunt}/proof/key",
+     .get = {routes_get_proof_key, .access = ACCESS_PUBLIC, .level = NEEDS_PROOFS, .sheds = true}},
+    /* The handler takes SHARE_QUERIES itself, for each query of a page but not for a stream. */
+    {"/v1/hunts/{hunt}/events",
+     .get = {routes_get_events, .access = ACCESS_EVENTS, .owner = OWNER_ALL_RANGES,
+             .level = {LEVEL_EVENTS, "the event feed", .deferred = true}, .sheds = true,
+             .parameters = {"types", "limit", "cursor", "wait_ms", "long_cursors"}}},
+    {"/v1/hunts/{hunt}/players",
+     .get = {routes_get_players, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor", "order"},
+             .share = SHARE_QUERIES}},
+    /* The handler takes SHARE_COMMANDS itself, for as many ranges as it works on at once. */
+    {"/v1/hunts/{hunt}/bans",
+     .post = {routes_ban_joined, .access = ACCESS_ORGANISER,
+              .level = {LEVEL_JOIN_CONTROL, "banning by the time of joining", .deferred = false},
+              .needs_cluster = true, .parameters = {"dry_run"}}},
+    {"/v1/hunts/{hunt}/treasures/{treasure}/finders",
+     .get = {routes_get_finders, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor"},
+             .share = SHARE_QUERIES}},
+    {"/v1/hunts/{hunt}",
+     .get = {routes_get_hunt, .access = ACCESS_ORGANISER, .parameters = {"version"}},
+     .put = {routes_put_hunt, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+             .parameters = {"dry_run", "understood", "allow_missing"}, .body_bytes_max = ROUTE_BODY_LARGE,
+             .share = SHARE_CHANGES},
+     .remove = {routes_delete_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/preview",
+     .post = {routes_post_preview, .access = ACCESS_ORGANISER,
+              .body_bytes_max = ROUTE_BODY_LARGE}},
+    {"/v1/hunts/{hunt}/message",
+     .put = {routes_put_message, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+             .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true, .share = SHARE_CHANGES},
+     .remove = {routes_delete_message, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+                .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true, .share = SHARE_CHANGES}},
+    {"/v1/hunts/{hunt}/pause",
+     .put = {routes_pause_hunt, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+             .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true, .share = SHARE_CHANGES},
+     .remove = {routes_resume_hunt, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+                .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true, .parameters = {"extend"},
+                .early_flag = "extend", .share = SHARE_CHANGES}},
+    {"/v1/hunts/{hunt}/runs",
+     .post = {routes_post_run, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+              .level = {LEVEL_RERUN, "running a hunt again", .deferred = false},
+              .needs_cluster = true, .share = SHARE_CHANGES}},
+    {"/v1/hunts/{hunt}/organiser",
+     .get = {routes_get_organiser, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
+             .level = NEEDS_ORGANISERS, .needs_cluster = true},
+     .put = {routes_put_organiser, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+             .level = NEEDS_ORGANISERS, .needs_cluster = true},
+     .remove = {routes_delete_organiser, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_ORGANISERS, .needs_cluster = true}},
+    {"/v1/hunts",
+     .get = {routes_get_hunts, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/usage",
+     .get = {routes_get_usage, .access = ACCESS_ADMIN, .needs_cluster = true}},
+    {"/v1/epochs/{epoch}",
+     .get = {routes_get_epoch, .access = ACCESS_UNTIL_FROZEN, .needs_cluster = true}},
+    {"/v1/cluster",
+     .get = {routes_get_cluster, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/cluster/settings",
+     .get = {routes_get_settings, .access = ACCESS_PUBLIC, .needs_cluster = true},
+     .patch = {routes_change_settings, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+               .level = {LEVEL_SETTINGS, "changing settings", .deferred = false},
+               .needs_cluster = true}},
+    {"/v1/cluster/level",
+     .get = {routes_get_level, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/cluster/level/raise",
+     .post = {routes_raise_level, .access = ACCESS_ADMIN, .needs_cluster = true,
+              .parameters = {"without"}}},
+    {"/v1/cluster/level/hold",
+     .post = {routes_hold_level, .access = ACCESS_ADMIN, .needs_cluster = true,
+              .parameters = {"minutes"}}},
+    {"/v1/cluster/level/release",
+     .post = {routes_release_level, .access = ACCESS_ADMIN, .needs_cluster = true}},
+    {"/v1/cluster/nodes/{name}/drain",
+     .post = {routes_drain_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+              .level = NEEDS_MOVES, .parameters = {"force"}, .early_flag = "force"},
+     .remove = {routes_undrain_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_MOVES}},
+    /* Waits until the dead node's ranges have elected leaders, or have failed to. */
+    {"/v1/cluster/nodes/{name}",
+     .remove = {routes_remove_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_MOVES, .retry_ms = 5000}},
+    {"/v1/backup",
+     .get = {routes_get_backup, .access = ACCESS_ADMIN, .needs_cluster = true,
+             .parameters = {"node", "epoch", "purge"}},
+     .post = {routes_note_backup, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+              .level = {LEVEL_BACKUP_TIME, "recording a backup", .deferred = true},
+              .needs_cluster = true, .parameters = {"epoch"}}},
+    {"/v1/backup/{group}",
+     .get = {routes_get_backup_chunk, .access = ACCESS_ADMIN, .needs_cluster = true,
+             .parameters = {"node", "snapshot", "at", "through"}}},
+    {"/v1/openapi.yaml",
+     .get = {routes_get_description, .access = ACCESS_PUBLIC}},
+    {"/healthz",
+     .get = {routes_get_health, .access = ACCESS_PUBLIC},
+     .any_query = true, .essential = true},
+    {"/readyz",
+     .get = {routes_get_ready, .access = ACCESS_PUBLIC, .parameters = {"scope"}},
+     .any_query = true, .essential = true},
+    {"/metrics",
+     .get = {routes_get_metrics, .access = ACCESS_PUBLIC},
+     .any_query = true, .essential = true},
+};
+/* clang-format on */
+
+const struct http_route *routes_table(size_t *ret_count)
+{
+    *ret_count = sizeof table / sizeof table[0];
+    return table;
+}
+
+static bool segment_matches(const char *pattern, size_t length, const char *segment)
+{
+    if (pattern[0] == '{')
+        return segment[0] != '\0';
+    return strlen(segment) == length && memcmp(pattern, segment, length) == 0;
+}
+
+static bool path_matches(const char *pattern, const struct http_path *path)
+{
+    size_t at = 0;
+    while (*pattern == '/') {
+        pattern++;
+        const size_t length = strcspn(pattern, "/");
+        if (at == path->count || !segment_matches(pattern, length, path->segments[at]))
+            return false;
+        pattern += length;
+        at++;
+    }
+    return at == path->count;
+}
+
+const struct http_route *routes_find_route(const struct http_path *path)
+{
+    for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
+        if (path_matches(table[i].pattern, path))
+            return &table[i];
+    }
+    return NULL;
+}
+
+const struct route_method *routes_find_method(const struct http_route *route, enum http_verb verb)
+{
+    const struct route_method *method = NULL;
+    if (verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD)
+        method = &route->get;
+    else if (verb == HTTP_VERB_POST)
+        method = &route->post;
+    else if (verb == HTTP_VERB_PUT)
+        method = &route->put;
+    else if (verb == HTTP_VERB_PATCH)
+        method = &route->patch;
+    else if (verb == HTTP_VERB_DELETE)
+        method = &route->remove;
+    return method != NULL && method->handle != NULL && method->access != ACCESS_UNSET ? method
+                                                                                      : NULL;
+}

@@ -1,0 +1,36 @@
+/* node/routes/views/board.h -- Parts of a response that shows a leaderboard or a part of it. */
+#ifndef CAIRN_NODE_ROUTES_VIEWS_BOARD_H
+#define CAIRN_NODE_ROUTES_VIEWS_BOARD_H
+
+#include "node/base/json_text.h"
+#include "node/routes/request/call.h"
+
+/* Returns true if a board that is settled this far has the hunt's result. */
+bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
+                           uint64_t settled_next);
+/* Writes one entry. `rank` is 0 for an unranked player; `name` is NULL if unknown. */
+void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
+                        const char *name);
+
+/* A player's place on a board: the members of a response other than its entries. */
+struct standing {
+    const struct hunt *hunt;
+    const struct player_id *player;
+    uint64_t rank; /* 0: unknown */
+    uint64_t players;
+    uint64_t epoch;
+    bool frozen, final;
+    uint64_t behind_since_ms;
+};
+
+void routes_write_standing(struct json_text *text, const struct routes *routes,
+                           const struct standing *standing);
+
+/* Writes an object, under `key` unless that is NULL, with up to `limit` entries around the player.
+ * They are from the top list of the newest complete board that the caller may see, which costs no
+ * message. Returns false, and writes nothing, if there is no such board. */
+bool routes_write_neighbours(struct json_text *text, const char *key, const struct call *call,
+                             const struct hunt *hunt, const struct player_id *player,
+                             uint32_t limit);
+
+#endif
