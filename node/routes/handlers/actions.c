@@ -12,6 +12,12 @@
 #include "node/routes/request/wire.h"
 #include "node/turn/metrics.h"
 
+/* The hunt to which actions were submitted. */
+struct submission {
+    uint16_t hunt;
+    struct name name;
+};
+
 static void reply_unavailable(struct http_request *request)
 {
     routes_refuse(request, 503, "unavailable", NULL,
@@ -40,49 +46,41 @@ static bool any_old_token(const struct result *results, uint32_t count)
 
 /* Detects a range that had no version of a hunt that should have had one: the hunt was deleted, and
  * its id may belong to a new hunt. The client would wrongly take the `not_open` as final. */
-static bool any_of_ended_hunt(const struct waiting *waiting, const struct result *results,
-                              uint32_t count)
+static bool any_of_ended_hunt(const struct call *call, const struct submission *submission,
+                              const struct result *results, uint32_t count)
 {
-    const struct system_state *system = routes_system_state(waiting->routes);
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    const struct system_state *system = routes_system_state(call->routes);
+    const struct hunt *hunt = system_state_hunt(system, submission->hunt);
     for (uint32_t i = 0; i < count; i++) {
         if (results[i].outcome == OUTCOME_NOT_OPEN && results[i].definition_version == 0 &&
-            (hunt == NULL || hunt->ended_from != 0 || !name_equal(&hunt->name, &waiting->name) ||
+            (hunt == NULL || hunt->ended_from != 0 || !name_equal(&hunt->name, &submission->name) ||
              hunt_active_in(hunt, results[i].epoch) != NULL))
             return true;
     }
     return false;
 }
 
-static void reply_results(const struct waiting *waiting, const struct result *results,
-                          uint32_t count)
+static void judged(const struct call *call, void *state, const struct result *results,
+                   uint32_t count)
 {
-    if (any_of_ended_hunt(waiting, results, count)) {
-        routes_refuse_stale(waiting->request);
+    CHECK(count > 0);
+    if (any_of_ended_hunt(call, state, results, count)) {
+        routes_refuse_stale(call->request);
         return;
     }
     if (any_old_token(results, count)) {
-        routes_refuse_token(waiting->request);
+        routes_refuse_token(call->request);
         return;
     }
     if (all_unavailable(results, count)) {
-        reply_unavailable(waiting->request);
+        reply_unavailable(call->request);
         return;
     }
-    struct prepared_actions *prepared = prepared_actions_of(waiting->request);
+    struct prepared_actions *prepared = prepared_actions_of(call->request);
     if (prepared != NULL)
-        prepared_actions_reply(prepared, waiting->request, results);
+        prepared_actions_reply(prepared, call->request, results);
     else
-        routes_wire_reply(waiting->routes->scratch, waiting->request, results, count);
-}
-
-static void judged(void *context, const struct result *results, uint32_t count)
-{
-    struct waiting *waiting = context;
-    CHECK(count > 0);
-    if (waiting->request != NULL)
-        reply_results(waiting, results, count);
-    free(waiting);
+        routes_wire_reply(call->routes->scratch, call->request, results, count);
 }
 
 /* Returns a definition from which to take the plane, which all versions share. Returns NULL if the
@@ -190,14 +188,13 @@ static void judge(const struct call *call, const struct request_actions *actions
 {
     /* A caller without a token is a back end here, or it could not have come this far. */
     const struct share_need need = {.kind = SHARE_ACTIONS, .units = actions->count};
-    const bool admitted = !routes_is_player(call) || routes_admit_share(call, &need);
-    struct waiting *waiting = admitted ? routes_wait(call) : NULL;
-    if (waiting != NULL) {
-        const struct system_state *system = routes_system_state(call->routes);
-        waiting->hunt = actions->list[0].hunt;
-        waiting->name = system_state_hunt(system, waiting->hunt)->name;
-        node_actions(call->routes->node, actions->list, actions->count, judged, waiting);
-    }
+    if (routes_is_player(call) && !routes_admit_share(call, &need))
+        return;
+    const uint16_t hunt = actions->list[0].hunt;
+    const struct submission submission = {hunt, routes_hunt(call, hunt)->name};
+    struct waiting *waiting = routes_await_results(call, judged, &submission, sizeof submission);
+    if (waiting != NULL)
+        node_actions(call->routes->node, actions->list, actions->count, routes_on_results, waiting);
 }
 
 /* --- Large bodies ----------------------------------------------------------------------------- */

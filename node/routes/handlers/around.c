@@ -1,12 +1,15 @@
 /* A player's neighbours on the leaderboard, with current scores at any rank, which takes a scatter
  * query. During a freeze they come from this node's board instead. */
-#include <stdlib.h>
-
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
 #include "node/routes/views/board.h"
 
 #define AROUND_DEFAULT 10
+
+struct around_read {
+    uint16_t hunt;
+    struct player_id player;
+};
 
 static void reply_frozen(const struct call *call, const struct hunt *hunt,
                          const struct query *query)
@@ -18,40 +21,39 @@ static void reply_frozen(const struct call *call, const struct hunt *hunt,
         routes_refuse_boardless(call->request);
 }
 
-static void reply_current(const struct waiting *waiting, const struct query_reply *reply)
+static void reply_current(const struct call *call, const struct around_read *read,
+                          const struct query_reply *reply)
 {
     const struct around_answer *around = &reply->around;
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
     const struct standing standing = {
         .hunt = hunt,
-        .player = &waiting->player,
+        .player = &read->player,
         .rank = around->rank,
         .players = around->players,
         .epoch = around->epoch,
-        .final = routes_board_is_final(waiting->routes, hunt, around->settled_next),
+        .final = routes_board_is_final(call->routes, hunt, around->settled_next),
         .behind_since_ms = reply->behind_since_ms};
     struct json_text text = {0};
     json_text_object(&text);
-    routes_write_standing(&text, waiting->routes, &standing);
+    routes_write_standing(&text, call->routes, &standing);
     json_text_add_array(&text, "entries");
     for (uint32_t i = 0; i < around->count; i++)
         routes_write_entry(&text, around->entries[i].rank, &around->entries[i].entry,
                            around->entries[i].name.text);
     json_text_array_end(&text);
     json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
 }
 
-static void around_read(void *context, const struct query_reply *reply)
+static void on_around(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && reply->status == STATUS_OK)
-        reply_current(waiting, reply);
-    else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
-        routes_refuse_boardless(waiting->request);
-    else if (waiting->request != NULL)
-        routes_refuse_unanswered(waiting->request, reply);
-    free(waiting);
+    if (reply->status == STATUS_OK)
+        reply_current(call, state, reply);
+    else if (reply->status == STATUS_NOT_FOUND)
+        routes_refuse_boardless(call->request);
+    else
+        routes_refuse_unanswered(call->request, reply);
 }
 
 void routes_get_around(const struct call *call)
@@ -69,11 +71,9 @@ void routes_get_around(const struct call *call)
     }
     if (routes_forward_to_owner(call) || !routes_admit_public_scatter(call))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
     query.hunt = hunt->number;
-    waiting->hunt = hunt->number;
-    waiting->player = query.player;
-    node_query(call->routes->node, &query, around_read, waiting);
+    const struct around_read read = {hunt->number, query.player};
+    struct waiting *waiting = routes_await_answer(call, on_around, &read, sizeof read);
+    if (waiting != NULL)
+        node_query(call->routes->node, &query, routes_on_answer, waiting);
 }

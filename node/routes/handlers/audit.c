@@ -1,10 +1,14 @@
 /* The audit trail of a player's corrections, with author and reason, for the organiser. */
-#include <stdlib.h>
-
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/handlers/handlers.h"
+
+struct audit_read {
+    uint16_t hunt;
+    struct player_id player;
+    uint64_t retry_until_ms;
+};
 
 /* The same names as the event types. */
 static const char *const types[CORRECTION_KINDS] = {
@@ -52,15 +56,15 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
     write_text(text, "role", author_role_name(done->reason.role));
 }
 
-static void reply_done(const struct waiting *waiting, const struct query_reply *reply)
+static void reply_done(const struct call *call, const struct audit_read *read,
+                       const struct query_reply *reply)
 {
     const struct audit_answer *answer = &reply->by_hand;
-    const struct system_state *system = routes_system_state(waiting->routes);
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    const struct system_state *system = routes_system_state(call->routes);
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
     struct json_text text = {0};
-    CHECK(hunt != NULL);
     json_text_object(&text);
-    json_text_add_player(&text, "player", &waiting->player);
+    json_text_add_player(&text, "player", &read->player);
     routes_write_name(&text, reply->name.text);
     json_text_add_array(&text, "corrections");
     for (uint32_t i = 0; i < answer->count; i++) {
@@ -74,19 +78,16 @@ static void reply_done(const struct waiting *waiting, const struct query_reply *
     json_text_add_number(&text, "earlier", answer->all - answer->count);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
+    routes_reply(call->request, &text);
 }
 
-static void done_read(void *context, const struct query_reply *reply)
+static void on_audit(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL) {
-        if (reply->status == STATUS_OK)
-            reply_done(waiting, reply);
-        else
-            routes_retry_leaderless(waiting);
-    }
-    free(waiting);
+    const struct audit_read *read = state;
+    if (reply->status == STATUS_OK)
+        reply_done(call, read, reply);
+    else
+        routes_retry_leaderless(call, read->retry_until_ms);
 }
 
 void routes_get_corrections(const struct call *call)
@@ -99,12 +100,9 @@ void routes_get_corrections(const struct call *call)
     if (hunt == NULL || !routes_admit_level(call) || !routes_admit_read(call, &query) ||
         routes_forward_to_owner(call))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
     query.hunt = hunt->number;
-    waiting->hunt = hunt->number;
-    waiting->player = query.player;
-    waiting->retry_until_ms = routes_retry_deadline_ms(call);
-    node_query(call->routes->node, &query, done_read, waiting);
+    const struct audit_read read = {hunt->number, query.player, routes_retry_deadline_ms(call)};
+    struct waiting *waiting = routes_await_answer(call, on_audit, &read, sizeof read);
+    if (waiting != NULL)
+        node_query(call->routes->node, &query, routes_on_answer, waiting);
 }

@@ -1,6 +1,4 @@
 /* The awards: winners of limited treasures, page by page. */
-#include <stdlib.h>
-
 #include "cluster/base/check.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/hunts/display_json.h"
@@ -9,6 +7,12 @@
 #include "node/routes/request/frozen.h"
 
 _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
+
+struct awards_read {
+    uint16_t hunt;
+    const char *field; /* the parameter that pinned the epoch, or NULL */
+    bool hides_voids, hides_treasures;
+};
 
 static void write_winner(struct json_text *text, const struct award_winner *winner,
                          bool hides_voids)
@@ -62,40 +66,40 @@ static void write_next(struct json_text *text, uint16_t hunt, const struct award
     json_text_add_string(text, "next_cursor", next);
 }
 
-static void reply_awards(const struct waiting *waiting, const struct query_reply *reply)
+static void reply_awards(const struct call *call, const struct awards_read *read,
+                         const struct query_reply *reply)
 {
     const struct awards_answer *awards = &reply->awards;
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
     routes_write_settled(&text, awards->settled, awards->settled_through);
-    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, hunt));
+    routes_write_frozen(&text, routes_frozen_epoch(call->routes, hunt));
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "awards");
-    for (uint32_t i = 0; i < awards->treasure_count && !waiting->brief; i++) {
+    for (uint32_t i = 0; i < awards->treasure_count && !read->hides_treasures; i++) {
         /* The ranges can be ahead of this node's view of the system group. */
         if (awards->treasures[i].treasure < hunt->names.count)
-            write_treasure(&text, hunt, awards, &awards->treasures[i], waiting->frozen);
+            write_treasure(&text, hunt, awards, &awards->treasures[i], read->hides_voids);
     }
     json_text_array_end(&text);
-    if (awards->more && !waiting->brief)
-        write_next(&text, waiting->hunt, awards);
+    if (awards->more && !read->hides_treasures)
+        write_next(&text, read->hunt, awards);
     json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
 }
 
-static void awards_read(void *context, const struct query_reply *reply)
+static void on_awards(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && reply->status == STATUS_OK)
-        reply_awards(waiting, reply);
-    else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
-        routes_refuse(waiting->request, 503, "not_settled", waiting->field,
+    const struct awards_read *read = state;
+    if (reply->status == STATUS_OK)
+        reply_awards(call, read, reply);
+    else if (reply->status == STATUS_NOT_FOUND)
+        routes_refuse(call->request, 503, "not_settled", read->field,
                       "this epoch is not settled in all ranges yet");
-    else if (waiting->request != NULL)
-        routes_refuse_unanswered(waiting->request, reply);
-    free(waiting);
+    else
+        routes_refuse_unanswered(call->request, reply);
 }
 
 /* Parses the optional `epoch`, which must have begun. */
@@ -172,15 +176,12 @@ void routes_get_awards(const struct call *call)
     if (!named || !take_frozen(call, hunt, &query) || routes_forward_to_owner(call) ||
         !routes_admit_public_scatter(call))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
     query.hunt = hunt->number;
-    waiting->hunt = hunt->number;
-    waiting->field = field;
     /* Below that level, the ranges report the voids from after the freeze too. */
-    waiting->frozen =
+    const bool hides_voids =
         query.before != 0 && cluster_level(node_cluster(call->routes->node)) < LEVEL_FROZEN_FIXED;
-    waiting->brief = hides_treasures(call, hunt);
-    node_query(call->routes->node, &query, awards_read, waiting);
+    const struct awards_read read = {hunt->number, field, hides_voids, hides_treasures(call, hunt)};
+    struct waiting *waiting = routes_await_answer(call, on_awards, &read, sizeof read);
+    if (waiting != NULL)
+        node_query(call->routes->node, &query, routes_on_answer, waiting);
 }

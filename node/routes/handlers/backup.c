@@ -121,22 +121,20 @@ void routes_get_backup(const struct call *call)
 
 /* --- Recording a completed backup */
 
-static void noted(void *context, const struct effect *defined)
+static void noted(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
+    (void)state;
     struct json_text text = {0};
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
+    if (defined->defined.status == STATUS_OK) {
         json_text_object(&text);
-        json_text_add_number(&text, "last_backup_ms", routes_last_backup_ms(waiting->routes));
+        json_text_add_number(&text, "last_backup_ms", routes_last_backup_ms(call->routes));
         json_text_object_end(&text);
-        routes_reply(waiting->request, &text);
-    } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {
-        routes_refuse(waiting->request, 422, "out_of_range", "epoch",
-                      "this epoch has not ended yet");
-    } else if (waiting->request != NULL) {
-        routes_refuse_leaderless(waiting->request);
+        routes_reply(call->request, &text);
+    } else if (defined->defined.status == STATUS_INVALID) {
+        routes_refuse(call->request, 422, "out_of_range", "epoch", "this epoch has not ended yet");
+    } else {
+        routes_refuse_leaderless(call->request);
     }
-    free(waiting);
 }
 
 /* Only the client that assembles a backup knows that it is complete, so the client reports it. */
@@ -154,9 +152,9 @@ void routes_note_backup(const struct call *call)
     }
     if (!routes_admit_level_brief(call, NULL) || routes_forward_to_owner(call))
         return;
-    struct waiting *waiting = routes_wait(call);
+    struct waiting *waiting = routes_await_defined(call, noted, NULL, 0);
     if (waiting != NULL)
-        node_note_backup(call->routes->node, epoch, noted, waiting);
+        node_note_backup(call->routes->node, epoch, routes_on_defined, waiting);
 }
 
 /* --- Chunks */

@@ -295,21 +295,21 @@ static void reply_cluster(struct http_request *request, const struct routes *rou
     routes_reply(request, &text);
 }
 
-static void ranges_read(void *context, const struct query_reply *reply)
+static void ranges_read(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && reply->status == STATUS_OK)
-        reply_cluster(waiting->request, waiting->routes, reply);
-    else if (waiting->request != NULL)
-        routes_refuse_leaderless(waiting->request);
-    free(waiting);
+    (void)state;
+    if (reply->status == STATUS_OK)
+        reply_cluster(call->request, call->routes, reply);
+    else
+        routes_refuse_leaderless(call->request);
 }
 
 void routes_get_cluster(const struct call *call)
 {
-    struct waiting *waiting = routes_wait(call);
+    struct waiting *waiting = routes_await_answer(call, ranges_read, NULL, 0);
     if (waiting != NULL)
-        node_query(call->routes->node, &(struct query){.kind = QUERY_RANGES}, ranges_read, waiting);
+        node_query(call->routes->node, &(struct query){.kind = QUERY_RANGES}, routes_on_answer,
+                   waiting);
 }
 
 void routes_get_health(const struct call *call)

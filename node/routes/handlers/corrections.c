@@ -2,7 +2,6 @@
  * (cluster/step/requests/corrections.c), and other nodes forward to it. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/hlc.h"
@@ -11,8 +10,6 @@
 
 /* A correction that awaits the core's reply. */
 struct pending_correction {
-    struct http_request *request; /* NULL once the server has closed */
-    const struct routes *routes;
     const struct route_level *level;
     struct correction correction;
 };
@@ -31,11 +28,10 @@ static void refuse_void(struct http_request *request, const struct result *recei
     routes_refuse(request, 409, "nothing_to_void", "seq", detail);
 }
 
-static void refuse(const struct pending_correction *pending,
+static void refuse(struct http_request *request, const struct correction *correction,
                    const struct engine_corrected *corrected)
 {
-    struct http_request *request = pending->request;
-    const bool voids = pending->correction.kind == CORRECTION_VOID;
+    const bool voids = correction->kind == CORRECTION_VOID;
     if (!corrected->known)
         routes_refuse(request, 404, "unknown_player", "player",
                       "this player has no judged actions in the hunt");
@@ -52,7 +48,7 @@ static void refuse(const struct pending_correction *pending,
             "this key is already used with different points; withdraw that adjustment first");
     else if (!corrected->range_full)
         routes_refuse(request, 409, "full", "key", "a player can have at most 64 adjustments");
-    else if (pending->correction.kind == CORRECTION_ADJUST)
+    else if (correction->kind == CORRECTION_ADJUST)
         routes_refuse(request, 409, "full", "key", ROUTES_CORRECTIONS_FULL);
     else
         routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
@@ -86,10 +82,9 @@ static void write_adjustment(struct json_text *text, const struct correction *co
     json_text_add_quoted_signed(text, "score", corrected->score);
 }
 
-static void reply(const struct pending_correction *pending,
+static void reply(struct http_request *request, const struct correction *correction,
                   const struct engine_corrected *corrected)
 {
-    const struct correction *correction = &pending->correction;
     struct json_text text = {0};
     json_text_object(&text);
     if (correction->kind == CORRECTION_VOID) {
@@ -102,19 +97,18 @@ static void reply(const struct pending_correction *pending,
             write_adjustment(&text, correction, corrected);
     }
     json_text_object_end(&text);
-    routes_reply(pending->request, &text);
+    routes_reply(request, &text);
 }
 
 /* Logs the correction with its reason and author, for later audits. */
-static void log_correction(const struct pending_correction *pending)
+static void log_correction(const struct call *call, const struct correction *correction)
 {
     static const char *const kinds[CORRECTION_KINDS] = {
         [CORRECTION_BAN] = "ban",       [CORRECTION_UNBAN] = "unban",
         [CORRECTION_ADJUST] = "adjust", [CORRECTION_WITHDRAW] = "withdraw",
         [CORRECTION_VOID] = "void",
     };
-    const struct correction *correction = &pending->correction;
-    const struct system_state *system = routes_system_state(pending->routes);
+    const struct system_state *system = routes_system_state(call->routes);
     const struct hunt *hunt = system_state_hunt(system, correction->hunt);
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &correction->player);
@@ -128,35 +122,27 @@ static void log_correction(const struct pending_correction *pending)
                          log_text("role", author_role_name(correction->reason.role))));
 }
 
-static void decided(void *context, const struct query_reply *answer)
+static void decided(const struct call *call, void *state, const struct query_reply *answer)
 {
-    struct pending_correction *pending = context;
+    const struct pending_correction *pending = state;
     if (answer->status == STATUS_OK && answer->corrected.status == STATUS_OK)
-        log_correction(pending);
-    const struct call call = {.routes = pending->routes, .request = pending->request};
-    if (pending->request != NULL && answer->status == STATUS_UNSUPPORTED)
-        routes_refuse_level(&call, NULL, pending->level->feature, pending->level->minimum);
-    else if (pending->request != NULL && answer->status == STATUS_FULL)
-        routes_refuse(pending->request, 503, "overloaded", NULL,
+        log_correction(call, &pending->correction);
+    if (answer->status == STATUS_UNSUPPORTED)
+        routes_refuse_level(call, NULL, pending->level->feature, pending->level->minimum);
+    else if (answer->status == STATUS_FULL)
+        routes_refuse(call->request, 503, "overloaded", NULL,
                       "too many corrections are pending for this player's range; retry shortly");
-    else if (pending->request != NULL && answer->status == STATUS_TOO_LARGE)
-        refuse_organiser(pending->request);
-    else if (pending->request != NULL && answer->status != STATUS_OK)
-        routes_refuse_leaderless(pending->request);
-    else if (pending->request != NULL && answer->corrected.status != STATUS_OK)
-        refuse(pending, &answer->corrected);
-    else if (pending->request != NULL)
-        reply(pending, &answer->corrected);
-    free(pending);
+    else if (answer->status == STATUS_TOO_LARGE)
+        refuse_organiser(call->request);
+    else if (answer->status != STATUS_OK)
+        routes_refuse_leaderless(call->request);
+    else if (answer->corrected.status != STATUS_OK)
+        refuse(call->request, &pending->correction, &answer->corrected);
+    else
+        reply(call->request, &pending->correction, &answer->corrected);
 }
 
 /* --- Handlers */
-
-static void on_released(void *state)
-{
-    struct pending_correction *pending = state;
-    pending->request = NULL;
-}
 
 static void command(const struct call *call, struct correction *correction)
 {
@@ -168,17 +154,10 @@ static void command(const struct call *call, struct correction *correction)
         !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
-    struct pending_correction *pending = calloc(1, sizeof *pending);
-    if (pending == NULL) {
-        routes_refuse_memory(call->request);
-        return;
-    }
-    *pending = (struct pending_correction){.request = call->request,
-                                           .routes = call->routes,
-                                           .level = &call->method->level,
-                                           .correction = *correction};
-    http_request_hold(call->request, pending, on_released);
-    node_correct(call->routes->node, correction, decided, pending);
+    const struct pending_correction pending = {&call->method->level, *correction};
+    struct waiting *waiting = routes_await_answer(call, decided, &pending, sizeof pending);
+    if (waiting != NULL)
+        node_correct(call->routes->node, correction, routes_on_answer, waiting);
 }
 
 void routes_ban_player(const struct call *call)

@@ -14,6 +14,7 @@
 #include "node/base/loop.h"
 #include "node/routes/handlers/file_writes.h"
 #include "node/routes/handlers/handlers.h"
+#include "node/routes/request/hunt_changes.h"
 #include "node/routes/request/hunt_queue.h"
 #include "node/routes/request/reading.h"
 #include "node/routes/request/throttling.h"
@@ -22,33 +23,48 @@ _Static_assert(crypto_hash_sha256_BYTES == FILE_HASH_BYTES, "files are named by 
 
 /* A PUT or DELETE whose request is valid. */
 struct file_change {
-    TAILQ_ENTRY(file_change) entry; /* in uploads->waiting, until it is proposed */
-    const struct routes *routes;
-    struct http_request *request; /* NULL once the server has closed */
     struct name hunt;
     struct file_info info; /* of a DELETE, only the hash */
-    bool queued, by_organiser;
+    bool by_organiser;
+};
+
+/* An upload ends its turn even if its request is gone, so the queue holds the request itself. */
+struct file_upload {
+    TAILQ_ENTRY(file_upload) entry; /* in uploads->waiting, until it is proposed */
+    struct call call;               /* its request is NULL once the server has closed */
+    struct file_change change;
+    bool queued;
 };
 
 struct file_uploads {
     const struct routes *routes;
     struct loop_event *work;
-    TAILQ_HEAD(, file_change) waiting;
+    TAILQ_HEAD(, file_upload) waiting;
     uint32_t waiting_count;
-    struct file_change *proposed; /* NULL: none */
+    struct file_upload *proposed; /* NULL: none */
 };
 
 /* Returns NULL if the hunt has been deleted meanwhile. */
-static const struct hunt *hunt_of(const struct file_change *change)
+static const struct hunt *hunt_of(const struct call *call, const struct file_change *change)
 {
-    return system_state_find_hunt(routes_system_state(change->routes), change->hunt.text);
+    return system_state_find_hunt(routes_system_state(call->routes), change->hunt.text);
+}
+
+/* Returns the path's hunt if this node should propose the change. Otherwise answers or forwards the
+ * request and returns NULL. */
+static const struct hunt *take_hunt(const struct call *call)
+{
+    const struct hunt *hunt = routes_path_hunt(call);
+    return hunt != NULL && !routes_forward_to_owner(call) && routes_admit_growth(call) ? hunt
+                                                                                       : NULL;
 }
 
 /* --- Errors ----------------------------------------------------------------------------------- */
 
-static void refuse_full(const struct file_change *change, const struct hunt *hunt)
+static void refuse_full(const struct call *call, const struct file_change *change,
+                        const struct hunt *hunt)
 {
-    const struct system_state *system = routes_system_state(change->routes);
+    const struct system_state *system = routes_system_state(call->routes);
     const enum file_limit limit = hunt_files_limit(system, &hunt->files, &change->info);
     char detail[192] = "the hunt or the cluster had reached its limit of files; retry";
     if (limit == FILE_LIMIT_HUNT_FILES)
@@ -70,168 +86,136 @@ static void refuse_full(const struct file_change *change, const struct hunt *hun
                        "files or hunts that are no longer needed",
                        CLUSTER_FILES_BYTES_MAX >> 20,
                        CLUSTER_FILES_BYTES_MAX - system_files_bytes(system));
-    routes_refuse(change->request, 422, "full", NULL, detail);
+    routes_refuse(call->request, 422, "full", NULL, detail);
 }
 
-static void refuse(const struct file_change *change, const struct effect *defined)
+static void refuse(const struct call *call, const struct file_change *change,
+                   const struct effect *defined)
 {
-    const struct hunt *hunt = hunt_of(change);
+    const struct hunt *hunt = hunt_of(call, change);
     const enum status status = defined->defined.status;
-    if (routes_refuse_limit(change->request, defined))
+    if (routes_refuse_limit(call->request, defined))
         return;
     if (status == STATUS_FORBIDDEN)
-        routes_challenge_organiser(change->request);
+        routes_challenge_organiser(call->request);
     else if (hunt == NULL)
-        routes_refuse_no_hunt(change->request);
+        routes_refuse_no_hunt(call->request);
     else if (status == STATUS_FULL)
-        refuse_full(change, hunt);
+        refuse_full(call, change, hunt);
     else
-        routes_refuse_leaderless(change->request);
-}
-
-/* --- Changes ---------------------------------------------------------------------------------- */
-
-static void dequeue(struct file_change *change)
-{
-    struct file_uploads *uploads = change->routes->file_uploads;
-    TAILQ_REMOVE(&uploads->waiting, change, entry);
-    uploads->waiting_count--;
-    change->queued = false;
-}
-
-/* Called when the request ends. A change that has left the queue is freed by whoever replies. */
-static void on_released(void *state)
-{
-    struct file_change *change = state;
-    change->request = NULL;
-    if (!change->queued)
-        return;
-    dequeue(change);
-    free(change);
-}
-
-/* Holds the request. Replies 503 and returns NULL if out of memory. */
-static struct file_change *change_new(const struct call *call, const struct name *hunt,
-                                      const struct file_info *info)
-{
-    struct file_change *change = malloc(sizeof *change);
-    if (change == NULL) {
-        routes_refuse_memory(call->request);
-        return NULL;
-    }
-    *change = (struct file_change){.routes = call->routes,
-                                   .request = call->request,
-                                   .hunt = *hunt,
-                                   .info = *info,
-                                   .by_organiser = routes_has_organiser_token(call)};
-    http_request_hold(call->request, change, on_released);
-    return change;
-}
-
-/* Returns the path's hunt if this node should propose the change. Otherwise answers or forwards the
- * request and returns NULL. */
-static const struct hunt *take_hunt(const struct call *call)
-{
-    const struct hunt *hunt = routes_path_hunt(call);
-    return hunt != NULL && !routes_forward_to_owner(call) && routes_admit_growth(call) ? hunt
-                                                                                       : NULL;
+        routes_refuse_leaderless(call->request);
 }
 
 /* --- Deleting --------------------------------------------------------------------------------- */
 
-static void deleted(void *context, const struct effect *defined)
+static void deleted(const struct call *call, void *state, const struct effect *defined)
 {
-    struct file_change *change = context;
-    if (change->request != NULL && defined->defined.status == STATUS_OK) {
-        char hash[FILE_HASH_TEXT_BYTES];
-        struct json_text text = {0};
-        json_text_object(&text);
-        json_text_add_string(&text, "file", file_hash_format(&change->info.hash, hash));
-        json_text_add_bool(&text, "deleted", true);
-        json_text_object_end(&text);
-        routes_reply(change->request, &text);
-    } else if (change->request != NULL) {
-        refuse(change, defined);
+    const struct file_change *change = state;
+    if (defined->defined.status != STATUS_OK) {
+        refuse(call, change, defined);
+        return;
     }
-    free(change);
+    char hash[FILE_HASH_TEXT_BYTES];
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "file", file_hash_format(&change->info.hash, hash));
+    json_text_add_bool(&text, "deleted", true);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
 }
 
 void routes_delete_file(const struct call *call)
 {
     struct file_info info = {0};
     const struct hunt *hunt = routes_path_file(call, &info.hash) ? take_hunt(call) : NULL;
-    struct file_change *change = hunt != NULL ? change_new(call, &hunt->name, &info) : NULL;
-    if (change == NULL)
+    if (hunt == NULL)
         return;
-    const struct hunt_command command = {.kind = HUNT_DELETE_FILE,
-                                         .hunt = hunt->number,
-                                         .file = info,
-                                         .by_organiser = change->by_organiser};
-    node_hunt_command(call->routes->node, &command, deleted, change);
+    const struct file_change change = {hunt->name, info, routes_has_organiser_token(call)};
+    const struct hunt_command command = {.kind = HUNT_DELETE_FILE, .file = info};
+    routes_command_hunt(call, hunt, command, deleted, &change, sizeof change);
 }
 
 /* --- Proposing uploads ------------------------------------------------------------------------ */
 
+static void dequeue(struct file_upload *upload)
+{
+    struct file_uploads *uploads = upload->call.routes->file_uploads;
+    TAILQ_REMOVE(&uploads->waiting, upload, entry);
+    uploads->waiting_count--;
+    upload->queued = false;
+}
+
+/* Called when the request ends. An upload that has left the queue is freed by whoever replies. */
+static void on_released(void *state)
+{
+    struct file_upload *upload = state;
+    upload->call.request = NULL;
+    if (!upload->queued)
+        return;
+    dequeue(upload);
+    free(upload);
+}
+
 static void finish_upload(void *context, const struct effect *defined)
 {
-    struct file_change *change = context;
-    if (change->request != NULL && defined->defined.status == STATUS_OK) {
+    struct file_upload *upload = context;
+    if (upload->call.request != NULL && defined->defined.status == STATUS_OK) {
         struct json_text text = {0};
-        routes_write_file(&text, &change->info);
-        routes_reply(change->request, &text);
-    } else if (change->request != NULL) {
-        refuse(change, defined);
+        routes_write_file(&text, &upload->change.info);
+        routes_reply(upload->call.request, &text);
+    } else if (upload->call.request != NULL) {
+        refuse(&upload->call, &upload->change, defined);
     }
     /* The core's callbacks must not start requests, so the next upload waits for the timer. */
-    struct file_uploads *uploads = change->routes != NULL ? change->routes->file_uploads : NULL;
+    struct file_uploads *uploads =
+        upload->call.routes != NULL ? upload->call.routes->file_uploads : NULL;
     if (uploads != NULL) {
         uploads->proposed = NULL;
         loop_timer_now(uploads->work);
     }
-    free(change);
+    free(upload);
 }
 
-static void fail_upload(struct file_change *change, enum status status)
+static void fail_upload(struct file_upload *upload, enum status status)
 {
-    finish_upload(change, &(struct effect){.defined.status = status});
+    finish_upload(upload, &(struct effect){.defined.status = status});
 }
 
 /* The limits are enforced on apply. Checking them here keeps rejected files out of the log. */
 static void propose_next(void *context)
 {
     struct file_uploads *uploads = context;
-    struct file_change *change = TAILQ_FIRST(&uploads->waiting);
-    if (uploads->proposed != NULL || change == NULL)
+    struct file_upload *upload = TAILQ_FIRST(&uploads->waiting);
+    if (uploads->proposed != NULL || upload == NULL)
         return;
-    dequeue(change);
-    uploads->proposed = change;
-    const struct hunt *hunt = hunt_of(change);
-    if (routes_organiser_lapsed(
-            &(struct call){.routes = change->routes, .request = change->request})) {
-        fail_upload(change, STATUS_FORBIDDEN);
+    dequeue(upload);
+    uploads->proposed = upload;
+    const struct hunt *hunt = hunt_of(&upload->call, &upload->change);
+    if (routes_organiser_lapsed(&upload->call)) {
+        fail_upload(upload, STATUS_FORBIDDEN);
     } else if (hunt == NULL) {
-        fail_upload(change, STATUS_INVALID);
+        fail_upload(upload, STATUS_INVALID);
     } else if (hunt_files_limit(routes_system_state(uploads->routes), &hunt->files,
-                                &change->info) != FILE_LIMIT_NONE) {
-        fail_upload(change, STATUS_FULL);
+                                &upload->change.info) != FILE_LIMIT_NONE) {
+        fail_upload(upload, STATUS_FULL);
     } else {
         const struct hunt_command command = {.kind = HUNT_PUT_FILE,
                                              .hunt = hunt->number,
-                                             .file = change->info,
-                                             .content = http_request_body(change->request),
-                                             .by_organiser = change->by_organiser};
-        node_hunt_command(uploads->routes->node, &command, finish_upload, change);
+                                             .file = upload->change.info,
+                                             .content = http_request_body(upload->call.request),
+                                             .by_organiser = upload->change.by_organiser};
+        node_hunt_command(uploads->routes->node, &command, finish_upload, upload);
     }
 }
 
 static bool has_share(const struct file_uploads *uploads, const struct name *hunt)
 {
     uint32_t held = 0, all = 0;
-    const struct file_change *change;
-    TAILQ_FOREACH(change, &uploads->waiting, entry)
+    const struct file_upload *upload;
+    TAILQ_FOREACH(upload, &uploads->waiting, entry)
     {
-        all += change->by_organiser;
-        held += change->by_organiser && name_equal(&change->hunt, hunt);
+        all += upload->change.by_organiser;
+        held += upload->change.by_organiser && name_equal(&upload->change.hunt, hunt);
     }
     return organiser_share_admits(held, ORGANISER_REQUESTS_MAX, all, FILE_UPLOADS_WAITING_MAX);
 }
@@ -250,11 +234,16 @@ static void enqueue(const struct call *call, const struct name *hunt, const stru
                       "too many uploads are queued; retry shortly");
         return;
     }
-    struct file_change *change = change_new(call, hunt, info);
-    if (change == NULL)
+    struct file_upload *upload = malloc(sizeof *upload);
+    if (upload == NULL) {
+        routes_refuse_memory(call->request);
         return;
-    change->queued = true;
-    TAILQ_INSERT_TAIL(&uploads->waiting, change, entry);
+    }
+    *upload = (struct file_upload){.call = {.routes = call->routes, .request = call->request},
+                                   .change = {*hunt, *info, routes_has_organiser_token(call)},
+                                   .queued = true};
+    http_request_hold(call->request, upload, on_released);
+    TAILQ_INSERT_TAIL(&uploads->waiting, upload, entry);
     uploads->waiting_count++;
     loop_timer_now(uploads->work);
 }
@@ -280,7 +269,7 @@ void file_uploads_free(struct file_uploads *uploads)
     CHECK(uploads->waiting_count == 0);
     /* The node may outlive the routes, and then still reports the outcome. */
     if (uploads->proposed != NULL)
-        uploads->proposed->routes = NULL;
+        uploads->proposed->call.routes = NULL;
     loop_event_free(uploads->work);
     free(uploads);
 }

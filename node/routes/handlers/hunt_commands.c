@@ -1,7 +1,6 @@
 /* Hunt commands: pause, resume, set the message, and delete. They are proposed to the system group,
  * so they may be forwarded to its leader. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/bytes.h"
@@ -79,7 +78,7 @@ static void begin_reply(struct json_text *text, const struct hunt *hunt, bool pa
 static void reply_resumed(const struct call *call, const struct hunt *hunt, const uint32_t *missing,
                           uint32_t missing_count)
 {
-    const struct settings *settings = system_state_settings(routes_system_state(call->routes));
+    const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
     const struct hunt_version *version = hunt_newest_active(hunt);
     const uint64_t until = hunt->pause.until_epoch;
     struct json_text text = {0};
@@ -95,109 +94,82 @@ static void reply_resumed(const struct call *call, const struct hunt *hunt, cons
     routes_reply(call->request, &text);
 }
 
-static void reply_paused(const struct waiting *waiting, const struct effect *defined)
+/* A request to pause. Its note goes to the text log only if a new pause has begun. */
+struct pause_request {
+    uint16_t hunt;
+    struct name name;
+    uint32_t before; /* the number of the hunt's previous pause */
+    enum author_role role;
+    char reason[TEXT_BYTES_MAX + 1], by[TEXT_BYTES_MAX + 1];
+};
+
+static void paused(const struct call *call, void *state, const struct effect *defined)
 {
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct pause_request *pause = state;
+    if (defined->defined.version > pause->before)
+        log_write(LOG_LEVEL_INFO, "pausing a hunt",
+                  LOG_FIELDS(log_text("hunt", pause->name.text), log_text("reason", pause->reason),
+                             log_text("by", pause->by),
+                             log_text("role", author_role_name(pause->role))));
+    if (defined->defined.status != STATUS_OK) {
+        routes_refuse_failed_command(call, pause->hunt, defined);
+        return;
+    }
+    const struct hunt *hunt = routes_hunt(call, pause->hunt);
     struct json_text text = {0};
     begin_reply(&text, hunt, true);
     json_text_add_number(&text, "since_ms", hunt->pause.since_us / 1000);
     routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
                          defined->defined.missing_count);
     json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
-}
-
-/* A request to pause. Its note goes to the text log only if a new pause has begun. */
-struct pause_request {
-    struct waiting *waiting;
-    uint32_t before; /* the number of the hunt's previous pause */
-    enum author_role role;
-    char reason[TEXT_BYTES_MAX + 1], by[TEXT_BYTES_MAX + 1];
-};
-
-static void paused(void *context, const struct effect *defined)
-{
-    struct pause_request *pause = context;
-    struct waiting *waiting = pause->waiting;
-    if (defined->defined.version > pause->before)
-        log_write(LOG_LEVEL_INFO, "pausing a hunt",
-                  LOG_FIELDS(log_text("hunt", waiting->name.text),
-                             log_text("reason", pause->reason), log_text("by", pause->by),
-                             log_text("role", author_role_name(pause->role))));
-    free(pause);
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
-        reply_paused(waiting, defined);
-    else if (waiting->request != NULL)
-        routes_refuse_failed_command(waiting, defined);
-    free(waiting);
+    routes_reply(call->request, &text);
 }
 
 /* STATUS_INVALID means that another request resumed or deleted the hunt first. */
-static void resumed(void *context, const struct effect *defined)
+static void resumed(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    const struct call call = {.routes = waiting->routes, .request = waiting->request};
+    const uint16_t *number = state;
     const enum status status = defined->defined.status;
     const bool runs = status == STATUS_OK ||
-                      (status == STATUS_INVALID && routes_waiting_hunt(waiting)->ended_from == 0);
-    if (waiting->request != NULL && runs)
-        reply_resumed(&call, routes_waiting_hunt(waiting), defined->defined.missing,
+                      (status == STATUS_INVALID && routes_hunt(call, *number)->ended_from == 0);
+    if (runs)
+        reply_resumed(call, routes_hunt(call, *number), defined->defined.missing,
                       defined->defined.missing_count);
-    else if (waiting->request != NULL && status == STATUS_UNSUPPORTED)
-        routes_refuse(waiting->request, 501, "not_supported", "extend",
+    else if (status == STATUS_UNSUPPORTED)
+        routes_refuse(call->request, 501, "not_supported", "extend",
                       "below cluster level 7, extending a frozen hunt would reveal its board; "
                       "resume without extending, then publish the hunt with later times");
-    else if (waiting->request != NULL)
-        routes_refuse_failed_command(waiting, defined);
-    free(waiting);
+    else
+        routes_refuse_failed_command(call, *number, defined);
 }
 
 /* --- Pausing and resuming */
 
-static void command(const struct call *call, const struct hunt *hunt,
-                    const struct hunt_command *given, node_defined_fn *fn)
+/* The state of each command but a pause is the hunt's number. */
+static void command(const struct call *call, const struct hunt *hunt, struct hunt_command given,
+                    routes_defined_fn *fn)
 {
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    struct hunt_command whole = *given;
-    whole.hunt = hunt->number;
-    whole.by_organiser = routes_has_organiser_token(call);
-    waiting->hunt = hunt->number;
-    node_hunt_command(call->routes->node, &whole, fn, waiting);
+    routes_command_hunt(call, hunt, given, fn, &hunt->number, sizeof hunt->number);
 }
 
 static void submit_pause(const struct call *call, const struct hunt *hunt,
                          const struct pause_body *note)
 {
-    struct pause_request *pause = malloc(sizeof *pause);
-    if (pause == NULL) {
-        routes_refuse_memory(call->request);
-        return;
-    }
-    *pause = (struct pause_request){.waiting = routes_wait(call),
-                                    .before = hunt->pause.number,
-                                    .role = routes_author_role(call)};
-    if (pause->waiting == NULL) {
-        free(pause);
-        return;
-    }
-    pause->waiting->hunt = hunt->number;
-    pause->waiting->name = hunt->name;
-    (void)snprintf(pause->reason, sizeof pause->reason, "%s", note->reason);
-    (void)snprintf(pause->by, sizeof pause->by, "%s", note->by);
+    struct pause_request pause = {.hunt = hunt->number,
+                                  .name = hunt->name,
+                                  .before = hunt->pause.number,
+                                  .role = routes_author_role(call)};
+    (void)snprintf(pause.reason, sizeof pause.reason, "%s", note->reason);
+    (void)snprintf(pause.by, sizeof pause.by, "%s", note->by);
     uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
     struct writer writer;
     writer_init(&writer, logged, sizeof logged);
     put_text(&writer, note->reason);
     put_text(&writer, note->by);
     CHECK(writer_ok(&writer));
-    const struct hunt_command given = {.kind = HUNT_PAUSE,
-                                       .hunt = hunt->number,
-                                       .text = logged,
-                                       .text_bytes = writer.used,
-                                       .by_organiser = routes_has_organiser_token(call)};
-    node_hunt_command(call->routes->node, &given, paused, pause);
+    const struct hunt_command given = {
+        .kind = HUNT_PAUSE, .text = logged, .text_bytes = writer.used};
+    routes_command_hunt(call, hunt, given, paused, &pause, sizeof pause);
 }
 
 void routes_pause_hunt(const struct call *call)
@@ -226,32 +198,27 @@ void routes_resume_hunt(const struct call *call)
     if (!paused)
         given.kind = HUNT_AWAIT_RANGES;
     if (paused || !hunt_version_confirmed(hunt_newest_active(hunt)))
-        command(call, hunt, &given, resumed);
+        command(call, hunt, given, resumed);
     else
         reply_resumed(call, hunt, NULL, 0);
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-static void reply_message(const struct waiting *waiting)
+static void message_set(const struct call *call, void *state, const struct effect *defined)
 {
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const uint16_t *number = state;
+    if (defined->defined.status != STATUS_OK) {
+        routes_refuse_failed_command(call, *number, defined);
+        return;
+    }
+    const struct hunt *hunt = routes_hunt(call, *number);
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
     routes_write_message(&text, hunt);
     json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
-}
-
-static void message_set(void *context, const struct effect *defined)
-{
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
-        reply_message(waiting);
-    else if (waiting->request != NULL)
-        routes_refuse_failed_command(waiting, defined);
-    free(waiting);
+    routes_reply(call->request, &text);
 }
 
 /* Returns the `text` member, which `body` owns, or replies with an error and returns NULL. */
@@ -281,7 +248,7 @@ static void set_message(const struct call *call, const struct hunt *hunt, const 
     if (routes_author_role(call) == AUTHOR_ORGANISER)
         organiser_text_sanitise(text);
     command(call, hunt,
-            &(struct hunt_command){
+            (struct hunt_command){
                 .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
             message_set);
 }
@@ -302,34 +269,32 @@ void routes_delete_message(const struct call *call)
 {
     const struct hunt *hunt = routes_hunt_to_command(call);
     if (hunt != NULL)
-        command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, message_set);
+        command(call, hunt, (struct hunt_command){.kind = HUNT_TELL}, message_set);
 }
 
 /* --- Deleting --------------------------------------------------------------------------------- */
 
-static void deleted(void *context, const struct effect *defined)
+static void deleted(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
-        const struct settings *settings =
-            system_state_settings(routes_system_state(waiting->routes));
+    const uint16_t *number = state;
+    if (defined->defined.status == STATUS_OK) {
+        const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
         const uint64_t from = defined->defined.active_from_epoch;
         struct json_text text = {0};
         json_text_object(&text);
-        json_text_add_string(&text, "hunt", routes_waiting_hunt(waiting)->name.text);
+        json_text_add_string(&text, "hunt", routes_hunt(call, *number)->name.text);
         json_text_add_bool(&text, "deleted", true);
         json_text_add_number(&text, "ends_ms",
                              hlc_us(epoch_start(from, settings->epoch_ms)) / 1000);
         routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
                              defined->defined.missing_count);
         json_text_object_end(&text);
-        routes_reply(waiting->request, &text);
-    } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {
-        routes_refuse_failed_command(waiting, defined);
-    } else if (waiting->request != NULL) {
-        routes_refuse_failed_rollout(waiting, routes_waiting_hunt(waiting), defined);
+        routes_reply(call->request, &text);
+    } else if (defined->defined.status == STATUS_INVALID) {
+        routes_refuse_failed_command(call, *number, defined);
+    } else {
+        routes_refuse_failed_rollout(call, routes_hunt(call, *number), defined);
     }
-    free(waiting);
 }
 
 void routes_delete_hunt(const struct call *call)
@@ -341,5 +306,5 @@ void routes_delete_hunt(const struct call *call)
     else if (routes_forward_to_owner(call) || !routes_admit_growth(call))
         return;
     if (hunt != NULL)
-        command(call, hunt, &(struct hunt_command){.kind = HUNT_DELETE}, deleted);
+        command(call, hunt, (struct hunt_command){.kind = HUNT_DELETE}, deleted);
 }

@@ -133,37 +133,30 @@ static void reply_defined(struct http_request *request, const struct node *node,
     routes_reply(request, &text);
 }
 
-static void reply_new_version(const struct waiting *waiting, const struct effect *defined)
+struct publication {
+    struct name name;
+    bool allow_missing, kept_unlisted;
+};
+
+static void reply_new_version(const struct call *call, const struct publication *publication,
+                              const struct effect *defined)
 {
-    const struct node *node = waiting->routes->node;
+    const struct node *node = call->routes->node;
     const uint32_t number = defined->defined.version;
     const struct hunt *hunt =
-        system_state_find_hunt(cluster_system(node_cluster(node)), waiting->name.text);
+        system_state_find_hunt(cluster_system(node_cluster(node)), publication->name.text);
     const struct hunt_version *version = hunt != NULL ? hunt_version(hunt, number) : NULL;
     const struct outcome_of_put put = {
-        .hunt = waiting->name.text,
+        .hunt = publication->name.text,
         .version = number,
         .active_from_epoch = defined->defined.active_from_epoch,
         .missing = defined->defined.missing,
         .missing_count = defined->defined.missing_count,
         .before = version != NULL ? definition_before(hunt, number) : NULL,
         .after = version != NULL ? version->definition : NULL,
-        .kept_unlisted = waiting->kept_unlisted,
+        .kept_unlisted = publication->kept_unlisted,
     };
-    reply_defined(waiting->request, node, &put);
-}
-
-static void decided(void *context, const struct effect *defined)
-{
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
-        reply_new_version(waiting, defined);
-    } else if (waiting->request != NULL) {
-        const struct system_state *system = routes_system_state(waiting->routes);
-        routes_refuse_failed_rollout(waiting, system_state_find_hunt(system, waiting->name.text),
-                                     defined);
-    }
-    free(waiting);
+    reply_defined(call->request, node, &put);
 }
 
 static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)
@@ -181,16 +174,17 @@ static void refuse_unconfirmed(struct http_request *request, const struct effect
 }
 
 /* Without `allow_missing`, success promises that all players get the version in the same epoch. */
-static void decided_everywhere(void *context, const struct effect *defined)
+static void decided(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK &&
-        defined->defined.missing_count > 0) {
-        refuse_unconfirmed(waiting->request, defined);
-        free(waiting);
-    } else {
-        decided(waiting, defined);
-    }
+    const struct publication *publication = state;
+    const struct system_state *system = routes_system_state(call->routes);
+    if (defined->defined.status != STATUS_OK)
+        routes_refuse_failed_rollout(call, system_state_find_hunt(system, publication->name.text),
+                                     defined);
+    else if (defined->defined.missing_count > 0 && !publication->allow_missing)
+        refuse_unconfirmed(call->request, defined);
+    else
+        reply_new_version(call, publication, defined);
 }
 
 /* An upload and the result of parsing it. */
@@ -212,25 +206,19 @@ struct hunt_reading {
 static void define(const struct call *call, const struct hunt_reading *reading,
                    const struct hunt *same)
 {
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
+    const struct publication publication = {reading->name, reading->allow_missing,
+                                            reading->kept_unlisted};
+    if (same != NULL) {
+        routes_command_hunt(call, same, (struct hunt_command){.kind = HUNT_AWAIT_RANGES}, decided,
+                            &publication, sizeof publication);
         return;
-    waiting->name = reading->name;
-    waiting->kept_unlisted = reading->kept_unlisted;
-    node_defined_fn *fn = reading->allow_missing ? decided : decided_everywhere;
-    const bool by_organiser = routes_has_organiser_token(call);
-    if (same != NULL)
-        node_hunt_command(call->routes->node,
-                          &(struct hunt_command){.kind = HUNT_AWAIT_RANGES,
-                                                 .hunt = same->number,
-                                                 .by_organiser = by_organiser},
-                          fn, waiting);
-    else
-        node_define(call->routes->node,
-                    &(struct define_command){.definition = reading->definition,
-                                             .allow_missing = reading->allow_missing,
-                                             .by_organiser = by_organiser},
-                    fn, waiting);
+    }
+    const struct define_command command = {.definition = reading->definition,
+                                           .allow_missing = reading->allow_missing,
+                                           .by_organiser = routes_has_organiser_token(call)};
+    struct waiting *waiting = routes_await_defined(call, decided, &publication, sizeof publication);
+    if (waiting != NULL)
+        node_define(call->routes->node, &command, routes_on_defined, waiting);
 }
 
 /* Makes PUT idempotent: if the definition equals the current version, replies and returns true.

@@ -1,7 +1,6 @@
 /* Joining, by players or by an administrator or organiser for them, and reissuing a player's token.
  */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <sodium.h>
@@ -110,37 +109,41 @@ static bool take_request(const struct call *call, struct join_request *ret_reque
 
 /* --- Responses */
 
-/* Returns false if the hunt or the cluster's secret is gone. */
-static bool write_token(struct json_text *text, const struct waiting *waiting, uint16_t generation)
+/* The player who is to get a token. */
+struct token_grant {
+    uint16_t hunt;
+    struct name hunt_name;
+    struct player_id player;
+    bool below_level; /* by the administrator, whom older nodes stop at a closed entrance */
+};
+
+static void write_token(struct json_text *text, const struct call *call,
+                        const struct token_grant *grant, uint16_t generation)
 {
-    const struct call call = {.routes = waiting->routes, .request = waiting->request};
-    const struct system_state *system = routes_system_state(waiting->routes);
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
-    const struct player_keys *keys = routes_player_keys(&call);
+    const struct hunt *hunt = routes_hunt(call, grant->hunt);
+    const struct player_keys *keys = routes_player_keys(call);
     char written[PLAYER_TOKEN_BYTES];
-    if (hunt == NULL || keys == NULL)
-        return false;
-    const struct player_token token = {.player = waiting->player,
-                                       .hunt = waiting->hunt,
+    CHECK(keys != NULL); /* the handler had them */
+    const struct player_token token = {.player = grant->player,
+                                       .hunt = grant->hunt,
                                        .generation = generation,
                                        .instance = routes_token_instance(hunt)};
     player_token_write(written, keys, &hunt->name, &token);
-    json_text_add_player(text, "player", &waiting->player);
+    json_text_add_player(text, "player", &grant->player);
     json_text_add_string(text, "token", written);
-    return true;
 }
 
-static void reply_entered(const struct waiting *waiting, const struct player_command_result *done)
+static void reply_entered(const struct call *call, const struct token_grant *grant,
+                          const struct player_command_result *done)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_add_string(&text, "hunt", waiting->name.text);
+    json_text_add_string(&text, "hunt", grant->hunt_name.text);
     routes_write_name(&text, done->name.text);
-    const bool written = write_token(&text, waiting, done->generation);
+    write_token(&text, call, grant, done->generation);
     json_text_add_quoted(&text, "last_seq", done->last_seq);
     json_text_object_end(&text);
-    CHECK(written); /* neither can disappear within a turn */
-    routes_reply(waiting->request, &text);
+    routes_reply(call->request, &text);
 }
 
 static void refuse_entry(struct http_request *request, enum status done)
@@ -170,31 +173,18 @@ static void refuse_entry(struct http_request *request, enum status done)
     }
 }
 
-static void entered(void *context, const struct query_reply *reply)
+static void entered(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    struct http_request *request = waiting->request;
-    if (request != NULL && reply->status != STATUS_OK)
-        routes_refuse_player_command(request, reply->status);
-    else if (request != NULL && reply->done.status != STATUS_OK)
-        refuse_entry(request, reply->done.status);
-    else if (request != NULL)
-        reply_entered(waiting, &reply->done);
-    free(waiting);
-}
-
-/* A closed entrance stops the administrator only while older nodes may lead a range. */
-static void entered_below_level(void *context, const struct query_reply *reply)
-{
-    struct waiting *waiting = context;
-    if (waiting->request == NULL || reply->status != STATUS_OK ||
-        reply->done.status != STATUS_FORBIDDEN) {
-        entered(waiting, reply);
-        return;
-    }
-    routes_refuse_level(&(struct call){.routes = waiting->routes, .request = waiting->request},
-                        NULL, "adding a player while joining is closed", LEVEL_FIXED_NAMES);
-    free(waiting);
+    const struct token_grant *grant = state;
+    if (reply->status != STATUS_OK)
+        routes_refuse_player_command(call->request, reply->status);
+    else if (reply->done.status == STATUS_FORBIDDEN && grant->below_level)
+        routes_refuse_level(call, NULL, "adding a player while joining is closed",
+                            LEVEL_FIXED_NAMES);
+    else if (reply->done.status != STATUS_OK)
+        refuse_entry(call->request, reply->done.status);
+    else
+        reply_entered(call, grant, &reply->done);
 }
 
 /* --- Joining */
@@ -303,43 +293,40 @@ void routes_join_hunt(const struct call *call)
         .kind = RECORD_ENTER, .hunt = hunt->number, .by_admin = by_admin && supported};
     command.player = player_of_key(keys, &hunt->name, wanted.key);
     sodium_memzero(wanted.key, sizeof wanted.key);
-    struct waiting *waiting = routes_admit_write(call, &command.player) ? routes_wait(call) : NULL;
-    if (waiting == NULL)
+    if (!routes_admit_write(call, &command.player))
         return;
     command.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
     memcpy(command.body + ENTER_NAME_AT, wanted.name.text, command.bytes - ENTER_NAME_AT);
-    waiting->hunt = hunt->number;
-    waiting->name = hunt->name;
-    waiting->player = command.player;
-    node_player_command(call->routes->node, &command,
-                        by_admin && !supported ? entered_below_level : entered, waiting);
+    const struct token_grant grant = {hunt->number, hunt->name, command.player,
+                                      by_admin && !supported};
+    struct waiting *waiting = routes_await_answer(call, entered, &grant, sizeof grant);
+    if (waiting != NULL)
+        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
 }
 
 /* --- Replacing a token */
 
-static void reply_renewed(const struct waiting *waiting, const struct player_command_result *done)
+static void reply_renewed(const struct call *call, const struct token_grant *grant,
+                          const struct player_command_result *done)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    const bool written = write_token(&text, waiting, done->generation);
+    write_token(&text, call, grant, done->generation);
     json_text_object_end(&text);
-    CHECK(written);
-    routes_reply(waiting->request, &text);
+    routes_reply(call->request, &text);
 }
 
-static void renewed(void *context, const struct query_reply *reply)
+static void renewed(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    struct http_request *request = waiting->request;
-    if (request != NULL && reply->status != STATUS_OK)
+    struct http_request *request = call->request;
+    if (reply->status != STATUS_OK)
         routes_refuse_player_command(request, reply->status);
-    else if (request != NULL && reply->done.status == STATUS_NOT_FOUND)
+    else if (reply->done.status == STATUS_NOT_FOUND)
         routes_refuse(request, 404, "unknown_player", "player", "the hunt has no such player");
-    else if (request != NULL && reply->done.status != STATUS_OK)
+    else if (reply->done.status != STATUS_OK)
         routes_refuse_player_command(request, STATUS_NOT_LEADER);
-    else if (request != NULL)
-        reply_renewed(waiting, &reply->done);
-    free(waiting);
+    else
+        reply_renewed(call, state, &reply->done);
 }
 
 void routes_renew_token(const struct call *call)
@@ -361,11 +348,9 @@ void routes_renew_token(const struct call *call)
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &command.player))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    waiting->hunt = hunt->number;
-    waiting->player = command.player;
     command.hunt = hunt->number;
-    node_player_command(call->routes->node, &command, renewed, waiting);
+    const struct token_grant grant = {.hunt = hunt->number, .player = command.player};
+    struct waiting *waiting = routes_await_answer(call, renewed, &grant, sizeof grant);
+    if (waiting != NULL)
+        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
 }

@@ -1,11 +1,16 @@
 /* Paginated lists for organisers and back ends: a hunt's players, and a treasure's finders. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/codec/cursor.h"
 #include "node/routes/handlers/handlers.h"
+
+struct list_read {
+    uint16_t hunt;
+    uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */
+    bool one_page;     /* the list has no cursor */
+};
 
 static void write_player(struct json_text *text, const struct hunt *hunt,
                          const struct list_line *line)
@@ -44,23 +49,24 @@ static void write_finder(struct json_text *text, const struct list_line *line)
     json_text_object_end(text);
 }
 
-static void write_next(struct json_text *text, const struct waiting *waiting,
+static void write_next(struct json_text *text, const struct list_read *read,
                        const struct list_answer *list)
 {
     char next[LIST_CURSOR_BYTES];
-    if (!list->more || waiting->one_page)
+    if (!list->more || read->one_page)
         return;
-    list_cursor_format(next, &(struct list_cursor){.hunt = waiting->hunt,
-                                                   .treasure = waiting->treasure,
+    list_cursor_format(next, &(struct list_cursor){.hunt = read->hunt,
+                                                   .treasure = read->treasure,
                                                    .epoch = list->epoch,
                                                    .place = list->next});
     json_text_add_string(text, "next_cursor", next);
 }
 
-static void reply_players(const struct waiting *waiting, const struct query_reply *reply)
+static void reply_players(const struct call *call, const struct list_read *read,
+                          const struct query_reply *reply)
 {
     const struct list_answer *list = &reply->list;
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
@@ -71,40 +77,39 @@ static void reply_players(const struct waiting *waiting, const struct query_repl
     for (uint32_t i = 0; i < list->count; i++)
         write_player(&text, hunt, &list->lines[i]);
     json_text_array_end(&text);
-    write_next(&text, waiting, list);
+    write_next(&text, read, list);
     json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_PRIVATE);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
 }
 
-static void reply_finders(const struct waiting *waiting, const struct query_reply *reply)
+static void reply_finders(const struct call *call, const struct list_read *read,
+                          const struct query_reply *reply)
 {
     const struct list_answer *list = &reply->list;
     struct json_text text = {0};
     json_text_object(&text);
-    display_write_title(&text, display_definition(routes_waiting_hunt(waiting)), waiting->treasure);
+    display_write_title(&text, display_definition(routes_hunt(call, read->hunt)), read->treasure);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "finders");
     for (uint32_t i = 0; i < list->count; i++)
         write_finder(&text, &list->lines[i]);
     json_text_array_end(&text);
-    write_next(&text, waiting, list);
+    write_next(&text, read, list);
     json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_PRIVATE);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
 }
 
-static void list_read(void *context, const struct query_reply *reply)
+static void on_list(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && reply->status == STATUS_OK &&
-        waiting->treasure == LIST_CURSOR_PLAYERS)
-        reply_players(waiting, reply);
-    else if (waiting->request != NULL && reply->status == STATUS_OK)
-        reply_finders(waiting, reply);
-    else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
-        routes_refuse_boardless(waiting->request);
-    else if (waiting->request != NULL)
-        routes_refuse_unanswered(waiting->request, reply);
-    free(waiting);
+    const struct list_read *read = state;
+    if (reply->status == STATUS_OK && read->treasure == LIST_CURSOR_PLAYERS)
+        reply_players(call, read, reply);
+    else if (reply->status == STATUS_OK)
+        reply_finders(call, read, reply);
+    else if (reply->status == STATUS_NOT_FOUND)
+        routes_refuse_boardless(call->request);
+    else
+        routes_refuse_unanswered(call->request, reply);
 }
 
 /* Parses the optional `cursor`. */
@@ -130,13 +135,10 @@ static void ask(const struct call *call, struct query *query, uint16_t treasure)
 {
     if (!take_cursor(call, treasure, query) || routes_forward_to_owner(call))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    waiting->hunt = query->hunt;
-    waiting->treasure = treasure;
-    waiting->one_page = query->order >= PLAYERS_MISSES;
-    node_query(call->routes->node, query, list_read, waiting);
+    const struct list_read read = {query->hunt, treasure, query->order >= PLAYERS_MISSES};
+    struct waiting *waiting = routes_await_answer(call, on_list, &read, sizeof read);
+    if (waiting != NULL)
+        node_query(call->routes->node, query, routes_on_answer, waiting);
 }
 
 /* Sets the query's limit and returns the path's hunt, or NULL once the request is answered. */

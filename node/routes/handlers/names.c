@@ -1,13 +1,11 @@
 /* Naming and erasing players. Any node accepts these player commands, and the core routes them to
  * the player's range. */
-#include <stdlib.h>
 #include <string.h>
 
 #include <sodium.h>
 
 #include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
-#include "node/base/loop.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/proof/proofs.h"
 #include "node/routes/request/player_tokens.h"
@@ -49,95 +47,71 @@ static bool take_name(const struct call *call, struct player_name *ret_name)
 /* --- Naming */
 
 struct naming {
-    struct http_request *request; /* NULL once the server has closed */
-    const struct routes *routes;
     struct player_command command;
     struct player_name name;
-    struct loop_event *timer; /* a reply's callback may not submit the next command itself */
-    bool submitted;           /* a command is pending, and its callback frees this */
 };
 
-static void free_naming(struct naming *naming)
-{
-    loop_event_free(naming->timer);
-    free(naming);
-}
-
-static void on_released(void *state)
-{
-    struct naming *naming = state;
-    naming->request = NULL;
-    if (!naming->submitted)
-        free_naming(naming);
-}
-
-static void reply_named(const struct naming *naming)
+static void reply_named(struct http_request *request, const struct naming *naming)
 {
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_player(&text, "player", &naming->command.player);
     json_text_add_string(&text, "name", naming->name.text);
     json_text_object_end(&text);
-    routes_reply(naming->request, &text);
+    routes_reply(request, &text);
 }
 
 /* The player's range may not know a new hunt yet. */
-static void named(void *context, const struct query_reply *reply)
+static void named(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct naming *naming = context;
-    struct http_request *request = naming->request;
+    struct http_request *request = call->request;
     const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
-    if (request != NULL && reply->status != STATUS_OK)
+    if (reply->status != STATUS_OK)
         routes_refuse_player_command(request, reply->status);
-    else if (request != NULL && done == STATUS_NOT_LEADER)
+    else if (done == STATUS_NOT_LEADER)
         routes_refuse_stale(request);
-    else if (request != NULL && done == STATUS_CONFLICT)
+    else if (done == STATUS_CONFLICT)
         routes_refuse_token(request);
-    else if (request != NULL && done == STATUS_FULL)
+    else if (done == STATUS_FULL)
         routes_refuse(request, 422, "full", NULL,
                       "the cluster has reached its player limit "
                       "(cluster.players_max); " ROUTES_CAPACITY_REMEDY);
-    else if (request != NULL && done == STATUS_FORBIDDEN)
+    else if (done == STATUS_FORBIDDEN)
         routes_refuse(request, 403, "banned", "player", "a banned player cannot change their name");
-    else if (request != NULL && done == STATUS_LOCKED)
+    else if (done == STATUS_LOCKED)
         routes_refuse(request, 403, "name_locked", "name",
                       "the organiser removed this player's name; only they can set a new one");
-    else if (request != NULL && done == STATUS_INVALID)
+    else if (done == STATUS_INVALID)
         routes_refuse(request, 404, "unknown_player", "player", "this player was erased");
-    else if (request != NULL && done != STATUS_OK)
+    else if (done != STATUS_OK)
         routes_refuse(request, 503, "not_ready", NULL,
                       "the hunt has not reached all ranges yet; retry shortly");
-    else if (request != NULL)
-        reply_named(naming);
-    free_naming(naming);
+    else
+        reply_named(request, state);
 }
 
-static void submit_name(void *context)
+static void submit_name(const struct call *call, void *state)
 {
-    struct naming *naming = context;
-    naming->submitted = true;
-    node_player_command(naming->routes->node, &naming->command, named, naming);
+    const struct naming *naming = state;
+    struct waiting *waiting = routes_await_answer(call, named, naming, sizeof *naming);
+    if (waiting != NULL)
+        node_player_command(call->routes->node, &naming->command, routes_on_answer, waiting);
 }
 
-static void looked_up(void *context, const struct query_reply *reply)
+static void looked_up(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct naming *naming = context;
-    if (naming->request == NULL || reply->status != STATUS_OK ||
-        (reply->done.status != STATUS_OK && reply->done.status != STATUS_NOT_FOUND)) {
-        named(naming, reply);
-    } else if (reply->done.status == STATUS_NOT_FOUND) {
-        routes_refuse(naming->request, 404, "unknown_player", "player",
+    if (reply->status == STATUS_OK && reply->done.status == STATUS_OK)
+        routes_await_turn(call, submit_name, state, sizeof(struct naming));
+    else if (reply->status == STATUS_OK && reply->done.status == STATUS_NOT_FOUND)
+        routes_refuse(call->request, 404, "unknown_player", "player",
                       "the hunt has no such player");
-        free_naming(naming);
-    } else {
-        naming->submitted = false;
-        loop_timer_now(naming->timer);
-    }
+    else
+        named(call, state, reply);
 }
 
 /* NAME creates an unknown player outside join.max, which would defeat an organiser's quota. A RENEW
  * to the first generation finds the player, and revokes no token. */
-static void look_up(struct naming *naming)
+static void look_up(const struct call *call, const struct naming *naming)
 {
     struct player_command command = {.kind = RECORD_RENEW,
                                      .hunt = naming->command.hunt,
@@ -146,37 +120,12 @@ static void look_up(struct naming *naming)
     struct writer writer;
     writer_init(&writer, command.body, RENEW_BYTES);
     put_u16(&writer, 1);
-    naming->submitted = true;
-    node_player_command(naming->routes->node, &command, looked_up, naming);
+    struct waiting *waiting = routes_await_answer(call, looked_up, naming, sizeof *naming);
+    if (waiting != NULL)
+        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
 }
 
-static void start_naming(const struct call *call, const struct player_command *command,
-                         const struct player_name *name)
-{
-    const bool by_organiser = routes_has_organiser_token(call);
-    struct naming *naming = malloc(sizeof *naming);
-    struct loop_event *timer =
-        naming != NULL && by_organiser
-            ? loop_timer_new(node_base(call->routes->node), LOOP_REQUESTS, submit_name, naming)
-            : NULL;
-    if (naming == NULL || (by_organiser && timer == NULL)) {
-        free(naming);
-        routes_refuse_memory(call->request);
-        return;
-    }
-    *naming = (struct naming){.request = call->request,
-                              .routes = call->routes,
-                              .command = *command,
-                              .name = *name,
-                              .timer = timer};
-    http_request_hold(call->request, naming, on_released);
-    if (by_organiser)
-        look_up(naming);
-    else
-        submit_name(naming);
-}
-
-/* The hunt, where `what` can be done to a player of it; NULL: answered. */
+/* Returns the path's hunt if the player may be written to, or NULL once the request is answered. */
 static const struct hunt *find_hunt(const struct call *call, const struct player_id *player)
 {
     if (routes_settings(call) == NULL || !routes_admit_level(call))
@@ -218,33 +167,36 @@ void routes_put_name(const struct call *call)
     command.hunt = hunt->number;
     command.bytes = (uint32_t)strlen(name.text);
     memcpy(command.body, name.text, command.bytes);
-    start_naming(call, &command, &name);
+    struct naming naming = {command, name};
+    if (routes_has_organiser_token(call))
+        look_up(call, &naming);
+    else
+        submit_name(call, &naming);
 }
 
 /* --- Erasing ---------------------------------------------------------------------------------- */
 
 /* An unknown player counts as erased, which makes the request idempotent. */
-static void erased(void *context, const struct query_reply *reply)
+static void erased(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    struct http_request *request = waiting->request;
+    const struct player_id *player = state;
+    struct http_request *request = call->request;
     const enum status done = reply->status == STATUS_OK ? reply->done.status : reply->status;
-    if (request != NULL && (done == STATUS_OK || done == STATUS_NOT_FOUND)) {
+    if ((done == STATUS_OK || done == STATUS_NOT_FOUND)) {
         struct json_text text = {0};
         json_text_object(&text);
-        json_text_add_player(&text, "player", &waiting->player);
+        json_text_add_player(&text, "player", player);
         json_text_add_bool(&text, "erased", true);
         json_text_object_end(&text);
         routes_reply(request, &text);
-    } else if (request != NULL && done == STATUS_CONFLICT) {
+    } else if (done == STATUS_CONFLICT) {
         routes_refuse(request, 409, "conflict", "player",
                       "the player has a pending claim; retry once its epoch is settled");
-    } else if (request != NULL && reply->status == STATUS_OK && done == STATUS_FULL) {
+    } else if (reply->status == STATUS_OK && done == STATUS_FULL) {
         routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
-    } else if (request != NULL) {
+    } else {
         routes_refuse_player_command(request, done);
     }
-    free(waiting);
 }
 
 /* Draws a random version 4 UUID (RFC 9562) in the same range, so that lookups of the replacement id
@@ -281,19 +233,16 @@ void routes_erase_player(const struct call *call)
     if (!routes_path_player(call, 4, &command.player))
         return;
     const struct hunt *hunt = find_hunt(call, &command.player);
-    uint8_t tag[PROOF_TAG_BYTES];
-    const bool tagged = hunt != NULL && find_tag(call, hunt, &command.player, tag);
-    struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;
-    if (waiting == NULL)
+    if (hunt == NULL)
         return;
     const struct player_id other = draw_other(&command.player, routes_settings(call)->ranges);
-    waiting->player = command.player;
     command.hunt = hunt->number;
     command.bytes = sizeof other.bytes;
     memcpy(command.body, other.bytes, sizeof other.bytes);
-    if (tagged) {
-        memcpy(command.body + command.bytes, tag, sizeof tag);
-        command.bytes += sizeof tag;
-    }
-    node_player_command(call->routes->node, &command, erased, waiting);
+    if (find_tag(call, hunt, &command.player, command.body + command.bytes))
+        command.bytes += PROOF_TAG_BYTES;
+    struct waiting *waiting =
+        routes_await_answer(call, erased, &command.player, sizeof command.player);
+    if (waiting != NULL)
+        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
 }

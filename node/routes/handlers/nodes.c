@@ -1,10 +1,15 @@
 /* Node commands: drain, undrain, and remove a dead node. The system group's leader decides
  * (cluster/step/nodes/member_states.c), and other nodes forward to it. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/routes/handlers/handlers.h"
+
+struct node_change {
+    struct name name;
+    bool forced, removes;
+    uint64_t retry_until_ms;
+};
 
 static void refuse_unknown(struct http_request *request)
 {
@@ -26,10 +31,10 @@ static bool take_node(const struct call *call, struct name *ret_name)
 
 /* --- Responses */
 
-static void refuse_few(const struct waiting *waiting)
+static void refuse_few(const struct call *call, const struct node_change *change)
 {
-    const uint32_t replicas = system_state_settings(routes_system_state(waiting->routes))->replicas;
-    const uint32_t members = system_state_members(routes_system_state(waiting->routes));
+    const uint32_t replicas = system_state_settings(routes_system_state(call->routes))->replicas;
+    const uint32_t members = system_state_members(routes_system_state(call->routes));
     char detail[320];
     if (replicas == 1)
         (void)snprintf(detail, sizeof detail,
@@ -40,7 +45,7 @@ static void refuse_few(const struct waiting *waiting)
             "only one other node is left, and a range never shrinks to one voter. To continue with "
             "one node, take a backup (cairnctl backup) and restore it there (cairnd --restore). A "
             "node that was never a voter needs no drain: stop it and remove it");
-    else if (waiting->forced)
+    else if (change->forced)
         (void)snprintf(detail, sizeof detail,
                        "fewer than two other nodes are running and not drained, so no node could "
                        "take over its leaders: start, undrain or add a node first");
@@ -51,74 +56,73 @@ static void refuse_few(const struct waiting *waiting)
             "With at least two, ?force=true (cairnctl: --force) moves only its leaders: its "
             "replicas stay, and while it is stopped, one more failure stops the claims",
             replicas);
-    routes_refuse(waiting->request, 409, "too_few_nodes", "name", detail);
+    routes_refuse(call->request, 409, "too_few_nodes", "name", detail);
 }
 
-static void refuse_waited_for(const struct waiting *waiting)
+static void refuse_waited_for(const struct call *call)
 {
-    routes_refuse(waiting->request, 409, "too_few_nodes", "name",
+    routes_refuse(call->request, 409, "too_few_nodes", "name",
                   "without this node some ranges would lose their quorum permanently: start it, or "
                   "their other missing voters, with their data directories; if those are lost, "
                   "cairnd --recover creates a new cluster from the survivors");
 }
 
-static void refuse(const struct waiting *waiting, enum status status)
+static void refuse(const struct call *call, const struct node_change *change, enum status status)
 {
     switch (status) {
     case STATUS_NOT_FOUND:
     case STATUS_INVALID: /* removed a moment ago */
-        refuse_unknown(waiting->request);
+        refuse_unknown(call->request);
         return;
     case STATUS_CONFLICT:
         routes_refuse(
-            waiting->request, 409, "node_alive", "name",
+            call->request, 409, "node_alive", "name",
             "the node is running, and only a dead node can be removed: drain it, then stop it");
         return;
     case STATUS_FULL:
-        if (waiting->removes)
-            refuse_waited_for(waiting);
+        if (change->removes)
+            refuse_waited_for(call);
         else
-            refuse_few(waiting);
+            refuse_few(call, change);
         return;
     default:
-        routes_retry_leaderless(waiting);
+        routes_retry_leaderless(call, change->retry_until_ms);
     }
 }
 
-static void reply_member_state(const struct waiting *waiting)
+static void reply_member_state(const struct call *call, const struct node_change *change)
 {
-    const struct member *member = routes_find_member(waiting->routes, &waiting->name);
+    const struct member *member = routes_find_member(call->routes, &change->name);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_add_string(&text, "node", waiting->name.text);
+    json_text_add_string(&text, "node", change->name.text);
     json_text_add_bool(&text, "draining",
                        member != NULL && member->member_state != MEMBER_STATE_FULL);
     if (member != NULL && member->member_state == MEMBER_STATE_PASSIVE)
         json_text_add_bool(&text, "copies_stay", true);
     json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
+    routes_reply(call->request, &text);
 }
 
-static void reply_removed(const struct waiting *waiting)
+static void reply_removed(const struct call *call, const struct node_change *change)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_add_string(&text, "node", waiting->name.text);
+    json_text_add_string(&text, "node", change->name.text);
     json_text_add_bool(&text, "removed", true);
     json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
+    routes_reply(call->request, &text);
 }
 
-static void decided(void *context, const struct effect *defined)
+static void decided(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status != STATUS_OK)
-        refuse(waiting, defined->defined.status);
-    else if (waiting->request != NULL && waiting->removes)
-        reply_removed(waiting);
-    else if (waiting->request != NULL)
-        reply_member_state(waiting);
-    free(waiting);
+    const struct node_change *change = state;
+    if (defined->defined.status != STATUS_OK)
+        refuse(call, change, defined->defined.status);
+    else if (change->removes)
+        reply_removed(call, change);
+    else
+        reply_member_state(call, change);
 }
 
 /* --- Handlers */
@@ -154,14 +158,13 @@ static void command(const struct call *call, enum member_state member_state, boo
     }
     const struct member_command given = {
         .node = member->id, .member_state = member_state, .forced = forced};
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    waiting->name = name;
-    waiting->forced = forced;
-    waiting->retry_until_ms = routes_retry_deadline_ms(call);
-    waiting->removes = member_state == MEMBER_STATE_REMOVED;
-    node_member_command(call->routes->node, &given, decided, waiting);
+    const struct node_change change = {.name = name,
+                                       .forced = forced,
+                                       .removes = member_state == MEMBER_STATE_REMOVED,
+                                       .retry_until_ms = routes_retry_deadline_ms(call)};
+    struct waiting *waiting = routes_await_defined(call, decided, &change, sizeof change);
+    if (waiting != NULL)
+        node_member_command(call->routes->node, &given, routes_on_defined, waiting);
 }
 
 void routes_drain_node(const struct call *call)

@@ -1,6 +1,5 @@
 /* Issuing, showing and revoking a hunt's organiser token, on the system group's leader. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <sodium.h>
@@ -12,6 +11,13 @@
 #include "proto/organiser_token.h"
 
 #define QUOTA "players_max"
+
+struct organiser_change {
+    uint16_t hunt;
+    struct name name;
+    uint32_t players_max; /* of a new token */
+    char token[ORGANISER_TOKEN_BYTES];
+};
 
 void routes_get_organiser(const struct call *call)
 {
@@ -30,12 +36,6 @@ void routes_get_organiser(const struct call *call)
 }
 
 /* --- Issuing ---------------------------------------------------------------------------------- */
-
-struct token_issue {
-    struct waiting *waiting;
-    uint32_t players_max;
-    char token[ORGANISER_TOKEN_BYTES];
-};
 
 static bool take_quota(const struct call *call, json_t *body, uint32_t *ret_players_max)
 {
@@ -66,13 +66,13 @@ static bool take_quota(const struct call *call, json_t *body, uint32_t *ret_play
 }
 
 /* Names the first key of the hunt that an organiser with this quota could not publish. */
-static void refuse_hunt(const struct token_issue *issue)
+static void refuse_hunt(const struct call *call, const struct organiser_change *issue)
 {
     struct hunt_fault fault;
     struct definition_faults faults = {.list = &fault, .capacity = 1};
     char detail[sizeof fault.field + sizeof fault.detail + 128] =
         "the hunt was being changed; retry";
-    hunt_organiser_check(routes_waiting_hunt(issue->waiting), issue->players_max, &faults);
+    hunt_organiser_check(routes_hunt(call, issue->hunt), issue->players_max, &faults);
     if (faults.count > 0) {
         /* No quota admits a hunt without `join.max`, which is another row. */
         const bool too_high = strcmp(fault.row, "over_quota") == 0;
@@ -80,7 +80,7 @@ static void refuse_hunt(const struct token_issue *issue)
                        "publish a version that is within an organiser's limits first%s: `%s` %s",
                        too_high ? ", or raise " QUOTA : "", fault.field, fault.detail);
     }
-    routes_refuse(issue->waiting->request, 409, "conflict", NULL, detail);
+    routes_refuse(call->request, 409, "conflict", NULL, detail);
 }
 
 /* Quotas are not reserved, so they may add up to more than the cluster holds. */
@@ -101,59 +101,44 @@ static void warn_of_overbooking(struct json_text *text, const struct cluster *cl
     json_text_add_number(text, "players_max_needed", needed);
 }
 
-static void reply_issued(const struct token_issue *issue)
+static void reply_issued(const struct call *call, const struct organiser_change *issue)
 {
+    log_write(
+        LOG_LEVEL_INFO, "organiser token issued",
+        LOG_FIELDS(log_text("hunt", issue->name.text), log_number(QUOTA, issue->players_max)));
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "token", issue->token);
     json_text_add_number(&text, QUOTA, issue->players_max);
-    warn_of_overbooking(&text, node_cluster(issue->waiting->routes->node));
+    warn_of_overbooking(&text, node_cluster(call->routes->node));
     json_text_object_end(&text);
-    routes_reply(issue->waiting->request, &text);
+    routes_reply(call->request, &text);
 }
 
-static void issued(void *context, const struct effect *defined)
+static void issued(const struct call *call, void *state, const struct effect *defined)
 {
-    struct token_issue *issue = context;
-    struct waiting *waiting = issue->waiting;
-    const enum status status = defined->defined.status;
-    if (status == STATUS_OK)
-        log_write(LOG_LEVEL_INFO, "organiser token issued",
-                  LOG_FIELDS(log_text("hunt", waiting->name.text),
-                             log_number(QUOTA, issue->players_max)));
-    if (waiting->request != NULL && status == STATUS_OK)
-        reply_issued(issue);
-    else if (waiting->request != NULL && status == STATUS_CONFLICT)
-        refuse_hunt(issue);
-    else if (waiting->request != NULL)
-        routes_refuse_failed_command(waiting, defined);
+    struct organiser_change *issue = state;
+    if (defined->defined.status == STATUS_OK)
+        reply_issued(call, issue);
+    else if (defined->defined.status == STATUS_CONFLICT)
+        refuse_hunt(call, issue);
+    else
+        routes_refuse_failed_command(call, issue->hunt, defined);
     sodium_memzero(issue->token, sizeof issue->token);
-    free(waiting);
-    free(issue);
 }
 
 static void issue_token(const struct call *call, const struct hunt *hunt, uint32_t players_max)
 {
-    struct token_issue *issue = malloc(sizeof *issue);
-    if (issue == NULL) {
-        routes_refuse_memory(call->request);
-        return;
-    }
-    *issue = (struct token_issue){.waiting = routes_wait(call), .players_max = players_max};
-    if (issue->waiting == NULL) {
-        free(issue);
-        return;
-    }
-    issue->waiting->hunt = hunt->number;
-    issue->waiting->name = hunt->name;
-    struct hunt_command command = {
-        .kind = HUNT_SET_ORGANISER, .hunt = hunt->number, .organiser.players_max = players_max};
+    struct organiser_change issue = {hunt->number, hunt->name, .players_max = players_max};
+    struct hunt_command command = {.kind = HUNT_SET_ORGANISER,
+                                   .organiser.players_max = players_max};
     uint8_t random[ORGANISER_TOKEN_RANDOM_BYTES];
     randombytes_buf(random, sizeof random);
-    organiser_token_write(issue->token, random);
+    organiser_token_write(issue.token, random);
     sodium_memzero(random, sizeof random);
-    organiser_token_hash(command.organiser.token_hash, issue->token);
-    node_hunt_command(call->routes->node, &command, issued, issue);
+    organiser_token_hash(command.organiser.token_hash, issue.token);
+    routes_command_hunt(call, hunt, command, issued, &issue, sizeof issue);
+    sodium_memzero(issue.token, sizeof issue.token);
 }
 
 void routes_put_organiser(const struct call *call)
@@ -169,34 +154,29 @@ void routes_put_organiser(const struct call *call)
 
 /* --- Revoking --------------------------------------------------------------------------------- */
 
-static void revoked(void *context, const struct effect *defined)
+static void revoked(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    const enum status status = defined->defined.status;
-    if (status == STATUS_OK)
-        log_write(LOG_LEVEL_INFO, "organiser token revoked",
-                  LOG_FIELDS(log_text("hunt", waiting->name.text)));
-    if (waiting->request != NULL && status == STATUS_OK) {
-        struct json_text text = {0};
-        json_text_object(&text);
-        json_text_add_string(&text, "hunt", waiting->name.text);
-        json_text_add_bool(&text, "revoked", true);
-        json_text_object_end(&text);
-        routes_reply(waiting->request, &text);
-    } else if (waiting->request != NULL) {
-        routes_refuse_failed_command(waiting, defined);
+    const struct organiser_change *change = state;
+    if (defined->defined.status != STATUS_OK) {
+        routes_refuse_failed_command(call, change->hunt, defined);
+        return;
     }
-    free(waiting);
+    log_write(LOG_LEVEL_INFO, "organiser token revoked",
+              LOG_FIELDS(log_text("hunt", change->name.text)));
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "hunt", change->name.text);
+    json_text_add_bool(&text, "revoked", true);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
 }
 
 void routes_delete_organiser(const struct call *call)
 {
     const struct hunt *hunt = routes_body_is_empty(call) ? routes_hunt_to_command(call) : NULL;
-    struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;
-    if (waiting == NULL)
+    if (hunt == NULL)
         return;
-    waiting->hunt = hunt->number;
-    waiting->name = hunt->name;
-    const struct hunt_command command = {.kind = HUNT_REVOKE_ORGANISER, .hunt = hunt->number};
-    node_hunt_command(call->routes->node, &command, revoked, waiting);
+    const struct organiser_change change = {.hunt = hunt->number, .name = hunt->name};
+    routes_command_hunt(call, hunt, (struct hunt_command){.kind = HUNT_REVOKE_ORGANISER}, revoked,
+                        &change, sizeof change);
 }

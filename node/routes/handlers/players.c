@@ -54,6 +54,13 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
 
 /* --- The page --------------------------------------------------------------------------------- */
 
+struct page_read {
+    uint16_t hunt;
+    struct player_id player;
+    bool brief; /* the caller sees no more than the board shows */
+    uint64_t retry_until_ms;
+};
+
 /* Routes and groups follow from the player's id, so made-up ids would reveal every station. Without
  * a back-end token, anyone can become such a player by claiming. */
 static bool hides_open(const struct call *call, const struct player_answer *answer)
@@ -62,31 +69,28 @@ static bool hides_open(const struct call *call, const struct player_answer *answ
            stations_needed(answer->definition) && !routes_sees_hunt(call);
 }
 
-static void reply_page(const struct waiting *waiting, const struct query_reply *reply)
+static void reply_page(const struct call *call, const struct page_read *read,
+                       const struct query_reply *reply)
 {
-    const struct call call = {.routes = waiting->routes, .request = waiting->request};
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
     struct json_text text = {0};
     json_text_object(&text);
-    if (waiting->brief)
-        player_page_write_brief(&text, &waiting->player, reply);
+    if (read->brief)
+        player_page_write_brief(&text, &read->player, reply);
     else
-        player_page_write(&text, hunt, &waiting->player, reply, hides_open(&call, &reply->player));
-    finish_page(&call, hunt, &waiting->player, &text);
+        player_page_write(&text, hunt, &read->player, reply, hides_open(call, &reply->player));
+    finish_page(call, hunt, &read->player, &text);
 }
 
-static void page_read(void *context, const struct query_reply *reply)
+static void on_page(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL) {
-        if (reply->status == STATUS_OK)
-            reply_page(waiting, reply);
-        else if (reply->status == STATUS_CONFLICT)
-            routes_refuse_generation(waiting->request, reply);
-        else
-            routes_retry_leaderless(waiting);
-    }
-    free(waiting);
+    const struct page_read *read = state;
+    if (reply->status == STATUS_OK)
+        reply_page(call, read, reply);
+    else if (reply->status == STATUS_CONFLICT)
+        routes_refuse_generation(call->request, reply);
+    else
+        routes_retry_leaderless(call, read->retry_until_ms);
 }
 
 static void get_page(const struct call *call, struct query query)
@@ -95,16 +99,16 @@ static void get_page(const struct call *call, struct query query)
     if (hunt == NULL || !routes_verify_player_token(call, hunt, &query.player, &query.generation) ||
         !routes_admit_read(call, &query) || routes_forward_to_owner(call))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
     query.hunt = hunt->number;
     query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
-    waiting->brief = query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call);
-    waiting->hunt = hunt->number;
-    waiting->player = query.player;
-    waiting->retry_until_ms = routes_retry_deadline_ms(call);
-    node_query(call->routes->node, &query, page_read, waiting);
+    const struct page_read read = {.hunt = hunt->number,
+                                   .player = query.player,
+                                   .brief = query.generation == 0 && hunt_requires_tokens(hunt) &&
+                                            !routes_sees_hunt(call),
+                                   .retry_until_ms = routes_retry_deadline_ms(call)};
+    struct waiting *waiting = routes_await_answer(call, on_page, &read, sizeof read);
+    if (waiting != NULL)
+        node_query(call->routes->node, &query, routes_on_answer, waiting);
 }
 
 /* --- Leaders below LEVEL_PAGE_EXTRAS, which may reject the parameters ------------------------- */

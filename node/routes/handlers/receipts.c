@@ -1,5 +1,4 @@
 /* The receipts of actions, plain or signed (proto/proof_note.h). */
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/routes/codec/json_results.h"
@@ -7,6 +6,12 @@
 #include "node/routes/proof/proofs.h"
 #include "node/routes/request/frozen.h"
 #include "node/routes/request/player_tokens.h"
+
+struct receipt_read {
+    uint16_t hunt;
+    bool is_signed;
+    uint64_t retry_until_ms;
+};
 
 static bool is_provable(const struct result *result, enum proof_word *ret_word)
 {
@@ -29,27 +34,26 @@ static bool is_provable(const struct result *result, enum proof_word *ret_word)
 }
 
 /* Signs the result and replies later. Returns false if it cannot be proved, or not yet. */
-static bool reply_signed(const struct waiting *waiting, const struct result *result)
+static bool reply_signed(const struct call *call, uint16_t number, const struct result *result)
 {
-    const struct cluster *cluster = node_cluster(waiting->routes->node);
-    const struct hunt *hunt = system_state_hunt(cluster_system(cluster), waiting->hunt);
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const struct hunt *hunt = system_state_hunt(cluster_system(cluster), number);
     struct proof_entry entry = {.line = {.epoch = result->epoch,
                                          .hlc = result->hlc,
                                          .range = result->range,
                                          .log_index = result->log_index,
                                          .seq = result->seq}};
     struct proof_name name;
-    if (hunt == NULL || proofs_keys(waiting->routes->proofs) == NULL ||
+    if (hunt == NULL || proofs_keys(call->routes->proofs) == NULL ||
         result->treasure >= hunt->names.count || !is_provable(result, &entry.line.word) ||
-        !proofs_name(waiting->routes->proofs, hunt, &name))
+        !proofs_name(call->routes->proofs, hunt, &name))
         return false;
     entry.line.treasure = hunt->names.names[result->treasure];
     /* As in the list, an erased player keeps the tag of the id with which they won. */
     struct player_id tag = result->player;
     entry.open = !cluster_player_tag(cluster, hunt->number, &result->player, &tag);
     memcpy(entry.line.tag, tag.bytes, sizeof entry.line.tag);
-    http_request_detach(waiting->request);
-    proofs_certify(waiting->routes->proofs, &name, &entry, waiting->request);
+    proofs_certify(call->routes->proofs, &name, &entry, call->request);
     return true;
 }
 
@@ -82,19 +86,16 @@ static void reply_receipt(struct http_request *request, const struct query_reply
     }
 }
 
-static void receipt_read(void *context, const struct query_reply *reply)
+static void on_receipt(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && waiting->is_signed && reply->status == STATUS_OK) {
-        if (!reply_signed(waiting, &reply->receipt))
-            routes_refuse(waiting->request, 409, "nothing_to_prove", "seq",
-                          "only finds and claims of limited treasures have proofs");
-    } else if (waiting->request != NULL && reply->status == STATUS_NOT_LEADER) {
-        routes_retry_leaderless(waiting);
-    } else if (waiting->request != NULL) {
-        reply_receipt(waiting->request, reply);
-    }
-    free(waiting);
+    const struct receipt_read *read = state;
+    if (reply->status == STATUS_NOT_LEADER)
+        routes_retry_leaderless(call, read->retry_until_ms);
+    else if (reply->status != STATUS_OK || !read->is_signed)
+        reply_receipt(call->request, reply);
+    else if (!reply_signed(call, read->hunt, &reply->receipt))
+        routes_refuse(call->request, 409, "nothing_to_prove", "seq",
+                      "only finds and claims of limited treasures have proofs");
 }
 
 static void get_receipt(const struct call *call, bool is_signed)
@@ -118,17 +119,14 @@ static void get_receipt(const struct call *call, bool is_signed)
     }
     if (routes_forward_to_owner(call))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
     query.hunt = hunt->number;
     query.seq = (uint32_t)seq;
     /* A signed receipt is shown to others, so it must agree with the list that they can see. */
     query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
-    waiting->hunt = hunt->number;
-    waiting->is_signed = is_signed;
-    waiting->retry_until_ms = routes_retry_deadline_ms(call);
-    node_query(call->routes->node, &query, receipt_read, waiting);
+    const struct receipt_read read = {hunt->number, is_signed, routes_retry_deadline_ms(call)};
+    struct waiting *waiting = routes_await_answer(call, on_receipt, &read, sizeof read);
+    if (waiting != NULL)
+        node_query(call->routes->node, &query, routes_on_answer, waiting);
 }
 
 void routes_get_receipt(const struct call *call)

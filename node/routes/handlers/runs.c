@@ -1,24 +1,16 @@
 /* Running a hunt again (cluster/system/hunt_rerun.h). */
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "cluster/system/hunt_rerun.h"
 #include "node/base/log.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_changes.h"
 
-static void reply_started(const struct waiting *waiting, const struct effect *defined)
-{
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_string(&text, "hunt", waiting->name.text);
-    json_text_add_number(&text, "version", defined->defined.version);
-    routes_write_start(&text, waiting->routes->node, defined->defined.active_from_epoch);
-    routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
-                         defined->defined.missing_count);
-    json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
-}
+/* The run that ends. */
+struct rerun {
+    uint16_t hunt;
+    struct name name;
+};
 
 static void refuse_too_soon(struct http_request *request, const struct settings *settings)
 {
@@ -46,31 +38,38 @@ static void refuse_full(const struct call *call, const struct hunt *hunt)
     routes_refuse(call->request, 409, "full", NULL, detail);
 }
 
-static void refuse(const struct waiting *waiting, const struct effect *defined)
+static void refuse(const struct call *call, const struct rerun *rerun, const struct effect *defined)
 {
-    const struct system_state *system = routes_system_state(waiting->routes);
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct system_state *system = routes_system_state(call->routes);
+    const struct hunt *hunt = routes_hunt(call, rerun->hunt);
     const enum status status = defined->defined.status;
     if (status == STATUS_CONFLICT && hunt_rerun_awaits_free(system, hunt))
-        refuse_too_soon(waiting->request, system_state_settings(system));
+        refuse_too_soon(call->request, system_state_settings(system));
     else if (status == STATUS_FULL && defined->defined.limit == ORGANISER_LIMIT_NONE)
-        refuse_full(&(struct call){.routes = waiting->routes, .request = waiting->request}, hunt);
+        refuse_full(call, hunt);
     else
-        routes_refuse_failed_command(waiting, defined);
+        routes_refuse_failed_command(call, rerun->hunt, defined);
 }
 
-static void started(void *context, const struct effect *defined)
+static void started(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    if (defined->defined.status == STATUS_OK)
-        log_write(LOG_LEVEL_INFO, "running a hunt again",
-                  LOG_FIELDS(log_text("hunt", waiting->name.text),
-                             log_number("version", defined->defined.version)));
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
-        reply_started(waiting, defined);
-    else if (waiting->request != NULL)
-        refuse(waiting, defined);
-    free(waiting);
+    const struct rerun *rerun = state;
+    if (defined->defined.status != STATUS_OK) {
+        refuse(call, rerun, defined);
+        return;
+    }
+    log_write(LOG_LEVEL_INFO, "running a hunt again",
+              LOG_FIELDS(log_text("hunt", rerun->name.text),
+                         log_number("version", defined->defined.version)));
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "hunt", rerun->name.text);
+    json_text_add_number(&text, "version", defined->defined.version);
+    routes_write_start(&text, call->routes->node, defined->defined.active_from_epoch);
+    routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
+                         defined->defined.missing_count);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
 }
 
 /* Without it, a retry could discard the run that the first attempt started. */
@@ -89,14 +88,8 @@ void routes_post_run(const struct call *call)
     if (hunt == NULL || !has_precondition(call) || !routes_confirm_system(call) ||
         !routes_admit_preconditions(call, hunt))
         return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    waiting->hunt = hunt->number;
-    waiting->name = hunt->name;
+    const struct rerun rerun = {hunt->number, hunt->name};
     const struct hunt_command command = {.kind = HUNT_RERUN,
-                                         .hunt = hunt->number,
-                                         .base = hunt_newest_active(hunt)->version,
-                                         .by_organiser = routes_has_organiser_token(call)};
-    node_hunt_command(call->routes->node, &command, started, waiting);
+                                         .base = hunt_newest_active(hunt)->version};
+    routes_command_hunt(call, hunt, command, started, &rerun, sizeof rerun);
 }

@@ -1,7 +1,6 @@
 /* The cluster's settings. Any node reports them; the system group's leader changes those that can
  * change (cluster/values/live_settings.h). */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/base/suggest.h"
@@ -155,16 +154,15 @@ static void refuse_lower(struct http_request *request, const struct cluster *clu
     routes_refuse(request, 422, "out_of_range", "players_max", detail);
 }
 
-static void changed(void *context, const struct effect *defined)
+static void changed(const struct call *call, void *state, const struct effect *defined)
 {
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
-        reply_settings(waiting->request, node_cluster(waiting->routes->node));
-    else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID)
-        refuse_lower(waiting->request, node_cluster(waiting->routes->node));
-    else if (waiting->request != NULL)
-        routes_refuse_leaderless(waiting->request);
-    free(waiting);
+    (void)state;
+    if (defined->defined.status == STATUS_OK)
+        reply_settings(call->request, node_cluster(call->routes->node));
+    else if (defined->defined.status == STATUS_INVALID)
+        refuse_lower(call->request, node_cluster(call->routes->node));
+    else
+        routes_refuse_leaderless(call->request);
 }
 
 void routes_change_settings(const struct call *call)
@@ -173,7 +171,7 @@ void routes_change_settings(const struct call *call)
     if (routes_settings(call) == NULL || !take_change(call, &change) ||
         routes_forward_to_owner(call) || !check_zone(call, &change))
         return;
-    struct waiting *waiting = routes_wait(call);
+    struct waiting *waiting = routes_await_defined(call, changed, NULL, 0);
     if (waiting != NULL)
-        node_change_settings(call->routes->node, &change, changed, waiting);
+        node_change_settings(call->routes->node, &change, routes_on_defined, waiting);
 }

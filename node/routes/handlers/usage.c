@@ -1,7 +1,5 @@
 /* GET /v1/usage: what each hunt uses, for the administrator. It reports as much as it can learn,
  * because it is needed most when something is wrong. */
-#include <stdlib.h>
-
 #include "node/routes/cache/usage.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/views/hunt_info.h"
@@ -26,9 +24,12 @@ static void write_hunt(struct json_text *text, const struct hunt *hunt,
     json_text_object_end(text);
 }
 
-static void reply_usage(const struct waiting *waiting, const struct usage_report *report)
+static void on_usage(const struct call *call, void *state, const struct query_reply *reply)
 {
-    const struct system_state *system = routes_system_state(waiting->routes);
+    (void)state;
+    usage_cache_store(call->routes->usage, reply);
+    const struct usage_report *report = usage_cache_report(call->routes->usage);
+    const struct system_state *system = routes_system_state(call->routes);
     uint32_t missing[RANGES_MAX];
     struct json_text text = {0};
     json_text_object(&text);
@@ -42,22 +43,12 @@ static void reply_usage(const struct waiting *waiting, const struct usage_report
                          usage_missing_ranges(report, system_state_settings(system), missing));
     routes_write_behind(&text, report->behind_since_ms);
     json_text_object_end(&text);
-    routes_reply(waiting->request, &text);
-}
-
-static void on_usage(void *context, const struct query_reply *reply)
-{
-    struct waiting *waiting = context;
-    if (waiting->request != NULL) {
-        usage_cache_store(waiting->routes->usage, reply);
-        reply_usage(waiting, usage_cache_report(waiting->routes->usage));
-    }
-    free(waiting);
+    routes_reply(call->request, &text);
 }
 
 void routes_get_usage(const struct call *call)
 {
-    struct waiting *waiting = routes_wait(call);
+    struct waiting *waiting = routes_await_answer(call, on_usage, NULL, 0);
     if (waiting != NULL)
-        usage_query(call->routes->node, on_usage, waiting);
+        usage_query(call->routes->node, routes_on_answer, waiting);
 }

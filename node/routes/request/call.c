@@ -9,6 +9,13 @@ const struct system_state *routes_system_state(const struct routes *routes)
     return cluster_system(node_cluster(routes->node));
 }
 
+const struct hunt *routes_hunt(const struct call *call, uint16_t number)
+{
+    const struct hunt *hunt = system_state_hunt(routes_system_state(call->routes), number);
+    CHECK(hunt != NULL);
+    return hunt;
+}
+
 const struct member *routes_find_member(const struct routes *routes, const struct name *name)
 {
     const struct system_state *system = routes_system_state(routes);

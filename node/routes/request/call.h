@@ -83,6 +83,8 @@ struct call {
 
 /* Returns the system state as this node knows it. */
 const struct system_state *routes_system_state(const struct routes *routes);
+/* Returns the hunt with this number, which must exist. */
+const struct hunt *routes_hunt(const struct call *call, uint16_t number);
 /* Returns the member with this name, or NULL. */
 const struct member *routes_find_member(const struct routes *routes, const struct name *name);
 bool routes_hunt_paused(const struct call *call, const struct hunt *hunt);

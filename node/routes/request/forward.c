@@ -239,15 +239,12 @@ static void retry_later(const struct call *call, uint64_t retry_until_ms,
     queue_retry(forwarded, BACKOFF_MS);
 }
 
-void routes_retry_leaderless(const struct waiting *waiting)
+void routes_retry_leaderless(const struct call *call, uint64_t until_ms)
 {
-    const struct call call = {.routes = waiting->routes, .request = waiting->request};
-    if (now_ms(call.routes) >= waiting->retry_until_ms) {
-        routes_refuse_leaderless(call.request);
-        return;
-    }
-    http_request_detach(call.request);
-    retry_later(&call, waiting->retry_until_ms, (struct confirmation){0});
+    if (now_ms(call->routes) >= until_ms)
+        routes_refuse_leaderless(call->request);
+    else
+        retry_later(call, until_ms, (struct confirmation){0});
 }
 
 struct confirmation routes_confirmation(const struct call *call)

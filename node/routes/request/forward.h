@@ -2,7 +2,7 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 #define CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 
-#include "node/routes/request/waiting.h"
+#include "node/routes/request/call.h"
 
 /* Forwards the request to `node`. Returns false, and the caller keeps the request, if `node` is 0
  * or unreachable, or if the request may not be forwarded again. A request that has to wait for its
@@ -33,8 +33,8 @@ void routes_refuse_unknown_hunt(const struct call *call);
  * write without `retry_ms`, and for a request from another node, which retries it itself. */
 uint64_t routes_retry_deadline_ms(const struct call *call);
 /* Handles a call that the core rejected for lack of a leader: dispatches it again after a backoff,
- * or replies 503 once `waiting->retry_until_ms` has passed. The caller still frees `waiting`. */
-void routes_retry_leaderless(const struct waiting *waiting);
+ * or replies 503 once the deadline from routes_retry_deadline_ms() has passed. */
+void routes_retry_leaderless(const struct call *call, uint64_t until_ms);
 
 /* Returns NULL if out of memory. */
 struct forwarder *routes_forwarder_new(struct routes *routes);

@@ -9,6 +9,7 @@
 #include "cluster/base/hlc.h"
 #include "node/hunts/hunt_json.h"
 #include "node/routes/request/admit.h"
+#include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
 #include "node/routes/request/params.h"
 #include "node/routes/request/reply.h"
@@ -28,6 +29,17 @@ const struct hunt *routes_hunt_to_command(const struct call *call)
     else
         routes_refuse_leaderless(call->request);
     return NULL;
+}
+
+void routes_command_hunt(const struct call *call, const struct hunt *hunt,
+                         struct hunt_command command, routes_defined_fn *fn, const void *state,
+                         size_t bytes)
+{
+    command.hunt = hunt->number;
+    command.by_organiser = routes_has_organiser_token(call);
+    struct waiting *waiting = routes_await_defined(call, fn, state, bytes);
+    if (waiting != NULL)
+        node_hunt_command(call->routes->node, &command, routes_on_defined, waiting);
 }
 
 const struct hunt_version *routes_present_version(const struct hunt *hunt)
@@ -132,32 +144,33 @@ static void refuse_failed_proposal(struct http_request *request, const struct ef
     }
 }
 
-void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hunt *hunt,
+void routes_refuse_failed_rollout(const struct call *call, const struct hunt *hunt,
                                   const struct effect *defined)
 {
     uint64_t term;
     /* A request expires with this status, and a large hunt's rollout can outlast it. */
     if (defined->defined.status == STATUS_NOT_LEADER && hunt != NULL &&
         hunt_undecided(hunt) != NULL &&
-        cluster_leads(node_cluster(waiting->routes->node), GROUP_SYSTEM, &term))
+        cluster_leads(node_cluster(call->routes->node), GROUP_SYSTEM, &term))
         routes_refuse(
-            waiting->request, 504, "unknown", NULL,
+            call->request, 504, "unknown", NULL,
             "the change is still being rolled out to the ranges, which can take a minute; "
             "check the hunt before you retry");
     else
-        refuse_failed_proposal(waiting->request, defined);
+        refuse_failed_proposal(call->request, defined);
 }
 
-void routes_refuse_failed_command(const struct waiting *waiting, const struct effect *defined)
+void routes_refuse_failed_command(const struct call *call, uint16_t number,
+                                  const struct effect *defined)
 {
-    const struct system_state *system = routes_system_state(waiting->routes);
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    const struct system_state *system = routes_system_state(call->routes);
+    const struct hunt *hunt = routes_hunt(call, number);
     if (defined->defined.status != STATUS_INVALID)
-        refuse_failed_proposal(waiting->request, defined);
+        refuse_failed_proposal(call->request, defined);
     else if (hunt->ended_from != 0 && system_state_find_hunt(system, hunt->name.text) != NULL)
-        routes_refuse_stale(waiting->request); /* it was run again, and a retry finds the new run */
+        routes_refuse_stale(call->request); /* it was run again, and a retry finds the new run */
     else
-        routes_refuse_no_hunt(waiting->request);
+        routes_refuse_no_hunt(call->request);
 }
 
 void routes_write_start(struct json_text *text, const struct node *node, uint64_t epoch)

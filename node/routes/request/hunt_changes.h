@@ -9,6 +9,11 @@
 /* Returns the path's hunt if this node should propose a hunt command for it. Otherwise answers or
  * forwards the request and returns NULL. */
 const struct hunt *routes_hunt_to_command(const struct call *call);
+/* Proposes the command for this hunt, in the caller's name, and waits as waiting.h describes. */
+void routes_command_hunt(const struct call *call, const struct hunt *hunt,
+                         struct hunt_command command, routes_defined_fn *fn, const void *state,
+                         size_t bytes);
+
 /* Evaluates If-Match and If-None-Match, which protect against lost updates. Replies and returns
  * false if one fails, or while another version is undecided. `hunt` may be NULL. */
 bool routes_admit_preconditions(const struct call *call, const struct hunt *hunt);
@@ -19,12 +24,13 @@ const struct hunt_version *routes_present_version(const struct hunt *hunt);
 char *routes_version_text(const struct call *call, const struct hunt *hunt,
                           const struct hunt_version *version);
 
-/* Replies with the reason why a hunt command failed. STATUS_INVALID means that the hunt was deleted
- * first. */
-void routes_refuse_failed_command(const struct waiting *waiting, const struct effect *defined);
+/* Replies with the reason why a command for hunt `number` failed. STATUS_INVALID means that the
+ * hunt was deleted first. */
+void routes_refuse_failed_command(const struct call *call, uint16_t number,
+                                  const struct effect *defined);
 /* The same for publishing or deleting `hunt`, which may be NULL. Here it means an incompatible
  * version. */
-void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hunt *hunt,
+void routes_refuse_failed_rollout(const struct call *call, const struct hunt *hunt,
                                   const struct effect *defined);
 /* Writes when a version takes effect. Earlier claims get `not_open` or the previous version. */
 void routes_write_start(struct json_text *text, const struct node *node, uint64_t epoch);

@@ -22,7 +22,7 @@
 
 struct call;
 
-/* A handler replies, forwards the request, or holds it to reply later (routes_wait()). */
+/* A handler replies, forwards the request, or holds it to reply later (waiting.h). */
 typedef void route_fn(const struct call *call);
 
 /* The rule that says who may call a method. "Trusted" means routes_sees_hunt(). An organiser token

@@ -17,7 +17,7 @@
 struct reading {
     /* Parses the body, on the worker thread. */
     void (*read)(struct reading *reading);
-    /* Replies or calls routes_wait(), on the event loop. */
+    /* Replies or waits for the core (waiting.h), on the event loop. */
     void (*take)(const struct call *call, struct reading *reading);
     /* Frees everything, on the worker thread, because that can take as long as parsing. */
     void (*free)(struct reading *reading);

@@ -1,32 +1,119 @@
 #include "node/routes/request/waiting.h"
 
 #include <stdlib.h>
+#include <string.h>
 
-#include "cluster/base/check.h"
+#include "node/base/loop.h"
 #include "node/routes/request/reply.h"
 
-static void on_released(void *state)
+struct waiting {
+    struct call call; /* its request becomes NULL if the server closes */
+    union waiting_fn {
+        routes_answer_fn *answer;
+        routes_defined_fn *defined;
+        routes_results_fn *results;
+        routes_turn_fn *turn;
+    } fn;
+    struct loop_event *timer; /* only for a turn */
+    max_align_t state[];
+};
+
+/* Called when the server closes. The node may still call back, but a timer never fires again. */
+static void on_released(void *context)
 {
-    struct waiting *waiting = state;
-    waiting->request = NULL;
+    struct waiting *waiting = context;
+    waiting->call.request = NULL;
+    if (waiting->timer == NULL)
+        return;
+    loop_event_free(waiting->timer);
+    free(waiting);
 }
 
-struct waiting *routes_wait(const struct call *call)
+static struct waiting *hold(const struct call *call, union waiting_fn fn, const void *state,
+                            size_t bytes)
 {
-    struct waiting *waiting = malloc(sizeof *waiting);
+    struct waiting *waiting = malloc(sizeof *waiting + bytes);
     if (waiting == NULL) {
         routes_refuse_memory(call->request);
         return NULL;
     }
-    *waiting = (struct waiting){.request = call->request, .routes = call->routes};
+    *waiting =
+        (struct waiting){.call = {.routes = call->routes, .request = call->request}, .fn = fn};
+    if (bytes > 0)
+        memcpy(waiting->state, state, bytes);
     http_request_hold(call->request, waiting, on_released);
     return waiting;
 }
 
-const struct hunt *routes_waiting_hunt(const struct waiting *waiting)
+/* Gives the request back to the handler. Returns false if the server has closed. */
+static bool resume(const struct waiting *waiting)
 {
-    const struct system_state *system = routes_system_state(waiting->routes);
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
-    CHECK(hunt != NULL);
-    return hunt;
+    if (waiting->call.request != NULL)
+        http_request_detach(waiting->call.request);
+    return waiting->call.request != NULL;
+}
+
+struct waiting *routes_await_answer(const struct call *call, routes_answer_fn *fn,
+                                    const void *state, size_t bytes)
+{
+    return hold(call, (union waiting_fn){.answer = fn}, state, bytes);
+}
+
+void routes_on_answer(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (resume(waiting))
+        waiting->fn.answer(&waiting->call, waiting->state, reply);
+    free(waiting);
+}
+
+struct waiting *routes_await_defined(const struct call *call, routes_defined_fn *fn,
+                                     const void *state, size_t bytes)
+{
+    return hold(call, (union waiting_fn){.defined = fn}, state, bytes);
+}
+
+void routes_on_defined(void *context, const struct effect *defined)
+{
+    struct waiting *waiting = context;
+    if (resume(waiting))
+        waiting->fn.defined(&waiting->call, waiting->state, defined);
+    free(waiting);
+}
+
+struct waiting *routes_await_results(const struct call *call, routes_results_fn *fn,
+                                     const void *state, size_t bytes)
+{
+    return hold(call, (union waiting_fn){.results = fn}, state, bytes);
+}
+
+void routes_on_results(void *context, const struct result *results, uint32_t count)
+{
+    struct waiting *waiting = context;
+    if (resume(waiting))
+        waiting->fn.results(&waiting->call, waiting->state, results, count);
+    free(waiting);
+}
+
+static void on_turn(void *context)
+{
+    struct waiting *waiting = context;
+    if (resume(waiting))
+        waiting->fn.turn(&waiting->call, waiting->state);
+    loop_event_free(waiting->timer);
+    free(waiting);
+}
+
+void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *state, size_t bytes)
+{
+    struct waiting *waiting = hold(call, (union waiting_fn){.turn = fn}, state, bytes);
+    if (waiting == NULL)
+        return;
+    waiting->timer = loop_timer_new(node_base(call->routes->node), LOOP_REQUESTS, on_turn, waiting);
+    if (waiting->timer != NULL) {
+        loop_timer_now(waiting->timer);
+        return;
+    }
+    routes_refuse_memory(call->request);
+    free(waiting);
 }

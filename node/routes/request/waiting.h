@@ -1,32 +1,42 @@
-/* node/routes/request/waiting.h -- Requests that wait for the core's reply. */
+/* node/routes/request/waiting.h -- A request's wait for the core's reply. Event loop only.
+ *
+ *   struct waiting *waiting = routes_await_answer(call, page_read, &read, sizeof read);
+ *   if (waiting != NULL)
+ *       node_query(node, &query, routes_on_answer, waiting);
+ *
+ * The wait holds the request and a copy of the handler's state, in one allocation, which it frees
+ * itself. The handler's callback runs once, perhaps before the node's function returns, and must
+ * reply or hand the request on. It does not run if the server closes first, since `struct routes`
+ * may be gone by then. Its `call` has no path and no method. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_WAITING_H
 #define CAIRN_NODE_ROUTES_REQUEST_WAITING_H
 
 #include "node/routes/request/call.h"
 
-/* A request that awaits the core's reply. The callback owns and frees it. `request` becomes NULL
- * if the server closes first. */
-struct waiting {
-    struct http_request *request;
-    const struct routes *routes;
-    uint64_t retry_until_ms; /* for routes_retry_leaderless() */
-    uint16_t hunt;           /* the hunt's number, as in the logs */
-    struct name name;
-    struct player_id player;
-    uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */
-    const char *field; /* the parameter that pinned the epoch, or NULL */
-    bool removes;      /* the command removes a node permanently */
-    bool forced;       /* the drain is forced */
-    bool frozen;       /* the board is frozen: hide voids, and call nothing final */
-    bool brief;     /* omit what is not public: most of a player's page, or the awards' treasures */
-    bool one_page;  /* the list has no cursor */
-    bool is_signed; /* sign the receipt */
-    bool kept_unlisted; /* an organiser's file would have listed the hunt */
-};
+struct waiting;
 
-/* Holds the request until the core replies. Replies 503 and returns NULL if out of memory. */
-struct waiting *routes_wait(const struct call *call);
-/* Returns the hunt numbered `waiting->hunt`, which must exist. */
-const struct hunt *routes_waiting_hunt(const struct waiting *waiting);
+typedef void routes_answer_fn(const struct call *call, void *state,
+                              const struct query_reply *reply);
+typedef void routes_defined_fn(const struct call *call, void *state, const struct effect *defined);
+typedef void routes_results_fn(const struct call *call, void *state, const struct result *results,
+                               uint32_t count);
+
+/* These return the context for the node's callback of the same kind, below. They reply 503 and
+ * return NULL if out of memory. `state` may be NULL if `bytes` is 0. */
+struct waiting *routes_await_answer(const struct call *call, routes_answer_fn *fn,
+                                    const void *state, size_t bytes);
+struct waiting *routes_await_defined(const struct call *call, routes_defined_fn *fn,
+                                     const void *state, size_t bytes);
+struct waiting *routes_await_results(const struct call *call, routes_results_fn *fn,
+                                     const void *state, size_t bytes);
+node_answer_fn routes_on_answer;
+node_defined_fn routes_on_defined;
+node_results_fn routes_on_results;
+
+/* Likewise waits for the next turn of the event loop: a callback of the node must not submit
+ * another request itself. */
+typedef void routes_turn_fn(const struct call *call, void *state);
+void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *state,
+                       size_t bytes);
 
 #endif
