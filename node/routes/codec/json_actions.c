@@ -7,10 +7,11 @@
 #include "node/routes/codec/json_members.h"
 #include "node/routes/codec/names_text.h"
 
-/* Rejects any member that is not in `known`. */
-static bool check_members(const struct request_reading *reading, const json_t *object,
-                          const char *const *known, size_t count)
+bool json_object_check(const struct request_reading *reading, const json_t *object,
+                       const char *const *known, size_t count)
 {
+    if (!json_is_object(object))
+        return request_refuse_type(reading, "", "an object");
     /* jansson's iterator takes a mutable object, although it changes nothing. */
     json_t *members = (json_t *)(uintptr_t)object;
     for (void *at = json_object_iter(members); at != NULL;
@@ -47,9 +48,7 @@ static struct json_value scalar_of(const json_t *value)
 static bool take_action(const struct request_reading *reading, const json_t *object,
                         const struct json_schema *schema, struct request_actions *actions)
 {
-    if (!json_is_object(object))
-        return request_refuse_type(reading, "", "an object");
-    if (!check_members(reading, object, schema->names, schema->count))
+    if (!json_object_check(reading, object, schema->names, schema->count))
         return false;
     struct json_value scalars[JSON_MEMBERS_MAX];
     struct json_members members = {0};
@@ -172,8 +171,7 @@ enum status json_object_read(json_t **ret_root, const void *body, size_t bytes,
     json_t *root = json_loadb(body, bytes, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &error);
     if (root == NULL)
         return refuse_syntax(&reading, &error);
-    if (json_is_object(root) ? !check_members(&reading, root, known, count)
-                             : !request_refuse_type(&reading, "", "an object")) {
+    if (!json_object_check(&reading, root, known, count)) {
         json_decref(root);
         return STATUS_INVALID;
     }

@@ -53,6 +53,9 @@ MUST_USE enum status json_actions_read(struct request_actions *ret_actions,
                                        const struct json_request *request, uint16_t hunt,
                                        enum plane plane, struct request_fault *ret_fault);
 
+/* Records a fault and returns false unless this is an object with only the `known` members. */
+bool json_object_check(const struct request_reading *reading, const json_t *object,
+                       const char *const *known, size_t count);
 /* For other bodies that hold actions. Parses an object that has only the `known` members, which the
  * caller releases. Errors as above. */
 MUST_USE enum status json_object_read(json_t **ret_root, const void *body, size_t bytes,

@@ -7,27 +7,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/hunt/definition.h"
-#include "node/routes/codec/names_text.h"
-
-/* Rejects unknown members. `names` ends with NULL. */
-static bool check_members(const struct request_reading *reading, json_t *root,
-                          const char *const *names)
-{
-    const char *key;
-    json_t *value;
-    json_object_foreach(root, key, value)
-    {
-        size_t at = 0;
-        while (names[at] != NULL && strcmp(key, names[at]) != 0)
-            at++;
-        char expected[ROUTES_NAMES_BYTES];
-        if (names[at] == NULL)
-            return request_refuse(reading, 400, "unknown_field", key,
-                                  "unknown field; expected one of: %s",
-                                  routes_join_names(expected, names, at));
-    }
-    return true;
-}
+#include "node/routes/codec/json_actions.h"
 
 /* Returns "" if the member is absent. Records a fault and returns NULL if it is not a string. */
 static const char *take_text(const struct request_reading *reading, const json_t *root,
@@ -111,15 +91,14 @@ static bool take_period(const struct request_reading *reading, const json_t *roo
 static bool read_root(const struct request_reading *reading, json_t *root,
                       struct correction *correction, struct joined_period *ret_period)
 {
-    static const char *const plain[] = {"reason", "by", NULL};
-    static const char *const adjustment[] = {"points", "reason", "by", NULL};
-    static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by", NULL};
+    static const char *const plain[] = {"reason", "by"};
+    static const char *const adjustment[] = {"points", "reason", "by"};
+    static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by"};
     const bool points = correction->kind == CORRECTION_ADJUST;
-    const char *const *names = points ? adjustment : plain;
-    if (!json_is_object(root))
-        return request_refuse_type(reading, "", "an object");
-    return check_members(reading, root, ret_period != NULL ? period : names) &&
-           take_reason(reading, root, &correction->reason) &&
+    const bool known = ret_period != NULL ? json_object_check(reading, root, period, 4)
+                       : points           ? json_object_check(reading, root, adjustment, 3)
+                                          : json_object_check(reading, root, plain, 2);
+    return known && take_reason(reading, root, &correction->reason) &&
            (!points || take_points(reading, root, &correction->points)) &&
            (ret_period == NULL || take_period(reading, root, ret_period));
 }

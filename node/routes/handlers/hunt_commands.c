@@ -15,56 +15,6 @@
 /* Limit for `reason` and `by`. */
 #define TEXT_BYTES_MAX 200
 
-/* --- Parsing */
-
-/* The reason for a pause and its author, both for the log. */
-struct pause_body {
-    const char *reason, *by; /* "" if absent */
-    json_t *body;
-};
-
-/* Validates `reason` and `by`. Replies and returns false on error. */
-static bool take_note(const struct call *call, struct pause_body *note)
-{
-    const char *key;
-    json_t *value;
-    json_object_foreach(note->body, key, value)
-    {
-        const bool reason = strcmp(key, "reason") == 0;
-        const char *text = json_string_value(value);
-        if (!reason && strcmp(key, "by") != 0)
-            routes_refuse(call->request, 400, "unknown_field", key,
-                          "unknown field; expected one of: reason, by");
-        else if (text == NULL)
-            routes_refuse(call->request, 400, "wrong_type", key, "must be a string");
-        else if (strlen(text) > TEXT_BYTES_MAX || strlen(text) != json_string_length(value))
-            routes_refuse(call->request, 422, "out_of_range", key, "must be at most 200 bytes");
-        else {
-            *(reason ? &note->reason : &note->by) = text;
-            continue;
-        }
-        return false;
-    }
-    return true;
-}
-
-/* Parses the optional body. The caller releases its `body`, even on failure. */
-static bool read_note(const struct call *call, struct pause_body *ret_note)
-{
-    *ret_note = (struct pause_body){.reason = "", .by = ""};
-    if (http_request_body_bytes(call->request) == 0)
-        return true;
-    ret_note->body = routes_take_object(call);
-    return ret_note->body != NULL && take_note(call, ret_note);
-}
-
-static void put_text(struct writer *writer, const char *text)
-{
-    const size_t length = strlen(text);
-    put_u8(writer, (uint8_t)length);
-    put_bytes(writer, text, length);
-}
-
 /* --- Responses */
 
 static void begin_reply(struct json_text *text, const struct hunt *hunt, bool paused)
@@ -152,20 +102,27 @@ static void command(const struct call *call, const struct hunt *hunt, struct hun
     routes_command_hunt(call, hunt, given, fn, &hunt->number, sizeof hunt->number);
 }
 
-static void submit_pause(const struct call *call, const struct hunt *hunt,
-                         const struct pause_body *note)
+static void put_text(struct writer *writer, const char *text)
+{
+    const size_t length = strlen(text);
+    put_u8(writer, (uint8_t)length);
+    put_bytes(writer, text, length);
+}
+
+/* `note` may be NULL. */
+static void submit_pause(const struct call *call, const struct hunt *hunt, const json_t *note)
 {
     struct pause_request pause = {.hunt = hunt->number,
                                   .name = hunt->name,
                                   .before = hunt->pause.number,
                                   .role = routes_author_role(call)};
-    (void)snprintf(pause.reason, sizeof pause.reason, "%s", note->reason);
-    (void)snprintf(pause.by, sizeof pause.by, "%s", note->by);
+    (void)snprintf(pause.reason, sizeof pause.reason, "%s", routes_member_text(note, "reason"));
+    (void)snprintf(pause.by, sizeof pause.by, "%s", routes_member_text(note, "by"));
     uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
     struct writer writer;
     writer_init(&writer, logged, sizeof logged);
-    put_text(&writer, note->reason);
-    put_text(&writer, note->by);
+    put_text(&writer, pause.reason);
+    put_text(&writer, pause.by);
     CHECK(writer_ok(&writer));
     const struct hunt_command given = {
         .kind = HUNT_PAUSE, .text = logged, .text_bytes = writer.used};
@@ -174,13 +131,20 @@ static void submit_pause(const struct call *call, const struct hunt *hunt,
 
 void routes_pause_hunt(const struct call *call)
 {
+    static const struct body_schema schema = {
+        .expected = "one of: reason, by",
+        .members = {{"reason", body_check_text, .max = TEXT_BYTES_MAX},
+                    {"by", body_check_text, .max = TEXT_BYTES_MAX}},
+        .body_order = true,
+    };
     const struct hunt *hunt = routes_hunt_to_command(call);
-    struct pause_body note;
     if (hunt == NULL)
         return;
-    if (read_note(call, &note))
-        submit_pause(call, hunt, &note);
-    json_decref(note.body);
+    const bool has_note = http_request_body_bytes(call->request) > 0;
+    json_t *note = has_note ? routes_take_object(call, &schema) : NULL;
+    if (note != NULL || !has_note)
+        submit_pause(call, hunt, note);
+    json_decref(note);
 }
 
 /* Idempotent: resuming a hunt that is not paused changes nothing. */
@@ -221,26 +185,6 @@ static void message_set(const struct call *call, void *state, const struct effec
     routes_reply(call->request, &text);
 }
 
-/* Returns the `text` member, which `body` owns, or replies with an error and returns NULL. */
-static const char *find_text(const struct call *call, const json_t *body)
-{
-    const json_t *value = json_object_get(body, "text");
-    const char *text = json_string_value(value);
-    if (json_object_size(body) > (value != NULL ? 1 : 0))
-        routes_refuse(call->request, 400, "unknown_field", NULL,
-                      "unknown field; expected only: text");
-    else if (value == NULL)
-        routes_refuse(call->request, 400, "missing_field", "text", "the field is required");
-    else if (text == NULL)
-        routes_refuse(call->request, 400, "wrong_type", "text", "must be a string");
-    else if (text[0] == '\0' || strlen(text) != json_string_length(value) ||
-             strlen(text) > MESSAGE_BYTES_MAX)
-        routes_refuse(call->request, 422, "out_of_range", "text", "must be 1 to 200 bytes");
-    else
-        return text;
-    return NULL;
-}
-
 static void set_message(const struct call *call, const struct hunt *hunt, const char *given)
 {
     char text[MESSAGE_BYTES_MAX + 1];
@@ -255,13 +199,16 @@ static void set_message(const struct call *call, const struct hunt *hunt, const 
 
 void routes_put_message(const struct call *call)
 {
+    static const struct body_schema schema = {
+        .expected = "only: text",
+        .members = {{"text", body_check_text, .required = true, .min = 1,
+                     .max = MESSAGE_BYTES_MAX}},
+        .omits_field = true,
+    };
     const struct hunt *hunt = routes_hunt_to_command(call);
-    json_t *body = hunt != NULL ? routes_take_object(call) : NULL;
-    if (body == NULL)
-        return;
-    const char *text = find_text(call, body);
-    if (text != NULL)
-        set_message(call, hunt, text);
+    json_t *body = hunt != NULL ? routes_take_object(call, &schema) : NULL;
+    if (body != NULL)
+        set_message(call, hunt, routes_member_text(body, "text"));
     json_decref(body);
 }
 

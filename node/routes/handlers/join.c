@@ -18,51 +18,20 @@
 
 struct join_request {
     char key[PLAYER_KEY_MAX + 1];
-    bool has_code;                /* only an administrator or organiser may omit it */
+    bool has_code;
     struct code code;             /* empty if it is malformed, which counts as a wrong code */
     struct code_fault code_fault; /* set if so */
     struct player_name name;
 };
 
-/* Returns a required string member, or replies 400 and returns NULL. */
-static const char *take_text(const struct call *call, const json_t *body, const char *key)
+/* Only an administrator or organiser may omit the code. */
+static bool check_code_member(const struct call *call, const struct body_member *member,
+                              const json_t *value)
 {
-    const json_t *value = json_object_get(body, key);
-    if (value == NULL)
-        routes_refuse(call->request, 400, "missing_field", key, "the field is required");
-    else if (!json_is_string(value))
-        routes_refuse(call->request, 400, "wrong_type", key, "must be a string");
-    else
-        return json_string_value(value);
-    return NULL;
-}
-
-static bool take_known(const struct call *call, const json_t *body)
-{
-    static const char *const known[] = {"key", "name", "code"};
-    const char *key;
-    json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)body, key, value)
-    {
-        size_t at = 0;
-        while (at < 3 && strcmp(known[at], key) != 0)
-            at++;
-        if (at < 3)
-            continue;
-        routes_refuse(call->request, 400, "unknown_field", key,
-                      "unknown field; expected one of: key, name, code");
-        return false;
-    }
-    return true;
-}
-
-/* Returns "" if the code is omitted by someone who may, or NULL once the request is dealt with. */
-static const char *take_code(const struct call *call, const json_t *body)
-{
-    if (json_object_get(body, "code") != NULL)
-        return take_text(call, body, "code");
+    if (value != NULL)
+        return body_check_text(call, member, value);
     if (routes_has_organiser_token(call))
-        return routes_authorize(call, ACCESS_ORGANISER) ? "" : NULL;
+        return routes_authorize(call, ACCESS_ORGANISER);
     /* A node that is behind forwards the request without telling the admin token from a back
      * end's. It soon catches up. */
     if (http_request_is_inside(call->request) && routes_sees_all(call))
@@ -71,21 +40,21 @@ static const char *take_code(const struct call *call, const json_t *body)
         routes_refuse(call->request, 400, "missing_field", "code",
                       "the field is required, unless the request has the admin token");
     else
-        return "";
-    return NULL;
+        return true;
+    return false;
 }
+
+static const struct body_schema join_schema = {
+    .expected = "one of: key, name, code",
+    .members = {{"key", body_check_text, .required = true},
+                {"code", .check = check_code_member},
+                {"name", .check = body_check_text}},
+};
 
 static bool take_members(const struct call *call, const json_t *body,
                          struct join_request *ret_request)
 {
-    if (!take_known(call, body))
-        return false;
-    const char *key = take_text(call, body, "key");
-    const char *code = key != NULL ? take_code(call, body) : NULL;
-    const bool named = json_object_get(body, "name") != NULL;
-    const char *name = code != NULL && named ? take_text(call, body, "name") : "";
-    if (code == NULL || name == NULL)
-        return false;
+    const char *key = routes_member_text(body, "key"), *code = routes_member_text(body, "code");
     if (!player_key_is_valid(key)) {
         routes_refuse(call->request, 422, "invalid_key", "key",
                       "must be 22 to 64 random characters of A-Z a-z 0-9 - _");
@@ -96,12 +65,12 @@ static bool take_members(const struct call *call, const json_t *body,
     if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
         STATUS_OK)
         ret_request->code = (struct code){""};
-    return routes_take_name(call, name, &ret_request->name);
+    return routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
 }
 
 static bool take_request(const struct call *call, struct join_request *ret_request)
 {
-    json_t *body = routes_take_object(call);
+    json_t *body = routes_take_object(call, &join_schema);
     const bool taken = body != NULL && take_members(call, body, ret_request);
     json_decref(body);
     return taken;
@@ -146,32 +115,14 @@ static void reply_entered(const struct call *call, const struct token_grant *gra
     routes_reply(call->request, &text);
 }
 
-static void refuse_entry(struct http_request *request, enum status done)
-{
-    switch (done) {
-    case STATUS_CONFLICT:
-        routes_challenge(request, "this key has been revoked; ask the organiser for the new token");
-        return;
-    case STATUS_TOO_LARGE:
-        routes_refuse(request, 422, "full", NULL,
-                      "the hunt has reached its player limit (join.max)");
-        return;
-    case STATUS_FORBIDDEN:
-        routes_refuse(request, 403, "join_closed", "hunt", "this hunt takes no more players");
-        return;
-    case STATUS_FULL:
-        routes_refuse(request, 422, "full", NULL,
-                      "the cluster has reached its player limit (cluster.players_max), or the rest "
-                      "is kept for other hunts; " ROUTES_CAPACITY_REMEDY);
-        return;
-    case STATUS_NOT_LEADER:
-        routes_refuse_stale(request);
-        return;
-    default:
-        routes_refuse(request, 503, "not_ready", NULL,
-                      "the hunt has not reached all ranges yet; retry shortly");
-    }
-}
+static const struct refusal entry_refusals[] = {
+    {STATUS_TOO_LARGE, 422, "full", NULL, "the hunt has reached its player limit (join.max)"},
+    {STATUS_FORBIDDEN, 403, "join_closed", "hunt", "this hunt takes no more players"},
+    {STATUS_FULL, 422, "full", NULL,
+     "the cluster has reached its player limit (cluster.players_max), or the rest "
+     "is kept for other hunts; " ROUTES_CAPACITY_REMEDY},
+    {STATUS_OK, 503, "not_ready", NULL, "the hunt has not reached all ranges yet; retry shortly"},
+};
 
 static void entered(const struct call *call, void *state, const struct query_reply *reply)
 {
@@ -181,8 +132,13 @@ static void entered(const struct call *call, void *state, const struct query_rep
     else if (reply->done.status == STATUS_FORBIDDEN && grant->below_level)
         routes_refuse_level(call, NULL, "adding a player while joining is closed",
                             LEVEL_FIXED_NAMES);
+    else if (reply->done.status == STATUS_CONFLICT)
+        routes_challenge(call->request,
+                         "this key has been revoked; ask the organiser for the new token");
+    else if (reply->done.status == STATUS_NOT_LEADER)
+        routes_refuse_stale(call->request);
     else if (reply->done.status != STATUS_OK)
-        refuse_entry(call->request, reply->done.status);
+        routes_refuse_from(call->request, entry_refusals, reply->done.status);
     else
         reply_entered(call, grant, &reply->done);
 }

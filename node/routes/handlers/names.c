@@ -11,40 +11,18 @@
 #include "node/routes/request/player_tokens.h"
 #include "proto/proof_line.h"
 
-/* --- Parsing */
-
-/* Accepts exactly `{"name":"Anna"}`. */
-static bool take_member(const struct call *call, const json_t *body, struct player_name *ret_name)
-{
-    const char *key;
-    json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)body, key, value)
-    {
-        if (strcmp(key, "name") == 0)
-            continue;
-        routes_refuse(call->request, 400, "unknown_field", key,
-                      "unknown field; expected only: name");
-        return false;
-    }
-    const json_t *name = json_object_get(body, "name");
-    if (name == NULL)
-        routes_refuse(call->request, 400, "missing_field", "name", "the field is required");
-    else if (!json_is_string(name))
-        routes_refuse(call->request, 400, "wrong_type", "name", "must be a string");
-    else
-        return routes_take_name(call, json_string_value(name), ret_name);
-    return false;
-}
+/* --- Naming */
 
 static bool take_name(const struct call *call, struct player_name *ret_name)
 {
-    json_t *body = routes_take_object(call);
-    const bool taken = body != NULL && take_member(call, body, ret_name);
+    static const struct body_schema schema = {
+        "only: name", .members = {{"name", body_check_text, .required = true}}};
+    json_t *body = routes_take_object(call, &schema);
+    const bool taken =
+        body != NULL && routes_take_name(call, routes_member_text(body, "name"), ret_name);
     json_decref(body);
     return taken;
 }
-
-/* --- Naming */
 
 struct naming {
     struct player_command command;
@@ -61,33 +39,28 @@ static void reply_named(struct http_request *request, const struct naming *namin
     routes_reply(request, &text);
 }
 
-/* The player's range may not know a new hunt yet. */
+static const struct refusal naming_refusals[] = {
+    {STATUS_FULL, 422, "full", NULL,
+     "the cluster has reached its player limit (cluster.players_max); " ROUTES_CAPACITY_REMEDY},
+    {STATUS_FORBIDDEN, 403, "banned", "player", "a banned player cannot change their name"},
+    {STATUS_LOCKED, 403, "name_locked", "name",
+     "the organiser removed this player's name; only they can set a new one"},
+    {STATUS_INVALID, 404, "unknown_player", "player", "this player was erased"},
+    {STATUS_OK, 503, "not_ready", NULL, "the hunt has not reached all ranges yet; retry shortly"},
+};
+
 static void named(const struct call *call, void *state, const struct query_reply *reply)
 {
-    struct http_request *request = call->request;
-    const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
     if (reply->status != STATUS_OK)
-        routes_refuse_player_command(request, reply->status);
-    else if (done == STATUS_NOT_LEADER)
-        routes_refuse_stale(request);
-    else if (done == STATUS_CONFLICT)
-        routes_refuse_token(request);
-    else if (done == STATUS_FULL)
-        routes_refuse(request, 422, "full", NULL,
-                      "the cluster has reached its player limit "
-                      "(cluster.players_max); " ROUTES_CAPACITY_REMEDY);
-    else if (done == STATUS_FORBIDDEN)
-        routes_refuse(request, 403, "banned", "player", "a banned player cannot change their name");
-    else if (done == STATUS_LOCKED)
-        routes_refuse(request, 403, "name_locked", "name",
-                      "the organiser removed this player's name; only they can set a new one");
-    else if (done == STATUS_INVALID)
-        routes_refuse(request, 404, "unknown_player", "player", "this player was erased");
-    else if (done != STATUS_OK)
-        routes_refuse(request, 503, "not_ready", NULL,
-                      "the hunt has not reached all ranges yet; retry shortly");
+        routes_refuse_player_command(call->request, reply->status);
+    else if (reply->done.status == STATUS_NOT_LEADER)
+        routes_refuse_stale(call->request);
+    else if (reply->done.status == STATUS_CONFLICT)
+        routes_refuse_token(call->request);
+    else if (reply->done.status != STATUS_OK)
+        routes_refuse_from(call->request, naming_refusals, reply->done.status);
     else
-        reply_named(request, state);
+        reply_named(call->request, state);
 }
 
 static void submit_name(const struct call *call, void *state)

@@ -37,34 +37,6 @@ void routes_get_organiser(const struct call *call)
 
 /* --- Issuing ---------------------------------------------------------------------------------- */
 
-static bool take_quota(const struct call *call, json_t *body, uint32_t *ret_players_max)
-{
-    const char *key;
-    json_t *value;
-    json_object_foreach(body, key, value)
-    {
-        if (strcmp(key, QUOTA) == 0)
-            continue;
-        routes_refuse(call->request, 400, "unknown_field", key,
-                      "unknown field; expected only: " QUOTA);
-        return false;
-    }
-    char range[32];
-    (void)snprintf(range, sizeof range, "must be 1 to %u", (unsigned)PLAYERS_MAX_LIMIT);
-    value = json_object_get(body, QUOTA);
-    if (value == NULL) {
-        routes_refuse(call->request, 400, "missing_field", QUOTA, "the field is required");
-    } else if (!json_is_integer(value)) {
-        routes_refuse(call->request, 400, "wrong_type", QUOTA, "must be an integer");
-    } else if (json_integer_value(value) < 1 || json_integer_value(value) > PLAYERS_MAX_LIMIT) {
-        routes_refuse(call->request, 422, "out_of_range", QUOTA, range);
-    } else {
-        *ret_players_max = (uint32_t)json_integer_value(value);
-        return true;
-    }
-    return false;
-}
-
 /* Names the first key of the hunt that an organiser with this quota could not publish. */
 static void refuse_hunt(const struct call *call, const struct organiser_change *issue)
 {
@@ -143,13 +115,14 @@ static void issue_token(const struct call *call, const struct hunt *hunt, uint32
 
 void routes_put_organiser(const struct call *call)
 {
-    uint32_t players_max = 0;
-    json_t *body = routes_take_object(call);
-    const bool valid = body != NULL && take_quota(call, body, &players_max);
-    json_decref(body);
-    const struct hunt *hunt = valid ? routes_hunt_to_command(call) : NULL;
+    static const struct body_schema schema = {
+        "only: " QUOTA, .members = {{QUOTA, body_check_integer, .required = true, .min = 1,
+                                     .max = PLAYERS_MAX_LIMIT}}};
+    json_t *body = routes_take_object(call, &schema);
+    const struct hunt *hunt = body != NULL ? routes_hunt_to_command(call) : NULL;
     if (hunt != NULL)
-        issue_token(call, hunt, players_max);
+        issue_token(call, hunt, (uint32_t)json_integer_value(json_object_get(body, QUOTA)));
+    json_decref(body);
 }
 
 /* --- Revoking --------------------------------------------------------------------------------- */

@@ -33,92 +33,75 @@ void routes_get_settings(const struct call *call)
 
 /* --- Parsing. Each function replies with the error and returns false if its input is invalid. */
 
-static bool take_number(const struct call *call, const struct number_rule *rule,
-                        const json_t *value, uint32_t *ret_number)
+static bool check_number(const struct call *call, const struct body_member *member,
+                         const json_t *value)
 {
     const json_int_t number = json_integer_value(value);
-    if (json_is_integer(value) && number >= (json_int_t)rule->min &&
-        number <= (json_int_t)rule->max) {
-        *ret_number = (uint32_t)number;
+    if (json_is_integer(value) && number >= member->min && number <= member->max)
         return true;
-    }
     char detail[DETAIL_BYTES];
-    (void)snprintf(detail, sizeof detail, "must be an integer from %u to %u", (unsigned)rule->min,
-                   (unsigned)rule->max);
+    (void)snprintf(detail, sizeof detail, "must be an integer from %u to %u", member->min,
+                   member->max);
     if (json_is_integer(value))
-        routes_refuse(call->request, 422, "out_of_range", rule->name, detail);
+        routes_refuse(call->request, 422, "out_of_range", member->name, detail);
     else
-        routes_refuse(call->request, 400, "wrong_type", rule->name, detail);
+        routes_refuse(call->request, 400, "wrong_type", member->name, detail);
     return false;
 }
 
-static bool take_zone(const struct call *call, const json_t *value, struct name *ret_zone)
+static bool check_zone_name(const struct call *call, const struct body_member *member,
+                            const json_t *value)
 {
-    const char *text = json_string_value(value);
-    if (text == NULL)
-        routes_refuse(call->request, 400, "wrong_type", "preferred_zone", "must be a string");
-    else if (text[0] != '\0' && name_set(ret_zone, text, strlen(text)) != STATUS_OK)
-        routes_refuse(call->request, 422, "out_of_range", "preferred_zone",
-                      "must be 1 to 63 characters of a-z 0-9 -, or empty for none");
-    else
+    struct name zone;
+    const size_t bytes = json_string_length(value);
+    if (bytes == 0 || name_set(&zone, json_string_value(value), bytes) == STATUS_OK)
+        return body_check_text(call, member, value);
+    routes_refuse(call->request, 422, "out_of_range", member->name,
+                  "must be 1 to 63 characters of a-z 0-9 -, or empty for none");
+    return false;
+}
+
+/* A fixed setting is accepted with its current value, `max`, so that a client can send back what it
+ * got. */
+static bool check_fixed(const struct call *call, const struct body_member *member,
+                        const json_t *value)
+{
+    if (json_is_integer(value) && json_integer_value(value) == member->max)
         return true;
+    routes_refuse(call->request, 422, "out_of_range", member->name,
+                  "was fixed when the cluster was bootstrapped, and cannot be changed");
     return false;
-}
-
-/* A fixed setting is accepted with its current value, so that a client can send back what it got.
- */
-static bool take_other(const struct call *call, const char *key, const json_t *value)
-{
-    const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
-    const struct {
-        const char *key;
-        uint32_t value;
-    } fixed[] = {{"ranges", settings->ranges},
-                 {"replicas", settings->replicas},
-                 {"epoch_ms", settings->epoch_ms},
-                 {"replace_after_ms", settings->replace_after_ms}};
-    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) {
-        if (strcmp(key, fixed[i].key) != 0)
-            continue;
-        if (json_is_integer(value) && json_integer_value(value) == fixed[i].value)
-            return true;
-        routes_refuse(call->request, 422, "out_of_range", key,
-                      "was fixed when the cluster was bootstrapped, and cannot be changed");
-        return false;
-    }
-    routes_refuse(call->request, 400, "unknown_field", NULL,
-                  "unknown field; expected one of: players_max, round_trip_ms, preferred_zone");
-    return false;
-}
-
-static bool take_member(const struct call *call, const char *key, const json_t *value,
-                        struct settings_change *change)
-{
-    static const struct number_rule players = {"players_max", 1, PLAYERS_MAX_LIMIT};
-    static const struct number_rule round_trip = {"round_trip_ms", 0, ROUND_TRIP_MS_MAX};
-    if (strcmp(key, players.name) == 0) {
-        change->which |= SETTING_PLAYERS_MAX;
-        return take_number(call, &players, value, &change->values.players_max);
-    }
-    if (strcmp(key, round_trip.name) == 0) {
-        change->which |= SETTING_ROUND_TRIP;
-        return take_number(call, &round_trip, value, &change->values.round_trip_ms);
-    }
-    if (strcmp(key, "preferred_zone") == 0) {
-        change->which |= SETTING_PREFERRED_ZONE;
-        return take_zone(call, value, &change->values.preferred_zone);
-    }
-    return take_other(call, key, value);
 }
 
 static bool take_change(const struct call *call, struct settings_change *change)
 {
-    json_t *body = routes_take_object(call);
-    bool ok = body != NULL;
-    for (void *at = json_object_iter(body); ok && at != NULL; at = json_object_iter_next(body, at))
-        ok = take_member(call, json_object_iter_key(at), json_object_iter_value(at), change);
+    const struct settings *fixed = cluster_settings(node_cluster(call->routes->node));
+    const struct body_schema schema = {
+        .expected = "one of: players_max, round_trip_ms, preferred_zone",
+        .members = {{"players_max", check_number, .min = 1, .max = PLAYERS_MAX_LIMIT},
+                    {"round_trip_ms", check_number, .max = ROUND_TRIP_MS_MAX},
+                    {"preferred_zone", .check = check_zone_name},
+                    {"ranges", check_fixed, .max = fixed->ranges},
+                    {"replicas", check_fixed, .max = fixed->replicas},
+                    {"epoch_ms", check_fixed, .max = fixed->epoch_ms},
+                    {"replace_after_ms", check_fixed, .max = fixed->replace_after_ms}},
+        .body_order = true,
+        .omits_field = true,
+    };
+    json_t *body = routes_take_object(call, &schema);
+    if (body == NULL)
+        return false;
+    const json_t *players = json_object_get(body, "players_max");
+    const json_t *round_trip = json_object_get(body, "round_trip_ms");
+    change->which = (players != NULL ? SETTING_PLAYERS_MAX : 0) |
+                    (round_trip != NULL ? SETTING_ROUND_TRIP : 0) |
+                    (json_object_get(body, "preferred_zone") != NULL ? SETTING_PREFERRED_ZONE : 0);
+    change->values.players_max = (uint32_t)json_integer_value(players);
+    change->values.round_trip_ms = (uint32_t)json_integer_value(round_trip);
+    (void)snprintf(change->values.preferred_zone.text, sizeof change->values.preferred_zone.text,
+                   "%s", routes_member_text(body, "preferred_zone"));
     json_decref(body);
-    return ok;
+    return true;
 }
 
 /* A new preferred zone that no member is in is most likely a typing mistake. */

@@ -1,5 +1,7 @@
 #include "node/routes/request/body.h"
 
+#include <stdio.h>
+#include <string.h>
 #include <strings.h>
 
 #include "node/hunts/organiser_text.h"
@@ -32,19 +34,6 @@ bool routes_body_is_json(const struct call *call)
     routes_refuse(call->request, 415, "unsupported_type", NULL,
                   "Content-Type must be application/json");
     return false;
-}
-
-json_t *routes_take_object(const struct call *call)
-{
-    if (!routes_body_is_json(call))
-        return NULL;
-    json_t *body = json_loadb(http_request_body(call->request),
-                              http_request_body_bytes(call->request), JSON_REJECT_DUPLICATES, NULL);
-    if (json_is_object(body))
-        return body;
-    routes_refuse(call->request, 400, "malformed", NULL, "the body must be a JSON object");
-    json_decref(body);
-    return NULL;
 }
 
 bool routes_take_correction(const struct call *call, struct correction *correction,
@@ -86,4 +75,99 @@ bool routes_take_name(const struct call *call, const char *text, struct player_n
     else if (status != STATUS_OK)
         refuse_name(call->request, &fault);
     return status == STATUS_OK;
+}
+
+/* --- JSON objects ----------------------------------------------------------------------------- */
+
+bool body_check_text(const struct call *call, const struct body_member *member, const json_t *value)
+{
+    const size_t bytes = json_string_length(value);
+    char detail[48];
+    if (value == NULL || (json_is_string(value) &&
+                          (member->max == 0 || (bytes >= member->min && bytes <= member->max))))
+        return true;
+    if (member->min == 0)
+        (void)snprintf(detail, sizeof detail, "must be at most %u bytes", member->max);
+    else
+        (void)snprintf(detail, sizeof detail, "must be %u to %u bytes", member->min, member->max);
+    if (json_is_string(value))
+        routes_refuse(call->request, 422, "out_of_range", member->name, detail);
+    else
+        routes_refuse(call->request, 400, "wrong_type", member->name, "must be a string");
+    return false;
+}
+
+bool body_check_integer(const struct call *call, const struct body_member *member,
+                        const json_t *value)
+{
+    const json_int_t number = json_integer_value(value);
+    char detail[48];
+    if (value == NULL || (json_is_integer(value) && number >= member->min && number <= member->max))
+        return true;
+    (void)snprintf(detail, sizeof detail, "must be %u to %u", member->min, member->max);
+    if (json_is_integer(value))
+        routes_refuse(call->request, 422, "out_of_range", member->name, detail);
+    else
+        routes_refuse(call->request, 400, "wrong_type", member->name, "must be an integer");
+    return false;
+}
+
+/* Returns the member with this name, or replies 400 and returns NULL. */
+static const struct body_member *find_member(const struct call *call,
+                                             const struct body_schema *schema, const char *name)
+{
+    char detail[128];
+    for (size_t i = 0; i < BODY_MEMBERS_MAX && schema->members[i].name != NULL; i++) {
+        if (strcmp(schema->members[i].name, name) == 0)
+            return &schema->members[i];
+    }
+    (void)snprintf(detail, sizeof detail, "unknown field; expected %s", schema->expected);
+    routes_refuse(call->request, 400, "unknown_field", schema->omits_field ? NULL : name, detail);
+    return NULL;
+}
+
+static bool check_member(const struct call *call, const struct body_member *member,
+                         const json_t *value)
+{
+    if (value != NULL || !member->required)
+        return member->check(call, member, value);
+    routes_refuse(call->request, 400, "missing_field", member->name, "the field is required");
+    return false;
+}
+
+static bool check_members(const struct call *call, const struct body_schema *schema, json_t *body)
+{
+    for (void *at = json_object_iter(body); at != NULL; at = json_object_iter_next(body, at)) {
+        const struct body_member *member = find_member(call, schema, json_object_iter_key(at));
+        if (member == NULL ||
+            (schema->body_order && !check_member(call, member, json_object_iter_value(at))))
+            return false;
+    }
+    for (size_t i = 0; !schema->body_order && i < BODY_MEMBERS_MAX; i++) {
+        const struct body_member *member = &schema->members[i];
+        if (member->name != NULL &&
+            !check_member(call, member, json_object_get(body, member->name)))
+            return false;
+    }
+    return true;
+}
+
+json_t *routes_take_object(const struct call *call, const struct body_schema *schema)
+{
+    if (!routes_body_is_json(call))
+        return NULL;
+    json_t *body = json_loadb(http_request_body(call->request),
+                              http_request_body_bytes(call->request), JSON_REJECT_DUPLICATES, NULL);
+    if (!json_is_object(body))
+        routes_refuse(call->request, 400, "malformed", NULL, "the body must be a JSON object");
+    else if (check_members(call, schema, body))
+        return body;
+    json_decref(body);
+    return NULL;
+}
+
+const char *routes_member_text(const json_t *body, const char *name)
+{
+    const char *text = json_string_value(json_object_get(body, name));
+    return text != NULL ? text : "";
 }

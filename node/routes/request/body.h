@@ -14,13 +14,45 @@ bool routes_body_is_empty(const struct call *call);
 bool routes_body_is_plain(const struct call *call);
 /* 415 unless the body is JSON without a Content-Encoding. */
 bool routes_body_is_json(const struct call *call);
-/* Parses the body as a JSON object, which the caller releases. */
-json_t *routes_take_object(const struct call *call);
 /* Parses a correction's body, as json_correction_read() does. */
 struct joined_period;
 bool routes_take_correction(const struct call *call, struct correction *correction,
                             struct joined_period *ret_period);
 /* Validates a player's name as typed (422). "" means no name. */
 bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name);
+
+/* --- JSON objects ----------------------------------------------------------------------------- */
+
+struct body_member;
+/* Checks a member's value, which is NULL if the member is absent. */
+typedef bool body_check_fn(const struct call *call, const struct body_member *member,
+                           const json_t *value);
+/* A string of `min` to `max` bytes, or of any length if `max` is 0. */
+body_check_fn body_check_text;
+/* An integer from `min` to `max`. */
+body_check_fn body_check_integer;
+
+struct body_member {
+    const char *name;
+    body_check_fn *check;
+    bool required;
+    uint32_t min, max;
+};
+
+#define BODY_MEMBERS_MAX 7
+
+/* Only the first error is reported, so clients can observe the order of the checks. By default it
+ * is: unknown members, then each member of the table. */
+struct body_schema {
+    const char *expected; /* completes "unknown field; expected " */
+    struct body_member members[BODY_MEMBERS_MAX];
+    bool body_order;  /* check the body's members in its own order instead; none can be required */
+    bool omits_field; /* the error does not name an unknown member */
+};
+
+/* Parses the body as a JSON object of this schema, which the caller releases. */
+json_t *routes_take_object(const struct call *call, const struct body_schema *schema);
+/* Returns a string member of that object, or "" if it is absent. */
+const char *routes_member_text(const json_t *body, const char *name);
 
 #endif

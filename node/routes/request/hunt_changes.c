@@ -15,6 +15,8 @@
 #include "node/routes/request/reply.h"
 #include "node/routes/request/throttling.h"
 
+#define BEING_PUBLISHED "another version of the hunt is being published; retry shortly"
+
 const struct hunt *routes_hunt_to_command(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
@@ -78,8 +80,7 @@ bool routes_admit_preconditions(const struct call *call, const struct hunt *hunt
         http_request_header(request, "If-None-Match") == NULL)
         return true;
     if (hunt != NULL && hunt_undecided(hunt) != NULL) {
-        routes_refuse(request, 409, "conflict", NULL,
-                      "another version of the hunt is being published; retry shortly");
+        routes_refuse(request, 409, "conflict", NULL, BEING_PUBLISHED);
         return false;
     }
     const struct hunt_version *version = routes_present_version(hunt);
@@ -114,34 +115,24 @@ static void refuse_missing(struct http_request *request, const struct effect *de
                          defined->defined.missing_count);
 }
 
+static const struct refusal proposal_refusals[] = {
+    {STATUS_CONFLICT, 409, "conflict", NULL, BEING_PUBLISHED},
+    {STATUS_FULL, 422, "full", NULL,
+     "the cluster has reached its limit of hunts, or the hunt its limit of treasures"},
+    {STATUS_INVALID, 422, "invalid_hunt", NULL,
+     "another version was published first, and this one is not compatible with it"},
+    {STATUS_TOO_LARGE, 422, "too_large", NULL, "the hunt is too large to be replicated"},
+    {STATUS_OK, 503, "no_leader", NULL, ROUTES_NO_LEADER},
+};
+
 static void refuse_failed_proposal(struct http_request *request, const struct effect *defined)
 {
     if (routes_refuse_limit(request, defined))
         return;
-    switch (defined->defined.status) {
-    case STATUS_CONFLICT:
-        routes_refuse(request, 409, "conflict", NULL,
-                      "another version of the hunt is being published; retry shortly");
-        return;
-    case STATUS_NOT_FOUND:
+    if (defined->defined.status == STATUS_NOT_FOUND)
         refuse_missing(request, defined);
-        return;
-    case STATUS_FULL:
-        routes_refuse(
-            request, 422, "full", NULL,
-            "the cluster has reached its limit of hunts, or the hunt its limit of treasures");
-        return;
-    case STATUS_INVALID:
-        routes_refuse(
-            request, 422, "invalid_hunt", NULL,
-            "another version was published first, and this one is not compatible with it");
-        return;
-    case STATUS_TOO_LARGE:
-        routes_refuse(request, 422, "too_large", NULL, "the hunt is too large to be replicated");
-        return;
-    default:
-        routes_refuse_leaderless(request);
-    }
+    else
+        routes_refuse_from(request, proposal_refusals, defined->defined.status);
 }
 
 void routes_refuse_failed_rollout(const struct call *call, const struct hunt *hunt,

@@ -276,9 +276,18 @@ void routes_refuse(struct http_request *request, int status, const char *code, c
     routes_refuse_problem(request, &(struct http_problem){status, code, detail, .field = field});
 }
 
+void routes_refuse_from(struct http_request *request, const struct refusal *table,
+                        enum status cause)
+{
+    const struct refusal *row = table;
+    while (row->cause != cause && row->cause != STATUS_OK)
+        row++;
+    routes_refuse(request, row->status, row->code, row->field, row->detail);
+}
+
 void routes_refuse_leaderless(struct http_request *request)
 {
-    routes_refuse(request, 503, "no_leader", NULL, "no leader is available; retry shortly");
+    routes_refuse(request, 503, "no_leader", NULL, ROUTES_NO_LEADER);
 }
 
 void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,

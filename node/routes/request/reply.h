@@ -18,6 +18,15 @@ void routes_refuse(struct http_request *request, int status, const char *code, c
 /* The same for a problem that is extended by `missing_ranges`. */
 void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,
                           const uint32_t *missing, uint32_t count);
+/* The problem for one status of the core. A table of them ends with a row for STATUS_OK, which
+ * stands for any other status. */
+struct refusal {
+    enum status cause;
+    int status;
+    const char *code, *field, *detail;
+};
+void routes_refuse_from(struct http_request *request, const struct refusal *table,
+                        enum status cause);
 /* 503: the range or the system group has no reachable leader. */
 void routes_refuse_leaderless(struct http_request *request);
 /* 503: a scatter query failed, as `reply` describes. */
@@ -106,6 +115,7 @@ void routes_write_file(struct json_text *text, const struct file_info *info);
 void routes_write_level(struct json_text *text, const struct cluster *cluster);
 
 /* Details of errors. */
+#define ROUTES_NO_LEADER       "no leader is available; retry shortly"
 #define ROUTES_CAPACITY_REMEDY "an operator can raise it with `cairnctl settings set players_max N`"
 #define ROUTES_CORRECTIONS_FULL                                                                    \
     "a range's table of corrections is full; its size depends on cluster.players_max. Delete a "   \
