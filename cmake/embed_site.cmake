@@ -1,7 +1,8 @@
-# cmake -D FOLDER=folder -D OUT=file.c -P embed_site.cmake
+# cmake -D FOLDER=folder -D GUIDE=pages -D CMARK=program -D OUT=file.c -P embed_site.cmake
 # Writes C that defines site_files[]: those files below the folder that browsers are given. What else
-# lies there, such as types for a checker, stays out.
+# lies there, such as types for a checker, stays out. The organiser's guide is added as help/.
 cmake_minimum_required(VERSION 3.25)
+include("${CMAKE_CURRENT_LIST_DIR}/guide.cmake")
 set(given "\\.(html|css|js|svg|txt|webmanifest)$")
 file(GLOB_RECURSE paths RELATIVE "${FOLDER}" "${FOLDER}/*")
 list(FILTER paths INCLUDE REGEX "${given}")
@@ -106,6 +107,14 @@ endfunction()
 set(arrays "")
 set(table "")
 set(number 0)
+macro(embed name hex)
+    string(REGEX REPLACE "(................................)" "\\1\n" bytes "${hex}")
+    string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${bytes}")
+    string(APPEND arrays "static const unsigned char file_${number}[] = {\n${bytes}\n};\n")
+    string(APPEND table "    {\"${name}\", file_${number}, sizeof file_${number}},\n")
+    math(EXPR number "${number} + 1")
+endmacro()
+
 foreach(path IN LISTS paths)
     name_of("${path}" name)
     if(DEFINED "source_of_${name}")
@@ -123,11 +132,20 @@ foreach(path IN LISTS paths)
     else()
         file(READ "${FOLDER}/${path}" hex HEX)
     endif()
-    string(REGEX REPLACE "(................................)" "\\1\n" hex "${hex}")
-    string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${hex}")
-    string(APPEND arrays "static const unsigned char file_${number}[] = {\n${bytes}\n};\n")
-    string(APPEND table "    {\"${name}\", file_${number}, sizeof file_${number}},\n")
-    math(EXPR number "${number} + 1")
+    embed("${name}" "${hex}")
+endforeach()
+
+foreach(file IN LISTS GUIDE)
+    cmake_path(GET file STEM name)
+    cmake_path(GET file PARENT_PATH docs)
+    guide_page("${file}" html)
+    string(HEX "${html}" hex)
+    embed("help/${name}.html" "${hex}")
+    guide_pictures("${html}" pictures)
+    foreach(picture IN LISTS pictures)
+        file(READ "${docs}/${picture}" hex HEX)
+        embed("help/${picture}" "${hex}")
+    endforeach()
 endforeach()
 file(WRITE "${OUT}" "#include \"node/routes/handlers/site_files.h\"\n\n${arrays}\n"
     "const struct site_file site_files[] = {\n${table}};\n"

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { withCluster } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { withProxy } from "./harness/proxies.js";
-import { huntOf, join, open, poll, scoreIs, sendCode } from "./harness/steps.js";
+import { huntOf, join, open, openHelp, poll, scoreIs, sendCode } from "./harness/steps.js";
 
 const treasures = [
   { id: "gate", code: "K7QXM2PLRA", points: 10 },
@@ -36,6 +36,15 @@ export const tests = {
       proxy.down = true;
       await page.reload();
       await page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+      assert.deepEqual(proxy.strays, []);
+    });
+  },
+
+  async "the guide works below a path that the proxy strips"(stage) {
+    await withProxy(stage, { "/games/cairn": stage.cluster.nodes[0] }, async (proxy) => {
+      const admin = await open(await stage.profile(), `${proxy.url}/games/cairn/admin`);
+      const guide = await openHelp(admin, admin, "Event day");
+      await assertLinksAreBelow(guide, `${proxy.url}/games/cairn`);
       assert.deepEqual(proxy.strays, []);
     });
   },

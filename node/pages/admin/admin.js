@@ -4,6 +4,7 @@ import { checkAccess, isPlaceholder, isPlayerId } from "./api.js";
 import { ClusterPage } from "./cluster.js";
 import { countDrafts, discardAllDrafts } from "./editor/draft.js";
 import { Editor } from "./editor/editor.js";
+import { Help } from "./help.js";
 import { Hunts } from "./hunts.js";
 import { Dialog, Told, useDoer } from "./parts.js";
 import { PlayerPage } from "./day/player.js";
@@ -76,9 +77,8 @@ function Header({ signedIn, leave }) {
   return html`<header class="top">
     ${hunt ? html`<span class="home">${logo}</span>` : html`<a class="home" href="${BASE_PATH}/">${logo}</a>`}
     ${signedIn && !hunt && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
-    <span class="end"
-      >${leave && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}</span
-    >
+    <span class="end"><${Help} page=${["edit", "new"].includes(readRoute()[0]) ? "editor" : "event-day"} /></span>
+    ${leave && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}
   </header>`;
 }
 
@@ -115,7 +115,7 @@ function Admin() {
   useLayoutEffect(() => {
     again();
     learnNodes().catch(() => {});
-    const onLink = () => openOrganiserLink() && again();
+    const onLink = () => (openOrganiserLink() ? again() : redraw({}));
     addEventListener("hashchange", onLink);
     return () => removeEventListener("hashchange", onLink);
   }, []);

@@ -28,13 +28,18 @@
 
 struct packed {
     void *data;
-    size_t bytes; /* 0 if compression ran out of memory */
+    size_t bytes; /* 0 for a PNG, or if compression ran out of memory */
 };
 
 struct site {
     uint64_t digest; /* of all files */
     struct packed packed[];
 };
+
+static bool is_png(const struct site_file *file)
+{
+    return strstr(file->path, ".png") != NULL;
+}
 
 static struct site *site_new(void)
 {
@@ -47,7 +52,8 @@ static struct site *site_new(void)
         const uint64_t digests[] = {site->digest, hash_bytes(file->path, strlen(file->path)),
                                     hash_bytes(file->data, file->bytes)};
         site->digest = hash_bytes(digests, sizeof digests);
-        if (gzip_encode_small(&packed->data, &packed->bytes, file->data, file->bytes) != STATUS_OK)
+        if (is_png(file) ||
+            gzip_encode_small(&packed->data, &packed->bytes, file->data, file->bytes) != STATUS_OK)
             packed->bytes = 0;
     }
     return site;
@@ -124,7 +130,7 @@ static const char *type_of(const char *path)
     static const char *const types[][2] = {
         {".html", "text/html; charset=utf-8"},         {".css", "text/css; charset=utf-8"},
         {".js", "text/javascript; charset=utf-8"},     {".svg", "image/svg+xml"},
-        {".webmanifest", "application/manifest+json"},
+        {".webmanifest", "application/manifest+json"}, {".png", "image/png"},
     };
     const char *end = strrchr(path, '.');
     for (size_t i = 0; end != NULL && i < sizeof types / sizeof types[0]; i++) {
@@ -200,6 +206,7 @@ void routes_get_site(const struct call *call)
                           .data = file->data,
                           .bytes = file->bytes,
                           .tagged = true,
+                          .incompressible = is_png(file),
                           .digest = site->digest ^ hash_bytes(policy, strlen(policy)),
                           .gzip = site->packed[at].data,
                           .gzip_bytes = site->packed[at].bytes,

@@ -1,4 +1,4 @@
-/* node/routes/handlers/site_files.h -- The files of node/pages/, embedded at build time. */
+/* node/routes/handlers/site_files.h -- node/pages/ and the organiser's guide, embedded. */
 #ifndef CAIRN_NODE_ROUTES_HANDLERS_SITE_FILES_H
 #define CAIRN_NODE_ROUTES_HANDLERS_SITE_FILES_H
 

@@ -141,6 +141,14 @@ export async function visitAdmin(stage, route, options) {
   return visit(stage, context, `/admin#${route}`);
 }
 
+/** Follows the Help link `within` a part of /admin. Resolves to the new tab, once it has loaded that page. */
+export async function openHelp(page, within, title, name = "Help") {
+  const [guide] = await Promise.all([page.context().waitForEvent("page"), within.getByRole("link", { name }).click()]);
+  await guide.waitForLoadState();
+  assert.equal(await guide.locator("h1").textContent(), title);
+  return guide;
+}
+
 /** Issues the organiser's link of a published hunt, which needs `join.max` within the quota. Resolves to its path. */
 export async function inviteOrganiser(stage, hunt, players_max = 500) {
   const { token } = await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt}/organiser`, { players_max });

@@ -1,5 +1,6 @@
 /** The first screen of a new hunt: its name, and a template or a file of places to start from. */
 import { html, useEffect, useState } from "../../vendor/preact.js";
+import { Help } from "../help.js";
 import { ChooseFile, ImportDialog } from "./import/import.js";
 import { addStations } from "./stations/edits.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES } from "./templates.js";
@@ -106,7 +107,7 @@ export function Start({ id, base, done }) {
           <${Drawing} name="file" />
           <div>
             <p>${w.fileHelp}</p>
-            <p class="quiet">${w.fileLimits}</p>
+            <p class="quiet">${w.fileLimits} <${Help} page="import" /></p>
           </div>
           <${ChooseFile} label=${w.chooseFile} take=${setFile} />
         </div>

@@ -6,6 +6,7 @@ export default {
   parts: "Hauptnavigation",
   hunts: "Suchen",
   cluster: "Cluster",
+  help: "Hilfe",
   signIn: "Anmelden",
   signOut: "Abmelden",
   signOutHelp: (drafts) =>

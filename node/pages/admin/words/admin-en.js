@@ -7,6 +7,7 @@ export default {
   parts: "Main navigation",
   hunts: "Hunts",
   cluster: "Cluster",
+  help: "Help",
   signIn: "Sign in",
   signOut: "Sign out",
   signOutHelp: (/** @type {number} */ drafts) =>

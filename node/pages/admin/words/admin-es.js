@@ -6,6 +6,7 @@ export default {
   parts: "Navegación principal",
   hunts: "Búsquedas",
   cluster: "Clúster",
+  help: "Ayuda",
   signIn: "Iniciar sesión",
   signOut: "Cerrar sesión",
   signOutHelp: (drafts) =>

@@ -6,6 +6,7 @@ export default {
   parts: "Navigation principale",
   hunts: "Chasses",
   cluster: "Cluster",
+  help: "Aide",
   signIn: "Se connecter",
   signOut: "Se déconnecter",
   signOutHelp: (drafts) =>

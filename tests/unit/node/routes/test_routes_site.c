@@ -66,6 +66,9 @@ TEST(types_are_those_that_browsers_insist_on)
     assert_true(has("\r\nContent-Type: text/css; charset=utf-8\r\n"));
     get(*state, "/pages/icon.svg");
     assert_true(has("\r\nContent-Type: image/svg+xml\r\n"));
+    ask(*state, "/pages/help/editor.png", "Accept-Encoding: gzip\r\n");
+    assert_true(has("\r\nContent-Type: image/png\r\n"));
+    assert_false(has("Content-Encoding"));
 }
 
 TEST(what_is_no_page_is_not_found)

@@ -1,6 +1,7 @@
 /** Stations from a file of places, and positions from pasted text. The node's importer reads both. */
 import { html, useEffect, useRef, useState } from "../../../vendor/preact.js";
 import { send } from "../../api.js";
+import { Help } from "../../help.js";
 import { randomId } from "../fields.js";
 import { explain, explainRefusal } from "./faults.js";
 import { pack } from "./pack.js";
@@ -160,6 +161,7 @@ export function ImportDialog({ id, file, room = STATIONS_MAX, add, close }) {
     <p class="import-found" role="status">${imported ? w.found(found) : !trouble && w.reading}</p>
     ${problem && html`<p class="trouble" role="alert">${problem}</p>`}
     ${imported && html`<${Report} imported=${imported} />`} ${ready && html`<${Options} imported=${imported} />`}
+    ${(imported || trouble) && html`<p><${Help} page="import" /></p>`}
   <//>`;
 }
 

@@ -1,0 +1,54 @@
+/** The organiser's guide, and the links to it in /admin. */
+import assert from "node:assert/strict";
+
+import { openHelp, visit, visitAdmin } from "./harness/steps.js";
+
+const TITLES = ["Event day", "The editor", "Importing places", "What players see"];
+
+async function assertReadable(stage, page) {
+  const state = await page.evaluate(() => ({
+    language: document.documentElement.lang,
+    width: document.documentElement.scrollWidth,
+    brokenPictures: [...document.images].filter((image) => image.naturalWidth === 0).map((image) => image.src),
+    emptyStyleSheets: [...document.querySelectorAll("[rel=stylesheet]")].filter((link) => !link.sheet?.cssRules.length),
+  }));
+  assert.deepEqual(state, { language: "en", width: 360, brokenPictures: [], emptyStyleSheets: [] }, page.url());
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme });
+    await stage.accessible(page);
+  }
+}
+
+export const tests = {
+  async "the guide needs no token, fits a phone, and has no dead link or picture"(stage) {
+    const admin = await visit(stage, await stage.profile({ locale: "fr-FR" }), "/admin");
+    await admin.locator("input[type=password]").waitFor();
+    const page = await openHelp(admin, admin, "Event day", "Aide");
+    const links = new Set();
+    for (const title of TITLES) {
+      await page.getByRole("banner").getByRole("link", { name: title }).click();
+      await page.getByRole("heading", { name: title, level: 1 }).waitFor();
+      await page.waitForLoadState();
+      assert.equal(await page.locator("[aria-current=page]").textContent(), title);
+      await assertReadable(stage, page);
+      await stage.picture(page, `help-${title}`, { fullPage: true });
+      for (const url of await page.locator("a").evaluateAll((all) => all.map((one) => one.href))) links.add(url);
+    }
+    assert.ok([...links].some((url) => url.endsWith("/editor.html#answers")));
+    for (const url of [...links].sort()) {
+      await page.goto(url);
+      assert.equal(await page.locator(url.includes("#") ? ":target" : "h1").count(), 1, url);
+    }
+  },
+
+  async "Help opens the page for the task at hand"(stage) {
+    const page = await visitAdmin(stage, "/");
+    await page.getByRole("link", { name: "New hunt" }).waitFor();
+    await openHelp(page, page.getByRole("banner"), "Event day");
+    await page.getByRole("link", { name: "New hunt" }).click();
+    await openHelp(page, page.locator(".start-file"), "Importing places");
+    await openHelp(page, page.getByRole("banner"), "The editor");
+    await page.locator("input[type=file]").setInputFiles({ name: "a.csv", mimeType: "", buffer: Buffer.from("a,b") });
+    await openHelp(page, page.getByRole("dialog"), "Importing places");
+  },
+};
