@@ -10,11 +10,11 @@ from typing import Any
 
 from clock import moved_ms, now_us
 from crowd.player import open_hunt
-from failure import Failure
 from faults import KINDS, MIX, greedy
 from faults.distances import Distances
 from faults.injector import Injector
 from faults.scarcity import remove_leftovers
+from harness import Failure
 from play.ageing import FULL_LEVEL, Ageing, Facts, differences, level_of
 from play.game import NOISE, Game, Rules
 from play.hunt import make_plain

@@ -25,7 +25,7 @@ import random
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from failure import Failure
+from harness import Failure
 from stage.zones import ZONES
 
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (20, 900), "rate": (10, 5000),

@@ -4,7 +4,7 @@ endforeach()
 
 # The benchmarks in their shortest form: they must measure everything, however slow the result.
 function(cairn_bench_test name)
-    cairn_python_test(integration_${name} integration 240 bench/bench.py ${ARGN}
+    cairn_python_test(integration_${name} integration 240 bench ${ARGN}
         --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/${name}" NEEDS programs)
 endfunction()
 cairn_bench_test(bench smoke)

@@ -16,8 +16,9 @@ from pathlib import Path
 from typing import Any
 
 import bench
-from node import Failure, Node
-from rows import Row
+from bench.node import BenchNode
+from bench.rows import Row
+from harness import Failure
 
 Json = dict[str, Any]
 
@@ -48,20 +49,19 @@ class ArchiveBench:
 
     def measure(self, archives: bool) -> float:
         """Claims a second."""
-        node = Node(self.bin, self.out, epoch_ms=1000)
-        node.cluster += ", ranges: 1"
-        node.more = f"disk: {{ snapshot_bytes: {SNAPSHOT_BYTES} }}\n"
+        node = BenchNode(self.bin, self.out, epoch_ms=1000, ranges=1)
+        node.config["disk.snapshot_bytes"] = SNAPSHOT_BYTES
         if archives:
             directory = os.path.join(node.folder, "archive")
             os.mkdir(directory)
-            node.more += f"archive: {{ directory: {directory} }}\n"
+            node.config["archive.directory"] = directory
         with node:
             report: Json = node.load({
                 "rate": 0, "connections": 8, "batch": 100, "players": self.extent["players"],
                 "format": "protobuf+lz4", "seconds": self.extent["seconds"]})
             metrics = node.metrics()
         if metrics["cairn_archive_gaps_total"] > 0:
-            raise Failure("the archive has gaps: " + node.said())
+            raise Failure("the archive has gaps: " + node.log_tail())
         self.raw.append({"archive": archives, "metrics": metrics, **report})
         rate: float = report["rate"]
         bench.say(f"{'with' if archives else 'without'} an archive: {rate:.0f} claims/s")

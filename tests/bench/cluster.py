@@ -7,11 +7,12 @@ import subprocess
 import threading
 import time
 
-import versus
-from node import Failure, check_report, load_command, run_json
-from rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Valkey, ValkeyCluster
-from rows import Row
-from running import Cluster, answered_again_ms, read_record
+from bench import versus
+from bench.node import check_report, load_command, run_json
+from bench.rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Valkey, ValkeyCluster
+from bench.rows import Row
+from bench.running import BenchCluster, answered_again_ms, read_record
+from harness import Failure
 
 SCALES = {
     "cluster": {"runs": 5, "seconds": 3, "players": 20000, "many": 100000, "rate": 8000,
@@ -186,7 +187,7 @@ class ClusterBench:
         """What a new cluster costs before anybody plays."""
         for _ in range(self.scale["clusters"]):
             self.say("a new cluster, idle")
-            with Cluster(self.bin, self.out, self.scale["epoch_ms"]) as trio:
+            with BenchCluster(self.bin, self.out, self.scale["epoch_ms"]) as trio:
                 for taken_ms in trio.joins_ms:
                     add("join", taken_ms)
                 spell = Spell(trio.nodes)
@@ -235,7 +236,7 @@ class ClusterBench:
             return trio.nodes[0].metrics()["cairn_receipts"]
 
         before = receipts()
-        trio.nodes[0].wait_until(lambda: receipts() > before, "claims")
+        trio.nodes[0].wait("claims", lambda: receipts() > before)
 
     @staticmethod
     def _completions(trio, epoch_s):
@@ -261,7 +262,8 @@ class ClusterBench:
             time.sleep(KILL_AFTER_S)
             watches = [Watch(node, victim.name, KILL_SEEN_S) for node in others]
             ranges = trio.led_by(victim)
-            killed_at = victim.kill()
+            killed_at = time.time()
+            victim.kill()
             for watch in watches:
                 watch.thread.join()
             self.note("kill", load.report(60))
@@ -322,7 +324,7 @@ class ClusterBench:
 
     def with_new(self, part):
         """Runs a part in a cluster of its own."""
-        with Cluster(self.bin, self.out, self.scale["epoch_ms"]) as trio:
+        with BenchCluster(self.bin, self.out, self.scale["epoch_ms"]) as trio:
             part(trio)
 
     def parts(self):

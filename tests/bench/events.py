@@ -21,9 +21,10 @@ from pathlib import Path
 from typing import Any, Self
 
 import bench
-from node import HUNT, Failure, Node, check_report, load_command, run_json
-from rows import Row
-from running import Cluster, read_record
+from bench.node import HUNT, BenchNode, check_report, load_command, run_json
+from bench.rows import Row
+from bench.running import BenchCluster, read_record
+from harness import Failure
 
 Json = dict[str, Any]
 
@@ -49,7 +50,7 @@ ROWS = {row.key: row for row in (
 class Readers:
     """with Readers(bin, nodes, count, record, noted) as readers: all of them read."""
 
-    def __init__(self, bin_folder: str, nodes: list[Node], count: int, record: str,
+    def __init__(self, bin_folder: str, nodes: list[BenchNode], count: int, record: str,
                  noted: int) -> None:
         self.words = [os.path.join(bin_folder, "cairn-follow"), "--target",
                       ",".join(node.url for node in nodes), "--hunt", HUNT, "--readers", str(count),
@@ -103,7 +104,7 @@ def quantile_ms(waits_us: list[int], per_cent: int) -> float:
     return waits_us[max(0, -(-per_cent * len(waits_us) // 100) - 1)] / 1000
 
 
-def cpu_s(nodes: list[Node]) -> float:
+def cpu_s(nodes: list[BenchNode]) -> float:
     """What the nodes have used so far."""
     return float(sum(node.metrics()["cairn_cpu_seconds_total"] for node in nodes))
 
@@ -121,7 +122,7 @@ class EventsBench:
         self.raw: list[Json] = []
 
     def run(self) -> None:
-        with Cluster(self.bin, self.out, 10000) as cluster:
+        with BenchCluster(self.bin, self.out, 10000) as cluster:
             self.load(cluster, "to warm up", None)
             for pair in range(self.extent["pairs"]):
                 runs = [self.alone, self.beside]
@@ -129,7 +130,7 @@ class EventsBench:
                 alone, beside = p99 if pair % 2 == 0 else reversed(p99)
                 ROWS["times"].values.append(beside / alone)
 
-    def load(self, cluster: Cluster, what: str, record: str | None) -> Json:
+    def load(self, cluster: BenchCluster, what: str, record: str | None) -> Json:
         options = {"rate": self.extent["rate"], "players": self.extent["players"],
                    "connections": 192, "format": "protobuf", "seconds": self.extent["seconds"]}
         if record is not None:
@@ -143,7 +144,7 @@ class EventsBench:
         self.raw.append({"what": what, **report})
         return report
 
-    def alone(self, cluster: Cluster) -> float:
+    def alone(self, cluster: BenchCluster) -> float:
         claims = os.path.join(self.out, "claims.ndjson")
         found = self.load(cluster, "without readers", claims)
         p99: float = found["p99_ms"]
@@ -152,7 +153,7 @@ class EventsBench:
         ROWS["alone"].values.append(p99)
         return p99
 
-    def beside(self, cluster: Cluster) -> float:
+    def beside(self, cluster: BenchCluster) -> float:
         claims, events = (os.path.join(self.out, name) for name in ("claims.ndjson", "events.ndjson"))
         with Readers(self.bin, cluster.nodes, self.extent["readers"], events, NOTED) as readers:
             found = self.load(cluster, f"beside {self.extent['readers']} readers", claims)

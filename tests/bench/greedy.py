@@ -15,17 +15,16 @@ import time
 from contextlib import ExitStack, closing
 from pathlib import Path
 
-from guarded import CLUB, EPOCH_MS, GuardedNode, X, Y, greedy, three_nodes
-
 import bench
+from bench.events import cpu_s
+from bench.guarded import CLUB, EPOCH_MS, GuardedNode, X, Y, greedy, three_nodes
+from bench.node import HUNT, BenchNode
+from bench.rows import Row
+from bench.scale import without_workers
 from crowd import player
 from crowd.greedy import BODY_BYTES, Queries
 from crowd.link import Client, ask_once, bearer, request
-from events import cpu_s
-from failure import Failure as CrowdFailure
-from node import HUNT, Failure, Node
-from rows import Row
-from scale import without_workers
+from harness import Failure
 
 FULL = {"claims": 300, "readers": 600, "bodies": 200, "pairs": 48, "seconds": 1, "players": 20000}
 SHORT = {"claims": 5, "readers": 40, "bodies": 3, "pairs": 1, "seconds": 1, "players": 200}
@@ -86,7 +85,7 @@ async def large_bodies(programs: str, out: str, extent: dict[str, int], secure: 
             ROWS["large_tls" if secure else "large"].values.append(took_ms - connecting_ms)
 
 
-def cpu_per_claim_us(node: Node, extent: dict[str, int]) -> float:
+def cpu_per_claim_us(node: BenchNode, extent: dict[str, int]) -> float:
     before_s = cpu_s([node])
     report = node.load({"rate": 0, "connections": 256, "players": extent["players"], "seconds": extent["seconds"],
                         "format": "json"})
@@ -114,15 +113,11 @@ def main() -> int:
     given.out.mkdir(parents=True, exist_ok=True)
     out, extent, about = str(given.out.resolve()), SHORT if given.short else FULL, bench.machine()
     builds = {"cpu": given.bin, **({"cpu_baseline": given.baseline} if given.baseline else {})}
-    try:
-        failed = bench.measure_all([
-            ("queries", lambda: asyncio.run(beside_readers(given.bin, out, extent))),
-            ("large bodies", lambda: asyncio.run(large_bodies(given.bin, out, extent, secure=False))),
-            ("large bodies over TLS", lambda: asyncio.run(large_bodies(given.bin, out, extent, secure=True))),
-            ("ordinary load", lambda: ordinary_load(builds, out, extent))])
-    except CrowdFailure as failure:
-        bench.say(str(failure))
-        return 1
+    failed = bench.measure_all([
+        ("queries", lambda: asyncio.run(beside_readers(given.bin, out, extent))),
+        ("large bodies", lambda: asyncio.run(large_bodies(given.bin, out, extent, secure=False))),
+        ("large bodies over TLS", lambda: asyncio.run(large_bodies(given.bin, out, extent, secure=True))),
+        ("ordinary load", lambda: ordinary_load(builds, out, extent))])
     rows = [row for row in ROWS.values() if given.baseline or row.key not in ("cpu_baseline", "cpu_ratio")]
     Path(out, "greedy-table.md").write_text(bench.markdown(rows) + "\n", encoding="utf-8")
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "

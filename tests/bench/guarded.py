@@ -1,9 +1,8 @@
 """Nodes as they face the public, with tokens and with hunts that players join, for greedy.py and for
-tests/integration/test_shedding.py. Importing this makes the chaos rig's `crowd` package importable."""
+tests/integration/test_shedding.py."""
 
 import json
 import os
-import sys
 import time
 import urllib.error
 import uuid
@@ -14,15 +13,13 @@ from functools import partial
 from pathlib import Path as FilePath
 from typing import Any
 
-sys.path.append(str(FilePath(__file__).resolve().parents[2] / "chaos" / "rig"))
-
-from crowd import player  # noqa: E402
-from crowd.greedy import Greed  # noqa: E402
-from crowd.link import Path, ask_once, bearer, request  # noqa: E402
-from crowd.process import Background  # noqa: E402
-from node import HUNT, Failure, Node  # noqa: E402
-from running import Cluster  # noqa: E402
-from waiting import wait_for  # noqa: E402
+from bench.node import HUNT, BenchNode
+from bench.running import BenchCluster
+from crowd import player
+from crowd.greedy import Greed
+from crowd.link import Path, ask_once, bearer, request
+from crowd.process import Background
+from harness import Failure, wait_until
 
 # Addresses of one /24 never share a slot. X misbehaves, and Y does not.
 X, Y = "127.0.0.2", "127.0.0.3"
@@ -32,22 +29,16 @@ EPOCH_MS = 300
 LOAD_S = 600  # the longest that a background load may run
 
 
-class GuardedNode(Node):
+class GuardedNode(BenchNode):
     """settings: as for --set."""
 
     def __init__(self, *arguments: Any, settings: dict[str, Any] | None = None, backend: bool = True,
                  **options: Any) -> None:
         super().__init__(*arguments, **options)
         self.may_shed, self.token = True, ADMIN
-        self.settings.update({"http.admin_token_file": self._secret("admin", ADMIN), **(settings or {})})
+        self.settings.update({"http.admin_token_file": self.write_secret("admin", ADMIN), **(settings or {})})
         if backend:
-            self.settings["http.backend_token_file"] = self._secret("backend", BACKEND)
-
-    def _secret(self, name: str, token: str) -> str:
-        file = FilePath(self.folder, name)
-        file.touch(0o600)
-        file.write_text(token + "\n", encoding="ascii")
-        return str(file)
+            self.settings["http.backend_token_file"] = self.write_secret("backend", BACKEND)
 
     def path(self, source: str) -> Path:
         return Path(source, self.http, self.certificate)
@@ -83,13 +74,13 @@ class GuardedNode(Node):
             except urllib.error.HTTPError:
                 return False
 
-        self.wait_until(is_complete, "a complete epoch")
+        self.wait("a complete epoch", is_complete)
 
 
 @contextmanager
 def three_nodes(bin_folder: str, out_folder: str, secure: bool) -> Iterator[GuardedNode]:
     """Yields the first."""
-    with Cluster(bin_folder, out_folder, 1000, new_node=partial(GuardedNode, secure=secure)) as cluster:
+    with BenchCluster(bin_folder, out_folder, 1000, new_node=partial(GuardedNode, secure=secure)) as cluster:
         cluster.nodes[0].open_club()
         yield cluster.nodes[0]
 
@@ -102,7 +93,7 @@ def greedy(*loads: Greed) -> Iterator[Background]:
             counts: Counter[str] = running.counts()
             return all(load.is_under_way(counts) for load in loads)
 
-        wait_for("the greedy client's connections", under_way, LOAD_S)
+        wait_until("the greedy client's connections", under_way, LOAD_S)
         yield running
 
 

@@ -9,7 +9,6 @@ work and takes it away while half as many claims come as it can take, and it los
 DIR/moves-results.json gets all that was measured, DIR/moves-table.md the table. Exit code 1:
 something could not be measured."""
 
-import importlib.util
 import json
 import os
 import signal
@@ -25,10 +24,12 @@ from pathlib import Path
 from typing import Any
 
 import bench
-from cluster import Background
-from node import HUNT, Failure, Node, load_command, run_json
-from rows import Row
-from running import Cluster, read_record
+from bench.cluster import Background
+from bench.node import HUNT, BenchNode, load_command, run_json
+from bench.rows import Row
+from bench.running import BenchCluster, read_record
+from harness import Failure, wait_until
+from up import cluster as receipts
 
 Json = dict[str, Any]
 
@@ -119,32 +120,29 @@ def is_even(view: Json, size: int) -> bool:
             all(max(share) <= min(share) + 1 for share in shares))
 
 
-class Changing(Cluster):
+class Changing(BenchCluster):
     """Replaces a dead node soon."""
 
     def __init__(self, bin_folder: str, out_folder: str, replace_ms: int) -> None:
         super().__init__(bin_folder, out_folder, 1000, SIZE)
-        self.nodes[0].cluster += f", replace_after_ms: {replace_ms}"
+        self.founder = {**self.founder, "replace_after_ms": replace_ms}
 
     @property
-    def first(self) -> Node:
+    def first(self) -> BenchNode:
         return self.nodes[0]
 
     def wait(self, what: str, condition: Callable[[], bool]) -> None:
-        until = time.monotonic() + MOVED_S
-        while not condition():
-            if time.monotonic() > until:
-                raise Failure(f"timed out waiting for {what}: {json.dumps(self.first.view())}")
-            time.sleep(LOOK_S)
+        try:
+            wait_until(what, condition, MOVED_S, LOOK_S)
+        except Failure as failure:
+            raise Failure(f"{failure}: {json.dumps(self.first.view())}") from None
 
     def wait_even(self) -> None:
         self.wait("equal shares", lambda: is_even(self.first.view(), len(self.nodes)))
 
     def grow(self, size: int) -> None:
         while len(self.nodes) < size:
-            node = Node(self.bin, self.out, name=f"n{len(self.nodes) + 1}", join=self.first.peer)
-            self.nodes.append(node)
-            node.start()
+            self.add()
 
     def order(self, method: str, name: str) -> None:
         """Drains a node, or gives it its share again."""
@@ -163,7 +161,7 @@ class Changing(Cluster):
         return any(member["name"] == name and member.get("drained", False)
                    for member in self.first.view()["members"])
 
-    def is_whole_without(self, dead: Node) -> bool:
+    def is_whole_without(self, dead: BenchNode) -> bool:
         """As those say who hold a range: all its voters live, and are as many as they should be."""
         living = {node.name for node in self.nodes if node is not dead}
         seen = set()
@@ -179,7 +177,7 @@ class Changing(Cluster):
 class Moves:
     """with Moves(node) as moves: notes when ranges moved, a look more on either side."""
 
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: BenchNode) -> None:
         self.node = node
         self.spans: list[Span] = []
         self.over = threading.Event()
@@ -213,19 +211,6 @@ def now_us() -> int:
 # --- What is measured -----------------------------------------------------------------------------
 
 
-def load_receipts() -> Any:
-    """tests/up/cluster.py, which asks for receipts; a module here has its name."""
-    path = Path(__file__).resolve().parents[1] / "up" / "cluster.py"
-    spec = importlib.util.spec_from_file_location("receipts", path)
-    assert spec is not None and spec.loader is not None
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
-
-
-receipts = load_receipts()
-
-
 class MovesBench:
     def __init__(self, bin_folder: str, out_folder: str, extent: dict[str, int],
                  say: Callable[[str], None]) -> None:
@@ -247,7 +232,7 @@ class MovesBench:
         self.raw.append({"what": what, **found})
         return found
 
-    def play(self, nodes: list[Node], rate: int, players: int,
+    def play(self, nodes: list[BenchNode], rate: int, players: int,
              meanwhile: Callable[[], None]) -> list[Json]:
         """The record of all that was claimed meanwhile."""
         path = os.path.join(self.out, "moves.ndjson")
@@ -255,7 +240,7 @@ class MovesBench:
             "rate": rate, "players": players, "format": "protobuf", "seconds": PLAYED_S,
             "connections": CONNECTIONS * len(nodes), "record": path})
         with Background(words) as load:
-            nodes[0].wait_until(lambda: os.path.exists(path) and os.path.getsize(path) > 0, "claims")
+            nodes[0].wait("claims", lambda: os.path.exists(path) and os.path.getsize(path) > 0)
             meanwhile()
             load.process.send_signal(signal.SIGINT)
             self.note("played", load.report(60))
@@ -288,7 +273,7 @@ class MovesBench:
         more = 0
         for at, (player, points) in enumerate(found_points(record).items()):
             target = f"/v1/hunts/{HUNT}/players/{player}?consistent=true"
-            status, page = receipts.wait_for("a score", 60, partial(self.answered, nodes, at, target))
+            status, page = wait_until("a score", partial(self.answered, nodes, at, target), 60)
             if status != 200:
                 raise Failure(f"no score of {player}: {status} {page}")
             more += int(page["score"]) > points
@@ -348,7 +333,8 @@ class MovesBench:
         dead = cluster.nodes[-1]
 
         def meanwhile() -> None:
-            killed = dead.kill()
+            killed = time.time()
+            dead.kill()
             cluster.wait("three living voters of each range",
                          lambda: cluster.is_whole_without(dead))
             ROWS["whole"].values.append(time.time() - killed - self.extent["replace_ms"] / 1000)
@@ -363,7 +349,7 @@ def main() -> int:
     measured = MovesBench(programs, out, SHORT if short else FULL, bench.say)
     try:
         measured.run()
-    except (Failure, receipts.Failure, OSError, ValueError, KeyError) as error:
+    except (Failure, OSError, ValueError, KeyError) as error:
         failed = str(error)
         bench.say(failed)
     listed = list(ROWS.values())

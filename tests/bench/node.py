@@ -3,27 +3,12 @@
 import contextlib
 import json
 import os
-import select
-import shutil
-import signal
 import ssl
 import subprocess
-import tempfile
-import time
 import urllib.error
 import urllib.request
 
-READY_S = 60
-ACTIVE_S = 60
-STOP_S = 20
-
-CONFIG = """\
-node: {{ name: {name}, data: {folder}/data }}
-http: {{ listen: '{http}'{tls} }}
-peer: {{ listen: '{peer}' }}
-cluster: {{ {cluster} }}
-log: {{ level: {log} }}
-{more}"""
+from harness import Failure, Node
 
 HUNT = "bench"
 TREASURES = 64
@@ -31,10 +16,6 @@ TREASURES = 64
 SHED_METRICS = ("cairn_http_evicted_total", "cairn_http_throttled_total")
 # What nodes had evicted or throttled when they were closed. It invalidates a benchmark of ordinary load.
 SHED: list[str] = []
-
-
-class Failure(Exception):
-    """A measurement that could not take place; the text is for people."""
 
 
 def hunt():
@@ -58,114 +39,42 @@ def make_certificate(folder):
     return path
 
 
-class Node:
-    """with Node(bin, out) as node: a node that is ready, and in which the hunt is active.
+class BenchNode(Node):
+    """with BenchNode(bin, out) as node: a node with default settings that is ready, and in which the hunt is active.
 
-    One of several: start() and close() without that, with join as the address of another. With
-    secure=True it speaks HTTPS."""
+    It keeps its addresses when it restarts. With secure=True it speaks HTTPS."""
 
-    def __init__(self, bin_folder, out_folder, epoch_ms=10000, name="n1", join=None, secure=False):
+    def __init__(self, bin_folder, out_folder, epoch_ms=10000, name="n1", join=None, secure=False, **cluster):
+        super().__init__(name, join=join, program=os.path.join(bin_folder, "cairnd"), parent=out_folder,
+                         threads=os.environ.get("CAIRN_HTTP_THREADS"),
+                         defaults={"log.level": "info" if join else "warning"},
+                         **cluster, **({} if join else {"epoch_ms": epoch_ms}))
+        self.reserve_ports()
         self.bin = bin_folder
-        self.folder = tempfile.mkdtemp(prefix="node-", dir=out_folder)
-        self.errors = os.path.join(self.folder, "err")
-        self.name = name
-        self.cluster = f"join: ['{join}']" if join else f"found: true, epoch_ms: {epoch_ms}"
-        self.log = "info" if join else "warning"
         self.certificate = make_certificate(self.folder) if secure else None
-        self.more = ""  # lines of the configuration, for its next start
-        threads = os.environ.get("CAIRN_HTTP_THREADS")
-        self.settings = {"http.threads": threads} if threads else {}  # for --set, likewise
-        self.prefix = []  # of its command, such as prlimit
+        if secure:
+            self.config["http.tls"] = {"cert": self.certificate, "key": self.certificate}
         self.token = ""  # the administrator's, if the settings give it one
         self.may_shed = False
-        self.process = None
-        self.http = "127.0.0.1:0"
-        self.peer = "tcp://127.0.0.1:0"
 
-    def __enter__(self):
-        try:
-            self.start()
-            self.put_hunt()
-        except BaseException:
-            self.__exit__()
-            raise
-        return self
-
-    def __exit__(self, *_):
-        self.close()
+    def open(self):
+        super().open()
+        self.put_hunt()
 
     def close(self):
-        if self.process is not None and self.process.poll() is None:
-            if not self.may_shed:
-                with contextlib.suppress(OSError):
-                    SHED.extend(f"{self.name}: {series} is {count:.0f}" for series, count in self.shed().items())
-            self.process.send_signal(signal.SIGTERM)
-            try:
-                self.process.wait(STOP_S)
-            except subprocess.TimeoutExpired:
-                self.process.kill()
-        self._reap()
-        shutil.rmtree(self.folder, ignore_errors=True)
-
-    def _reap(self):
-        if self.process is not None:
-            self.process.wait()
-            self.process.stdout.close()
-            self.process = None
-
-    def kill(self):
-        """Returns the time at which it was killed, in seconds of the wall clock."""
-        at = time.time()
-        self.process.kill()
-        self._reap()
-        return at
-
-    def start(self):
-        """Starts it, or starts it again at the same addresses."""
-        self.launch()
-        self.wait_ready()
-
-    def launch(self):
-        """Like start, without waiting until it is ready."""
-        path = os.path.join(self.folder, "n.yaml")
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(CONFIG.format(folder=self.folder, name=self.name, http=self.http, tls=self._tls(),
-                                     peer=self.peer, cluster=self.cluster, log=self.log, more=self.more))
-        with open(self.errors, "wb") as errors:
-            self.process = subprocess.Popen(
-                [*self.prefix, os.path.join(self.bin, "cairnd"), "--config", path,
-                 *(f"--set={key}={one}" for key, value in self.settings.items()
-                   for one in (value if isinstance(value, list) else [value]))],
-                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors)
-
-    def wait_ready(self):
-        if not select.select([self.process.stdout], [], [], READY_S)[0]:
-            raise Failure("the node is not ready: " + self.said())
-        line = self.process.stdout.readline().decode()
-        if not line.startswith("ready "):
-            raise Failure(f"the node says '{line.strip()}': " + self.said())
-        words = dict(word.split("=", 1) for word in line.split()[1:])
-        self.http = words["http"]
-        self.peer = words["peer"]
+        if self.is_running() and not self.may_shed:
+            with contextlib.suppress(OSError):
+                SHED.extend(f"{self.name}: {series} is {count:.0f}" for series, count in self.shed().items())
+        super().close()
 
     def know(self, peers):
         """From its next start on it asks these for the cluster."""
-        self.cluster = f"join: {peers}"
-
-    def _tls(self):
-        return f", tls: {{ cert: {self.certificate}, key: {self.certificate} }}" if self.certificate else ""
+        self.config = {key: value for key, value in self.config.items() if not key.startswith("cluster.")}
+        self.config["cluster.join"] = peers
 
     @property
     def url(self):
         return ("https://" if self.certificate else "http://") + self.http
-
-    def whole_log(self):
-        with open(self.errors, encoding="utf-8", errors="replace") as file:
-            return file.read()
-
-    def said(self):
-        """The end of it, for people."""
-        return self.whole_log()[-2000:]
 
     def ask(self, method, target, body=None, kind="application/json"):
         request = urllib.request.Request(
@@ -176,13 +85,6 @@ class Node:
         trust = ssl.create_default_context(cafile=self.certificate) if self.certificate else None
         with urllib.request.urlopen(request, timeout=30, context=trust) as answer:
             return answer.read().decode()
-
-    def wait_until(self, condition, what):
-        until = time.monotonic() + ACTIVE_S
-        while not condition():
-            if time.monotonic() > until:
-                raise Failure(f"timed out waiting for {what}: " + self.said())
-            time.sleep(0.05)
 
     def _try_put(self, definition):
         """The answer; None: not now, the cluster is just changing its leader, or still decides on
@@ -196,15 +98,9 @@ class Node:
 
     def put_hunt(self, definition=None):
         """Returns when it is active. The default is the benchmarks' hunt."""
-        answers = []
-
-        def is_put():
-            answers.append(self._try_put(definition or hunt()))
-            return answers[-1] is not None
-
-        self.wait_until(is_put, "the hunt to be taken")
-        active = int(answers[-1]["active_from_epoch"])
-        self.wait_until(lambda: int(self.view()["epoch"]) >= active, "the hunt")
+        taken = self.wait("the hunt to be taken", lambda: self._try_put(definition or hunt()))
+        active = int(taken["active_from_epoch"])
+        self.wait("the hunt", lambda: int(self.view()["epoch"]) >= active)
 
     def view(self):
         """The cluster as this node sees it."""

@@ -10,9 +10,10 @@ import shutil
 import subprocess
 import tempfile
 import time
+from contextlib import ExitStack
 
-from node import Failure
-from rivals import HOST, free_ports, is_installed
+from bench.rivals import HOST, is_installed
+from harness import Failure, reserve_port
 
 CONNECTIONS = 50
 PIPELINED = 16
@@ -65,7 +66,8 @@ class Redis:
         # A socket's path has room for about a hundred bytes only.
         self.sockets = tempfile.mkdtemp(prefix="cairn-redis-")
         self.socket = os.path.join(self.sockets, "s")
-        self.port = free_ports(1)[0] if tcp else 0
+        self.ports = ExitStack()
+        self.port = reserve_port(self.ports) if tcp else 0
         self.address = ["-h", HOST, "-p", self.port] if tcp else ["-s", self.socket]
         self.server = None
 
@@ -95,6 +97,7 @@ class Redis:
             except subprocess.TimeoutExpired:
                 self.server.kill()
                 self.server.wait()
+        self.ports.close()
         shutil.rmtree(self.folder, ignore_errors=True)
         shutil.rmtree(self.sockets, ignore_errors=True)
 

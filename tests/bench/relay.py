@@ -22,13 +22,10 @@ import time
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(1, str(Path(__file__).resolve().parents[1] / "integration/relay"))
-
-# pylint: disable=wrong-import-position
-from node import HUNT, Failure, load_command, run_json
-from running import Cluster, read_record
-from servers import PASSWORD, Nats, Postgres, missing, secret_file
-from waiting import wait_until
+from bench.node import HUNT, load_command, run_json
+from bench.running import BenchCluster, read_record
+from harness import Failure, wait_until
+from integration.relay.servers import PASSWORD, Nats, Postgres, missing, secret_file
 
 STREAM = "cairn-" + HUNT
 
@@ -84,10 +81,10 @@ def line(what: str, answered: dict[str, float], came: dict[str, float]) -> str:
 
 def measure(arguments: argparse.Namespace, folder: Path, stack: contextlib.ExitStack) -> None:
     postgres = Postgres(folder / "postgres", "track_commit_timestamp=on")
-    stack.callback(postgres.end, signal.SIGQUIT)
+    stack.callback(postgres.stop, signal.SIGQUIT)
     nats = Nats(folder / "nats")
-    stack.callback(nats.end, signal.SIGTERM)
-    cluster: Any = stack.enter_context(Cluster(arguments.bin, str(folder), 10000))
+    stack.callback(nats.stop, signal.SIGTERM)
+    cluster: Any = stack.enter_context(BenchCluster(arguments.bin, str(folder), 10000))
     urls = ",".join(node.url for node in cluster.nodes)
     for to, secret in ((postgres.url, PASSWORD), (nats.url, "relay:" + PASSWORD)):
         with open(folder / "relay.log", "ab") as log:

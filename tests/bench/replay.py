@@ -16,8 +16,9 @@ from pathlib import Path
 from typing import Any
 
 import bench
-from node import Failure, Node
-from rows import Row
+from bench.node import BenchNode
+from bench.rows import Row
+from harness import Failure
 
 Json = dict[str, Any]
 
@@ -39,11 +40,11 @@ def ask(*command: str) -> Json:
 
 
 def measure(programs: str, out: str, extent: dict[str, int]) -> list[Json]:
-    node = Node(programs, out)
+    node = BenchNode(programs, out)
     archive, backup = (os.path.join(node.folder, name) for name in ("archive", "end.cairn"))
     os.mkdir(archive)
     # Snapshots come often, so that most claims are in the archive by the end.
-    node.more = f"archive: {{ directory: {archive} }}\ndisk: {{ snapshot_bytes: 524288 }}\n"
+    node.config |= {"archive.directory": archive, "disk.snapshot_bytes": 524288}
     raw = []
     with node:
         loaded = node.load({"rate": 0, "connections": 8, "batch": 100, "players": extent["players"],

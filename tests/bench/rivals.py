@@ -5,21 +5,17 @@ claims in the way that suits it best."""
 import json
 import os
 import shutil
-import socket
 import subprocess
 import sys
 import tempfile
 import time
 import urllib.request
 from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, Self
 
-from node import Failure
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-
-# pylint: disable=wrong-import-position
+from harness import Failure, reserve_port
 from redis_cluster.door import SCRIPT
 from redis_cluster.wire import Connection, Refused
 
@@ -33,15 +29,6 @@ ASK_S = 5.0
 LOOK_S = 0.02
 
 Json = dict[str, Any]
-
-
-def free_ports(count: int) -> list[int]:
-    """Nobody listens there now; they are given back at once."""
-    sockets = [socket.create_server((HOST, 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
-    return ports
 
 
 def is_installed(program: str) -> bool:
@@ -61,6 +48,7 @@ class Rival:
         self.hunt = hunt
         self.processes: list[subprocess.Popen[bytes]] = []
         self.targets: list[str] = []
+        self.ports = ExitStack()
 
     def __enter__(self) -> Self:
         try:
@@ -78,6 +66,7 @@ class Rival:
             process.kill()
         for process in self.processes:
             process.wait()
+        self.ports.close()
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def _start(self) -> None:
@@ -153,7 +142,7 @@ class Redis(Rival):
         return int.from_bytes(Path(self.folder, "syncs").read_bytes(), sys.byteorder)
 
     def _start(self) -> None:
-        port = free_ports(1)[0]
+        port = reserve_port(self.ports)
         self._serve(port)
         self.targets = [f"{HOST}:{port}"]
         self._wait("Redis", lambda: bool(ask(port, "PING") == "PONG"))
@@ -206,7 +195,7 @@ class RedisCluster(Redis):
     copies = 1
 
     def _start(self) -> None:
-        ports = free_ports(4 * PRIMARIES)
+        ports = [reserve_port(self.ports) for _ in range(4 * PRIMARIES)]
         ports, buses = ports[::2], ports[1::2]
         for port, bus in zip(ports, buses):
             self._serve(port, "--cluster-enabled", "yes", "--cluster-port", str(bus),
@@ -257,7 +246,7 @@ class Etcd(Rival):
     programs = ("etcd",)
 
     def _start(self) -> None:
-        ports = free_ports(6)
+        ports = [reserve_port(self.ports) for _ in range(6)]
         clients, peers = ([f"http://{HOST}:{port}" for port in some]
                           for some in (ports[::2], ports[1::2]))
         whole = ",".join(f"e{number}={url}" for number, url in enumerate(peers, 1))

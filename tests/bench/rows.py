@@ -7,9 +7,9 @@ import shutil
 import statistics
 import subprocess
 
-import redis_claims
-import soak
-from node import Failure, Node, run_json
+from bench import redis_claims, soak
+from bench.node import BenchNode, run_json
+from harness import Failure
 
 # An attack puts this hunt last, and goes on this much longer than the good client.
 ATTACK_HUNT = "bad-geo"
@@ -147,7 +147,7 @@ class Bench:
 
     def http(self):
         players = self.scale["players"]
-        with Node(self.bin, self.out, self.scale["epoch_ms"]) as node:
+        with BenchNode(self.bin, self.out, self.scale["epoch_ms"]) as node:
             for _ in range(self.scale["runs"]):
                 for form in ("protobuf", "json"):
                     report = self.load(node, "single claims, " + form, rate=0, connections=50,
@@ -173,7 +173,7 @@ class Bench:
             return
         options = {"rate": 0, "connections": 50, "players": self.scale["players"], "format": "json"}
         epoch_ms = min(1000, self.scale["epoch_ms"])
-        with Node(self.bin, self.out, epoch_ms) as plain, Node(self.bin, self.out, epoch_ms, secure=True) as node:
+        with BenchNode(self.bin, self.out, epoch_ms) as plain, BenchNode(self.bin, self.out, epoch_ms, secure=True) as node:
             for _ in range(self.scale["runs"]):
                 rates = [self.load(one, what, **options)["rate"]
                          for one, what in ((plain, "plain HTTP"), (node, "HTTPS"))]
@@ -203,7 +203,7 @@ class Bench:
         with subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.DEVNULL) as attack:
             try:
-                node.wait_until(lambda: ATTACK_HUNT in node.ask("GET", "/v1/hunts"), "the attack")
+                node.wait("the attack", lambda: ATTACK_HUNT in node.ask("GET", "/v1/hunts"))
                 report = self.load(node, "a good client beside a bad one", **options)
                 if attack.poll() is not None:
                     raise Failure("the attack ended early")
@@ -217,7 +217,7 @@ class Bench:
         options = {"rate": self.scale["good_rate"], "connections": 16,
                    "players": self.scale["players"], "format": "json"}
         for _ in range(self.scale["runs"]):
-            with Node(self.bin, self.out, min(1000, self.scale["epoch_ms"])) as node:
+            with BenchNode(self.bin, self.out, min(1000, self.scale["epoch_ms"])) as node:
                 good_ms = self.load(node, "a good client", **options)["p99_ms"]
                 add("good_p99", good_ms)
                 if os.path.exists(program):

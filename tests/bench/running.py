@@ -6,77 +6,59 @@ import json
 import re
 import time
 from collections.abc import Callable
-from typing import Any, Self
+from functools import partial
+from typing import Any
 
-from node import Failure, Node
+from bench.node import BenchNode
+from harness import Cluster, Failure, wait_until
 
-WHOLE_S = 60
 LOOK_S = 0.005
 JOINING = re.compile(r"^(\S+) \S+ joining a cluster", re.MULTILINE)
 
 
-class Cluster:
-    """with Cluster(bin, out, epoch_ms) as cluster: each range has three voters and the hunt is
+class BenchCluster(Cluster):
+    """with BenchCluster(bin, out, epoch_ms) as cluster: each range has three voters and the hunt is
     active."""
 
     def __init__(self, bin_folder: str, out_folder: str, epoch_ms: int, size: int = 3,
-                 new_node: Callable[..., Node] = Node) -> None:
-        self.bin, self.out, self.size, self.new_node = bin_folder, out_folder, size, new_node
-        self.nodes = [new_node(bin_folder, out_folder, epoch_ms)]
+                 new_node: Callable[..., BenchNode] = BenchNode) -> None:
+        super().__init__(size, {"epoch_ms": epoch_ms}, partial(new_node, bin_folder, out_folder))
         self.joins_ms: list[float] = []  # how long it took until all knew of a join
 
-    def __enter__(self) -> Self:
-        try:
-            self.nodes[0].start()
-            for number in range(2, self.size + 1):
-                self._join(f"n{number}")
-            for node in self.nodes:
-                node.know([other.peer for other in self.nodes if other is not node])
-            self.wait_whole()
-            self.wait_spread()
-            self.nodes[0].put_hunt()
-        except BaseException:
-            self.__exit__()
-            raise
-        return self
-
-    def __exit__(self, *_: object) -> None:
+    def open(self) -> None:
+        self.add()
+        while len(self.nodes) < self.size:
+            self._time_join(self.add())
         for node in self.nodes:
-            node.close()
+            node.know([other.peer for other in self.nodes if other is not node])
+        self.wait_whole()
+        self.wait_spread()
+        self.nodes[0].put_hunt()
 
-    def _join(self, name: str) -> None:
+    def _time_join(self, node: BenchNode) -> None:
         """From the moment at which a node begins to join until all list it as a member."""
-        node = self.new_node(self.bin, self.out, name=name, join=self.nodes[0].peer)
-        self.nodes.append(node)
-        node.start()
-        missing = list(self.nodes)
-        until = time.monotonic() + WHOLE_S
-        while missing:
-            missing = [one for one in missing if not self._lists(one, name)]
-            known = time.time()
-            if missing and time.monotonic() > until:
-                raise Failure(f"not all nodes know {name}: " + node.said())
-            if missing:
-                time.sleep(LOOK_S)
+        for one in self.nodes:
+            wait_until(f"{one.name} to know {node.name}", lambda: self._lists(one, node.name), pause_s=LOOK_S)
+        known = time.time()
         found = JOINING.search(node.whole_log())
         if found is None:
-            raise Failure(f"{name} does not say when it began to join: " + node.said())
+            raise Failure(f"{node.name} does not say when it began to join: " + node.log_tail())
         began = datetime.datetime.fromisoformat(found[1].replace("Z", "+00:00"))
         self.joins_ms.append(1000 * (known - began.timestamp()))
 
     @staticmethod
-    def _lists(node: Node, name: str) -> bool:
+    def _lists(node: BenchNode, name: str) -> bool:
         return any(member["name"] == name for member in node.view()["members"])
 
     def wait_whole(self) -> None:
         """Until all nodes see a leader and three voters in each range."""
-        def whole(node: Node) -> bool:
+        def whole(node: BenchNode) -> bool:
             ranges = node.view()["ranges"]
             return ranges != [] and all(len(one["voters"]) == 3 and "leader" in one
                                         for one in ranges)
 
         for node in self.nodes:
-            node.wait_until(lambda one=node: whole(one), "three voters in each range")
+            node.wait("three voters in each range", lambda one=node: whole(one))
 
     def wait_spread(self) -> None:
         """Until each node leads its share of the ranges."""
@@ -85,18 +67,18 @@ class Cluster:
             return all(member["leads"] >= len(view["ranges"]) // self.size
                        for member in view["members"])
 
-        self.nodes[0].wait_until(spread, "leaders on all nodes")
+        self.nodes[0].wait("leaders on all nodes", spread)
 
-    def led_by(self, node: Node) -> list[int]:
+    def led_by(self, node: BenchNode) -> list[int]:
         """The ranges that the node leads."""
         return [one["range"] for one in node.view()["ranges"] if one.get("leader") == node.name]
 
-    def busiest(self) -> Node:
+    def busiest(self) -> BenchNode:
         """The node that leads the most ranges."""
         return max(self.nodes, key=lambda node: len(self.led_by(node)))
 
-    def restart(self, node: Node) -> None:
-        node.start()
+    def restart(self, node: BenchNode) -> None:
+        node.restart()
         self.wait_whole()
 
 

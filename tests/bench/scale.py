@@ -16,10 +16,11 @@ from dataclasses import asdict, dataclass
 from functools import partial
 from typing import Any
 
-import shares
-from cluster import Spell
-from node import Failure, Node, check_report, load_command, run_json
-from running import Cluster
+from bench import shares
+from bench.cluster import Spell
+from bench.node import BenchNode, check_report, load_command, run_json
+from bench.running import BenchCluster
+from harness import Failure
 
 # An epoch is as long as a trial, so each trial has one end of an epoch in it. A node that waits for
 # its next share answers late at any rate: a lower p99_ms would measure that, and not what it takes.
@@ -163,7 +164,7 @@ def ended_cpu() -> float:
     return used.ru_utime + used.ru_stime
 
 
-def run_trial(nodes: list[Node], load: Callable[[], dict[str, Any]], rate: float, p99_ms: float,
+def run_trial(nodes: list[BenchNode], load: Callable[[], dict[str, Any]], rate: float, p99_ms: float,
               share: float) -> tuple[Trial, dict[str, Any]]:
     """load: offers the rate to the nodes, and returns cairn-load's report. share: of each node."""
     spell, before, players = Spell(nodes), idle_time(), ended_cpu()
@@ -181,14 +182,14 @@ def run_trial(nodes: list[Node], load: Callable[[], dict[str, Any]], rate: float
                  idle=(after[0] - before[0]) / (after[1] - before[1])), report
 
 
-def without_workers(*arguments: Any, **options: Any) -> Node:
+def without_workers(*arguments: Any, **options: Any) -> BenchNode:
     """A node gets its share after it has started, too late for http.threads: auto to see it."""
-    node = Node(*arguments, **options)
+    node = BenchNode(*arguments, **options)
     node.settings["http.threads"] = 0
     return node
 
 
-class Spread(Cluster):
+class Spread(BenchCluster):
     """Has ranges that not every node holds. Goes on with leaders as they are when they do not
     spread in time: the table shows it."""
 
@@ -204,7 +205,7 @@ class Spread(Cluster):
                 len(seen[0]["voters"]) == 3 and any("leader" in one for one in seen)
                 for seen in zip(*views))
 
-        self.nodes[0].wait_until(whole, "three voters and a leader in each range")
+        self.nodes[0].wait("three voters and a leader in each range", whole)
 
     def wait_spread(self) -> None:
         until = time.monotonic() + self.spread_s
@@ -256,7 +257,7 @@ class ScaleBench:
                          + (f"; {most.limit} may be the limit" if most.limit else ""))
             self.leads[size] = cluster.leads()
 
-    def attempt(self, cluster: Cluster, way: str, rate: float) -> Trial:
+    def attempt(self, cluster: BenchCluster, way: str, rate: float) -> Trial:
         """Rate 0: as fast as it goes."""
         options = {"rate": round(rate), "seconds": self.scale["seconds"], "format": "protobuf",
                    "players": self.scale["players"], "connections": CONNECTIONS * len(cluster.nodes)}

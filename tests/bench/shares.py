@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterable
 from pathlib import Path
 
-from node import Failure
+from harness import Failure
 
 PREFIX = "cairn-bench-"
 

@@ -11,7 +11,8 @@ import statistics
 import subprocess
 import time
 
-from node import Failure, Node, check_report
+from bench.node import BenchNode, check_report
+from harness import Failure
 
 RECEIPT_BYTES = 48
 SAMPLE_S = 0.5
@@ -109,7 +110,7 @@ def run(bin_folder, out_folder, plan):
     so that nobody is new in the second."""
     options = {"players": plan["players"], "rate": plan["rate"], "batch": plan["batch"],
                "seconds": plan["seconds"], "format": "protobuf+lz4"}
-    with Node(bin_folder, out_folder, epoch_ms(plan["seconds"])) as node:
+    with BenchNode(bin_folder, out_folder, epoch_ms(plan["seconds"])) as node:
         report, samples = watch(node, options)
     found = judge(samples)
     found["claims_per_s"] = report["rate"]

@@ -11,13 +11,13 @@ from pathlib import Path
 from types import SimpleNamespace
 from unittest import mock
 
-import rivals
-import shares
-from cluster import Spell
-from cores import scaling
-from cores.figures import Difference, Figure
-from cores.run import Run
-from node import Failure
+from bench import rivals, shares
+from bench.cluster import Spell
+from bench.cores import scaling
+from bench.cores.figures import Difference, Figure
+from bench.cores.run import Run
+from harness import Failure
+from harness.cases import main
 
 # The main thread sleeps. One other thread spins, and two more have names that differ from its own only slightly.
 THREADS = """
@@ -106,4 +106,4 @@ class Threads(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -6,10 +6,11 @@ import time
 import unittest
 from types import SimpleNamespace
 
-from envelope.boards import agreed_board, require_scores
-from envelope.links import Links, address_of
-from envelope.meter import require_rate
-from node import Failure
+from bench.envelope.boards import agreed_board, require_scores
+from bench.envelope.links import Links, address_of
+from bench.envelope.meter import require_rate
+from harness import Failure
+from harness.cases import main
 from stage.network import Network
 
 
@@ -69,4 +70,4 @@ class DelayingLinks(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

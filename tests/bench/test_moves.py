@@ -3,9 +3,10 @@
 import unittest
 from typing import Any
 
-import moves
-from moves import Span
-from node import Failure
+from bench import moves
+from bench.moves import Span
+from harness import Failure
+from harness.cases import main
 
 
 def claim(invoked_us: int, returned_us: int = 0, number: int = 0, **result: Any) -> dict[str, Any]:
@@ -56,4 +57,4 @@ class Shares(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

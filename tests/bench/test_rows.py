@@ -4,18 +4,21 @@ import tempfile
 import unittest
 from unittest.mock import Mock, patch
 
-import rows
-from node import Failure, Node
+from bench import rows
+from bench.node import BenchNode
+from harness import Failure
+from harness.cases import main
 
 
 class Handshakes(unittest.TestCase):
     def measure(self, **report):
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        node = Node(folder, folder)
+        node = BenchNode(folder, folder)
+        self.addCleanup(node.close)
         series = ("cairn_http_handshakes_total", "cairn_tick_late_seconds_count",
                   'cairn_tick_late_seconds_bucket{le="0.001"}')
         node.metrics = Mock(side_effect=[dict.fromkeys(series, 0), dict.fromkeys(series, 1000)])
-        with patch("node.run_json", return_value=report):
+        with patch("bench.node.run_json", return_value=report):
             rows.Bench(folder, folder, {"handshake_rate": 1000, "seconds": 1}, Mock()).shake_hands(node)
         return rows.BY_KEY["handshakes"].values.pop()
 
@@ -28,4 +31,4 @@ class Handshakes(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

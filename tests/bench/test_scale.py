@@ -10,9 +10,9 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-import scale
-import shares
-from node import Failure
+from bench import scale, shares
+from harness import Failure
+from harness.cases import main
 
 
 class Search(unittest.TestCase):
@@ -132,4 +132,4 @@ class Groups(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -6,9 +6,10 @@ from contextlib import nullcontext
 from typing import Any
 from unittest import mock
 
-import versus
-from node import Failure
-from versus import Contest, Side, Trial
+from bench import versus
+from bench.versus import Contest, Side, Trial
+from harness import Failure
+from harness.cases import main
 
 # Of `ss -tinpHO`: two servers with a connection between them, one of them to a client, and a stranger.
 SOCKETS = """\
@@ -71,4 +72,4 @@ class Versus(unittest.TestCase):
 
 if __name__ == "__main__":
     sys.dont_write_bytecode = True
-    unittest.main()
+    main()

@@ -13,9 +13,10 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Protocol, Self
 
-from node import Failure, Node, check_report, hunt, load_command, run_json
-from rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Rival, Valkey, ValkeyCluster
-from running import Cluster
+from bench.node import BenchNode, check_report, hunt, load_command, run_json
+from bench.rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Rival, Valkey, ValkeyCluster
+from bench.running import BenchCluster
+from harness import Failure
 
 Json = dict[str, Any]
 Say = Callable[[str], None]
@@ -37,9 +38,9 @@ class Cairn:
 
     def __init__(self, bin_folder: str, out_folder: str, epoch_ms: int, size: int) -> None:
         self.bin = bin_folder
-        self.single = Node(bin_folder, out_folder, epoch_ms) if size == 1 else None
-        self.several = Cluster(bin_folder, out_folder, epoch_ms, size) if size > 1 else None
-        self.nodes: list[Node] = []
+        self.single = BenchNode(bin_folder, out_folder, epoch_ms) if size == 1 else None
+        self.several = BenchCluster(bin_folder, out_folder, epoch_ms, size) if size > 1 else None
+        self.nodes: list[BenchNode] = []
 
     def __enter__(self) -> Self:
         if self.several is not None:
@@ -53,7 +54,7 @@ class Cairn:
             node.close()
 
     def pids(self) -> list[int]:
-        return [node.process.pid for node in self.nodes if node.process is not None]
+        return [node.process.pid for node in self.nodes if node.is_running()]
 
     def command(self, at_once: int, options: Json) -> list[str]:
         routed = {"route": None} if len(self.nodes) > 1 else {}

@@ -3,6 +3,6 @@ foreach(name IN ITEMS availability containment fairness injector judge judge_eve
     cairn_python_test(unit_chaos_${name} unit 120 chaos/test_${name}.py)
 endforeach()
 cairn_python_test(chaos_leftovers chaos 60 chaos/test_disk.py)
-cairn_python_test(chaos_short chaos 240 ../chaos/rig/cairn-chaos run "${PROJECT_SOURCE_DIR}/chaos/scenarios/short"
+cairn_python_test(chaos_short chaos 240 chaos/test_short.py "${PROJECT_SOURCE_DIR}/chaos/scenarios/short"
     --seed 1 --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/chaos" NEEDS programs)
 cairn_python_test(sim_chaos_rules sim 120 chaos/test_rules_random.py $<TARGET_FILE:sim_transcript> NEEDS sim_transcript)

@@ -3,20 +3,20 @@ of a healthy range. The choice of nodes to take down causes exactly the outage t
 
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 from typing import Any
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "chaos" / "rig"))
+import availability_table
+from faults.quorums import outages
+from harness.cases import main
+from judge import availability
+from judge.evidence import Evidence
+from judge.findings import Findings
+from judge.verdict import LATE_MS, judge
 
-import availability_table  # noqa: E402
-from faults.quorums import outages  # noqa: E402
-from judge import availability  # noqa: E402
-from judge.evidence import Evidence  # noqa: E402
-from judge.findings import Findings  # noqa: E402
-from judge.verdict import LATE_MS, judge  # noqa: E402
+HERE = Path(__file__).resolve().parent
+
 
 Json = dict[str, Any]
 
@@ -197,4 +197,4 @@ class Placement(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -3,18 +3,17 @@ little."""
 
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 from typing import Any
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "chaos" / "rig"))
+from crowd.neighbour import NOISES
+from harness.cases import main
+from judge.containment import ALLOWED, HONEST, NODE_MIB, RANGE_MIB, REACHED, ROUNDS, WAIT_CPU_MS
+from judge.evidence import Evidence
+from judge.verdict import LATE_MS, judge
 
-from crowd.neighbour import NOISES  # noqa: E402
-from judge.containment import ALLOWED, HONEST, NODE_MIB, RANGE_MIB, REACHED, ROUNDS, WAIT_CPU_MS  # noqa: E402
-from judge.evidence import Evidence  # noqa: E402
-from judge.verdict import LATE_MS, judge  # noqa: E402
+HERE = Path(__file__).resolve().parent
 
 GOOD = json.loads(lzma.decompress((HERE / "good.json.xz").read_bytes()))
 AT_US = GOOD["run"]["begun_us"]
@@ -90,4 +89,4 @@ class Containment(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """What a rig leaves behind that was ended by force while a disk was frozen: the next one undoes it."""
 
 import os
@@ -9,14 +8,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-RIG = Path(__file__).resolve().parents[2] / "chaos" / "rig"
-sys.path.insert(0, str(RIG))
+from harness import wait_until
+from harness.cases import main, skip
+from stage.disk import IMAGE, thaw_leftovers
 
-from stage.disk import IMAGE, thaw_leftovers  # pylint: disable=wrong-import-position
-from waiting import wait_for  # pylint: disable=wrong-import-position
-
-SKIPPED = 77
 ENDED_BY_FORCE = """
 import os, signal, sys
 from pathlib import Path
@@ -34,14 +29,16 @@ def is_kept(image: Path) -> bool:
 
 class Leftovers(unittest.TestCase):
     def test_a_disk_that_was_left_frozen_is_thawed(self) -> None:
+        if not can_mount():
+            skip("needs root and loop devices")
         with tempfile.TemporaryDirectory() as name:
             folder = Path(name).resolve()
             subprocess.run(
                 ["unshare", "--mount", "--propagation", "private", sys.executable, "-B", "-c",
-                 ENDED_BY_FORCE, str(folder)], env={**os.environ, "PYTHONPATH": str(RIG)}, check=False)
+                 ENDED_BY_FORCE, str(folder)], check=False)
             self.assertTrue(is_kept(folder / IMAGE))
             thaw_leftovers()
-            wait_for("the kernel to let go of the disk", lambda: not is_kept(folder / IMAGE), 20)
+            wait_until("the kernel to let go of the disk", lambda: not is_kept(folder / IMAGE), 20)
 
 
 def can_mount() -> bool:
@@ -52,7 +49,4 @@ def can_mount() -> bool:
 
 
 if __name__ == "__main__":
-    if not can_mount():
-        print("needs root and loop devices")
-        sys.exit(SKIPPED)
-    unittest.main()
+    main()

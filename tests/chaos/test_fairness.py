@@ -3,17 +3,16 @@ explain."""
 
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 from typing import Any
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "chaos" / "rig"))
+from harness.cases import main
+from judge.evidence import Evidence
+from judge.fairness import RECOVERY_US
+from judge.verdict import judge
 
-from judge.evidence import Evidence  # noqa: E402
-from judge.fairness import RECOVERY_US  # noqa: E402
-from judge.verdict import judge  # noqa: E402
+HERE = Path(__file__).resolve().parent
 
 GOOD = json.loads(lzma.decompress((HERE / "good.json.xz").read_bytes()))
 PLAYER = ("join", "claim", "awards", "stream")
@@ -63,4 +62,4 @@ class Fairness(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,19 +1,16 @@
 """The injector's scheduling, with faults that only take their nodes for a while."""
 
-import sys
 import threading
 import unittest
-from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import patch
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-
-from failure import Failure  # noqa: E402
-from faults import KINDS  # noqa: E402
-from faults.fault import DRAWN_MAX, Fault  # noqa: E402
-from faults.injector import Injector  # noqa: E402
-from scenario import Step  # noqa: E402
+from faults import KINDS
+from faults.fault import DRAWN_MAX, Fault
+from faults.injector import Injector
+from harness import Failure
+from harness.cases import main
+from scenario import Step
 
 
 class Accident(Fault):
@@ -87,4 +84,4 @@ class Scheduling(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

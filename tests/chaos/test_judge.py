@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The rig's judge finds what it is there for: a real history that held is broken on purpose, one
 promise at a time, and the judge must name that promise. Another run's folder may be given.
 
@@ -7,20 +6,19 @@ promise at a time, and the judge must name that promise. Another run's folder ma
 import copy
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 from typing import Any, Callable
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent.parent / "chaos" / "rig"))
-sys.dont_write_bytecode = True
-
-from judge.evidence import Evidence, read  # pylint: disable=wrong-import-position
+from harness.cases import ARGUMENTS, main
+from judge.evidence import Evidence, read
 from judge.verdict import judge
 
+HERE = Path(__file__).resolve().parent
+
+
 Json = dict[str, Any]
-FOLDER = Path(sys.argv.pop()) if len(sys.argv) > 1 else None
+FOLDER = Path(ARGUMENTS[0]) if ARGUMENTS else None
 
 
 def good() -> Evidence:
@@ -390,4 +388,4 @@ class Judge(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -2,15 +2,14 @@
 
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "chaos" / "rig"))
+from harness.cases import main
+from judge.evidence import Evidence
+from judge.verdict import judge, with_prelude
 
-from judge.evidence import Evidence  # noqa: E402
-from judge.verdict import judge, with_prelude  # noqa: E402
+HERE = Path(__file__).resolve().parent
 
 GOOD = json.loads(lzma.decompress((HERE / "good.json.xz").read_bytes()))
 
@@ -67,12 +66,12 @@ class Verdicts(unittest.TestCase):
     def test_the_worse_of_a_run_and_its_prelude_counts(self):
         held, weak, broken = ({"verdict": word, "spoiled": word == "proves little", "sentence": word}
                               for word in ("held", "proves little", "broken"))
-        for main, prelude in ((held, held), (weak, held), (broken, weak), (broken, broken)):
-            self.assertEqual(with_prelude(main, prelude), main)
-        for main, prelude in ((held, weak), (held, broken), (weak, broken)):
-            self.assertEqual(with_prelude(main, prelude),
+        for played, prelude in ((held, held), (weak, held), (broken, weak), (broken, broken)):
+            self.assertEqual(with_prelude(played, prelude), played)
+        for played, prelude in ((held, weak), (held, broken), (weak, broken)):
+            self.assertEqual(with_prelude(played, prelude),
                              {**prelude, "sentence": f"In the prelude (prelude/report.html): {prelude['verdict']}"})
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

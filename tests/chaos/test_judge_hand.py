@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The rig's judge holds what an organiser does by hand: a real history that held is broken on purpose,
 one rule at a time. Another run's folder may be given.
 
@@ -7,16 +6,12 @@ one rule at a time. Another run's folder may be given.
 import copy
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 from typing import Any, Callable
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent.parent / "chaos" / "rig"))
-sys.dont_write_bytecode = True
-
-from judge import erasures, frozen  # pylint: disable=wrong-import-position
+from harness.cases import ARGUMENTS, main
+from judge import erasures, frozen
 from judge.evidence import Evidence, gather, may_be_judged_late, read
 from judge.findings import Findings
 from judge.hand import Correction, Hand
@@ -24,8 +19,11 @@ from judge.replay import Replay
 from judge.rules import Claim, Player
 from judge.verdict import judge
 
+HERE = Path(__file__).resolve().parent
+
+
 Json = dict[str, Any]
-FOLDER = Path(sys.argv.pop()) if len(sys.argv) > 1 else None
+FOLDER = Path(ARGUMENTS[0]) if ARGUMENTS else None
 
 
 def good() -> Evidence:
@@ -369,4 +367,4 @@ class Judge(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -5,17 +5,16 @@ import copy
 import json
 import lzma
 import re
-import sys
 import unittest
 from pathlib import Path
 from typing import Any, Callable
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "chaos" / "rig"))
-sys.dont_write_bytecode = True
+from harness.cases import main
+from judge.evidence import Evidence
+from judge.verdict import judge
 
-from judge.evidence import Evidence  # noqa: E402
-from judge.verdict import judge  # noqa: E402
+HERE = Path(__file__).resolve().parent
+
 
 Json = dict[str, Any]
 STORED = json.loads(lzma.decompress((HERE / "routes.json.xz").read_bytes()))
@@ -83,4 +82,4 @@ class Violations(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,17 +1,13 @@
-#!/usr/bin/python3
 """The rig's organiser asks for nothing that its judge cannot follow. No node runs: what one would say is
 given."""
 
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-sys.dont_write_bytecode = True
-
-from asking import Answer  # pylint: disable=wrong-import-position
+from asking import Answer
+from harness.cases import main
 from play.organiser import Organiser
 from play.watch import Watch
 from stage.server import Server
@@ -85,4 +81,4 @@ class Erasures(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,16 +1,13 @@
 """The judge's model of the speed limit, of answers, routes and late claims, and of the times that a pause moves."""
 
-import sys
 import unittest
 from dataclasses import replace
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-
-from judge.routes import Route, by_key, key  # noqa: E402
-from judge.rules import Hunt, Player, Treasure, View, judge, write_down  # noqa: E402
-from judge.typed import answer_code  # noqa: E402
-from judge.versions import extended  # noqa: E402
+from harness.cases import main
+from judge.routes import Route, by_key, key
+from judge.rules import Hunt, Player, Treasure, View, judge, write_down
+from judge.typed import answer_code
+from judge.versions import extended
 
 HUNT = Hunt((Treasure("gate", 0, 0, 5, 10), Treasure("cellar", 0, 0, 0, 10, code="K7")), frozenset(), 0, 0,
             max_speed=10)
@@ -86,4 +83,4 @@ class Pauses(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -4,17 +4,13 @@
 
 import json
 import subprocess
-import sys
 import unittest
 from collections import Counter
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-sys.dont_write_bytecode = True
+from harness.cases import ARGUMENTS, main
+from judge.rules import PATHS, Hunt, Player, View, judge, write_down
 
-from judge.rules import PATHS, Hunt, Player, View, judge, write_down  # noqa: E402
-
-PROGRAM, FIRST, SEEDS = [*sys.argv[1:], *["1", "100"][len(sys.argv) - 2:]]
+PROGRAM, FIRST, SEEDS = [*ARGUMENTS, *["1", "100"][len(ARGUMENTS) - 1:]]
 UNSETTLED = View(-1, lambda _: 0, 0)
 
 
@@ -45,4 +41,4 @@ class RandomHunts(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    main()

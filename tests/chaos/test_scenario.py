@@ -1,17 +1,13 @@
-#!/usr/bin/python3
 """Scenario files say what is wrong with them, and the same seed gives the same faults at the same
 times."""
 
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-sys.dont_write_bytecode = True
-
-from failure import Failure  # pylint: disable=wrong-import-position
 from faults import KINDS, MIX
+from harness import Failure
+from harness.cases import main
 from scenario import Scenario, read
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "chaos" / "scenarios"
@@ -89,4 +85,4 @@ class Scenarios(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

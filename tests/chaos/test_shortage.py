@@ -9,12 +9,11 @@ from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import Mock, PropertyMock, patch
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-
-from faults import KINDS  # noqa: E402
-from faults.fault import exit_after_shortage  # noqa: E402
-from scenario import Step  # noqa: E402
-from stage.node import Node  # noqa: E402
+from faults import KINDS
+from faults.fault import exit_after_shortage
+from harness.cases import main
+from scenario import Step
+from stage.node import Node
 
 WRITES = "cairn_log_turns_total"
 
@@ -80,4 +79,4 @@ class Shortage(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

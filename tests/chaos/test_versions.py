@@ -1,19 +1,16 @@
 """The judge's model of hunt versions: which version may judge a claim, which supply counts, and what a resume moves."""
 
-import sys
 import unittest
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-
-from judge import answers, hand, views  # noqa: E402
-from judge.evidence import Evidence, gather  # noqa: E402
-from judge.findings import Findings  # noqa: E402
-from judge.replay import Replay  # noqa: E402
-from judge.rules import Hunt  # noqa: E402
-from judge.versions import LATE_MAX_US, Versions, extended  # noqa: E402
+from harness.cases import main
+from judge import answers, hand, views
+from judge.evidence import Evidence, gather
+from judge.findings import Findings
+from judge.replay import Replay
+from judge.rules import Hunt
+from judge.versions import LATE_MAX_US, Versions, extended
 
 Json = dict[str, Any]
 SECOND = 1000000  # also the length of an epoch
@@ -206,4 +203,4 @@ class PartialBoards(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

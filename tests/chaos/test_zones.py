@@ -2,16 +2,15 @@
 
 import json
 import lzma
-import sys
 import unittest
 from pathlib import Path
 from typing import Any, Callable
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "chaos" / "rig"))
+from harness.cases import main
+from judge.evidence import Evidence
+from judge.verdict import judge
 
-from judge.evidence import Evidence  # noqa: E402
-from judge.verdict import judge  # noqa: E402
+HERE = Path(__file__).resolve().parent
 
 GOOD = json.loads(lzma.decompress((HERE / "good.json.xz").read_bytes()))
 VIEW = next(page["body"] for page in GOOD["pages"] if page["page"] == "cluster")
@@ -68,4 +67,4 @@ class Zones(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

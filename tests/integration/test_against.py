@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """An old engine in Lua, whose deadlines overflow, beside claims that people made at a real node: exactly those where
 they do are named."""
 
@@ -8,19 +7,16 @@ import os
 import random
 import shutil
 import subprocess
-import sys
-import tempfile
 import time
 import uuid
 from pathlib import Path
 from typing import Any
 
-sys.dont_write_bytecode = True
+from harness import BIN, Node, run, send, wait_until
+from harness.cases import main, skip
+from integration.backups import back_up
+from integration.crowd_hunt import get
 
-from test_backup import BIN, get, run  # which knows where the next one is
-from node import Node, send, wait_until
-
-SKIPPED = 77
 PLAYERS, TREASURES = 250, 8
 OLD = "lua5.1 docs/clients/against.lua tests/unit/node/replay/against/old.lua judge"
 
@@ -99,38 +95,33 @@ def what_it_says_stays_text(backup: str, folder: str) -> None:
     assert not os.path.exists(folder + "/differences")
 
 
-def main() -> int:
+def test_exactly_the_overflowing_claims_are_named(folder: str) -> None:
     if shutil.which("lua5.1") is None:
-        print("skipped: lua5.1 is missing (./dev install brings it)")
-        return SKIPPED
+        skip("lua5.1 is missing; ./dev install brings it")
     hunt = {"hunt": "old", "plane": "flat",
             "treasures": [{"id": "t%d" % i, "at": {"x": 100 * i, "y": 0}, "radius": 10, "points": 10 + i}
                           for i in range(TREASURES)]}
-    with tempfile.TemporaryDirectory(prefix="cairn-against-") as folder:
-        with Node() as node:
-            rehearse(node, hunt)
-            put(node, hunt)
-            played = play(node)
-            code, said, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, "backup", "--now",
-                                        folder + "/end.cairn")
-            assert code == 0, said + complaint
-        what_it_says_stays_text(folder + "/end.cairn", folder)
-        overflowing = overflow(played)
-        assert 0 < len(overflowing) < len(played), len(overflowing)
-        code, said, complaint = run("cairn-replay", folder + "/end.cairn", "--json", "--against", OLD,
-                                    "--differences", folder + "/differences")
-        assert code == 1, said + complaint
-        told = json.loads(said)
-        assert told["deleted_hunts_left_out"] == 2 * [{"hunt": "old", "claims": len(played)}], told
-        assert told["claims"] == len(played) and told["different"] == len(overflowing), (len(overflowing), told)
-        assert os.stat(folder + "/differences").st_mode & 0o777 == 0o600
-        with open(folder + "/differences", encoding="utf-8-sig", newline="") as file:
-            named = [(row["player"], int(row["seq"])) for row in csv.DictReader(file, delimiter="\t")]
-        assert sorted(named) == sorted(overflowing)
-        the_file_is_whole_without_a_reader(folder + "/end.cairn", folder)
-        the_program_ends_with_us(folder + "/end.cairn", folder)
-    return 0
+    with Node() as node:
+        rehearse(node, hunt)
+        put(node, hunt)
+        played = play(node)
+        back_up(node, folder + "/end.cairn", "--now")
+    what_it_says_stays_text(folder + "/end.cairn", folder)
+    overflowing = overflow(played)
+    assert 0 < len(overflowing) < len(played), len(overflowing)
+    code, said, complaint = run("cairn-replay", folder + "/end.cairn", "--json", "--against", OLD,
+                                "--differences", folder + "/differences")
+    assert code == 1, said + complaint
+    told = json.loads(said)
+    assert told["deleted_hunts_left_out"] == 2 * [{"hunt": "old", "claims": len(played)}], told
+    assert told["claims"] == len(played) and told["different"] == len(overflowing), (len(overflowing), told)
+    assert os.stat(folder + "/differences").st_mode & 0o777 == 0o600
+    with open(folder + "/differences", encoding="utf-8-sig", newline="") as file:
+        named = [(row["player"], int(row["seq"])) for row in csv.DictReader(file, delimiter="\t")]
+    assert sorted(named) == sorted(overflowing)
+    the_file_is_whole_without_a_reader(folder + "/end.cairn", folder)
+    the_program_ends_with_us(folder + "/end.cairn", folder)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

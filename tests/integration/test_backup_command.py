@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """`cairnctl backup` and nodes that fail it at a chosen moment: they are played here, on loopback.
 
 Groups consist of a snapshot, whose bytes nobody looks at before the backup is read.
@@ -13,13 +12,12 @@ import re
 import resource
 import signal
 import subprocess
-import sys
-import tempfile
 import threading
-import time
 import urllib.parse
 
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
+from harness import BIN, wait_until
+from harness.cases import main, unshared_fixture
+
 EPOCH = 900
 SNAPSHOT_BYTES = 12
 PIECE_BYTES = 4
@@ -33,7 +31,7 @@ def group(name, log_index, leads=False, size=SNAPSHOT_BYTES):
             "snapshot": {"log_index": str(log_index), "term": "1", "bytes": size}}
 
 
-class Cluster:
+class FakeCluster:
     """Whoever asks speaks to n1. `groups`: what each node has."""
 
     def __init__(self, groups, stays_ms=60000):
@@ -126,9 +124,9 @@ def finish(process):
     return process.returncode, (said + complaint).decode()
 
 
-def what_is_copied_stays_until_the_end(file):
+def test_what_is_copied_stays_until_the_end(file):
     both = [group("system", 5), group("0", 8)]
-    with Cluster({"n1": both, "n2": both}, stays_ms=0) as cluster:
+    with FakeCluster({"n1": both, "n2": both}, stays_ms=0) as cluster:
         code, said = finish(cluster.back_up(file))
         assert code == 0, said
         pieces = [at for at, target in enumerate(cluster.asked) if target.startswith("/v1/backup/")]
@@ -137,54 +135,54 @@ def what_is_copied_stays_until_the_end(file):
             assert "/v1/backup?node=" + name in meanwhile, meanwhile
 
 
-def the_system_group_comes_from_who_knows_most(file):
-    with Cluster({"n1": [group("system", 9, leads=True), group("0", 8, leads=True)],
-                  "n2": [group("system", 7), group("0", 8)]}) as cluster:
+def test_the_system_group_comes_from_who_knows_most(file):
+    with FakeCluster({"n1": [group("system", 9, leads=True), group("0", 8, leads=True)],
+                      "n2": [group("system", 7), group("0", 8)]}) as cluster:
         code, said = finish(cluster.back_up(file))
         assert code == 0, said
         assert set(cluster.givers("system")) == {"n1"} and set(cluster.givers("0")) == {"n2"}
 
 
-def a_range_comes_from_who_has_most_of_its_log(file):
+def test_a_range_comes_from_who_has_most_of_its_log(file):
     """The other one may have got its state in place of the log, which then is in no archive, either."""
-    with Cluster({"n1": [group("system", 5), group("0", 8, leads=True)],
-                  "n2": [group("system", 5), group("0", 9)]}) as cluster:
+    with FakeCluster({"n1": [group("system", 5), group("0", 8, leads=True)],
+                      "n2": [group("system", 5), group("0", 9)]}) as cluster:
         code, said = finish(cluster.back_up(file))
         assert code == 0, said
         assert set(cluster.givers("0")) == {"n1"}, cluster.asked
 
 
-def another_node_has_what_a_dead_one_had(file):
-    with Cluster({"n1": [group("system", 5, leads=True), group("0", 8, leads=True)],
-                  "n2": [group("system", 5), group("0", 8)]}) as cluster:
+def test_another_node_has_what_a_dead_one_had(file):
+    with FakeCluster({"n1": [group("system", 5, leads=True), group("0", 8, leads=True)],
+                      "n2": [group("system", 5), group("0", 8)]}) as cluster:
         cluster.dead_when_copied.add("n2")
         code, said = finish(cluster.back_up(file))
         assert code == 0, said
         assert cluster.givers("0")[-1] == "n1"
 
 
-def a_busy_node_is_asked_again(file):
-    with Cluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
+def test_a_busy_node_is_asked_again(file):
+    with FakeCluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
         cluster.busy = 3
         code, said = finish(cluster.back_up(file))
         assert code == 0, said
 
 
-def the_cluster_hears_of_a_whole_one(file):
+def test_the_cluster_hears_of_a_whole_one(file):
     groups = {"n1": [group("system", 5), group("0", 8)]}
     for number, (note, complains) in enumerate((
             ((200, {"last_backup_ms": 1}), False), ((405, {"code": "method_not_allowed"}), False),
             ((501, {"code": "not_supported"}), False), ((500, {"detail": "it is lost"}), True))):
-        with Cluster(groups) as cluster:
+        with FakeCluster(groups) as cluster:
             cluster.note = note
             code, said = finish(cluster.back_up("%s.%d" % (file, number)))
             assert code == 0 and ("it is lost" in said) == complains, said
             assert cluster.noted == ["/v1/backup?epoch=%d" % EPOCH], cluster.noted
 
 
-def one_that_is_interrupted_leaves_no_file(file):
+def test_one_that_is_interrupted_leaves_no_file(file):
     for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGKILL):
-        with Cluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
+        with FakeCluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
             cluster.goes_on.clear()
             process = cluster.back_up(file)
             assert cluster.copying.wait(60)
@@ -196,11 +194,11 @@ def one_that_is_interrupted_leaves_no_file(file):
             assert not os.path.exists(file)
 
 
-def one_that_has_no_room_leaves_no_file(file):
+def test_one_that_has_no_room_leaves_no_file(file):
     def allow_little():
         resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
 
-    with Cluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
+    with FakeCluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
         # Python ignores the signal that would end the program, and so does what it starts.
         code, said = finish(cluster.back_up(file, restore_signals=False, preexec_fn=allow_little))
         assert code == 1 and "too large" in said, said
@@ -218,17 +216,10 @@ def is_complete(data):
     return data.startswith(b"CairnBak") and data[-56:-8] == END_PART
 
 
-def wait_until(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.01)
-
-
-def standard_output_carries_only_the_backup(file):
+def test_standard_output_carries_only_the_backup(file):
     folder = os.path.dirname(file)
     for name in ("-", "/dev/stdout"):
-        with Cluster(SMALL) as cluster, open(file, "w+b") as redirected:
+        with FakeCluster(SMALL) as cluster, open(file, "w+b") as redirected:
             data, messages = cluster.back_up("--json", name, cwd=folder).communicate(timeout=60)
             assert is_complete(data) and json.loads(messages)["bytes"] == len(data), messages
             assert cluster.back_up(name, stdout=redirected, cwd=folder).wait(60) == 0
@@ -236,18 +227,18 @@ def standard_output_carries_only_the_backup(file):
             assert len(cluster.noted) == 2 and os.listdir(folder) == [os.path.basename(file)]
 
 
-def a_fifo_receives_the_backup(file):
+def test_a_fifo_receives_the_backup(file):
     os.mkfifo(file)
-    with Cluster(SMALL) as cluster:
+    with FakeCluster(SMALL) as cluster:
         process = cluster.back_up(file)
         with open(file, "rb") as fifo:
             assert is_complete(fifo.read())
         assert finish(process)[0] == 0 and cluster.noted
 
 
-def an_unusable_standard_output_is_refused(_):
+def test_an_unusable_standard_output_is_refused():
     controller, terminal = pty.openpty()
-    with Cluster(SMALL) as cluster, open("/dev/full", "wb") as full:
+    with FakeCluster(SMALL) as cluster, open("/dev/full", "wb") as full:
         for settings, expected in (({"stdout": terminal}, "it is a terminal"),
                                    ({"stderr": subprocess.STDOUT}, "redirect standard error"),
                                    ({"preexec_fn": lambda: os.close(1)}, "it is closed"),
@@ -260,9 +251,9 @@ def an_unusable_standard_output_is_refused(_):
     os.close(terminal)
 
 
-def a_stream_does_not_start_again(_):
-    with Cluster({"n1": [group("system", 5, leads=True), group("0", 8, leads=True)],
-                  "n2": [group("system", 5), group("0", 8)]}) as cluster:
+def test_a_stream_does_not_start_again():
+    with FakeCluster({"n1": [group("system", 5, leads=True), group("0", 8, leads=True)],
+                      "n2": [group("system", 5), group("0", 8)]}) as cluster:
         cluster.dead_when_copied.add("n2")
         process = cluster.back_up("-")
         data, messages = process.communicate(timeout=60)
@@ -270,10 +261,10 @@ def a_stream_does_not_start_again(_):
         assert data.count(b"CairnBak") == 1 and not is_complete(data) and not cluster.noted
 
 
-def a_reader_that_leaves_fails_the_backup(_):
+def test_a_reader_that_leaves_fails_the_backup():
     """The small backup is in the pipe's buffer as a whole by then; the large one is not."""
     for size, chunk in ((SNAPSHOT_BYTES, None), (len(MEGABYTE), MEGABYTE)):
-        with Cluster({"n1": [group("system", 5, size=size), group("0", 8, size=size)]}) as cluster:
+        with FakeCluster({"n1": [group("system", 5, size=size), group("0", 8, size=size)]}) as cluster:
             cluster.chunk = chunk
             process = cluster.back_up("-", bufsize=0)
             for _ in range(64 + 2 * (56 + SNAPSHOT_BYTES + 56) + 1):  # into the small one's END part
@@ -284,14 +275,14 @@ def a_reader_that_leaves_fails_the_backup(_):
             assert not cluster.noted
 
 
-def a_slow_reader_keeps_the_pins_and_little_memory(_):
+def test_a_slow_reader_keeps_the_pins_and_little_memory():
     size = 64 * len(MEGABYTE)
-    with Cluster({"n1": [group("system", 5, size=size), group("0", 8, size=size)]}, stays_ms=400) as cluster:
+    with FakeCluster({"n1": [group("system", 5, size=size), group("0", 8, size=size)]}, stays_ms=400) as cluster:
         cluster.chunk = MEGABYTE
         process = cluster.back_up("--rate", "10000", "-", bufsize=0)
         assert cluster.copying.wait(60)
         asked = len(cluster.asked)
-        wait_until(lambda: cluster.asked[asked:].count("/v1/backup?node=n1") >= 3)
+        wait_until("three renewals", lambda: cluster.asked[asked:].count("/v1/backup?node=n1") >= 3)
         assert len(cluster.givers("system")) == 1 and not cluster.noted
         data = bytearray()
         peaks = []
@@ -306,10 +297,10 @@ def a_slow_reader_keeps_the_pins_and_little_memory(_):
         assert peaks[1] - peaks[0] < size // 4 or "asan" in BIN, peaks
 
 
-def an_unverified_backup_displaces_none(file):
+def test_an_unverified_backup_displaces_none(file):
     """The snapshots that these nodes serve are not valid."""
     folder = os.path.dirname(file)
-    with Cluster(SMALL) as cluster:
+    with FakeCluster(SMALL) as cluster:
         assert finish(cluster.back_up(folder + "/cairn-20200101T000000Z.cairn"))[0] == 0
         code, messages = finish(cluster.back_up("--keep", "1", folder))
         assert code == 1 and "failed verification" in messages, messages
@@ -319,21 +310,9 @@ def an_unverified_backup_displaces_none(file):
         assert "use --keep N" in finish(cluster.back_up(folder))[1]
 
 
-def main():
-    stories = sys.argv[1:]
-    for story in (what_is_copied_stays_until_the_end, the_system_group_comes_from_who_knows_most,
-                  a_range_comes_from_who_has_most_of_its_log, another_node_has_what_a_dead_one_had,
-                  a_busy_node_is_asked_again, the_cluster_hears_of_a_whole_one,
-                  one_that_is_interrupted_leaves_no_file, one_that_has_no_room_leaves_no_file,
-                  standard_output_carries_only_the_backup, a_fifo_receives_the_backup,
-                  an_unusable_standard_output_is_refused, a_stream_does_not_start_again,
-                  a_reader_that_leaves_fails_the_backup, a_slow_reader_keeps_the_pins_and_little_memory,
-                  an_unverified_backup_displaces_none):
-        if not stories or story.__name__ in stories:
-            began = time.monotonic()
-            with tempfile.TemporaryDirectory(prefix="cairn-backup-") as folder:
-                story(folder + "/backup.cairn")
-            print("ok %s (%.1f s)" % (story.__name__, time.monotonic() - began), flush=True)
+@unshared_fixture
+def file(folder):
+    return folder + "/backup.cairn"
 
 
 if __name__ == "__main__":

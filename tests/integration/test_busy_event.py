@@ -1,19 +1,13 @@
-#!/usr/bin/python3
 """A busy, honest event on 16 ranges meets no bound, even if its organiser does everything at once: 200 teams, twenty
 publications of a large hunt, thirty pictures, and corrections for every team. No request is retried."""
 
 import concurrent.futures
-import contextlib
 import hashlib
-import json
 import os
-import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, send, wait_until  # noqa: E402
+from harness import Cluster, request, send, wait_until
+from harness.cases import main
 
 ADMIN, BACKEND = "the-admin-token-of-a-test", "the-back-end-token-of-a-test"
 RANGES, TEAMS, VERSIONS, STATIONS = 16, 200, 20, 30
@@ -23,11 +17,9 @@ EMOJI = "👏"
 
 
 def call(node, token, method, rest, body=None):
-    data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
-    headers = [("Authorization", "Bearer " + token), ("Content-Type", "application/json")]
-    answer = send(node, method, "/v1/hunts/rally" + rest, headers, data)
+    answer = request(node, method, "/v1/hunts/rally" + rest, body, token)
     assert answer.status == 200, (method, rest, answer.status, answer.body)
-    return json.loads(answer.body)
+    return answer.value
 
 
 def each(function, items):
@@ -89,11 +81,9 @@ def run_event(node):
     wait_until("the corrected scores", lambda: scores() == TEAMS * [str(10 * (STATIONS - 1) + 5)])
 
 
-def main():
-    settings = {"ranges": RANGES, "epoch_ms": 1000, "players_max": 100000, "token": ADMIN, "backend": BACKEND}
-    with contextlib.ExitStack() as stack:
-        leader = stack.enter_context(Node(**settings))
-        node = stack.enter_context(Node(name="n2", join=leader.peer, **settings))
+def test_an_honest_event_meets_no_bound():
+    with Cluster(2, ranges=RANGES, epoch_ms=1000, players_max=100000, token=ADMIN, backend=BACKEND) as cluster:
+        node = cluster.nodes[1]
         # The shares apply only beside another hunt.
         other = b"hunt: other\nplane: flat\ntreasures: [{ id: a, code: A, points: 1 }]\n"
         headers = [("Authorization", "Bearer " + ADMIN), ("Content-Type", "application/yaml")]

@@ -1,19 +1,13 @@
-#!/usr/bin/python3
 """A cluster fills up and warns, on the node that has the range and on one that has not. After a raise of
 `players_max` it takes more players, also after a restart."""
 
 import json
-import os
-import subprocess
-import sys
 import time
 import uuid
 from collections import Counter
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, send, wait_until  # noqa: E402
+from harness import Node, cairnctl, send, wait_until
+from harness.cases import main
 
 TREASURES = 50
 HUNT = {"hunt": "fair", "plane": "flat", "treasures": [
@@ -35,23 +29,17 @@ def claim(node: Node, players: range, treasure: int = 0) -> Counter[str]:
     return wait_until("the claims to be judged", judged)
 
 
-def cairnctl(node: Node, *words: str) -> str:
-    return subprocess.run([os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl"),
-                           "--node", f"http://127.0.0.1:{node.port}", *words],
-                          capture_output=True, text=True, check=False).stdout
-
-
 def await_status(nodes: list[Node], text: str, present: bool = True) -> None:
     for node in nodes:
         wait_until(f"{text!r} to be {'in' if present else 'gone from'} the status",
-                   lambda: (text in cairnctl(node, "status")) == present)
+                   lambda: (text in cairnctl(node, "status", code=None).stdout) == present)
 
 
 def await_metric(node: Node, line: str) -> None:
     wait_until(line, lambda: line in send(node, "GET", "/metrics").body.decode().splitlines())
 
 
-def main() -> None:
+def test_a_full_cluster_warns_and_takes_more_after_a_raise() -> None:
     with Node(ranges=1, replicas=1, players_max=160) as first, Node(name="n2", join=first.peer) as second:
         both = [first, second]
         wait_until("the hunt", lambda: send(first, "PUT", "/v1/hunts/fair", JSON, json.dumps(HUNT).encode()).status
@@ -81,4 +69,5 @@ def main() -> None:
         await_status([first], "`cairnctl settings set players_max 640`")
 
 
-main()
+if __name__ == "__main__":
+    main()

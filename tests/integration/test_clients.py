@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The clients of docs/clients/ at a real node, over a way that loses answers.
 
 Both are held against their types first. Then each is given two addresses: nobody listens at the
@@ -7,7 +6,6 @@ one claim that it is not known what became of it. A player must come in once and
 all the same, and what is sent again must be the same bytes. Then each plays a team with two devices.
 """
 
-import http.client
 import http.server
 import json
 import os
@@ -15,18 +13,15 @@ import shutil
 import socket
 import subprocess
 import sys
-import tempfile
 import threading
 import time
 import uuid
+from contextlib import ExitStack
 
-SKIPPED = 77
+from harness import SOURCE, Node, reserve_port, send, wait_until
+from harness.cases import fixture, main, skip
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-SOURCE = os.path.join(HERE, "../..")
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "contract"))
-
-from node import Node, send, wait_until
 
 PYTHON_FILES = ["docs/clients/cairn.py", "docs/clients/verify.py", "docs/clients/against_redis.py",
                 "tests/integration/clients/play.py", "tests/integration/clients/team.py"]
@@ -102,13 +97,6 @@ class Passing(http.server.BaseHTTPRequestHandler):
         self.close_connection = True
 
 
-def free_port():
-    """Held, and not listened on: whoever connects is refused."""
-    held = socket.socket()
-    held.bind(("127.0.0.1", 0))
-    return held
-
-
 CLUB = b"""
 hunt: club
 plane: flat
@@ -133,8 +121,8 @@ def play(node, command):
     """Has a client play, and looks at what it says and at what it sent."""
     player = str(uuid.uuid4())
     relay = Relay(node)
-    with free_port() as held:
-        nobody = "http://127.0.0.1:%d" % held.getsockname()[1]
+    with ExitStack() as stack:
+        nobody = "http://127.0.0.1:%d" % reserve_port(stack)
         done = subprocess.run(command + [player, str(int(time.time() * 1000)), nobody, relay.url()],
                               stdout=subprocess.PIPE, env=DIRECT, timeout=60, check=True)
     relay.shutdown()
@@ -200,32 +188,57 @@ def play_team(node, command):
     assert not relay.faults
 
 
-def compile_typescript(folder):
+@fixture
+def typescript(folder):
+    require("tsc", "node")
     subprocess.run(["tsc", "--strict", "--noUnusedLocals", "--target", "es2022", "--lib", "es2022,dom",
                     "--typeRoots", folder, "--module", "commonjs", "--rootDir", SOURCE, "--outDir", folder,
                     os.path.join(HERE, "clients/play.ts"), os.path.join(HERE, "clients/team.ts")], check=True)
     return os.path.join(folder, "tests/integration/clients")
 
 
-def main():
-    missing = [tool for tool in ("mypy", "tsc", "node") if shutil.which(tool) is None]
-    if missing:
-        print("skipped: %s is missing (./dev install brings it)" % missing[0])
-        return SKIPPED
-    with tempfile.TemporaryDirectory() as folder, Node(level=4) as node, Node(token=ADMIN) as current:
-        with open(os.path.join(SOURCE, "configs/hunts/harbour.yaml"), "rb") as file:
-            put_hunt(node, "harbour", file.read())
-        put_hunt(node, "club", CLUB)
-        subprocess.run(["mypy", "--strict", "--cache-dir", folder + "/mypy"] + PYTHON_FILES,
-                       cwd=SOURCE, env=dict(os.environ, MYPYPATH="docs/clients"), check=True)
-        play(node, [sys.executable, "-B", os.path.join(HERE, "clients/play.py")])
-        compiled = compile_typescript(folder + "/js")
-        play(node, ["node", compiled + "/play.js"])
-        put_team_hunts(current)
-        play_team(current, [sys.executable, "-B", os.path.join(HERE, "clients/team.py")])
-        play_team(current, ["node", compiled + "/team.js"])
-    return 0
+def require(*tools):
+    for tool in tools:
+        if shutil.which(tool) is None:
+            skip("%s is missing; ./dev install brings it" % tool)
+
+
+@fixture
+def level_4(stack):
+    node = stack.enter_context(Node(level=4))
+    put_hunt(node, "harbour", (SOURCE / "configs/hunts/harbour.yaml").read_bytes())
+    put_hunt(node, "club", CLUB)
+    return node
+
+
+@fixture
+def current(stack):
+    node = stack.enter_context(Node(token=ADMIN))
+    put_team_hunts(node)
+    return node
+
+
+def test_the_python_client_has_correct_types(folder):
+    require("mypy")
+    subprocess.run(["mypy", "--strict", "--cache-dir", folder] + PYTHON_FILES,
+                   cwd=SOURCE, env=dict(os.environ, MYPYPATH="docs/clients", PYTHONPATH=""), check=True)
+
+
+def test_a_python_player_counts_once(level_4):
+    play(level_4, [sys.executable, os.path.join(HERE, "clients/play.py")])
+
+
+def test_a_typescript_player_counts_once(typescript, level_4):
+    play(level_4, ["node", typescript + "/play.js"])
+
+
+def test_a_python_team_has_two_devices(current):
+    play_team(current, [sys.executable, os.path.join(HERE, "clients/team.py")])
+
+
+def test_a_typescript_team_has_two_devices(typescript, current):
+    play_team(current, ["node", typescript + "/team.js"])
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 """`cairnctl codes`: what it draws, lists and prints, and that a phone reads the cards. The node that
 it asks is played here, on loopback."""
 
 import contextlib
-import ctypes
-import html.parser
 import http.server
 import json
-import os
 import re
 import subprocess
-import sys
 import threading
+from contextlib import ExitStack
 from typing import Any, Iterator
 
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
-SKIPPED = 77
-MODULE = 4  # pixels
+from harness import BIN
+from harness.cases import fixture, main
+from integration.cards import Sheet, pixels_of, read_symbols
 
 PARK: dict[str, Any] = {
     "hunt": "park", "title": "Räuber & <Gendarm>", "plane": "flat", "version": 3,
@@ -65,7 +61,7 @@ def run(node: str, *words: str, code: int = 0) -> tuple[str, str]:
     return done.stdout.decode(), done.stderr.decode()
 
 
-def new_codes_are_drawn_for_those_without(node: str) -> None:
+def test_new_codes_are_drawn_for_those_without(node: str) -> None:
     drawn = set()
     for _ in range(2):
         out, err = run(node, "park", "--new")
@@ -78,7 +74,7 @@ def new_codes_are_drawn_for_those_without(node: str) -> None:
     assert len(drawn) == 4 and all(re.fullmatch("[CDFGHJKMNPRTWXY34679]{10}", one) for one in drawn)
 
 
-def a_named_treasure_gets_a_code_or_is_reported(node: str) -> None:
+def test_a_named_treasure_gets_a_code_or_is_reported(node: str) -> None:
     out, err = run(node, "park", "frog,card-1", "--new")
     assert ["code" in one for one in json.loads(out)["treasures"]][:3] == [False, True, True]
     assert err.startswith("card-1 gets no new code, because it has one already.\n1 new code."), err
@@ -88,7 +84,7 @@ def a_named_treasure_gets_a_code_or_is_reported(node: str) -> None:
         assert out == "" and "has no treasure " + unknown in err, err
 
 
-def codes_are_listed(node: str) -> None:
+def test_codes_are_listed(node: str) -> None:
     lines = run(node, "park")[0].splitlines()
     assert lines[1].split() == ["card-0", "K7QXM2PLR0"] and len(lines) == 8, lines
     listed = json.loads(run(node, "park", "--json", "--url", "https://play.example/")[0])
@@ -98,31 +94,7 @@ def codes_are_listed(node: str) -> None:
     assert "--url must be" in run(node, "park", "--url", "play.example", code=1)[1]
 
 
-class Sheet(html.parser.HTMLParser):
-    """What stands on each card, the outlines of its QR code last; and how many pages there are."""
-
-    def __init__(self, text: str) -> None:
-        super().__init__()
-        self.cards: list[list[str]] = []
-        self.pages = 0
-        self.feed(text)
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        assert not {"src", "href"} & {name for name, _ in attrs}, attrs
-        self.pages += tag == "main"
-        if tag == "section":
-            self.cards.append([])
-        if tag == "svg":
-            self.cards[-1].append(dict(attrs)["viewbox"] or "")
-        if tag == "path":
-            self.cards[-1].append(dict(attrs)["d"] or "")
-
-    def handle_data(self, data: str) -> None:
-        if self.cards and data.strip():
-            self.cards[-1].append(data)
-
-
-def cards_have_only_titles_that_all_players_see(node: str) -> None:
+def test_cards_have_only_titles_that_all_players_see(node: str) -> None:
     assert run(node, "trail")[0].splitlines()[2].split() == ["b", "K7QXM2PLRB", "<Café", "b>"]
     cards = Sheet(run(node, "trail", "--url", "https://play.example")[0]).cards
     assert [text for card in cards for text in card if "Café" in text] == ["<Café a>"], cards
@@ -130,38 +102,7 @@ def cards_have_only_titles_that_all_players_see(node: str) -> None:
     assert "code" not in json.loads(run(node, "trail", "--new")[0])["treasures"][0]
 
 
-def pixels_of(box: str, outlines: str) -> tuple[int, bytes]:
-    size = int(box.split()[2])
-    rows = [bytearray(b"\xff" * size) for _ in range(size)]
-    for left, top, length in re.findall(r"M(\d+) (\d+)h(\d+)v1h-\d+z", outlines):
-        rows[int(top)][int(left):int(left) + int(length)] = bytes(int(length))
-    wide = [bytes(pixel for pixel in row for _ in range(MODULE)) for row in rows]
-    return size * MODULE, b"".join(row for row in wide for _ in range(MODULE))
-
-
-def read_symbols(zbar: ctypes.CDLL, size: int, pixels: bytes) -> list[str]:
-    """As a phone does."""
-    for name in ("zbar_image_scanner_create", "zbar_image_create", "zbar_image_first_symbol",
-                 "zbar_symbol_next"):
-        getattr(zbar, name).restype = ctypes.c_void_p
-    zbar.zbar_symbol_get_data.restype = ctypes.c_char_p
-    scanner = ctypes.c_void_p(zbar.zbar_image_scanner_create())
-    image = ctypes.c_void_p(zbar.zbar_image_create())
-    zbar.zbar_image_set_format(image, ctypes.c_ulong(int.from_bytes(b"Y800", "little")))
-    zbar.zbar_image_set_size(image, size, size)
-    zbar.zbar_image_set_data(image, pixels, ctypes.c_ulong(len(pixels)), None)
-    zbar.zbar_scan_image(scanner, image)
-    found = []
-    symbol = zbar.zbar_image_first_symbol(image)
-    while symbol:
-        found.append(zbar.zbar_symbol_get_data(ctypes.c_void_p(symbol)).decode())
-        symbol = zbar.zbar_symbol_next(ctypes.c_void_p(symbol))
-    zbar.zbar_image_destroy(image)
-    zbar.zbar_image_scanner_destroy(scanner)
-    return found
-
-
-def cards_are_read_by_phones(node: str, zbar: ctypes.CDLL | None) -> None:
+def test_cards_are_read_by_phones(node: str) -> None:
     text = run(node, "park", "--url", "https://play.example")[0]
     assert "Räuber &amp; &lt;Gendarm&gt;" in text
     sheet = Sheet(text)
@@ -170,27 +111,14 @@ def cards_are_read_by_phones(node: str, zbar: ctypes.CDLL | None) -> None:
         title, treasure, box, outlines, code, address = card
         assert (title, treasure) == (PARK["title"], f"card-{number}")
         assert code == f"K7QX M2PL R{number}" and address == "https://play.example/play/park"
-        if zbar is not None:
-            found = read_symbols(zbar, *pixels_of(box, outlines))
-            assert found == [f"https://play.example/play/park#c=K7QXM2PLR{number}"], found
+        found = read_symbols(*pixels_of(box, outlines))
+        assert found == [f"https://play.example/play/park#c=K7QXM2PLR{number}"], found
 
 
-def main() -> int:
-    try:
-        zbar: ctypes.CDLL | None = ctypes.CDLL("libzbar.so.0")
-    except OSError:
-        zbar = None
-    with a_node() as node:
-        new_codes_are_drawn_for_those_without(node)
-        a_named_treasure_gets_a_code_or_is_reported(node)
-        codes_are_listed(node)
-        cards_have_only_titles_that_all_players_see(node)
-        cards_are_read_by_phones(node, zbar)
-    if zbar is None:
-        print("skipped: no libzbar reads the QR codes (./dev install brings it)")
-        return SKIPPED
-    return 0
+@fixture
+def node(stack: ExitStack) -> str:
+    return stack.enter_context(a_node())
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

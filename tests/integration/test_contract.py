@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Real answers of a real node, held against the description that it serves.
 
 Every operation is asked for, every status that is described is provoked, and each answer must be as
@@ -8,50 +7,18 @@ its reason. And answers that are nearly right (mutants) must be refused, or the 
 judge nothing.
 """
 
-import importlib
+import importlib.util
 import os
 import subprocess
-import sys
-import tempfile
 import time
-import traceback
 
-SKIPPED = 77
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-try:
-    import google.protobuf
-    import jsonschema
-    import lz4.frame
-    import yaml
-except ImportError as error:
-    print("skipped: %s (./dev install brings it)" % error)
-    sys.exit(SKIPPED)
-
-import steps_actions
-import steps_answers
-import steps_codes
-import steps_corrections
-import steps_events
-import steps_fair_play
-import steps_files
-import steps_hunts
-import steps_import
-import steps_join
-import steps_names
-import steps_orders
-import steps_organisers
-import steps_pages
-import steps_preview
-import steps_proof
-import steps_paths
-import steps_rest
-import steps_runs
-import steps_teams
-import steps_throttling
-from asking import BACKEND, SOURCE, TOKEN, Contract
-from node import Node
+from harness import SOURCE, Cluster, Node
+from harness.cases import fixture, main, needs
+from integration.contract import (steps_actions, steps_answers, steps_codes, steps_corrections, steps_events,
+                                  steps_fair_play, steps_files, steps_hunts, steps_import, steps_join, steps_names,
+                                  steps_orders, steps_organisers, steps_pages, steps_paths, steps_preview, steps_proof,
+                                  steps_rest, steps_runs, steps_teams, steps_throttling)
+from integration.contract.asking import BACKEND, TOKEN, Contract
 
 STEPS = [
     steps_hunts.the_description_is_the_file_of_the_repository,
@@ -168,8 +135,10 @@ def compile_messages(folder):
     """What protoc makes of the schema that the description holds is the same as of this file."""
     subprocess.run(["protoc", "--proto_path=" + os.path.join(SOURCE, "proto"),
                     "--python_out=" + folder, "cairn.proto"], check=True)
-    sys.path.insert(0, folder)
-    return importlib.import_module("cairn_pb2")
+    spec = importlib.util.spec_from_file_location("cairn_pb2", folder + "/cairn_pb2.py")
+    module = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return module
 
 
 def long_epoch_ms():
@@ -179,26 +148,20 @@ def long_epoch_ms():
                 if length - now_ms % length > 300000)
 
 
-def main():
-    with tempfile.TemporaryDirectory() as folder, \
-            Node(ranges=16) as node, \
-            Node(ranges=1, players_max=1, request_ms=3000, body_bytes=1 << 21, readers=0, token=TOKEN,
-                 backend=BACKEND) as small, \
-            Node(epoch_ms=long_epoch_ms(), connections=3, level=1) as crowded, \
-            Node(replicas=1) as first, \
-            Node(name="n2", join=first.peer) as second:
-        contract = Contract(node, small, crowded, (first, second), compile_messages(folder))
-        for step in STEPS:
-            began = time.monotonic()
-            try:
-                step(contract)
-            except Exception:
-                traceback.print_exc()
-                print("FAILED %s" % step.__name__)
-                return 1
-            print("ok %s (%.1f s)" % (step.__name__, time.monotonic() - began), flush=True)
-    return 0
+@fixture
+def contract(stack, folder):
+    def start(**options):
+        return stack.enter_context(Node(**options))
+
+    node = start(ranges=16)
+    small = start(ranges=1, players_max=1, token=TOKEN, backend=BACKEND,
+                  config={"limits.request_ms": 3000, "limits.body_bytes": 1 << 21, "limits.readers": 0})
+    crowded = start(epoch_ms=long_epoch_ms(), level=1, config={"limits.connections": 3})
+    pair = stack.enter_context(Cluster(2, {"replicas": 1})).nodes
+    return Contract(node, small, crowded, tuple(pair), compile_messages(folder))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    for number, step in enumerate(STEPS):  # they share hunts, players and the record of what was seen
+        needs(*STEPS[:number][-1:])(step)
+    main(STEPS)

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """What the first release offered is still offered: its description is a lower bound for today's.
 
 Routes, operations, parameters, types, statuses, members, codes and values of enumerations may be
@@ -12,17 +11,13 @@ is taken away in turn, and must be missed.
 
 import os
 import re
-import sys
+from pathlib import Path
 
-SKIPPED = 77
+import yaml
 
-try:
-    import yaml
-except ImportError as error:
-    print("skipped: %s (./dev install brings it)" % error)
-    sys.exit(SKIPPED)
+from harness import SOURCE
+from harness.cases import fixture, main
 
-SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 FIRST = os.path.join(SOURCE, "tests/stored/first_release/openapi.yaml")
 TODAY = os.path.join(SOURCE, "node/routes/openapi.yaml")
 
@@ -261,7 +256,7 @@ def without(container, key):
     return undo
 
 
-def check_that_removals_are_missed(text):
+def test_removals_are_missed(text):
     old, new = yaml.safe_load(text), yaml.safe_load(text)
     assert Comparison(old, new).lost == [], Comparison(old, new).lost
     tried = 0
@@ -273,10 +268,9 @@ def check_that_removals_are_missed(text):
         tried += 1
     assert Comparison(old, new).lost == []
     assert tried > 600, tried
-    return tried
 
 
-def check_that_demands_are_noticed(text):
+def test_demands_are_noticed(text):
     old, new = yaml.safe_load(text), yaml.safe_load(text)
     parameters = new["paths"]["/v1/hunts/{hunt}"]["put"]["parameters"]
     parameters.append({"name": "reason", "in": "query", "schema": {"type": "string"}})
@@ -293,22 +287,16 @@ def check_that_demands_are_noticed(text):
     assert len(Comparison(old, new).lost) == 1
 
 
-def main():
-    with open(FIRST) as file:
-        first = file.read()
-    with open(TODAY) as file:
-        today = file.read()
-    print("ok %d removals are missed" % check_that_removals_are_missed(first))
-    check_that_demands_are_noticed(first)
-    print("ok what is demanded of clients is noticed")
-    lost = Comparison(yaml.safe_load(first), yaml.safe_load(today)).lost
-    assert LATER_HUNTS <= set(lost), LATER_HUNTS - set(lost)
-    lost = [one for one in lost if one not in LATER_HUNTS]
-    for one in lost:
-        print("LOST %s" % one)
-    print("%s of the first release's description is lost" % (len(lost) or "nothing"))
-    return 1 if lost else 0
+@fixture
+def text():
+    """The first release's description."""
+    return Path(FIRST).read_text()
+
+
+def test_nothing_of_the_first_release_is_lost(text):
+    lost = set(Comparison(yaml.safe_load(text), yaml.safe_load(Path(TODAY).read_text())).lost)
+    assert lost == LATER_HUNTS, sorted(lost ^ LATER_HUNTS)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

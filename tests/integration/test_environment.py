@@ -1,57 +1,17 @@
-#!/usr/bin/python3
 """A real node that is configured by environment variables alone, and cairnctl in the same environment."""
 
-import base64
 import os
 import socket
 import subprocess
-import sys
-import tempfile
 
-sys.dont_write_bytecode = True
-
-from test_backup import BIN, contract  # noqa: E402
+from harness.cases import main, unshared_fixture
+from integration.environment import KEY, assert_has_no_secret, node_with, run_with
 
 ADMIN, SECOND, BACKEND = "admin-sesame", "second-sesame", "backend-sesame"
-KEY = base64.b64encode(os.urandom(32)).decode()
 
 
-def run(environment, program, *words, code=0):
-    done = subprocess.run([os.path.join(BIN, program), *words], env={**os.environ, **environment},
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, timeout=60)
-    assert done.returncode == code, (words, done.returncode, done.stdout)
-    assert_has_no_secret(done.stdout)
-    return done.stdout
-
-
-def assert_has_no_secret(text):
-    assert "sesame" not in text and KEY not in text and "PRIVATE KEY" not in text, text
-
-
-class Node(contract.Node):
-    """Starts without arguments."""
-
-    def __init__(self, environment):
-        self.environment = environment
-        super().__init__()
-
-    def launch(self):
-        self.process = subprocess.Popen([os.path.join(BIN, "cairnd")], env={**os.environ, **self.environment},
-                                        stdout=subprocess.PIPE, stderr=self.said)
-
-    def __enter__(self):
-        words = self.process.stdout.readline().decode().split()
-        assert words[:1] == ["ready"], self.log()
-        self.http, self.peer = (word.split("=")[1] for word in words[2:4])
-        self.port = int(self.http.rsplit(":", 1)[1])
-        return self
-
-    def log(self):
-        with open(self.folder + "/err", encoding="utf-8") as file:
-            return file.read()
-
-
-def make_environment(folder):
+@unshared_fixture
+def environment(folder):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
                     "-days", "90", "-subj", "/CN=n1", "-addext", "subjectAltName=IP:127.0.0.1",
                     "-keyout", folder + "/key.pem", "-out", folder + "/cert.pem"], check=True, capture_output=True)
@@ -67,7 +27,7 @@ def make_environment(folder):
 
 def cairnctl_prefers_a_file_to_its_variable_and_that_to_the_nodes(environment, folder):
     def change(more, *options, code=0):
-        return run({**environment, **more}, "cairnctl", *options, "settings", "set", "round_trip_ms", "1", code=code)
+        return run_with(environment | more, "cairnctl", *options, "settings", "set", "round_trip_ms", "1", code=code)
 
     path = folder + "/token"
     with open(path, "w", encoding="ascii") as file:
@@ -90,42 +50,42 @@ def has_dual_stack():
         return not probe.getsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY)
 
 
-def an_exposed_port_without_a_back_end_token_is_warned_of(environment, folder):
+def test_an_exposed_port_without_a_back_end_token_is_warned_of(environment, folder):
     warning = "whoever reaches it can claim as any player"
     exposed = {**environment, "CAIRN_HTTP_LISTEN": "0.0.0.0:0", "CAIRN_NODE_DATA": folder + "/exposed"}
-    assert warning not in run(exposed, "cairnd", "--check")
+    assert warning not in run_with(exposed, "cairnd", "--check")
     del exposed["CAIRN_BACKEND_TOKEN"]
-    assert warning not in run({**exposed, "CAIRN_HTTP_LISTEN": "localhost:0"}, "cairnd", "--check")
-    assert warning in run(exposed, "cairnd", "--check")
-    with Node(exposed) as node:
-        assert node.log().count(warning) == 1, node.log()
+    assert warning not in run_with({**exposed, "CAIRN_HTTP_LISTEN": "localhost:0"}, "cairnd", "--check")
+    assert warning in run_with(exposed, "cairnd", "--check")
+    with node_with(exposed) as node:
+        assert node.whole_log().count(warning) == 1, node.whole_log()
 
 
-def main():
-    assert "node.name (CAIRN_NODE_NAME): is required" in run({}, "cairnd", code=78)
-    assert "did you mean `CAIRN_NODE_NAME`?" in run({"CAIRN_NODE_NAM": "n1"}, "cairnd", code=78)
-    with tempfile.TemporaryDirectory(prefix="cairn-environment-") as folder:
-        environment = make_environment(folder)
-        assert "the configuration is valid" in run(environment, "cairnd", "--check")
-        an_exposed_port_without_a_back_end_token_is_warned_of(environment, folder)
-        assert "CAIRN_TLS_KEY is used instead" in run(environment, "cairnd", "--print-config")
-        with Node(environment) as node:
-            environment["CAIRN_NODE"] = "https://" + node.http
-            assert node.peer.startswith("tcp://127.0.0.1:"), node.peer
-            assert '"us-ashburn-1"' in run(environment, "cairnctl", "--json", "status")
-            cairnctl_prefers_a_file_to_its_variable_and_that_to_the_nodes(environment, folder)
-            run(environment, "cairnctl", "backup", folder + "/backup")
-            assert node.log().count("an environment variable is ignored") == 1, node.log()
-            assert_has_no_secret(node.log())
+def test_a_missing_or_misspelt_variable_is_named():
+    assert "node.name (CAIRN_NODE_NAME): is required" in run_with({}, "cairnd", code=78)
+    assert "did you mean `CAIRN_NODE_NAME`?" in run_with({"CAIRN_NODE_NAM": "n1"}, "cairnd", code=78)
 
-        environment["CAIRN_NODE_DATA"] = folder + "/restored"
-        assert "restored as cluster" in run(environment, "cairnd", "--restore", folder + "/backup")
-        if has_dual_stack():
-            environment["CAIRN_HTTP_LISTEN"] = "[::]:0"
-        with Node(environment) as node:
-            environment["CAIRN_NODE"] = f"https://127.0.0.1:{node.port}"
-            assert "round_trip_ms     1" in run(environment, "cairnctl", "settings")
-        assert "Nothing to recover" in run(environment, "cairnd", "--recover")
+
+def test_a_node_runs_is_restored_and_recovers(environment, folder):
+    assert "the configuration is valid" in run_with(environment, "cairnd", "--check")
+    assert "CAIRN_TLS_KEY is used instead" in run_with(environment, "cairnd", "--print-config")
+    with node_with(environment) as node:
+        environment["CAIRN_NODE"] = "https://" + node.http
+        assert node.peer.startswith("tcp://127.0.0.1:"), node.peer
+        assert '"us-ashburn-1"' in run_with(environment, "cairnctl", "--json", "status")
+        cairnctl_prefers_a_file_to_its_variable_and_that_to_the_nodes(environment, folder)
+        run_with(environment, "cairnctl", "backup", folder + "/backup")
+        assert node.whole_log().count("an environment variable is ignored") == 1, node.whole_log()
+        assert_has_no_secret(node.whole_log())
+
+    environment["CAIRN_NODE_DATA"] = folder + "/restored"
+    assert "restored as cluster" in run_with(environment, "cairnd", "--restore", folder + "/backup")
+    if has_dual_stack():
+        environment["CAIRN_HTTP_LISTEN"] = "[::]:0"
+    with node_with(environment) as node:
+        environment["CAIRN_NODE"] = f"https://127.0.0.1:{node.port}"
+        assert "round_trip_ms     1" in run_with(environment, "cairnctl", "settings")
+    assert "Nothing to recover" in run_with(environment, "cairnd", "--recover")
 
 
 if __name__ == "__main__":

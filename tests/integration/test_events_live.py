@@ -4,20 +4,17 @@ from their last id, and every reader gets every find in its range's order."""
 import contextlib
 import http.client
 import os
-import sys
 import tempfile
 import time
 import unittest
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "bench"))
+from bench import events
+from bench.cluster import Background
+from bench.node import BenchNode, hunt, load_command
+from bench.running import BenchCluster, read_record
+from harness import BIN
+from harness.cases import main
 
-import events  # noqa: E402
-from cluster import Background  # noqa: E402
-from node import Node, hunt, load_command  # noqa: E402
-from running import Cluster, read_record  # noqa: E402
-
-BIN = os.environ["CAIRN_BIN"]
 READERS = 9
 CLAIMS = {"rate": 100, "players": 100, "connections": 12, "seconds": 4, "format": "protobuf"}
 PATIENCE_S = 60
@@ -25,14 +22,13 @@ PATIENCE_S = 60
 
 class Live(unittest.TestCase):
     def test_readers_of_a_node_that_dies_miss_nothing(self) -> None:
-        with tempfile.TemporaryDirectory() as folder, Cluster(BIN, folder, 1000) as cluster:
+        with tempfile.TemporaryDirectory() as folder, BenchCluster(BIN, folder, 1000) as cluster:
             claims, heard = os.path.join(folder, "claims"), os.path.join(folder, "events")
             survivors = [cluster.nodes[0], cluster.nodes[2]]
             with events.Readers(BIN, cluster.nodes, READERS, heard, READERS) as readers:
                 words = load_command(BIN, survivors, {**CLAIMS, "record": claims})
                 with Background(words) as load:
-                    cluster.nodes[0].wait_until(lambda: os.path.exists(heard) and
-                                                os.path.getsize(heard) > 0, "the first events")
+                    cluster.nodes[0].wait("the first events", lambda: os.path.exists(heard) and os.path.getsize(heard))
                     time.sleep(CLAIMS["seconds"] / 4)
                     cluster.nodes[1].kill()
                     load.report(PATIENCE_S)
@@ -70,7 +66,7 @@ class Live(unittest.TestCase):
             heard.add(one)
 
 
-def open_stream(node: Node, name: str) -> tuple[int, str]:
+def open_stream(node: BenchNode, name: str) -> tuple[int, str]:
     """The status and body of a stream that ends at once. `Via` makes the caller anonymous."""
     with contextlib.closing(http.client.HTTPConnection(node.http, timeout=PATIENCE_S)) as connection:
         connection.request("GET", f"/v1/hunts/{name}/events", headers={"Accept": "text/event-stream", "Via": "1.1 a"})
@@ -81,17 +77,17 @@ def open_stream(node: Node, name: str) -> tuple[int, str]:
 class Rejections(unittest.TestCase):
     def test_only_a_node_that_is_up_to_date_rejects_a_stream_for_good(self) -> None:
         private = hunt()["hunt"]
-        with tempfile.TemporaryDirectory() as folder, Cluster(BIN, folder, 1000) as cluster:
+        with tempfile.TemporaryDirectory() as folder, BenchCluster(BIN, folder, 1000) as cluster:
             for node in cluster.nodes:
-                node.wait_until(lambda: open_stream(node, "none")[0] == 404, "404 for an unknown hunt")
-                node.wait_until(lambda: open_stream(node, private)[0] == 403, "403 for a private hunt")
+                node.wait("404 for an unknown hunt", lambda: open_stream(node, "none")[0] == 404)
+                node.wait("403 for a private hunt", lambda: open_stream(node, private)[0] == 403)
             survivor = cluster.nodes[0]
             for node in cluster.nodes[1:]:
                 node.kill()
             for name in (private, "none"):
-                survivor.wait_until(lambda: open_stream(survivor, name)[0] == 200, "an empty stream")
+                survivor.wait("an empty stream", lambda: open_stream(survivor, name)[0] == 200)
                 self.assertRegex(open_stream(survivor, name)[1], r"\A: (not_ready|no_leader): .*\nretry: 2000\n\Z")
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Pictures on real nodes.
 
     test_files.py                    cairnctl, and the limits on fetching from another node
@@ -19,19 +18,14 @@ import signal
 import socket
 import struct
 import subprocess
-import sys
-import tempfile
-from unittest import mock
 
-sys.dont_write_bytecode = True
-
-from test_backup import BIN, RUSH, Crowd, back_up, contract, is_whole, run  # noqa: E402
-from test_public_hunt import Node  # noqa: E402
-from test_replay import replay  # noqa: E402
-from test_upgrade_boards import has_risen, upgrade  # noqa: E402
-from make import order, put  # noqa: E402
-from node import metric  # noqa: E402
-import park  # noqa: E402
+from harness import BIN, WAIT_S, Cluster, Node, cairnctl, head_of, insist, metric, receive, send, wait_until
+from harness.cases import ARGUMENTS, fixture, main, only_if
+from integration.backups import back_up, replay
+from integration.crowd_hunt import RUSH, Crowd, is_whole
+from integration.upgrades import has_risen, upgrade
+from stored import park
+from stored.make import order, put
 
 FILE_BYTES = 512 << 10
 CACHE_BYTES = 32 << 20
@@ -53,15 +47,6 @@ def target_of(hunt, content):
     return "/v1/hunts/%s/files/%s" % (hunt, sha(content))
 
 
-def insist(node, method, target, body=None):
-    """Retries on 503, as clients do."""
-    def attempt():
-        answer = contract.send(node, method, target, body=body)
-        return answer.status != 503 and answer
-
-    return contract.wait_until("%s %s" % (method, target), attempt)
-
-
 def upload(node, hunt, content):
     answer = insist(node, "PUT", target_of(hunt, content), content)
     assert answer.status == 200, answer.body
@@ -72,6 +57,19 @@ def all_serve(nodes, files):
         for hunt, content in files:
             answer = insist(node, "GET", target_of(hunt, content))
             assert answer.status == 200 and answer.body == content, (node.port, hunt, answer.status)
+
+
+@fixture
+def holder(stack):
+    return stack.enter_context(Node(replicas=1))
+
+
+@fixture
+def other(stack, holder):
+    node = stack.enter_context(Node("n2", join=holder.peer))
+    for hunt in ("album", "many"):
+        put(node, hunt, HUNT % (hunt, ""))
+    return node
 
 
 # --- cairnctl --------------------------------------------------------------------------------------------------------
@@ -90,11 +88,10 @@ WITH_EXIF = [JPEG + b"\xff\xe1\x00\x08Exif\0\0", JPEG + b"\xff\xe1\x00\x16<x exi
 WITHOUT_EXIF = [JPEG + b"\xff\xda\x00\x02\xff\xe1\x00\x08Exif\0\0", webp(b"ICCP"), PNG + png_chunk(b"IDAT", b"eXIf")]
 
 
-def cairnctl_manages_pictures(node, folder):
+@only_if(not ARGUMENTS)
+def test_cairnctl_manages_pictures(other, folder):
     def ctl(expected, *words):
-        code, output, errors = run("cairnctl", "-n", "127.0.0.1:%d" % node.port, *words)
-        assert code == expected, (words, code, output, errors)
-        return output, errors
+        return cairnctl(other, *words, code=expected)[1:]
 
     def saved(name, content):
         with open(folder + "/" + name, "wb") as file:
@@ -117,7 +114,7 @@ def cairnctl_manages_pictures(node, folder):
     output, errors = ctl(0, "files", "put", "album", *paths)
     assert output == "%s  %s\n%s  %s\n" % (sha(one), paths[0], sha(two), paths[1]), output
     assert "IMG_0001.JPG has EXIF data" in errors and "plan" not in errors, errors
-    contract.wait_until("no note", lambda: "files put" not in ctl(0, "hunts", "put", "--dry-run", hunt_file)[1])
+    wait_until("no note", lambda: "files put" not in ctl(0, "hunts", "put", "--dry-run", hunt_file)[1])
     assert json.loads(ctl(0, "--json", "files", "put", "album", paths[0])[0]) == {
         "files": [{"file": sha(one), "bytes": FILE_BYTES, "type": "image/png", "exif": False}]}
     assert "2 of 256 files, 513 of 8192 KiB" in ctl(0, "files", "list", "album")[0]
@@ -126,12 +123,12 @@ def cairnctl_manages_pictures(node, folder):
     assert "File exists" in ctl(1, "files", "get", "album", sha(two), folder + "/copy")[1]
     with open(folder + "/copy", "rb") as file:
         assert file.read() == one
-    assert two == subprocess.check_output([os.path.join(BIN, "cairnctl"), "-n", "127.0.0.1:%d" % node.port, "files",
-                                           "get", "album", sha(two), "-"])
+    assert two == subprocess.check_output([os.path.join(BIN, "cairnctl"), "-n", other.url, "files", "get", "album",
+                                           sha(two), "-"])
     for content in (one, two):
         ctl(0, "files", "delete", "album", sha(content))
     # This node has no replica, and serves its cached copy until its next poll.
-    contract.wait_until("the deletion", lambda: insist(node, "GET", target_of("album", one)).status == 404)
+    wait_until("the deletion", lambda: insist(other, "GET", target_of("album", one)).status == 404)
     assert "no such file" in ctl(1, "files", "get", "album", sha(one), folder + "/gone")[1]
     assert "64 hex digits" in ctl(1, "files", "delete", "album", "plan.png")[1]
     assert not os.path.exists(folder + "/gone")
@@ -139,93 +136,85 @@ def cairnctl_manages_pictures(node, folder):
 
 # --- A node without a replica ----------------------------------------------------------------------------------------
 
-def changes_are_visible_at_once(holder, other):
+@only_if(not ARGUMENTS)
+def test_changes_are_visible_at_once(holder, other):
     """The other node hears of a change only at its next poll."""
     for number in range(3):
         content = picture(number, 1000)
-        assert contract.send(other, "GET", target_of("album", content)).header("Cache-Control") == "no-store"
+        assert send(other, "GET", target_of("album", content)).header("Cache-Control") == "no-store"
         upload(holder, "album", content)
-        head = contract.send(other, "HEAD", target_of("album", content), [("Origin", "https://play.example")])
+        head = send(other, "HEAD", target_of("album", content), [("Origin", "https://play.example")])
         assert (head.status, head.header("Content-Length"), head.body) == (200, "1000", b""), head.status
         assert head.header("Access-Control-Allow-Origin") == "https://play.example"
         assert head.header("Content-Security-Policy") == "sandbox"
         for node in (holder, other):
-            assert contract.send(node, "GET", target_of("album", content),
-                                 [("If-None-Match", head.header("ETag"))]).status == 304
+            assert send(node, "GET", target_of("album", content),
+                        [("If-None-Match", head.header("ETag"))]).status == 304
         assert insist(other, "DELETE", target_of("album", content)).status == 200
-        contract.wait_until("the deletion", lambda c=content: insist(other, "GET", target_of("album", c)).status == 404)
+        wait_until("the deletion", lambda c=content: insist(other, "GET", target_of("album", c)).status == 404)
 
 
-def a_hunt_has_256_files(node):
+@only_if(not ARGUMENTS)
+def test_a_hunt_has_256_files(other):
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
-        answers = list(pool.map(lambda content: insist(node, "PUT", target_of("many", content), content),
+        answers = list(pool.map(lambda content: insist(other, "PUT", target_of("many", content), content),
                                 (picture(number, 20) for number in range(260))))
     rejected = [json.loads(answer.body)["detail"] for answer in answers if answer.status != 200]
     assert len(rejected) == 4 and all("at most 256 files" in detail for detail in rejected), rejected
 
 
-def fetches_are_shared(holder, other):
+@only_if(not ARGUMENTS)
+def test_fetches_are_shared(holder, other):
     """While the holder is stopped, fetches stay in flight and can be counted."""
     cold, warm = picture(10), picture(11)
     for content in (cold, warm):
         upload(other, "album", content)
-    contract.wait_until("the list", lambda: metric(other, "cairn_files_bytes") == metric(holder, "cairn_files_bytes"))
+    wait_until("the list", lambda: metric(other, "cairn_files_bytes") == metric(holder, "cairn_files_bytes"))
     all_serve([other], [("album", warm)])
     throttled = 'cairn_http_throttled_total{reason="file"}'
     before = metric(other, "cairn_file_fetches_total"), metric(other, throttled)
 
     def download(client, times):
         for _ in range(times):
-            connection = socket.create_connection(("127.0.0.1", other.port), contract.WAIT_S,
+            connection = socket.create_connection(("127.0.0.1", other.port), WAIT_S,
                                                   ("127.0.0.%d" % client, 0))
-            connection.sendall(contract.head_of("GET", target_of("album", cold), ()))
+            connection.sendall(head_of("GET", target_of("album", cold), ()))
             yield stack.enter_context(connection)
 
     def expect(fetches, waiting):
-        contract.wait_until("%d fetches" % fetches, lambda: metric(other, throttled) >= before[1] + waiting)
+        wait_until("%d fetches" % fetches, lambda: metric(other, throttled) >= before[1] + waiting)
         assert metric(other, "cairn_file_fetches_total") == before[0] + fetches
 
     with contextlib.ExitStack() as stack:
-        holder.process.send_signal(signal.SIGSTOP)
+        holder.signal(signal.SIGSTOP)
         connections = list(download(2, 30))
         expect(4, 26)
         connections += [one for client in range(3, 17) for one in download(client, 1)]
         expect(16, 28)
-        assert contract.send(other, "GET", target_of("album", warm)).body == warm
-        holder.process.send_signal(signal.SIGCONT)
-        answers = [contract.receive(connection, "GET") for connection in connections]
+        assert send(other, "GET", target_of("album", warm)).body == warm
+        holder.signal(signal.SIGCONT)
+        answers = [receive(connection, "GET") for connection in connections]
     assert all(answer.body == cold or answer.status == 503 for answer in answers)
     assert sum(answer.status == 200 for answer in answers) >= 16
 
 
-def an_unread_download_counts_once_its_picture_is_deleted(holder):
+@only_if(not ARGUMENTS)
+def test_an_unread_download_counts_once_its_picture_is_deleted(holder, other):
     content = picture(12)
     upload(holder, "album", content)
     with socket.socket() as connection:
         # With loopback's own segment size, the kernel would buffer the whole picture.
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1400)
         connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 2048)
-        connection.settimeout(contract.WAIT_S)
+        connection.settimeout(WAIT_S)
         connection.connect(("127.0.0.1", holder.port))
-        connection.sendall(contract.head_of("GET", target_of("album", content), ()))
+        connection.sendall(head_of("GET", target_of("album", content), ()))
         assert connection.recv(12, socket.MSG_PEEK) == b"HTTP/1.1 200"
         assert metric(holder, "cairn_http_buffer_bytes") == 0
         assert insist(holder, "DELETE", target_of("album", content)).status == 200
-        contract.wait_until("the picture to count", lambda: metric(holder, "cairn_http_buffer_bytes") == FILE_BYTES)
-        assert contract.receive(connection, "GET").body == content
-        contract.wait_until("its release", lambda: metric(holder, "cairn_http_buffer_bytes") == 0)
-
-
-def two_nodes():
-    with Node(replicas=1) as holder, Node(name="n2", join=holder.peer) as other, \
-            tempfile.TemporaryDirectory(prefix="cairn-files-") as folder:
-        for hunt in ("album", "many"):
-            put(other, hunt, HUNT % (hunt, ""))
-        cairnctl_manages_pictures(other, folder)
-        changes_are_visible_at_once(holder, other)
-        a_hunt_has_256_files(other)
-        fetches_are_shared(holder, other)
-        an_unread_download_counts_once_its_picture_is_deleted(holder)
+        wait_until("the picture to count", lambda: metric(holder, "cairn_http_buffer_bytes") == FILE_BYTES)
+        assert receive(connection, "GET").body == content
+        wait_until("its release", lambda: metric(holder, "cairn_http_buffer_bytes") == 0)
 
 
 # --- Five nodes ------------------------------------------------------------------------------------------------------
@@ -240,11 +229,11 @@ class Load(Crowd):
         raise AssertionError("no node responds")
 
 
-def add_nodes(stack, first, **settings):
-    nodes = [first, *(stack.enter_context(Node(name="n%d" % number, join=first.peer, **settings))
-                      for number in range(2, 6))]
-    contract.wait_until("five nodes", lambda: is_whole(first, 5))
-    return nodes
+def grow_to_five(cluster):
+    for _ in range(4):
+        cluster.add()
+    wait_until("five nodes", lambda: is_whole(cluster.nodes[0], 5))
+    return cluster.nodes
 
 
 def upgrade_all(nodes):
@@ -254,8 +243,8 @@ def upgrade_all(nodes):
         for method in ("PUT", "DELETE") if has_pictures else ("PUT",):
             answer = insist(node, method, target_of("rush", PNG), PNG if method == "PUT" else None)
             assert answer.status == (200 if has_pictures else 501), answer.body
-    contract.wait_until("the level", lambda: contract.send(nodes[0], "POST", "/v1/cluster/level/raise", body=b"")
-                        and all(map(has_risen, nodes)))
+    wait_until("the level", lambda: send(nodes[0], "POST", "/v1/cluster/level/raise", body=b"")
+               and all(map(has_risen, nodes)))
 
 
 def store(nodes, hunts, each):
@@ -266,7 +255,7 @@ def store(nodes, hunts, each):
     with concurrent.futures.ThreadPoolExecutor(10) as pool:
         list(pool.map(lambda at: upload(nodes[at % 5], *files[at]), range(len(files))))
     for node in nodes:
-        contract.wait_until("the files", lambda n=node: metric(n, "cairn_files_bytes") == len(files) * FILE_BYTES)
+        wait_until("the files", lambda n=node: metric(n, "cairn_files_bytes") == len(files) * FILE_BYTES)
     return files
 
 
@@ -279,11 +268,11 @@ def following_is_cheap(nodes, other):
     before = [received(node) for node in nodes]
     order(nodes[0], "PUT", "rush/message", text="Lunch")
     for node, count in zip(nodes, before):
-        contract.wait_until("the message", lambda n=node: n.get("/v1/hunts/rush/info")[1].get("message") == "Lunch")
+        wait_until("the message", lambda n=node: n.get("/v1/hunts/rush/info")[1].get("message") == "Lunch")
         print("a message: %d bytes" % (received(node) - count))
         assert received(node) - count < 1e6
     other.restart()
-    contract.wait_until("a copy", lambda: metric(other, "cairn_files_bytes") > 0)
+    wait_until("a copy", lambda: metric(other, "cairn_files_bytes") > 0)
     print("a restart: %d bytes" % received(other))
     assert received(other) < 1e6
 
@@ -300,30 +289,24 @@ def the_group_moves(nodes, files):
     old = next(node for node in nodes if node not in caching(nodes))
     name = "n%d" % (nodes.index(old) + 1)
     park.succeed(nodes[0], "POST", "/v1/cluster/nodes/%s/drain" % name)
-    contract.wait_until("the move", lambda: all_serve([old], files[:1]) or caching([old]))
+    wait_until("the move", lambda: all_serve([old], files[:1]) or caching([old]))
     all_serve(nodes, files)
 
 
-def restore(backup, files):
-    with contextlib.ExitStack() as stack:
-        first = stack.enter_context(Node())
-        first.process.kill()
-        first.process.wait()
-        arguments = [*first.process.args, "--set=node.data=%s/restored" % first.folder]
-        subprocess.run([*arguments, "--restore", backup], check=True, capture_output=True)
-        first.process.args = arguments
-        start_again(first)
-        nodes = add_nodes(stack, first)
-        contract.wait_until("three replicas", lambda: sum(has_replica(node) for node in nodes) == 3)
+def restore_and_serve(backup, files):
+    with Cluster(1) as cluster:
+        cluster.nodes[0].restore(backup)
+        nodes = grow_to_five(cluster)
+        wait_until("three replicas", lambda: sum(has_replica(node) for node in nodes) == 3)
         all_serve(nodes, files)
         # Without a quorum, one replica is enough.
         others = [node for node in nodes if not has_replica(node)]
         left = next(node for node in reversed(nodes) if node not in caching(nodes))
         others[0].restart()
-        contract.wait_until("a copy", lambda: metric(others[0], "cairn_files_bytes") > 0)
+        wait_until("a copy", lambda: metric(others[0], "cairn_files_bytes") > 0)
         for node in nodes:
             if node is not left and node not in others:
-                node.process.kill()
+                node.kill()
         all_serve([left, others[0]], files[:4])
 
 
@@ -331,43 +314,32 @@ def has_replica(node):
     return any(group["group"] == "system" for group in node.get("/v1/backup")[1]["groups"])
 
 
-def start_again(node):
-    node.process.stdout.close()
-    node.process = subprocess.Popen(node.process.args, stdout=subprocess.PIPE, stderr=node.said)
-    node.__enter__()
-
-
-def five_nodes(earlier, full):
-    with tempfile.TemporaryDirectory(prefix="cairn-files-") as folder:
-        with contextlib.ExitStack() as stack:
-            with mock.patch.dict(os.environ, CAIRN_BIN=os.path.dirname(earlier)):
-                archive = "archive: { directory: '%s' }\n" % folder
-                settings = {"more": archive}
-                nodes = add_nodes(stack, stack.enter_context(Node(epoch_ms=400, players_max=100000, **settings)),
-                                  **settings)
-            put(nodes[0], "rush", RUSH.decode())
-            with Load(nodes) as load:
-                upgrade_all(nodes)
-                files = store(nodes, *((8, 16) if full else (2, 3)))
-                all_serve(nodes, files)
-                assert load.is_alive()
-            contract.wait_until("every player", lambda: nodes[0].get("/v1/hunts/rush/leaderboard")[1].get("players")
-                                == len(load.found))
-            if full:
-                answer = insist(nodes[4], "PUT", target_of("rush", PNG), PNG)
-                assert answer.status == 422 and b"a cluster has at most 64 MiB" in answer.body, answer.body
-            others = [node for node in nodes if not has_replica(node)]
-            assert len(others) == 2 and all(node in caching(nodes) for node in others)
-            following_is_cheap(nodes, others[0])
-            the_group_moves(nodes, files)
-            back_up(nodes[4].port, folder + "/backup.cairn")
-            report = replay(folder + "/backup.cairn", folder)
-            assert report["equal"], report
-        restore(folder + "/backup.cairn", files)
+@only_if(ARGUMENTS)
+def test_five_upgraded_nodes_serve_every_picture(folder):
+    full = "--long" in ARGUMENTS
+    with Cluster(1, {"epoch_ms": 400, "players_max": 100000}, program=ARGUMENTS[0],
+                 config={"archive.directory": folder}) as cluster:
+        nodes = grow_to_five(cluster)
+        put(nodes[0], "rush", RUSH.decode())
+        with Load(nodes) as load:
+            upgrade_all(nodes)
+            files = store(nodes, *((8, 16) if full else (2, 3)))
+            all_serve(nodes, files)
+            assert load.is_alive()
+        wait_until("every player", lambda: nodes[0].get("/v1/hunts/rush/leaderboard")[1].get("players")
+                   == len(load.found))
+        if full:
+            answer = insist(nodes[4], "PUT", target_of("rush", PNG), PNG)
+            assert answer.status == 422 and b"a cluster has at most 64 MiB" in answer.body, answer.body
+        others = [node for node in nodes if not has_replica(node)]
+        assert len(others) == 2 and all(node in caching(nodes) for node in others)
+        following_is_cheap(nodes, others[0])
+        the_group_moves(nodes, files)
+        back_up(nodes[4], folder + "/backup.cairn")
+        report = replay(folder + "/backup.cairn", folder)
+        assert report["equal"], report
+    restore_and_serve(folder + "/backup.cairn", files)
 
 
 if __name__ == "__main__":
-    if len(sys.argv) > 1:
-        five_nodes(sys.argv[1], "--long" in sys.argv)
-    else:
-        two_nodes()
+    main()

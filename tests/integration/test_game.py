@@ -1,55 +1,31 @@
-#!/usr/bin/python3
 """Level 10 on three real nodes: titles, typed answers, routes and late claims, and who may see what.
 
 The cluster is founded at level 9. One of its nodes has HTTP worker threads.
 """
 
-import contextlib
 import csv
 import datetime
 import json
 import os
-import subprocess
-import sys
 import tempfile
 import time
 import uuid
+from types import SimpleNamespace
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
+from harness import Cluster, Node, cairnctl, head_of, insist, send, wait_until
+from harness.cases import fixture, main, needs
 
-import node as harness  # noqa: E402
-from node import send, wait_until  # noqa: E402
-from test_replay import is_replaced as has_three_voters  # noqa: E402
-
-CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 EPOCH_MS = 100
 PUBLIC = [("X-Forwarded-For", "192.0.2.7")]
 PICTURE = "ab" * 32
 VECTOR = "4be0643f-1d98-573b-97cd-ca98a65347dd"
 
 
-class Node(harness.Node):
-    def __init__(self, threads=0, **settings):
-        self.threads = threads
-        super().__init__(epoch_ms=EPOCH_MS, level=9, **settings)
-
-    def launch(self):
-        harness.HTTP_THREADS = self.threads
-        super().launch()
-
+class GameNode(Node):
     def ask(self, method, target, body=None, headers=()):
         """Returns the status and the body. Retries while the cluster is not ready."""
-        data = None if body is None else json.dumps(body, ensure_ascii=False).encode()
-        fields = [*headers, ("Content-Type", "application/json")] if data else headers
-
-        def attempt():
-            answer = send(self, method, target, fields, data)
-            return answer.status != 503 and answer
-
-        answer = wait_until(target, attempt)
-        text = answer.body.decode()
-        return answer.status, json.loads(text) if "json" in answer.header("Content-Type") else text
+        answer = insist(self, method, target, body, headers=headers)
+        return answer.status, answer.body.decode() if answer.value is None else answer.value
 
     def get(self, target):
         return self.ask("GET", target)
@@ -79,10 +55,7 @@ class Node(harness.Node):
         return self.submit(hunt, claim(player, seq, **members))["outcome"]
 
     def ctl(self, *words):
-        done = subprocess.run([CAIRNCTL, "--node", "http://127.0.0.1:%d" % self.port, *words],
-                              capture_output=True, encoding="utf-8", timeout=60)
-        assert done.returncode == 0, done
-        return done.stdout
+        return cairnctl(self, *words).stdout
 
 
 def now_ms():
@@ -129,6 +102,36 @@ def publish(nodes, hunt):
     await_epoch(nodes, int(defined["active_from_epoch"]))
 
 
+def start_cluster(stack):
+    cluster = stack.enter_context(Cluster(2, new_node=GameNode, epoch_ms=EPOCH_MS, level=9, threads=0))
+    cluster.add(threads=3)
+    return cluster.wait_replicated()
+
+
+def raise_level(nodes):
+    nodes[0].ok("POST", "cluster/level/raise")
+    for node in nodes:
+        wait_until("level 10", lambda: node.ok("GET", "cluster/level")["level"] >= 10)
+
+
+@fixture
+def level_9(stack):
+    return start_cluster(stack)
+
+
+@fixture
+def nodes(level_9):
+    if level_9[0].ok("GET", "cluster/level")["level"] == 9:
+        raise_level(level_9)
+    return level_9
+
+
+@fixture
+def kept():
+    """Players and claims that later cases come back to."""
+    return SimpleNamespace()
+
+
 # --- The level
 
 PLAIN = [{"id": "a", **at(0), "points": 1}, {"id": "b", **at(100), "points": 1}]
@@ -146,21 +149,23 @@ NEW_HUNT_KEYS = [
 ]
 
 
-def a_node_that_may_be_behind_rejects_nothing_for_good(nodes):
+def test_a_node_that_may_be_behind_rejects_nothing_for_good(stack):
     """The level may have risen, and the hunt may have been created again on another plane."""
     def status(method, target, body=None):
         data = body and json.dumps(body).encode()
         return send(nodes[0], method, "/v1/hunts/old" + target, [("Content-Type", "application/json")], data).status
 
+    nodes = start_cluster(stack)
     publish(nodes, {"hunt": "old", "treasures": PLAIN})
     for node in nodes[1:]:
-        node.process.kill()
+        node.kill()
     for place in ({"treasure": "a", "answer": "a"}, {"lat": 1, "lon": 1}):
         wait_until("503", lambda: status("POST", "/claims", {"claims": [claim(new_player(), 1, **place)]}) == 503)
     assert status("GET", "/organiser") == 503
 
 
-def new_keys_and_answers_wait_for_level_10(nodes):
+def test_new_keys_and_answers_wait_for_level_10(level_9):
+    nodes = level_9
     hunts = [{"hunt": "old", "plane": "flat", "treasures": PLAIN, **keys} for keys in NEW_HUNT_KEYS]
     for number, hunt in enumerate(hunts):
         status, problem = nodes[number % 3].ask("PUT", "/v1/hunts/old", hunt)
@@ -174,9 +179,7 @@ def new_keys_and_answers_wait_for_level_10(nodes):
     page = nodes[0].page("old", player)
     assert (page["last_seq"], page["remaining"]) == ("0", 2) and not {"titles", "places"} & set(page), page
 
-    nodes[0].ok("POST", "cluster/level/raise")
-    for node in nodes:
-        wait_until("level 10", lambda: node.ok("GET", "cluster/level")["level"] >= 10)
+    raise_level(nodes)
     results = nodes[2].ok("POST", "hunts/old/claims", claims)["results"]
     assert [one["outcome"] for one in results] == ["found", "nothing"], results
     for number, hunt in enumerate(hunts):
@@ -203,10 +206,10 @@ def texts_of(size):
     return {"treasures": treasures}
 
 
-def a_hunt_may_reach_each_limit_but_not_exceed_it(node):
+def test_a_hunt_may_reach_each_limit_but_not_exceed_it(nodes):
     def check(keys):
         text = json.dumps({"hunt": "limits", "plane": "flat", "treasures": PLAIN, **keys}, ensure_ascii=False)
-        answer = send(node, "PUT", "/v1/hunts/limits?dry_run=true", [("Content-Type", "application/yaml")],
+        answer = send(nodes[2], "PUT", "/v1/hunts/limits?dry_run=true", [("Content-Type", "application/yaml")],
                       text.encode("utf-16"))
         return answer.status, json.loads(answer.body)
 
@@ -237,7 +240,7 @@ QUIZ = {"hunt": "quiz", "treasures": [
 ]}
 
 
-def a_retry_at_another_node_in_another_spelling_is_the_same_claim(nodes):
+def test_a_retry_at_another_node_in_another_spelling_is_the_same_claim(nodes, kept):
     publish(nodes, QUIZ)
     player = new_player()
     for seq, (name, (_, typed)) in enumerate(SPELLINGS.items(), 1):
@@ -247,10 +250,10 @@ def a_retry_at_another_node_in_another_spelling_is_the_same_claim(nodes):
             ("found", name, results[0]["hlc"])} and results[1]["replayed"] and results[2]["replayed"], results
         assert nodes[seq % 3].submit("quiz", {**one, "answer": "other"})["outcome"] == "conflict"
     assert nodes[0].page("quiz", player)["score"] == str(len(SPELLINGS))
-    return {**one, "answer": typed[0]}
+    kept.answered = {**one, "answer": typed[0]}
 
 
-def a_wrong_answer_treasure_or_place_finds_nothing(node):
+def answer_wrongly(node):
     player = new_player()
     for seq, wrong in enumerate(({"treasure": "zoo", "answer": "girafe"}, {"treasure": "kana", "answer": "そう"},
                                  {"treasure": "street", "answer": "éléphant"},
@@ -267,6 +270,12 @@ def a_wrong_answer_treasure_or_place_finds_nothing(node):
     status, problem = node.ask("POST", "/v1/hunts/quiz/claims", {"claims": [good, bad]})
     assert (status, problem["field"]) == (422, "claims[1].answer"), problem
     assert node.page("quiz", player)["last_seq"] == "22"
+
+
+@needs(test_a_retry_at_another_node_in_another_spelling_is_the_same_claim)
+def test_a_wrong_answer_treasure_or_place_finds_nothing(nodes):
+    for node in nodes[1:]:
+        answer_wrongly(node)
 
 
 # --- Routes
@@ -287,7 +296,7 @@ def walk(nodes, hunt, player, names, seq=1):
     assert nodes[0].page(hunt, player)["remaining"] == 0
 
 
-def each_player_walks_their_own_route(nodes):
+def test_each_player_walks_their_own_route(nodes):
     starter = new_player()
     publish(nodes, routed("shuffled", "shuffle"))
     publish(nodes, routed("rotated", "rotate", starts={starter: "zoo"}))
@@ -298,7 +307,8 @@ def each_player_walks_their_own_route(nodes):
     assert nodes[2].open_ids("rotated", starter) == ["zoo"]
 
 
-def a_void_reopens_its_station_and_later_finds_stay(nodes):
+@needs(test_each_player_walks_their_own_route)
+def test_a_void_reopens_its_station_and_later_finds_stay(nodes):
     nodes[1].ctl("void", "rotated", VECTOR, "12", "--yes")
     page = nodes[2].page("rotated", VECTOR)
     assert sorted(page["titles"]) == sorted(page["found"]) == ["finish", "gate", "pond", "zoo"], page
@@ -306,7 +316,8 @@ def a_void_reopens_its_station_and_later_finds_stay(nodes):
     walk(nodes, "rotated", VECTOR, ["elm"], seq=21)
 
 
-def an_edit_changes_titles_and_adds_a_station(nodes):
+@needs(test_a_void_reopens_its_station_and_later_finds_stay)
+def test_an_edit_changes_titles_and_adds_a_station(nodes):
     edited = routed("rotated", "rotate", stations=("gate", "zoo", "mill", "trees"))
     edited["treasures"].reverse()
     edited["treasures"][1]["title"] = 'Le "zoo"\\'
@@ -319,7 +330,8 @@ def an_edit_changes_titles_and_adds_a_station(nodes):
     walk(nodes, "rotated", VECTOR, ["mill"], seq=31)
 
 
-def an_erased_player_keeps_their_finds(nodes):
+@needs(test_each_player_walks_their_own_route)
+def test_an_erased_player_keeps_their_finds(nodes):
     """The replacement id may be assigned the other tree, but the group is held."""
     nodes[2].ctl("erase", "shuffled", VECTOR, "--yes")
     erased = wait_until("the event", lambda: nodes[0].read("shuffled/events?types=erased")["events"])
@@ -363,7 +375,7 @@ def assert_hidden(text):
     assert "secret" not in text and PICTURE not in text and '"area"' not in text, text
 
 
-def content_is_shown_with_the_hint_and_titles_with_the_first_find(nodes):
+def test_content_is_shown_with_the_hint_and_titles_with_the_first_find(nodes, kept):
     publish(nodes, GALA)
     (anna, as_anna), (ben, as_ben) = join(nodes[1]), join(nodes[2])
     info = nodes[2].read("gala/info", PUBLIC)
@@ -387,9 +399,9 @@ def content_is_shown_with_the_hint_and_titles_with_the_first_find(nodes):
     assert awards == {"cup": None, "pin": "Le pin"}, awards
     assert [one["title"] for one in nodes[2].read("gala/events", PUBLIC)["events"]] == ["La porte", "Le pin"]
     with nodes[2].connect() as stream:
-        stream.sendall(harness.head_of("GET", "/v1/hunts/gala/events", [*PUBLIC, ("Accept", "text/event-stream")]))
+        stream.sendall(head_of("GET", "/v1/hunts/gala/events", [*PUBLIC, ("Accept", "text/event-stream")]))
         assert any(b'"treasure":"pin","title":"Le pin"' in line for line in stream.makefile("rb"))
-    return anna, ben, as_ben
+    kept.gala = anna, ben, as_ben
 
 
 def freeze(nodes, hunt):
@@ -398,7 +410,9 @@ def freeze(nodes, hunt):
     await_boards(nodes)
 
 
-def a_freeze_hides_later_titles_and_what_has_sold_out(nodes, anna, ben, as_ben):
+@needs(test_content_is_shown_with_the_hint_and_titles_with_the_first_find)
+def test_a_freeze_hides_later_titles_and_what_has_sold_out(nodes, kept):
+    anna, ben, as_ben = kept.gala
     assert nodes[0].page("gala", ben, as_ben)["remaining"] == 3
     freeze(nodes, GALA)
     assert nodes[0].outcome("gala", anna, 4, treasure="t1", answer="Secret answer", x=200, y=0) == "found"
@@ -413,7 +427,7 @@ def a_freeze_hides_later_titles_and_what_has_sold_out(nodes, anna, ben, as_ben):
     assert nodes[2].page("gala", ben, as_ben)["remaining"] == 2
 
 
-def a_frozen_page_without_a_token_ends_at_the_freeze(nodes):
+def test_a_frozen_page_without_a_token_ends_at_the_freeze(nodes):
     fair = {"hunt": "fair", "treasures": GALA["treasures"]}
     player = new_player()
     publish(nodes, fair)
@@ -437,7 +451,9 @@ def export(node, hunt):
     return final, *titles
 
 
-def the_commands_show_titles(node):
+@needs(test_a_freeze_hides_later_titles_and_what_has_sold_out)
+def test_the_commands_show_titles(nodes):
+    node = nodes[1]
     assert "door (La porte) +1" in node.ctl("events", "gala")
     assert node.ctl("first", "gala", "pin").startswith("pin (Le pin)\n")
     assert "Le pin" in node.ctl("awards", "gala")
@@ -453,7 +469,7 @@ def finality(node, player):
         node.read("dusk/players"))]
 
 
-def late_claims_count_and_delay_the_final_result(nodes):
+def test_late_claims_count_and_delay_the_final_result(nodes, kept):
     closes_ms, player = now_ms() - 10000, new_player()
     dusk = {"hunt": "dusk", "closes_at": moment(closes_ms), "late_ms": 3600000, "claim_ttl_ms": 3600000,
             "treasures": [riddle("a"), riddle("b"), riddle("c"), {"id": "cup", **at(0), "points": 1, "supply": 1}]}
@@ -486,15 +502,22 @@ def late_claims_count_and_delay_the_final_result(nodes):
         wait_until("every list to be final", lambda: all(finality(node, player)))
     assert late(nodes[0], 5, "c")["outcome"] == "ended"
     assert export(nodes[1], "dusk") == (True, ["Title of a", "Title of b"], [])
-    return player
+    kept.latecomer = player
 
 
 # --- Restarts
 
-def everything_survives_restarts(nodes, answered, pages):
+@needs(test_a_retry_at_another_node_in_another_spelling_is_the_same_claim,
+       test_an_edit_changes_titles_and_adds_a_station, test_an_erased_player_keeps_their_finds,
+       test_a_freeze_hides_later_titles_and_what_has_sold_out, test_a_frozen_page_without_a_token_ends_at_the_freeze,
+       test_late_claims_count_and_delay_the_final_result)
+def test_everything_survives_restarts(nodes, kept):
+    anna, ben, _ = kept.gala
+    pages = [("rotated", VECTOR), ("shuffled", VECTOR), ("gala", anna), ("fair", ben), ("dusk", kept.latecomer)]
+
     def state(node):
-        kept = ("score", "found", "titles", "places", "open", "remaining")
-        return [(node.read(hunt + "/info").get("display"), [node.page(hunt, player).get(key) for key in kept])
+        keys = ("score", "found", "titles", "places", "open", "remaining")
+        return [(node.read(hunt + "/info").get("display"), [node.page(hunt, player).get(key) for key in keys])
                 for hunt, player in pages]
 
     before = state(nodes[0])
@@ -502,41 +525,9 @@ def everything_survives_restarts(nodes, answered, pages):
         node.restart()
         await_boards([node])
     assert [state(node) for node in nodes] == [before] * 3
-    assert nodes[0].submit("quiz", answered)["replayed"]
+    assert nodes[0].submit("quiz", kept.answered)["replayed"]
     assert nodes[1].outcome("quiz", new_player(), 1, treasure="kana", answer="ゾウ") == "found"
     assert nodes[2].read("dusk/leaderboard")["final"]
-
-
-@contextlib.contextmanager
-def cluster():
-    with contextlib.ExitStack() as stack:
-        nodes = [stack.enter_context(Node())]
-        nodes += [stack.enter_context(Node(threads, name=name, join=nodes[0].peer))
-                  for name, threads in (("n2", 0), ("n3", 3))]
-        wait_until("three voters", lambda: has_three_voters(nodes[0]))
-        yield nodes
-
-
-def main():
-    with cluster() as nodes:
-        a_node_that_may_be_behind_rejects_nothing_for_good(nodes)
-    with cluster() as nodes:
-        new_keys_and_answers_wait_for_level_10(nodes)
-        a_hunt_may_reach_each_limit_but_not_exceed_it(nodes[2])
-        answered = a_retry_at_another_node_in_another_spelling_is_the_same_claim(nodes)
-        for node in nodes[1:]:
-            a_wrong_answer_treasure_or_place_finds_nothing(node)
-        each_player_walks_their_own_route(nodes)
-        a_void_reopens_its_station_and_later_finds_stay(nodes)
-        an_edit_changes_titles_and_adds_a_station(nodes)
-        an_erased_player_keeps_their_finds(nodes)
-        anna, ben, as_ben = content_is_shown_with_the_hint_and_titles_with_the_first_find(nodes)
-        a_freeze_hides_later_titles_and_what_has_sold_out(nodes, anna, ben, as_ben)
-        a_frozen_page_without_a_token_ends_at_the_freeze(nodes)
-        the_commands_show_titles(nodes[1])
-        latecomer = late_claims_count_and_delay_the_final_result(nodes)
-        pages = [("rotated", VECTOR), ("shuffled", VECTOR), ("gala", anna), ("fair", ben), ("dusk", latecomer)]
-        everything_survives_restarts(nodes, answered, pages)
 
 
 if __name__ == "__main__":

@@ -1,16 +1,16 @@
-#!/usr/bin/python3
 """`cairnctl hunts import`, as somebody runs it who has a file of places. No node is asked."""
 
+import contextlib
 import json
-import os
-import subprocess
 import sys
 import tempfile
 import zipfile
+from pathlib import Path
 
 import yaml
 
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
+import harness
+from harness.cases import main
 
 TABLE = """Sommerfest;;
 Ort;Breite;Länge
@@ -21,8 +21,7 @@ Am Brunnen;52,5210;13,3800
 
 
 def run(*words: str, text: bytes = b"") -> "tuple[int, str, str]":
-    done = subprocess.run([BIN + "/cairnctl", "hunts", "import", *words], input=text, capture_output=True, check=False)
-    return done.returncode, done.stdout.decode(), done.stderr.decode()
+    return harness.run("cairnctl", "hunts", "import", *words, stdin=text)
 
 
 def expect(what: str, have: object, want: object) -> None:
@@ -30,7 +29,7 @@ def expect(what: str, have: object, want: object) -> None:
         sys.exit(f"{what}: {have!r}, not {want!r}")
 
 
-def what_can_be_read_is_written_and_the_rest_is_named() -> None:
+def test_what_can_be_read_is_written_and_the_rest_is_named() -> None:
     code, out, err = run("orte.csv", "--hunt", "park", "--radius", "20", "--points", "5")
     hunt = yaml.safe_load(out)
     expect("exit code", code, 1)
@@ -45,7 +44,7 @@ def what_can_be_read_is_written_and_the_rest_is_named() -> None:
         "orte.csv: players see ids such as `hauptbuehne`: if the places are secret, add --neutral-ids"])
 
 
-def titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
+def test_titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
     table = "Name,Lat,Lon,Question,Answer\nUn año de café,52.5,13.4,¿Cuántos?,007 | no\n".encode()
     place = {"id": "un-ano-de-cafe", "at": {"lat": 52.5, "lon": 13.4}, "radius": 30, "points": 10}
     _, out, _ = run("-", text=table)
@@ -58,7 +57,7 @@ def titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
     expect("ignored", "ignored: the columns Question, Answer" in err, True)
 
 
-def standard_input_and_json_work_too() -> None:
+def test_standard_input_and_json_work_too() -> None:
     whole = TABLE.replace("Alte Schmiede;52,5170;\n", "").encode()
     code, out, err = run("-", "--json", text=whole)
     expect("exit code", code, 0)
@@ -66,7 +65,7 @@ def standard_input_and_json_work_too() -> None:
     expect("message", err.startswith("standard input: 2 places"), True)
 
 
-def exchanged_coordinates_are_noted() -> None:
+def test_exchanged_coordinates_are_noted() -> None:
     rows = "".join(f"P{i};52.5{i};13.3{i}\n" for i in range(5))
     code, out, err = run("-", text=f"Name;Lat;Lon\n{rows}Falsch;13.35;52.51\n".encode())
     expect("exit code", code, 0)
@@ -75,7 +74,7 @@ def exchanged_coordinates_are_noted() -> None:
         "standard input: players see ids such as `falsch`: if the places are secret, add --neutral-ids"])
 
 
-def neutral_ids_say_nothing_and_survive_corrections() -> None:
+def test_neutral_ids_say_nothing_and_survive_corrections() -> None:
     _, out, err = run("orte.csv", "--neutral-ids")
     expect("ids", [one["id"] for one in yaml.safe_load(out)["treasures"]], ["place-1", "place-3"])
     expect("names in comments", "  # Am Brunnen\n  - { id: place-3," in out, True)
@@ -90,7 +89,7 @@ def neutral_ids_say_nothing_and_survive_corrections() -> None:
                                            "standard input: place-3 is Brunnen"])
 
 
-def controls_are_escaped_and_keep_their_meaning() -> None:
+def test_controls_are_escaped_and_keep_their_meaning() -> None:
     with open("a\x1b\u202e.csv", "w", encoding="utf-8") as file:
         file.write("Name;Lat;Lon;Hint\nMill\u202e;52.5;13.4;\u2067שלום\u2069\nBarn\u202e;52.5;;\n")
     for options, load in (((), yaml.safe_load), (("--json", "--neutral-ids"), json.loads)):
@@ -100,7 +99,7 @@ def controls_are_escaped_and_keep_their_meaning() -> None:
         expect("error", r'a\u001b\u202e.csv:3: "Barn\u202e": the longitude is missing' in err, True)
 
 
-def a_kmz_with_large_photos_is_read() -> None:
+def test_a_kmz_with_large_photos_is_read() -> None:
     with zipfile.ZipFile("map.kmz", "w") as archive:
         archive.writestr("images/photo.jpg", bytes(20 << 20))
         with archive.open("doc.kml", "w", force_zip64=True) as kml:
@@ -115,7 +114,7 @@ def a_kmz_with_large_photos_is_read() -> None:
     expect("name without comments", "place-1 is Ворота 2" in run("map.kmz", "--json", "--no-titles")[2], True)
 
 
-def what_gives_no_hunt_writes_none() -> None:
+def test_what_gives_no_hunt_writes_none() -> None:
     many = "Lat;Lon\n" + "52.5;13.4\n" * 1025
     for words, text, want in (
             (("nowhere.csv",), b"", "cairnctl: nowhere.csv: No such file or directory\n"),
@@ -129,17 +128,7 @@ def what_gives_no_hunt_writes_none() -> None:
     expect("usage", run("orte.csv", "--hunt", "Park!")[0], 2)
 
 
-BIN = os.path.abspath(BIN)
-with tempfile.TemporaryDirectory() as folder:
-    os.chdir(folder)
-    with open("orte.csv", "wb") as file:
-        file.write(TABLE.encode("cp1252"))
-    what_can_be_read_is_written_and_the_rest_is_named()
-    titles_and_riddles_can_be_left_out_for_older_clusters()
-    standard_input_and_json_work_too()
-    exchanged_coordinates_are_noted()
-    neutral_ids_say_nothing_and_survive_corrections()
-    controls_are_escaped_and_keep_their_meaning()
-    a_kmz_with_large_photos_is_read()
-    what_gives_no_hunt_writes_none()
-    os.chdir("/")
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+        Path("orte.csv").write_bytes(TABLE.encode("cp1252"))
+        main()

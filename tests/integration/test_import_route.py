@@ -1,24 +1,17 @@
-#!/usr/bin/python3
 """POST /v1/hunts/{hunt}/import on a real node: its result is that of cairnctl, and each of its limits holds."""
 
 import contextlib
 import gzip
 import io
 import json
-import os
 import select
-import subprocess
-import sys
 import time
 import uuid
 import zipfile
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
+from harness import WAIT_S, Node, head_of, receive, run, send, wait_until
+from harness.cases import fixture, main
 
-from node import WAIT_S, Node, head_of, receive, send, wait_until  # noqa: E402
-
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
 TOKEN = "a-token-for-the-import-test"
 ADMIN = ("Authorization", "Bearer " + TOKEN)
 GZIP = ("Content-Encoding", "gzip")
@@ -64,13 +57,13 @@ def only_error(node, body, **options):
     return error["detail"]
 
 
-def the_result_is_that_of_cairnctl(node):
+def test_the_result_is_that_of_cairnctl(node):
     for body in (TABLE, KML, GPX, GEOJSON, archive({"doc.kml": KML, "oak.jpg": b"photo"})):
-        done = subprocess.run([BIN + "/cairnctl", "hunts", "import", "-", "--json"], input=body, capture_output=True)
+        done = run("cairnctl", "hunts", "import", "-", "--json", stdin=body)
         result = post(node, body, 200)
         expect(result["treasures"], json.loads(done.stdout)["treasures"])
         expect(["standard input:%(line)d: %(field)s: %(detail)s" % one for one in result["errors"] + result["notes"]],
-               [line for line in done.stderr.decode().splitlines() if not line.startswith("standard input: ")])
+               [line for line in done.stderr.splitlines() if not line.startswith("standard input: ")])
         expect(result["error_count"], 1 if body == TABLE else 0)
         expect(result["ignored"]["lines"], 1 if body == GPX else 0)
     expect(post(node, TABLE, 200, headers=[]), post(node, TABLE, 200))
@@ -79,7 +72,7 @@ def the_result_is_that_of_cairnctl(node):
     expect(post(node, wide, 200)["treasures"][0]["at"], {"lat": 52.5163, "lon": 13.3777})
 
 
-def a_position_is_read_in_any_notation(node):
+def test_a_position_is_read_in_any_notation(node):
     for text in ("52.5163, 13.3777", " 52,5163 13,3777\r\n", "N 52° 30.978' E 13° 22.662'", "POINT (13.3777 52.5163)",
                  "https://www.google.com/maps/place/Tor/@52.5,13.3,17z/data=!3d52.5163!4d13.3777"):
         result = post(node, text.encode(), 200, query="?position=true")
@@ -91,13 +84,13 @@ def a_position_is_read_in_any_notation(node):
         assert why in only_error(node, text, query="?position=true"), text
 
 
-def a_stranger_is_rejected_before_the_body_is_read(node):
+def test_a_stranger_is_rejected_before_the_body_is_read(node):
     with node.connect() as connection:
         connection.sendall(head_of("POST", "/v1/hunts/park/import", [("Content-Length", "500000")]))
         expect(receive(connection, "POST").status, 401)
 
 
-def sizes_are_limited(node):
+def test_sizes_are_limited(node):
     answer = send(node, "POST", "/v1/hunts/park/import", [ADMIN, ("Content-Length", str(len(GPX)))])
     expect((answer.status, json.loads(answer.body)["detail"]),
            (413, "the body is too large: the limit is 1048576 bytes"))
@@ -114,7 +107,7 @@ def sizes_are_limited(node):
     expect((len(result["errors"]), result["error_count"]), (1000, 1001))
 
 
-def the_parsers_memory_is_limited(node):
+def test_the_parsers_memory_is_limited(node):
     assert "more than 32 MiB of memory" in only_error(node, b"<kml>" + b"<a>" * 1000000)
     # The parser has given all of it back.
     post(node, b"<kml>" + b"<a>" * 100000 + b"</a>" * 100000 + KML[5:], 200)
@@ -147,7 +140,7 @@ def send_large_batch(node):
     return answer.status == 200 and json.loads(answer.body)["results"][0]["outcome"] == "found"
 
 
-def slow_imports_delay_neither_claims_nor_stopping(node):
+def test_slow_imports_delay_neither_claims_nor_stopping(node):
     hunt = {"hunt": "race", "plane": "flat",
             "treasures": [{"id": "a", "at": {"x": 0, "y": 0}, "radius": 1, "points": 1}]}
     expect(send(node, "PUT", "/v1/hunts/race", [ADMIN, JSON], json.dumps(hunt).encode()).status, 200)
@@ -171,14 +164,9 @@ def slow_imports_delay_neither_claims_nor_stopping(node):
         expect(node.process.wait(WAIT_S), 0)
 
 
-def main():
-    with Node(token=TOKEN, players_max=10000) as node:
-        the_result_is_that_of_cairnctl(node)
-        a_position_is_read_in_any_notation(node)
-        a_stranger_is_rejected_before_the_body_is_read(node)
-        sizes_are_limited(node)
-        the_parsers_memory_is_limited(node)
-        slow_imports_delay_neither_claims_nor_stopping(node)
+@fixture
+def node(stack):
+    return stack.enter_context(Node(token=TOKEN, players_max=10000))
 
 
 if __name__ == "__main__":

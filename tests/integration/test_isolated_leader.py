@@ -1,26 +1,21 @@
-#!/usr/bin/python3
 """A system group leader that is cut off gives no final answers from its own state: the others may have replaced it,
 and issued the token, created the hunt or paused it."""
 
-import contextlib
 import json
 import os
 import select
 import signal
-import sys
 import uuid
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, head_of, metric, receive, send, stopped, wait_until  # noqa: E402
+from harness import Cluster, head_of, insist, metric, receive, send, stopped, wait_until
+from harness.cases import main
 
 ADMIN = "sesame"
 PARK = "/v1/hunts/park"
 HUNT = {"hunt": "park", "plane": "flat", "join": {"code": "HAFEN", "max": 8},
         "treasures": [{"id": "gate", "code": "GATE", "points": 1}]}
 # Lengthens the time until the leader notices that it is cut off.
-SLOW = ", round_trip_ms: 300"
+SLOW = {"round_trip_ms": 300}
 UNANSWERED_S = 0.3
 FLOOD = 600  # above SHARE_FORWARDS_MAX
 THROTTLED = 'cairn_http_throttled_total{reason="forward"}'
@@ -40,13 +35,9 @@ def finish(connection):
         return receive(connection, "POST")
 
 
-def ask(node, status, *request):
-    def decided():
-        answer = finish(start(node, *request))
-        return answer.status not in (409, 503) and answer
-    answer = wait_until(request[2], decided)
-    assert answer.status == status, (request, answer.status, answer.body)
-    return json.loads(answer.body)
+def ask(node, status, token, method, target, body=None):
+    return insist(node, method, target, b"" if body is None else body, token, status=status,
+                  retry=lambda answer: answer.status in (409, 503)).value
 
 
 def create(node):
@@ -92,10 +83,9 @@ def rejects_flood(nodes, status, *request):
     return statuses == {status} and throttled and leads(leader)
 
 
-def main():
-    with contextlib.ExitStack() as stack:
-        first = stack.enter_context(Node(token=ADMIN, cluster=SLOW))
-        nodes = [first] + [stack.enter_context(Node(name=name, token=ADMIN, join=first.peer)) for name in ("n2", "n3")]
+def test_an_isolated_leader_gives_no_final_answer():
+    with Cluster(3, SLOW, token=ADMIN) as cluster:
+        nodes, first = cluster.nodes, cluster.nodes[0]
         create(first)
         link = ask(first, 200, ADMIN, "PUT", PARK + "/organiser", {"players_max": 8})["token"]
         joined = ask(first, 200, ADMIN, "POST", PARK + "/join", {"key": 22 * "k"})

@@ -1,17 +1,12 @@
-#!/usr/bin/python3
 """A change that lay in a node's socket while the node stood still is not made when its client has left:
 he has asked again since, and undone it."""
 
 import json
-import os
 import signal
-import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, head_of, send, wait_until  # pylint: disable=wrong-import-position
+from harness import Node, head_of, send, wait_until
+from harness.cases import main
 
 PLAYER = "00000000-0000-4000-8000-000000000001"
 PLAYERS = "/v1/hunts/late/players/" + PLAYER
@@ -39,20 +34,20 @@ def corrected(node: Node) -> list[str]:
 
 
 def put_while_it_stands_still(node: Node, key: str, leaves: bool) -> None:
-    node.process.send_signal(signal.SIGSTOP)
+    node.signal(signal.SIGSTOP)
     connection = node.connect()
     connection.sendall(head_of("PUT", PLAYERS + "/adjustments/" + key, [JSON, ("Content-Length", str(len(POINTS)))])
                        + POINTS)
     if leaves:
         connection.close()
     time.sleep(LEFT_S)
-    node.process.send_signal(signal.SIGCONT)
+    node.signal(signal.SIGCONT)
     if not leaves:
         assert b" 200 " in connection.recv(1000)
         connection.close()
 
 
-def main() -> None:
+def test_a_change_is_dropped_only_if_its_client_has_left() -> None:
     with Node() as node:
         assert send(node, "PUT", "/v1/hunts/late", [("Content-Type", "application/yaml")], HUNT).status == 200
         wait_until("the gate to be found", lambda: outcome(node, 1) == "found")

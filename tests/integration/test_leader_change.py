@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Claims, and reads of a player's page, receipt and corrections, succeed at every node while drains transfer
 leaderships."""
 
@@ -7,16 +6,13 @@ import concurrent.futures
 import contextlib
 import itertools
 import json
-import sys
 import threading
 import uuid
 
-sys.dont_write_bytecode = True
-
-from test_backup import contract  # noqa: E402
-from test_public_hunt import Node, has_three_voters  # noqa: E402
-from directory import player  # noqa: E402
-from make import act, put  # noqa: E402
+from harness import Cluster, Node, send, wait_until
+from harness.cases import main
+from stored.directory import player
+from stored.make import act, put
 
 HUNT = "hunt: park\nplane: flat\ntreasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 10, points: 10 }]\n"
 PLAYERS = [player(number) for number in range(1, 33)]
@@ -27,7 +23,7 @@ def read_until(done: threading.Event, node: Node, suffix: str) -> collections.Co
     results: collections.Counter[str] = collections.Counter()
     with node.connect() as connection:
         for one in itertools.takewhile(lambda _: not done.is_set(), itertools.cycle(PLAYERS)):
-            answer = contract.send(node, "GET", f"/v1/hunts/park/players/{one}{suffix}", connection=connection)
+            answer = send(node, "GET", f"/v1/hunts/park/players/{one}{suffix}", connection=connection)
             results["ok" if answer.status == 200 else f"{answer.status} {json.loads(answer.body)['code']}"] += 1
     return results
 
@@ -37,8 +33,8 @@ def claim_until(done: threading.Event, node: Node) -> collections.Counter[str]:
     with node.connect() as connection:
         while not done.is_set():
             claims = [{"player": str(uuid.uuid4()), "seq": 1, "x": 0, "y": 0, "time_ms": 0} for _ in range(4)]
-            answer = contract.send(node, "POST", "/hunt", [("Content-Type", "application/json")],
-                                   json.dumps({"hunt": "park", "claims": claims}).encode(), connection)
+            answer = send(node, "POST", "/hunt", [("Content-Type", "application/json")],
+                          json.dumps({"hunt": "park", "claims": claims}).encode(), connection)
             outcomes = [one["outcome"] for one in json.loads(answer.body).get("results", [])] or [str(answer.status)]
             results.update("ok" if outcome == "found" else outcome for outcome in outcomes)
     return results
@@ -49,18 +45,16 @@ def drain_leader(node: Node) -> None:
     def leaders() -> list[str]:
         return [one.get("leader") for one in node.get("/v1/cluster")[1]["ranges"]]
 
-    name = contract.wait_until("a leader", lambda: leaders()[0])
+    name = wait_until("a leader", lambda: leaders()[0])
     target = f"/v1/cluster/nodes/{name}/drain"
-    contract.wait_until("the drain", lambda: contract.send(node, "POST", target + "?force=true").status == 200)
-    contract.wait_until("the transfers", lambda: not {name, None} & set(leaders()))
-    contract.wait_until("the undrain", lambda: contract.send(node, "DELETE", target).status == 200)
+    wait_until("the drain", lambda: send(node, "POST", target + "?force=true").status == 200)
+    wait_until("the transfers", lambda: not {name, None} & set(leaders()))
+    wait_until("the undrain", lambda: send(node, "DELETE", target).status == 200)
 
 
-def main() -> None:
+def test_no_request_fails_while_leaderships_move() -> None:
     with contextlib.ExitStack() as stack:
-        nodes = [stack.enter_context(Node(epoch_ms=200, players_max=1000000))]
-        nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3")]
-        contract.wait_until("three voters", lambda: has_three_voters(nodes[0]))
+        nodes = stack.enter_context(Cluster(3, {"epoch_ms": 200, "players_max": 1000000})).wait_replicated()
         put(nodes[0], "park", HUNT)
         claims = [{"player": one, "seq": 1, "x": 0, "y": 0, "time_ms": 0} for one in PLAYERS]
         assert set(act(nodes[0], "park", claims)) == {"found"}

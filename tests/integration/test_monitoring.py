@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The alerts and the dashboard of configs/ at a real node's metrics.
 
 Each metric that they name is on the page of a running node. Then promtool takes that page for what a
@@ -11,16 +10,10 @@ import os
 import re
 import shutil
 import subprocess
-import sys
-import tempfile
 from typing import Iterator
 
-SKIPPED = 77
-SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(SOURCE, "tests/integration/contract"))
-
-from node import Node, send, wait_until
+from harness import SOURCE, Node, send, wait_until
+from harness.cases import fixture, main, skip
 
 ALERTS = os.path.join(SOURCE, "configs/prometheus/alerts.yaml")
 PROMETHEUS = os.path.join(SOURCE, "configs/prometheus/prometheus.yaml")
@@ -36,7 +29,8 @@ def find_promtool() -> str | None:
     return own if os.access(own, os.X_OK) else shutil.which("promtool")
 
 
-def scrape() -> str:
+@fixture
+def page() -> str:
     """The page of a node that has published boards of a hunt, and knows of a backup."""
     with Node() as node:
         wait_until("the backup to be noted", lambda: send(node, "POST", "/v1/backup?epoch=1", [], b"").status == 200)
@@ -44,10 +38,10 @@ def scrape() -> str:
         assert send(node, "PUT", "/v1/hunts/park", [("Content-Type", "application/yaml")], hunt).status == 200
         assert send(node, "GET", "/v1/usage").status == 200
 
-        def page() -> str | None:
+        def with_a_board() -> str | None:
             text: str = send(node, "GET", "/metrics").body.decode()
             return text if re.search(r"^cairn_epochs_completed_total [1-9]", text, re.M) else None
-        text: str = wait_until("a board", page)
+        text: str = wait_until("a board", with_a_board)
         return text
 
 
@@ -90,21 +84,19 @@ def write_queries_test(path: str, page: str) -> None:
         json.dump({"tests": [{"interval": "15s", "input_series": series, "promql_expr_test": asked}]}, file)
 
 
-def main() -> int:
-    page = scrape()
+def test_every_metric_that_is_named_exists(page: str) -> None:
     known = {name for name, _, _ in samples(page)}
     faults = unknown_metrics(ALERTS, known) + unknown_metrics(DASHBOARD, known)
     assert not faults, "\n".join(faults)
-    promtool = find_promtool()
-    if promtool is None:
-        print("skipped: promtool is not installed (./dev install brings it)")
-        return SKIPPED
-    with tempfile.TemporaryDirectory(prefix="cairn-test-monitoring-") as folder:
-        dashboard_test = os.path.join(folder, "dashboard.yaml")
-        write_queries_test(dashboard_test, page)
-        for command in (["check", "config", PROMETHEUS], ["test", "rules", *ALERTS_TESTS, dashboard_test]):
-            subprocess.run([promtool, *command], check=True)
-    return 0
 
 
-sys.exit(main())
+def test_promtool_accepts_the_alerts_and_every_query(page: str, folder: str) -> None:
+    promtool = find_promtool() or skip("promtool is missing; ./dev install brings it")
+    dashboard_test = os.path.join(folder, "dashboard.yaml")
+    write_queries_test(dashboard_test, page)
+    for command in (["check", "config", PROMETHEUS], ["test", "rules", *ALERTS_TESTS, dashboard_test]):
+        subprocess.run([promtool, *command], check=True)
+
+
+if __name__ == "__main__":
+    main()

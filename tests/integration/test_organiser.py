@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The organiser's commands for a public hunt, against a real node: warnings, closing the entrance, a flood of joins,
 frequent misses, a frozen board, and text that would act on a terminal."""
 
@@ -6,23 +5,15 @@ import csv
 import datetime
 import http.server
 import json
-import os
 import re
-import socket
-import subprocess
-import sys
 import tempfile
 import threading
 import time
-import types
 from pathlib import Path
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
+from harness import Endpoint, Node, cairnctl, reserve_port, send, wait_until
+from harness.cases import fixture, main, needs
 
-from node import Node, send, wait_until  # noqa: E402
-
-CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 JSON = ("Content-Type", "application/json")
 CODE = "HAFEN7QXM2PL"
 JOIN = f"join: {{ code: {CODE}, max: 500 }}\n"
@@ -34,10 +25,7 @@ TREASURES = """treasures:
 
 def run(node, *words, typed="", code=0):
     """Runs cairnctl in a zone two hours ahead of UTC, and checks its exit code."""
-    done = subprocess.run([CAIRNCTL, "--node", f"http://127.0.0.1:{node.port}", *words], input=typed, encoding="utf-8",
-                          capture_output=True, check=False, env={**os.environ, "TZ": "EET-2"})
-    assert done.returncode == code, done
-    return done
+    return cairnctl(node, *words, stdin=typed, code=code, environment={"TZ": "EET-2"})
 
 
 def put(node, hunt, keys, *options):
@@ -81,7 +69,7 @@ def row(node, hunt):
     return next(line for line in run(node, "hunts").stdout.splitlines() if line.startswith(hunt + " "))
 
 
-def the_sample_hunts_have_no_notes(node):
+def test_the_sample_hunts_have_no_notes(node):
     samples = sorted(Path(__file__).parents[2].glob("configs/hunts/*.yaml"))
     assert samples
     for sample in samples:
@@ -89,7 +77,7 @@ def the_sample_hunts_have_no_notes(node):
         assert all("cairnctl files put" in note for note in notes), (sample, notes)  # its pictures come later
 
 
-def the_dry_run_shows_the_keys_for_joining(node):
+def test_the_dry_run_shows_the_keys_for_joining(node):
     publish(node, "gate", JOIN)
     done = put(node, "gate", "join: { code: HAFEN, max: 500, reuse: true }\nmax_speed: 3\nmax_speed_misses: true\n",
                "--dry-run")
@@ -103,14 +91,15 @@ def the_dry_run_shows_the_keys_for_joining(node):
         assert (late in done.stdout) == expected and late not in done.stderr, done
 
 
-def removing_join_warns_with_and_without_a_dry_run(node):
+@needs(test_the_dry_run_shows_the_keys_for_joining)
+def test_removing_join_warns_with_and_without_a_dry_run(node):
     for options in (["--dry-run"], []):
         done = put(node, "gate", "", *options)
         assert "standard input: join: is removed" in done.stderr and "set join.closed" in done.stderr, done
     assert "has no `join`" in run(node, "close-joining", "gate", code=1).stderr
 
 
-def joining_closes_and_reopens(node):
+def test_joining_closes_and_reopens(node):
     publish(node, "door", JOIN)
     early = join(node, "door", 1)
     run(node, "message", "door", "welcome")
@@ -129,7 +118,8 @@ def joining_closes_and_reopens(node):
     assert "closed" not in row(node, "door")
 
 
-def closing_keeps_a_concurrent_change(node):
+@needs(test_joining_closes_and_reopens)
+def test_closing_keeps_a_concurrent_change(node):
     """A proxy publishes a title between the command's read and its write."""
     statuses = []
 
@@ -151,9 +141,8 @@ def closing_keeps_a_concurrent_change(node):
         do_GET = do_PUT = forward
 
     with http.server.HTTPServer(("127.0.0.1", 0), Proxy) as proxy:
-        proxy.port = proxy.server_port
         threading.Thread(target=proxy.serve_forever, args=(0.02,), daemon=True).start()
-        run(proxy, "close-joining", "door")
+        run(Endpoint(proxy.server_port), "close-joining", "door")
         proxy.shutdown()
     hunt = get(node, "/v1/hunts/door")
     assert (statuses, hunt["title"], hunt["join"]["closed"]) == ([412, 200], "Meanwhile", True), (statuses, hunt)
@@ -167,7 +156,7 @@ def listed(node, hunt, count):
     return wait_until("the list of players", complete)
 
 
-def a_flood_of_joins_is_banned_after_confirmation(node):
+def test_a_flood_of_joins_is_banned_after_confirmation(node, stack):
     publish(node, "flood", JOIN)
     players = [join(node, "flood", 0)]
     assert claim(node, players[0], 1, x=0, y=0) == "found"
@@ -185,9 +174,7 @@ def a_flood_of_joins_is_banned_after_confirmation(node):
     assert "TO: expected a time" in run(node, "ban-joined", "flood", "5m", "10", "--yes", code=1).stderr
     assert not any(is_banned(node, one) for one in players)
 
-    with socket.socket() as silent:  # bound but not listening, so the request fails
-        silent.bind(("127.0.0.1", 0))
-        done = run(types.SimpleNamespace(port=silent.getsockname()[1]), "ban-joined", "flood", local, "--yes", code=1)
+    done = run(Endpoint(reserve_port(stack)), "ban-joined", "flood", local, "--yes", code=1)  # nobody listens
     assert f'repeat the command with the period "{local[:19]} +0200" "' in done.stderr, done
 
     done = run(node, "ban-joined", "flood", local, "--reason", "a script", typed="y\n")
@@ -197,7 +184,7 @@ def a_flood_of_joins_is_banned_after_confirmation(node):
     assert json.loads(run(node, "ban-joined", "flood", "10m", "--yes", "--json").stdout)["banned"] == 1
 
 
-def an_unban_without_a_free_place_is_explained(node):
+def test_an_unban_without_a_free_place_is_explained(node):
     publish(node, "small", f"join: {{ code: {CODE}, max: 1, reuse: true }}\n")
     first = join(node, "small", 1)
     run(node, "ban", "small", first["player"], "--yes")
@@ -206,7 +193,7 @@ def an_unban_without_a_free_place_is_explained(node):
     assert "raise join.max" in told and "The player stays banned" in told, told
 
 
-def misses_are_listed_and_exported(node):
+def test_misses_are_listed_and_exported(node):
     publish(node, "grid", JOIN)
     honest, sweeper, guesser = (join(node, "grid", number) for number in range(3))
     assert [claim(node, honest, 1, x=50, y=0), claim(node, honest, 2, x=0, y=0)] == ["nothing", "found"]
@@ -237,7 +224,7 @@ def misses_are_listed_and_exported(node):
     assert line[1] != honest["player"] and line[1] in listed(node, "grid", 3), line
 
 
-def a_frozen_board_is_pointed_out(node):
+def test_a_frozen_board_is_pointed_out(node):
     publish(node, "ice", JOIN + "frozen_at: 2099-01-01T00:00:00Z\n")
     player = join(node, "ice", 1)
     assert claim(node, player, 1, x=0, y=0) == "found"
@@ -253,7 +240,7 @@ def a_frozen_board_is_pointed_out(node):
         assert expected in run(node, *words).stdout, words
 
 
-def controls_reach_neither_the_terminal_nor_the_log(node):
+def test_controls_reach_neither_the_terminal_nor_the_log(node):
     raw, escaped = "שלום 🏴‍☠️ \u202e\u2066\u2028!", r"שלום 🏴‍☠️ \u202e\u2066\u2028!"
     publish(node, "text", JOIN + f'title: "{escaped}"\n')
     player = join(node, "text", 1)["player"]
@@ -266,16 +253,16 @@ def controls_reach_neither_the_terminal_nor_the_log(node):
     heads, correction = run(node, "corrections", "text", player).stdout.splitlines()
     assert heads.index("BY") == correction.index("Ann"), (heads, correction)
     assert json.loads(run(node, "hunts", "get", "text").stdout)["title"] == raw
-    log = Path(node.folder, "err").read_text(encoding="utf-8")
+    log = node.whole_log()
     assert escaped + r"\u009b" in log and not set(log) & set("\u202e\x9b"), log
 
 
-def an_overlong_hunt_id_is_reported(node):
+def test_an_overlong_hunt_id_is_reported(node):
     for length in (1005, 2000):  # the first fits the list's URL, but not the key's
         assert run(node, "proof", "x" * length, code=1).stderr == "cairnctl: the hunt's id is too long\n"
 
 
-def the_output_of_get_changes_nothing_when_published(node):
+def test_the_output_of_get_changes_nothing_when_published(node):
     sample = str(Path(__file__).parents[2] / "configs/hunts/island.yaml")
     summary = run(node, "hunts", "put", "--dry-run", sample).stdout
     assert "route     6 stations, rotate, 2 open at a time, then prize\n" in summary, summary
@@ -287,7 +274,7 @@ def the_output_of_get_changes_nothing_when_published(node):
     assert "route.order: changes which stations are open" in done.stderr, done
 
 
-def an_import_without_titles_suits_an_older_cluster():
+def test_an_import_without_titles_suits_an_older_cluster():
     table = "Name,Lat,Lon,Answer\nUn año de café,52.5,13.4,sí\n"
     with Node(level=9) as node:
         titled = run(node, "hunts", "import", "-", typed=table).stdout
@@ -296,7 +283,7 @@ def an_import_without_titles_suits_an_older_cluster():
         run(node, "hunts", "put", "-", typed=run(node, "hunts", "import", "-", "--no-titles", typed=table).stdout)
 
 
-def exactly_max_players_join_after_the_limit_changes():
+def test_exactly_max_players_join_after_the_limit_changes():
     with Node(ranges=16) as node:
         put(node, "class", f"join: {{ code: {CODE}, max: 200 }}\n")
         joined = 0
@@ -308,17 +295,9 @@ def exactly_max_players_join_after_the_limit_changes():
             assert {try_join(node, "class", 100 + number)["code"] for number in range(32)} == {"full"}
 
 
-def main():
-    with Node() as node:
-        for test in (the_sample_hunts_have_no_notes, the_dry_run_shows_the_keys_for_joining,
-                     removing_join_warns_with_and_without_a_dry_run, joining_closes_and_reopens,
-                     closing_keeps_a_concurrent_change, a_flood_of_joins_is_banned_after_confirmation,
-                     an_unban_without_a_free_place_is_explained, misses_are_listed_and_exported,
-                     a_frozen_board_is_pointed_out, controls_reach_neither_the_terminal_nor_the_log,
-                     an_overlong_hunt_id_is_reported, the_output_of_get_changes_nothing_when_published):
-            test(node)
-    an_import_without_titles_suits_an_older_cluster()
-    exactly_max_players_join_after_the_limit_changes()
+@fixture
+def node(stack):
+    return stack.enter_context(Node())
 
 
 if __name__ == "__main__":

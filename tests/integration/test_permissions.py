@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Organiser tokens on every route and method of openapi.yaml, at every node of a cluster.
 
 What a token may do is derived from each operation's `security`, which unit_routes_description holds against the route
@@ -9,28 +8,19 @@ import contextlib
 import hashlib
 import http.client
 import json
-import os
 import random
 import re
-import subprocess
-import sys
 import tempfile
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
+import yaml
 
-try:
-    import yaml
-except ImportError as error:
-    print("skipped: %s (./dev install brings it)" % error)
-    sys.exit(77)
+import harness
+from harness import Cluster, Node, cairnctl, head_of, insist, metric, receive, send, stopped, wait_until
+from harness.cases import fixture, main, needs
 
-from node import Node, head_of, metric, receive, send, stopped, wait_until  # noqa: E402
-
-CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 ADMIN, BACKEND = "sesame", "poppy"
 QUOTA = 8
 READERS = 8
@@ -54,24 +44,16 @@ def bearer(token):
 
 
 def ask_once(node, token, method, target, body=None, headers=()):
-    data = json.dumps(body).encode() if isinstance(body, dict) else body
-    answer = send(node, method, target, [bearer(token), JSON, *headers], data)
-    if "json" in (answer.header("Content-Type") or ""):
-        answer.value = json.loads(answer.body)
-    return answer
+    return harness.request(node, method, target, body, headers=[bearer(token), JSON, *headers])
 
 
 def ask(node, token, method, target, body=None, status=None):
     """Retries as a client does."""
-    def decided():
-        answer = ask_once(node, token, method, target, body)
-        return answer.status != 503 and not (answer.status == 409 and b"retry" in answer.body) and answer
-    answer = wait_until("%s %s" % (method, target), decided)
-    assert status in (None, answer.status), (method, target, answer.status, answer.body)
-    return answer
+    return insist(node, method, target, body, headers=[bearer(token), JSON], status=status,
+                  retry=lambda answer: answer.status == 503 or (answer.status == 409 and b"retry" in answer.body))
 
 
-class Cluster:
+class Hunts:
     def __init__(self, nodes):
         self.nodes, self.first, self.last = nodes, nodes[0], nodes[-1]
         described = yaml.safe_load(send(self.first, "GET", "/v1/openapi.yaml").body)
@@ -164,7 +146,7 @@ def assert_opens_nothing(cluster, token, name):
         list(pool.map(check, cluster.nodes))
 
 
-def the_hunts_have_secrets(cluster):
+def test_the_hunts_have_secrets(cluster):
     """Otherwise the comparisons with an anonymous caller could not fail."""
     hunt, player = "/v1/hunts/park", cluster.players["park"]
     for target in ("/v1/hunts", "/v1/epochs/latest", hunt + "/awards", hunt + "/leaderboard", hunt + "/proof",
@@ -173,7 +155,7 @@ def the_hunts_have_secrets(cluster):
         assert len(secret) > len(public), (target, secret, public)
 
 
-def a_token_opens_nothing_of_another_hunt_or_the_cluster(cluster):
+def test_a_token_opens_nothing_of_another_hunt_or_the_cluster(cluster):
     assert_opens_nothing(cluster, cluster.tokens["zoo"], "park")
     outside = [operation for operation in cluster.operations if "{hunt}" not in operation[1]]
     for node in cluster.nodes:
@@ -186,7 +168,7 @@ def a_token_opens_nothing_of_another_hunt_or_the_cluster(cluster):
         assert [error["field"] for error in refusal["errors"]] == ["hunt"], refusal
 
 
-def a_token_acts_as_the_administrators_in_its_hunt(cluster):
+def test_a_token_acts_as_the_administrators_in_its_hunt(cluster):
     token = cluster.tokens["park"]
     inside = [operation for operation in cluster.operations if "{hunt}" in operation[1]]
     forbidden = [operation for operation in inside if schemes(operation) and "organiser" not in schemes(operation)]
@@ -207,7 +189,7 @@ def a_token_acts_as_the_administrators_in_its_hunt(cluster):
                 ask(node, token, *request, 200)
 
 
-def the_quota_cannot_be_exceeded(cluster):
+def test_the_quota_cannot_be_exceeded(cluster):
     token, hunt = cluster.tokens["zoo"], "/v1/hunts/zoo"
     stranger = hunt + "/players/" + STRANGER
     for node in cluster.nodes:
@@ -232,7 +214,7 @@ def the_quota_cannot_be_exceeded(cluster):
     ask(cluster.last, token, "PUT", page + "/name", {"name": "Owls"}, 404)
 
 
-def large_bodies_are_rejected_unread_if_the_token_cannot_fit(cluster):
+def test_large_bodies_are_rejected_unread_if_the_token_cannot_fit(cluster):
     for node in cluster.nodes:
         for token, method, target in ((cluster.tokens["zoo"], "POST", "/hunt"), ("o1.x", "PUT", "/v1/hunts/zoo")):
             answer = send(node, method, target, [bearer(token), JSON, ("Content-Length", "500000")])
@@ -252,7 +234,7 @@ def follow(stack, node, token, name):
     return response
 
 
-def organisers_keep_to_the_limits_per_client(cluster):
+def test_organisers_keep_to_the_limits_per_client(cluster):
     node, token = cluster.first, cluster.tokens["zoo"]
 
     def throttles(token, reason, count, method, target, body=b""):
@@ -277,7 +259,7 @@ def organisers_keep_to_the_limits_per_client(cluster):
         assert [follow(stack, node, ADMIN, "park").status for _ in range(2)] == [200, 200]
 
 
-def a_new_token_works_at_once_and_the_old_one_stops(cluster):
+def test_a_new_token_works_at_once_and_the_old_one_stops(cluster):
     """The last node is stopped during the change, so it finds the requests before it can poll for that."""
     node, hunt, old = cluster.last, "/v1/hunts/park", cluster.tokens["park"]
     with contextlib.ExitStack() as stack:
@@ -312,15 +294,15 @@ def assert_ends(cluster, change):
     assert_opens_nothing(cluster, token, "park")
 
 
-def a_replaced_token_opens_nothing(cluster):
+def test_a_replaced_token_opens_nothing(cluster):
     assert_ends(cluster, lambda: cluster.issue("park"))
 
 
-def a_revoked_token_opens_nothing(cluster):
+def test_a_revoked_token_opens_nothing(cluster):
     assert_ends(cluster, lambda: cluster.admin("DELETE", "/v1/hunts/park/organiser"))
 
 
-def a_token_does_not_outlive_its_hunt(cluster):
+def test_a_token_does_not_outlive_its_hunt(cluster):
     token = cluster.issue("park")
     cluster.await_token(token, "park")
     cluster.admin("DELETE", "/v1/hunts/park")
@@ -330,12 +312,11 @@ def a_token_does_not_outlive_its_hunt(cluster):
     assert_opens_nothing(cluster, token, "park")
 
 
-def cairnctl_issues_a_link_whose_token_runs_the_hunt(cluster):
+@needs(test_a_token_does_not_outlive_its_hunt)
+def test_cairnctl_issues_a_link_whose_token_runs_the_hunt(cluster):
     def ctl(token, *words, code=0, stdin=b""):
-        done = subprocess.run([CAIRNCTL, "--node", "http://127.0.0.1:%d" % cluster.last.port, *words], input=stdin,
-                              env=dict(os.environ, CAIRN_TOKEN=token), capture_output=True, check=False)
-        assert done.returncode == code, (words, done.returncode, done.stderr.decode())
-        return (done.stderr if code else done.stdout).decode()
+        done = cairnctl(cluster.last, *words, token=token, stdin=stdin, code=code)
+        return done.stderr if code else done.stdout
 
     assert "no organiser token" in ctl(ADMIN, "organiser", "show", "park", code=1)
     for words, message in ((["1,000"], "whole number"), (["0"], "must be 1 to"), ([30 * "9"], "must be 1 to"),
@@ -372,13 +353,13 @@ def large_claims(cluster):
     return json.dumps({"claims": [cluster.claim("park", 1, "GATE")]}).encode() + padding
 
 
-def large_claims_for_an_unknown_hunt_are_answered(cluster):
+def test_large_claims_for_an_unknown_hunt_are_answered(cluster):
     """The leader parses them again after each wait for its quorum, and must not start that wait anew."""
     for node in cluster.nodes:
         ask(node, ADMIN if node is cluster.first else None, "POST", "/v1/hunts/none/claims", large_claims(cluster), 404)
 
 
-def the_body_of_a_made_up_token_stays_off_the_peer_links(cluster):
+def test_the_body_of_a_made_up_token_stays_off_the_peer_links(cluster):
     """A player token matters only where a back-end token is set, so this adds such a node."""
     claims = large_claims(cluster)
     with Node(name="n5", join=cluster.first.peer, token=ADMIN, backend=BACKEND) as added:
@@ -391,30 +372,20 @@ def the_body_of_a_made_up_token_stays_off_the_peer_links(cluster):
             assert metric(node, "cairn_peer_sent_bytes_total") - before < 2 * len(claims), (node.port, token)
 
 
-def main():
-    with contextlib.ExitStack() as stack:
-        nodes = [stack.enter_context(Node(token=ADMIN, backend=BACKEND, readers=READERS))]
-        for number, more in ((2, {"threads": 2}), (3, {"threads": 2, "token": ADMIN}), (4, {"token": ADMIN})):
-            nodes.append(stack.enter_context(Node(name="n%d" % number, join=nodes[0].peer, **more)))
-        cluster = Cluster(nodes)
-        for name in ("park", "zoo"):
-            cluster.create(name)
-            cluster.await_token(cluster.issue(name), name)
-        groups = ask(cluster.last, ADMIN, "GET", "/v1/backup", status=200).value["groups"]
-        assert "system" not in [group["group"] for group in groups], groups
-        for step in (the_hunts_have_secrets, a_token_opens_nothing_of_another_hunt_or_the_cluster,
-                     a_token_acts_as_the_administrators_in_its_hunt, the_quota_cannot_be_exceeded,
-                     large_bodies_are_rejected_unread_if_the_token_cannot_fit, organisers_keep_to_the_limits_per_client,
-                     a_new_token_works_at_once_and_the_old_one_stops, a_replaced_token_opens_nothing,
-                     a_revoked_token_opens_nothing, a_token_does_not_outlive_its_hunt,
-                     cairnctl_issues_a_link_whose_token_runs_the_hunt,
-                     large_claims_for_an_unknown_hunt_are_answered,
-                     the_body_of_a_made_up_token_stays_off_the_peer_links):
-            began = time.monotonic()
-            step(cluster)
-            print("ok %s (%.1f s)" % (step.__name__, time.monotonic() - began), flush=True)
-    return 0
+@fixture
+def cluster(stack):
+    started = stack.enter_context(Cluster(1, {"token": ADMIN, "backend": BACKEND,
+                                              "config": {"limits.readers": READERS}}))
+    for more in ({"threads": 2}, {"threads": 2, "token": ADMIN}, {"token": ADMIN}):
+        started.add(**more)
+    hunts = Hunts(started.nodes)
+    for name in ("park", "zoo"):
+        hunts.create(name)
+        hunts.await_token(hunts.issue(name), name)
+    groups = ask(hunts.last, ADMIN, "GET", "/v1/backup", status=200).value["groups"]
+    assert "system" not in [group["group"] for group in groups], groups
+    return hunts
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -1,24 +1,19 @@
-#!/usr/bin/python3
 """What the player pages need from real nodes: a hunt's instance, unlisted hunts, the reason for a rejected token, and
 names around a player. Requests go to a node that leads no range, so they pass through the peer codecs."""
 
 import concurrent.futures
-import contextlib
 import csv
 import json
 import os
-import subprocess
-import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-
-from test_backup import contract, restore, run  # noqa: E402
-from test_public_hunt import Node, start_cluster  # noqa: E402
-import park  # noqa: E402
-from directory import ask, player  # noqa: E402
-from make import act, put  # noqa: E402
+from harness import Node, cairnctl, send, wait_until
+from harness.cases import fixture, main, needs
+from integration.backups import back_up, check_restore, recover_last, start_archiving_cluster
+from stored import park
+from stored.directory import ask, player
+from stored.make import act, put
 
 ADMIN, BACKEND = "the-admin-token-of-a-test", "the-back-end-token-of-a-test"
 PUBLICLY = [("X-Forwarded-For", "192.0.2.7")]
@@ -69,35 +64,63 @@ def names_of(numbers):
 
 
 def ctl(node, *words):
-    code, said, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, *words)
-    assert code == 0, complaint
-    return said
+    return cairnctl(node, *words).stdout
 
 
 def instance_of(node, hunt):
-    return contract.wait_until("the instance", lambda: node.get("/v1/hunts/%s/info" % hunt)[1].get("instance"))
+    return wait_until("the instance", lambda: node.get("/v1/hunts/%s/info" % hunt)[1].get("instance"))
 
 
-def level_7_has_names_from_the_board_and_no_new_keys(node):
+def raise_level(nodes):
+    park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
+    wait_until("level 8", lambda: all(one.get("/v1/cluster/level")[1]["level"] >= 8 for one in nodes))
+
+
+@fixture
+def leader(stack):
+    return stack.enter_context(Node(level=7, players_max=10000))
+
+
+@fixture
+def level_7(stack, leader):
+    return stack.enter_context(Node("n2", join=leader.peer))
+
+
+@fixture
+def node(leader, level_7):
+    if leader.get("/v1/cluster/level")[1]["level"] == 7:
+        raise_level([leader, level_7])
+    return level_7
+
+
+@fixture
+def instances():
+    """Those of the unlisted hunt in other clusters."""
+    return set()
+
+
+def test_level_7_has_names_from_the_board_and_no_new_keys(level_7):
+    node = level_7
     put(node, "old", HUNT % "old")
     score(node, "old", range(1, 6))
     for number in range(1, 6):
         name(node, "old", number)
-    contract.wait_until("names", lambda: names_around(node, "old", 3) == names_of(range(1, 6)))
-    answer = contract.send(node, "PUT", "/v1/hunts/party-k7qx", YAML, UNLISTED.encode())
+    wait_until("names", lambda: names_around(node, "old", 3) == names_of(range(1, 6)))
+    answer = send(node, "PUT", "/v1/hunts/party-k7qx", YAML, UNLISTED.encode())
     assert (answer.status, json.loads(answer.body)["field"]) == (501, "listed"), answer.body
 
 
-def an_older_hunt_gets_no_instance(nodes):
-    park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
-    contract.wait_until("level 8", lambda: all(one.get("/v1/cluster/level")[1]["level"] >= 8 for one in nodes))
+@needs(test_level_7_has_names_from_the_board_and_no_new_keys)
+def test_an_older_hunt_gets_no_instance(leader, level_7):
+    nodes = [leader, level_7]
+    raise_level(nodes)
     put(nodes[1], "party-k7qx", UNLISTED)
     put(nodes[1], "old", HUNT % "old" + "title: Again\n")
     assert instance_of(nodes[0], "party-k7qx") == instance_of(nodes[1], "party-k7qx")
     assert "instance" not in park.succeed(nodes[0], "GET", "/v1/hunts/old/info")
 
 
-def the_largest_page_has_all_names(leader, node):
+def test_the_largest_page_has_all_names(leader, node):
     put(node, "crowd", HUNT % "crowd" + "".join(
         "  - { id: %s, at: { x: %d, y: 99 }, radius: 1, points: 0 }\n" % (one, 9 * at) for at, one in enumerate(LONG)))
     for first in range(1, CROWD + 1, 700):
@@ -111,12 +134,13 @@ def the_largest_page_has_all_names(leader, node):
     assert name_of(CROWD) in ctl(node, "board", "crowd", player(CROWD))
 
 
-def the_export_is_in_rank_order(node):
+@needs(test_the_largest_page_has_all_names)
+def test_the_export_is_in_rank_order(node):
     """Those who joined later have more points, in groups that tie."""
     act(node, "crowd", [{"player": player(7), "seq": 2 + at, "x": 9 * at, "y": 99, "time_ms": 0} for at in range(16)])
     for number in range(CROWD - 29, CROWD + 1):
         park.succeed(node, "PUT", "/v1/hunts/crowd/players/%s/adjustments/bonus" % player(number), points=number // 3)
-    contract.wait_until("the board", lambda: any(
+    wait_until("the board", lambda: any(
         entry["score"] == str(10 + CROWD // 3) for entry in node.get("/v1/hunts/crowd/leaderboard")[1]["entries"]))
     with tempfile.TemporaryDirectory() as folder:
         ctl(node, "export", "crowd", "--out", folder)
@@ -129,13 +153,13 @@ def the_export_is_in_rank_order(node):
     assert len(rows) == CROWD and {row["player"]: row["name"] for row in rows} == names_of(range(1, CROWD + 1))
 
 
-def a_forwarded_401_says_why(node):
+def test_a_forwarded_401_says_why(node):
     def join(key):
         return park.succeed(node, "POST", "/v1/hunts/club/join", key=key * 22, code="HAFEN")
 
     def why(one, query=""):
-        answer = contract.send(node, "GET", "/v1/hunts/club/players/" + one["player"] + query,
-                               [("Authorization", "Bearer " + one["token"]), *PUBLICLY])
+        answer = send(node, "GET", "/v1/hunts/club/players/" + one["player"] + query,
+                      [("Authorization", "Bearer " + one["token"]), *PUBLICLY])
         return answer.status, json.loads(answer.body).get("why")
 
     club = HUNT % "club" + "join: { code: HAFEN }\n"
@@ -147,23 +171,22 @@ def a_forwarded_401_says_why(node):
         assert (why(renewed, query), why(erased, query)) == ((401, "replaced"), (401, "unknown_player"))
     park.succeed(node, "DELETE", "/v1/hunts/club")
     put(node, "club", club)
-    contract.wait_until("the other hunt", lambda: why(renewed) == (401, "other_hunt"))
+    wait_until("the other hunt", lambda: why(renewed) == (401, "other_hunt"))
     assert instance_of(node, "club") != first
 
 
-def only_cluster_wide_tokens_list_an_unlisted_hunt():
-    """Returns its instance."""
+def test_only_cluster_wide_tokens_list_an_unlisted_hunt(instances):
     def get(target, token=None, *headers):
         own = [("Authorization", "Bearer " + token)] if token else []
-        return contract.send(node, "GET", target, [*own, *headers])
+        return send(node, "GET", target, [*own, *headers])
 
     with Node(token=ADMIN, backend=BACKEND) as node:
         text = UNLISTED + "join: { code: HAFEN }\n"
-        answer = contract.send(node, "PUT", "/v1/hunts/party-k7qx", [*YAML, ("Authorization", "Bearer " + ADMIN)],
-                               text.encode())
+        answer = send(node, "PUT", "/v1/hunts/party-k7qx", [*YAML, ("Authorization", "Bearer " + ADMIN)],
+                      text.encode())
         assert answer.status == 200, answer.body
         token = park.succeed(node, "POST", "/v1/hunts/party-k7qx/join", key="a" * 22, code="HAFEN")["token"]
-        contract.wait_until("a board", lambda: b"party" in get("/v1/epochs/latest", ADMIN).body)
+        wait_until("a board", lambda: b"party" in get("/v1/epochs/latest", ADMIN).body)
         for target in ("/v1/hunts", "/v1/epochs/latest"):
             for trusted in (get(target, ADMIN), get(target, BACKEND)):
                 assert b"party" in trusted.body and trusted.header("Cache-Control") == "private, no-cache", target
@@ -175,38 +198,38 @@ def only_cluster_wide_tokens_list_an_unlisted_hunt():
                 assert b"k7qx" not in body and b"Surprise" not in body, (target, body)
         assert "unlisted" in ctl(node, "--token-file", node.folder + "/token", "hunts")
         assert get("/v1/hunts/party-k7qx/leaderboard").status == 200
-        return instance_of(node, "party-k7qx")
+        instances.add(instance_of(node, "party-k7qx"))
 
 
 def open_treasures(node, hunt, number, token=None):
     headers = PUBLICLY + ([("Authorization", "Bearer " + token)] if token else [])
-    answer = contract.send(node, "GET", "/v1/hunts/%s/players/%s" % (hunt, player(number)), headers)
+    answer = send(node, "GET", "/v1/hunts/%s/players/%s" % (hunt, player(number)), headers)
     return len(json.loads(answer.body)["open"]) if answer.status == 200 else None
 
 
-def made_up_players_reveal_no_stations():
+def test_made_up_players_reveal_no_stations():
     with Node(backend=BACKEND) as leader, Node(name="n2", join=leader.peer, backend=BACKEND) as node:
         put(leader, "plain", HUNT % "plain")
         put(leader, "route", ROUTE)
         put(leader, "group", GROUP)
         for one in (leader, node):
             for hunt, token in (("route", BACKEND), ("group", BACKEND), ("plain", None)):
-                contract.wait_until("the first clue", lambda: open_treasures(one, hunt, 1, token) == 1)
+                wait_until("the first clue", lambda: open_treasures(one, hunt, 1, token) == 1)
             for hunt, token in (("route", None), ("route", "wrong"), ("group", None)):
                 assert open_treasures(one, hunt, 1, token) == 0, (hunt, token)
         name(leader, "route", 1)
         assert open_treasures(node, "route", 1) == 1
 
 
-def without_a_back_end_token_a_new_player_has_a_first_station(node):
+def test_without_a_back_end_token_a_new_player_has_a_first_station(node):
     put(node, "route", ROUTE)
-    contract.wait_until("the first clue", lambda: open_treasures(node, "route", 1) == 1)
+    wait_until("the first clue", lambda: open_treasures(node, "route", 1) == 1)
 
 
 def fails_at_once(node: Node, method: str, target: str, body: bytes) -> bool:
     """Waiting for a leader would take at least a second."""
     began = time.monotonic()
-    answer = contract.send(node, method, target, [("Content-Type", "application/json")], body)
+    answer = send(node, method, target, [("Content-Type", "application/json")], body)
     assert answer.status == 503, (target, answer.status, answer.body)
     return time.monotonic() - began < 0.5
 
@@ -215,11 +238,10 @@ def without_a_quorum(nodes, first_token, later_token, one):
     """Names are still served. What only a current node can know is withheld."""
     left = nodes[2]
     for node in nodes[:2]:
-        node.process.kill()
-        node.process.wait()
-    contract.wait_until("stale reads", lambda: "behind_since_ms" in around(left, "party-k7qx", 3))
+        node.kill()
+    wait_until("stale reads", lambda: "behind_since_ms" in around(left, "party-k7qx", 3))
     assert names_around(left, "party-k7qx", 3).items() >= names_of(range(1, 6)).items()
-    contract.wait_until("no instance", lambda: "instance" not in park.succeed(left, "GET", "/v1/hunts/party-k7qx/info"))
+    wait_until("no instance", lambda: "instance" not in park.succeed(left, "GET", "/v1/hunts/party-k7qx/info"))
     # An erasure revokes the first token for good, but a later one may have been issued since.
     page = "/v1/hunts/party-k7qx/players/%s as " % one
     assert ask(left, page + first_token) == [401, "unauthorized"]
@@ -227,48 +249,28 @@ def without_a_quorum(nodes, first_token, later_token, one):
     target = "/v1/hunts/party-k7qx/players/" + player(3)
     for request in (("GET", target + "?consistent=true", b""), ("PUT", target + "/name", b'{"name":"Anna"}'),
                     ("PUT", target + "/ban", b""), ("DELETE", target, b"")):
-        contract.wait_until("fast failure", lambda: fails_at_once(left, *request))
+        wait_until("fast failure", lambda: fails_at_once(left, *request))
 
 
-def the_instance_survives_restore_and_recovery(stack, elsewhere):
-    folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-pages-"))
-    os.mkdir(folder + "/archive", 0o700)
-    nodes = start_cluster(stack, folder + "/archive")
+@needs(test_only_cluster_wide_tokens_list_an_unlisted_hunt)
+def test_the_instance_survives_restore_and_recovery(stack, folder, instances):
+    nodes = start_archiving_cluster(stack, folder + "/archive")
     left = nodes[2]
     put(left, "party-k7qx", UNLISTED + "join: { code: HAFEN }\n")
     instance = instance_of(left, "party-k7qx")
-    assert {instance_of(node, "party-k7qx") for node in nodes} == {instance} != {elsewhere}
+    assert {instance_of(node, "party-k7qx") for node in nodes} == {instance} != instances
     erased = park.succeed(left, "POST", "/v1/hunts/party-k7qx/join", key="a" * 22, code="HAFEN")
     renewed = park.succeed(left, "PUT", "/v1/hunts/party-k7qx/players/%s/token" % erased["player"])
     park.succeed(left, "DELETE", "/v1/hunts/party-k7qx/players/" + erased["player"])
     score(left, "party-k7qx", range(1, 6))
     for number in range(1, 6):
         name(left, "party-k7qx", number)
-    code, _, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % left.port, "backup", "--now", folder + "/backup")
-    assert code == 0, complaint
+    back_up(left, folder + "/backup", "--now")
 
     without_a_quorum(nodes, erased["token"], renewed["token"], erased["player"])
-    left.process.kill()
-    left.process.wait()
-    left.process.stdout.close()
-    subprocess.run([*left.process.args, "--recover", "--lost", "n1,n2"], capture_output=True, timeout=60, check=True)
-    left.process = subprocess.Popen(left.process.args, stdout=subprocess.PIPE, stderr=left.said)
-    assert instance_of(left.__enter__(), "party-k7qx") == instance
-    restore(folder + "/backup", {"/v1/hunts/party-k7qx/info": [200, {"instance": instance, "listed": False}]})
-
-
-def main():
-    with Node(level=7, players_max=10000) as leader, Node(name="n2", join=leader.peer) as node:
-        level_7_has_names_from_the_board_and_no_new_keys(node)
-        an_older_hunt_gets_no_instance([leader, node])
-        the_largest_page_has_all_names(leader, node)
-        the_export_is_in_rank_order(node)
-        a_forwarded_401_says_why(node)
-        without_a_back_end_token_a_new_player_has_a_first_station(node)
-    made_up_players_reveal_no_stations()
-    elsewhere = only_cluster_wide_tokens_list_an_unlisted_hunt()
-    with contextlib.ExitStack() as stack:
-        the_instance_survives_restore_and_recovery(stack, elsewhere)
+    recover_last(nodes)
+    assert instance_of(left, "party-k7qx") == instance
+    check_restore(folder + "/backup", {"/v1/hunts/party-k7qx/info": [200, {"instance": instance, "listed": False}]})
 
 
 if __name__ == "__main__":

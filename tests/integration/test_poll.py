@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The poll of a phone: a player's page with the hunt's description and the neighbours, compared with the separate
 routes. Requests go to a node that leads no range.
 
@@ -8,17 +7,14 @@ routes. Requests go to a node that leads no range.
 
 import gzip
 import json
-import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-
-from test_public_hunt import Node, contract  # noqa: E402
-import directory  # noqa: E402
-import park  # noqa: E402
-from directory import ask, player  # noqa: E402
-from make import act, put  # noqa: E402
+from harness import Node, send, wait_until
+from harness.cases import ARGUMENTS, main, only_if
+from stored import park
+from stored.directory import ask, player, stored_node
+from stored.make import act, put
 
 POLL = "?info=true&neighbours=5"
 PUBLICLY = ("X-Forwarded-For", "192.0.2.7")
@@ -38,7 +34,7 @@ def score(node, hunt, numbers, seq=1, x=0):
 
 
 def get(node, target, who="publicly"):
-    return contract.wait_until(target, lambda: (answer := ask(node, target + " " + who))[0] == 200 and answer[1])
+    return wait_until(target, lambda: (answer := ask(node, target + " " + who))[0] == 200 and answer[1])
 
 
 def poll(node, hunt, one, who="publicly"):
@@ -47,7 +43,7 @@ def poll(node, hunt, one, who="publicly"):
 
 def instance(node, one):
     """A node omits `info` until it knows that the hunt is active, and `instance` while it may be behind."""
-    return contract.wait_until("the instance", lambda: poll(node, "club", one).get("info", {}).get("instance"))
+    return wait_until("the instance", lambda: poll(node, "club", one).get("info", {}).get("instance"))
 
 
 def neighbours(node, hunt, one, who="publicly"):
@@ -63,12 +59,12 @@ def it_equals_the_separate_routes(node):
     for numbers in (range(1, 501), range(501, CROWD + 1)):
         score(node, "crowd", numbers)
     score(node, "crowd", range(1, 1001), seq=2, x=100)
-    contract.wait_until("the board", lambda: {"15"} == {
+    wait_until("the board", lambda: {"15"} == {
         entry["score"] for entry in get(node, "/v1/hunts/crowd/leaderboard?limit=1000")["entries"]})
     top = get(node, "/v1/hunts/crowd/leaderboard?limit=1000")["entries"]
     for place, first in ((0, 0), (1, 0), (500, 498), (998, 995), (999, 995)):
         one = top[place]["player"]
-        contract.wait_until("the neighbours", lambda: neighbours(node, "crowd", one)["entries"] == top[first:first + 5])
+        wait_until("the neighbours", lambda: neighbours(node, "crowd", one)["entries"] == top[first:first + 5])
     for one, rank in ((top[7]["player"], top[7]["rank"]), (player(CROWD), None), (player(CROWD + 1), None)):
         page = poll(node, "crowd", one)
         info, around = page.pop("info"), page.pop("neighbours")
@@ -86,14 +82,14 @@ def http_works_as_on_the_plain_page(node):
     assert ask(node, target + "?neighbours=51") == [422, "out_of_range"]
     assert ask(node, target.replace("crowd", "none") + POLL) == [404, "unknown_hunt"]
     accept = ("Accept-Encoding", "gzip")
-    packed = contract.send(node, "GET", target + "?neighbours=50", [accept])
+    packed = send(node, "GET", target + "?neighbours=50", [accept])
     assert len(json.loads(gzip.decompress(packed.body))["neighbours"]["entries"]) == 50
 
     def is_unchanged():
-        tag = contract.send(node, "GET", target + POLL).header("ETag")
-        return contract.send(node, "GET", target + POLL, [("If-None-Match", tag)]).status == 304
+        tag = send(node, "GET", target + POLL).header("ETag")
+        return send(node, "GET", target + POLL, [("If-None-Match", tag)]).status == 304
 
-    contract.wait_until("two polls within an epoch", is_unchanged)
+    wait_until("two polls within an epoch", is_unchanged)
 
 
 def tokens_bans_and_erasure_hold(node):
@@ -101,8 +97,8 @@ def tokens_bans_and_erasure_hold(node):
         return park.succeed(node, "POST", "/v1/hunts/club/join", key=key * 22, code="HAFEN", name=key * 3)
 
     def why(one):
-        answer = contract.send(node, "GET", "/v1/hunts/club/players/" + one["player"] + POLL,
-                               [("Authorization", "Bearer " + one["token"]), PUBLICLY])
+        answer = send(node, "GET", "/v1/hunts/club/players/" + one["player"] + POLL,
+                      [("Authorization", "Bearer " + one["token"]), PUBLICLY])
         return answer.status, json.loads(answer.body).get("why")
 
     club = HUNT % "club" + "listed: false\njoin: { code: HAFEN }\n"
@@ -111,7 +107,7 @@ def tokens_bans_and_erasure_hold(node):
     who = "as " + own["token"]
     act(node, "club", [{"player": one["player"], "seq": 1, "x": 0, "y": 0, "time_ms": 0}
                        for one in (own, banned, erased)])
-    contract.wait_until("three players", lambda: len(listed(node, "club", own["player"], who)) == 3)
+    wait_until("three players", lambda: len(listed(node, "club", own["player"], who)) == 3)
     assert "open" in poll(node, "club", own["player"], who)
     assert "open" not in poll(node, "club", own["player"]) and "open" not in poll(node, "club", banned["player"], who)
     assert "HAFEN" not in json.dumps(poll(node, "club", own["player"], who))
@@ -119,15 +115,15 @@ def tokens_bans_and_erasure_hold(node):
     park.succeed(node, "PUT", "/v1/hunts/club/players/%s/ban" % banned["player"], reason="a test")
     park.succeed(node, "DELETE", "/v1/hunts/club/players/" + erased["player"])
     assert why(erased) == (401, "unknown_player")
-    contract.wait_until("the next board", lambda: not {banned["player"], erased["player"]} & set(
+    wait_until("the next board", lambda: not {banned["player"], erased["player"]} & set(
         listed(node, "club", own["player"], who)))
     assert "ccc" not in [entry.get("name") for entry in neighbours(node, "club", own["player"], who)["entries"]]
 
     first = instance(node, own["player"])
     park.succeed(node, "DELETE", "/v1/hunts/club")
-    contract.wait_until("the deletion", lambda: why(own)[0] == 404)
+    wait_until("the deletion", lambda: why(own)[0] == 404)
     put(node, "club", club)
-    contract.wait_until("the other hunt", lambda: why(own) == (401, "other_hunt"))
+    wait_until("the other hunt", lambda: why(own) == (401, "other_hunt"))
     assert instance(node, own["player"]) != first
     assert listed(node, "club", own["player"]) == []
 
@@ -138,20 +134,20 @@ def a_freeze_hides_later_scores(node):
 
     put(node, "cup", HUNT % "cup")
     score(node, "cup", (1, 2))
-    contract.wait_until("the board", lambda: scores("publicly") == ["10", "10"])
+    wait_until("the board", lambda: scores("publicly") == ["10", "10"])
     put(node, "cup", HUNT % "cup" + time.strftime("frozen_at: %Y-%m-%dT%H:%M:%SZ\n", time.gmtime(time.time() + 2)))
-    contract.wait_until("the freeze", lambda: "frozen_epoch" in neighbours(node, "cup", player(1)))
+    wait_until("the freeze", lambda: "frozen_epoch" in neighbours(node, "cup", player(1)))
     score(node, "cup", (2, 3), seq=2, x=100)
-    contract.wait_until("the organiser's board", lambda: scores("") == ["15", "10", "5"])
+    wait_until("the organiser's board", lambda: scores("") == ["15", "10", "5"])
     assert scores("publicly") == ["10", "10"] and listed(node, "cup", player(3)) == []
     assert neighbours(node, "cup", player(1)) == get(node, "/v1/hunts/cup/leaderboard/around/" + player(1))
 
 
 def a_stale_read_says_so(leader, node):
-    leader.process.kill()
-    contract.wait_until("stale reads", lambda: "behind_since_ms" in neighbours(node, "crowd", player(1)))
+    leader.kill()
+    wait_until("stale reads", lambda: "behind_since_ms" in neighbours(node, "crowd", player(1)))
     assert player(1) in listed(node, "crowd", player(1))
-    contract.wait_until("no instance", lambda: "instance" not in poll(node, "crowd", player(1))["info"])
+    wait_until("no instance", lambda: "instance" not in poll(node, "crowd", player(1))["info"])
 
 
 def with_this_release(level):
@@ -166,18 +162,27 @@ def with_this_release(level):
 
 
 def with_an_earlier_leader(program):
-    with tempfile.TemporaryDirectory() as folder, directory.Node(program, folder, epoch_ms=200) as leader:
+    with tempfile.TemporaryDirectory() as folder, stored_node(folder, program=program, epoch_ms=200) as leader:
         with Node(name="n2", join=leader.peer) as node:
             it_equals_the_separate_routes(node)
             http_works_as_on_the_plain_page(node)
             assert ask(leader, "/v1/hunts/crowd/players/" + player(1) + POLL) == [400, "unknown_field"]
 
 
-def main():
-    for program in sys.argv[1:]:
+@only_if(not ARGUMENTS)
+def test_the_forwarding_node_adds_the_extras_at_level_8():
+    with_this_release(8)
+
+
+@only_if(not ARGUMENTS)
+def test_the_leader_adds_the_extras_at_level_9():
+    with_this_release(9)
+
+
+@only_if(ARGUMENTS)
+def test_the_forwarding_node_adds_the_extras_for_an_earlier_leader():
+    for program in ARGUMENTS:
         with_an_earlier_leader(program)
-    for level in () if sys.argv[1:] else (8, 9):
-        with_this_release(level)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """What a hunt proves stays true: through later wins, a void, an erased winner, a dead node and ranges that
 move, all nodes give the same list, and whatever somebody kept of an earlier one agrees with it. After a
 restore it can be told how far."""
@@ -9,17 +8,13 @@ import os
 import re
 import subprocess
 import sys
-import tempfile
 import time
 import uuid
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "stored"))
-sys.dont_write_bytecode = True
-
-import directory  # pylint: disable=wrong-import-position
-from node import Node, send, wait_until  # pylint: disable=wrong-import-position
-
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
+from harness import Cluster, Node, cairnctl, insist, run, send, wait_until
+from harness.cases import main
+from harness.programs import Result
+from stored.directory import stored_node
 
 HUNT = b"""
 hunt: fair
@@ -35,20 +30,16 @@ def player(number: int) -> str:
     return str(uuid.UUID(int=number))
 
 
-def insist(node: Node, method: str, target: str, headers: list[tuple[str, str]], body: bytes | None) -> bytes:
+def succeed(node: Node, method: str, target: str, headers: list[tuple[str, str]], body: bytes | None) -> bytes:
     """Leaders change while nodes come and go: then the same is asked again."""
-    answer = send(node, method, target, headers, body)
-    while answer.status in (409, 503, 504):
-        time.sleep(0.05)
-        answer = send(node, method, target, headers, body)
-    assert answer.status == 200, answer.body
-    return bytes(answer.body)
+    return insist(node, method, target, body, headers=headers, status=200,
+                  retry=lambda answer: answer.status in (409, 503, 504)).body
 
 
 def claim(node: Node, number: int, x: int = 1000, seq: int = 1) -> str:
     body = {"hunt": "fair", "claims": [{"player": player(number), "seq": seq, "x": x, "y": 0,
                                         "time_ms": int(time.time() * 1000)}]}
-    return str(json.loads(insist(node, "POST", "/hunt", JSON, json.dumps(body).encode()))["results"][0]["outcome"])
+    return str(json.loads(succeed(node, "POST", "/hunt", JSON, json.dumps(body).encode()))["results"][0]["outcome"])
 
 
 def outcome(node: Node, number: int) -> str:
@@ -78,9 +69,8 @@ def keep(folder: str, name: str, text: str) -> str:
     return path
 
 
-def verify(key: str, *files: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([os.path.join(BIN, "cairnctl"), "verify", *files, "--key", key],
-                          capture_output=True, text=True, check=False)
+def verify(key: str, *files: str) -> Result:
+    return run("cairnctl", "verify", *files, "--key", key)
 
 
 def second_opinion(key: str, *lists: str) -> int:
@@ -115,10 +105,10 @@ def play(nodes: list[Node], folder: str) -> tuple[str, list[str]]:
 def correct(node: Node) -> int:
     """The first winner's prize goes to somebody else, and nobody knows any more who the second was. Returns the seq
     with which player 4 got it."""
-    insist(node, "PUT", "/v1/hunts/fair/players/%s/actions/1/void" % player(1), JSON, b"{}")
+    succeed(node, "PUT", "/v1/hunts/fair/players/%s/actions/1/void" % player(1), JSON, b"{}")
     seqs = itertools.count(1)
     wait_until("the prize to come back", lambda: claim(node, 4, seq=next(seqs)) == "pending")
-    insist(node, "DELETE", "/v1/hunts/fair/players/" + player(2), [], None)
+    succeed(node, "DELETE", "/v1/hunts/fair/players/" + player(2), [], None)
     return next(seqs) - 1
 
 
@@ -140,9 +130,8 @@ def restore(folder: str, backup: str, old_key: str, two: str, last: str, second:
     """A new cluster of a backup that was made when two had won: its list is signed with the same key, under
     another name. So would be one that somebody has rewritten: what people have kept counts, whichever key they
     have. `lost`: the receipt of who won later."""
-    with directory.Node(os.path.join(BIN, "cairnd"), folder, ["--restore", backup], ready=False) as node:
-        assert node.process.wait(60) == 0, node.complaint()
-    with directory.Node(os.path.join(BIN, "cairnd"), folder) as node:
+    stored_node(folder).run_once("--restore", backup)
+    with stored_node(folder) as node:
         restored = keep(folder, "restored", wait_for_lines(node, 2))
         key = send(node, "GET", "/v1/hunts/fair/proof/key").body.decode().strip()
     unclear = "restored from an earlier backup, or rewritten"
@@ -161,17 +150,14 @@ def restore(folder: str, backup: str, old_key: str, two: str, last: str, second:
             assert done.returncode == 1 and unclear in done.stdout, done.stdout + done.stderr
 
 
-def main() -> None:
-    with tempfile.TemporaryDirectory() as folder, Node(ranges=3, epoch_ms=300) as first, \
-            Node(name="n2", join=first.peer) as second, Node(name="n3", join=first.peer) as third:
-        nodes = [first, second, third]
-        insist(first, "PUT", "/v1/hunts/fair", [("Content-Type", "application/yaml")], HUNT)
+def test_what_was_proved_stays_true(folder: str) -> None:
+    with Cluster(3, {"ranges": 3, "epoch_ms": 300}) as cluster:
+        first, second, third = nodes = cluster.nodes
+        succeed(first, "PUT", "/v1/hunts/fair", [("Content-Type", "application/yaml")], HUNT)
         wait_until("the hunt to begin", lambda: claim(first, 9, x=0) == "found")
         key, kept = play(nodes, folder)
         before = keep(folder, "two", wait_for_lines(third, 2))
-        done = subprocess.run([os.path.join(BIN, "cairnctl"), "--node", "127.0.0.1:%d" % third.port, "backup",
-                               folder + "/backup"], capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stderr
+        cairnctl(third, "backup", folder + "/backup")
         seq = correct(third)
         last = wait_for_lines(third, 4)
         lost = keep(folder, "lost", receipt(third, 4, seq))
@@ -179,8 +165,7 @@ def main() -> None:
         assert [line.split()[0:3] for line in last.splitlines()[:4]] == [
             ["won", "frog", "1"], ["won", "frog", "2"], ["void", "frog", "1"], ["won", "frog", "3"]], last
         wait_until("three copies of everything", lambda: all(len(one["voters"]) == 3 for one in ranges(third)))
-        first.process.kill()
-        first.process.wait()
+        first.kill()
         wait_until("the others to go on", lambda: proof(second) == proof(third) == last)
 
         done = verify(key, keep(folder, "last", last), before, *kept)
@@ -194,4 +179,5 @@ def main() -> None:
         replace_first([second, third], last)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -23,17 +23,13 @@ from typing import Any
 
 import yaml
 
-HERE = Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE / "proxy"), str(HERE / "relay"), str(HERE.parent / "bench")]
+from bench.node import HUNT, BenchNode, hunt, load_command, make_certificate, run_json
+from bench.running import BenchCluster
+from harness import BIN, SOURCE, wait_until
+from harness.cases import main, skip
+from integration.proxy.proxies import PATIENCE_S, Caddy, Nginx, Proxy, find_program
+from integration.relay.servers import SECRET, Receiver, secret_file
 
-from node import HUNT, Node, hunt, load_command, make_certificate, run_json  # noqa: E402
-from proxies import PATIENCE_S, Caddy, Nginx, Proxy, find_program  # noqa: E402
-from running import Cluster  # noqa: E402
-from servers import SECRET, SOURCE, Receiver, secret_file  # noqa: E402
-from waiting import wait_until  # noqa: E402
-
-BIN = os.environ["CAIRN_BIN"]
-SKIPPED = 77
 TOKEN = "the-admin-token-of-a-test"
 ADMIN = {"Authorization": "Bearer " + TOKEN}
 JSON = {"Content-Type": "application/json"}
@@ -43,12 +39,12 @@ LONG_POLL_MS = 60000
 VISITOR_CONNECTIONS, VISITOR_BURST = 1000, 10000  # of nginx.conf
 
 proxies: list[Proxy] = []
-nodes: list[Node] = []
+nodes: list[BenchNode] = []
 folder = Path(tempfile.gettempdir())  # setUpModule() makes one of its own
 
 
-def new_node(*arguments: Any, **options: Any) -> Node:
-    node = Node(*arguments, **options)
+def new_node(*arguments: Any, **options: Any) -> BenchNode:
+    node = BenchNode(*arguments, **options)
     node.token = TOKEN
     node.settings.update({**SETTINGS, "http.admin_token_file": str(folder / "token")})
     return node
@@ -56,11 +52,14 @@ def new_node(*arguments: Any, **options: Any) -> Node:
 
 def setUpModule() -> None:
     global folder
+    for program in ("nginx", "caddy"):
+        if find_program(program) is None:
+            skip(f"{program} is missing; ./dev install provides it")
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     folder = Path(unittest.enterModuleContext(tempfile.TemporaryDirectory(prefix="cairn-test-proxy-")))
     secret_file(folder, "token", TOKEN)
-    nodes.extend(unittest.enterModuleContext(Cluster(BIN, str(folder), 1000, new_node=new_node)).nodes)
+    nodes.extend(unittest.enterModuleContext(BenchCluster(BIN, str(folder), 1000, new_node=new_node)).nodes)
     certificate = make_certificate(str(folder))
     for kind in (Nginx, Caddy):
         for prefix in ("", "/cairn"):
@@ -282,7 +281,7 @@ class Tools(unittest.TestCase):
 
 
 @contextlib.contextmanager
-def fill_readers(node: Node) -> Iterator[None]:
+def fill_readers(node: BenchNode) -> Iterator[None]:
     """Opens streams from one address until the node rejects one."""
     with contextlib.ExitStack() as stack:
         while True:
@@ -325,15 +324,13 @@ class NginxLimits(unittest.TestCase):
 
 def restart_each_node() -> None:
     """As docs/maintain.md says: the next node stops as soon as this one is ready."""
-    def is_ready(node: Node) -> bool:
+    def is_ready(node: BenchNode) -> bool:
         with contextlib.closing(http.client.HTTPConnection(node.http, timeout=PATIENCE_S)) as connection:
             return exchange(connection, "GET", "/readyz")[0].status == 200
 
     for node in nodes:
-        node.process.send_signal(signal.SIGTERM)
-        assert node.process.wait(PATIENCE_S) == 0, node.said()
-        node.kill()  # reaps it
-        node.start()
+        assert node.stop() == 0, node.log_tail()
+        node.restart()
         wait_until(f"{node.name} to be ready", lambda: is_ready(node))
 
 
@@ -379,7 +376,7 @@ class RollingRestart(unittest.TestCase):
         name = new_hunt()
         with ThreadPoolExecutor(len(proxies)) as pool, contextlib.ExitStack() as paused:
             for node in nodes:
-                node.process.send_signal(signal.SIGSTOP)
+                node.signal(signal.SIGSTOP)
                 paused.callback(node.process.send_signal, signal.SIGCONT)
             time.sleep(3.5)  # the Caddyfile's health_interval and health_timeout
             finds = [pool.submit(find, proxy, name) for proxy in proxies]
@@ -401,8 +398,4 @@ class RollingRestart(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    for program in ("nginx", "caddy"):
-        if find_program(program) is None:
-            print(f"skipped: {program} is missing (./dev install provides it)")
-            sys.exit(SKIPPED)
-    unittest.main(verbosity=2)
+    main()

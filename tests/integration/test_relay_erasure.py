@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Erasure through cairn-relay: PostgreSQL rows lose the player's id and name, and the other sinks pass the event on.
 
     test_relay_erasure.py [cluster]        a scripted feed, then one real node or a cluster of three
@@ -10,23 +9,17 @@ import hashlib
 import json
 import os
 import random
-import signal
-import sys
-import tempfile
 import time
 import uuid
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, Iterator
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.dont_write_bytecode = True
-sys.path[:0] = [os.path.join(HERE, "contract"), os.path.join(HERE, "relay")]
-
-from node import send  # noqa: E402
-from played_feed import HUNT, Event, Feed  # noqa: E402
-from servers import PASSWORD, Nats, Postgres, Receiver, missing  # noqa: E402
-from test_relay import SKIPPED, STREAM, Relay, Ways, board_of, by_range, start_cluster, told_by  # noqa: E402
-from waiting import wait_until  # noqa: E402
+from harness import SOURCE, insist, wait_until
+from harness.cases import ARGUMENTS, main, only_if, skip, unshared_fixture
+from integration.relay.played_feed import HUNT, Event, Feed
+from integration.relay.servers import PASSWORD, Nats, Postgres, Receiver
+from integration.relay.ways import STREAM, Relay, Ways, board_of, by_range, start_cluster, told_by
 
 # As every release creates them, before the index.
 TABLES = """
@@ -81,7 +74,7 @@ class Table:
         return [row["event"] for row in rows]
 
     def wait_for(self, events: list[Event]) -> None:
-        wait_until("the expected rows", lambda: by_range(self.events()) == by_range(events), look_s=0.1)
+        wait_until("the expected rows", lambda: by_range(self.events()) == by_range(events), pause_s=0.1)
 
     def mentions(self, text: str) -> bool:
         """Searches every column of both tables."""
@@ -125,7 +118,7 @@ class Script:
 
 # --- With a scripted feed ---
 
-def rows_follow_erasures_in_any_batches(table: Table, script: Script) -> None:
+def test_rows_follow_erasures_in_any_batches(table: Table, script: Script) -> None:
     feed, relay = script.feed, table.relay(script.feed.url)
     script.play(200)
     with relay.running():
@@ -134,7 +127,7 @@ def rows_follow_erasures_in_any_batches(table: Table, script: Script) -> None:
             table.wait_for(after_erasures(feed.all()))
 
 
-def applying_erasures_again_changes_no_row(table: Table, script: Script) -> None:
+def test_applying_erasures_again_changes_no_row(table: Table, script: Script) -> None:
     feed, relay = script.feed, table.relay(script.feed.url)
     script.play(100)
     with relay.running():
@@ -148,7 +141,7 @@ def applying_erasures_again_changes_no_row(table: Table, script: Script) -> None
     assert table.ask("select count(*) from hunt_events where xmin::text::bigint > " + last_write) == str(RANGES)
 
 
-def an_erasure_leaves_other_hunts_alone(table: Table, script: Script) -> None:
+def test_an_erasure_leaves_other_hunts_alone(table: Table, script: Script) -> None:
     anna = script.new_id(0)
     script.find(anna)
     before = script.feed.all()
@@ -161,7 +154,7 @@ def an_erasure_leaves_other_hunts_alone(table: Table, script: Script) -> None:
     assert table.events("other") == before
 
 
-def a_table_that_keeps_only_finds_is_rewritten(table: Table, script: Script) -> None:
+def test_a_table_that_keeps_only_finds_is_rewritten(table: Table, script: Script) -> None:
     table.ask(TABLES + """
         create function only_finds() returns trigger language plpgsql
             as $$ begin return case when new.type = 'found' then new end; end $$;
@@ -171,7 +164,7 @@ def a_table_that_keeps_only_finds_is_rewritten(table: Table, script: Script) -> 
         table.wait_for([row for row in after_erasures(script.feed.all()) if row["type"] == "found"])
 
 
-def the_cursor_does_not_pass_a_failed_erasure(table: Table, script: Script) -> None:
+def test_the_cursor_does_not_pass_a_failed_erasure(table: Table, script: Script) -> None:
     anna, relay = script.new_id(0), table.relay(script.feed.url)
     script.find(anna)
     before = script.feed.all()
@@ -186,7 +179,7 @@ def the_cursor_does_not_pass_a_failed_erasure(table: Table, script: Script) -> N
         table.wait_for(after_erasures(script.feed.all()))
 
 
-def a_role_without_update_relays_on_and_erases_once_granted(table: Table, script: Script) -> None:
+def test_a_role_without_update_relays_on_and_erases_once_granted(table: Table, script: Script) -> None:
     feed, relay = script.feed, table.relay(script.feed.url, "appender")
     table.create_for("appender", "insert")
     grant = "grant select, update on hunt_events to appender"
@@ -195,12 +188,13 @@ def a_role_without_update_relays_on_and_erases_once_granted(table: Table, script
         script.play(100)
         table.wait_for(feed.all())
         table.ask(grant)
-        wait_until("the erasures", lambda: feed.happen(1) or "removed erased players" in relay.log.read_text(), 0.2)
+        wait_until("the erasures", lambda: feed.happen(1) or "removed erased players" in relay.log.read_text(),
+                   pause_s=0.2)
         table.wait_for(after_erasures(feed.all()))
 
         table.ask("revoke update on hunt_events from appender")
         script.play(50)
-        wait_until("all events", lambda: len(table.events()) == len(feed.all()), look_s=0.1)
+        wait_until("all events", lambda: len(table.events()) == len(feed.all()), pause_s=0.1)
     assert by_range(table.events()) != by_range(after_erasures(feed.all()))
     assert relay.log.read_text().count("create index hunt_events_player_hash on") == 1
     table.ask(grant)
@@ -208,8 +202,8 @@ def a_role_without_update_relays_on_and_erases_once_granted(table: Table, script
         table.wait_for(after_erasures(feed.all()))
 
 
-def the_manuals_statement_gives_the_same_rows(table: Table, script: Script) -> None:
-    manual = Path(HERE, "../../docs/back-ends.md").read_text()
+def test_the_manuals_statement_gives_the_same_rows(table: Table, script: Script) -> None:
+    manual = (SOURCE / "docs/back-ends.md").read_text()
     statement = next(block for block in manual.split("```sql")[1:] if "was_hash" in block.split("```")[0])
     script.play(30)
     events = script.feed.all()
@@ -257,10 +251,10 @@ def wait_for_erasure(table: Table, feed: Feed) -> None:
     keys = ", ".join("(%d, %s)" % (events[-1]["range"], events[-1]["hlc"]) for events in feed.events if events)
     wait_until("the erasures", lambda: table.ask(
         f"select bool_and(exists (select from hunt_events where (hunt, range, hlc) = ('{HUNT}', r, h) offset 0)) "
-        f"from (values {keys}) keys (r, h)") == "t", look_s=0.1)
+        f"from (values {keys}) keys (r, h)") == "t", pause_s=0.1)
 
 
-def an_erasure_reads_only_the_players_rows(table: Table, script: Script) -> None:
+def test_an_erasure_reads_only_the_players_rows(table: Table, script: Script) -> None:
     relay = table.relay(script.feed.url)
     with relay.running():
         wait_until("the tables", lambda: " relaying" in relay.log.read_text())
@@ -272,7 +266,7 @@ def an_erasure_reads_only_the_players_rows(table: Table, script: Script) -> None
             wait_for_erasure(table, script.feed)
 
 
-def stored_erasures_share_scans_without_the_index(table: Table, script: Script) -> None:
+def test_stored_erasures_share_scans_without_the_index(table: Table, script: Script) -> None:
     table.create_for("guest", "insert")
     players, relay = fill(table, players=4000, rows=20_000), table.relay(script.feed.url, "guest")
     for player in players[:2500]:
@@ -290,16 +284,8 @@ def stored_erasures_share_scans_without_the_index(table: Table, script: Script) 
 
 def call(node: Any, method: str, path: str, body: object = None) -> Any:
     """Retries while a range has no leader or has not received the hunt."""
-    data = None if body is None else json.dumps(body).encode()
-    answers = []
-
-    def is_answered() -> bool:
-        answers.append(send(node, method, f"/v1/hunts/{HUNT}/{path}", [("Content-Type", "application/json")], data))
-        return answers[-1].status != 503 and b'"unavailable"' not in answers[-1].body
-
-    wait_until(path, is_answered)
-    assert answers[-1].status == 200, answers[-1].body
-    return json.loads(answers[-1].body)
+    return insist(node, method, f"/v1/hunts/{HUNT}/{path}", body, status=200,
+                  retry=lambda answer: answer.status == 503 or b'"unavailable"' in answer.body).value
 
 
 def find_two(node: Any, player: str, name: str) -> None:
@@ -311,7 +297,7 @@ def find_two(node: Any, player: str, name: str) -> None:
 
 
 def wait_for_count(what: str, look: Any, count: int) -> list[Event]:
-    wait_until(what, lambda: len(look()) == count, look_s=0.1)
+    wait_until(what, lambda: len(look()) == count, pause_s=0.1)
     return look()
 
 
@@ -322,18 +308,19 @@ def erase_and_void(node: Any, player: str) -> None:
     def erasures() -> list[Event]:
         return [event for event in told_by(node) if event.get("was_hash") == was_hash(player)]
 
-    wait_until("the event", erasures, look_s=0.1)
+    wait_until("the event", erasures, pause_s=0.1)
     call(node, "PUT", "players/%s/actions/1/void" % erasures()[-1]["player"], {"reason": "a test"})
 
 
 def assert_table_is_the_hunt(table: Table, node: Any, count: int) -> None:
     table.wait_for(wait_for_count("the node's events", lambda: told_by(node), count))
-    wait_until("the table to equal the board", lambda: board_of(node) == table.scores(), look_s=0.2)
+    wait_until("the table to equal the board", lambda: board_of(node) == table.scores(), pause_s=0.2)
 
 
-def an_erased_player_leaves_the_table(table: Table, nodes: list[Any], nats: Nats, receiver: Receiver) -> None:
+def test_an_erased_player_leaves_the_table(stack: ExitStack, table: Table, nats: Nats, receiver: Receiver) -> None:
+    nodes = start_cluster(stack, 3 if "cluster" in ARGUMENTS else 1, level=7)
     node, anna, ben = nodes[0], str(uuid.uuid4()), str(uuid.uuid4())
-    ways = Ways(table.folder, ["http://127.0.0.1:%d" % nodes[-1].port], table.postgres, nats, receiver)
+    ways = Ways(table.folder, [nodes[-1].url], table.postgres, nats, receiver)
     with ways.rows.running(), ways.stream.running(), ways.webhooks.running():
         find_two(node, anna, "Annabel")
         find_two(node, ben, "Benedict")
@@ -359,9 +346,12 @@ def an_erased_player_leaves_the_table(table: Table, nodes: list[Any], nats: Nats
         assert by_range(wait_for_count("a new stream", ways.in_stream, 9)) == by_range(table.events())
 
 
-def an_earlier_relay_goes_on_and_its_successor_erases(table: Table, node: Any, program: str) -> None:
-    anna, relay = str(uuid.uuid4()), table.relay("http://127.0.0.1:%d" % node.port)
-    earlier = table.relay("http://127.0.0.1:%d" % node.port)
+@only_if("upgrade" in ARGUMENTS)
+def test_an_earlier_relay_goes_on_and_its_successor_erases(stack: ExitStack, table: Table) -> None:
+    program = ARGUMENTS[1] if os.path.exists(ARGUMENTS[1]) else skip(ARGUMENTS[1] + " is missing")
+    (node,) = start_cluster(stack, 1, level=11)
+    anna, relay = str(uuid.uuid4()), table.relay(node.url)
+    earlier = table.relay(node.url)
     earlier.command[0] = program
     with earlier.running():
         find_two(node, anna, "Annabel")
@@ -374,40 +364,15 @@ def an_earlier_relay_goes_on_and_its_successor_erases(table: Table, node: Any, p
     assert not table.mentions(anna) and not table.mentions("Annabel")
 
 
-def test_scripted(folder: Path, postgres: Postgres) -> None:
-    for test in (rows_follow_erasures_in_any_batches, applying_erasures_again_changes_no_row,
-                 an_erasure_leaves_other_hunts_alone, a_table_that_keeps_only_finds_is_rewritten,
-                 the_cursor_does_not_pass_a_failed_erasure, a_role_without_update_relays_on_and_erases_once_granted,
-                 the_manuals_statement_gives_the_same_rows, an_erasure_reads_only_the_players_rows,
-                 stored_erasures_share_scans_without_the_index):
-        print(test.__name__.replace("_", " "), flush=True)
-        with Feed(seed=1, ranges=RANGES, whole=True) as feed:
-            test(Table(folder, postgres), Script(feed))
+@unshared_fixture
+def table(top: Path, postgres: Postgres) -> Table:
+    return Table(top, postgres)
 
 
-def main(arguments: list[str]) -> int:
-    upgrade = arguments[:1] == ["upgrade"]
-    lacking = arguments[1] if upgrade and not os.path.exists(arguments[1]) else missing()
-    if lacking is not None:
-        print("skipped: %s is missing" % lacking)
-        return SKIPPED
-    with contextlib.ExitStack() as stack:
-        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-erasure-")))
-        folder.chmod(0o755)  # the database has another user
-        postgres = Postgres(folder / "postgres", "fsync=off", "autovacuum=off")
-        stack.callback(postgres.end, signal.SIGQUIT)
-        if upgrade:
-            (node,) = start_cluster(stack, 1, level=11)
-            an_earlier_relay_goes_on_and_its_successor_erases(Table(folder, postgres), node, arguments[1])
-            return 0
-        test_scripted(folder, postgres)
-        print("an erased player leaves the table", flush=True)
-        nats = Nats(folder / "nats")
-        stack.callback(nats.end, signal.SIGTERM)
-        nodes = start_cluster(stack, 3 if "cluster" in arguments else 1, level=7)
-        an_erased_player_leaves_the_table(Table(folder, postgres), nodes, nats, stack.enter_context(Receiver(seed=2)))
-    return 0
+@unshared_fixture
+def script(stack: ExitStack) -> Script:
+    return Script(stack.enter_context(Feed(seed=1, ranges=RANGES, whole=True)))
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    main([test_an_earlier_relay_goes_on_and_its_successor_erases] if "upgrade" in ARGUMENTS else ())

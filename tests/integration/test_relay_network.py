@@ -11,13 +11,11 @@ import threading
 from pathlib import Path
 from typing import Iterator
 
-HERE = Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE / "contract"), str(HERE / "relay")]
-
-from cases import SKIPPED, Case, Process, run, temporary_folder  # noqa: E402
-from servers import PASSWORD, SECRET, Nats, Postgres, Receiver  # noqa: E402
-from test_relay import STREAM, start_cluster  # noqa: E402
-from waiting import wait_until  # noqa: E402
+from harness import Process, wait_until
+from harness.cases import SKIPPED, main
+from integration.relay.cases import Case
+from integration.relay.servers import PASSWORD, SECRET, Nats, Postgres, Receiver
+from integration.relay.ways import STREAM, start_cluster
 
 RULES = """table inet test {
     set silent { type inet_service . inet_service; }
@@ -53,7 +51,7 @@ def start_postgres(case: Case, address: str) -> tuple[Postgres, str]:
     return postgres, "postgresql://cairn@%s/postgres" % address
 
 
-def a_database_falls_silent_during_a_statement(case: Case) -> None:
+def test_a_database_falls_silent_during_a_statement(case: Case) -> None:
     postgres, url = start_postgres(case, "127.0.0.2")
     relay = case.relay(url, PASSWORD)
     relay.wait_logged(" relaying")
@@ -71,7 +69,7 @@ def a_database_falls_silent_during_a_statement(case: Case) -> None:
     case.wait_for_events(postgres.events)
 
 
-def the_users_keepalive_settings_win(case: Case) -> None:
+def test_the_users_keepalive_settings_win(case: Case) -> None:
     _, url = start_postgres(case, "127.0.0.3")
     services = case.folder / "services"
     services.write_text("[patient]\nkeepalives_idle=3000\n")
@@ -82,37 +80,37 @@ def the_users_keepalive_settings_win(case: Case) -> None:
                                             for line in connections(relay, 5432).values()))
 
 
-def a_node_falls_silent(case: Case) -> None:
+def test_a_node_falls_silent(case: Case) -> None:
     (node,) = start_cluster(case, 1, level=9)
     nats = case.server(Nats(case.folder / "nats"))
-    relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE="http://127.0.0.1:%d" % node.port)
+    relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE=node.url)
     wait_until("the connection", lambda: connections(relay, node.port))
     with silent(relay, node.port):
         relay.wait_logged("timed out waiting for data")
         relay.wait_logged("event feed resumed")
 
 
-def nats_falls_silent_while_the_hunt_is_idle(case: Case) -> None:
+def test_nats_falls_silent_while_the_hunt_is_idle(case: Case) -> None:
     (node,) = start_cluster(case, 1, level=9)
     nats = case.server(Nats(case.folder / "nats"))
-    relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE="http://127.0.0.1:%d" % node.port)
+    relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE=node.url)
     relay.wait_logged(" relaying")
     with silent(relay, nats.port):
         relay.wait_logged("stopped answering pings")
         relay.wait_logged("the sink is available again")
 
 
-def nats_falls_silent_before_a_message(case: Case) -> None:
+def test_nats_falls_silent_before_a_message(case: Case) -> None:
     nats = case.server(Nats(case.folder / "nats"))
     relay = case.relay(nats.url, "relay:" + PASSWORD)
     relay.wait_logged(" relaying")
     with silent(relay, nats.port):
         case.feed.happen(5)
         case.wait_for_events(lambda: nats.events(STREAM))
-    assert "no acknowledgement" in relay.log()
+    assert "no acknowledgement" in relay.whole_log()
 
 
-def nats_falls_silent_during_the_tls_handshake(case: Case) -> None:
+def test_nats_falls_silent_during_the_tls_handshake(case: Case) -> None:
     """A real server cannot be stopped at that moment, so the test sends the greeting."""
     listener = case.enter_context(socket.create_server(("127.0.0.1", 0)))
     relay = case.relay("tls://127.0.0.1:%d" % listener.getsockname()[1], None)
@@ -122,7 +120,7 @@ def nats_falls_silent_during_the_tls_handshake(case: Case) -> None:
     relay.wait_logged("waiting for the stream")
 
 
-def a_webhook_retry_avoids_the_other_dead_connections(case: Case) -> None:
+def test_a_webhook_retry_avoids_the_other_dead_connections(case: Case) -> None:
     receiver = case.enter_context(Receiver(seed=1))
     receiver.flaky = False
     for number in range(len(case.feed.events)):
@@ -135,7 +133,7 @@ def a_webhook_retry_avoids_the_other_dead_connections(case: Case) -> None:
         case.feed.happen(1)
         case.wait_for_events(receiver.events)
         assert dead & set(connections(relay, receiver.server.server_port)), "it timed out on each of them"
-    assert "timed out" in relay.log()
+    assert "timed out" in relay.whole_log()
 
 
 if __name__ == "__main__":
@@ -143,11 +141,7 @@ if __name__ == "__main__":
         if os.getuid() != 0:
             print("skipped: a network namespace needs root")
             sys.exit(SKIPPED)
-        os.execvpe("unshare", ["unshare", "--net", sys.executable, "-B", *sys.argv], dict(os.environ, CAIRN_APART="1"))
+        os.execvpe("unshare", ["unshare", "--net", sys.executable, *sys.argv], dict(os.environ, CAIRN_APART="1"))
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     subprocess.run(["nft", RULES], check=True)
-    with temporary_folder() as top:
-        sys.exit(run(top, [
-            a_database_falls_silent_during_a_statement, the_users_keepalive_settings_win, a_node_falls_silent,
-            nats_falls_silent_while_the_hunt_is_idle, nats_falls_silent_before_a_message,
-            nats_falls_silent_during_the_tls_handshake, a_webhook_retry_avoids_the_other_dead_connections]))
+    main(parallel=True)

@@ -1,15 +1,13 @@
 """cairn-relay's settings and secrets: variables, a token file that changes, and NATS credentials."""
 
 import os
-import sys
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parent / "relay"))
-
-import nats_credentials  # noqa: E402
-from cases import Case, Process, run, temporary_folder  # noqa: E402
-from played_feed import TOKEN  # noqa: E402
-from servers import PASSWORD, SECRET, Nats, Receiver, secret_file  # noqa: E402
+from harness import Process
+from harness.cases import main
+from integration.relay import nats_credentials
+from integration.relay.cases import Case
+from integration.relay.played_feed import TOKEN
+from integration.relay.servers import PASSWORD, SECRET, Nats, Receiver, secret_file
 
 
 def receive(case: Case) -> Receiver:
@@ -23,13 +21,13 @@ def webhook_relay(case: Case, receiver: Receiver, *arguments: str, **more) -> Pr
     return case.relay(receiver.url + "\n", SECRET + "\n", "--state", str(case.folder / "state"), *arguments, **more)
 
 
-def variables_may_end_with_a_newline_and_list_several_tokens(case: Case) -> None:
+def test_variables_may_end_with_a_newline_and_list_several_tokens(case: Case) -> None:
     receiver = receive(case)
     webhook_relay(case, receiver, CAIRN_TOKEN=TOKEN + "\nalso-accept: old\n", CAIRN_TOKEN_FILE="")
     case.wait_for_events(receiver.events)
 
 
-def flags_override_variables(case: Case) -> None:
+def test_flags_override_variables(case: Case) -> None:
     receiver = receive(case)
     case.relay("nats://" + case.feed.dead_node.removeprefix("http://"), "wrong", "--to", receiver.url,
                "--from", case.feed.url, "--state", str(case.folder / "state"),
@@ -39,14 +37,14 @@ def flags_override_variables(case: Case) -> None:
     case.wait_for_events(receiver.events)
 
 
-def an_invalid_token_variable_is_rejected(case: Case) -> None:
+def test_an_invalid_token_variable_is_rejected(case: Case) -> None:
     receiver = receive(case)
     for token in ("two words", "x" * 5000):
         relay = webhook_relay(case, receiver, CAIRN_TOKEN=token)
-        assert relay.process.wait(60) == 1 and "CAIRN_TOKEN: " in relay.log() and token not in relay.log()
+        assert relay.wait_exit() == 1 and "CAIRN_TOKEN: " in relay.whole_log() and token not in relay.whole_log()
 
 
-def a_replaced_token_file_is_read_again(case: Case) -> None:
+def test_a_replaced_token_file_is_read_again(case: Case) -> None:
     """Behind a symbolic link, as in a Kubernetes volume."""
     receiver, link = receive(case), case.folder / "token"
     link.symlink_to(secret_file(case.folder, "old", "revoked"))
@@ -55,10 +53,10 @@ def a_replaced_token_file_is_read_again(case: Case) -> None:
     link.unlink()
     link.symlink_to(secret_file(case.folder, "new", TOKEN + "\nalso-accept: revoked"))
     case.wait_for_events(receiver.events)
-    assert TOKEN not in relay.log()
+    assert TOKEN not in relay.whole_log()
 
 
-def a_lost_token_file_leaves_the_token_in_use(case: Case) -> None:
+def test_a_lost_token_file_leaves_the_token_in_use(case: Case) -> None:
     receiver, path = receive(case), secret_file(case.folder, "token", TOKEN)
     relay = webhook_relay(case, receiver, CAIRN_TOKEN_FILE=path)
     case.wait_for_events(receiver.events)
@@ -68,7 +66,7 @@ def a_lost_token_file_leaves_the_token_in_use(case: Case) -> None:
     relay.wait_logged("the cluster was restored")
 
 
-def a_token_from_a_pipe_is_read_once(case: Case) -> None:
+def test_a_token_from_a_pipe_is_read_once(case: Case) -> None:
     receiver, path = receive(case), case.folder / "pipe"
     os.mkfifo(path)
     webhook_relay(case, receiver, CAIRN_TOKEN_FILE=str(path))
@@ -76,7 +74,7 @@ def a_token_from_a_pipe_is_read_once(case: Case) -> None:
     case.wait_for_events(receiver.events)
 
 
-def nats_credentials_work_from_a_variable_and_from_a_file(case: Case) -> None:
+def test_nats_credentials_work_from_a_variable_and_from_a_file(case: Case) -> None:
     configuration, credentials = nats_credentials.create()
     nats = case.server(Nats(case.folder / "nats", configuration))
     path = secret_file(case.folder, "creds", credentials)
@@ -84,10 +82,10 @@ def nats_credentials_work_from_a_variable_and_from_a_file(case: Case) -> None:
     case.relay(nats.url, credentials).wait_logged(" relaying")
     case.relay(nats.url, None, "--secret-file", path).wait_logged(" relaying")
     os.chmod(path, 0o644)
-    assert case.relay(nats.url, None, "--secret-file", path).process.wait(60) == 1
+    assert case.relay(nats.url, None, "--secret-file", path).wait_exit() == 1
 
 
-def a_password_in_the_url_is_never_logged(case: Case) -> None:
+def test_a_password_in_the_url_is_never_logged(case: Case) -> None:
     address = case.feed.dead_node.removeprefix("http://")
     first, second = PASSWORD.split("-")
     urls = ["%s://cairn:%s@%s/x" % (scheme, PASSWORD, address) for scheme in ("postgresql", "nats", "http")]
@@ -98,17 +96,12 @@ def a_password_in_the_url_is_never_logged(case: Case) -> None:
     for url in urls + malformed:
         relay = case.relay(url, SECRET if url.startswith("http") else None, "--state", str(case.folder / "state"))
         if url in malformed:
-            assert relay.process.wait(60) == 2, url
+            assert relay.wait_exit() == 2, url
         else:
             relay.wait_logged("waiting for")
-            relay.stop()
-        assert first not in relay.log() and second not in relay.log(), url
+            assert relay.stop() == 0
+        assert first not in relay.whole_log() and second not in relay.whole_log(), url
 
 
 if __name__ == "__main__":
-    with temporary_folder() as top:
-        sys.exit(run(top, [
-            variables_may_end_with_a_newline_and_list_several_tokens, flags_override_variables,
-            an_invalid_token_variable_is_rejected, a_replaced_token_file_is_read_again,
-            a_lost_token_file_leaves_the_token_in_use, a_token_from_a_pipe_is_read_once,
-            nats_credentials_work_from_a_variable_and_from_a_file, a_password_in_the_url_is_never_logged]))
+    main(parallel=True)

@@ -6,17 +6,14 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
 import time
-from pathlib import Path
 from typing import Callable
 
-sys.path.insert(0, str(Path(__file__).resolve().parent / "relay"))
-
-from cases import Case, Process, run, temporary_folder  # noqa: E402
-from played_feed import HUNT, Event  # noqa: E402
-from servers import PASSWORD, SECRET, Nats, Postgres, Receiver  # noqa: E402
-from waiting import wait_until  # noqa: E402
+from harness import Process, wait_until
+from harness.cases import ARGUMENTS, main, only_if
+from integration.relay.cases import Case
+from integration.relay.played_feed import HUNT, Event
+from integration.relay.servers import PASSWORD, SECRET, Nats, Postgres, Receiver
 
 STREAM = "cairn-" + HUNT
 PLAYER = "d8d61fe0-83d7-4e14-b4d0-000000000001"
@@ -44,7 +41,7 @@ class Stream:
         return self.nats.events(STREAM)
 
 
-def a_purged_stream_gets_every_event_again(case: Case) -> None:
+def test_a_purged_stream_gets_every_event_again(case: Case) -> None:
     """The server remembers message ids for the whole test."""
     stream = Stream(case, duplicate_window=3600 * 10**9)
     case.feed.happen(20)
@@ -54,8 +51,8 @@ def a_purged_stream_gets_every_event_again(case: Case) -> None:
         case.wait_for_events(stream.events)
         case.feed.happen(5)
         case.wait_for_events(stream.events)
-        relay.stop()
-        assert "waiting" not in relay.log()
+        assert relay.stop() == 0
+        assert "waiting" not in relay.whole_log()
     for message in stream.nats.messages(STREAM):
         event = json.loads(base64.b64decode(message["data"]))
         assert re.search(r"\nNats-Msg-Id: [0-9a-f]*\.%s\r" % event["id"], base64.b64decode(message["hdrs"]).decode())
@@ -64,7 +61,7 @@ def a_purged_stream_gets_every_event_again(case: Case) -> None:
     case.wait_for_events(stream.events)
 
 
-def expired_messages_are_not_blamed_on_another_relay(case: Case) -> None:
+def test_expired_messages_are_not_blamed_on_another_relay(case: Case) -> None:
     stream = Stream(case)
     relay = stream.relay()
     case.feed.add(0, type="found", player=PLAYER)
@@ -74,16 +71,16 @@ def expired_messages_are_not_blamed_on_another_relay(case: Case) -> None:
     stream.configure("UPDATE")
     case.feed.add(0, type="found", player=PLAYER)
     case.wait_for_events(stream.events)
-    assert "messages have expired" in relay.log() and "another relay" not in relay.log()
+    assert "messages have expired" in relay.whole_log() and "another relay" not in relay.whole_log()
 
 
-def a_second_relay_is_reported_and_duplicates_nothing(case: Case) -> None:
+def test_a_second_relay_is_reported_and_duplicates_nothing(case: Case) -> None:
     stream = Stream(case)
     relays = [stream.relay(), stream.relay()]
     for relay in relays:
         relay.wait_logged(" relaying")
     case.feed.add(0, type="found", player=PLAYER)
-    wait_until("the conflict", lambda: any("another relay" in relay.log() for relay in relays))
+    wait_until("the conflict", lambda: any("another relay" in relay.whole_log() for relay in relays))
     case.wait_for_events(stream.events)
 
 
@@ -97,23 +94,24 @@ def check_backoff(case: Case, start: Callable[[], Process], repair: Callable[[],
     relay = start()
     wait_until("four attempts", lambda: case.feed.asked >= 4)
     assert time.monotonic() - began >= 1.75, "it does not back off"
-    assert "available again" not in relay.log()
-    assert relay.log().count("waiting for") <= 1 + (time.monotonic() - began) // 60
+    assert "available again" not in relay.whole_log()
+    assert relay.whole_log().count("waiting for") <= 1 + (time.monotonic() - began) // 60
     repair()
     relay.wait_logged("the sink is available again")
 
 
-def a_full_stream_is_retried_with_backoff(case: Case) -> None:
+def test_a_full_stream_is_retried_with_backoff(case: Case) -> None:
     stream = Stream(case, max_bytes=10, discard="new")
     check_backoff(case, stream.relay, lambda: stream.configure("UPDATE"))
     case.wait_for_events(stream.events)
 
 
-def a_table_that_rejects_rows_is_retried_with_backoff(case: Case) -> None:
+@only_if("--long" in ARGUMENTS)
+def test_a_table_that_rejects_rows_is_retried_with_backoff(case: Case) -> None:
     postgres = case.server(Postgres(case.folder / "postgres", "fsync=off"))
     first = case.relay(postgres.url, PASSWORD)
     wait_until("the tables", lambda: case.feed.asked)
-    first.stop()
+    assert first.stop() == 0
     case.feed.asked = 0
     postgres.ask("alter table hunt_events add constraint closed check (false)")
     check_backoff(case, lambda: case.relay(postgres.url, PASSWORD),
@@ -121,41 +119,44 @@ def a_table_that_rejects_rows_is_retried_with_backoff(case: Case) -> None:
     case.wait_for_events(postgres.events)
 
 
-def an_unwritable_state_file_is_retried_with_backoff(case: Case) -> None:
+@only_if("--long" in ARGUMENTS)
+def test_an_unwritable_state_file_is_retried_with_backoff(case: Case) -> None:
     receiver, obstacle = case.enter_context(Receiver(seed=1)), case.folder / "state.new"
     obstacle.mkdir()
     check_backoff(case, lambda: case.relay(receiver.url, SECRET, "--state", str(case.folder / "state")), obstacle.rmdir)
 
 
-def an_idle_sink_is_reported_as_available_again(case: Case) -> None:
+@only_if("--long" in ARGUMENTS)
+def test_an_idle_sink_is_reported_as_available_again(case: Case) -> None:
     stream = Stream(case)
-    stream.nats.end(signal.SIGTERM)
+    stream.nats.stop(signal.SIGTERM)
     relay = stream.relay()
     relay.wait_logged("waiting for the stream")
-    stream.nats.start()
+    stream.nats.restart()
     relay.wait_logged("the sink is available again")
 
 
 # --- PostgreSQL ---
 
-def after_a_failover_the_new_primary_gets_the_events(case: Case) -> None:
+@only_if("--long" in ARGUMENTS)
+def test_after_a_failover_the_new_primary_gets_the_events(case: Case) -> None:
     old, new = (case.server(Postgres(case.folder / name, "fsync=off")) for name in ("old", "new"))
-    new.end(signal.SIGQUIT)
+    new.stop(signal.SIGQUIT)
     shutil.rmtree(new.folder / "data")
     subprocess.run([new.bin + "/pg_basebackup", "-d", old.url, "-D", "data", "-R", "-N", "-c", "fast"], check=True,
                    cwd=new.folder, user=new.user, env={"PGPASSWORD": PASSWORD})
-    new.start()
+    new.restart()
     both = "%s,%s" % (old.url, new.folder)
     relay = case.relay(both, PASSWORD)
     case.feed.happen(5)
     case.wait_for_events(new.events)
-    old.end(signal.SIGINT)
+    old.stop(signal.SIGINT)
     (old.folder / "data/standby.signal").touch()
-    old.start()
+    old.restart()
     new.ask("select pg_promote()")
     case.feed.happen(5)
     case.wait_for_events(new.events)
-    assert "read-only transaction" not in relay.log()
+    assert "read-only transaction" not in relay.whole_log()
 
     # The user's own choice wins, wherever it is made.
     services = case.folder / "services"
@@ -165,7 +166,8 @@ def after_a_failover_the_new_primary_gets_the_events(case: Case) -> None:
         case.relay(url, PASSWORD, **variables).wait_logged("read-only transaction")
 
 
-def text_is_converted_to_the_encoding_of_the_database(case: Case) -> None:
+@only_if("--long" in ARGUMENTS)
+def test_text_is_converted_to_the_encoding_of_the_database(case: Case) -> None:
     postgres = case.server(Postgres(case.folder / "postgres", "fsync=off"))
     name = "J\u00fcrgen \u20ac\U0001f600\u00fc\U0001f600"
     case.feed.add(0, type="found", player=PLAYER, name=name)
@@ -177,10 +179,11 @@ def text_is_converted_to_the_encoding_of_the_database(case: Case) -> None:
         relay = case.relay(url + "&client_encoding=latin1", PASSWORD, PGCLIENTENCODING="latin1")
         wait_until("the row", lambda: postgres.events(url))
         assert postgres.events(url)[0]["name"] == stored, (encoding, postgres.events(url))
-        assert relay.log().count("lacks some characters") == (stored != name)
+        assert relay.whole_log().count("lacks some characters") == (stored != name)
 
 
-def the_users_application_name_wins(case: Case) -> None:
+@only_if("--long" in ARGUMENTS)
+def test_the_users_application_name_wins(case: Case) -> None:
     postgres = case.server(Postgres(case.folder / "postgres", "fsync=off"))
     for name in (None, "own"):
         case.relay(postgres.url, PASSWORD, PGAPPNAME=name).wait_logged(" relaying")
@@ -189,11 +192,4 @@ def the_users_application_name_wins(case: Case) -> None:
 
 
 if __name__ == "__main__":
-    TESTS = [a_purged_stream_gets_every_event_again, expired_messages_are_not_blamed_on_another_relay,
-             a_second_relay_is_reported_and_duplicates_nothing, a_full_stream_is_retried_with_backoff]
-    if "--long" in sys.argv:
-        TESTS += [a_table_that_rejects_rows_is_retried_with_backoff, an_unwritable_state_file_is_retried_with_backoff,
-                  an_idle_sink_is_reported_as_available_again, after_a_failover_the_new_primary_gets_the_events,
-                  text_is_converted_to_the_encoding_of_the_database, the_users_application_name_wins]
-    with temporary_folder() as top:
-        sys.exit(run(top, TESTS))
+    main(parallel=True)

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Certificates and tokens that change under real nodes, and the expiry of a chain.
 
 Every change waits for the node to poll its files, so most scenarios run only with --long."""
@@ -9,15 +8,14 @@ import os
 import signal
 import ssl
 import subprocess
-import sys
 import tempfile
-import time
 import threading
+import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-
-from test_environment import Node, assert_has_no_secret, contract, run  # noqa: E402
+from harness import head_of, send, wait_until
+from harness.cases import ARGUMENTS, main, only_if, unshared_fixture
+from integration.environment import assert_has_no_secret, node_with, run_with
 
 OLD, NEW, BACKEND = "old-sesame-0123456789", "new-sesame-0123456789", "backend-sesame-0123456789"
 RELOADED, KEPT = "reloaded the tokens", "the tokens stay as they were"
@@ -52,10 +50,10 @@ def rename(path, text):
 @contextlib.contextmanager
 def logs(node, part):
     """Waits until the block has made the node log `part`, once."""
-    before = node.log().count(part)
+    before = node.whole_log().count(part)
     yield
-    contract.wait_until(part, lambda: node.log().count(part) > before, 20)
-    assert node.log().count(part) == before + 1, node.log()
+    wait_until(part, lambda: node.whole_log().count(part) > before, 20)
+    assert node.whole_log().count(part) == before + 1, node.whole_log()
 
 
 def bearer(token):
@@ -64,7 +62,7 @@ def bearer(token):
 
 def status(node, token):
     """Of a request for administrators that the system leader answers."""
-    return contract.send(node, "PATCH", "/v1/cluster/settings", bearer(token), b'{"round_trip_ms": 1}').status
+    return send(node, "PATCH", "/v1/cluster/settings", bearer(token), b'{"round_trip_ms": 1}').status
 
 
 @contextlib.contextmanager
@@ -77,7 +75,7 @@ def never_rejected(nodes, token):
         while not done.wait(0.002):
             for node in nodes:
                 seen.add(status(node, token))
-                seen.add(contract.send(node, "POST", "/v1/hunts/park/claims", bearer(token), claim).status)
+                seen.add(send(node, "POST", "/v1/hunts/park/claims", bearer(token), claim).status)
 
     thread = threading.Thread(target=ask)
     thread.start()
@@ -93,14 +91,14 @@ def never_rejected(nodes, token):
 # --- Tokens
 
 
-def a_revoked_token_loses_its_access_and_its_stream(folder):
+def test_a_revoked_token_loses_its_access_and_its_stream(folder):
     mount(folder / "secret", admin=f"{OLD}\nretired-sesame\n{'x' * 5000}\n\u00e9 a note\nalso-accept: {NEW}")
-    with Node(environment(folder, http_admin_token_file=folder / "secret/admin")) as node:
+    with node_with(environment(folder, http_admin_token_file=folder / "secret/admin")) as node:
         assert [status(node, token) for token in (OLD, NEW, "retired-sesame", "also-accept:")] == [200, 200, 401, 401]
-        assert contract.send(node, "PUT", "/v1/hunts/park", bearer(OLD), json.dumps(HUNT).encode()).status < 300
+        assert send(node, "PUT", "/v1/hunts/park", bearer(OLD), json.dumps(HUNT).encode()).status < 300
         with node.connect() as stream:
-            stream.sendall(contract.head_of("GET", "/v1/hunts/park/events",
-                                            [*bearer(OLD), ("Accept", "text/event-stream")]))
+            stream.sendall(head_of("GET", "/v1/hunts/park/events",
+                                   [*bearer(OLD), ("Accept", "text/event-stream")]))
             assert stream.recv(4096).startswith(b"HTTP/1.1 200")
             with logs(node, RELOADED):
                 mount(folder / "secret", admin=NEW)
@@ -109,17 +107,18 @@ def a_revoked_token_loses_its_access_and_its_stream(folder):
                 pass
         assert (status(node, OLD), status(node, NEW)) == (401, 200)
         with logs(node, RELOADED):  # though nothing has changed
-            node.process.send_signal(signal.SIGHUP)
-        assert_has_no_secret(node.log())
+            node.signal(signal.SIGHUP)
+        assert_has_no_secret(node.whole_log())
 
 
-def a_rotation_node_by_node_rejects_nothing(folder):
+@only_if("--long" in ARGUMENTS)
+def test_a_rotation_node_by_node_rejects_nothing(folder):
     with contextlib.ExitStack() as stack:
         nodes = []
         for name in ("n1", "n2", "n3"):
             rename(folder / f"{name}.token", OLD + "\n")
             origin = {"cluster_found": "false", "cluster_join": nodes[0].peer} if nodes else {}
-            nodes.append(stack.enter_context(Node(environment(
+            nodes.append(stack.enter_context(node_with(environment(
                 folder, name, http_admin_token_file=folder / f"{name}.token", backend_token=BACKEND, **origin))))
         for sent, text in ((OLD, f"{OLD}\nalso-accept: {NEW}\n"), (NEW, NEW + "\n")):
             with never_rejected(nodes, sent):
@@ -127,16 +126,17 @@ def a_rotation_node_by_node_rejects_nothing(folder):
                     with logs(node, RELOADED):
                         rename(folder / f"n{number}.token", text)
                     # The system leader may not know this token yet.
-                    contract.wait_until("the new token", lambda node=node: status(node, NEW) == 200, 20)
+                    wait_until("the new token", lambda node=node: status(node, NEW) == 200, 20)
         assert [status(node, OLD) for node in nodes] == [401] * 3
 
 
-def unusable_token_files_keep_the_old_token_and_are_logged_once(folder):
+@only_if("--long" in ARGUMENTS)
+def test_unusable_token_files_keep_the_old_token_and_are_logged_once(folder):
     admin, backend = folder / "admin", folder / "backend"
     admin.write_text(OLD + "\n")
     backend.write_text(BACKEND + "\n")
     too_many = NEW + "".join(f"\nalso-accept: {NEW}{i}" for i in range(8))
-    with Node(environment(folder, http_admin_token_file=admin, http_backend_token_file=backend)) as node:
+    with node_with(environment(folder, http_admin_token_file=admin, http_backend_token_file=backend)) as node:
         with never_rejected([node], OLD):
             for text in ("", NEW[:3], OLD[:-1], f"{NEW}\nalso-accept:", too_many, BACKEND):
                 with logs(node, KEPT):
@@ -145,14 +145,14 @@ def unusable_token_files_keep_the_old_token_and_are_logged_once(folder):
                 admin.unlink()
             with logs(node, RELOADED):  # takes two more polls
                 backend.write_text(f"{BACKEND}\nalso-accept: {BACKEND}3\n")
-            assert node.log().count(KEPT) == 7, node.log()
+            assert node.whole_log().count(KEPT) == 7, node.whole_log()
             with logs(node, "may be read by everybody"):
                 admin.write_text(NEW + "\n")
                 admin.chmod(0o644)
         with logs(node, RELOADED):
             admin.chmod(0o600)
         assert (status(node, OLD), status(node, NEW), status(node, BACKEND + "3")) == (401, 200, 403)
-        assert_has_no_secret(node.log())
+        assert_has_no_secret(node.whole_log())
 
 
 # --- Certificates
@@ -205,13 +205,13 @@ def readiness(node):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     with context.wrap_socket(node.connect()) as connection:
-        return contract.send(node, "GET", "/readyz", connection=connection).body.decode()
+        return send(node, "GET", "/readyz", connection=connection).body.decode()
 
 
-def only_issuers_that_clients_need_count(folder):
+def test_only_issuers_that_clients_need_count(folder):
     def is_expired(*chain, trusted="root"):
         settings = environment(folder, tls_cert="".join(chain), tls_key=key_of(folder, "leaf"))
-        said = run({**settings, "SSL_CERT_FILE": f"{folder}/{trusted}.pem"}, "cairnd", "--check")
+        said = run_with({**settings, "SSL_CERT_FILE": f"{folder}/{trusted}.pem"}, "cairnd", "--check")
         return "an issuer in the chain expired" in said
 
     issue(folder, "root", "root", 99)
@@ -225,23 +225,24 @@ def only_issuers_that_clients_need_count(folder):
     assert is_expired(leaf, issuer, cross, trusted="other")
 
 
-def a_mounted_certificate_is_reloaded_and_its_issuer_counts(folder):
+def test_a_mounted_certificate_is_reloaded_and_its_issuer_counts(folder):
     issue(folder, "root", "root", 99)
     expired = issue(folder, "expired", "root", -1)
     first, second = issue(folder, "first", "expired", 90), issue(folder, "second", "root", 90)
     mount(folder / "tls", crt=first + expired, key=key_of(folder, "first"))
-    with Node(environment(folder, http_tls_cert=folder / "tls/crt", http_tls_key=folder / "tls/key")) as node:
-        contract.wait_until("the alarm", lambda: "the HTTPS certificate expired on" in readiness(node), 20)
+    with node_with(environment(folder, http_tls_cert=folder / "tls/crt", http_tls_key=folder / "tls/key")) as node:
+        wait_until("the alarm", lambda: "the HTTPS certificate expired on" in readiness(node), 20)
         with logs(node, RENEWED):
             mount(folder / "tls", crt=second, key=key_of(folder, "second"))
         assert serves(node, second)
-        contract.wait_until("its end", lambda: "certificate" not in readiness(node), 20)
+        wait_until("its end", lambda: "certificate" not in readiness(node), 20)
         with logs(node, "is longer than 1 MiB"):  # reading all of this sparse file would take minutes
             os.truncate(folder / "tls/crt", 1 << 40)
         assert serves(node, second)
 
 
-def unusable_certificates_keep_the_old_one_and_are_logged_once(folder):
+@only_if("--long" in ARGUMENTS)
+def test_unusable_certificates_keep_the_old_one_and_are_logged_once(folder):
     cert, key = folder / "cert", folder / "key"
     issue(folder, "root", "root", 99)
     issuer, expired = issue(folder, "issuer", "root", 99), issue(folder, "expired", "root", -1, "issuer")
@@ -249,7 +250,7 @@ def unusable_certificates_keep_the_old_one_and_are_logged_once(folder):
     past = issue(folder, "past", "issuer", -1, "second")
     cert.write_text(first + expired)
     key.write_text(key_of(folder, "first"))
-    with Node(environment(folder, http_tls_cert=cert, http_tls_key=key)) as node:
+    with node_with(environment(folder, http_tls_cert=cert, http_tls_key=key)) as node:
         def refuses(change, why, current):
             with logs(node, why):
                 change()
@@ -265,22 +266,14 @@ def unusable_certificates_keep_the_old_one_and_are_logged_once(folder):
         with logs(node, RENEWED):
             cert.write_text(second + issuer)
         refuses(lambda: cert.write_text(second + expired), f'{NOT_RENEWED} file={cert} why="an issuer', second)
-        assert node.log().count(NOT_RENEWED) == 6, node.log()
+        assert node.whole_log().count(NOT_RENEWED) == 6, node.whole_log()
 
 
-def main():
-    os.umask(0o077)
-    scenarios = [a_revoked_token_loses_its_access_and_its_stream, only_issuers_that_clients_need_count,
-                 a_mounted_certificate_is_reloaded_and_its_issuer_counts]
-    if "--long" in sys.argv:
-        scenarios += [a_rotation_node_by_node_rejects_nothing,
-                      unusable_token_files_keep_the_old_token_and_are_logged_once,
-                      unusable_certificates_keep_the_old_one_and_are_logged_once]
-    for scenario in scenarios:
-        print(scenario.__name__, flush=True)
-        with tempfile.TemporaryDirectory(prefix="cairn-reload-") as folder:
-            scenario(Path(folder))
+@unshared_fixture
+def folder(stack):
+    return Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-reload-")))
 
 
 if __name__ == "__main__":
+    os.umask(0o077)
     main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """What nodes have archived, played again.
 
     test_replay.py [cluster]
@@ -11,31 +10,21 @@ import contextlib
 import datetime
 import json
 import os
-import signal
 import subprocess
-import sys
 import tarfile
 import tempfile
-import time
 
-sys.dont_write_bytecode = True
-
-from test_backup import (BIN, RUSH, STORED, Crowd, Node, awards_of, back_up, contract, get, is_whole, run,
-                         scores_of, wait_for_boards)
+from harness import BIN, Node, cairnctl, is_replicated, run, send, wait_until
+from harness.cases import ARGUMENTS, main, only_if
+from integration.backups import back_up, replay
+from integration.crowd_hunt import RUSH, Crowd, assert_restores_to, awards_of, get, is_whole, scores_of
+from stored.answers import STORED
 
 EPOCH_MS = 1000
 
 
-def replay(*arguments):
-    code, said, complaint = run("cairn-replay", "--json", *arguments)
-    assert code == 0, said + complaint
-    return json.loads(said)
-
-
 def refusal(code, *arguments):
-    ended, said, complaint = run("cairn-replay", *arguments)
-    assert ended == code, (ended, said, complaint)
-    return complaint
+    return run("cairn-replay", *arguments, code=code).stderr
 
 
 def when(epoch):
@@ -46,7 +35,7 @@ def when(epoch):
 
 # --- Kept archives --------------------------------------------------------------------------------
 
-def archives_of_earlier_releases_come_to_the_same():
+def test_archives_of_earlier_releases_come_to_the_same():
     kept = sorted(name for name in os.listdir(STORED)
                   if os.path.exists(os.path.join(STORED, name, "archive.tar.xz")))
     assert kept, "no archives of earlier releases"
@@ -70,7 +59,7 @@ def kept_archive():
             yield folder, json.load(file)
 
 
-def an_earlier_moment_is_as_equal():
+def test_an_earlier_moment_is_as_equal():
     with kept_archive() as (folder, noted):
         until = "2026-12-24T00:54:50Z"  # what is behind it is archived, too
         replay(folder + "/backup.cairn", folder + "/archive", "--until", until, "--out", folder + "/mid.cairn")
@@ -79,7 +68,7 @@ def an_earlier_moment_is_as_equal():
         assert told["until"] == until and told["from"] == noted["from"], told
 
 
-def what_was_not_judged_is_said():
+def test_what_was_not_judged_is_said():
     with kept_archive() as (folder, noted):
         backup = folder + "/backup.cairn"
         told = replay(backup, folder + "/archive")
@@ -90,7 +79,7 @@ def what_was_not_judged_is_said():
         assert "began at %s: claims before %s were not" % (told["began"], told["from"]) in said, said
 
 
-def damage_is_no_difference():
+def test_damage_is_no_difference():
     with kept_archive() as (folder, _):
         backup, archive = folder + "/backup.cairn", folder + "/archive"
         damaged = next(os.path.join(inside, name) for inside, _, names in os.walk(archive)
@@ -111,7 +100,7 @@ def damage_is_no_difference():
         assert told["equal"] and not told["whole"], told
 
 
-def hunts_of_a_later_time_are_said():
+def test_hunts_of_a_later_time_are_said():
     """Without the system group's log: `quay` and `land` were changed on the way."""
     with kept_archive() as (folder, _):
         backup, archive, out = folder + "/backup.cairn", folder + "/archive", folder + "/earlier.cairn"
@@ -130,7 +119,7 @@ def hunts_of_a_later_time_are_said():
         assert not os.path.exists(out) and not os.path.exists(out + ".partial")
 
 
-def a_report_that_is_lost_is_no_success():
+def test_a_report_that_is_lost_is_no_success():
     with kept_archive() as (folder, _), open("/dev/full", "wb") as full:
         ended = subprocess.run([os.path.join(BIN, "cairn-replay"), folder + "/backup.cairn"],
                                stdout=full, stderr=subprocess.PIPE, check=False)
@@ -139,58 +128,39 @@ def a_report_that_is_lost_is_no_success():
 
 # --- A cluster that people play on ----------------------------------------------------------------
 
-def is_replaced(node):
-    """Three nodes are left, and each range has three copies."""
-    cluster = get(node, "/v1/cluster")
-    return len(cluster["members"]) == 3 and all(
-        len(one["voters"]) == 3 and "joining" not in one and "leaving" not in one
-        for one in cluster["ranges"])
-
 
 def play(stack, folder, archives):
     """Until a backup is made. Returns when people began, an epoch on the way, and what was known then."""
     def node(name, **settings):
         archives.append(os.path.join(folder, name))
         os.mkdir(archives[-1])
-        return stack.enter_context(contract.Node(name=name, more=(
-            "archive: { directory: '%s' }\ndisk: { snapshot_bytes: 4096, reserve_bytes: 0 }\n"
-            % archives[-1]), **settings))
+        return stack.enter_context(Node(name, **settings, config={
+            "archive.directory": archives[-1], "disk.snapshot_bytes": 4096, "disk.reserve_bytes": 0}))
 
     nodes = [node("n1", ranges=4, epoch_ms=EPOCH_MS, players_max=20000)]
     nodes += [node(name, join=nodes[0].peer) for name in ("n2", "n3", "n4")]
-    contract.wait_until("a whole cluster", lambda: is_whole(nodes[0], 4))
-    put = contract.send(nodes[1], "PUT", "/v1/hunts/rush", [("Content-Type", "application/yaml")], RUSH)
+    wait_until("a whole cluster", lambda: is_whole(nodes[0], 4))
+    put = send(nodes[1], "PUT", "/v1/hunts/rush", [("Content-Type", "application/yaml")], RUSH)
     active = int(json.loads(put.body)["active_from_epoch"])
-    contract.wait_until("the hunt", lambda: int(get(nodes[0], "/v1/cluster")["epoch"]) >= active)
+    wait_until("the hunt", lambda: int(get(nodes[0], "/v1/cluster")["epoch"]) >= active)
     with Crowd(nodes) as crowd:
-        contract.wait_until("players", lambda: len(crowd.found) > 50)
+        wait_until("players", lambda: len(crowd.found) > 50)
         noon = max(crowd.found.copy().values())
-        contract.wait_until("noon to be settled", lambda: int(get(
+        wait_until("noon to be settled", lambda: int(get(
             nodes[0], "/v1/epochs/latest").get("settled_through_epoch", 0)) >= noon)
-        awards = contract.wait_until("the awards", lambda: awards_of(nodes[0], "&epoch=%d" % noon))
+        awards = wait_until("the awards", lambda: awards_of(nodes[0], "&epoch=%d" % noon))
         crowd.nodes = nodes[:3]
         playing = len(crowd.found)
-        contract.wait_until("nobody to ask the last one", lambda: len(crowd.found) > playing + 1)
-        nodes[3].process.send_signal(signal.SIGKILL)
-        contract.wait_until("its end to be known", lambda: any(
+        wait_until("nobody to ask the last one", lambda: len(crowd.found) > playing + 1)
+        nodes[3].kill()
+        wait_until("its end to be known", lambda: any(
             member["state"] == "failed" for member in get(nodes[0], "/v1/cluster")["members"]))
-        code, said, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % nodes[0].port, "remove", "n4")
-        assert code == 0, said + complaint
-        contract.wait_until("others to take over", lambda: is_replaced(nodes[0]))
+        cairnctl(nodes[0], "remove", "n4")
+        wait_until("others to take over", lambda: is_replicated(nodes[0], 3))
         playing = len(crowd.found)
-        contract.wait_until("more players", lambda: len(crowd.found) > playing + 50)
-        made = back_up(nodes[1].port, folder + "/end.cairn")
+        wait_until("more players", lambda: len(crowd.found) > playing + 50)
+        made = back_up(nodes[1], folder + "/end.cairn")
     return active, noon, awards, scores_of(crowd.found, awards, noon), made
-
-
-def the_cluster_was_so_at_noon(folder, file, awards, scores):
-    with Node(os.path.join(BIN, "cairnd"), folder, ["--restore", file], ready=False) as node:
-        assert node.process.wait(60) == 0, node.complaint()
-    with Node(os.path.join(BIN, "cairnd"), folder) as node:
-        wait_for_boards(node)
-        assert awards_of(node) == awards, "%s\n%s" % (awards, awards_of(node))
-        board = get(node, "/v1/hunts/rush/leaderboard?limit=1000")["entries"]
-        assert {one["player"]: int(one["score"]) for one in board} == scores
 
 
 def the_rules_that_were_in_force_change_nothing(folder, end, archives):
@@ -203,7 +173,8 @@ def the_rules_that_were_in_force_change_nothing(folder, end, archives):
         assert sum(len(one["would_be"]) - len(one["was"]) for one in told["winners"]) == more, told
 
 
-def archives_of_all_nodes_come_to_the_backup():
+@only_if("cluster" in ARGUMENTS)
+def test_archives_of_all_nodes_come_to_the_backup():
     archives = []
     with tempfile.TemporaryDirectory(prefix="cairn-replay-") as folder:
         with contextlib.ExitStack() as stack:
@@ -220,7 +191,7 @@ def archives_of_all_nodes_come_to_the_backup():
         code, said, complaint = run("cairnctl", "--json", "backup", "--verify", out)
         assert code == 0 and json.loads(said)["boards_compared"] == 4, said + complaint
         assert json.loads(said)["players"] == until["players"] == len(scores), said
-        the_cluster_was_so_at_noon(folder, out, awards, scores)
+        assert_restores_to(folder, out, awards, scores)
         wrong_wishes_are_refused(end, archives, noon, out)
 
 
@@ -238,18 +209,6 @@ def wrong_wishes_are_refused(end, archives, noon, out):
     assert "No such file" in refusal(1, end + "2")
     assert "No such file" in refusal(1, end, archives[0] + "2")
     assert not os.path.exists(out + "2") and not os.path.exists(out + "2.partial")
-
-
-def main():
-    stories = [archives_of_earlier_releases_come_to_the_same, an_earlier_moment_is_as_equal,
-               what_was_not_judged_is_said, damage_is_no_difference, hunts_of_a_later_time_are_said,
-               a_report_that_is_lost_is_no_success]
-    if "cluster" in sys.argv[1:]:
-        stories.append(archives_of_all_nodes_come_to_the_backup)
-    for story in stories:
-        began = time.monotonic()
-        story()
-        print("ok %s (%.1f s)" % (story.__name__, time.monotonic() - began), flush=True)
 
 
 if __name__ == "__main__":

@@ -1,23 +1,20 @@
-#!/usr/bin/python3
 """cairn-replay, its what-if analysis and cairn-load on a real node, in hunts with answers, routes and late claims."""
 
 import datetime
 import json
 import os
-import sys
-import tempfile
 import time
 import uuid
 from typing import Any
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, send, wait_until  # noqa: E402
-from test_what_if import JSON, back_up, judge, program, write  # noqa: E402
+from harness import Node, run, send, wait_until
+from harness.cases import main, needs
+from integration.backups import replay
+from integration.what_if import backup_of, judge, write
 
 # The order is pond, trees, zoo, gate if shuffled, and pond, trees, gate, zoo if rotated. Their tree is the elm.
 ADA = "4be0643f-1d98-573b-97cd-ca98a65347dd"
+JSON = [("Content-Type", "application/json")]
 PLACES = {"gate": 0, "pond": 1000, "oak": 2000, "elm": 3000, "finish": 4000, "well": 5000, "cup": 6000}
 ROUTE = {"order": "shuffle", "stations": ["gate", "zoo", "pond", "trees"], "last": "finish"}
 
@@ -77,12 +74,12 @@ def would_score(node: Node, backup: str, text: dict[str, Any]) -> int | None:
     return int(ada[0]["would_be"]["score"]) if ada else None
 
 
-def a_what_if_changes_the_route_and_the_answers(node: Node) -> None:
+def test_a_what_if_changes_the_route_and_the_answers(node: Node) -> None:
     publish(node, hunt("park"))
     Player(node, "park").tries(
         ("pond", "found"), ("oak", "nothing"), ("elm", "found"), ("gate", "nothing"), ("Mammouth", "nothing"),
         ("L’ÉLÉPHANT !", "found"), ("finish", "nothing"))
-    backup = back_up(node, "park.cairn")
+    backup = backup_of(node, "park.cairn")
     assert judge(backup, write(node, "same.json", json.dumps(hunt("park"))))["changed"] == 0
     everything = points("pond", "elm", "gate", "zoo", "finish")
     assert would_score(node, backup, hunt("park", route={**ROUTE, "order": "rotate"})) == everything
@@ -95,33 +92,32 @@ def a_what_if_changes_the_route_and_the_answers(node: Node) -> None:
     assert would_score(node, backup, hunt("park", answers=("mammouth",))) is None
 
 
-def a_what_if_adds_a_route_to_a_plain_hunt(node: Node) -> None:
+def test_a_what_if_adds_a_route_to_a_plain_hunt(node: Node) -> None:
     plain = [{key: one[key] for key in ("id", "at", "radius", "points")} for one in hunt("plain")["treasures"][:-1]]
     publish(node, hunt("plain", route=None, treasures=plain))
     Player(node, "plain").tries(("gate", "found"), ("pond", "found"), ("oak", "found"), ("elm", "found"),
                                 ("strasse 12", "nothing"))
-    assert would_score(node, back_up(node, "plain.cairn"), hunt("plain")) == points("pond", "elm", "zoo")
+    assert would_score(node, backup_of(node, "plain.cairn"), hunt("plain")) == points("pond", "elm", "zoo")
 
 
-def a_what_if_adds_and_removes_the_grace_period(node: Node) -> None:
+def test_a_what_if_adds_and_removes_the_grace_period(node: Node) -> None:
     closes_ms = now_ms() - 60000
     closed = {"closes_at": moment(closes_ms)}
     publish(node, hunt("late", **closed, late_ms=3600000))
     publish(node, hunt("strict", **closed))
     Player(node, "late").tries(("pond", "found"), ("cup", "closed"), time_ms=closes_ms - 5000)
     Player(node, "strict").tries(("pond", "ended"), ("cup", "ended"), ("well", "ended"), time_ms=closes_ms - 5000)
-    backup = back_up(node, "late.cairn")
+    backup = backup_of(node, "late.cairn")
     assert would_score(node, backup, hunt("late", **closed)) == 0
     assert would_score(node, backup, hunt("late", **closed, late_ms=1000)) == 0
     assert would_score(node, backup, hunt("strict", **closed, late_ms=3600000)) == points("pond", "well")
 
 
-def the_load_generator_finishes_routes(node: Node, name: str, *options: str) -> list[dict[str, Any]]:
+def generate_load(node: Node, name: str, *options: str) -> list[dict[str, Any]]:
     publish(node, hunt(name))
     record = os.path.join(node.folder, name + ".record")
-    made = program("cairn-load", "--target", "http://127.0.0.1:%d" % node.port, "--hunt", name, "--players", "20",
-                   "--seed", "1", "--rate", "2000", "--batch", "20", "--seconds", "1", "--record", record, *options)
-    assert made.returncode == 0, made.stderr
+    run("cairn-load", "--target", node.url, "--hunt", name, "--players", "20", "--seed", "1", "--rate", "2000",
+        "--batch", "20", "--seconds", "1", "--record", record, *options, code=0)
     with open(record, encoding="utf-8") as file:
         lines = [json.loads(line) for line in file]
     found = {line["result"]["treasure"] for line in lines if line.get("result", {}).get("outcome") == "found"}
@@ -129,18 +125,18 @@ def the_load_generator_finishes_routes(node: Node, name: str, *options: str) -> 
     return lines
 
 
-def main() -> None:
-    with tempfile.TemporaryDirectory() as archive, Node(more="archive: { directory: %s }" % archive) as node:
-        a_what_if_changes_the_route_and_the_answers(node)
-        a_what_if_adds_a_route_to_a_plain_hunt(node)
-        a_what_if_adds_and_removes_the_grace_period(node)
-        the_load_generator_finishes_routes(node, "binary", "--format", "protobuf")
-        lines = the_load_generator_finishes_routes(node, "typed")
-        spellings = {line["answer"] for line in lines if line.get("result", {}).get("treasure") == "zoo"}
-        assert len(spellings) == 8, spellings
-        verified = program("cairn-replay", "--json", back_up(node, "all.cairn"), archive)
-        told = json.loads(verified.stdout)
-        assert verified.returncode == 0 and told["equal"] and told["whole"], told
+def test_the_load_generator_finishes_routes(node: Node) -> None:
+    generate_load(node, "binary", "--format", "protobuf")
+    lines = generate_load(node, "typed")
+    spellings = {line["answer"] for line in lines if line.get("result", {}).get("treasure") == "zoo"}
+    assert len(spellings) == 8, spellings
+
+
+@needs(test_a_what_if_changes_the_route_and_the_answers, test_a_what_if_adds_a_route_to_a_plain_hunt,
+       test_a_what_if_adds_and_removes_the_grace_period, test_the_load_generator_finishes_routes)
+def test_the_archive_replays_to_the_backup(node: Node, archive: str) -> None:
+    told = replay(backup_of(node, "all.cairn"), archive)
+    assert told["equal"] and told["whole"], told
 
 
 if __name__ == "__main__":

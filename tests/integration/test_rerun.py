@@ -1,24 +1,17 @@
-#!/usr/bin/python3
 """Running a hunt again and duplicating it, with cairnctl, on four nodes. One has no system replica."""
 
 import concurrent.futures
-import contextlib
 import hashlib
 import json
-import os
-import subprocess
-import sys
-import tempfile
 import time
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
+from harness import Cluster, Node, cairnctl, head_of, insist, run, send, wait_until
+from harness.cases import fixture, main, needs
+from integration.backups import replay
 
-from node import Node, head_of, send, wait_until  # noqa: E402
-
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
 EPOCH_MS = 100
 PARK = "/v1/hunts/park"
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(40000)
@@ -29,27 +22,14 @@ HUNT = {"hunt": "park", "plane": "flat", "join": {"code": "HAFEN7QXM2PL", "max":
 REOPENS = "reopens the ended hunt"
 
 
-def run(program: str, *words: str, typed: str = "", token: str = "", code: int = 0) -> str:
-    done = subprocess.run([os.path.join(BIN, program), *words], input=typed, encoding="utf-8", capture_output=True,
-                          check=False, env={**os.environ, **({"CAIRN_TOKEN": token} if token else {})})
-    assert done.returncode == code, done
+def ctl(node: Node, *words: str, typed: str = "", **how: Any) -> str:
+    done = cairnctl(node, *words, stdin=typed, **how)
     return done.stdout + done.stderr
 
 
-def ctl(node: Node, *words: str, **how: Any) -> str:
-    return run("cairnctl", "--node", f"127.0.0.1:{node.port}", *words, **how)
-
-
 def ask(node: Node, method: str, target: str, body: Any = None, token: str = "", status: int = 200) -> Any:
-    headers = [("Content-Type", "application/json"), *([("Authorization", "Bearer " + token)] if token else [])]
-    data = json.dumps(body).encode() if isinstance(body, dict) else body
-
-    def decided() -> Any:
-        answer = send(node, method, target, headers, data)
-        return answer.status != 503 and answer
-    answer = wait_until(target, decided)
-    assert answer.status == status, (target, answer.status, answer.body)
-    return json.loads(answer.body) if "json" in answer.header("Content-Type") else answer.body
+    answer = insist(node, method, target, body, token, status=status)
+    return answer.body if answer.value is None else answer.value
 
 
 def await_board(node: Node, epoch: Any) -> None:
@@ -107,13 +87,13 @@ class Event:
         return ctl(self.last, "hunts", "put", "-", "--dry-run", typed=json.dumps({**HUNT, **keys}))
 
 
-def a_publication_that_reopens_the_result_is_noted(event: Event) -> None:
+def test_a_publication_that_reopens_the_result_is_noted(event: Event) -> None:
     assert REOPENS in event.dry_run()
     assert REOPENS in event.dry_run(opens_at="2090-01-01T00:00:00Z", closes_at="2090-01-02T00:00:00Z")
     assert REOPENS not in event.dry_run(title="Renamed", closes_at="2020-01-01T00:00:00Z")
 
 
-def the_organiser_runs_it_again_and_its_streams_end(event: Event) -> None:
+def test_the_organiser_runs_it_again_and_its_streams_end(event: Event) -> None:
     ask(event.first, "PUT", PARK + "/message", {"text": "Goodbye"})
     ask(event.first, "PUT", PARK + "/pause", b"")
     wait_until("the pause", lambda: ask(event.last, "GET", PARK)["play"] == "paused")
@@ -129,7 +109,8 @@ def the_organiser_runs_it_again_and_its_streams_end(event: Event) -> None:
             assert time.monotonic() < until
 
 
-def every_node_shows_the_same_hunt_without_players(event: Event) -> None:
+@needs(test_the_organiser_runs_it_again_and_its_streams_end)
+def test_every_node_shows_the_same_hunt_without_players(event: Event) -> None:
     first_epoch = ask(event.last, "GET", PARK + "/info")["first_epoch"]
     for node in event.nodes:
         wait_until("the new run", lambda: ask(node, "GET", PARK + "/info")["first_epoch"] == first_epoch)
@@ -143,7 +124,8 @@ def every_node_shows_the_same_hunt_without_players(event: Event) -> None:
         assert claim(node, event.players[0], "GATE7QXM2P", 401)["why"] == "other_hunt"
 
 
-def the_same_phones_play_again_from_the_start(event: Event) -> None:
+@needs(test_every_node_shows_the_same_hunt_without_players)
+def test_the_same_phones_play_again_from_the_start(event: Event) -> None:
     assert REOPENS not in event.dry_run()
     assert "notes" not in publish(event.last)
     again = play(event.last, "b", "a")
@@ -151,7 +133,8 @@ def the_same_phones_play_again_from_the_start(event: Event) -> None:
     assert claim(event.last, event.players[0], "GATE7QXM2P", 401)["why"] == "other_hunt"
 
 
-def proofs_and_events_tell_the_runs_apart(event: Event) -> None:
+@needs(test_the_same_phones_play_again_from_the_start)
+def test_proofs_and_events_tell_the_runs_apart(event: Event) -> None:
     assert ask(event.last, "GET", PARK + "/proof/key") != event.proof_key
     proof = wait_until("the win", lambda: b"won chest" in (text := ask(event.last, "GET", PARK + "/proof")) and text)
     assert proof.count(b"won chest") == 1
@@ -162,7 +145,7 @@ def proofs_and_events_tell_the_runs_apart(event: Event) -> None:
     assert all(int(one["epoch"]) < first_epoch for one in event.events["events"])
 
 
-def a_duplicate_has_the_pictures_and_codes_but_no_players(event: Event) -> None:
+def test_a_duplicate_has_the_pictures_and_codes_but_no_players(event: Event) -> None:
     ctl(event.last, "hunts", "duplicate", "park", "zoo", token=event.organiser, code=1)
     said = ctl(event.last, "hunts", "duplicate", "park", "zoo")
     copy, original = (ask(event.last, "GET", target) for target in ("/v1/hunts/zoo", PARK))
@@ -175,41 +158,32 @@ def a_duplicate_has_the_pictures_and_codes_but_no_players(event: Event) -> None:
     assert ask(event.last, "GET", PARK) == original
 
 
-def reopening_is_reported_without_a_dry_run_too(event: Event) -> None:
+def test_reopening_is_reported_without_a_dry_run_too(event: Event) -> None:
     publish(event.last, closes_at="2020-01-01T00:00:00Z")
     assert REOPENS in ctl(event.last, "hunts", "put", "-", typed=json.dumps(HUNT))
 
 
-def restore(node: Node, backup: str) -> None:
-    node.process.kill()
-    node.process.wait()
-    node.process.stdout.close()
-    arguments = [*node.process.args, "--set=node.data=" + tempfile.mkdtemp(dir=node.folder) + "/data"]
-    subprocess.run([*arguments, "--restore", backup], check=True, capture_output=True)
-    node.process = subprocess.Popen(arguments, stdout=subprocess.PIPE, stderr=node.said)
-    node.__enter__()
-
-
-def a_backup_has_the_new_run_and_the_archives_the_old_one(event: Event) -> None:
+@needs(test_the_same_phones_play_again_from_the_start)
+def test_a_backup_has_the_new_run_and_the_archives_the_old_one(event: Event) -> None:
     node = event.first
     backup, earlier, file = (node.folder + name for name in ("/end.cairn", "/noon.cairn", "/park.json"))
     ctl(node, "backup", backup)
     Path(file).write_text(json.dumps(HUNT), encoding="utf-8")
-    run("cairn-replay", backup, event.archive)
-    what_if = json.loads(run("cairn-replay", "--json", backup, event.archive, "--hunt", file))
+    run("cairn-replay", backup, event.archive, code=0)
+    what_if = replay(backup, event.archive, "--hunt", file)
     assert (what_if["claims"], what_if["changed"]) == (2, 0), what_if
     noon = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(event.noon))
-    run("cairn-replay", backup, event.archive, "--until", noon, "--out", earlier)
+    run("cairn-replay", backup, event.archive, "--until", noon, "--out", earlier, code=0)
     for other in event.nodes[1:]:
-        other.process.kill()
+        other.kill()
     for restored, expected in ((backup, {"b": "5", "a": "1"}), (earlier, {"a": "5", "b": "1"})):
-        restore(node, restored)
+        node.restore(restored)
         wait_until("the scores", lambda: scores(node) == expected)
         assert ask(node, "GET", f"{PARK}/files/{SHA}") == PNG
         ask(node, "GET", PARK, token=event.organiser)
 
 
-def the_last_places_are_kept_from_organisers() -> None:
+def test_the_last_places_are_kept_from_organisers() -> None:
     with Node(ranges=1) as node:
         def fill(numbers: range) -> None:
             with concurrent.futures.ThreadPoolExecutor(4) as pool:
@@ -227,24 +201,11 @@ def the_last_places_are_kept_from_organisers() -> None:
         assert (refusal["status"], refusal["code"]) == (409, "full") and "delete a hunt" in refusal["detail"], refusal
 
 
-def main() -> None:
-    with contextlib.ExitStack() as stack:
-        folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-rerun-"))
-        nodes: list[Node] = []
-        for number in range(4):
-            nodes.append(stack.enter_context(Node(name=f"n{number + 1}", join=nodes[0].peer if nodes else None,
-                                                  epoch_ms=EPOCH_MS, threads=2 * (number == 3),
-                                                  more=f"archive: {{ directory: {folder} }}")))
-        event = Event(nodes, folder)
-        for step in (a_publication_that_reopens_the_result_is_noted, the_organiser_runs_it_again_and_its_streams_end,
-                     every_node_shows_the_same_hunt_without_players, the_same_phones_play_again_from_the_start,
-                     proofs_and_events_tell_the_runs_apart, a_duplicate_has_the_pictures_and_codes_but_no_players,
-                     reopening_is_reported_without_a_dry_run_too,
-                     a_backup_has_the_new_run_and_the_archives_the_old_one):
-            began = time.monotonic()
-            step(event)
-            print(f"ok {step.__name__} ({time.monotonic() - began:.1f} s)", flush=True)
-    the_last_places_are_kept_from_organisers()
+@fixture
+def event(stack: ExitStack, folder: str) -> Event:
+    cluster = stack.enter_context(Cluster(3, epoch_ms=EPOCH_MS, threads=0, config={"archive.directory": folder}))
+    cluster.add(threads=2)
+    return Event(cluster.nodes, folder)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Results for an organiser: `cairnctl export` writes tables that spreadsheets read as they are, and
 `cairnctl first` tells two who argue what was written down."""
 
@@ -6,16 +5,13 @@ import csv
 import datetime
 import json
 import os
-import subprocess
-import sys
-import tempfile
 import time
 import uuid
+from contextlib import ExitStack
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, send, wait_until  # pylint: disable=wrong-import-position
+from harness import Node, cairnctl, send, wait_until
+from harness.cases import fixture, main
+from harness.programs import Result
 
 PLAYERS = 1200  # more than a page
 FILES = ["players.csv", "finds.csv", "awards.csv"]
@@ -46,10 +42,8 @@ def claim(node: Node, numbers: range, seq: int, x: int) -> list[dict[str, str]]:
     return results
 
 
-def run(node: Node, *words: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        [os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl"),
-         "--node", "http://127.0.0.1:%d" % node.port, *words], capture_output=True, text=True, check=False)
+def run(node: Node, *words: str) -> Result:
+    return cairnctl(node, *words, code=None)
 
 
 def export(node: Node, folder: str, *options: str) -> str:
@@ -71,7 +65,8 @@ def void(node: Node, number: int, seq: int) -> None:
     assert answer.status == 200, answer.body
 
 
-def play(node: Node) -> list[dict[str, str]]:
+@fixture
+def both(node: Node) -> list[dict[str, str]]:
     """All find the gate, one a cellar that he should not have; two want the prize. Returns what those were
     answered."""
     closes = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=6)
@@ -88,10 +83,12 @@ def play(node: Node) -> list[dict[str, str]]:
     void(node, 5, 2)
     both = claim(node, range(7, 8), 2, 1000) + claim(node, range(9, 10), 2, 1000)
     assert [one["outcome"] for one in both] == ["pending", "pending"], both
+    wait_until("the hunt to be over and counted", lambda: node.get("/v1/hunts/fair/players?limit=1")[1].get("final"))
     return both
 
 
-def the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[str, str]]) -> None:
+def test_the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[str, str]]) -> None:
+    folder += "/tables"
     told = export(node, folder)
     assert told.startswith("fair: %d players, %d finds, 1 awards\n" % (PLAYERS, PLAYERS + 3)), told
     assert "not final" not in told, told
@@ -116,7 +113,8 @@ def the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[s
     assert abs(written - seconds) < 0.001, awards
 
 
-def nothing_is_written_over(node: Node, folder: str) -> None:
+def test_nothing_is_written_over(node: Node, folder: str, both: object) -> None:
+    export(node, folder)
     before = {name: os.stat(os.path.join(folder, name)).st_mtime_ns for name in FILES}
     again = run(node, "export", "fair", "--out", folder)
     assert again.returncode == 1 and "players.csv: the file already exists" in again.stderr, again
@@ -126,7 +124,7 @@ def nothing_is_written_over(node: Node, folder: str) -> None:
     assert sorted(os.listdir(folder)) == sorted(FILES[1:]), "what was begun is left"
 
 
-def other_separators_and_mistakes(node: Node, folder: str) -> None:
+def test_other_separators_and_mistakes(node: Node, folder: str, both: object) -> None:
     export(node, folder + "/semicolons", "--separator", ";")
     assert len(read(folder + "/semicolons", "players.csv", ";")) == PLAYERS
     assert run(node, "export", "fair").returncode == 2
@@ -136,7 +134,7 @@ def other_separators_and_mistakes(node: Node, folder: str) -> None:
     assert not os.listdir(folder + "/none")
 
 
-def two_are_told_who_was_first(node: Node) -> None:
+def test_two_are_told_who_was_first(node: Node, both: object) -> None:
     told = run(node, "first", "fair", "prize").stdout
     assert player(7) + " was first, by " in told and "The rule: " in told, told
     assert told.index(player(7) + "  won") < told.index(player(9) + "  lost"), told
@@ -150,23 +148,17 @@ def two_are_told_who_was_first(node: Node) -> None:
     assert run(node, "first", "fair", "prize", player(7)).returncode == 1
 
 
-def what_was_voided_is_marked(node: Node) -> None:
+def test_what_was_voided_is_marked(node: Node, both: object) -> None:
     void(node, 1, 1)
     finders = json.loads(send(node, "GET", "/v1/hunts/fair/treasures/gate/finders?limit=2").body)["finders"]
     assert [(one["player"], one.get("voided"), one["points"]) for one in finders] == [
         (player(1), True, 0), (finders[1]["player"], None, 10)], finders
 
 
-def main() -> None:
-    with tempfile.TemporaryDirectory() as folder, Node(ranges=4, players_max=4000) as node:
-        both = play(node)
-        wait_until("the hunt to be over and counted", lambda: json.loads(
-            send(node, "GET", "/v1/hunts/fair/players?limit=1").body).get("final"))
-        the_tables_have_what_was_answered(node, folder + "/tables", both)
-        nothing_is_written_over(node, folder + "/tables")
-        other_separators_and_mistakes(node, folder)
-        two_are_told_who_was_first(node)
-        what_was_voided_is_marked(node)
+@fixture
+def node(stack: ExitStack) -> Node:
+    return stack.enter_context(Node(ranges=4, players_max=4000))
 
 
-main()
+if __name__ == "__main__":
+    main()

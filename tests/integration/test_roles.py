@@ -1,19 +1,11 @@
-#!/usr/bin/python3
 """An organiser cannot pose as another hunt or as the administrator: listing, misleading text, and the audit trail."""
 
 import json
-import os
-import subprocess
-import sys
 import uuid
-from pathlib import Path
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
+from harness import Node, cairnctl, insist, send, wait_until
+from harness.cases import fixture, main
 
-from node import Node, send, wait_until  # noqa: E402
-
-CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 ADMIN = "sesame"
 # Hebrew with a direction mark, Persian with a non-joiner, an isolate, and emoji sequences.
 HONEST = "שלום\u200f می\u200cخواهم \u2066Tor 3\u2069 🏴\u200d☠\ufe0f 👩🏽\u200d🚀"
@@ -21,14 +13,8 @@ HONEST = "שלום\u200f می\u200cخواهم \u2066Tor 3\u2069 🏴\u200d☠\uf
 
 def call(node, token, method, target, body=None):
     """Retries as a client does, and demands success."""
-    headers = [("Content-Type", "application/json")] + ([("Authorization", "Bearer " + token)] if token else [])
-
-    def decided():
-        answer = send(node, method, target, headers, json.dumps(body).encode() if body else b"")
-        return answer.status not in (503, 504) and b"retry shortly" not in answer.body and answer
-    answer = wait_until(f"{method} {target}", decided)
-    assert answer.status == 200, (method, target, answer.status, answer.body)
-    return json.loads(answer.body)
+    return insist(node, method, target, body or b"", token, status=200,
+                  retry=lambda answer: answer.status in (503, 504) or b"retry shortly" in answer.body).value
 
 
 def publish(node, token, hunt, query="", **keys):
@@ -60,7 +46,7 @@ def join(node, hunt):
         send(node, "POST", f"/v1/hunts/{hunt}/join", [("Content-Type", "application/json")], body).body).get("player"))
 
 
-def only_the_administrator_lists_a_hunt(node):
+def test_only_the_administrator_lists_a_hunt(node):
     token = invite(node, "twin", listed=False)
     for query, keys in (("?dry_run=true", {}), ("", {}), ("", {}), ("", {"listed": True, "title": "School rally"})):
         assert "listed" in noted(publish(node, token, "twin", query, **keys)), (query, keys)
@@ -77,7 +63,7 @@ def only_the_administrator_lists_a_hunt(node):
     assert not is_public(node, "twin")
 
 
-def an_organisers_texts_cannot_reverse_letters(node):
+def test_an_organisers_texts_cannot_reverse_letters(node):
     token = invite(node, "text", title="\u202ederots")
     assert stored(node, "text")["title"] == "\u202ederots"
     call(node, token, "PUT", "/v1/hunts/text", stored(node, "text"))
@@ -90,7 +76,7 @@ def an_organisers_texts_cannot_reverse_letters(node):
         assert texts + [hunt["treasures"][0][key] for key in ("title", "hint", "question")] == 7 * [kept], hunt
 
 
-def an_organisers_messages_and_reasons_have_no_controls(node):
+def test_an_organisers_messages_and_reasons_have_no_controls(node):
     token = invite(node, "bell")
     given, kept = "a\x1b[2J\x7f\x9b\u202eb\r\n\tc", "a [2J \xa0\u202bb \n\tc"
     assert call(node, token, "PUT", "/v1/hunts/bell/message", {"text": given})["message"] == kept
@@ -114,7 +100,7 @@ def correct_as_both(node, hunt):
 
 
 def logged_roles(nodes, hunt, message):
-    lines = [line for node in nodes for line in Path(node.folder, "err").read_text(encoding="utf-8").splitlines()]
+    lines = [line for node in nodes for line in node.whole_log().splitlines()]
     return sorted(line.split("role")[-1].strip('=":}') for line in lines if message in line and hunt in line)
 
 
@@ -124,30 +110,25 @@ def assert_roles_are_logged(nodes, hunt):
         wait_until(f"the roles of `{message}`", lambda: logged_roles(nodes, hunt, message) == roles, 10)
 
 
-def the_audit_trail_and_the_log_name_the_role(leader):
+def test_the_audit_trail_and_the_log_name_the_role(node):
     """The second node has no replica, so every request is forwarded."""
-    with Node(name="n2", join=leader.peer, token=ADMIN) as node:
-        page, roles = correct_as_both(node, "signed")
+    with Node(name="n2", join=node.peer, token=ADMIN) as other:
+        page, roles = correct_as_both(other, "signed")
         assert roles == 3 * ["organiser"] + 3 * ["administrator"], roles
-        assert_roles_are_logged([leader, node], "signed")
-        table = subprocess.run([CAIRNCTL, "--node", f"http://127.0.0.1:{node.port}", "corrections", "signed",
-                                page.split("/")[-1]], env={**os.environ, "CAIRN_TOKEN": ADMIN}, encoding="utf-8",
-                               capture_output=True, check=True).stdout
+        assert_roles_are_logged([node, other], "signed")
+        table = cairnctl(other, "corrections", "signed", page.split("/")[-1], token=ADMIN).stdout
         assert [line.split()[-1] for line in table.splitlines()] == ["ROLE", *roles], table
 
 
-def below_level_12_only_the_log_names_the_role():
+def test_below_level_12_only_the_log_names_the_role():
     with Node(token=ADMIN, level=11) as node:
         assert correct_as_both(node, "older")[1] == 6 * [None]
         assert_roles_are_logged([node], "older")
 
 
-def main():
-    with Node(token=ADMIN, replicas=1) as node:
-        for test in (only_the_administrator_lists_a_hunt, an_organisers_texts_cannot_reverse_letters,
-                     an_organisers_messages_and_reasons_have_no_controls, the_audit_trail_and_the_log_name_the_role):
-            test(node)
-    below_level_12_only_the_log_names_the_role()
+@fixture
+def node(stack):
+    return stack.enter_context(Node(token=ADMIN, replicas=1))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 """One client cannot deny service to others (G12), shown on real nodes. X misbehaves, and Y has another address.
 
-    test_shedding.py [--tls] [--long] [unittest's arguments]
+    test_shedding.py [--tls] [--long]
 
 Without --long the larger loads are scaled down. Nothing here asserts a latency: ./dev bench greedy measures those."""
 
@@ -10,33 +10,29 @@ import os
 import signal
 import ssl
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 from collections import Counter
 from collections.abc import Iterable
 from contextlib import ExitStack, closing, suppress
-from pathlib import Path as FilePath
 from typing import Any
 
-sys.path.insert(0, str(FilePath(__file__).resolve().parents[1] / "bench"))
+from bench.events import Readers
+from bench.guarded import (ADMIN, BACKEND, CLUB, CODE, EPOCH_MS, LOAD_S, GuardedNode, X, Y, claims, greedy, player_ids,
+                           three_nodes)
+from bench.node import HUNT, BenchNode
+from crowd import player
+from crowd.greedy import BODY_BYTES, Guesses, Idle, Queries, Silent, Slow, Streams, Unfinished, Unread
+from crowd.link import Client, Link, Path, ask_once, bearer, outcome, request
+from crowd.pace import Pace
+from crowd.phones import Phones
+from crowd.process import Background, raise_descriptor_limit
+from harness import BIN, wait_until
+from harness.cases import ARGUMENTS, main, only_if
 
-from guarded import (ADMIN, BACKEND, CLUB, CODE, EPOCH_MS, LOAD_S, GuardedNode, X, Y, claims, greedy,  # noqa: E402
-                     player_ids, three_nodes)
-from crowd import player  # noqa: E402
-from crowd.greedy import BODY_BYTES, Guesses, Idle, Queries, Silent, Slow, Streams, Unfinished, Unread  # noqa: E402
-from crowd.link import Client, Link, Path, ask_once, bearer, outcome, request  # noqa: E402
-from crowd.pace import Pace  # noqa: E402
-from crowd.phones import Phones  # noqa: E402
-from crowd.process import Background, raise_descriptor_limit  # noqa: E402
-from events import Readers  # noqa: E402
-from node import HUNT, Node  # noqa: E402
-from waiting import wait_for  # noqa: E402
-
-BIN = os.environ["CAIRN_BIN"]
 THREADS = int(os.environ.setdefault("CAIRN_HTTP_THREADS", "0"))
-TLS, LONG = "--tls" in sys.argv, "--long" in sys.argv
+TLS, LONG = "--tls" in ARGUMENTS, "--long" in ARGUMENTS
 SANITIZED = "CAIRN_SANITIZED" in os.environ  # then memory use says nothing
 
 PROXY = "127.0.0.9"
@@ -100,7 +96,7 @@ class Case(unittest.IsolatedAsyncioTestCase):
 
     def node(self, settings: dict[str, Any] | None = None, prefix: Iterable[str] = (), **options: Any) -> GuardedNode:
         node = GuardedNode(BIN, self.folder, EPOCH_MS, secure=TLS, settings=settings, **options)
-        node.prefix = list(prefix)
+        node.words = list(prefix)
         self.enterContext(node)
         self.assertEqual(node.metric("cairn_http_threads"), THREADS)
         node.open_club()
@@ -109,8 +105,8 @@ class Case(unittest.IsolatedAsyncioTestCase):
     async def fill_board(self, node: GuardedNode, players: list[str]) -> None:
         batches = [claims(players[at:at + 1000], 1, ADMIN) for at in range(0, len(players), 1000)]
         self.assertEqual(await claim_labels(node.path(Y), batches), {"200": len(batches)})
-        node.wait_until(lambda: json.loads(node.ask("GET", f"/v1/hunts/{HUNT}/leaderboard?limit=1"))["players"]
-                        == len(players), "the players to be on the board")
+        board = f"/v1/hunts/{HUNT}/leaderboard?limit=1"
+        node.wait("the players on the board", lambda: json.loads(node.ask("GET", board))["players"] == len(players))
 
     async def assert_healthy(self, path: Path) -> None:
         self.assertEqual(await labels(path, [request("GET", target) for target in HEALTH]), {"200": len(HEALTH)},
@@ -119,7 +115,7 @@ class Case(unittest.IsolatedAsyncioTestCase):
     def assert_warned(self, node: GuardedNode, message: str, client: str) -> None:
         """About that client, and at most once in ten seconds."""
         lines = [line for line in node.whole_log().splitlines() if message in line]
-        self.assertTrue(lines and all(client in line for line in lines), node.said())
+        self.assertTrue(lines and all(client in line for line in lines), node.log_tail())
         self.assertLessEqual(len(lines), 1 + node.metric("cairn_uptime_seconds") // 10 + 1, lines)
 
 
@@ -149,7 +145,7 @@ class Connections(Case):
     async def test_slow_connections_lock_nobody_out(self) -> None:
         await self.beside(Slow)
 
-    @unittest.skipUnless(TLS, "needs TLS")
+    @only_if(TLS)
     async def test_handshakes_of_one_client_do_not_hold_up_those_of_another(self) -> None:
         node, hello = self.node(PATIENT), client_hello()
         links = [self.enterContext(closing(Link(node.path(X)))) for _ in range(600)]
@@ -204,7 +200,7 @@ class Crowds(Case):
         await self.poll(node, [Phones(node.path(X), HUNT, players, period_s, rounds)])
         self.assertGreater(node.metric(evicted("connections")), 0)
 
-    @unittest.skipUnless(LONG and not TLS, "the handshakes of this crowd need more cores than a test can assume")
+    @only_if(LONG and not TLS)  # the handshakes of this crowd need more cores than a test can assume
     async def test_a_default_node_serves_twenty_thousand_phones(self) -> None:
         """In four processes, each of which needs 5000 descriptors."""
         node, players = self.node(), player_ids(20000)
@@ -222,7 +218,7 @@ class Crowds(Case):
 
     async def test_a_load_generator_and_its_readers_reach_no_default_limit(self) -> None:
         readers, connections, seconds = size((30, 32, 1), (1000, 192, 5))
-        node = self.enterContext(Node(BIN, self.folder, EPOCH_MS, secure=TLS))
+        node = self.enterContext(BenchNode(BIN, self.folder, EPOCH_MS, secure=TLS))
         # Handshakes yield the CPU to claims, so on a busy machine they would outlast the first requests' timeout.
         options = {"connections": connections, "seconds": seconds, "connect-first": None}
         with Readers(BIN, [node], readers, os.path.join(self.folder, "events"), 1) as following:
@@ -247,7 +243,7 @@ class Buffers(Case):
             sent = (claims(players, seq + 2, "") for seq in range(count))
             self.assertEqual(await claim_labels(node.path(Y), sent), {"200": count})
             if evicts:
-                node.wait_until(lambda: node.metric(evicted("buffers")) > 0, "an eviction")
+                node.wait("an eviction", lambda: node.metric(evicted("buffers")) > 0)
             if not SANITIZED:
                 self.assertLess(node.memory_mb("VmHWM") - before_mb, GROWTH_MB)
 
@@ -255,7 +251,7 @@ class Buffers(Case):
         node = self.node(PATIENT, backend=False)
         await self.beside(node, Unfinished(node.path(X), size(250, 2000)), player_ids(1000))
         self.assert_warned(node, "limit reached, evicting from the largest client", X)
-        node.wait_until(lambda: node.metric("cairn_http_buffer_bytes") < BODY_BYTES, "the budget to be returned")
+        node.wait("the budget to be returned", lambda: node.metric("cairn_http_buffer_bytes") < BODY_BYTES)
 
     async def test_unread_boards_take_bounded_memory(self) -> None:
         """The short form over TLS only exceeds the budget, which needs half as many handshakes. A sanitized node
@@ -290,11 +286,11 @@ class Joins(Case):
                 counts = running.counts().items()
                 return Counter({name[len("guesses "):]: count for name, count in counts if name[8].isdigit()})
 
-            wait_for("the first guesses", lambda: guessed().total() > 2 * GUESSES_BURST)
+            wait_until("the first guesses", lambda: guessed().total() > 2 * GUESSES_BURST)
             for source, hunt, code in ((Y, CLUB, CODE), (X, LONG_CLUB, LONG_CODE)):
                 joins = [player.join(hunt, code) for _ in range(100)]
                 self.assertEqual(await labels_in_parallel(node.path(source), joins, 300), {"200": 100}, source)
-            wait_for("all guesses", lambda: guessed().total() >= guesses, LOAD_S)
+            wait_until("all guesses", lambda: guessed().total() >= guesses, LOAD_S)
             self.assert_few_compared(guessed(), began)
         self.assertLessEqual(node.metric("cairn_join_wrong_code_total"), GUESSES_BURST + 1 + time.monotonic() - began)
         self.assertGreater(node.metric(throttled("join")), guesses / 2)
@@ -351,7 +347,7 @@ class Reads(Case):
         honest, count = await node.join(Y), size(30, 200)
         # A sanitized node may need over a second for 4800 requests, and then sheds them before they reach their share.
         with greedy(Queries(node.path(X), 600, HUNT, per_s=50000, pipelined=1 if SANITIZED else 8)) as running:
-            wait_for("the queries", lambda: running.counts()["queries 200"] > 600)
+            wait_until("the queries", lambda: running.counts()["queries 200"] > 600)
             self.assertEqual(await labels(node.path(Y), count * [player.awards(CLUB)]), {"200": count})
             self.assertEqual(await claim_labels(node.path(Y), (honest.claim() for _ in range(count))), {"200": count})
         self.assertGreater(node.metric(throttled("query")), 0)
@@ -364,7 +360,7 @@ class Shutdown(Case):
         honest, kept = await node.join(Y), self.enterContext(closing(Client(node.path(Y))))
         self.assertFalse((await kept.ask(request("GET", "/readyz"))).closes)
         began = time.monotonic()
-        node.process.send_signal(signal.SIGTERM)
+        node.signal(signal.SIGTERM)
         while (ready := await ask_once(node.path(Y), request("GET", "/readyz"))).status == 200:
             self.assertLess(time.monotonic() - began, LOAD_S)
         self.assertEqual(ready.status, 503)
@@ -377,4 +373,4 @@ class Shutdown(Case):
 
 if __name__ == "__main__":
     raise_descriptor_limit()
-    unittest.main(argv=[word for word in sys.argv if word not in ("--tls", "--long")], verbosity=2)
+    main()

@@ -1,19 +1,13 @@
-#!/usr/bin/python3
 """Five nodes, of which two have no replica of the system group: each names its leader and reads its own writes, and
 the survivors keep taking traffic when the group loses its quorum."""
 
-import contextlib
 import json
-import os
-import subprocess
-import sys
 import time
+from contextlib import ExitStack
 from typing import Any
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Answer, Node, metric, send, wait_until  # noqa: E402
+from harness import Answer, Cluster, Node, cairnctl, insist, metric, send, wait_until
+from harness.cases import fixture, main
 
 HUNT = {"hunt": "park", "plane": "flat", "join": {"code": "K7QXM2PLRA4T", "max": 50},
         "treasures": [{"id": "gate", "at": {"x": 0, "y": 0}, "radius": 10, "points": 1}]}
@@ -27,13 +21,10 @@ def get(node: Node, path: str) -> Any:
 
 def put(node: Node, path: str, body: object) -> Answer:
     """Repeats the request if it meets a change of leader."""
-    def accepted() -> Answer | None:
-        answer = send(node, "PUT", path, [("Content-Type", "application/json")], json.dumps(body).encode())
-        return answer if answer.status == 200 else None
-    return wait_until("PUT " + path, accepted)
+    return insist(node, "PUT", path, body, retry=lambda answer: answer.status != 200)
 
 
-def every_node_names_the_leader(nodes: dict[str, Node]) -> list[str]:
+def await_named_leader(nodes: dict[str, Node]) -> list[str]:
     """Returns the voters."""
     def agreed() -> list[str] | None:
         leaders = [name for name, node in nodes.items() if metric(node, "cairn_system_leader") == 1]
@@ -42,13 +33,12 @@ def every_node_names_the_leader(nodes: dict[str, Node]) -> list[str]:
             return None
         voters = get(nodes[leaders[0]], "/v1/cluster")["system"]["voters"]
         settled = all(not view["ranges_moving"] and set(view["system"]["voters"]) == set(voters) for view in views)
-        status = subprocess.run([os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl"), "--node",
-                                 f"http://127.0.0.1:{nodes['n5'].port}", "status"], capture_output=True, text=True)
+        status = cairnctl(nodes["n5"], "status", code=None)
         return voters if settled and len(voters) == 3 and f"system   led by {leaders[0]};" in status.stdout else None
     return wait_until("all nodes to name the system group's leader", agreed)
 
 
-def every_node_reads_its_own_writes(nodes: dict[str, Node]) -> None:
+def test_every_node_reads_its_own_writes(nodes: dict[str, Node]) -> None:
     for name, node in nodes.items():
         for number in range(3):
             text = f"{name} {number}"
@@ -58,16 +48,17 @@ def every_node_reads_its_own_writes(nodes: dict[str, Node]) -> None:
             assert gave_up or get(node, PARK + "/info")["message"] == text
 
 
-def every_node_gets_a_confirmed_answer(nodes: dict[str, Node]) -> None:
+def test_every_node_gets_a_confirmed_answer(nodes: dict[str, Node]) -> None:
     put(nodes["n1"], PARK + "/organiser", {"players_max": 50})
     for node in nodes.values():
         wait_until("the quota", lambda: get(node, PARK + "/organiser") == {"players_max": 50})
         wait_until("a rejection", lambda: send(node, "GET", PARK, WRONG_TOKEN).status == 401)
 
 
-def the_survivors_of_a_lost_quorum_take_traffic(nodes: dict[str, Node], voters: list[str]) -> None:
+def test_the_survivors_of_a_lost_quorum_take_traffic(nodes: dict[str, Node]) -> None:
+    voters = await_named_leader(nodes)
     for name in voters[1:]:
-        nodes.pop(name).process.kill()
+        nodes.pop(name).kill()
     wait_until("the strict check to fail", lambda: send(nodes[voters[0]], "GET", "/readyz").status == 503)
     for node in nodes.values():
         wait_until("no leader", lambda: "leader" not in get(node, "/v1/cluster")["system"])
@@ -76,16 +67,16 @@ def the_survivors_of_a_lost_quorum_take_traffic(nodes: dict[str, Node], voters: 
     assert send(nodes[voters[0]], "GET", "/readyz?scope=other").status == 503
 
 
-def main() -> None:
-    with contextlib.ExitStack() as stack:
-        nodes = {"n1": stack.enter_context(Node(epoch_ms=1000))}
-        put(nodes["n1"], PARK, HUNT)
-        for name in ("n2", "n3", "n4", "n5"):
-            nodes[name] = stack.enter_context(Node(name=name, join=nodes["n1"].peer))
-        every_node_names_the_leader(nodes)
-        every_node_reads_its_own_writes(nodes)
-        every_node_gets_a_confirmed_answer(nodes)
-        the_survivors_of_a_lost_quorum_take_traffic(nodes, every_node_names_the_leader(nodes))
+@fixture
+def nodes(stack: ExitStack) -> dict[str, Node]:
+    cluster = stack.enter_context(Cluster(1, {"epoch_ms": 1000}))
+    put(cluster.nodes[0], PARK, HUNT)
+    for _ in range(4):
+        cluster.add()
+    named = {node.name: node for node in cluster.nodes}
+    await_named_leader(named)
+    return named
 
 
-main()
+if __name__ == "__main__":
+    main()

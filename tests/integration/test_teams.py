@@ -1,19 +1,11 @@
-#!/usr/bin/python3
 """`cairnctl teams` at a real node: creating teams, listing them, and printing and reprinting their cards."""
 
-import ctypes
-import ctypes.util
 import json
-import os
-import subprocess
-import sys
 import uuid
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, send, wait_until  # noqa: E402
-from test_codes import BIN, Sheet, pixels_of, read_symbols  # noqa: E402
+from harness import Node, cairnctl, send, wait_until
+from harness.cases import fixture, main, needs
+from integration.cards import Sheet, pixels_of, read_symbols
 
 TOKEN = "sesame"
 URL = "https://play.example"
@@ -22,11 +14,9 @@ HUNT = "hunt: %s\ntitle: Cup\nplane: flat\n%s\ntreasures: [{ id: a, code: A, poi
 
 
 def ctl(node, *words, code=0, stdin=b""):
-    done = subprocess.run([BIN + "/cairnctl", "--node", "http://127.0.0.1:%d" % node.port, *words], input=stdin,
-                          env=dict(os.environ, CAIRN_TOKEN=TOKEN), capture_output=True, check=False)
-    assert done.returncode == code, (words, done.returncode, done.stderr.decode())
+    done = cairnctl(node, *words, stdin=stdin, token=TOKEN, code=code)
     assert code == 0 or not done.stdout, done.stdout
-    return done.stdout.decode(), done.stderr.decode()
+    return done.stdout, done.stderr
 
 
 def teams(node, *words, **more):
@@ -46,7 +36,7 @@ def status_of(node, hunt, team):
     return send(node, "GET", path, [("Authorization", "Bearer " + token)]).status
 
 
-def teams_are_created_once_before_the_hunt_opens(node):
+def test_teams_are_created_once_before_the_hunt_opens(node):
     put(node, "cup", "opens_at: 2090-01-01T00:00:00Z\njoin: { code: HAFEN, closed: true, max: 4 }")
     assert "no teams" in ctl(node, "teams", "cards", "cup", "--url", URL, code=1)[1]
     first = teams(node, "add", "cup", "Füchse", "<b>Owls & co")
@@ -58,14 +48,14 @@ def teams_are_created_once_before_the_hunt_opens(node):
     assert sorted(team["name"] for team in teams(node, "list", "cup")) == ["<b>Owls & co", "Four", "Füchse", "ぞう"]
 
 
-def cards_stay_valid_until_the_token_is_replaced(node):
+@needs(test_teams_are_created_once_before_the_hunt_opens)
+def test_cards_stay_valid_until_the_token_is_replaced(node):
     cards = teams(node, "cards", "cup", "--url", URL + "/")
     sheet = Sheet(ctl(node, "teams", "cards", "cup", "--url", URL)[0])
     assert len(sheet.cards) == len(cards) == 4
-    zbar = ctypes.util.find_library("zbar")
     for team, (title, name, box, outlines, address) in zip(cards, sheet.cards):
         assert (title, name, address) == ("Cup", team["name"], URL + "/play/cup")
-        assert zbar is None or read_symbols(ctypes.CDLL(zbar), *pixels_of(box, outlines)) == [team["link"]]
+        assert read_symbols(*pixels_of(box, outlines)) == [team["link"]]
         assert status_of(node, "cup", team) == 200
     old = cards[0]
     ctl(node, "token", "cup", old["player"])
@@ -90,7 +80,7 @@ def cards_of(node, *names):
     return [(team["name"], team["player"]) for team in json.loads(out)["teams"]], err
 
 
-def a_player_who_takes_a_name_is_not_that_team(node):
+def test_a_player_who_takes_a_name_is_not_that_team(node):
     put(node, "open", "join: { code: HAFEN }")
     rival = as_player(node, "POST", "/join", {"key": "r" * 22, "code": "HAFEN", "name": "Foxes"})["player"]
     cards, err = cards_of(node, "Foxes")
@@ -111,7 +101,7 @@ def a_player_who_takes_a_name_is_not_that_team(node):
     assert (again, wolves) == (foxes["player"], rival) and bears != owls["player"]
 
 
-def names_are_read_as_people_save_them(node):
+def test_names_are_read_as_people_save_them(node):
     put(node, "lists", "join: { code: HAFEN }")
     text = "Les Éléphants\t\r\n\r\n  Größe 2 \r\nlast"
     for encoding in ("utf-8", "utf-8-sig", "utf-16", "cp1252"):
@@ -125,7 +115,8 @@ def lines(count):
     return "".join("Team %d\n" % number for number in range(count)).encode()
 
 
-def bad_input_creates_nothing(node):
+@needs(test_names_are_read_as_people_save_them)
+def test_bad_input_creates_nothing(node):
     put(node, "app", "")
     for words, stdin, message in [
         (["lists", "ok", "x" * 41], b"", "name 2 "),
@@ -145,14 +136,15 @@ def bad_input_creates_nothing(node):
     assert len(teams(node, "list", "lists")) == 4
 
 
-def every_place_of_the_limit_can_be_used(node):
+def test_every_place_of_the_limit_can_be_used(node):
     """Although each range has its own share of them."""
     for number in range(3):
         put(node, "exact-%d" % number, "join: { code: HAFEN, max: 16 }")
         assert len(teams(node, "add", "exact-%d" % number, "-", stdin=lines(16))) == 16
 
 
-def a_crowd_gets_no_cards_by_accident(node):
+@needs(test_names_are_read_as_people_save_them)
+def test_a_crowd_gets_no_cards_by_accident(node):
     claims = [{"player": str(uuid.uuid4()), "seq": 1, "code": "A", "time_ms": 0} for _ in range(TEAMS_MAX)]
     headers = [("Content-Type", "application/json"), ("Authorization", "Bearer " + TOKEN)]
     assert send(node, "POST", "/v1/hunts/lists/claims", headers, json.dumps({"claims": claims}).encode()).status == 200
@@ -160,17 +152,10 @@ def a_crowd_gets_no_cards_by_accident(node):
     assert "more than 1000 players" in ctl(node, "teams", "cards", "lists", "--url", URL, code=1)[1]
 
 
-def main():
-    with Node(ranges=8, token=TOKEN, players_max=10000) as node:
-        teams_are_created_once_before_the_hunt_opens(node)
-        cards_stay_valid_until_the_token_is_replaced(node)
-        a_player_who_takes_a_name_is_not_that_team(node)
-        names_are_read_as_people_save_them(node)
-        bad_input_creates_nothing(node)
-        every_place_of_the_limit_can_be_used(node)
-        a_crowd_gets_no_cards_by_accident(node)
-    return 0
+@fixture
+def node(stack):
+    return stack.enter_context(Node(ranges=8, token=TOKEN, players_max=10000))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

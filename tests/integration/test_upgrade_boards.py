@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Boards during a rolling upgrade from the release whose cairnd is the argument.
 
 Four nodes hold three replicas of each range, so each also depends on the others' summaries. Of several hunts only some
@@ -6,21 +5,16 @@ change. In every mix of releases, and while the level rises, all nodes must repo
 each epoch. At the end, the hunts that have not changed have the digests that the old release computed.
 """
 
-import contextlib
 import itertools
 import json
-import os
-import subprocess
-import sys
 import time
-from unittest import mock
 
-sys.dont_write_bytecode = True
-
-from test_backup import BIN, contract  # noqa: E402
-from test_public_hunt import Node  # noqa: E402
-from make import order, player, put  # noqa: E402
-import park  # noqa: E402
+from harness import Cluster, wait_until
+from harness.cases import ARGUMENTS, main
+from integration.upgrades import has_risen, is_placed, upgrade
+from stored import park
+from stored.directory import player
+from stored.make import order, put
 
 BUSY = ("quay", "dunes")
 IDLE = ("moor", "heath")
@@ -45,7 +39,7 @@ def play(node, hunt, players):
         results = park.succeed(node, "POST", "/hunt", hunt=hunt, claims=claims)["results"]
         return all(result["outcome"] != "unavailable" for result in results)
 
-    contract.wait_until("the claims", judged)
+    wait_until("the claims", judged)
     order(node, "PUT", "%s/players/%s/name" % (hunt, new[0]), name="Player " + new[0][-4:])
 
 
@@ -58,7 +52,7 @@ def view_of(node, epoch):
 
 
 def compare(nodes, epoch):
-    views = [contract.wait_until("epoch %d" % epoch, lambda node=node: view_of(node, epoch)) for node in nodes]
+    views = [wait_until("epoch %d" % epoch, lambda node=node: view_of(node, epoch)) for node in nodes]
     assert all(view == views[0] for view in views), json.dumps(views)
     return views[0]["hunts"]
 
@@ -75,33 +69,10 @@ def play_and_compare(nodes):
     return compare(nodes, epoch)
 
 
-def is_placed(node):
-    cluster = node.get("/v1/cluster")[1]
-    voters = [one["voters"] for one in cluster["ranges"]]
-    return cluster["ranges_moving"] == 0 and all(len(some) == 3 for some in voters) and any(
-        "n4" in some for some in voters)
-
-
-def upgrade(node):
-    node.process.terminate()
-    assert node.process.wait(contract.WAIT_S) == 0
-    node.process.stdout.close()
-    node.process = subprocess.Popen([os.path.join(BIN, "cairnd"), *node.process.args[1:]], stdout=subprocess.PIPE,
-                                    stderr=node.said)
-    node.__enter__()
-
-
-def has_risen(node):
-    page = node.get("/v1/cluster/level")[1]
-    return "level" in page and page["level"] == page["known"]
-
-
-def main():
-    with contextlib.ExitStack() as stack:
-        with mock.patch.dict(os.environ, CAIRN_BIN=os.path.dirname(sys.argv[1])):
-            nodes = [stack.enter_context(Node(epoch_ms=400))]
-            nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3", "n4")]
-        contract.wait_until("the replicas", lambda: is_placed(nodes[0]))
+def test_all_nodes_agree_throughout_the_upgrade():
+    with Cluster(4, {"epoch_ms": 400}, program=ARGUMENTS[0]) as cluster:
+        nodes = cluster.nodes
+        wait_until("the replicas", lambda: is_placed(nodes[0]))
         for hunt in (*BUSY, *IDLE, EMPTY):
             put(nodes[0], hunt, HUNT % hunt)
         for hunt in IDLE:
@@ -114,12 +85,11 @@ def main():
             upgrade(node)
             play_and_compare(nodes)
         park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
-        contract.wait_until("the level", lambda: play_and_compare(nodes) and all(map(has_risen, nodes)))
+        wait_until("the level", lambda: play_and_compare(nodes) and all(map(has_risen, nodes)))
         after = play_and_compare(nodes)
         assert after[len(BUSY):] == before[len(BUSY):], (before, after)
         for node in nodes:
-            with open(node.folder + "/err", encoding="utf-8") as log:
-                assert "diverged" not in log.read()
+            assert "diverged" not in node.whole_log()
 
 
 if __name__ == "__main__":

@@ -1,32 +1,21 @@
-#!/usr/bin/python3
 """Every command of the cairnctl of release 0.2.0, at four nodes of this build and a hunt that uses the newest levels.
 
     test_upgrade_cairnctl.py EARLIER    EARLIER: where tests/earlier/build has built it
 """
 
-import contextlib
 import csv
 import json
 import re
 import subprocess
-import sys
-import tempfile
-import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-
-from test_backup import restore  # noqa: E402
-from test_public_hunt import Node  # noqa: E402
-from test_upgrade_boards import is_placed  # noqa: E402
-from directory import everything, player, send, wait_for_boards, wait_until  # noqa: E402
-from make import put  # noqa: E402
-import club  # noqa: E402
-import island  # noqa: E402
-import park  # noqa: E402
-import school  # noqa: E402
-
-SKIPPED = 77
+from harness import Cluster, send, wait_until
+from harness.cases import ARGUMENTS, fixture, main, needs, skip
+from integration.backups import check_restore
+from integration.upgrades import is_placed
+from stored import club, island, park, school
+from stored.directory import everything, player, wait_for_boards
+from stored.make import put
 
 
 class Ctl:
@@ -51,13 +40,11 @@ class Ctl:
 
     def shows(self, command, *texts):
         """Waits, because lists, boards and copies of the system state follow a little later."""
-        until = time.monotonic() + 60
-        while True:
+        def is_shown():
             done = self.run(*command.split())
-            if done.returncode == 0 and all(text in done.stdout for text in texts):
-                return
-            assert time.monotonic() < until, (texts, done)
-            time.sleep(0.2)
+            return done.returncode == 0 and all(text in done.stdout for text in texts)
+
+        wait_until(f"`{command}` to show {texts}", is_shown, 60, 0.2)
 
 
 def level_of(node):
@@ -76,7 +63,7 @@ def the_level_is_held_and_raised(ctl, nodes):
     ctl.shows("level", str(level_of(ctl.node)["level"]))
 
 
-def the_cluster_is_shown(ctl):
+def test_the_cluster_is_shown(ctl):
     ctl.shows("status", "ready")
     ctl.shows("members", "n1", "n2", "n3", "n4", "alive")
     for command in ("ranges", "shards"):
@@ -85,7 +72,7 @@ def the_cluster_is_shown(ctl):
     ctl.shows("watch --count 2", "n4")
 
 
-def new_keys_survive_get_and_put(ctl):
+def test_new_keys_survive_get_and_put(ctl):
     for command in ("hunts", "hunts list"):
         ctl.shows(command, "island", "park", "school")
     for hunt in ("island", "park", "school"):
@@ -96,7 +83,7 @@ def new_keys_survive_get_and_put(ctl):
         assert ctl.node.get("/v1/hunts/" + hunt)[1] == before
 
 
-def a_hunt_is_imported_given_codes_and_deleted(ctl):
+def test_a_hunt_is_imported_given_codes_and_deleted(ctl):
     (ctl.folder / "walk.csv").write_text("name,lat,lon\nFountain,52.5,13.4\n")
     put(ctl.node, "walk", ctl("hunts", "import", "walk.csv"))
     ctl.shows("hunts get walk", "fountain")
@@ -108,7 +95,7 @@ def a_hunt_is_imported_given_codes_and_deleted(ctl):
     wait_until("the hunt to go", lambda: ctl.node.get("/v1/hunts/walk")[0] == 404)
 
 
-def results_are_read(ctl):
+def test_results_are_read(ctl):
     ctl.shows("board island", player(5))
     ctl.shows("board island " + player(3), player(3))
     ctl.shows("awards island", "finish", player(5))
@@ -123,7 +110,7 @@ def results_are_read(ctl):
     ctl("verify", "island.proof", "--key", send(ctl.node, "GET", "/v1/hunts/island/proof/key").body.decode().strip())
 
 
-def a_hunt_is_paused(ctl):
+def test_a_hunt_is_paused(ctl):
     def listed():
         return next(one for one in ctl.node.get("/v1/hunts")[1]["hunts"] if one["hunt"] == "island")
 
@@ -134,7 +121,7 @@ def a_hunt_is_paused(ctl):
     wait_until("the hunt to go on", lambda: listed().get("play") != "paused")
 
 
-def a_player_is_corrected(ctl):
+def test_a_player_is_corrected(ctl):
     one = club.Member(ctl.node, "club", "Fay")
     one.finds("found", **club.GATE)
 
@@ -155,7 +142,7 @@ def a_player_is_corrected(ctl):
     does("erase", "--yes", name=None, score="0")
 
 
-def a_backup_is_restored_by_this_build(ctl):
+def test_a_backup_is_restored_by_this_build(ctl):
     """The release cannot apply newer records, so it verifies only a backup of its own level, and says so."""
     ctl("backup", "--verify", "level-5.cairn")
     wait_for_boards(ctl.node)
@@ -163,10 +150,10 @@ def a_backup_is_restored_by_this_build(ctl):
     ctl("backup", "newest.cairn")
     done = ctl.run("backup", "--verify", "newest.cairn")
     assert done.returncode == 1 and "higher level" in done.stderr, done
-    restore(str(ctl.folder / "newest.cairn"), answers)
+    check_restore(str(ctl.folder / "newest.cairn"), answers)
 
 
-def a_node_is_drained_and_removed(ctl, node):
+def test_a_node_is_drained_and_removed(ctl, nodes):
     def replicas():
         return {one["name"]: one["replicas"] for one in ctl.node.get("/v1/cluster")[1]["members"]}
 
@@ -174,35 +161,39 @@ def a_node_is_drained_and_removed(ctl, node):
     assert replicas()["n3"] == 0
     ctl("undrain", "n3")
     wait_until("its share", lambda: replicas()["n3"] > 0 and is_placed(ctl.node))
-    node.process.kill()
+    nodes[2].kill()
     ctl.shows("members", "failed")
     ctl("remove", "n3")
     wait_until("its removal", lambda: "n3" not in replicas())
 
 
-def main(earlier):
-    if not (earlier / "bin/cairnctl").exists():
-        print("skipped: release 0.2.0 is not built here")
-        return SKIPPED
-    with contextlib.ExitStack() as stack:
-        nodes = [stack.enter_context(Node(level=5, epoch_ms=400))]
-        nodes += [stack.enter_context(Node(level=5, name=name, join=nodes[0].peer)) for name in ("n2", "n3", "n4")]
-        wait_until("the replicas", lambda: is_placed(nodes[0]))
-        ctl = Ctl(earlier, nodes[3], Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-ctl-"))))
-        put(ctl.node, "club", club.CLUB % "club")
-        ctl("backup", "level-5.cairn")
-        the_level_is_held_and_raised(ctl, nodes)
-        island.play(ctl.node, put, "island", "rotate")
-        park.play_park(ctl.node, put)
-        school.play(ctl.node, "school")
-        for test in (the_cluster_is_shown, new_keys_survive_get_and_put, a_hunt_is_imported_given_codes_and_deleted,
-                     results_are_read, a_hunt_is_paused, a_player_is_corrected, a_backup_is_restored_by_this_build):
-            print(test.__name__.replace("_", " "), flush=True)
-            test(ctl)
-        a_node_is_drained_and_removed(ctl, nodes[2])
-        assert len(ctl.commands) == 41 and not ctl.untried, (len(ctl.commands), ctl.untried)
-    return 0
+@fixture
+def nodes(stack):
+    if not Path(ARGUMENTS[0], "bin/cairnctl").exists():
+        skip("release 0.2.0 is not built here")
+    started = stack.enter_context(Cluster(4, {"epoch_ms": 400}, level=5)).nodes
+    wait_until("the replicas", lambda: is_placed(started[0]))
+    return started
+
+
+@fixture
+def ctl(nodes, folder):
+    earlier = Ctl(Path(ARGUMENTS[0]).resolve(), nodes[3], Path(folder))
+    put(earlier.node, "club", club.CLUB % "club")
+    earlier("backup", "level-5.cairn")
+    the_level_is_held_and_raised(earlier, nodes)
+    island.play(earlier.node, put, "island", "rotate")
+    park.play_park(earlier.node, put)
+    school.play(earlier.node, "school")
+    return earlier
+
+
+@needs(test_the_cluster_is_shown, test_new_keys_survive_get_and_put, test_a_hunt_is_imported_given_codes_and_deleted,
+       test_results_are_read, test_a_hunt_is_paused, test_a_player_is_corrected,
+       test_a_backup_is_restored_by_this_build, test_a_node_is_drained_and_removed)
+def test_every_command_was_tried(ctl):
+    assert len(ctl.commands) == 41 and not ctl.untried, (len(ctl.commands), ctl.untried)
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1]).resolve()))
+    main()

@@ -1,67 +1,48 @@
-#!/usr/bin/python3
 """What each hunt uses, in the API, cairnctl and the metrics, on two nodes of which one holds no replica."""
 
 import hashlib
-import json
 import os
 import pty
 import re
 import subprocess
-import sys
 import time
 import uuid
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
+from harness import BIN, Cluster, Node, insist, metric, request, wait_until
+from harness.cases import fixture, main, needs
 
-from node import Node, send, wait_until  # noqa: E402
-
-CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 ADMIN, BACKEND = "sesame", "poppy"
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(992)
 PLAYERS, QUOTA = 24, 30
+MISSING = "cairn_hunt_missing_ranges"
 HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "PICTURES", "PICTURE", "BYTES", "THROTTLED"]
-
-
-def ask(node, token, method, target, body=None):
-    headers = [("Content-Type", "application/json")] + ([("Authorization", "Bearer " + token)] if token else [])
-    return send(node, method, target, headers, json.dumps(body).encode() if isinstance(body, dict) else body)
 
 
 def call(node, method, target, body=None):
     """Retries as a client does, and demands success."""
-    def decided():
-        answer = ask(node, ADMIN, method, target, body)
-        return answer.status not in (503, 504) and b"retry shortly" not in answer.body and answer
-    answer = wait_until(f"{method} {target}", decided)
-    assert answer.status == 200, (method, target, answer.status, answer.body)
-    return json.loads(answer.body)
+    return insist(node, method, target, body, ADMIN, status=200,
+                  retry=lambda answer: answer.status in (503, 504) or b"retry shortly" in answer.body).value
 
 
 def publish(node, hunt, **keys):
     file = {"hunt": hunt, "plane": "flat", "join": {"code": "HAFEN", "max": QUOTA},
             "treasures": [{"id": "gate", "code": "GATE", "points": 1}], **keys}
     epoch = int(call(node, "PUT", "/v1/hunts/" + hunt, file)["active_from_epoch"])
-    wait_until("the version", lambda: int(json.loads(ask(node, ADMIN, "GET", "/v1/epochs/latest").body)
+    wait_until("the version", lambda: int(request(node, "GET", "/v1/epochs/latest", token=ADMIN).value
                                           .get("epoch", 0)) >= epoch)
 
 
 def series(node, token=None):
     """Returns the hunts' metrics by hunt and name."""
     hunts = {}
-    page = ask(node, token, "GET", "/metrics").body.decode()
+    page = request(node, "GET", "/metrics", token=token).body.decode()
     for name, hunt, value in re.findall(r'^cairn_hunt_(\w+)\{hunt="(.*)"\} (\d+)$', page, re.M):
         hunts.setdefault(hunt, {"hunt": hunt})[name] = int(value)
     return hunts
 
 
-def missing_in_metrics(node):
-    return int(re.search(r"^cairn_hunt_missing_ranges (\d+)$", ask(node, None, "GET", "/metrics").body.decode(),
-                         re.M)[1])
-
-
 def ctl(node, *words, token=ADMIN, stdout=subprocess.PIPE):
-    return subprocess.run([CAIRNCTL, "--node", f"http://127.0.0.1:{node.port}", *words], encoding="utf-8", check=True,
+    return subprocess.run([BIN + "/cairnctl", "--node", node.url, *words], encoding="utf-8", check=True,
                           env={**os.environ, "CAIRN_TOKEN": token}, stdout=stdout, stderr=subprocess.PIPE)
 
 
@@ -77,8 +58,10 @@ def on_terminal(node, *words, token=ADMIN):
     return text[:-1].decode().replace("\r\n", "\n")
 
 
-def play(node):
-    """Returns what the hunt then uses."""
+@fixture
+def used(nodes):
+    """Plays the hunt, and returns what it then uses."""
+    node = nodes[0]
     publish(node, "park")
     token = call(node, "PUT", "/v1/hunts/park/organiser", {"players_max": QUOTA})["token"]
     call(node, "PUT", "/v1/hunts/park/files/" + hashlib.sha256(PNG).hexdigest(), PNG)
@@ -94,20 +77,22 @@ def play(node):
     while throttled < 2:
         number += 1
         assert number < 2000, "the organiser is never throttled"
-        throttled += ask(node, token, "PUT", "/v1/hunts/park/message", {"text": str(number)}).status == 429
+        throttled += request(node, "PUT", "/v1/hunts/park/message", {"text": str(number)}, token).status == 429
     return {"hunt": "park", "players_max": QUOTA, "players": PLAYERS, "finds": PLAYERS - 5, "corrections": 3,
             "pictures": 1, "picture_bytes": len(PNG), "throttled_changes": 2}
 
 
-def every_node_reports_the_whole_cluster(nodes, used):
+def test_every_node_reports_the_whole_cluster(nodes, used):
     """The metrics come first, so only the timer can have fetched their figures."""
     for node in nodes:
-        wait_until("the metrics", lambda: series(node) == {"park": used} and missing_in_metrics(node) == 0)
+        wait_until("the metrics", lambda: series(node) == {"park": used} and metric(node, MISSING) == 0)
     for node in nodes:
         wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": [used], "missing_ranges": []})
 
 
-def the_list_of_hunts_adds_the_usage_where_no_script_reads_it(node):
+@needs(test_every_node_reports_the_whole_cluster)
+def test_the_list_of_hunts_adds_the_usage_where_no_script_reads_it(nodes, used):
+    node = nodes[1]
     table = wait_until("a whole table", lambda: "-" not in (done := ctl(node, "hunts", "usage")).stdout and done)
     assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2".split()], table
     assert table.stderr == ""
@@ -118,7 +103,9 @@ def the_list_of_hunts_adds_the_usage_where_no_script_reads_it(node):
     assert on_terminal(node, "hunts", "list", token=BACKEND) == plain
 
 
-def hidden_hunts_need_a_token_and_deleted_ones_go(node):
+@needs(test_every_node_reports_the_whole_cluster)
+def test_hidden_hunts_need_a_token_and_deleted_ones_go(nodes, used):
+    node = nodes[0]
     publish(node, "secret", listed=False)
     publish(node, "ice", frozen_at=time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
     wait_until("the freeze", lambda: "frozen_epoch" in call(node, "GET", "/v1/hunts/ice/info"))
@@ -130,15 +117,17 @@ def hidden_hunts_need_a_token_and_deleted_ones_go(node):
     assert [hunt["hunt"] for hunt in call(node, "GET", "/v1/usage")["hunts"]] == ["park"]
 
 
-def lost_ranges_are_named(node, holder):
-    holder.process.kill()
+@needs(test_every_node_reports_the_whole_cluster)
+def test_lost_ranges_are_named(nodes, used):
+    holder, node = nodes
+    holder.kill()
     usage = call(node, "GET", "/v1/usage")
     assert usage["missing_ranges"] == [0, 1, 2, 3] and "throttled_changes" not in usage["hunts"][0], usage
-    assert missing_in_metrics(node) == 4
+    assert metric(node, MISSING) == 4
     assert ctl(node, "hunts", "usage").stderr.endswith("did not respond: 0, 1, 2, 3\n")
 
 
-def below_level_12_only_the_system_groups_figures_are_known():
+def test_below_level_12_only_the_system_groups_figures_are_known():
     with Node(token=ADMIN, level=11) as node:
         publish(node, "park")
         known = {"hunt": "park", "pictures": 0, "picture_bytes": 0}
@@ -147,14 +136,9 @@ def below_level_12_only_the_system_groups_figures_are_known():
         assert "need cluster level 12" in ctl(node, "hunts", "usage").stderr
 
 
-def main():
-    tokens = {"token": ADMIN, "backend": BACKEND}
-    with Node(replicas=1, **tokens) as first, Node(name="n2", join=first.peer, **tokens) as second:
-        every_node_reports_the_whole_cluster([first, second], play(first))
-        the_list_of_hunts_adds_the_usage_where_no_script_reads_it(second)
-        hidden_hunts_need_a_token_and_deleted_ones_go(first)
-        lost_ranges_are_named(second, first)
-    below_level_12_only_the_system_groups_figures_are_known()
+@fixture
+def nodes(stack):
+    return stack.enter_context(Cluster(2, {"replicas": 1}, token=ADMIN, backend=BACKEND)).nodes
 
 
 if __name__ == "__main__":

@@ -1,20 +1,14 @@
-#!/usr/bin/python3
 """`cairn-replay --hunt`: a hunt is played on a real node, and judged by other files from its backup."""
 
 import concurrent.futures
 import json
-import os
-import subprocess
-import sys
-import tempfile
 import time
 import uuid
 from typing import Any
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
-sys.dont_write_bytecode = True
-
-from node import Node, send, wait_until  # pylint: disable=wrong-import-position
+from harness import Node, run, send, wait_until
+from harness.cases import main
+from integration.what_if import backup_of, judge, write
 
 HUNT = """hunt: fair
 plane: flat
@@ -24,11 +18,6 @@ treasures:
 """
 JSON = [("Content-Type", "application/json")]
 ADA, BEA, CID = (str(uuid.UUID(int=number)) for number in (1, 2, 3))
-
-
-def program(name: str, *arguments: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), name), *arguments],
-                          capture_output=True, text=True, check=False, timeout=60)
 
 
 def claim(node: Node, player: str, seq: int, x: int) -> str:
@@ -63,25 +52,12 @@ def delete(node: Node) -> None:
     wait_until("no hunt", lambda: send(node, "GET", "/v1/hunts/fair").status == 404)
 
 
-def back_up(node: Node, name: str) -> str:
-    backup = os.path.join(node.folder, name)
-    made = program("cairnctl", "--node", "127.0.0.1:%d" % node.port, "backup", backup)
-    assert made.returncode == 0, made.stderr
-    return backup
-
-
-def judge(backup: str, text: str, *archives: str) -> Any:
-    made = program("cairn-replay", "--json", backup, *archives, "--hunt", text)
-    assert made.returncode == 0, made.stderr
-    return json.loads(made.stdout)
-
-
 def of_two_deleted_ones_the_last_is_judged(node: Node, text: str, rehearsal: Any, archive: str) -> None:
     """They are purged from the backup, so only the archive has them."""
     delete(node)
     play(node, BEA, ADA)
     delete(node)
-    told = judge(back_up(node, "deleted.cairn"), text, archive)
+    told = judge(backup_of(node, "deleted.cairn"), text, archive)
     assert [winner["player"] for winner in told["winners"][0]["was"]] == [BEA], told
     assert told["began"] != rehearsal["began"], told
 
@@ -97,50 +73,42 @@ def a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node: Node, text: st
         assert set(pool.map(lambda i: put(node, "other-%d" % i), range(62))) <= {200, 201}
     wait_until("a number", lambda: put(node, "fair") in (200, 201))
     play(node, BEA, ADA)
-    told = judge(back_up(node, "again.cairn"), text, archive)
+    told = judge(backup_of(node, "again.cairn"), text, archive)
     assert [winner["player"] for winner in told["winners"][0]["was"]] == [BEA], told
     assert [winner["player"] for winner in told["winners"][0]["would_be"]] == [ADA], told
 
 
-def write(node: Node, name: str, text: str) -> str:
-    path = os.path.join(node.folder, name)
-    with open(path, "w", encoding="utf-8") as file:
-        file.write(text)
-    return path
+def test_a_hunt_is_judged_by_other_files(node: Node, archive: str) -> None:
+    play(node, ADA, BEA)
+    backup = backup_of(node, "fair.cairn")
+    told = judge(backup, write(node, "same.yaml", HUNT))
+    assert (told["changed"], told["winners"], told["players"]) == (0, [], []), told
+    assert told["claims"] >= 4 and told["claims_after_first_change"] == 0, told
 
+    smaller = write(node, "smaller.yaml", HUNT.replace("radius: 30", "radius: 20"))
+    told = judge(backup, smaller)
+    frog = told["winners"][0]
+    assert [winner["player"] for winner in frog["was"]] == [ADA], told
+    assert [winner["player"] for winner in frog["would_be"]] == [BEA], told
+    assert frog["was"][0]["name"] == "Ada", told
+    assert told["claims_after_first_change"] == 1, told  # Ada's second one
 
-def main() -> None:
-    with tempfile.TemporaryDirectory() as archive, Node(more="archive: { directory: %s }" % archive) as node:
-        play(node, ADA, BEA)
-        backup = back_up(node, "fair.cairn")
-        told = judge(backup, write(node, "same.yaml", HUNT))
-        assert (told["changed"], told["winners"], told["players"]) == (0, [], []), told
-        assert told["claims"] >= 4 and told["claims_after_first_change"] == 0, told
+    shown = run("cairn-replay", backup, "--hunt", smaller)
+    assert shown.returncode == 0, shown.stderr
+    rows = [line.split() for line in shown.stdout.splitlines()]
+    assert ["frog", "1", "-", ADA, "Ada"] in rows and ["frog", "-", "1", BEA] in rows, shown.stdout
+    assert "1 of %d claims came after" % told["claims"] in shown.stdout, shown.stdout
+    assert shown.stdout.startswith("fair, which began at %s: " % told["began"]), shown.stdout
 
-        smaller = write(node, "smaller.yaml", HUNT.replace("radius: 30", "radius: 20"))
-        told = judge(backup, smaller)
-        frog = told["winners"][0]
-        assert [winner["player"] for winner in frog["was"]] == [ADA], told
-        assert [winner["player"] for winner in frog["would_be"]] == [BEA], told
-        assert frog["was"][0]["name"] == "Ada", told
-        assert told["claims_after_first_change"] == 1, told  # Ada's second one
+    for text, complaint in ((HUNT.replace("radius: 30", "radius: 0"), "treasures[1].radius"),
+                            (HUNT.replace("hunt: fair", "hunt: other"), "no hunt other"),
+                            (HUNT.replace("plane: flat", "plane: geo").replace("x: ", "lon: ")
+                             .replace(", y: ", ", lat: ").replace("1000", "10"), "a different plane")):
+        refused = run("cairn-replay", backup, "--hunt", write(node, "bad.yaml", text))
+        assert refused.returncode == 1 and complaint in refused.stderr, refused.stderr
 
-        shown = program("cairn-replay", backup, "--hunt", smaller)
-        assert shown.returncode == 0, shown.stderr
-        rows = [line.split() for line in shown.stdout.splitlines()]
-        assert ["frog", "1", "-", ADA, "Ada"] in rows and ["frog", "-", "1", BEA] in rows, shown.stdout
-        assert "1 of %d claims came after" % told["claims"] in shown.stdout, shown.stdout
-        assert shown.stdout.startswith("fair, which began at %s: " % told["began"]), shown.stdout
-
-        for text, complaint in ((HUNT.replace("radius: 30", "radius: 0"), "treasures[1].radius"),
-                                (HUNT.replace("hunt: fair", "hunt: other"), "no hunt other"),
-                                (HUNT.replace("plane: flat", "plane: geo").replace("x: ", "lon: ")
-                                 .replace(", y: ", ", lat: ").replace("1000", "10"), "a different plane")):
-            refused = program("cairn-replay", backup, "--hunt", write(node, "bad.yaml", text))
-            assert refused.returncode == 1 and complaint in refused.stderr, refused.stderr
-
-        of_two_deleted_ones_the_last_is_judged(node, smaller, told, archive)
-        a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node, smaller, archive)
+    of_two_deleted_ones_the_last_is_judged(node, smaller, told, archive)
+    a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node, smaller, archive)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Real nodes whose clocks are a year ahead of their logs, rightly or wrongly (libfaketime).
 
     test_year_off.py KERNEL_CLOCK_LIBRARY [--long]
@@ -7,67 +6,42 @@
 import contextlib
 import glob
 import json
-import os
-import socket
-import subprocess
-import sys
-import tempfile
 import time
 import uuid
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
+from harness import Node, send, wait_until
+from harness.cases import ARGUMENTS, main, only_if, skip
 
-from node import send, wait_until  # noqa: E402
-
-BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
 FAKETIME = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
-CONFIG = """
-node: {{ name: {name}, data: '{folder}/data' }}
-http: {{ listen: '127.0.0.1:{port}' }}
-peer: {{ listen: '{peer}' }}
-cluster: {{ {origin}, ranges: 2, epoch_ms: 100 }}
-disk: {{ reserve_bytes: 0 }}
-"""
 HUNT = b"{hunt: fair, plane: flat, treasures: [{id: cup, at: {x: 0, y: 0}, radius: 9, points: 5, supply: 9}]}"
 
 
-def free_port(host):
-    with socket.create_server((host, 0)) as server:
-        return server.getsockname()[1]
+class ClockNode(Node):
+    """Its ports are fixed: it prints no ready line while it doubts its clock, and its peers must find it again."""
 
-
-class Node:
     def __init__(self, stack, name, host="127.0.0.1", join=None):
-        self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-year-")))
-        self.port, self.peer = free_port("127.0.0.1"), f"tcp://{host}:{free_port(host)}"
-        origin = f"join: ['{join.peer}']" if join else "found: true"
-        (self.folder / "config").write_text(CONFIG.format(name=name, origin=origin, **vars(self)))
-        self.start(0)
-        stack.callback(self.kill)
+        if not FAKETIME:
+            skip("libfaketime is missing; ./dev install brings it")
+        super().__init__(name, join=join and join.peer, defaults={"disk.reserve_bytes": 0}, threads=None, ranges=2,
+                         epoch_ms=100)
+        stack.callback(self.close)
+        self.reserve_ports(host)
+        self.environment = {"LD_PRELOAD": ARGUMENTS[0] + " " + FAKETIME[0], "FAKETIME_NO_CACHE": "1",
+                            "CAIRN_SYNCHRONISED": self.folder + "/synchronised",
+                            "FAKETIME_TIMESTAMP_FILE": self.folder + "/clock", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
+        self.start_at(0)
 
     def set_clock(self, days):
-        (self.folder / "next").write_text(f"+{days}d\n")
-        (self.folder / "next").rename(self.folder / "clock")
+        Path(self.folder, "next").write_text(f"+{days}d\n")
+        Path(self.folder, "next").renamePath(self.folder, "clock")
 
-    def start(self, days, *arguments):
+    def start_at(self, days, *arguments):
         self.set_clock(days)
-        self.process = subprocess.Popen(
-            [BIN + "/cairnd", "--config", self.folder / "config", *arguments], stdout=subprocess.DEVNULL, env={
-                "LD_PRELOAD": sys.argv[1] + " " + FAKETIME[0], "CAIRN_SYNCHRONISED": self.folder / "synchronised",
-                "FAKETIME_TIMESTAMP_FILE": self.folder / "clock", "FAKETIME_NO_CACHE": "1",
-                "FAKETIME_DONT_FAKE_MONOTONIC": "1"})
-
-    def kill(self):
-        self.process.kill()
-        self.process.wait()
-
-    def connect(self):
-        return socket.create_connection(("127.0.0.1", self.port), timeout=60)
+        self.start(*arguments)
 
     def get(self, target):
-        assert self.process.poll() is None
+        assert self.is_running(), self.log_tail()
         with contextlib.suppress(ConnectionError):
             answer = send(self, "GET", target)
             return answer.status, answer.body.decode()
@@ -103,8 +77,8 @@ class Node:
 
 
 def trio(stack, hosts):
-    first = Node(stack, "n1", hosts[0])
-    nodes = [first, Node(stack, "n2", hosts[1], first), Node(stack, "n3", hosts[2], first)]
+    first = ClockNode(stack, "n1", hosts[0])
+    nodes = [first, ClockNode(stack, "n2", hosts[1], first), ClockNode(stack, "n3", hosts[2], first)]
     for node in nodes:
         node.await_ready()
     wait_until("three voters", lambda: all(
@@ -116,53 +90,45 @@ def trio(stack, hosts):
     return nodes
 
 
-def a_lone_node_waits_for_evidence(stack):
-    node = Node(stack, "n1")
+@only_if("--long" not in ARGUMENTS)
+def test_a_lone_node_waits_for_evidence(stack):
+    node = ClockNode(stack, "n1")
     node.publish()
     node.win(0)
     node.kill()
-    node.start(3650)
+    node.start_at(3650)
     node.await_refusal("days ahead of the log")
     node.set_clock(365)  # as NTP does after a boot
     node.await_refusal("365 days ahead of the log")
-    (node.folder / "synchronised").touch()
+    Path(node.folder, "synchronised").touch()
     node.win(365)
 
 
-def three_hosts_vouch_for_each_other(stack):
+@only_if("--long" in ARGUMENTS)
+def test_three_hosts_vouch_for_each_other(stack):
     nodes = trio(stack, ["127.0.0.1", "127.0.0.2", "127.0.0.3"])
     for node, days in zip(nodes, (365, 365, 3650)):
-        node.start(days)
+        node.start_at(days)
     nodes[0].win(365)
     nodes[2].await_refusal("agree with the running nodes")
     nodes[2].set_clock(365)
     nodes[2].win(365)
 
 
-def nodes_on_one_host_need_the_flag_once(stack):
+@only_if("--long" in ARGUMENTS)
+def test_nodes_on_one_host_need_the_flag_once(stack):
     nodes = trio(stack, ["127.0.0.1"] * 3)
     for node in nodes:
-        node.start(365)
+        node.start_at(365)
     for node in nodes:
         wait_until("its peers", lambda: "ahead of the log" in node.get("/readyz")[1])
     time.sleep(2.5)  # nothing must happen during two rounds of probes
     for node in nodes:
         node.await_refusal("from other hosts")
     nodes[0].kill()
-    nodes[0].start(365, "--allow-clock-jump")
+    nodes[0].start_at(365, "--allow-clock-jump")
     for node in nodes:
         node.win(365)
-
-
-def main():
-    if not FAKETIME:
-        print("skipped: libfaketime is not installed")
-        sys.exit(77)
-    several = (three_hosts_vouch_for_each_other, nodes_on_one_host_need_the_flag_once)
-    for story in several if "--long" in sys.argv else (a_lone_node_waits_for_evidence,):
-        with contextlib.ExitStack() as stack:
-            story(stack)
-        print("ok", story.__name__, flush=True)
 
 
 if __name__ == "__main__":

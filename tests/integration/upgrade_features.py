@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """The features of levels 7 to 12 on an aged cluster during and after its upgrade, for test_upgrade_five.c.
 
     upgrade_features.py rejected|change|use|check PORT:FOLDER...
@@ -13,56 +13,32 @@ The first node's folder has the facts of the ageing (tests/lib/age.py), and the 
 
 import itertools
 import json
-import socket
 import sys
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "tests/stored"), str(ROOT / "chaos/rig")]
-
-# The rig comes first: `directory` adds a path with another module named `asking`.
-from play.ageing import large_hunt, page_of, player_ids, small_hunt  # noqa: E402
-from directory import ask, everything, send, wait_for_boards, wait_until  # noqa: E402
-from make import order, put  # noqa: E402
-from test_stored_data import differences  # noqa: E402
-import club  # noqa: E402
-import island  # noqa: E402
-import park  # noqa: E402
-import school  # noqa: E402
-import teams  # noqa: E402
+from harness import Endpoint, insist, send, wait_until
+from play.ageing import large_hunt, page_of, player_ids, small_hunt
+from stored import island, park, school, teams
+from stored.answers import differences
+from stored.directory import ask, everything, wait_for_boards
+from stored.make import order, put
 
 AGED = "harvest"  # created by the earlier release, so it has no instance
 BASE = "/v1/hunts/" + AGED
 LOGO = island.PICTURES[0]
 
 
-class Node:
+class Member(Endpoint):
+    """A node that test_upgrade_five.c runs."""
+
     def __init__(self, argument):
         port, folder = argument.split(":", 1)
-        self.port, self.folder = int(port), Path(folder)
-
-    def connect(self):
-        return socket.create_connection(("127.0.0.1", self.port), timeout=60)
-
-    def get(self, target):
-        answer = send(self, "GET", target)
-        return answer.status, json.loads(answer.body)
+        super().__init__(int(port))
+        self.folder = Path(folder)
 
     def snapshots(self):
         return {file.name for file in (self.folder / "data/snapshots").glob("*.snapshot")}
-
-
-def insist(node, method, target, body):
-    """Retries while there is no leader. `body`: bytes, or a value."""
-    headers, data = ([], body) if isinstance(body, bytes) else (club.JSON, json.dumps(body).encode())
-
-    def attempt():
-        answer = send(node, method, target, headers, data)
-        return answer.status != 503 and answer
-
-    return wait_until(method + " " + target, attempt)
 
 
 def new_version(team):
@@ -191,4 +167,4 @@ def check(nodes):
 
 if __name__ == "__main__":
     STEPS = {"rejected": rejected, "change": change, "use": use, "check": check}
-    STEPS[sys.argv[1]]([Node(one) for one in sys.argv[2:]])
+    STEPS[sys.argv[1]]([Member(one) for one in sys.argv[2:]])

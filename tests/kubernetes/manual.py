@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 
-from sandbox import SOURCE
+from harness import SOURCE
 
 # Without a real kubelet, `kubectl exec [-i] POD [-c CONTAINER] -- COMMAND` runs the stand-in's script.
 KUBECTL = """

@@ -7,12 +7,18 @@ import subprocess
 import sys
 import tempfile
 import time
+from functools import partial
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
+import harness
+from harness import SOURCE
+from harness.cases import skip
+
 BIN = Path(os.environ.get("CAIRN_BIN", SOURCE / "build/release/bin")).resolve()
 TOOLS = [SOURCE / "build/tools/kubernetes/bin", SOURCE / "build/tools"]
 BEGAN = time.monotonic()
+
+wait_until = partial(harness.wait_until, seconds=180, pause_s=0.2)
 
 
 def say(text):
@@ -24,20 +30,6 @@ def run(*command, **options):
     done = subprocess.run([str(word) for word in command], capture_output=True, text=True, timeout=900, **options)
     assert done.returncode == 0, "%s: exit code %d\n%s%s" % (command, done.returncode, done.stdout, done.stderr)
     return done.stdout
-
-
-def wait_until(what, condition, seconds=180):
-    """Returns the condition's first true value."""
-    until = time.monotonic() + seconds
-    while not (value := condition()):
-        assert time.monotonic() < until, "timed out waiting for " + what
-        time.sleep(0.2)
-    return value
-
-
-def skip(why):
-    print("skipped: " + why)
-    sys.exit(77)
 
 
 @contextlib.contextmanager

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The chart is linted, and accepted by a real API server with every option and with awkward release names."""
 
 import json
@@ -10,7 +9,9 @@ import yaml
 import control_plane
 from control_plane import ControlPlane, namespaced
 from custom_resources import define_monitoring_resources
-from sandbox import BIN, SOURCE, run, sandbox, say
+from harness import SOURCE
+from harness.cases import fixture, main
+from sandbox import BIN, run, sandbox
 
 CHART = SOURCE / "packaging/helm/cairn"
 EVERYTHING = {
@@ -61,7 +62,7 @@ def only(kind, values):
     return found
 
 
-def the_chart_lints():
+def test_the_chart_lints(api):
     for values in ({}, EVERYTHING, EXISTING):
         helm("lint", "--strict", CHART, values=values)
     chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
@@ -69,7 +70,7 @@ def the_chart_lints():
     assert "cairn:" + chart["appVersion"] in (SOURCE / "docs/kubernetes.md").read_text()
 
 
-def the_api_server_accepts_every_object():
+def test_the_api_server_accepts_every_object(api):
     """Including the hooks. A pod that is not restricted causes a warning."""
     for release in ("cairn", "demo", "2027", "summer.festival", "a" * 53, "x" * 24 + "-" + "y" * 20):
         for values in ({}, EVERYTHING, EXISTING):
@@ -81,7 +82,7 @@ def the_api_server_accepts_every_object():
                        if one and one["kind"] == "StatefulSet")
 
 
-def mistakes_are_rejected():
+def test_mistakes_are_rejected(api):
     for setting, reason in (("replicas=2", "from 3 to 64"), ("replicas=65", "from 3 to 64"),
                             ("replicaCount=5", "replicaCount"),
                             ("config.cluster.replicas=5", "at least config.cluster.replicas"),
@@ -92,19 +93,19 @@ def mistakes_are_rejected():
         assert done.returncode == 1 and reason in done.stderr, (setting, done.stderr)
 
 
-def only_a_change_of_the_nodes_restarts_them():
+def test_only_a_change_of_the_nodes_restarts_them(api):
     template = only("StatefulSet", {})["spec"]["template"]
     assert only("StatefulSet", {"replicas": 9, "maintenance": True})["spec"]["template"] == template
     assert only("StatefulSet", {"config": {"log": {"format": "json"}}})["spec"]["template"] != template
 
 
-def large_numbers_reach_the_node(folder):
+def test_large_numbers_reach_the_node(api, folder):
     (folder / "cairnd.yaml").write_text(only("ConfigMap", EVERYTHING)["data"]["cairnd.yaml"])
     assert "players_max: 50000000" in run(BIN / "cairnd", "--config", folder / "cairnd.yaml", "--set=node.name=a",
                                           "--set=node.data=a", "--print-config")
 
 
-def the_alerts_pass_their_tests_for_this_release_only(folder):
+def test_the_alerts_pass_their_tests_for_this_release_only(api, folder):
     """The rules' own tests that have one cluster, with the release's job. With another job, they must fail."""
     rules = only("PrometheusRule", EVERYTHING)["spec"]
     relabeling = only("ServiceMonitor", EVERYTHING)["spec"]["endpoints"][0]["relabelings"][0]
@@ -124,7 +125,7 @@ def the_alerts_pass_their_tests_for_this_release_only(folder):
         assert done.returncode == code, done.stdout + done.stderr
 
 
-def secrets_survive_and_a_broken_cluster_can_be_upgraded(api):
+def test_secrets_survive_and_a_broken_cluster_can_be_upgraded(api):
     """No pod runs here, so a hook never finishes, and the count must then not fall."""
     def secret():
         return api.get(namespaced("secrets/cairn"))["data"]
@@ -142,15 +143,16 @@ def secrets_survive_and_a_broken_cluster_can_be_upgraded(api):
     assert secret() == generated
 
 
-def main():
-    with sandbox(*control_plane.PROGRAMS, "promtool") as folder, ControlPlane(folder) as api:
-        define_monitoring_resources(api)
-        for test, *arguments in ([the_chart_lints], [the_api_server_accepts_every_object], [mistakes_are_rejected],
-                                 [only_a_change_of_the_nodes_restarts_them], [large_numbers_reach_the_node, folder],
-                                 [the_alerts_pass_their_tests_for_this_release_only, folder],
-                                 [secrets_survive_and_a_broken_cluster_can_be_upgraded, api]):
-            test(*arguments)
-            say(test.__name__.replace("_", " "))
+@fixture
+def folder(stack):
+    return stack.enter_context(sandbox(*control_plane.PROGRAMS, "promtool"))
+
+
+@fixture
+def api(stack, folder):
+    control = stack.enter_context(ControlPlane(folder))
+    define_monitoring_resources(control)
+    return control
 
 
 if __name__ == "__main__":

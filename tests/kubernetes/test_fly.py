@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """fly.toml and the commands of docs/fly.md, on stand-ins for Fly.io's machines, private network and DNS."""
 
 import contextlib
@@ -9,10 +8,12 @@ import signal
 import tomllib
 
 import container
+from harness import SOURCE
+from harness.cases import main
 from manual import Manual
 from network import Network
 from players import Client, Players
-from sandbox import BIN, SOURCE, sandbox, say, wait_until
+from sandbox import BIN, sandbox, say, wait_until
 
 CONFIG = tomllib.loads((SOURCE / "packaging/fly/fly.toml").read_text())
 PORT = CONFIG["http_service"]["internal_port"]
@@ -143,7 +144,7 @@ def operate(app, manual):
     say("%d acknowledged claims count once, and none failed" % len(players.acknowledged))
 
 
-def main():
+def test_the_manuals_commands_operate_an_app():
     with sandbox(*container.PROGRAMS) as folder, contextlib.ExitStack() as stack:
         manual = Manual("fly.md", folder)
         operate(App(folder, stack, read_secrets(manual)), manual)

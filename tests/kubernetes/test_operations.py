@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The commands of docs/kubernetes.md, from the installation to a restore, while players claim."""
 
 import base64
@@ -13,6 +12,7 @@ import container
 import control_plane
 from control_plane import NAMESPACE, ControlPlane, namespaced
 from custom_resources import define_monitoring_resources
+from harness.cases import main
 from kubelet import Kubelet
 from manual import Manual
 from players import Client, Players
@@ -331,7 +331,7 @@ def operate(release, manual):
     assert not manual.unused, "the manual's commands were not all run: %s" % manual.unused
 
 
-def main():
+def test_the_manuals_commands_operate_a_release():
     with sandbox(*control_plane.PROGRAMS, *container.PROGRAMS, "iptables") as folder, ControlPlane(folder) as api:
         with Kubelet(api, folder) as kubelet:
             api.start_controllers()

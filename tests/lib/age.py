@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """The chaos rig's ageing of a cluster, for tests in C (process_aged.h).
 
     age.py first|later|check FACTS HOST:PORT
@@ -10,11 +10,8 @@ import sys
 from dataclasses import asdict
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-sys.dont_write_bytecode = True
-
-from play.ageing import Ageing, Facts, differences  # noqa: E402
-from stage.server import Server  # noqa: E402
+from play.ageing import Ageing, Facts, differences
+from stage.server import Server
 
 
 def main(step: str, file: Path, address: str) -> int:

@@ -12,7 +12,6 @@ import re
 import shutil
 import signal
 import ssl
-import subprocess
 import threading
 import urllib.error
 import urllib.request
@@ -21,7 +20,7 @@ from typing import Any, Callable
 
 import yaml  # type: ignore[import]
 
-import cluster
+from harness import wait_until
 from machine import Machine
 
 ADDRESS = "10.0.0.%d"
@@ -101,7 +100,7 @@ class Typist(Machine):
                 "copies" in warning for warning in status["warnings"])
 
     def wait_well(self) -> None:
-        cluster.wait_for("%s to be well" % self.name, PATIENCE_S, self.is_well)
+        wait_until("%s to be well" % self.name, self.is_well, PATIENCE_S)
 
     def has(self, package: Path, version: str) -> None:
         """The package lies in root's folder, and no other one."""
@@ -131,7 +130,7 @@ def begin_node(machine: Typist, block: str) -> None:
 def play(machine: Typist) -> None:
     """From the epoch on at which the hunt begins at the latest."""
     put = int(machine.status()["epoch"])
-    cluster.wait_for("the hunt", PATIENCE_S, lambda: int(machine.status().get("epoch", 0)) > put + 2)
+    wait_until("the hunt", lambda: int(machine.status().get("epoch", 0)) > put + 2, PATIENCE_S)
     told = machine.type("cairn-load --target $CAIRN_NODE --ca $CAIRN_CA --token-file $CAIRN_TOKEN_FILE --json "
                         "--hunt harbour --players 50 --rate 100 --seconds 1")
     assert json.loads(told.splitlines()[-1])["acknowledged"] > 0, told
@@ -177,8 +176,8 @@ def found(folder: Path, layers: list[Path], package: Path, page: Page) -> list[T
     machines[0].type(back_up)
     (job,) = yaml.safe_load(prometheus)["scrape_configs"]
     trust = ssl.create_default_context(cafile=str(machines[0].root / "etc/cairn" / job["tls_config"]["ca_file"]))
-    cluster.wait_for("all nodes to tell of the backup", PATIENCE_S, lambda: all(
-        re.search(r"(?m)^cairn_last_backup_seconds [1-9]", text) for text in scrape(job, trust)))
+    wait_until("all nodes to tell of the backup", lambda: all(
+        re.search(r"(?m)^cairn_last_backup_seconds [1-9]", text) for text in scrape(job, trust)), PATIENCE_S)
     refused_without_token(machines[0], trust)
     return machines
 
@@ -218,7 +217,7 @@ def restore(machines: list[Typist], page: Page) -> None:
         machine.type("systemctl start cairnd")
     for machine in machines:
         machine.wait_well()
-    cluster.wait_for("the board", PATIENCE_S, lambda: scores() == before)
+    wait_until("the board", lambda: scores() == before, PATIENCE_S)
 
 
 def run(folder: Path, layers: list[Path], older: Path, package: Path, say: Callable[[str], None]) -> None:

@@ -17,9 +17,7 @@ import zipfile
 from pathlib import Path
 from typing import Callable
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "up"))
-
-import cluster  # noqa: E402
+from harness import wait_until
 
 PAGES = Path(__file__).resolve().parents[2] / "node/pages"
 HUNT = "/v1/hunts/island"
@@ -43,7 +41,7 @@ def post_until(url: str, value: dict, text: str, token: str = "") -> dict:
         except urllib.error.HTTPError as error:
             body = error.read()
         return json.loads(body) if text.encode() in body else None
-    return cluster.wait_for("%s from %s" % (text, url), PATIENCE_S, attempt)
+    return wait_until("%s from %s" % (text, url), attempt, PATIENCE_S)
 
 
 def check_import(url: str, token: str) -> None:

@@ -5,45 +5,35 @@ import os
 import signal
 import ssl
 import subprocess
-import sys
 from pathlib import Path
 
+from harness import Process, wait_until
 from image import Image
+from integration.relay.servers import SECRET, Receiver
 from machine import Machine
-
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "integration/relay"))
-
-from servers import SECRET, Receiver  # noqa: E402
-from waiting import wait_until  # noqa: E402
 
 VOLUME = "var/lib/cairn"
 IDS = "999:999"  # of the files in existing volumes
 CA = "usr/local/share/ca-certificates/receiver.crt"
 
 
-class Container:
+class Container(Process):
+    patience_s = 300
+
     def __init__(self, image: Image, machine: Machine, *command: str, **variables: str) -> None:
-        self.log = machine.log
+        super().__init__(machine.name, machine.log, ["unshare", "--pid", "--fork", *image.inside(machine, *command)],
+                         env=dict(variables, PATH="/usr/sbin:/usr/bin"))
         volume = machine.root.parent / "volume"
         subprocess.run(["cp", "-a", machine.root / VOLUME, volume], check=True)
         subprocess.run(["mount", "--bind", volume, machine.root / VOLUME], check=True)
         subprocess.run(["mount", "-o", "remount,bind,ro", machine.root], check=True)
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(
-                ["unshare", "--pid", "--fork", *image.inside(machine, *command)], stdin=subprocess.DEVNULL, stdout=log,
-                stderr=log, env=dict(variables, PATH="/usr/sbin:/usr/bin"))
+        self.start()
 
-    def wait_logged(self, text: str) -> None:
-        def logged() -> bool:
-            assert self.process.poll() is None, self.log.read_text()
-            return text in self.log.read_text()
-        wait_until("%r in %s" % (text, self.log), logged)
-
-    def stop(self) -> None:
+    def stop_pid_1(self) -> None:
         pid = int(Path("/proc/{0}/task/{0}/children".format(self.process.pid)).read_text())
         assert "\t1\nNSpgid" in Path("/proc/%d/status" % pid).read_text(), "it is not PID 1"
         os.kill(pid, signal.SIGTERM)
-        assert self.process.wait(60) == 0, self.log.read_text()
+        assert self.wait_exit() == 0, self.whole_log()
 
 
 def serve_https(receiver: Receiver, machine: Machine) -> str:
@@ -76,5 +66,5 @@ def run(image: Image, folder: Path) -> None:
                 "20", "--seconds", "1"]
         wait_until("a webhook", lambda: subprocess.run(
             image.inside(node_machine, *load), stdout=subprocess.DEVNULL, check=False) and receiver.taken)
-        relay.stop()
-        node.stop()
+        relay.stop_pid_1()
+        node.stop_pid_1()

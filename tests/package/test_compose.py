@@ -3,19 +3,26 @@
     test_compose.py FILE
 """
 
-import sys
 from pathlib import Path
 
 import yaml
 
-services = yaml.safe_load(Path(sys.argv[1]).read_text())["services"]
-builders = [name for name, service in services.items() if "build" in service]
-assert len(builders) == 1, "parallel builds of one tag can collide: %s" % builders
-builder = services.pop(builders[0])
-assert "restart" not in builder, "the nodes wait for it to exit"
-assert len(services) == 3
-for name, service in services.items():
-    assert service["image"] == builder["image"], name
-    assert service.get("pull_policy") == "never", name + " would look for the local image in a registry"
-    assert service["depends_on"][builders[0]]["condition"] == "service_completed_successfully", name
-    assert service["restart"] == "unless-stopped", name + " would stay down after a reboot"
+from harness.cases import ARGUMENTS, main
+
+
+def test_one_image_is_built_and_three_nodes_run_it():
+    services = yaml.safe_load(Path(ARGUMENTS[0]).read_text())["services"]
+    builders = [name for name, service in services.items() if "build" in service]
+    assert len(builders) == 1, "parallel builds of one tag can collide: %s" % builders
+    builder = services.pop(builders[0])
+    assert "restart" not in builder, "the nodes wait for it to exit"
+    assert len(services) == 3
+    for name, service in services.items():
+        assert service["image"] == builder["image"], name
+        assert service.get("pull_policy") == "never", name + " would look for the local image in a registry"
+        assert service["depends_on"][builders[0]]["condition"] == "service_completed_successfully", name
+        assert service["restart"] == "unless-stopped", name + " would stay down after a reboot"
+
+
+if __name__ == "__main__":
+    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """The Debian package on bare machines: what its installation does and leaves to the operator; then three
 nodes, set up as README.Debian says, play the sample hunt, are upgraded one by one meanwhile, lose the
 package and get it again, and every acknowledged claim is still there. The Dockerfile (image.py, pod.py) and
@@ -24,20 +23,18 @@ import urllib.error
 import urllib.request
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "up"))
-
-# pylint: disable=wrong-import-position
-import cluster
 import confined
 import drill
 import island
 import pod
 from containers import Containers
+from harness import SOURCE, wait_until
+from harness.cases import ARGUMENTS, main, skip
 from image import Image
 from machine import CONFIGURATION, UNIT, Machine
+from up import cluster
 
-SOURCE = Path(__file__).resolve().parent.parent.parent
+BEGAN = time.monotonic()
 CLONE_NEWNET = 0x40000000
 ADDRESS = "10.77.0.%d"
 PLAYERS = "200"
@@ -146,7 +143,7 @@ def check_reload(machine: Machine) -> None:
     """On a machine with nothing but the package's dependencies."""
     machine.start()
     machine.reload()
-    cluster.wait_for("the reload", PATIENCE_S, lambda: "reloaded the configuration" in machine.log.read_text())
+    wait_until("the reload", lambda: "reloaded the configuration" in machine.log.read_text(), PATIENCE_S)
     machine.stop()
 
 
@@ -206,7 +203,7 @@ def is_well(machine: Machine, number: int) -> bool:
 
 def wait_well(machines: list[Machine]) -> None:
     for number, machine in enumerate(machines, 1):
-        cluster.wait_for("%s to be well" % machine.name, PATIENCE_S, lambda: is_well(machine, number))
+        wait_until("%s to be well" % machine.name, lambda: is_well(machine, number), PATIENCE_S)
 
 
 def put_hunt(machine: Machine) -> None:
@@ -214,8 +211,8 @@ def put_hunt(machine: Machine) -> None:
         "cairnctl", "--node", url(1), "--token-file", "/etc/cairn/admin.token", "--json", "hunts", "put",
         "/usr/share/doc/cairn/examples/hunts/harbour.yaml"))
     nodes = cluster.Nodes(URLS)
-    cluster.wait_for("the hunt to begin", PATIENCE_S, lambda: int(
-        (cluster.view(nodes) or {"epoch": 0})["epoch"]) >= int(told["active_from_epoch"]))
+    wait_until("the hunt to begin", lambda: int(
+        (cluster.view(nodes) or {"epoch": 0})["epoch"]) >= int(told["active_from_epoch"]), PATIENCE_S)
     nodes.close()
 
 
@@ -239,7 +236,7 @@ def upgrade(machine: Machine, number: int, package: Path) -> None:
     assert machine.process.poll() is None, "the upgrade stopped the node"
     machine.stop()
     machine.start()
-    cluster.wait_for("%s to be well" % machine.name, PATIENCE_S, lambda: is_well(machine, number))
+    wait_until("%s to be well" % machine.name, lambda: is_well(machine, number), PATIENCE_S)
 
 
 def check_claims(record: Path) -> None:
@@ -297,7 +294,7 @@ def check_containers(folder: Path, image: Image) -> None:
     """The file for docker compose founds one cluster of three, and a hunt can be put there."""
     containers = Containers(SOURCE, folder, image)
     containers.start()
-    cluster.wait_for("the containers to be healthy", PATIENCE_S, containers.are_healthy)
+    wait_until("the containers to be healthy", containers.are_healthy, PATIENCE_S)
     members = subprocess.run(containers.inside("n1", "cairnctl", "--json", "members"), check=True, text=True,
                              stdout=subprocess.PIPE).stdout
     assert all('"%s"' % name in members for name in ("n1", "n2", "n3")), members
@@ -319,7 +316,7 @@ def own_network() -> None:
             subprocess.run(["ip", "address", "add", address % number, "dev", "lo"], check=True)
 
 
-def main(folder: Path, package: Path) -> None:
+def check_everything(folder: Path, package: Path) -> None:
     bare = folder / "bare"
     # In memory: dpkg syncs every file. It ends with the name space, and what is mounted in it too.
     work = folder / "machines"
@@ -352,21 +349,18 @@ def main(folder: Path, package: Path) -> None:
     drill.run(work, [first.changes, bare], older_package, package, say)
 
 
-def skip(why: str) -> None:
-    print("skipped: " + why)
-    sys.exit(77)
-
-
-if __name__ == "__main__":
-    BEGAN = time.monotonic()
-    FOLDER = Path(sys.argv[1]).resolve()
-    PACKAGES = sorted(Path(sys.argv[2]).resolve().glob("*.deb"))
+def test_the_package_and_the_image() -> None:
+    folder, packages = (Path(word).resolve() for word in ARGUMENTS)
     if os.getuid() != 0:
         skip("other owners' files need root")
-    if not (FOLDER / "bare/.complete").exists():
+    if not (folder / "bare/.complete").exists():
         skip("there is no bare tree, and tests/package/tree says why")
     if "CAIRN_APART" not in os.environ:
         os.environ["CAIRN_APART"] = "1"
         os.execvp("unshare", ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc", sys.executable,
                               *sys.argv])
-    main(FOLDER, PACKAGES[-1])
+    check_everything(folder, sorted(packages.glob("*.deb"))[-1])
+
+
+if __name__ == "__main__":
+    main()

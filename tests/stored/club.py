@@ -6,7 +6,8 @@ Each is played in the same way, and `questions` are what its data must answer fo
 import json
 import time
 
-from directory import ask, send, wait_until
+from harness import send, wait_until
+from stored.directory import ask
 
 JSON = [("Content-Type", "application/json")]
 MAX = 12

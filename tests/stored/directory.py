@@ -1,25 +1,12 @@
 """A cairnd on a data directory that is given, and everything that it tells of what is in there."""
 
 import json
-import os
-import signal
-import subprocess
-import sys
 import uuid
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "integration",
-                                "contract"))
+from harness import Node, send, wait_until
 
-from node import send, wait_until  # noqa: E402
-
-CONFIG = """
-node: {{ name: n1, data: '{folder}/{data}' }}
-http: {{ listen: '127.0.0.1:0'{http} }}
-peer: {{ listen: 'tcp://127.0.0.1:0' }}
-cluster: {{ found: true, ranges: 4, epoch_ms: {epoch_ms}, players_max: 2000{more} }}
-disk: {{ snapshot_bytes: 4096, reserve_bytes: 0 }}
-"""
+DEFAULTS = {"cluster.ranges": 4, "cluster.epoch_ms": 1000, "cluster.players_max": 2000, "disk.snapshot_bytes": 4096,
+            "disk.reserve_bytes": 0}
 
 HUNTS = ("quay", "land", "prizes")
 PLAYERS = 24
@@ -30,52 +17,13 @@ CORRECTED_PLAYERS = 7
 PASSING = {"epoch", "settled_through_epoch", "rank_epoch", "told_through_epoch", "next_cursor"}
 
 
+def stored_node(folder, **options):
+    """A node on `folder`/data, with only keys that every release knows."""
+    return Node(folder=folder, defaults=DEFAULTS, threads=None, **options)
+
+
 def player(number):
     return str(uuid.UUID(int=number << 64 | number))
-
-
-class Node:
-    """A context manager, which kills the process at the end. It waits until the node serves, unless
-    the arguments make it do something else."""
-
-    def __init__(self, program, folder, arguments=(), data="data", epoch_ms=1000, more="", http="", ready=True):
-        with open(folder + "/n1.yaml", "w", encoding="utf-8") as file:
-            file.write(CONFIG.format(folder=folder, data=data, epoch_ms=epoch_ms, more=more, http=http))
-        self.folder, self.ready = folder, ready
-        with open(folder + "/err", "ab") as said:
-            self.process = subprocess.Popen(
-                [program, "--config", folder + "/n1.yaml", *arguments],
-                stdout=subprocess.PIPE, stderr=said)
-
-    def complaint(self):
-        """What this and earlier ones of the folder said on standard error."""
-        with open(self.folder + "/err", encoding="utf-8") as file:
-            return file.read()
-
-    def __enter__(self):
-        if not self.ready:
-            return self
-        line = self.process.stdout.readline().decode()
-        if not line.startswith("ready "):
-            self.__exit__()
-            raise AssertionError("it is not ready: '%s'\n%s" % (line, self.complaint()))
-        self.port = int(line.split("http=127.0.0.1:")[1].split()[0])
-        self.peer = line.split("peer=")[1].split()[0]
-        return self
-
-    def __exit__(self, *_):
-        self.process.send_signal(signal.SIGKILL)
-        self.process.wait()
-        self.process.stdout.close()
-
-    def connect(self):
-        """What `send` asks for."""
-        import socket
-        return socket.create_connection(("127.0.0.1", self.port), timeout=60)
-
-    def get(self, target):
-        answer = send(self, "GET", target)
-        return answer.status, json.loads(answer.body)
 
 
 def targets():

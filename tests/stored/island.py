@@ -4,7 +4,8 @@ import hashlib
 import json
 import time
 
-from directory import player, send
+from harness import send
+from stored.directory import player
 
 PICTURES = (b"\x89PNG\r\n\x1a\n" + bytes(range(256)), b"\xff\xd8\xff\xe0plan", b"RIFF\x06\0\0\0WEBPVP8L")
 DELETED = b"\x89PNG\r\n\x1a\ndeleted"

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """Makes a data directory with a bit of everything, and notes what its node tells of it.
 
     make.py CAIRND OUT [LEVEL]      writes OUT/data.tar.xz, OUT/backup.cairn and OUT/answers.json
@@ -17,13 +17,10 @@ import sys
 import tempfile
 import time
 
-import club
-import island
-import park
-import school
-import teams
-from directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, Node, everything, player, send, targets,
-                       wait_for_boards, wait_until)
+from harness import insist, send, wait_until
+from stored import club, island, park, school, teams
+from stored.directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, everything, player, stored_node, targets,
+                              wait_for_boards)
 
 # Nothing here depends on when it is asked: windows and decay ended long ago, or end late.
 QUAY = """
@@ -79,12 +76,9 @@ treasures:
 
 
 def put(node, name, text):
-    def taken():
-        answer = send(node, "PUT", "/v1/hunts/" + name, [("Content-Type", "application/yaml")],
-                      text.encode())
-        return json.loads(answer.body) if answer.status == 200 else None
-
-    active = int(wait_until(name + " to be taken", taken)["active_from_epoch"])
+    taken = insist(node, "PUT", "/v1/hunts/" + name, text.encode(), headers=[("Content-Type", "application/yaml")],
+                   retry=lambda answer: answer.status != 200)
+    active = int(taken.value["active_from_epoch"])
     wait_until("%s to begin" % name, lambda: int(node.get("/v1/cluster")[1]["epoch"]) >= active)
 
 
@@ -128,13 +122,8 @@ def play_later(node):
 
 def order(node, method, path, **said):
     """As an organiser does, who asks again while something is pending."""
-    def done():
-        answer = send(node, method, "/v1/hunts/" + path, [("Content-Type", "application/json")],
-                      json.dumps(said).encode())
-        assert answer.status in (200, 409, 503), answer.body
-        return json.loads(answer.body) if answer.status == 200 else None
-
-    return wait_until("%s %s" % (method, path), done)
+    return insist(node, method, "/v1/hunts/" + path, said, status=200,
+                  retry=lambda answer: answer.status in (409, 503)).value
 
 
 def claim(node, number, seq, x):
@@ -234,9 +223,9 @@ def play_everything(node, level):
 
 def make(program, out, level="4"):
     os.makedirs(out, exist_ok=True)
-    http = ", public: 'https://n1.example.org'" if int(level) >= 4 else ""
+    config = {"http.public": "https://n1.example.org"} if int(level) >= 4 else {}
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
-        with Node(program, folder, more=", level: " + level, http=http) as node:
+        with stored_node(folder, program=program, level=int(level), config=config) as node:
             outcomes, more = play_everything(node, int(level))
             asked = [target for target in targets() if CORRECTED in target or "/actions/" not in target]
             answers = everything(node, asked + more)  # there are many of those that are left out

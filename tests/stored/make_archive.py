@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """Makes an archive with a bit of everything, a backup behind it, and notes what cairn-replay says of them.
 
     make_archive.py CAIRND OUT [LEVEL]      writes OUT/archive.tar.xz
@@ -12,8 +12,8 @@ import subprocess
 import sys
 import tempfile
 
-from directory import Node, wait_for_boards
-from make import play_everything
+from stored.directory import stored_node, wait_for_boards
+from stored.make import play_everything
 
 NOTED = ("equal", "from", "until", "ranges", "claims", "snapshots_compared", "boards_compared", "missing")
 
@@ -24,8 +24,7 @@ def make(program, out, level="4"):
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
         archive, backup = folder + "/archive", folder + "/backup.cairn"
         os.mkdir(archive)
-        # It is put behind the cluster's settings, whose section ends there.
-        with Node(program, folder, more=" }\narchive: { directory: '%s'" % archive) as node:
+        with stored_node(folder, program=program, config={"archive.directory": archive}) as node:
             play_everything(node, int(level))
             wait_for_boards(node)
             subprocess.run([os.path.join(programs, "cairnctl"), "--node", "127.0.0.1:%d" % node.port,

@@ -7,8 +7,9 @@ name, an erasure and a bulk ban. The `questions` of each are what its data must 
 import datetime
 import json
 
-from club import CARD, GATE, JSON, Member, join
-from directory import ask, send, wait_for_boards, wait_until
+from harness import send, wait_until
+from stored.club import CARD, GATE, JSON, Member, join
+from stored.directory import ask, wait_for_boards
 
 # Fewer than two for each range, so that quotas are granted one by one and no place stays unused.
 PLACES = 7

@@ -1,7 +1,7 @@
 """Hunts with what came with level 11: organiser tokens that are valid, replaced, revoked, or of a deleted hunt."""
 
-from club import GATE
-from park import request, succeed
+from stored.club import GATE
+from stored.park import request, succeed
 
 QUOTA = 40
 HUNTS = ("school", "museum")

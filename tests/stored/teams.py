@@ -3,9 +3,10 @@
 import json
 import time
 
-from club import GATE, join
-from directory import ask, wait_until
-from park import request, succeed
+from harness import wait_until
+from stored.club import GATE, join
+from stored.directory import ask
+from stored.park import request, succeed
 
 CUP = """
 hunt: %s

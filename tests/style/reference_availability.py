@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """Generator of the availability table in docs/guarantees.md, from chaos/availability.tsv.
 
     reference_availability.py ROOT             fail with a diff if the table is stale
@@ -9,10 +9,8 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+import availability_table
 from reference_api import check_or_update, table
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
-import availability_table  # noqa: E402
 
 PAGE = "docs/guarantees.md"
 UPDATE = "tests/style/reference_availability.py . --update"

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """Generator of docs/metrics.md, the metrics reference, from the /metrics of a running node.
 
     reference_metrics.py ROOT             fail with a diff if the page is stale
@@ -13,10 +13,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from harness import Node, send
 from reference_api import check_or_update, code, prose, table
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "integration"))
-from contract.node import Node, send  # noqa: E402
 
 PAGE = "docs/metrics.md"
 UPDATE = "tests/style/reference_metrics.py . --update"

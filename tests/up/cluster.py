@@ -7,6 +7,8 @@ import json
 import threading
 import time
 
+from harness import Failure, wait_until
+
 # Accepted, and kept for as long as the hunt; `pending` may have become one of the other two.
 ACCEPTED = {"found", "pending"}
 SETTLED = {"won", "lost"}
@@ -15,10 +17,6 @@ NOT_JUDGED = {"unavailable", "full", "stale", "conflict"}
 
 ANSWER_S = 5
 PAUSE_S = 0.05
-
-
-class Failure(Exception):
-    pass
 
 
 class Nodes:
@@ -46,17 +44,6 @@ class Nodes:
     def close(self):
         for connection in self.kept.values():
             connection.close()
-
-
-def wait_for(what, seconds, condition):
-    until = time.monotonic() + seconds
-    while True:
-        value = condition()
-        if value:
-            return value
-        if time.monotonic() > until:
-            raise Failure("timed out waiting for %s after %d s" % (what, seconds))
-        time.sleep(PAUSE_S)
 
 
 # --- A record ------------------------------------------------------------------------------------
@@ -151,7 +138,7 @@ def wait_for_leaders(urls, name, ranges, since, seconds):
         return cluster and all(one.get("leader", name) != name
                                for one in cluster["ranges"] if one["range"] in ranges)
 
-    wait_for("new leaders", seconds, led_by_others)
+    wait_until("new leaders", led_by_others, seconds)
     nodes.close()
     return time.time() - since
 
@@ -173,6 +160,6 @@ def wait_for_boards(urls, hunt, after, seconds):
         return epoch, [next((here for here in one[1]["hunts"] if here["hunt"] == hunt), None)
                        for one in pages]
 
-    epoch, boards = wait_for("an epoch to be complete on every node", seconds, complete_everywhere)
+    epoch, boards = wait_until("an epoch to be complete on every node", complete_everywhere, seconds)
     nodes.close()
     return epoch, boards

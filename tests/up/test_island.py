@@ -1,24 +1,16 @@
-#!/usr/bin/python3
 """The sample hunt `island`: its pictures, and how ./dev up loads it into a real node."""
 
 import hashlib
 import json
-import os
 import re
 import subprocess
-import sys
 import unittest
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests/integration/contract"))
-sys.dont_write_bytecode = True
+from harness import BIN, SOURCE, Node, send, wait_until
+from harness.cases import main
 
-from node import Node, send, wait_until  # noqa: E402
-
-BIN = Path(os.environ.get("CAIRN_BIN", "build/dev/bin")).resolve()
-HUNT = (ROOT / "configs/hunts/island.yaml").read_text(encoding="utf-8")
-FOLDER = ROOT / "configs/hunts/island"
+HUNT = (SOURCE / "configs/hunts/island.yaml").read_text(encoding="utf-8")
+FOLDER = SOURCE / "configs/hunts/island"
 PICTURES = {path.name: path.read_bytes() for path in FOLDER.glob("*.webp")}
 HASHES = {name: hashlib.sha256(content).hexdigest() for name, content in PICTURES.items()}
 JSON = ("Content-Type", "application/json")
@@ -40,7 +32,7 @@ class Pictures(unittest.TestCase):
 class Loading(unittest.TestCase):
     def setUp(self):
         self.node = self.enterContext(Node())
-        self.url = f"http://127.0.0.1:{self.node.port}"
+        self.url = self.node.url
 
     def up(self, commands):
         """Runs functions of scripts/up.sh against the test's node, and returns their output."""
@@ -50,7 +42,7 @@ class Loading(unittest.TestCase):
             source scripts/up.sh
             URL=$1 BIN=$2
         """
-        done = subprocess.run(["bash", "-c", script + commands, "up", self.url, str(BIN)], cwd=ROOT,
+        done = subprocess.run(["bash", "-c", script + commands, "up", self.url, BIN], cwd=SOURCE,
                               capture_output=True, encoding="utf-8", check=False)
         self.assertEqual(done.returncode, 0, done)
         return done.stdout
@@ -77,4 +69,4 @@ class Loading(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,19 +1,15 @@
-#!/usr/bin/python3
 """What ./dev up concludes from a cluster's answers: a claim that is lost, or was changed, is said to
 be; so are boards that differ. The cluster is made up here."""
 
 import http.server
 import json
-import os
-import sys
 import tempfile
 import threading
 import unittest
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-sys.dont_write_bytecode = True
-
 import cluster
+from harness import Failure
+from harness.cases import main
 
 BUSY = (503, {})
 
@@ -101,7 +97,7 @@ class Records(unittest.TestCase):
 
     def test_no_answer_is_no_verdict(self):
         self.receipt(1, BUSY)
-        with self.assertRaises(cluster.Failure):
+        with self.assertRaises(Failure):
             self.verify(line(1, "found"), seconds=0.2)
 
 
@@ -130,4 +126,4 @@ class Leaders(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,14 +1,13 @@
-#!/usr/bin/python3
+#!/usr/bin/env tests/python
 """The checks that ./dev up runs against its cluster.
 Prints each result as a sentence, and exits with code 1 if a check fails."""
 
 import argparse
 import sys
 
-sys.dont_write_bytecode = True
-
 import cluster
-from cluster import Failure, Nodes
+from cluster import Nodes
+from harness import Failure, wait_until
 
 
 def say(text):
@@ -18,10 +17,14 @@ def say(text):
 def run_wait(arguments):
     """Until the cluster has all members and voters, and the node leads something."""
     nodes = Nodes(arguments.target)
-    state = cluster.wait_for("%d members, with %d voters and a leader for every range" % (
-        arguments.members, arguments.voters), arguments.seconds, lambda: (
-            lambda one: one if cluster.is_whole(one, arguments.members, arguments.voters) and
-            cluster.led_by(one, arguments.leader) else None)(cluster.view(nodes)))
+
+    def settled():
+        view = cluster.view(nodes)
+        whole = cluster.is_whole(view, arguments.members, arguments.voters)
+        return whole and cluster.led_by(view, arguments.leader) and view
+
+    state = wait_until("%d members, with %d voters and a leader for every range" % (
+        arguments.members, arguments.voters), settled, arguments.seconds)
     nodes.close()
     leads = ", ".join("%s %d" % (one["name"], one["leads"]) for one in state["members"])
     say("%d members; each of the %d ranges has %d voters; ranges led: %s" % (

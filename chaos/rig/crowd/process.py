@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from multiprocessing.connection import Connection
 from typing import Protocol, Self
 
-from failure import Failure
+from harness import Failure
 
 REPLY_S = 60.0
 

@@ -41,7 +41,7 @@ class Directory(Fault):
         told = [node.wait_said(self.words, SAYS_S) for node in self.nodes]
         for node in self.nodes:
             if node.fell is not None:
-                node.wait_end()
+                node.wait_exit()
             elif node.runs:
                 node.kill()
             if self.aside(node).exists():
@@ -107,7 +107,7 @@ class FlippedBit(Directory):
             node.start()
 
     def end(self) -> None:
-        codes = [node.wait_end() if node.wait_said(self.words, SAYS_S) else 0 for node in self.nodes]
+        codes = [node.wait_exit() if node.wait_said(self.words, SAYS_S) else 0 for node in self.nodes]
         super().end()
         if any(code != 74 for code in codes):
             self.effect = ""
@@ -151,6 +151,6 @@ class Clone(Fault):
         it is restarted, as docs/troubleshoot.md says."""
         time.sleep(UNREADY_S)
         for node in self.nodes:
-            if node.runs and not node.says_ready():
+            if node.runs and not node.is_ready():
                 node.kill()
                 node.start()

@@ -75,7 +75,7 @@ class DeadDisk(Fault):
         if not all(ended):
             # Without a majority nothing is written, and a disk that is not used does not fail.
             raise Cannot("the node had nothing to write")
-        if all(node.wait_end() == REFUSED for node in self.nodes):
+        if all(node.wait_exit() == REFUSED for node in self.nodes):
             self.effect = f"{self.words}, and the node exited with code 74"
 
     def end(self) -> None:
@@ -115,7 +115,7 @@ class DiskFull(Fault):
             said = node.wait_said("the disk is nearly full", SAYS_S)
             (disk_of(node).mount_point / "filler").unlink(missing_ok=True)
             if exit_after_shortage(node) == REFUSED:
-                told.append(f"{node.name} exited with code {node.wait_end()}")
+                told.append(f"{node.name} exited with code {node.wait_exit()}")
                 node.start()
             elif node.runs and said:
                 told.append(f"{node.name} reported a full disk")
@@ -148,7 +148,7 @@ class SyncError(Strace):
             if not node.ends_within(SAYS_S):
                 self.detach()
                 raise Cannot("the node wrote nothing during the fault")
-            ended.append(node.wait_end())
+            ended.append(node.wait_exit())
             node.start()
         self.detach()
         if ended and all(code == REFUSED for code in ended) and self.injected():

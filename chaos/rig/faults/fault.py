@@ -27,7 +27,7 @@ def await_start(node: Node) -> None:
     """A node that starts opens files and writes, and may end where it cannot. The fault is for one that
     runs."""
     until = time.monotonic() + START_S
-    while not node.says_ready():
+    while not node.is_ready():
         if time.monotonic() > until or not node.runs:
             raise Cannot(f"{node.name} is not ready")
         time.sleep(0.05)

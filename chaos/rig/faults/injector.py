@@ -6,9 +6,9 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Callable
 
 from clock import now_us
-from failure import Failure
 from faults import KINDS
 from faults.fault import Fault
+from harness import Failure
 from scenario import Step
 from stage.cluster import Cluster
 
@@ -112,5 +112,5 @@ class Injector:
         """Nodes that ended although nobody had them end."""
         for node in self.cluster.nodes:
             if node.fell is not None:
-                self.fallen.append({"node": node.name, "code": node.fell, "says": node.last_words()})
-                node.wait_end()
+                self.fallen.append({"node": node.name, "code": node.fell, "says": node.log_tail()})
+                node.wait_exit()

@@ -19,14 +19,13 @@ from crowd.neighbour import GROUPS, NOISES, Noise
 from crowd.process import Background
 from crowd.tenant import (ACTIONS, CODE, EMOJI, Json, Tenant, actions, coded_treasures, definition, label_of,
                           new_picture, numbered, outcomes_of)
-from failure import Failure
 from faults.fault import Cannot, Fault
+from harness import Failure, wait_until
 from judge.containment import ROUNDS, unreached
 from play.ageing import level_of
 from scenario import Step
 from stage.cluster import Cluster
 from stage.node import Node
-from waiting import wait_for
 
 LEVEL = 12
 OVERTIME_S = 60  # the fault may last this much longer, until the bounds are reached
@@ -124,7 +123,7 @@ class NoisyNeighbour(Fault):
             answer = ask(self.nodes[0].http, method, path, body, self.nodes[0].token)
             return answer.value if answer is not None and answer.status == 200 else None
 
-        value: Json = wait_for(f"{method} {path} to succeed", attempt)
+        value: Json = wait_until(f"{method} {path} to succeed", attempt)
         return value
 
     def _add_player(self, hunt: str) -> player.Player:
@@ -147,7 +146,7 @@ class NoisyNeighbour(Fault):
             self._administer("PUT", f"/v1/hunts/{hunt['hunt']}", hunt)
         tenants = [self._invite(hunt) for hunt in hunts]
         for node, hunt in itertools.product(self.cluster.members_now, hunts):
-            wait_for(f"{hunt['hunt']} to begin", partial(is_active, node, hunt))
+            wait_until(f"{hunt['hunt']} to begin", partial(is_active, node, hunt))
         return tenants
 
     def begin(self) -> None:

@@ -50,7 +50,7 @@ class CrashPoint(Fault):
         for node in self.nodes:
             self.wait_died(node)
             node.signal(signal.SIGTERM)
-            died += node.wait_end() == -signal.SIGKILL and bool(node.said(f"dies {self.point}"))
+            died += node.wait_exit() == -signal.SIGKILL and bool(node.said(f"dies {self.point}"))
             node.program, node.environment = self.cluster.programs.node, {}
             node.start()
         if died == len(self.nodes):

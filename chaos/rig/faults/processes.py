@@ -15,7 +15,7 @@ class Kill(Fault):
     def begin(self) -> None:
         for node in self.nodes:
             node.signal(signal.SIGKILL)
-        codes = [node.wait_end() for node in self.nodes]
+        codes = [node.wait_exit() for node in self.nodes]
         if all(code == -signal.SIGKILL for code in codes):
             self.effect = "killed by signal 9"
 
@@ -32,7 +32,7 @@ class Stop(Fault):
         for node in self.nodes:
             await_start(node)
             node.signal(signal.SIGTERM)
-        codes = [node.wait_end() for node in self.nodes]
+        codes = [node.wait_exit() for node in self.nodes]
         if all(code == 0 for code in codes):
             self.effect = "exited with code 0"
 
@@ -80,7 +80,7 @@ class Crash(Strace):
             if node.runs:
                 node.kill()
             else:
-                node.wait_end()
+                node.wait_exit()
         self.detach()
         for node in self.nodes:
             node.start()

@@ -4,9 +4,9 @@ import os
 
 from faults.fault import Cannot, Fault
 from faults.firewall import Rules
+from harness import wait_until
 from stage.network import CLIENTS
 from stage.node import Node
-from waiting import wait_for
 
 NOT_BUILT = "the earlier release is not built; run tests/earlier/build"
 
@@ -82,7 +82,7 @@ class RaiseLevel(Upgrade):
         self.outage = False
         if self.cluster.programs.earlier is None:
             raise Cannot(NOT_BUILT)
-        wait_for("the level to rise", self._has_risen)
+        wait_until("the level to rise", self._has_risen)
 
     def end(self) -> None:
         """It cannot be undone."""

@@ -7,15 +7,14 @@ from itertools import combinations
 from typing import Any
 
 from clock import now_us
-from failure import Failure
 from faults.fault import Fault
 from faults.links import Partition
 from faults.processes import Kill
+from harness import Failure, wait_until
 from play.probes import Probes
 from scenario import Step
 from stage.cluster import Cluster
 from stage.node import Node
-from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -61,7 +60,7 @@ class QuorumLoss(Fault):
         return self.cluster.members_now
 
     def _view(self) -> Json:
-        return dict(wait_for("the placement", partial(self.cluster.members_now[0].page, "/v1/cluster")))
+        return dict(wait_until("the placement", partial(self.cluster.members_now[0].page, "/v1/cluster")))
 
     def _smallest_outage(self) -> Json | None:
         self.cluster.wait_whole()
@@ -74,9 +73,9 @@ class QuorumLoss(Fault):
     def _move_system_replica(self) -> None:
         name = self.chance.choice(self._view()["system"]["voters"])
         path = f"/v1/cluster/nodes/{name}/drain"
-        wait_for(f"the drain of {name} to begin", partial(self.cluster.order, "POST", path))
-        wait_for(f"{name} to be drained", lambda: bool(self.cluster.members().get(name, {}).get("drained")))
-        wait_for(f"the drain of {name} to end", partial(self.cluster.order, "DELETE", path))
+        wait_until(f"the drain of {name} to begin", partial(self.cluster.order, "POST", path))
+        wait_until(f"{name} to be drained", lambda: bool(self.cluster.members().get(name, {}).get("drained")))
+        wait_until(f"the drain of {name} to end", partial(self.cluster.order, "DELETE", path))
 
     def _plan(self) -> Json:
         """The replicas of the system group may share a range in every pair, for example. One of them then moves."""

@@ -4,8 +4,8 @@ import shutil
 from functools import partial
 
 from faults.fault import Fault
+from harness import wait_until
 from stage.node import Node
-from waiting import wait_for
 
 
 class RegionDown(Fault):
@@ -36,8 +36,8 @@ class RegionDown(Fault):
     def _catch_up(self) -> None:
         """What the living have is on the disks of those that will be left."""
         for node in [one for one in self.nodes if one.runs]:
-            applied = wait_for("new leaders", partial(self._applied, node))
-            wait_for("the surviving nodes to catch up", partial(self._have, applied))
+            applied = wait_until("new leaders", partial(self._applied, node))
+            wait_until("the surviving nodes to catch up", partial(self._have, applied))
 
     def begin(self) -> None:
         for node in self.nodes:
@@ -55,8 +55,8 @@ class RegionDown(Fault):
 
     def end(self) -> None:
         first, *others = self.left
-        wait_for(f"{first.name} to serve a stale read",
-                 partial(self._tells_since_when, first))
+        wait_until(f"{first.name} to serve a stale read",
+                   partial(self._tells_since_when, first))
         for node in self.left:
             node.stop()
         said = first.recover([node.data for node in others], [node.name for node in self.nodes])

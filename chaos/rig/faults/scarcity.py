@@ -115,7 +115,7 @@ class Memory(Limited):
         super().end()
         killed = [node for node in self.nodes if node.fell == -signal.SIGKILL]
         for node in killed:
-            node.wait_end()
+            node.wait_exit()
             node.start()
         if killed:
             self.effect = "killed by the OOM killer"
@@ -168,7 +168,7 @@ class Descriptors(Fault):
             self.effect = "the node accepted no new connections"
         for node in self.nodes:
             if exit_after_shortage(node) == self.EXHAUSTED:
-                self.effect = f"the node exited with code {node.wait_end()}"
+                self.effect = f"the node exited with code {node.wait_exit()}"
                 node.start()
 
 

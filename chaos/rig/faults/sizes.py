@@ -5,10 +5,9 @@ import time
 from functools import partial
 from typing import Any, Callable
 
-from failure import Failure
 from faults.fault import Fault
+from harness import Failure, wait_until
 from stage.node import Node
-from waiting import wait_for
 
 # However much else happens meanwhile.
 PATIENCE_S = 150.0
@@ -40,7 +39,7 @@ class Resize(Fault):
         """There is nothing to undo."""
 
     def wait(self, what: str, condition: Callable[[], Any]) -> Any:
-        return wait_for(what, condition, max(0.0, self.began + PATIENCE_S - time.monotonic()))
+        return wait_until(what, condition, max(0.0, self.began + PATIENCE_S - time.monotonic()))
 
     @property
     def passed_s(self) -> float:
@@ -76,7 +75,7 @@ class Replace(Resize):
     exclusive = loses_data = True
 
     def _leads(self, node: Node) -> bool:
-        return bool(node.says_ready() and self.cluster.members().get(node.name, {}).get("leads"))
+        return bool(node.is_ready() and self.cluster.members().get(node.name, {}).get("leads"))
 
     def go_through(self) -> str:
         for node in self.nodes:
@@ -104,7 +103,7 @@ class Drain(Resize):
         if not self.cluster.members().get(node.name, {}).get("drained"):
             return False
         with self.cluster.lock:
-            if not node.runs or node.name in self.cluster.troubled or not node.says_ready():
+            if not node.runs or node.name in self.cluster.troubled or not node.is_ready():
                 return False
             self.cluster.outside.add(node.name)
         return True
@@ -114,7 +113,7 @@ class Drain(Resize):
         self.wait(f"{node.name} to drain", lambda: self.cluster.order("POST", f"{path}/drain"))
         self.wait(f"{node.name} to be empty", lambda: self._can_stop(node))
         if node.stop() != 0:
-            raise Failure(f"{node.name} did not stop cleanly; {node.last_words()}")
+            raise Failure(f"{node.name} did not stop cleanly; {node.log_tail()}")
         self.wait(f"{node.name} to be removed",
                   lambda: self.cluster.order("DELETE", path) or self._is_removed(node))
 

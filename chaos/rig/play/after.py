@@ -5,12 +5,11 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
-from clock import now_us
-from failure import Failure
 from asking import Answer, ask
+from clock import now_us
+from harness import Failure, wait_until
 from judge.evidence import may_be_judged_late
 from stage.server import Server
-from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -86,7 +85,7 @@ class After:
             answer = node.get(f"/v1/hunts/{self.hunt}/players/{line['player']}/actions/{line['seq']}")
             return answer if answer is not None and answer.status < 500 else None
 
-        answer = wait_for("a receipt", known)
+        answer = wait_until("a receipt", known)
         if answer is not None and answer.status == 200:
             self.lines.append({**line, "node": node.http, "returned_us": now_us(), "phase": "receipt",
                                "result": {**answer.value, "replayed": True}})

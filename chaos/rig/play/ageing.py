@@ -15,11 +15,11 @@ from functools import partial
 from typing import Any
 
 from asking import ask
-from failure import Failure
+from harness import WAIT_S, Failure, wait_until
 from play.hunt import treasure
 from stage.server import Server
-from waiting import LOOK_S, WAIT_S, wait_for
 
+LOOK_S = 0.05
 Json = dict[str, Any]
 
 FULL_LEVEL = 5
@@ -46,11 +46,11 @@ class Facts:
 def level_of(server: Server) -> int:
     """The first release has no such route."""
     path = "/v1/cluster/level"
-    answer = wait_for(f"{server.name} to answer", partial(server.get, path))
+    answer = wait_until(f"{server.name} to answer", partial(server.get, path))
     assert answer is not None
     if answer.status == 404:
         return 1
-    return int(wait_for("the cluster's level", partial(server.page, path))["level"])
+    return int(wait_until("the cluster's level", partial(server.page, path))["level"])
 
 
 def small_hunt(name: str, treasures: int = PLAYERS, **more: Any) -> Json:
@@ -113,7 +113,7 @@ class Ageing:
         # Last, because its text makes every range take a snapshot, which then holds all of the above.
         self._put(large_hunt())
         self._play("large", player_ids("large"))
-        wait_for("snapshots", self._has_snapshots)
+        wait_until("snapshots", self._has_snapshots)
         if wrong := differences(self.server, self.facts):
             raise Failure(f"the cluster was not aged as intended: {wrong[0]}")
 
@@ -142,7 +142,7 @@ class Ageing:
             results: list[Json] = self._ask("POST", "/hunt", {"hunt": hunt, "claims": claims})["results"]
             return results if all(one["outcome"] in ("found", "pending", "won") for one in results) else []
 
-        return wait_for(f"the claims in the hunt {hunt} to be accepted", accepted)
+        return wait_until(f"the claims in the hunt {hunt} to be accepted", accepted)
 
     def _play(self, hunt: str, players: list[str]) -> None:
         """A player's seq N finds treasure N; the prize comes last."""
@@ -195,7 +195,7 @@ class Ageing:
         epoch_ms = int(cluster["epoch_ms"])
         at_s = (int(cluster["epoch"]) + 3) * epoch_ms // 1000 + 1
         self._put({**hunt, "frozen_at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at_s))})
-        wait_for("the freeze", lambda: int(self._ask("GET", "/v1/cluster")["epoch"]) * epoch_ms >= 1000 * at_s)
+        wait_until("the freeze", lambda: int(self._ask("GET", "/v1/cluster")["epoch"]) * epoch_ms >= 1000 * at_s)
         self._ask("PUT", f"{page}/adjustments/late", {"points": 1})
         public = f"{board}?limit={PLAYERS}"
         self.facts.tokens[public] = self.facts.tokens.pop(page)

@@ -10,7 +10,7 @@ from typing import Any, Callable
 
 from asking import ask
 from clock import follow_wall, now_us
-from failure import Failure
+from harness import Failure, wait_until
 from judge.versions import VERSIONS_LEVEL
 from play.after import After
 from play.ageing import Facts, level_of
@@ -21,7 +21,6 @@ from play.organiser import Organiser
 from play.rally import RALLY_LEVEL, Rallies
 from play.watch import Watch
 from stage.server import Server
-from waiting import wait_for
 
 Json = dict[str, Any]
 NOISE = "noise"  # the hunt of a flood's players
@@ -84,17 +83,17 @@ class Game:
             answer = ask(server.http, method, path, token=server.token)
             return answer.status if answer is not None else 0
 
-        wait_for("the hunt's deletion", lambda: status(self.servers[0], "DELETE") in (200, 404))
-        wait_for("the hunt to end", lambda: all(status(server, "GET") == 404 for server in self._running()))
+        wait_until("the hunt's deletion", lambda: status(self.servers[0], "DELETE") in (200, 404))
+        wait_until("the hunt to end", lambda: all(status(server, "GET") == 404 for server in self._running()))
 
     def publish(self, hunt: Json, new: bool) -> Json:
         """Returns it as nodes show it, once it is active; new: not where there is such a hunt, whose players
         we do not know."""
         head = {"If-None-Match": "*"} if new else {}
-        active = wait_for("the hunt to be accepted", partial(self._put, hunt, head))
+        active = wait_until("the hunt to be accepted", partial(self._put, hunt, head))
         active_ms = int(active["active_from_epoch"]) * self.epoch_ms
-        wait_for("the hunt to begin", lambda: now_us() // 1000 > active_ms)
-        return wait_for("all nodes to show the hunt", partial(self._shown, hunt["hunt"]))[0]
+        wait_until("the hunt to begin", lambda: now_us() // 1000 > active_ms)
+        return wait_until("all nodes to show the hunt", partial(self._shown, hunt["hunt"]))[0]
 
     def _running(self) -> list[Server]:
         """Some may not have come yet, or have left for good."""
@@ -174,4 +173,4 @@ class Game:
                     return False
             return True
 
-        wait_for(f"epoch {after} to be settled on all nodes", settled)
+        wait_until(f"epoch {after} to be settled on all nodes", settled)

@@ -11,10 +11,9 @@ from typing import Any, Callable
 
 from asking import ask
 from clock import now_us
-from failure import Failure
+from harness import Failure, wait_until
 from play.watch import Watch
 from stage.server import Server
-from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -287,13 +286,13 @@ class Organiser:
 
     def _receipts(self, player: str, seqs: set[int]) -> list[Json]:
         path = f"/v1/hunts/{self.hunt}/players/{player}/actions"
-        told = [wait_for("a receipt", partial(self._ask, "GET", f"{path}/{seq}")) for seq in sorted(seqs)]
+        told = [wait_until("a receipt", partial(self._ask, "GET", f"{path}/{seq}")) for seq in sorted(seqs)]
         return [one[1].value for one in told if one is not None and one[1].status == 200]
 
     def _collect_erasures(self, history: list[Json]) -> None:
         """What judge/erasures.py reads."""
         self._find_aliases()
-        finders = wait_for("the finders", partial(self._finders, "gate")) if self.erased else []
+        finders = wait_until("the finders", partial(self._finders, "gate")) if self.erased else []
         for player, order in self.erased.items():
             asked, alias = now_us(), self._owner(player, finders)
             seqs = {line["seq"] for line in history if line["player"] == player}
@@ -347,6 +346,6 @@ class Organiser:
         for node in nodes:
             self.watch.look(node, "hunts", "/v1/hunts", WAIT_S)
         # A cancelled version leaves a gap in the numbers.
-        newest = wait_for("the hunt", partial(nodes[0].page, f"/v1/hunts/{self.hunt}"))["version"]
+        newest = wait_until("the hunt", partial(nodes[0].page, f"/v1/hunts/{self.hunt}"))["version"]
         for version in range(1, int(newest) + 1):
             self.watch.look(nodes[0], "version", f"/v1/hunts/{self.hunt}?version={version}", WAIT_S)

@@ -9,10 +9,9 @@ from typing import Any
 
 from asking import Answer, ask
 from clock import now_us
-from failure import Failure
+from harness import Failure, wait_until
 from play.hunt import moment, treasure
 from stage.server import Server
-from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -64,7 +63,7 @@ class ProbeHunts:
                 raise Failure(f"{method} {path} returns {answer}")
             return answer if answer is not None and answer.status == 200 else None
 
-        answer = wait_for(f"{method} {path} to succeed", attempt)
+        answer = wait_until(f"{method} {path} to succeed", attempt)
         assert answer is not None
         return answer.value
 
@@ -77,7 +76,7 @@ class ProbeHunts:
             results: list[Json] = self.require("POST", self.path(hunt, "/claims"), body)["results"]
             return results if all("range" in one and one["outcome"] != "unavailable" for one in results) else []
 
-        return [result for at in range(0, len(players), BATCH) for result in wait_for(
+        return [result for at in range(0, len(players), BATCH) for result in wait_until(
             f"claims in {self.name(hunt)}", partial(judged, self.claims(players[at:at + BATCH], target)))]
 
     def on_frozen_board(self, number: int) -> list[str]:
@@ -85,24 +84,24 @@ class ProbeHunts:
 
     def create(self, nodes: int) -> None:
         """nodes: the number that will be probed."""
-        wait_until(max(self.publish("play"), self.publish("open", join={"code": CODE}), self.publish("spare"),
-                       self.publish("limited", join={"code": CODE, "max": PLACES_PER_RANGE * self.ranges}),
-                       self.publish("changed"), self.publish("frozen")))
+        sleep_until(max(self.publish("play"), self.publish("open", join={"code": CODE}), self.publish("spare"),
+                        self.publish("limited", join={"code": CODE, "max": PLACES_PER_RANGE * self.ranges}),
+                        self.publish("changed"), self.publish("frozen")))
         self.require("PUT", self.path("play", f"/files/{PICTURE_HASH}"), PICTURE)
         while min(map(len, self.players)) < nodes * len(ROLES):
             for result in self.play("play", [str(uuid.uuid4()) for _ in range(BATCH)]):
                 self.players[result["range"]].append(result["player"])
         self._freeze([player for number in range(self.ranges) for player in self.on_frozen_board(number)])
         self.closes_ms = now_us() // 1000 + CLOSES_MS
-        wait_until(self.publish("ending", closes_at=moment(self.closes_ms)))
+        sleep_until(self.publish("ending", closes_at=moment(self.closes_ms)))
 
     def _freeze(self, players: list[str]) -> None:
         """Each player has found the gate before the freeze, and the hidden treasure after it."""
         self.play("frozen", players)
         frozen_ms = (now_us() // 1000 // self.epoch_ms + FREEZE_EPOCHS) * self.epoch_ms
-        wait_until(max(frozen_ms, self.publish("frozen", frozen_at=moment(frozen_ms))) + self.epoch_ms)
+        sleep_until(max(frozen_ms, self.publish("frozen", frozen_at=moment(frozen_ms))) + self.epoch_ms)
         self.play("frozen", players, "hidden")
 
 
-def wait_until(time_ms: int) -> None:
-    wait_for("a version to become active", lambda: now_us() // 1000 > time_ms)
+def sleep_until(time_ms: int) -> None:
+    wait_until("a version to become active", lambda: now_us() // 1000 > time_ms)

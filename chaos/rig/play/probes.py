@@ -16,12 +16,11 @@ from typing import Any
 from asking import ask
 from availability_table import GRACE_US
 from clock import now_us
-from failure import Failure
+from harness import Failure, wait_until
 from play.hunt import moment
-from play.probe_hunts import CODE, PICTURE_HASH, TIMEOUT_S, ProbeHunts, wait_until
+from play.probe_hunts import CODE, PICTURE_HASH, TIMEOUT_S, ProbeHunts, sleep_until
 from stage.cluster import Cluster
 from stage.node import Node
-from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -156,7 +155,7 @@ class Probes:
         result = record["body"].get("results", [{}])[0]
         if result.get("outcome") != "pending":
             return
-        wait_until(now_us() // 1000 + SETTLE_EPOCHS * self.hunts.epoch_ms + int(1000 * SETTLE_S))
+        sleep_until(now_us() // 1000 + SETTLE_EPOCHS * self.hunts.epoch_ms + int(1000 * SETTLE_S))
         record["receipt_path"] = self._player_path("play", player, f"/actions/{result['seq']}")
         record["receipt"] = node.page(record["receipt_path"], TIMEOUT_S) or {}
         if record["receipt"].get("outcome") == "pending":
@@ -170,7 +169,7 @@ class Probes:
         if record["status"] == 200:
             due_ms = record["body"].get("ends_ms") or int(record["body"].get("active_from_epoch", 0)) * \
                 self.hunts.epoch_ms
-            wait_until(due_ms + SKEW_MS)
+            sleep_until(due_ms + SKEW_MS)
             claims = self.hunts.claims(self.hunts.player(number, "claims") for number in self.healthy)
             answer = ask(node.http, "POST", self.hunts.path(hunt, "/claims"), claims, node.token, TIMEOUT_S)
             record["effect"] = answer.value if answer else {}
@@ -221,10 +220,10 @@ class Probes:
         self._find_ranges_of_joins()
         for record in self.records:
             if "receipt_path" in record:
-                wait_for("a prize to be won after the outage", partial(self._is_won, record["receipt_path"]))
-        wait_for("every range to use the newest version", self._is_current_everywhere)
+                wait_until("a prize to be won after the outage", partial(self._is_won, record["receipt_path"]))
+        wait_until("every range to use the newest version", self._is_current_everywhere)
         ending = self.hunts.path("ending", "/leaderboard")
-        wait_for("the board of a closed hunt to be final", lambda: "final" in self.hunts.require("GET", ending))
+        wait_until("the board of a closed hunt to be final", lambda: "final" in self.hunts.require("GET", ending))
 
     def _find_ranges_of_joins(self) -> None:
         """A key's player, and so its range, is known only once it has joined. A join that turns out to have gone to a

@@ -6,24 +6,18 @@ created again under the same id, and the credentials of its predecessor are trie
 
 import hashlib
 import random
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from functools import partial
-from pathlib import Path
 from threading import Event
 from typing import Any, Callable
 
 from asking import Answer, ask
-from failure import Failure
+from cairn import Cairn, Device, Problem
+from harness import Failure, wait_until
 from play.ageing import LAG_S, Facts, page_of
 from stage.server import Server
-from waiting import wait_for
-
-sys.path.append(str(Path(__file__).resolve().parents[3] / "docs" / "clients"))
-
-from cairn import Cairn, Device, Problem  # noqa: E402
 
 Json = dict[str, Any]
 
@@ -135,13 +129,13 @@ class Rallies:
         return None if answer is None or answer.status >= 500 or answer.status in (409, 429) else answer
 
     def _request(self, method: str, path: str, body: Json | bytes | None, token: str) -> Answer:
-        answer = wait_for(f"a response to {method} {path}", partial(self._try, method, path, body, token), PATIENCE_S)
+        answer = wait_until(f"a response to {method} {path}", partial(self._try, method, path, body, token), PATIENCE_S)
         assert answer is not None
         return answer
 
     def _administer(self, this: Round, method: str, rest: str, body: Json | None = None,
                     done: tuple[int, ...] = (200,)) -> Any:
-        token = wait_for("a running node", self.nodes)[0].token
+        token = wait_until("a running node", self.nodes)[0].token
         answer = self._try(method, this.path + rest, body, token)
         if answer is not None and answer.status in done:
             return answer.value
@@ -196,13 +190,13 @@ class Rallies:
         return {} if page["pending"] else page
 
     def _play(self, this: Round) -> list[Json]:
-        urls = [node.url for node in wait_for("a running node", self.nodes)]
+        urls = [node.url for node in wait_until("a running node", self.nodes)]
         with ThreadPoolExecutor(len(TEAMS) * PHONES) as pool:
             phones = [[pool.submit(self._phone, this, team, number, self.chance.sample(urls, len(urls)))
                        for number in range(PHONES)] for team in this.teams]
         return [{"player": team["player"], "name": name, "first_seq": int(team["last_seq"]) + 1,
                  "results": [result for phone in own for result in phone.result()],
-                 "page": wait_for("a team's claims to be settled", partial(self._settled_page, this, team), PATIENCE_S)}
+                 "page": wait_until("a team's claims to settle", partial(self._settled_page, this, team), PATIENCE_S)}
                 for team, name, own in zip(this.teams, TEAMS, phones)]
 
     # --- Credentials that must not work -------------------------------------------------------------
@@ -215,7 +209,7 @@ class Rallies:
             unknown = answer.status == 200 and answer.value["results"][0]["outcome"] == "unavailable"
             return 0 if unknown else answer.status
 
-        return wait_for("a response to a claim", status, PATIENCE_S)
+        return wait_until("a response to a claim", status, PATIENCE_S)
 
     def _probe_predecessor(self, this: Round, before: Round) -> dict[str, int]:
         message = self._request("PUT", f"{this.path}/message", {"text": "stale"}, before.link)
@@ -233,6 +227,6 @@ class Rallies:
 
     def _download(self, this: Round, picture: str, node: Server | None = None) -> str:
         """The digest of what the node, or any node, returns."""
-        node = node or self.chance.choice(wait_for("a running node", self.nodes))
+        node = node or self.chance.choice(wait_until("a running node", self.nodes))
         answer = ask(node.http, "GET", f"{this.path}/files/{picture}", read=digest)
         return str(answer.value) if answer is not None and answer.status == 200 else ""

@@ -10,13 +10,12 @@ from types import TracebackType
 from typing import Any
 
 from asking import ask
-from failure import Failure
+from harness import Failure, wait_until
 from redis_cluster.client import PORT
 from redis_cluster.wire import Connection, Refused
 from stage.cluster import Cluster
 from stage.node import Node
 from stage.server import Server
-from waiting import wait_for
 
 # A node that is silent for so long is replaced. Redis' default of 15 s would outlast a whole run.
 NODE_TIMEOUT_MS = 2000
@@ -33,7 +32,7 @@ class RedisNode(Node):
         self.data.mkdir(exist_ok=True)
 
     def command(self) -> list[str]:
-        return [str(self.program), "--port", str(PORT), "--bind", self.place.host, "--dir",
+        return [*self.place.prefix, str(self.program), "--port", str(PORT), "--bind", self.place.host, "--dir",
                 str(self.data), "--protected-mode", "no", "--save", "", "--appendonly", "yes",
                 "--appendfsync", "always", "--cluster-enabled", "yes", "--cluster-node-timeout",
                 str(NODE_TIMEOUT_MS)]
@@ -51,7 +50,7 @@ class RedisNode(Node):
         finally:
             link.close()
 
-    def says_ready(self) -> bool:
+    def is_ready(self) -> bool:
         return bool(self.call("PING") == "PONG")
 
 
@@ -124,7 +123,7 @@ class Doors:
         """At each of them; as one shows it."""
         page: Json = {}
         for server in self.servers:
-            answer = wait_for("the HTTP gateway to Redis", partial(
+            answer = wait_until("the HTTP gateway to Redis", partial(
                 ask, server.http, "PUT", f"/v1/hunts/{hunt['hunt']}", hunt))
             assert answer is not None
             page = answer.value

@@ -10,10 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
-
-from redis_cluster.client import Client  # pylint: disable=wrong-import-position
+from redis_cluster.client import Client
 
 Json = dict[str, Any]
 SCRIPT = Path(__file__).with_name("claim.lua").read_text(encoding="utf-8")

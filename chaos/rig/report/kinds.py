@@ -3,8 +3,8 @@
 import json
 from pathlib import Path
 
-from failure import Failure
 from faults import KINDS
+from harness import Failure
 
 
 def tell_kinds(folder: Path) -> int:

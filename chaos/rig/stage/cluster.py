@@ -12,13 +12,12 @@ from types import TracebackType
 from typing import Any
 
 from asking import ask
-from failure import Failure
+from harness import Failure, wait_until
 from stage import zones
 from stage.disk import Disk
 from stage.network import Network
 from stage.node import Node
 from stage.programs import Programs
-from waiting import wait_for
 
 PLAYERS_MAX = 20000
 BACKUP_S = 120
@@ -171,7 +170,7 @@ class Cluster:
         return len(seen) == self.settings["ranges"]
 
     def wait_whole(self) -> None:
-        wait_for("all ranges to have their leaders and voters", self.is_whole)
+        wait_until("all ranges to have their leaders and voters", self.is_whole)
 
     def is_repaired(self) -> bool:
         """The replicas that were lost have been rebuilt, as the nodes without a fault have seen it for some time.
@@ -207,7 +206,7 @@ class Cluster:
         return True
 
     def wait_even(self) -> None:
-        wait_for("the same share of the ranges on each node", self.is_even)
+        wait_until("the same share of the ranges on each node", self.is_even)
 
     def wait_spread(self) -> None:
         """Until no node leads much more than its share, or until the preferred zone leads all ranges."""
@@ -221,7 +220,7 @@ class Cluster:
             led = [member["leads"] for member in view["members"]]
             return bool(max(led) <= len(view["ranges"]) // min(3, len(led)) + 2)
 
-        wait_for("leaders in the preferred zone" if self.preferred else "leaders on all nodes", spread)
+        wait_until("leaders in the preferred zone" if self.preferred else "leaders on all nodes", spread)
 
     def stop(self, exits: dict[str, int]) -> None:
         """Puts the exit codes there."""

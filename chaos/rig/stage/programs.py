@@ -4,7 +4,7 @@ import os
 from dataclasses import dataclass
 from pathlib import Path
 
-from failure import Failure
+from harness import Failure
 
 
 @dataclass(frozen=True)

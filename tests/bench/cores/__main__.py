@@ -20,11 +20,9 @@ import time
 from functools import partial
 from pathlib import Path
 
-sys.path[0] = str(Path(__file__).resolve().parent.parent)
-
-import bench  # noqa: E402
-from cores import costs, figures, scaling  # noqa: E402
-from cores.run import Run  # noqa: E402
+import bench
+from bench.cores import costs, figures, scaling
+from bench.cores.run import Run
 
 ROWS = {"cpu": costs.one_node, "cpu3": costs.three_nodes, "latency": costs.latency, "json": costs.json_batches,
         "scaling": scaling.measure, "cluster": costs.other_clusters}

@@ -13,13 +13,14 @@ from functools import partial
 from pathlib import Path
 
 import bench
-import versus
-from cluster import SCALES, Spell
-from cores.figures import Difference, Figure
-from cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
-from node import Failure, check_report, load_command, run_json
-from rivals import RedisCluster, ValkeyCluster
-from running import Cluster
+from bench import versus
+from bench.cluster import SCALES, Spell
+from bench.cores.figures import Difference, Figure
+from bench.cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
+from bench.node import check_report, load_command, run_json
+from bench.rivals import RedisCluster, ValkeyCluster
+from bench.running import BenchCluster
+from harness import Failure
 
 ROOT = Path(__file__).resolve().parents[3]
 JANSSON_COMMIT = "bb513f9"
@@ -97,8 +98,8 @@ def three_nodes(run: Run) -> None:
         key.write(base64.b64encode(os.urandom(32)) + b"\n")
         key.flush()
         new_nodes = [partial(ThreadedNode, workers=workers, settings={"peer.keys": key.name}) for workers in (0, 1)]
-        pairs = compare(run, [stack.enter_context(Cluster(run.bin, str(run.out), EPOCH_MS, new_node=new_node)).nodes
-                              for new_node in new_nodes])
+        clusters = (BenchCluster(run.bin, str(run.out), EPOCH_MS, new_node=new_node) for new_node in new_nodes)
+        pairs = compare(run, [stack.enter_context(cluster).nodes for cluster in clusters])
     run.add(Figure("core-thread CPU per claim, three nodes", "µs", column(pairs, "core_us"), ("<=", 0.6), 0.4))
     run.add(Figure("CPU of all threads per claim, three nodes", "µs", column(pairs, "all_us")))
     note_batch(run, "on three saturated nodes", pairs)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 import bench
-from rows import Row
+from bench.rows import Row
 
 Table = list[list[str]]
 

@@ -6,9 +6,10 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 import bench
-import shares
-from cores.figures import Figure, Table
-from node import Failure, Node
+from bench import shares
+from bench.cores.figures import Figure, Table
+from bench.node import BenchNode
+from harness import Failure
 
 T = TypeVar("T")
 Json = dict[str, Any]
@@ -53,7 +54,7 @@ class Run:
             yield from reversed(sides) if pair % 2 else sides
 
 
-class ThreadedNode(Node):
+class ThreadedNode(BenchNode):
     """A node with a fixed number of workers. settings: as for --set."""
 
     def __init__(self, *arguments: Any, workers: int, settings: Json | None = None, **options: Any) -> None:

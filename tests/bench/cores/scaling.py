@@ -9,13 +9,11 @@ from dataclasses import asdict, dataclass
 from functools import partial
 
 import bench
-import redis_claims
-import scale
-import shares
-from cluster import Background, Spell
-from cores.figures import Figure, Table
-from cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
-from node import Failure
+from bench import redis_claims, scale, shares
+from bench.cluster import Background, Spell
+from bench.cores.figures import Figure, Table
+from bench.cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
+from harness import Failure
 
 WORKERS = (0, 1, 2, 4)
 TARGETS = {2: (1.8, 2), 4: (3, 3.8)}  # by workers: the target and the aim, as ratios to none

@@ -14,15 +14,12 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-sys.path[0] = str(Path(__file__).resolve().parent.parent)
-
-import bench  # noqa: E402
-from envelope import (hunts, limits_cluster, limits_hunt, limits_node, outage, phones, ranges, regions,  # noqa: E402
-                      sizing, timers)
-from envelope.run import Run  # noqa: E402
-from crowd.process import raise_descriptor_limit  # noqa: E402
-from failure import Failure as RigFailure  # noqa: E402
-from node import Failure  # noqa: E402
+import bench
+from bench.envelope import (hunts, limits_cluster, limits_hunt, limits_node, outage, phones, ranges, regions, sizing,
+                            timers)
+from bench.envelope.run import Run
+from crowd.process import raise_descriptor_limit
+from harness import Failure
 
 # Each function starts clusters of its own.
 DEFAULT = {
@@ -77,7 +74,7 @@ def measure(run: Run, part: Part) -> bool:
     bench.say(name)
     try:
         part(run)
-    except (Failure, RigFailure, OSError) as error:
+    except (Failure, OSError) as error:
         bench.say(f"{name}: {error}")
         run.fail(name)
         return False

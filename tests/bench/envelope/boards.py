@@ -1,10 +1,10 @@
 """Boards that all nodes must agree on, checked by the chaos rig's judge."""
 
-from envelope.fleet import PATIENCE_S, Fleet, Json
-from envelope.run import require
+from bench.envelope.fleet import PATIENCE_S, Fleet, Json
+from bench.envelope.run import require
+from bench.node import HUNT
 from judge import views
 from judge.findings import Findings
-from node import HUNT
 
 TOP = 1000
 

@@ -1,27 +1,25 @@
 """A cluster of up to 64 nodes in zones, which start in parallel. Each has a loopback address of its own, so no
 outgoing connection can take its port while it is down."""
 
-import json
 import shutil
 import signal
-import time
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Any, Self, TypeVar
+from typing import Any, TypeVar
 
 from asking import ask
-from envelope.links import Links
-from envelope.run import Run, require
-from guarded import GuardedNode
+from bench.envelope.links import Links
+from bench.envelope.run import Run, require
+from bench.guarded import GuardedNode
+from harness import Cluster, wait_until
 from stage.network import Network, Place
-from waiting import wait_for
 
 Json = dict[str, Any]
 T = TypeVar("T")
 
 PATIENCE_S = 180
-LOOK_S = 0.15  # added to the rig's pause, because polling large clusters costs CPU time
+LOOK_S = 0.2  # polling large clusters costs CPU time
 NODES_MAX = 64
 JOINING_MAX = 8  # more nodes that start at once would starve each other on two cores
 
@@ -32,8 +30,8 @@ class Member(GuardedNode):
     def __init__(self, run: Run, name: str, place: Place, zone: str, settings: Json) -> None:
         super().__init__(run.bin, str(run.out), name=name, backend=False,
                          settings={**settings, **({"node.zone": zone} if zone else {})})
-        self.zone, self.http, self.peer, self.log = zone, place.http, place.peer, "info"
-        self.place = place
+        self.zone, self.place, self.http, self.peer = zone, place, place.http, place.peer
+        self.config = {"node.name": name, "node.data": self.data, "http.listen": place.http, "peer.listen": place.peer}
 
     def wait_ready(self) -> None:
         super().wait_ready()
@@ -49,29 +47,26 @@ class Member(GuardedNode):
         return answer.value if answer is not None and answer.status == 200 else None
 
 
-class Fleet:
+class Fleet(Cluster):
     """with Fleet(run, ranges=16) as fleet: an empty cluster, which ends with the block. Further keywords are keys of
     the configuration's `cluster` section, and `settings` are for --set. The nodes take the zones in turn."""
 
     def __init__(self, run: Run, zones: Sequence[str] = ("",), links: Links | None = None,
                  settings: Json | None = None, **cluster: Any) -> None:
+        super().__init__(0)
         self.run, self.zones, self.links, self.settings = run, zones, links, settings or {}
         self.cluster = {"epoch_ms": 1000 * run.epoch_s, **cluster}
         self.places = Network(NODES_MAX).places
-        self.nodes: list[Member] = []
         self.live: list[Member] = []
 
-    def __enter__(self) -> Self:
-        return self
-
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        exited = [node for node in self.live if node.process.poll() is not None]
-        problems = [f"{node.name} exited with code {node.process.returncode}: {node.said()}" for node in exited]
-        self.lose([node for node in self.nodes if node.process is not None])
+        exited = [node for node in self.live if not node.is_running()]
+        problems = [f"{node.name} exited with code {node.process.returncode}: {node.log_tail()}" for node in exited]
+        self.lose(self.nodes)
         for node in self.nodes:
             if kind is not None or exited:
                 self.run.logs.mkdir(exist_ok=True)
-                shutil.copy(node.errors, self.run.logs / f"{node.name}.log")
+                shutil.copy(node.log, self.run.logs / f"{node.name}.log")
             node.close()
         require(not exited, "\n".join(problems))
 
@@ -91,7 +86,7 @@ class Fleet:
         number = len(self.nodes)
         place = self.places[number]
         node = Member(self.run, f"n{number + 1}", place, self.zones[number % len(self.zones)], self.settings)
-        node.cluster = json.dumps({**self.cluster, **role})[1:-1]
+        node.config |= {"cluster." + key: value for key, value in {**self.cluster, **role}.items()}
         if self.links is not None:
             node.settings["peer.advertise"] = replace(place, shift=1).peer
         self.nodes.append(node)
@@ -102,7 +97,7 @@ class Fleet:
         for node in nodes:
             if node.process is not None:
                 node.kill()
-            node.launch()
+            node.start()
             self.live.append(node)
             if self.links is not None:
                 self.links.add(node.process.pid, node.zone, node.advertised, node.peer)
@@ -111,7 +106,7 @@ class Fleet:
 
     def lose(self, nodes: Sequence[Member], fault: signal.Signals = signal.SIGKILL) -> None:
         for node in nodes:
-            node.process.send_signal(fault)
+            node.signal(fault)
         self.live = [node for node in self.live if node not in nodes]
 
     def grow(self, size: int) -> None:
@@ -125,12 +120,10 @@ class Fleet:
     def wait(self, what: str, condition: Callable[[], T], seconds: float = PATIENCE_S) -> T:
         """The time allowed is in addition to two epochs."""
         def attempt() -> T:
-            require(all(node.process.poll() is None for node in self.live), f"a node exited before {what}")
-            if not (value := condition()):
-                time.sleep(LOOK_S)
-            return value
+            require(all(node.is_running() for node in self.live), f"a node exited before {what}")
+            return condition()
 
-        return wait_for(what, attempt, seconds + 2 * self.epoch_s)
+        return wait_until(what, attempt, seconds + 2 * self.epoch_s, LOOK_S)
 
     def leaders(self) -> dict[int, Member]:
         """By range, as the leaders themselves report it."""

@@ -7,11 +7,11 @@ from concurrent.futures import ThreadPoolExecutor, wait
 
 import bench
 from asking import ask
-from envelope.boards import agreed_board
-from envelope.fleet import Fleet
-from envelope.meter import Claims, idle_cost, offer
-from envelope.players import hunt_names, line_hunt, populate
-from envelope.run import Run, require
+from bench.envelope.boards import agreed_board
+from bench.envelope.fleet import Fleet
+from bench.envelope.meter import Claims, idle_cost, offer
+from bench.envelope.players import hunt_names, line_hunt, populate
+from bench.envelope.run import Run, require
 
 STALL = "cairn_tick_cpu_max_seconds"
 LOGGED = "cairn_log_written_bytes_total"

@@ -6,12 +6,12 @@ import signal
 import tempfile
 from pathlib import Path
 
-from envelope.boards import agreed_board, require_scores
-from envelope.fleet import Fleet
-from envelope.meter import idle_cost
-from envelope.players import hunt_names, line_hunt, populate
-from envelope.regions import failover_s
-from envelope.run import Run
+from bench.envelope.boards import agreed_board, require_scores
+from bench.envelope.fleet import Fleet
+from bench.envelope.meter import idle_cost
+from bench.envelope.players import hunt_names, line_hunt, populate
+from bench.envelope.regions import failover_s
+from bench.envelope.run import Run
 
 
 def report_idle(run: Run, fleet: Fleet, title: str) -> None:

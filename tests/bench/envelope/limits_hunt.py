@@ -4,11 +4,11 @@ import json
 import time
 
 import bench
-from envelope.boards import agreed_board, require_scores
-from envelope.fleet import Fleet, Json
-from envelope.players import ACTIONS_PER_REQUEST, claim_text, line_hunt, player_id, submit
-from envelope.run import Run, require
-from node import HUNT
+from bench.envelope.boards import agreed_board, require_scores
+from bench.envelope.fleet import Fleet, Json
+from bench.envelope.players import ACTIONS_PER_REQUEST, claim_text, line_hunt, player_id, submit
+from bench.envelope.run import Run, require
+from bench.node import HUNT
 
 MILLION = 1000000
 DAY_MS = 86400000

@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 
+from bench.envelope.boards import agreed_board
+from bench.envelope.fleet import Fleet, Member
+from bench.envelope.players import ACTIONS_PER_REQUEST, claim_text, line_hunt, submit
+from bench.envelope.run import Run, require
+from bench.guarded import X
+from bench.node import HUNT
 from crowd.link import Link, ask_once, bearer, request
 from crowd.player import stream
-from envelope.boards import agreed_board
-from envelope.fleet import Fleet, Member
-from envelope.players import ACTIONS_PER_REQUEST, claim_text, line_hunt, submit
-from envelope.run import Run, require
-from guarded import X
-from node import HUNT
 
 BODY_BYTES = 64 << 20
 HEADER_BYTES = 65000

@@ -6,10 +6,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from cluster import Background, Spell
-from envelope.fleet import Fleet, Json, Member
-from envelope.run import require
-from node import load_command
+from bench.cluster import Background, Spell
+from bench.envelope.fleet import Fleet, Json, Member
+from bench.envelope.run import require
+from bench.node import load_command
 
 SENT = "cairn_peer_sent_bytes_total"
 UNTIL_STOPPED_S = 3600

@@ -2,19 +2,19 @@
 
 import time
 
-from envelope.boards import TOP, agreed_board, require_nothing_found
-from envelope.fleet import Fleet, Json
-from envelope.meter import Claims
-from envelope.players import line_hunt
-from envelope.regions import ZONES
-from envelope.run import Run, require
+from bench.envelope.boards import TOP, agreed_board, require_nothing_found
+from bench.envelope.fleet import Fleet, Json
+from bench.envelope.meter import Claims
+from bench.envelope.players import line_hunt
+from bench.envelope.regions import ZONES
+from bench.envelope.run import Run, require
+from bench.moves import found_points
+from bench.node import HUNT
+from bench.running import read_record
 from judge import answers
 from judge.evidence import gather
 from judge.findings import Findings
-from moves import found_points
-from node import HUNT
 from play.after import After
-from running import read_record
 
 BOARD_S = 60  # boards that take longer than this have stopped
 

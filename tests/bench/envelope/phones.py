@@ -10,15 +10,15 @@ from contextlib import closing
 from dataclasses import dataclass, field
 
 import bench
+from bench.envelope.boards import agreed_board
+from bench.envelope.fleet import Fleet, Member
+from bench.envelope.meter import cost_of, idle_cost, require_rate
+from bench.envelope.players import line_hunt, player_id, populate
+from bench.envelope.regions import equidistant, three_zones
+from bench.envelope.run import Run, require
+from bench.guarded import X
+from bench.node import HUNT
 from crowd.link import Client, Response, request
-from envelope.boards import agreed_board
-from envelope.fleet import Fleet, Member
-from envelope.meter import cost_of, idle_cost, require_rate
-from envelope.players import line_hunt, player_id, populate
-from envelope.regions import equidistant, three_zones
-from envelope.run import Run, require
-from guarded import X
-from node import HUNT
 
 PERIOD_S = 15
 ADDRESSES = 250

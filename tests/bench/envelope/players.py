@@ -6,10 +6,10 @@ import urllib.error
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from envelope.boards import agreed_board, require_scores
-from envelope.fleet import Fleet, Json, Member
-from envelope.run import require
-from node import HUNT
+from bench.envelope.boards import agreed_board, require_scores
+from bench.envelope.fleet import Fleet, Json, Member
+from bench.envelope.run import require
+from bench.node import HUNT
 
 ACTIONS_PER_REQUEST = 1000
 SPACING = 1000

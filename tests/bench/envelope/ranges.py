@@ -3,11 +3,11 @@
 import statistics
 import time
 
-from envelope.boards import agreed_board, require_scores
-from envelope.fleet import Fleet
-from envelope.meter import cost_of, idle_cost, offer
-from envelope.players import line_hunt, populate
-from envelope.run import Run
+from bench.envelope.boards import agreed_board, require_scores
+from bench.envelope.fleet import Fleet
+from bench.envelope.meter import cost_of, idle_cost, offer
+from bench.envelope.players import line_hunt, populate
+from bench.envelope.run import Run
 
 
 def cpu_per_claim(run: Run, ranges: int, rate: int) -> tuple[float, int]:

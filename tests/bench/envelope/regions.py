@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from typing import Any
 
-from envelope.boards import agreed_board
-from envelope.fleet import Fleet, Json
-from envelope.links import Links, RoundTrips
-from envelope.meter import Claims
-from envelope.players import line_hunt
-from envelope.run import Run, require
-from running import answered_again_ms, read_record
+from bench.envelope.boards import agreed_board
+from bench.envelope.fleet import Fleet, Json
+from bench.envelope.links import Links, RoundTrips
+from bench.envelope.meter import Claims
+from bench.envelope.players import line_hunt
+from bench.envelope.run import Run, require
+from bench.running import answered_again_ms, read_record
 
 ZONES = "abc"
 

@@ -5,8 +5,8 @@ from pathlib import Path
 from typing import TypeVar
 
 import bench
-from node import Failure
-from rows import Row
+from bench.rows import Row
+from harness import Failure
 
 T = TypeVar("T")
 

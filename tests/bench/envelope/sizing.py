@@ -4,10 +4,10 @@ import time
 from pathlib import Path
 
 import bench
-from envelope.boards import agreed_board, require_scores
-from envelope.fleet import Fleet
-from envelope.players import line_hunt, populate
-from envelope.run import Run
+from bench.envelope.boards import agreed_board, require_scores
+from bench.envelope.fleet import Fleet
+from bench.envelope.players import line_hunt, populate
+from bench.envelope.run import Run
 
 FULL = ((1000, 10), (100000, 10), (5000000, 2))  # players, and finds of each
 SHORT = ((1000, 5),)

@@ -6,12 +6,12 @@ import signal
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from bench.envelope.fleet import Fleet, Member
+from bench.envelope.players import line_hunt, populate
+from bench.envelope.run import Run, require
+from bench.guarded import X
+from bench.node import HUNT
 from crowd.link import ask_once, bearer, request
-from envelope.fleet import Fleet, Member
-from envelope.players import line_hunt, populate
-from envelope.run import Run, require
-from guarded import X
-from node import HUNT
 
 
 def require_duration(what: str, began: float, planned_ms: int) -> None:

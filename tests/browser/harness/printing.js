@@ -13,9 +13,10 @@ export async function assertPrints(page, name, format, sheets) {
   assert.equal(await page.locator(".sheet article").evaluateAll(clipped), 0);
   const input = await page.pdf({ format });
   if (process.env.CAIRN_SHOTS) writeFileSync(`${process.env.CAIRN_SHOTS}/${name}-${format}.pdf`, input);
+  const python = fileURLToPath(new URL("../../python", import.meta.url));
   const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
   assert.equal(input.toString("latin1").match(/\/Type \/Page\b/g).length, sheets.length);
-  const { status, stdout, stderr } = spawnSync("/usr/bin/python3", ["-B", reader], { input });
+  const { status, stdout, stderr } = spawnSync(python, [reader], { input });
   if (status === SKIPPED) return console.log(`${stdout}`.trim());
   assert.equal(status, 0, `${stderr}`);
   const sorted = (pages) => pages.map((texts) => [...texts].sort());

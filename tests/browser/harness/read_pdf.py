@@ -1,6 +1,5 @@
 """Prints, as JSON, the texts of the QR codes on each page of the PDF on standard input."""
 
-import ctypes
 import ctypes.util
 import json
 import shutil
@@ -9,11 +8,11 @@ import sys
 import tempfile
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "integration"))
-from test_codes import SKIPPED, read_symbols  # noqa: E402
+from harness.cases import SKIPPED
+from integration.cards import read_symbols
 
 
-def read_page(zbar: ctypes.CDLL, path: Path) -> list[str]:
+def read_page(path: Path) -> list[str]:
     """Reads overlapping squares, because zbar may miss one of many codes in an image."""
     _, size, _, pixels = path.read_bytes().split(b"\n", 3)
     width, height = map(int, size.split())
@@ -22,7 +21,7 @@ def read_page(zbar: ctypes.CDLL, path: Path) -> list[str]:
     for top in [*range(0, height - side, side // 4), height - side]:
         for left in (0, (width - side) // 2, width - side):
             starts = range(top * width + left, (top + side) * width, width)
-            found.update(read_symbols(zbar, side, b"".join(pixels[at:at + side] for at in starts)))
+            found.update(read_symbols(side, b"".join(pixels[at:at + side] for at in starts)))
     return sorted(found)
 
 
@@ -30,10 +29,9 @@ def main() -> int:
     if ctypes.util.find_library("zbar") is None or shutil.which("pdftoppm") is None:
         print("the QR codes are not read: libzbar or pdftoppm is missing (./dev install brings them)")
         return SKIPPED
-    zbar = ctypes.CDLL("libzbar.so.0")
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["pdftoppm", "-gray", "-r", "150", "-", f"{folder}/page"], check=True)
-        print(json.dumps([read_page(zbar, path) for path in sorted(Path(folder).iterdir())]))
+        print(json.dumps([read_page(path) for path in sorted(Path(folder).iterdir())]))
     return 0
 
 

@@ -1,11 +1,8 @@
 """What test_clients.py has the client in docs/clients/ do: play.ts does the same."""
 
 import json
-import os
 import sys
 from typing import Any, List
-
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../docs/clients"))
 
 from cairn import Cairn, Claim, Problem
 

@@ -1,15 +1,12 @@
 """A team with two devices, played with the client in docs/clients/ for test_clients.py. team.ts does the same."""
 
 import json
-import os
 import secrets
 import sys
 import time
 from typing import Any, List
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../docs/clients"))
-
-from cairn import Cairn, Device, Problem  # noqa: E402
+from cairn import Cairn, Device, Problem
 
 
 def drain(device: Device) -> List[Any]:

@@ -1,15 +1,12 @@
 """Asking the nodes, each answer held against the description on the way."""
 
 import json
-import os
 import re
 import time
 import uuid
 
-from description import Description, Fault
-from node import send, wait_until
-
-SOURCE = os.environ.get("CAIRN_SOURCE", ".")
+from harness import send, wait_until
+from integration.contract.description import Description, Fault
 
 TOKEN = "sesame"
 BACKEND = "poppy"

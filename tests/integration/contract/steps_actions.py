@@ -5,8 +5,8 @@ import uuid
 
 import lz4.frame
 
-from asking import JSON, PROTOBUF, SIMPLE, TOKEN, claim, expect, now_ms, player, reaction
-from node import wait_until
+from harness import wait_until
+from integration.contract.asking import JSON, PROTOBUF, SIMPLE, TOKEN, claim, expect, now_ms, player, reaction
 
 
 def every_outcome_is_told(contract):

@@ -3,8 +3,8 @@
 import json
 import uuid
 
-from asking import JSON, PROTOBUF, YAML, expect, now_ms, player
-from node import wait_until
+from harness import wait_until
+from integration.contract.asking import JSON, PROTOBUF, YAML, expect, now_ms, player
 
 PICTURE = "ab" * 32
 ZOO = """

@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from asking import JSON, PROTOBUF, SIMPLE, YAML, expect, now_ms, player
+from integration.contract.asking import JSON, PROTOBUF, SIMPLE, YAML, expect, now_ms, player
 
 QUIZ = """
 hunt: quiz

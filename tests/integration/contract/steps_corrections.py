@@ -2,9 +2,9 @@
 
 import json
 
-from asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, now_ms, player
-from node import Node, send, wait_until
-from steps_teams import bearer
+from harness import Node, send, wait_until
+from integration.contract.asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, now_ms, player
+from integration.contract.steps_teams import bearer
 
 LONGEST_TEXTS = {"reason": "x" * 200, "by": "\U0001F525" * 40}
 PLAYERS = "/v1/hunts/hand/players/"

@@ -3,11 +3,9 @@
 import collections
 import http.client
 import json
-import os
-import subprocess
 
-from asking import BACKEND, GZIP, expect
-from node import Beginning, head_of, wait_until
+from harness import Answer, cairnctl, head_of, wait_until
+from integration.contract.asking import BACKEND, GZIP, expect
 
 EVENTS = "/v1/hunts/%s/events"
 TYPES = {"found", "pending", "won", "lost", "voided", "adjusted", "banned", "unbanned"}
@@ -53,11 +51,19 @@ def pages_follow_each_other(contract):
 
 
 def the_command_tells_them(contract):
-    lines = subprocess.run([os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl"), "--node",
-                            "http://127.0.0.1:%d" % contract.node.port, "events", "hand", "--limit", "3"],
-                           check=True, capture_output=True, text=True).stdout.splitlines()
+    lines = cairnctl(contract.node, "events", "hand", "--limit", "3").stdout.splitlines()
     whole = read(contract, EVENTS % "hand" + "?limit=1000")[0]
     expect([line.split()[2] for line in lines], [event["type"] for event in whole[-3:]])
+
+
+def beginning_of(response, text):
+    """Reads a stream up to the empty line after `text`."""
+    body = b""
+    while text not in body or not body.endswith(b"\n\n"):
+        line = response.readline()
+        assert line, "it ended: %s" % body
+        body += line
+    return body
 
 
 def streams_tell_the_same(contract):
@@ -70,7 +76,7 @@ def streams_tell_the_same(contract):
             connection.sendall(head_of("GET", target, [stream, *last]))
             response = http.client.HTTPResponse(connection, method="GET")
             response.begin()
-            answer = Beginning(response, b"\nid: ")
+            answer = Answer(response, beginning_of(response, b"\nid: "))
         contract.description.check("GET", target, answer)
         lines = answer.body.decode().splitlines()
         told += [event for event in (json.loads(line[6:]) for line in lines if line.startswith("data: "))

@@ -3,9 +3,9 @@
 import hashlib
 import json
 
-from asking import BACKEND, JSON, SIMPLE, YAML, claim, expect
-from node import wait_until
-from steps_events import read
+from harness import wait_until
+from integration.contract.asking import BACKEND, JSON, SIMPLE, YAML, claim, expect
+from integration.contract.steps_events import read
 
 HUNT = "/v1/hunts/fair"
 PUBLIC = ("X-Forwarded-For", "192.0.2.7")

@@ -2,8 +2,8 @@
 
 import hashlib
 
-from asking import BACKEND, GZIP, ORIGIN, SIMPLE, TOKEN, expect, tag_of
-from node import Node
+from harness import Node
+from integration.contract.asking import BACKEND, GZIP, ORIGIN, SIMPLE, TOKEN, expect, tag_of
 
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(2000)
 PICTURES = {"image/png": PNG, "image/jpeg": b"\xff\xd8\xff\xe0" + bytes(range(256)),

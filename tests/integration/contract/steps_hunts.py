@@ -7,10 +7,10 @@ import os
 
 import yaml
 
-from asking import GZIP, HUNT, JSON, LAND, ORIGIN, SIMPLE, SLOW, SOURCE, TOKEN, YAML, expect, tag_of
-from description import Fault
-from mutants import mutants
-from node import head_of, receive, wait_until
+from harness import SOURCE, head_of, receive, wait_until
+from integration.contract.asking import GZIP, HUNT, JSON, LAND, ORIGIN, SIMPLE, SLOW, TOKEN, YAML, expect, tag_of
+from integration.contract.description import Fault
+from integration.contract.mutants import mutants
 
 
 def the_description_is_the_file_of_the_repository(contract):

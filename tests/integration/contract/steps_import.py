@@ -2,7 +2,7 @@
 
 import gzip
 
-from asking import BACKEND, TOKEN, expect
+from integration.contract.asking import BACKEND, TOKEN, expect
 
 TARGET = "/v1/hunts/none/import"
 TABLE = b"""Name,Lat,Lon,Description,Photo

@@ -3,8 +3,8 @@
 import json
 import socket
 
-from asking import JSON, PROTOBUF, SIMPLE, claim, expect, player
-from node import WAIT_S, send, wait_until
+from harness import WAIT_S, send, wait_until
+from integration.contract.asking import JSON, PROTOBUF, SIMPLE, claim, expect, player
 
 KEY = "kX1vR0uPzq3m8yW2bT6nAg"
 PUBLIC = ("X-Forwarded-For", "192.0.2.7")

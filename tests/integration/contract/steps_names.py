@@ -1,11 +1,9 @@
 """What players are called."""
 
 import json
-import os
-import subprocess
 
-from asking import BACKEND, JSON, SIMPLE, claim, expect, player
-from node import send, wait_until
+from harness import cairnctl, send, wait_until
+from integration.contract.asking import BACKEND, JSON, SIMPLE, claim, expect, player
 
 
 def name_of(number, hunt="quay"):
@@ -104,9 +102,7 @@ def a_pending_claim_is_settled_first(contract):
 def the_commands_do_the_same(contract):
     """cairnctl, as people type it."""
     def run(*words, code=0, given=""):
-        command = [os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl"),
-                   "--node", "http://127.0.0.1:%d" % contract.node.port, *words]
-        result = subprocess.run(command, input=given, capture_output=True, text=True, timeout=60)
+        result = cairnctl(contract.node, *words, stdin=given, code=code)
         expect((result.returncode, result.stderr if code == 0 and not given else ""), (code, ""))
         return result.stdout + result.stderr
 

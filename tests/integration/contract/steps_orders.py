@@ -1,11 +1,9 @@
 """What an organiser does with a whole hunt."""
 
 import itertools
-import os
-import subprocess
 
-from asking import JSON, SIMPLE, YAML, claim, expect, player
-from node import head_of, receive, send, wait_until
+from harness import cairnctl, head_of, receive, send, wait_until
+from integration.contract.asking import JSON, SIMPLE, YAML, claim, expect, player
 
 STORM = "/v1/hunts/storm"
 
@@ -137,12 +135,8 @@ def hunts_are_deleted(contract):
 def organisers_type_it(contract):
     """The same by hand. Whoever deletes a hunt types its id, or says --yes."""
     def type_in(*words, answer="", code=0):
-        program = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
-        node = "http://127.0.0.1:%d" % contract.node.port
-        done = subprocess.run([program, "--node", node, *words], input=answer, text=True, check=False,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=60)
-        expect((words, done.returncode), (words, code))
-        return done.stdout
+        done = cairnctl(contract.node, *words, stdin=answer, code=code)
+        return done.stderr + done.stdout
 
     contract.put(SIMPLE % ("typed", ""))
     assert "typed has been paused since" in type_in("pause", "typed", "--reason", "rain", "--by", "mia")

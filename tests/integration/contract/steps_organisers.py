@@ -2,9 +2,9 @@
 
 import json
 
-from asking import BACKEND, JSON, SIMPLE, TOKEN, expect
-from node import Node
-from steps_teams import PUBLIC, bearer
+from harness import Node
+from integration.contract.asking import BACKEND, JSON, SIMPLE, TOKEN, expect
+from integration.contract.steps_teams import PUBLIC, bearer
 
 SCHOOL = "/v1/hunts/school/organiser"
 METHODS = (("GET", None), ("PUT", b'{"players_max":30}'), ("DELETE", None))

@@ -2,8 +2,8 @@
 
 import time
 
-from asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, player, tag_of
-from node import send, wait_until
+from harness import send, wait_until
+from integration.contract.asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, player, tag_of
 
 
 def pages_tell_what_is_open(contract):

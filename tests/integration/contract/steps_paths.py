@@ -2,9 +2,9 @@
 
 import socket
 
-from asking import GZIP, HUNT, ORIGIN, YAML, expect, player
-from node import receive, send, wait_until
-from steps_files import PNG, sha
+from harness import receive, send, wait_until
+from integration.contract.asking import GZIP, HUNT, ORIGIN, YAML, expect, player
+from integration.contract.steps_files import PNG, sha
 
 
 def target_of(operation):

@@ -2,8 +2,8 @@
 
 import json
 
-from asking import BACKEND, JSON, YAML, expect, player
-from steps_answers import ZOO, answered
+from integration.contract.asking import BACKEND, JSON, YAML, expect, player
+from integration.contract.steps_answers import ZOO, answered
 
 PATH = "/v1/hunts/draft/preview"
 

@@ -1,7 +1,7 @@
 """What a hunt proves."""
 
-from asking import GZIP, expect, player
-from node import wait_until
+from harness import wait_until
+from integration.contract.asking import GZIP, expect, player
 
 
 def winners_and_receipts_are_signed(contract):

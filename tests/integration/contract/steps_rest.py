@@ -6,8 +6,9 @@ import glob
 import os
 import re
 
-from asking import SOURCE, expect
-from mutants import mutants
+from harness import SOURCE
+from integration.contract.asking import expect
+from integration.contract.mutants import mutants
 
 CODES_NOT_PROVOKED = {
     "list_too_long": "needs a million winners: tests/unit/node/routes/test_routes_proof.c",

@@ -1,8 +1,8 @@
 """Running a hunt again. test_rerun.py follows what it does to a whole cluster."""
 
-from asking import BACKEND, SIMPLE, expect
-from node import Node
-from steps_teams import PUBLIC, bearer
+from harness import Node
+from integration.contract.asking import BACKEND, SIMPLE, expect
+from integration.contract.steps_teams import PUBLIC, bearer
 
 HUNT = "/v1/hunts/yearly"
 RUNS = HUNT + "/runs"

@@ -3,8 +3,8 @@
 import json
 import uuid
 
-from asking import BACKEND, JSON, SIMPLE, TOKEN, expect, player
-from node import Node, wait_until
+from harness import Node, wait_until
+from integration.contract.asking import BACKEND, JSON, SIMPLE, TOKEN, expect, player
 
 PUBLIC = ("X-Forwarded-For", "192.0.2.7")
 EMPTY = ("Content-Length", "0")

@@ -3,24 +3,20 @@
 import hashlib
 import itertools
 import json
-import os
-import subprocess
 
-from asking import JSON, SIMPLE, YAML, expect, player
-from node import Node, send
-from steps_teams import bearer
+from harness import Node, cairnctl, send
+from integration.contract.asking import JSON, SIMPLE, YAML, expect, player
+from integration.contract.steps_teams import bearer
 
-CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 HUNT = "/v1/hunts/club"
 PLAYER = f"{HUNT}/players/{player(1)}"
 JOIN = "join: { code: HAFEN, max: 5 }\n"
 serial = itertools.count()
 
 
-def cairnctl(node, *words, token=None, typed=b""):
-    done = subprocess.run([CAIRNCTL, "--node", f"http://127.0.0.1:{node.port}", *words], input=typed, check=False,
-                          capture_output=True, env={**os.environ, **({"CAIRN_TOKEN": token} if token else {})})
-    return done.returncode, done.stderr.decode()
+def ctl(node, *words, token=None, typed=b""):
+    done = cairnctl(node, *words, token=token, stdin=typed, code=None)
+    return done.returncode, done.stderr
 
 
 def invite(contract, node):
@@ -89,7 +85,7 @@ def changes_to_the_hunt_have_a_rate(contract):
             assert_throttled(contract, node, "changes", use_up, prepare)
         for attempt in itertools.count():
             repeat_until_throttled(use_up)
-            code, told = cairnctl(node, "message", "club", f"wait {attempt}", token=token)
+            code, told = ctl(node, "message", "club", f"wait {attempt}", token=token)
             assert code == 0 and attempt < 20, told
             if "slowing down" in told:
                 break
@@ -110,7 +106,7 @@ def pictures_have_a_rate_and_repeats_are_free(contract):
 
         repeat_until_throttled(replace)
         for attempt in itertools.count():  # a small debt is waited for
-            code, told = cairnctl(node, "files", "put", "club", "-", token=token, typed=new_picture(512 << 10)[1])
+            code, told = ctl(node, "files", "put", "club", "-", token=token, typed=new_picture(512 << 10)[1])
             assert attempt < 10, told
             if code != 0:
                 break
@@ -118,8 +114,7 @@ def pictures_have_a_rate_and_repeats_are_free(contract):
         contract.ask("PUT", kept, 200, own, content, node)
         for _ in range(3):
             contract.ask("PUT", HUNT + "/pause", 200, [JSON, *own], b'{"reason":"thunder"}', node)
-        with open(node.folder + "/err", encoding="utf-8") as log:
-            expect(log.read().count("thunder"), 1)
+        expect(node.whole_log().count("thunder"), 1)
 
 
 def writes_to_players_have_a_rate(contract):
@@ -152,6 +147,6 @@ def overbooked_quotas_get_a_warning(contract):
             contract.put(SIMPLE % (hunt, JOIN), node)
         expect(set(issue("club", 60)) | set(issue("school", 40)), {"token", "players_max"})
         expect(issue("school", 41)["players_max_needed"], 1616)
-        code, told = cairnctl(node, "organiser", "issue", "club", "61")
+        code, told = ctl(node, "organiser", "issue", "club", "61")
         assert code == 0 and "warning: the organisers' quotas add up to 102 players" in told, told
-        assert "warning" not in cairnctl(node, "organiser", "issue", "club", "5")[1]
+        assert "warning" not in ctl(node, "organiser", "issue", "club", "5")[1]

@@ -4,14 +4,12 @@ included from a main configuration, as on a server, which keeps the proxy's data
 import http.client
 import os
 import shutil
-import signal
-import socket
 import ssl
 from pathlib import Path
-from typing import Self
 
-from node import Node
-from servers import SOURCE, Server
+from bench.node import BenchNode
+from harness import SOURCE, reserve_port
+from integration.relay.servers import Server
 
 PATIENCE_S = 120
 
@@ -46,23 +44,14 @@ def find_program(name: str) -> str | None:
     return shutil.which(name, path=f"{os.environ['PATH']}:/usr/sbin:{SOURCE / 'build/tools'}")
 
 
-def free_ports(count: int) -> list[int]:
-    held = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in held]
-    for one in held:
-        one.close()
-    return ports
-
-
 class Proxy(Server):
     """A context manager. Like a Node, it has the `url` and `certificate` that the tools need."""
 
-    def __init__(self, folder: Path, nodes: list[Node], certificate: str, prefix: str) -> None:
-        self.name = f"{type(self).__name__} at {prefix}/"
+    def __init__(self, folder: Path, nodes: list[BenchNode], certificate: str, prefix: str) -> None:
         super().__init__(folder / (type(self).__name__ + prefix.replace("/", "-")))
-        self.folder.mkdir()
+        self.name = f"{type(self).__name__} at {prefix}/"
         self.nodes, self.certificate, self.prefix = nodes, certificate, prefix
-        self.port, self.spare_port = free_ports(2)
+        self.port, self.spare_port = reserve_port(self.resources), reserve_port(self.resources)
         self.url = f"https://127.0.0.1:{self.port}{prefix}"
         self.trust = ssl.create_default_context(cafile=certificate)
         self.configure()
@@ -79,17 +68,6 @@ class Proxy(Server):
             assert old in text, f"{shipped} has no '{old}'"
             text = text.replace(old, new)
         (self.folder / name).write_text(text)
-
-    def __enter__(self) -> Self:
-        try:
-            self.start()
-        except BaseException:
-            self.__exit__()
-            raise
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.end(signal.SIGTERM)
 
     def connect(self, source: str = "127.0.0.2") -> http.client.HTTPSConnection:
         """`source` is the visitor's address. The proxy's own is 127.0.0.1."""
@@ -119,7 +97,10 @@ class Nginx(Proxy):
         main = self.folder / "nginx.conf"
         main.write_text(NGINX_MAIN.format(folder=self.folder, temporary=temporary,
                                           user="user root;" if os.geteuid() == 0 else ""))
-        self.command = [str(find_program("nginx")), "-e", "stderr", "-p", str(self.folder), "-c", str(main)]
+        self.words = [str(find_program("nginx")), "-e", "stderr", "-p", str(self.folder), "-c", str(main)]
+
+    def kill(self) -> int:
+        return self.stop()  # SIGKILL would leave its workers running
 
 
 class Caddy(Proxy):
@@ -132,7 +113,4 @@ class Caddy(Proxy):
         main = self.folder / "Caddyfile"
         main.write_text(CADDY_MAIN.format(folder=self.folder))
         homes = [f"{name}={self.folder}" for name in ("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME")]
-        self.command = ["env", "-i", *homes, str(find_program("caddy")), "run", "--config", str(main)]
-
-    def __exit__(self, *_: object) -> None:
-        self.end(signal.SIGKILL)  # after SIGTERM it would wait for open streams
+        self.words = ["env", "-i", *homes, str(find_program("caddy")), "run", "--config", str(main)]

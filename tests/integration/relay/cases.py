@@ -1,99 +1,65 @@
-"""Helpers for relay tests whose cases each have their own folder and feed."""
+"""The fixture `case` of relay tests that run in parallel, each with its own folder and feed."""
 
-import concurrent.futures
 import contextlib
 import os
-import signal
-import subprocess
-import sys
 import tempfile
-import time
 from pathlib import Path
-from typing import Callable, Iterator, Optional, TypeVar
+from typing import Any, Callable, Optional, TypeVar
 
-from played_feed import HUNT, TOKEN, Event, Feed
-from servers import Server, missing
-from waiting import wait_until
+from harness import BIN, Process, wait_until
+from harness.cases import skip, unshared_fixture
+from integration.relay.played_feed import HUNT, TOKEN, Event, Feed
+from integration.relay.servers import Server, missing
 
-RELAY = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairn-relay")
-SKIPPED = 77
+PATIENCE_S = 300
 
 AnyServer = TypeVar("AnyServer", bound=Server)
-
-
-class Process:
-    """A relay that is configured by its environment alone. None unsets a variable."""
-
-    def __init__(self, log: Path, arguments: tuple[str, ...], variables: dict[str, Optional[str]]) -> None:
-        self.path = log
-        with open(log, "wb") as file:
-            self.process = subprocess.Popen(
-                [RELAY, "--hunt", HUNT, *arguments], stdin=subprocess.DEVNULL, stdout=file, stderr=file,
-                env={name: value for name, value in variables.items() if value is not None})
-
-    def log(self) -> str:
-        return self.path.read_text()
-
-    def wait_logged(self, text: str, times: int = 1) -> None:
-        wait_until("the relay to log %r" % text, lambda: self.log().count(text) >= times)
-
-    def stop(self) -> None:
-        self.process.terminate()
-        assert self.process.wait(60) == 0
 
 
 class Case(contextlib.ExitStack):
     def __init__(self, folder: Path) -> None:
         super().__init__()
-        folder.mkdir()
         self.folder = folder
         self.feed = Feed(seed=1, whole=True)
         self.relays: list[Process] = []
 
     def server(self, server: AnyServer) -> AnyServer:
-        self.callback(server.end, signal.SIGQUIT)
+        self.callback(server.close)
         return server
 
     def relay(self, to: str, secret: Optional[str], *arguments: str, **variables: Optional[str]) -> Process:
+        """Starts a relay that is configured by its environment alone. None unsets a variable."""
         sanitizers = {name: value for name, value in os.environ.items() if name.endswith("SAN_OPTIONS")}
-        relay = Process(self.folder / ("relay-%d.log" % len(self.relays)), arguments, {
-            "CAIRN_NODE": self.feed.url, "CAIRN_TOKEN": TOKEN, "CAIRN_RELAY_TO": to, "CAIRN_RELAY_SECRET": secret,
-            **sanitizers, **variables})
+        variables = {"CAIRN_NODE": self.feed.url, "CAIRN_TOKEN": TOKEN, "CAIRN_RELAY_TO": to,
+                     "CAIRN_RELAY_SECRET": secret, **sanitizers, **variables}
+        relay = Process("the relay", self.folder / ("relay-%d.log" % len(self.relays)),
+                        [BIN + "/cairn-relay", "--hunt", HUNT, *arguments],
+                        env={name: value for name, value in variables.items() if value is not None})
+        relay.patience_s = PATIENCE_S
         self.relays.append(relay)
-        self.callback(relay.process.wait)
-        self.callback(relay.process.kill)
-        return relay
+        return self.enter_context(relay)
+
+    def __exit__(self, *failure: Any) -> bool:
+        if failure[0] is not None:
+            print(*(relay.whole_log()[-2000:] for relay in self.relays), sep="\n", flush=True)
+        return super().__exit__(*failure)
 
     def wait_for_events(self, stored: Callable[[], list[Event]]) -> None:
         """Waits until `stored` has each of the feed's events exactly once."""
         wanted = sorted(event["id"] for event in self.feed.all())
-        wait_until("all events", lambda: sorted(event["id"] for event in stored()) == wanted)
+        wait_until("all events", lambda: sorted(event["id"] for event in stored()) == wanted, PATIENCE_S)
 
 
-@contextlib.contextmanager
-def temporary_folder() -> Iterator[Path]:
-    """Exits as skipped if a server is not installed."""
+def server_folder(stack: contextlib.ExitStack) -> Path:
     if missing() is not None:
-        print("skipped: %s is missing (./dev install fetches it)" % missing())
-        sys.exit(SKIPPED)
-    with tempfile.TemporaryDirectory(prefix="cairn-test-relay-") as name:
-        os.chmod(name, 0o755)  # the database has another user
-        yield Path(name)
+        skip("%s is missing; ./dev install fetches it" % missing())
+    folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-relay-")))
+    folder.chmod(0o755)  # the database has another user
+    return folder
 
 
-def run(folder: Path, tests: list[Callable[..., None]], *shared: object) -> int:
-    """Runs the tests concurrently, because they mostly wait. Returns the exit code."""
-    def one(number: int, test: Callable[..., None]) -> None:
-        began = time.monotonic()
-        with Case(folder / str(number)) as case:
-            case.enter_context(case.feed)
-            try:
-                test(case, *shared)
-            except Exception:
-                print("FAILED  " + test.__name__, *(relay.log()[-2000:] for relay in case.relays), sep="\n", flush=True)
-                raise
-        print("%5.1f s  %s" % (time.monotonic() - began, test.__name__.replace("_", " ")), flush=True)
-
-    with concurrent.futures.ThreadPoolExecutor(len(tests)) as pool:
-        list(pool.map(one, range(len(tests)), tests))
-    return 0
+@unshared_fixture
+def case(stack: contextlib.ExitStack) -> Case:
+    made = stack.enter_context(Case(server_folder(stack)))
+    made.enter_context(made.feed)
+    return made

@@ -12,7 +12,7 @@ import time
 import urllib.parse
 from typing import Any, Callable
 
-from waiting import Listener
+from integration.relay.servers import Listener
 
 TOKEN = "a-back-ends-token"
 CLUSTER = "6f3c0a1e9d2b77%02x"

@@ -19,11 +19,10 @@ import threading
 from pathlib import Path
 from typing import Any, Iterator, Optional
 
-from waiting import Listener, wait_until
+from harness import SOURCE, Process, reserve_port, wait_until
 
 PASSWORD = "correct-horse"
 SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY="
-SOURCE = Path(__file__).resolve().parents[3]
 NATS = shutil.which("nats-server", path="%s:/usr/sbin:%s" % (os.environ["PATH"], SOURCE / "build/tools"))
 
 
@@ -41,35 +40,22 @@ def secret_file(folder: Path, name: str, text: str) -> str:
     return str(path)
 
 
-class Server:
-    """A process that can be killed and started again."""
+class Listener(http.server.ThreadingHTTPServer):
+    daemon_threads = True
 
-    command: list[str]
-    user: Optional[str] = None
+    def handle_error(self, request: Any, client_address: Any) -> None:
+        """Whoever called was killed."""
+
+
+class Server(Process):
+    """A server in a new folder of its own."""
+
+    patience_s = 300
 
     def __init__(self, folder: Path) -> None:
+        super().__init__(folder.name, folder / "log", cwd=folder)
         self.folder = folder
-        self.log = folder / "log"
-        self.process: Optional["subprocess.Popen[bytes]"] = None
-
-    def start(self) -> None:
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(self.command, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                                            user=self.user, cwd=self.folder)
-        wait_until("%s to answer: %s" % (self.command[0], self.log), self.answers)
-
-    def answers(self) -> bool:
-        assert self.process is not None and self.process.poll() is None, self.log.read_text()
-        return self.is_ready()
-
-    def is_ready(self) -> bool:
-        raise NotImplementedError
-
-    def end(self, how: signal.Signals) -> None:
-        if self.process is not None:
-            self.process.send_signal(how)
-            self.process.wait()
-            self.process = None
+        folder.mkdir()
 
 
 class Postgres(Server):
@@ -78,22 +64,24 @@ class Postgres(Server):
     def __init__(self, folder: Path, *settings: str) -> None:
         super().__init__(folder)
         self.bin = sorted(glob.glob("/usr/lib/postgresql/*/bin"))[-1]
-        folder.mkdir()
-        if os.getuid() == 0:
-            self.user = "postgres"
+        self.user = self.options["user"] = "postgres" if os.getuid() == 0 else None
+        if self.user:
             os.chown(folder, pwd.getpwnam("postgres").pw_uid, -1)
         password = folder / "password"
         password.write_text(PASSWORD + "\n")
         subprocess.run([self.bin + "/initdb", "-D", "data", "-U", "cairn", "-E", "UTF8", "--locale=C", "--no-sync",
                         "--no-instructions", "-A", "scram-sha-256", "--pwfile", "password"],
                        cwd=folder, user=self.user, stdout=subprocess.DEVNULL, check=True)
-        self.command = [self.bin + "/postgres", "-D", "data", "-k", str(folder), "-c", "listen_addresses=",
-                        *(word for setting in settings for word in ("-c", setting))]
+        self.words = [self.bin + "/postgres", "-D", "data", "-k", str(folder), "-c", "listen_addresses=",
+                      *(word for setting in settings for word in ("-c", setting))]
         self.url = "postgresql://cairn@/postgres?host=%s" % folder
-        self.start()
+        self.open()
 
     def is_ready(self) -> bool:
         return subprocess.run([self.bin + "/pg_isready", "-q", "-h", str(self.folder)], check=False).returncode == 0
+
+    def close(self) -> None:
+        self.stop(signal.SIGQUIT)  # SIGKILL would leave its shared memory behind
 
     def ask(self, question: str, url: Optional[str] = None) -> str:
         done = subprocess.run(["psql", "-XAtq", url or self.url, "-c", question],
@@ -115,21 +103,18 @@ class Nats(Server):
     def __init__(self, folder: Path, authentication: Optional[str] = None) -> None:
         super().__init__(folder)
         self.authentication = authentication
-        folder.mkdir()
-        with socket.socket() as free:
-            free.bind(("127.0.0.1", 0))
-            self.port: int = free.getsockname()[1]
+        self.port = reserve_port(self.resources)
         (folder / "conf").write_text(
             'listen: "127.0.0.1:%d"\njetstream { store_dir: "%s" }\n' % (self.port, folder) +
             (authentication or 'authorization { user: relay, password: "%s" }\n' % PASSWORD))
         assert NATS is not None
-        self.command = [NATS, "-c", "conf"]
+        self.words = [NATS, "-c", "conf"]
         self.url = "nats://127.0.0.1:%d" % self.port
-        self.start()
+        self.open()
 
     def is_ready(self) -> bool:
         if self.authentication is not None:
-            return "Server is ready" in self.log.read_text()
+            return "Server is ready" in self.recent_log()
         try:
             with self.client() as client:
                 return "error" not in client.ask("$JS.API.INFO")

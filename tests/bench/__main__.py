@@ -1,29 +1,24 @@
 """All figures of Cairn, measured on this machine and printed as one table.
 
-    bench.py --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke |
-              scale | scale-smoke | soak MINUTES] [--growth-max MB]
+    bench --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke |
+           scale | scale-smoke | soak MINUTES] [--growth-max MB]
 
-full, quick: everything, at two lengths. smoke: everything as short as it can be, to see that this
-program works; the figures mean nothing. cluster and what begins so: the same for three nodes. scale,
-scale-smoke: what more nodes bring (scale.py). soak: only that, as long as is said; with
---growth-max the exit code is 1 when memory that no metric accounts for has grown by more.
+full and quick measure one node, at two lengths. smoke is as short as possible, and its figures mean nothing. The
+cluster modes do the same for three nodes, and the scale modes for more (scale.py). soak measures only memory growth;
+with --growth-max it fails if memory that no metric accounts for grows by more.
 
-DIR/results.json (of three nodes: DIR/cluster-results.json) gets all that was measured,
-DIR/table.md or DIR/cluster-table.md the table. Exit code 1:
+DIR/results.json gets all values and DIR/table.md the table, both with the prefix cluster- for three nodes. Exit code 1:
 something could not be measured, or a node evicted or throttled a client."""
 
 import argparse
 import json
 import os
-import platform
 import sys
 import time
 
-import cluster
-import rows
-import scale
-import soak
-from node import SHED, Failure
+from bench import (cluster, exit_code, in_columns, machine, markdown, measure_all, rows, say, scale, soak, table,
+                   with_bars)
+from harness import Failure
 
 SCALES = {
     "full": {"runs": 3, "seconds": 5, "players": 20000, "open_rate": 20000, "good_rate": 2000,
@@ -39,104 +34,6 @@ SCALES = {
               "redis_claims": 2000, "soak_players": 200, "soak_rate": 500, "soak_seconds": 6,
               "handshake_rate": 50},
 }
-HEADINGS = ("figure", "measured", "bound", "", "Redis, same run")
-
-
-def begin(description: str) -> tuple[str, str, bool]:
-    """For those with a program of their own: where the programs are, the folder for what is measured, and
-    whether it is only to see that it works."""
-    parser = argparse.ArgumentParser(description=description.split("\n", maxsplit=1)[0])
-    parser.add_argument("--bin", required=True)
-    parser.add_argument("--out", required=True)
-    parser.add_argument("--short", action="store_true", help="run a smoke test")
-    arguments = parser.parse_args()
-    out = os.path.abspath(arguments.out)
-    os.makedirs(out, exist_ok=True)
-    return arguments.bin, out, arguments.short
-
-
-def say(text):
-    print(time.strftime("%H:%M:%S"), text, file=sys.stderr, flush=True)
-
-
-def exit_code(code: int) -> int:
-    """With default settings, ordinary load must not reach a per-client limit."""
-    for line in SHED:
-        say("a client was evicted or throttled: " + line)
-    return 1 if SHED else code
-
-
-def number(value, digits):
-    return f"{value:,.{digits}f}".replace(",", " ")
-
-
-def cells(row):
-    measured = f"- ({row.missing})" if row.missing else "-"
-    if row.values:
-        measured = f"{number(row.figure(), row.digits)} {row.unit}".strip()
-    bound = ""
-    if row.bound is not None:
-        word, limit = row.bound
-        bound = ("at least " if word == ">=" else "at most ") + number(
-            limit, 0 if limit == int(limit) else len(str(limit).partition(".")[2]))
-    verdict = {None: "", True: "holds", False: "MISSED"}[row.holds()]
-    return (row.title, measured, bound, verdict, row.redis)
-
-
-def without_empty(lines):
-    """Without the columns that have a heading only; the one of the verdicts has none."""
-    kept = [i for i in range(len(lines[0])) if any(line[i] for line in lines[1:])]
-    return [[line[i] for i in kept] for line in lines]
-
-
-def table(listed):
-    return in_columns(without_empty([HEADINGS] + [cells(row) for row in listed]), (1, 2))
-
-
-def in_columns(lines, right):
-    """Lines of cells with a rule below the first; the columns that are given stand to the right."""
-    widths = [max(len(line[i]) for line in lines) for i in range(len(lines[0]))]
-
-    def join(line):
-        return "  ".join(text.rjust(width) if i in right else text.ljust(width)
-                         for i, (text, width) in enumerate(zip(line, widths))).rstrip()
-
-    rule = "  ".join("-" * width for width in widths)
-    return "\n".join([join(lines[0]), rule] + [join(line) for line in lines[1:]])
-
-
-def markdown(listed):
-    """The same for docs/figures.md."""
-    lines = without_empty([HEADINGS] + [cells(row) for row in listed])
-    return with_bars(lines, ["---", "--:", "--:", "---", "---"])
-
-
-def with_bars(lines, rule):
-    lines = [lines[0], rule[:len(lines[0])], *lines[1:]]
-    return "\n".join("| " + " | ".join(text.strip() for text in line) + " |" for line in lines)
-
-
-def machine():
-    model = platform.machine()
-    with open("/proc/cpuinfo", encoding="utf-8") as file:
-        for line in file:
-            if line.startswith("model name"):
-                model = line.split(":", 1)[1].strip()
-                break
-    return {"cpus": len(os.sched_getaffinity(0)), "model": model, "kernel": platform.release(),
-            "load_before": os.getloadavg()[0]}
-
-
-def measure_all(parts):
-    """Each part by itself: what fails leaves its rows empty, and the others as they are."""
-    failed = []
-    for name, part in parts:
-        try:
-            part()
-        except (Failure, OSError, ValueError, KeyError) as error:
-            say(f"{name}: {error}")
-            failed.append(name)
-    return failed
 
 
 def run_all(mode, bin_folder, out_folder):
