@@ -30,7 +30,7 @@ OPTIONAL = {
 }
 
 # Further ones, by operation.
-OPTIONAL_IN = {"getUsage": {"players_max", "throttled_changes"},
+OPTIONAL_IN = {"getUsage": {"players_max", "throttled_changes"}, "getPlayers": {"own_name"},
                "importPlaces": {"shown", "requires", "name", "description"},
                "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"}}
 
