@@ -34,7 +34,7 @@ class ClockNode(Node):
 
     def set_clock(self, days):
         Path(self.folder, "next").write_text(f"+{days}d\n")
-        Path(self.folder, "next").renamePath(self.folder, "clock")
+        Path(self.folder, "next").rename(Path(self.folder, "clock"))
 
     def start_at(self, days, *arguments):
         self.set_clock(days)
