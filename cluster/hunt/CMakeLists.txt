@@ -34,6 +34,8 @@ cairn_sources(cairn_cluster
     geo.c
     given.c
     graveyard.c
+    hunt_key.c
+    hunt_key_table.c
     hunts.c
     itinerary.c
     names.c

@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/intern.h"
 #include "cluster/hunt/definition_index.h"
+#include "cluster/hunt/hunt_key.h"
 #include "cluster/values/record.h"
 #include "cluster/hunt/fault_table.h"
 
@@ -94,120 +95,57 @@ void *definition_array(struct definition *definition, uint16_t count, size_t ite
     return memset(block->bytes + start, 0, size);
 }
 
-static bool has_delay(const struct definition *definition)
+/* Returns the key with the highest level above `found`'s that the owner sets, or else `found`. */
+static const struct hunt_key *newer_key(const struct hunt_key *found, const struct hunt_key *keys,
+                                        const void *owner)
 {
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        if (definition->treasures[i].decay_delay_ms != 0)
-            return true;
+    const uint32_t floor = found->level;
+    for (const struct hunt_key *key = keys; key->path != NULL; key++) {
+        if (key->level > floor && hunt_key_is_set(key, owner) &&
+            (key->level != found->level ? key->level > found->level : key->rank > found->rank))
+            found = key;
     }
-    return false;
-}
-
-static bool has_code(const struct definition *definition)
-{
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        if (code_given(&definition->treasures[i].code))
-            return true;
-    }
-    return false;
-}
-
-/* The first feature of level 10 that a definition uses. */
-struct game_feature {
-    uint32_t level; /* 0: none */
-    struct definition_feature feature;
-};
-
-static struct game_feature treasure_feature(const struct treasure *treasure)
-{
-    if (treasure->answer_count > 0)
-        return (struct game_feature){LEVEL_ANSWERS, {"treasures", "`answers`"}};
-    if (treasure->one_of != NULL)
-        return (struct game_feature){LEVEL_ROUTES, {"treasures", "`one_of`"}};
-    if (treasure->title != NULL)
-        return (struct game_feature){LEVEL_DISPLAY, {"treasures", "a treasure's `title`"}};
-    if (treasure->display != NULL)
-        return (struct game_feature){LEVEL_DISPLAY,
-                                     {"treasures", "`question`, `picture` or `area`"}};
-    return (struct game_feature){0};
-}
-
-static struct game_feature game_feature(const struct definition *definition)
-{
-    if (definition->route.order != ROUTE_ORDER_NONE)
-        return (struct game_feature){LEVEL_ROUTES, {"route", "`route`"}};
-    if (definition->late_ms != 0)
-        return (struct game_feature){LEVEL_LATE_CLAIMS, {"late_ms", "`late_ms`"}};
-    if (definition->join.fixed_names)
-        return (struct game_feature){LEVEL_FIXED_NAMES, {"join.rename", "`join.rename: false`"}};
-    if (definition->display != NULL)
-        return (struct game_feature){LEVEL_DISPLAY, {"look", "`language`, `look` or `map`"}};
-    struct game_feature found = {0};
-    for (uint16_t i = 0; i < definition->treasure_count && found.level == 0; i++)
-        found = treasure_feature(&definition->treasures[i]);
     return found;
-}
-
-uint32_t definition_rules(const struct definition *definition)
-{
-    if (definition->route.hashed)
-        return LEVEL_HASHED_STARTS;
-    if (definition->binds_tokens)
-        return LEVEL_TOKEN_INSTANCE;
-    const uint32_t level = game_feature(definition).level;
-    if (level != 0)
-        return level;
-    if (definition->unlisted)
-        return LEVEL_UNLISTED;
-    if (definition->instance != 0)
-        return LEVEL_HUNT_INSTANCE;
-    if (definition->join.reuse || definition->join.closed)
-        return LEVEL_JOIN_CONTROL;
-    if (definition->max_speed_misses)
-        return LEVEL_FAIR_PLAY;
-    if (definition->keeps_freeze)
-        return LEVEL_FROZEN_FIXED;
-    if (code_given(&definition->join.code))
-        return LEVEL_TOKENS;
-    if (definition->public_finds)
-        return LEVEL_EVENTS;
-    if (has_code(definition))
-        return LEVEL_CODES;
-    if (definition->has_frozen_at)
-        return LEVEL_FROZEN_BOARDS;
-    if (definition->resumes != 0 || definition->ends)
-        return LEVEL_HUNT_COMMANDS;
-    if (has_delay(definition))
-        return LEVEL_DECAY_DELAY;
-    return definition->player_timing ? LEVEL_PLAYER_TIMING : RULES_FIRST;
 }
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
+    static const struct hunt_key any = {.path = "hunt", .type = KEY_NAME, .level = RULES_FIRST};
     if (definition->route.hashed)
-        return (struct definition_feature){"route.starts", "a hashed id in `route.starts`"};
-    const struct game_feature game = game_feature(definition);
-    if (game.level != 0)
-        return game.feature;
-    if (definition->unlisted)
-        return (struct definition_feature){"listed", "`listed: false`"};
-    if (definition->join.reuse)
-        return (struct definition_feature){"join.reuse", "`join.reuse`"};
-    if (definition->join.closed)
-        return (struct definition_feature){"join.closed", "`join.closed`"};
-    if (definition->max_speed_misses)
-        return (struct definition_feature){"max_speed_misses", "`max_speed_misses`"};
-    if (code_given(&definition->join.code))
-        return (struct definition_feature){"join", "`join`"};
-    if (definition->public_finds)
-        return (struct definition_feature){"public", "`public`"};
-    if (has_code(definition))
-        return (struct definition_feature){"treasures", "`code`"};
-    if (definition->has_frozen_at)
-        return (struct definition_feature){"frozen_at", "`frozen_at`"};
-    if (has_delay(definition))
-        return (struct definition_feature){"treasures", "`decay.delay_ms`"};
-    return (struct definition_feature){"timing", "`timing: player`"};
+        return (struct definition_feature){LEVEL_HASHED_STARTS, "route.starts",
+                                           "a hashed id in `route.starts`"};
+    const struct hunt_key *const own = newer_key(&any, hunt_keys, definition), *key = own;
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        key = newer_key(key, treasure_keys, &definition->treasures[i]);
+    struct definition_feature feature = {key->level, key == own ? key->path : "treasures", ""};
+    const char *value = key->type == KEY_FLAG && key->fallback ? "false"
+                        : key->type == KEY_WORD                ? key->words[1]
+                                                               : NULL;
+    if (key->feature != NULL)
+        (void)snprintf(feature.what, sizeof feature.what, "%s", key->feature);
+    else if (value != NULL)
+        (void)snprintf(feature.what, sizeof feature.what, "`%s: %s`", key->path, value);
+    else
+        (void)snprintf(feature.what, sizeof feature.what, "`%s`", key->path);
+    return feature;
+}
+
+/* The level of what the system group and hunt commands add to a definition. */
+static uint32_t added_rules(const struct definition *definition)
+{
+    if (definition->binds_tokens)
+        return LEVEL_TOKEN_INSTANCE;
+    if (definition->instance != 0)
+        return LEVEL_HUNT_INSTANCE;
+    if (definition->keeps_freeze)
+        return LEVEL_FROZEN_FIXED;
+    return definition->resumes != 0 || definition->ends ? LEVEL_HUNT_COMMANDS : RULES_FIRST;
+}
+
+uint32_t definition_rules(const struct definition *definition)
+{
+    const uint32_t file = definition_feature(definition).level, added = added_rules(definition);
+    return file > added ? file : added;
 }
 
 void definition_fault(struct definition_faults *faults, const char *field, struct hunt_fault fault)

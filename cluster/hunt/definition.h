@@ -165,9 +165,11 @@ struct definition {
 /* Returns the lowest level (values/levels.h) that supports the whole definition. */
 uint32_t definition_rules(const struct definition *definition);
 
-/* The feature that requires that level, for error messages: its hunt-file field and its name. */
+/* The key of the hunt file that requires the highest level, with its name for error messages. */
 struct definition_feature {
-    const char *field, *what;
+    uint32_t level;
+    const char *field;
+    char what[48];
 };
 struct definition_feature definition_feature(const struct definition *definition);
 

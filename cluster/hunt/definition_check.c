@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
+#include "cluster/hunt/hunt_key.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt/treasure_codes.h"
 #include "cluster/hunt/fault_table.h"
@@ -60,30 +61,6 @@ static bool has_control(const char *text)
     return false;
 }
 
-static void check_text(const char *text, size_t bytes_max, const char *field,
-                       struct definition_faults *faults)
-{
-    if (text == NULL)
-        return;
-    const size_t length = strlen(text);
-    if (length == 0)
-        definition_fault(faults, field, fault_missing__empty());
-    else if (utf8_prefix(text, length) != length)
-        definition_fault(faults, field, fault_invalid_character__encoding());
-    else if (has_control(text))
-        definition_fault(faults, field, fault_invalid_character());
-    else if (length > bytes_max)
-        definition_fault(faults, field, fault_too_long((int64_t)length, (int64_t)bytes_max));
-}
-
-static void check_name(const struct name *name, const char *field, struct definition_faults *faults)
-{
-    struct name same;
-    const char *end = memchr(name->text, 0, sizeof name->text);
-    if (end == NULL || name_set(&same, name->text, (size_t)(end - name->text)) != STATUS_OK)
-        definition_fault(faults, field, fault_invalid_id(NAME_LENGTH_MAX));
-}
-
 /* The context of a check: a treasure's faults are reported under its own field. */
 struct definition_position {
     struct definition_faults *faults;
@@ -98,11 +75,36 @@ static void fault_at(const struct definition_position *place, const char *field,
     definition_fault(place->faults, path, fault);
 }
 
-static void check_range(const struct definition_position *place, const char *field, int64_t value,
-                        const int64_t limits[2])
+static void check_text(const struct definition_position *place, const char *field, const char *text,
+                       size_t bytes_max)
 {
-    if (value < limits[0] || value > limits[1])
-        fault_at(place, field, fault_out_of_range(limits[0], limits[1]));
+    if (text == NULL)
+        return;
+    const size_t length = strlen(text);
+    if (length == 0)
+        fault_at(place, field, fault_missing__empty());
+    else if (utf8_prefix(text, length) != length)
+        fault_at(place, field, fault_invalid_character__encoding());
+    else if (has_control(text))
+        fault_at(place, field, fault_invalid_character());
+    else if (length > bytes_max)
+        fault_at(place, field, fault_too_long((int64_t)length, (int64_t)bytes_max));
+}
+
+static void check_name(const struct definition_position *place, const char *field,
+                       const struct name *name)
+{
+    struct name same;
+    const char *end = memchr(name->text, 0, sizeof name->text);
+    if (end == NULL || name_set(&same, name->text, (size_t)(end - name->text)) != STATUS_OK)
+        fault_at(place, field, fault_invalid_id(NAME_LENGTH_MAX));
+}
+
+static void check_range(const struct definition_position *place, const char *field, int64_t value,
+                        int64_t low, int64_t high)
+{
+    if (value < low || value > high)
+        fault_at(place, field, fault_out_of_range(low, high));
 }
 
 static void check_moment(const struct definition_position *place, const char *field,
@@ -135,7 +137,7 @@ static void check_emoji(const struct definition *definition, struct definition_f
             definition_fault(faults, field, fault_invalid_reaction(EMOJI_BYTES_MAX));
             continue;
         }
-        check_text(emoji->text, EMOJI_BYTES_MAX, field, faults);
+        check_text(&(struct definition_position){faults, ""}, field, emoji->text, EMOJI_BYTES_MAX);
         for (uint16_t j = 0; j < i; j++) {
             if (strcmp(definition->emoji[j].text, emoji->text) == 0)
                 definition_fault(faults, field, fault_duplicate_reaction(j));
@@ -151,60 +153,65 @@ static bool code_is_well_formed(const struct code *code)
            memcmp(&same, code, sizeof same) == 0;
 }
 
-static void check_join(const struct definition_position *place, const struct entrance *join)
+static void check_key(const struct definition_position *place, const struct hunt_key *key,
+                      const void *owner)
 {
-    if (!code_given(&join->code) &&
-        (join->max != 0 || join->reuse || join->closed || join->fixed_names))
-        fault_at(place, "join.code", fault_missing());
-    if (code_given(&join->code) && !code_is_well_formed(&join->code))
-        fault_at(place, "join.code", fault_invalid_code__form(CODE_LENGTH_MAX));
-    check_range(place, "join.max", join->max, (const int64_t[]){0, PLAYERS_MAX_LIMIT});
+    const struct code *code = (const void *)((const char *)owner + key->field.offset);
+    if (key->type == KEY_NUMBER) {
+        if (strcmp(key->path, "decay.floor") != 0) /* the treasure's points are its bound */
+            check_range(place, key->path, hunt_key_load(key->field, owner), key->min, key->max);
+    } else if (key->type == KEY_TIME) {
+        check_moment(place, key->path, hunt_key_load(key->field, owner));
+    } else if (key->type == KEY_WORD) {
+        const int64_t which = hunt_key_load(key->field, owner) - key->min;
+        if (which != 0 && which != 1)
+            fault_at(place, key->path, fault_invalid_choice(key->words[0], key->words[1]));
+    } else if (key->type == KEY_TEXT) {
+        check_text(place, key->path, hunt_key_text(key, owner), (size_t)key->max);
+    } else if (key->type == KEY_CODE && !code_is_well_formed(code)) {
+        fault_at(place, key->path,
+                 code_given(code) ? fault_invalid_code__form(CODE_LENGTH_MAX) : fault_missing());
+    }
+}
+
+static bool any_set(const struct hunt_key *key, const void *owner)
+{
+    while (key != NULL && !hunt_key_is_set(key, owner))
+        key = hunt_key_next(key);
+    return key != NULL;
+}
+
+/* Checks each key by itself, and the members of those groups that have any. */
+static void check_keys(const struct definition_position *place, const struct hunt_key *first,
+                       const void *owner)
+{
+    for (const struct hunt_key *key = first; key != NULL; key = hunt_key_next(key)) {
+        if (key->type == KEY_GROUP && any_set(key + 1, owner))
+            check_keys(place, key + 1, owner);
+        else if (key->field.size > 0 &&
+                 (key->required || key->fallback != 0 || hunt_key_is_set(key, owner)))
+            check_key(place, key, owner);
+    }
 }
 
 static void check_head(const struct definition *definition, struct definition_faults *faults)
 {
     const struct definition_position place = {.faults = faults, .prefix = ""};
-    check_name(&definition->hunt, "hunt", faults);
-    check_text(definition->title, TITLE_BYTES_MAX, "title", faults);
-    check_text(definition->display, HUNT_DISPLAY_BYTES_MAX, "look", faults);
-    if (definition->plane != PLANE_FLAT && definition->plane != PLANE_GEO)
-        definition_fault(faults, "plane", fault_invalid_choice("flat", "geo"));
-    if (definition->ties != TIES_FIRST && definition->ties != TIES_SHARED)
-        definition_fault(faults, "ties", fault_invalid_choice("first", "shared"));
-
-    if (definition->has_opens_at)
-        check_moment(&place, "opens_at", definition->opens_at_ms);
-    if (definition->has_closes_at)
-        check_moment(&place, "closes_at", definition->closes_at_ms);
-    if (definition->has_frozen_at)
-        check_moment(&place, "frozen_at", definition->frozen_at_ms);
+    check_name(&place, "hunt", &definition->hunt);
+    check_keys(&place, hunt_keys, definition);
+    check_text(&place, "look", definition->display, HUNT_DISPLAY_BYTES_MAX);
     if (definition->paused_at_ms != 0 && definition->resumes == 0)
         definition_fault(faults, "paused_at", fault_inconsistent__pause());
     check_moment(&place, "paused_at", definition->paused_at_ms);
     if (definition->has_opens_at && definition->has_closes_at &&
         definition->opens_at_ms >= definition->closes_at_ms)
         definition_fault(faults, "closes_at", fault_ends_too_early("opens_at"));
-    if (definition->late_ms != 0)
-        check_range(&place, "late_ms", definition->late_ms, (const int64_t[]){1, LATE_MS_MAX});
     if (definition->late_ms != 0 && !definition->has_closes_at)
         fault_at(&place, "late_ms", fault_needs_key("closes_at"));
-
-    check_range(&place, "claim_ttl_ms", definition->claim_ttl_ms,
-                (const int64_t[]){0, CLAIM_TTL_MS_MAX});
     if (definition->player_timing && definition->claim_ttl_ms == 0)
         definition_fault(faults, "timing", fault_timing_needs_ttl());
-    check_range(&place, "clock_tolerance_ms", definition->clock_tolerance_ms,
-                (const int64_t[]){0, CLOCK_TOLERANCE_MS_MAX});
-    check_range(&place, "max_speed", definition->max_speed, (const int64_t[]){0, SPEED_MAX});
     if (definition->max_speed_misses && definition->max_speed == 0)
         fault_at(&place, "max_speed_misses", fault_needs_key("max_speed"));
-    if (definition->rate_claims > 0 || definition->rate_per_ms > 0) {
-        check_range(&place, "rate.claims", definition->rate_claims,
-                    (const int64_t[]){1, RATE_CLAIMS_MAX});
-        check_range(&place, "rate.per_ms", definition->rate_per_ms,
-                    (const int64_t[]){1, RATE_PER_MS_MAX});
-    }
-    check_join(&place, &definition->join);
     check_emoji(definition, faults);
 }
 
@@ -212,8 +219,8 @@ static void check_place(const struct definition_position *place, const struct tr
                         enum plane plane)
 {
     if (plane == PLANE_FLAT) {
-        check_range(place, "at.x", treasure->x, (const int64_t[]){-COORDINATE_MAX, COORDINATE_MAX});
-        check_range(place, "at.y", treasure->y, (const int64_t[]){-COORDINATE_MAX, COORDINATE_MAX});
+        check_range(place, "at.x", treasure->x, -COORDINATE_MAX, COORDINATE_MAX);
+        check_range(place, "at.y", treasure->y, -COORDINATE_MAX, COORDINATE_MAX);
         return;
     }
     if (treasure->y < -LATITUDE_MAX || treasure->y > LATITUDE_MAX)
@@ -222,56 +229,35 @@ static void check_place(const struct definition_position *place, const struct tr
         fault_at(place, "at.lon", fault_invalid_degrees(-180, 180));
 }
 
-static void check_code(const struct definition_position *place, const struct treasure *treasure)
-{
-    if (treasure->placeless && !treasure_needs_code(treasure))
-        fault_at(place, "code", fault_inconsistent__code());
-    if (code_given(&treasure->code) && !code_is_well_formed(&treasure->code))
-        fault_at(place, "code", fault_invalid_code__form(CODE_LENGTH_MAX));
-}
-
 static void check_answers(const struct definition_position *place, const struct treasure *treasure)
 {
-    char field[48];
-    (void)snprintf(field, sizeof field, "%sanswers", place->prefix);
     if (treasure->answer_count > 0 && code_given(&treasure->code))
-        definition_fault(place->faults, field, fault_answers_and_code());
+        fault_at(place, "answers", fault_answers_and_code());
     if (treasure->answer_count > ANSWERS_MAX) {
-        definition_fault(place->faults, field,
-                         fault_too_many_items(treasure->answer_count, ANSWERS_MAX));
+        fault_at(place, "answers", fault_too_many_items(treasure->answer_count, ANSWERS_MAX));
         return;
     }
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
         const struct treasure_answer *answer = &treasure->answers[i];
         const uint32_t before = place->faults->count;
-        (void)snprintf(field, sizeof field, "%sanswers[%u]", place->prefix, (unsigned)i);
-        check_text(answer->text != NULL ? answer->text : "", ANSWER_BYTES_MAX, field,
-                   place->faults);
+        char field[24];
+        (void)snprintf(field, sizeof field, "answers[%u]", (unsigned)i);
+        check_text(place, field, answer->text != NULL ? answer->text : "", ANSWER_BYTES_MAX);
         if (place->faults->count == before && !code_is_well_formed(&answer->code))
-            definition_fault(place->faults, field, fault_inconsistent__answer());
+            fault_at(place, field, fault_inconsistent__answer());
     }
-}
-
-static void check_texts(const struct definition_position *place, const struct treasure *treasure)
-{
-    char field[48];
-    (void)snprintf(field, sizeof field, "%shint", place->prefix);
-    check_text(treasure->hint, HINT_BYTES_MAX, field, place->faults);
-    (void)snprintf(field, sizeof field, "%stitle", place->prefix);
-    check_text(treasure->title, TITLE_BYTES_MAX, field, place->faults);
-    (void)snprintf(field, sizeof field, "%squestion", place->prefix);
-    check_text(treasure->display, TREASURE_DISPLAY_BYTES_MAX, field, place->faults);
-    check_answers(place, treasure);
 }
 
 /* Checks the treasure's position and radius, or that its code alone suffices. */
 static void check_site(const struct definition_position *place, const struct treasure *treasure,
                        enum plane plane)
 {
-    check_code(place, treasure);
+    if (treasure->placeless && !treasure_needs_code(treasure))
+        fault_at(place, "code", fault_inconsistent__code());
     if (!treasure->placeless) {
         check_place(place, treasure, plane);
-        check_range(place, "radius", treasure->radius, (const int64_t[]){RADIUS_MIN, RADIUS_MAX});
+        if (treasure->radius == 0)
+            fault_at(place, "radius", fault_out_of_range(RADIUS_MIN, RADIUS_MAX));
         return;
     }
     if (treasure->x != 0 || treasure->y != 0 || treasure->radius != 0)
@@ -280,46 +266,13 @@ static void check_site(const struct definition_position *place, const struct tre
         fault_at(place, "shown", fault_needs_position());
 }
 
-static void check_window(const struct definition_position *place, const struct treasure *treasure)
-{
-    if (!treasure->has_window)
-        return;
-    check_moment(place, "window.from", treasure->window_from_ms);
-    check_moment(place, "window.to", treasure->window_to_ms);
-    if (treasure->window_from_ms >= treasure->window_to_ms)
-        fault_at(place, "window.to", fault_ends_too_early("from"));
-}
-
-static void check_taps(const struct definition_position *place, const struct treasure *treasure)
-{
-    if (treasure->taps_count == 0 && treasure->taps_within_ms == 0)
-        return;
-    check_range(place, "taps.count", treasure->taps_count, (const int64_t[]){TAPS_MIN, TAPS_MAX});
-    check_range(place, "taps.within_ms", treasure->taps_within_ms,
-                (const int64_t[]){1, TAPS_WITHIN_MS_MAX});
-}
-
-static void check_decay(const struct definition_position *place, const struct treasure *treasure)
-{
-    if (treasure->decay_per_ms == 0 && treasure->decay_points == 0 && treasure->decay_floor == 0 &&
-        treasure->decay_delay_ms == 0)
-        return;
-    check_range(place, "decay.per_ms", treasure->decay_per_ms,
-                (const int64_t[]){1, DECAY_PER_MS_MAX});
-    check_range(place, "decay.points", treasure->decay_points, (const int64_t[]){1, POINTS_MAX});
-    if (treasure->decay_floor > treasure->points)
-        fault_at(place, "decay.floor", fault_floor_above_points());
-    check_range(place, "decay.delay_ms", treasure->decay_delay_ms,
-                (const int64_t[]){0, MOMENT_MS_MAX});
-}
-
 static void check_requires(const struct definition_position *place,
                            const struct definition *definition, uint16_t at)
 {
     const struct treasure *treasure = &definition->treasures[at];
     uint16_t count = treasure->requires_count;
     if (count > REQUIRES_MAX) {
-        check_range(place, "requires", count, (const int64_t[]){0, REQUIRES_MAX});
+        check_range(place, "requires", count, 0, REQUIRES_MAX);
         count = REQUIRES_MAX;
     }
     for (uint16_t i = 0; i < count; i++) {
@@ -342,25 +295,20 @@ static void check_treasure(const struct definition *definition, uint16_t at,
                            struct definition_faults *faults)
 {
     const struct treasure *treasure = &definition->treasures[at];
-    char prefix[24], field[48];
+    char prefix[24];
     (void)snprintf(prefix, sizeof prefix, "treasures[%u].", (unsigned)at);
     const struct definition_position place = {.faults = faults, .prefix = prefix};
 
-    (void)snprintf(field, sizeof field, "%sid", prefix);
-    check_name(&treasure->id, field, faults);
+    check_name(&place, "id", &treasure->id);
     check_site(&place, treasure, definition->plane);
-    check_range(&place, "points", treasure->points, (const int64_t[]){0, POINTS_MAX});
-    /* 0 means absent here, so the file parser must reject an explicit 0. */
-    if (treasure->supply != 0)
-        check_range(&place, "supply", treasure->supply, (const int64_t[]){SUPPLY_MIN, SUPPLY_MAX});
-    check_texts(&place, treasure);
+    check_keys(&place, treasure_keys, treasure);
+    check_text(&place, "question", treasure->display, TREASURE_DISPLAY_BYTES_MAX);
+    check_answers(&place, treasure);
     check_requires(&place, definition, at);
-    check_window(&place, treasure);
-    check_taps(&place, treasure);
-    if (treasure->unlock_reactions != 0)
-        check_range(&place, "unlock.reactions", treasure->unlock_reactions,
-                    (const int64_t[]){1, UNLOCK_REACTIONS_MAX});
-    check_decay(&place, treasure);
+    if (treasure->has_window && treasure->window_from_ms >= treasure->window_to_ms)
+        fault_at(&place, "window.to", fault_ends_too_early("from"));
+    if (treasure->decay_floor > treasure->points)
+        fault_at(&place, "decay.floor", fault_floor_above_points());
 }
 
 /* Reports duplicate ids and, in a numbered definition, duplicate numbers (an unnumbered one has all

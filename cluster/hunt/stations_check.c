@@ -133,10 +133,6 @@ static void check_route(const struct stations_checker *checker)
 {
     const struct hunt_route *route = &checker->definition->route;
     struct definition_faults *faults = checker->faults;
-    if (route->order != ROUTE_ORDER_ROTATE && route->order != ROUTE_ORDER_SHUFFLE)
-        definition_fault(faults, "route.order", fault_invalid_choice("rotate", "shuffle"));
-    if (route->ahead < 1 || route->ahead > STATIONS_MAX)
-        definition_fault(faults, "route.ahead", fault_out_of_range(1, STATIONS_MAX));
     if (route->station_count < STATIONS_MIN)
         definition_fault(faults, "route.stations", fault_route_too_short(STATIONS_MIN));
     for (uint16_t i = 0; i < route->station_count; i++)

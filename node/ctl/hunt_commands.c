@@ -8,6 +8,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "cluster/hunt/hunt_key.h"
 #include "node/base/tree.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
@@ -157,14 +158,25 @@ static void show_ids(const json_t *object, const char *key)
     (void)puts(count > NAMED_MAX ? ", ..." : "");
 }
 
-static void show_member(const json_t *object, const char *key, const char *head)
+/* Prints the key's line if the response has it. Milliseconds are shown as seconds. */
+static void show_key(const json_t *object, const struct hunt_key *key)
 {
-    const char *text = print_text(object, key);
-    if (text[0] == '\0')
+    const struct hunt_key *group = key;
+    while (hunt_key_name(group) != group->path)
+        group--;
+    const json_t *value = json_object_get(
+        group != key ? json_object_get(object, group->path) : object, hunt_key_name(key));
+    if (value == NULL || key->summary == NULL || key->type == KEY_GROUP)
         return;
-    (void)printf("%-10s", head);
-    print_clean(stdout, text);
-    (void)fputc('\n', stdout);
+    const char *gap = strstr(key->summary, "{}");
+    (void)printf("%.*s", gap != NULL ? (int)(gap - key->summary) : -1, key->summary);
+    if (json_is_string(value) && gap != NULL)
+        print_clean(stdout, json_string_value(value));
+    else if (gap != NULL && strstr(key->path, "_ms") != NULL)
+        (void)printf("%g", json_number_value(value) / 1000);
+    else if (gap != NULL)
+        (void)printf("%.0f", json_number_value(value));
+    (void)puts(gap != NULL ? gap + 2 : "");
 }
 
 static void show_extent(const json_t *object)
@@ -216,6 +228,22 @@ static void show_route(const json_t *object)
     (void)fputc('\n', stdout);
 }
 
+/* Values come first, and flags last, from the end of the table. */
+static void show_keys(const json_t *object)
+{
+    const struct hunt_key *key = hunt_keys;
+    for (; key->path != NULL; key++) {
+        if (key->type != KEY_FLAG)
+            show_key(object, key);
+    }
+    show_join(object);
+    show_route(object);
+    while (key != hunt_keys) {
+        if ((--key)->type == KEY_FLAG)
+            show_key(object, key);
+    }
+}
+
 static void show_changed_keys(const json_t *object)
 {
     const json_t *keys = json_object_get(object, "changed_keys");
@@ -240,19 +268,7 @@ static void show_put(const json_t *object, bool dry_run)
             (void)printf(", in %lld s", (long long)json_integer_value(seconds));
         (void)fputc('\n', stdout);
     }
-    show_member(object, "title", "title");
-    show_member(object, "opens_at", "opens");
-    show_member(object, "closes_at", "closes");
-    if (json_object_get(object, "late_ms") != NULL)
-        (void)printf("late      finds made before it closes count for another %g s\n",
-                     print_number(object, "late_ms") / 1000);
-    show_member(object, "frozen_at", "freezes");
-    show_join(object);
-    show_route(object);
-    if (json_is_true(json_object_get(object, "max_speed_misses")))
-        (void)puts("speed     misses count for max_speed");
-    if (json_is_false(json_object_get(object, "listed")))
-        (void)puts("listed    no; only those who know its id find it");
+    show_keys(object);
     show_extent(object);
     show_ids(object, "added");
     show_ids(object, "changed");

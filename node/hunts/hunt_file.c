@@ -8,28 +8,14 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_display.h"
 #include "node/hunts/hunt_file_game_notes.h"
+#include "node/hunts/hunt_file_keys.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_file_route.h"
-#include "node/hunts/hunt_file_section.h"
 #include "node/hunts/hunt_file_treasure.h"
 #include "node/hunts/organiser_text.h"
-#include "proto/typed_code.h"
-
-static void read_rate(const struct section *top)
-{
-    static const char *const known[] = {"claims", "per_ms", NULL};
-    struct section section;
-    if (!section_enter(top, "rate", &section))
-        return;
-    section_keys(&section, known);
-    (void)section_get_pair(&section,
-                           (const struct hunt_file_section_pair[]){
-                               {"claims", {1, RATE_CLAIMS_MAX}, &section.definition->rate_claims},
-                               {"per_ms", {1, RATE_PER_MS_MAX}, &section.definition->rate_per_ms}});
-}
 
 /* An invalid emoji leaves an empty entry, so that definition_check's indexes match the file. */
-static void read_emoji(const struct section *section)
+static enum status read_emoji(struct section *section)
 {
     struct definition *definition = section->definition;
     const struct tree_node *list = section_get_list(section, "reactions");
@@ -49,38 +35,25 @@ static void read_emoji(const struct section *section)
         }
         definition->emoji_count++;
     }
+    return STATUS_OK;
 }
 
-static void read_join(const struct section *top)
+/* Without a valid code, the other members are not read. */
+static enum status read_join(struct section *top)
 {
-    static const char *const known[] = {"code", "max", "reuse", "closed", "rename", NULL};
-    struct entrance *join = &top->definition->join;
     struct section section;
-    if (!section_enter(top, "join", &section))
-        return;
-    section_keys(&section, known);
-    section_require(&section, "code");
-    const struct tree_node *code = tree_member(section.map, "code");
-    if (code == NULL || tree_is_null(code))
-        return;
-    const char *text = section_word(&section, code);
-    struct code_fault fault;
-    if (text == NULL || typed_code_read(&join->code, text, strlen(text), &fault) != STATUS_OK) {
-        section_fault(&section, code->line, "code",
-                      text == NULL ? fault_invalid_code__form(CODE_LENGTH_MAX)
-                                   : fault_invalid_code(fault.text));
-        return;
-    }
-    (void)section_get_number(&section, "max", (struct limits){1, PLAYERS_MAX_LIMIT}, &join->max);
-    section_get_flag(&section, "reuse", &join->reuse);
-    section_get_flag(&section, "closed", &join->closed);
-    bool rename = true;
-    section_get_flag(&section, "rename", &rename);
-    join->fixed_names = !rename;
+    if (!section_enter_group(top, "join", &section))
+        return STATUS_OK;
+    const struct tree_node *code = section_find(&section, "code");
+    if (code != NULL && section_word(&section, code) == NULL)
+        section_fault(&section, code->line, "code", fault_invalid_code__form(CODE_LENGTH_MAX));
+    else if (section_read_key(&section, "code") == GOT_VALUE)
+        return section_read_keys(&section);
+    return STATUS_OK;
 }
 
 /* Reads what is public in addition to boards and awards. */
-static void read_public(const struct section *section)
+static enum status read_public(struct section *section)
 {
     const struct tree_node *list = section_get_list(section, "public");
     const struct tree_node *item = list != NULL ? list->first : NULL;
@@ -93,89 +66,23 @@ static void read_public(const struct section *section)
         else
             section_fault(section, item->line, key, fault_invalid_choice__single("finds"));
     }
+    return STATUS_OK;
 }
 
-static void read_plane_and_ties(struct section *section)
+static enum status read_plane(struct section *top)
 {
-    static const char *const planes[] = {"flat", "geo"};
-    static const char *const ties[] = {"first", "shared"};
-    static const char *const timing[] = {"server", "player"};
-    struct definition *definition = section->definition;
-    unsigned which;
-    section_require(section, "plane");
-    section->plane_known = section_get_word(section, "plane", planes, &which) == GOT_VALUE;
-    if (section->plane_known)
-        definition->plane = which == 0 ? PLANE_FLAT : PLANE_GEO;
-    if (section_get_word(section, "ties", ties, &which) == GOT_VALUE)
-        definition->ties = which == 0 ? TIES_FIRST : TIES_SHARED;
-    if (section_get_word(section, "timing", timing, &which) == GOT_VALUE)
-        definition->player_timing = which == 1;
+    top->plane_known = section_read_key(top, "plane") == GOT_VALUE;
+    return STATUS_OK;
 }
 
-/* A GET response can be published again, so its read-only members, such as the version and its
- * epoch, are accepted and ignored. */
-static const char *const hunt_keys[] = {
-    "hunt",
-    "title",
-    "plane",
-    "opens_at",
-    "closes_at",
-    "frozen_at",
-    "ties",
-    "claim_ttl_ms",
-    "clock_tolerance_ms",
-    "max_speed",
-    "max_speed_misses",
-    "timing",
-    "rate",
-    "join",
-    "public",
-    "listed",
-    "reactions",
-    "treasures",
-    "language",
-    "look",
-    "map",
-    "route",
-    "late_ms",
-    "version",
-    "active_from_epoch",
-    "play",
-    "paused_since_ms",
-    "message",
-    NULL,
-};
-
-static enum status read_head(const struct section *section)
-{
-    struct definition *definition = section->definition;
-    section_keys(section, hunt_keys);
-    section_get_name(section, "hunt", &definition->hunt);
-    definition->has_opens_at =
-        section_get_time(section, "opens_at", &definition->opens_at_ms) == GOT_VALUE;
-    definition->has_closes_at =
-        section_get_time(section, "closes_at", &definition->closes_at_ms) == GOT_VALUE;
-    definition->has_frozen_at =
-        section_get_time(section, "frozen_at", &definition->frozen_at_ms) == GOT_VALUE;
-    (void)section_get_number(section, "late_ms", (struct limits){1, LATE_MS_MAX},
-                             &definition->late_ms);
-    (void)section_get_number(section, "claim_ttl_ms", (struct limits){0, CLAIM_TTL_MS_MAX},
-                             &definition->claim_ttl_ms);
-    (void)section_get_number(section, "clock_tolerance_ms",
-                             (struct limits){0, CLOCK_TOLERANCE_MS_MAX},
-                             &definition->clock_tolerance_ms);
-    (void)section_get_number(section, "max_speed", (struct limits){0, SPEED_MAX},
-                             &definition->max_speed);
-    section_get_flag(section, "max_speed_misses", &definition->max_speed_misses);
-    bool listed = true;
-    section_get_flag(section, "listed", &listed);
-    definition->unlisted = !listed;
-    read_rate(section);
-    read_join(section);
-    read_public(section);
-    read_emoji(section);
-    return section_get_prose(section, "title", &definition->title);
-}
+/* `look` and `route` are read after the treasures. */
+static const struct key_reader readers[] = {{"plane", read_plane},
+                                            {"join", read_join},
+                                            {"public", read_public},
+                                            {"reactions", read_emoji},
+                                            {"look", NULL},
+                                            {"route", NULL},
+                                            {0}};
 
 static void check_hunt(const struct section *top, const struct name *hunt)
 {
@@ -239,15 +146,11 @@ static enum status check_definition(const struct tree *tree, const struct defini
 
 static enum status read_hunt(struct section *top, const struct tree *tree, const struct name *hunt)
 {
-    enum status status = read_head(top);
-    if (status != STATUS_OK)
-        return status;
-    read_plane_and_ties(top);
+    section_check_keys(top);
+    enum status status = section_read_keys(top);
     check_hunt(top, hunt);
-    section_require(top, "treasures");
-    const struct tree_node *list = section_get_list(top, "treasures");
-    if (list != NULL)
-        status = hunt_file_read_treasures(top, list);
+    if (status == STATUS_OK)
+        status = hunt_file_read_treasures(top);
     if (status == STATUS_OK)
         status = hunt_file_read_display(top);
     if (status == STATUS_OK)
@@ -286,6 +189,9 @@ static enum status read_definition(const struct hunt_file *file, const struct tr
     struct section top = {.map = tree->root,
                           .faults = faults,
                           .definition = definition,
+                          .owner = definition,
+                          .keys = hunt_keys,
+                          .readers = readers,
                           .json = file->format == HUNT_FILE_JSON};
     enum status status = read_hunt(&top, tree, file->hunt);
     if (status == STATUS_OK && faults->count > 0)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/hunts/hunt_display.h"
+#include "node/hunts/hunt_file_keys.h"
 
 #define LETTERS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define HEX_DIGITS "0123456789abcdefABCDEF"
@@ -85,16 +86,14 @@ static void read_colour(const struct section *section, char ret_colour[COLOUR_LE
 
 static void read_look(const struct section *top, struct hunt_look *look)
 {
-    static const char *const known[] = {"colour", "logo", "welcome", "farewell", "teams", NULL};
     struct section section;
-    if (!section_enter(top, "look", &section))
+    if (!section_enter_group(top, "look", &section))
         return;
-    section_keys(&section, known);
     read_colour(&section, look->colour);
     read_picture(&section, "logo", look->logo);
     section_get_text(&section, "welcome", look->welcome, sizeof look->welcome);
     section_get_text(&section, "farewell", look->farewell, sizeof look->farewell);
-    section_get_flag(&section, "teams", &look->teams);
+    (void)section_get_flag(&section, "teams", &look->teams);
 }
 
 /* Corners in the wrong order are not swapped, because the picture might be upside down too. A west
@@ -138,14 +137,12 @@ static void read_bounds(const struct section *section, struct hunt_map *map)
 
 static void read_map(const struct section *top, struct hunt_map *map)
 {
-    static const char *const known[] = {"picture", "bounds", "tiles", NULL};
     struct section section;
-    if (!section_enter(top, "map", &section))
+    if (!section_enter_group(top, "map", &section))
         return;
-    section_keys(&section, known);
     read_picture(&section, "picture", map->picture);
     read_bounds(&section, map);
-    section_get_flag(&section, "tiles", &map->tiles);
+    (void)section_get_flag(&section, "tiles", &map->tiles);
     if (section_has(&section, "picture") && !section_has(&section, "bounds"))
         section_fault(&section, section.map->line, "bounds", fault_corners_missing__picture());
     if (map->tiles && section.plane_known && section.definition->plane == PLANE_FLAT)
@@ -166,23 +163,21 @@ enum status hunt_file_read_display(const struct section *top)
 
 static void read_area(const struct section *outer, struct treasure_display *display)
 {
-    static const char *const known[] = {"at", "radius", NULL};
     struct section section, at;
-    if (!section_enter(outer, "area", &section))
+    if (!section_enter_group(outer, "area", &section))
         return;
-    section_keys(&section, known);
     section_require(&section, "at");
     section_require(&section, "radius");
-    (void)section_get_number(&section, "radius", (struct limits){RADIUS_MIN, RADIUS_MAX},
-                             &display->area_radius);
-    if (!section_enter(&section, "at", &at) ||
-        !section_get_position(&at, &display->area_at.x, &display->area_at.y))
-        display->area_radius = 0;
+    int64_t radius = 0;
+    (void)section_get_number(&section, "radius", (struct limits){RADIUS_MIN, RADIUS_MAX}, &radius);
+    if (section_enter(&section, "at", &at) &&
+        section_get_position(&at, &display->area_at.x, &display->area_at.y))
+        display->area_radius = (uint32_t)radius;
 }
 
-enum status hunt_file_read_treasure_display(const struct section *section,
-                                            struct treasure *treasure, bool place_known)
+enum status hunt_file_read_treasure_display(const struct section *section)
 {
+    struct treasure *treasure = section->owner;
     struct definition *definition = section->definition;
     struct treasure_display display = {0};
     char title[TITLE_BYTES_MAX + 1] = "";
@@ -190,7 +185,7 @@ enum status hunt_file_read_treasure_display(const struct section *section,
     section_get_text(section, "question", display.question, sizeof display.question);
     read_picture(section, "picture", display.picture);
     read_area(section, &display);
-    if (display.area_radius > 0 && place_known &&
+    if (display.area_radius > 0 && section->place_known &&
         !hunt_point_within(definition->plane, display.area_at,
                            (struct hunt_point){treasure->x, treasure->y}, display.area_radius))
         section_fault(section, section_find(section, "area")->line, "area",

@@ -4,16 +4,12 @@
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_DISPLAY_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_DISPLAY_H
 
-#include <stdbool.h>
-
 #include "node/hunts/hunt_file_section.h"
 
 /* Reads `language`, `look` and `map`. */
 MUST_USE enum status hunt_file_read_display(const struct section *top);
 
-/* Reads a treasure's `title`, `question`, `picture` and `area`. The area is compared with the
- * treasure's place if `place_known`. */
-MUST_USE enum status hunt_file_read_treasure_display(const struct section *section,
-                                                     struct treasure *treasure, bool place_known);
+/* Reads a treasure's `title`, `question`, `picture` and `area`. */
+MUST_USE enum status hunt_file_read_treasure_display(const struct section *section);
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/hunt/route_starts.h"
+#include "node/hunts/hunt_file_keys.h"
 
 /* An invalid station leaves an empty entry, so that definition_check's indexes match the file. */
 static enum status read_stations(const struct section *section, struct hunt_route *route)
@@ -65,24 +66,27 @@ static enum status read_starts(const struct section *outer, struct hunt_route *r
     return STATUS_OK;
 }
 
+static enum status read_order(struct section *section)
+{
+    section->definition->route.order = ROUTE_ORDER_ROTATE;
+    if (section_has(section, "order"))
+        (void)section_read_key(section, "order");
+    else
+        section_fault(section, section->map->line, "order",
+                      fault_choice_missing("rotate", "shuffle"));
+    return STATUS_OK;
+}
+
 enum status hunt_file_read_route(const struct section *top)
 {
-    static const char *const known[] = {"order", "ahead", "stations", "last", "starts", NULL};
-    static const char *const orders[] = {"rotate", "shuffle"};
+    static const struct key_reader readers[] = {{"route.order", read_order}, {0}};
     struct hunt_route *route = &top->definition->route;
     struct section section;
-    if (!section_enter(top, "route", &section))
+    if (!section_enter_group(top, "route", &section))
         return STATUS_OK;
-    section_keys(&section, known);
-    unsigned which = 0;
-    if (section_get_word(&section, "order", orders, &which) == GOT_NOTHING)
-        section_fault(&section, section.map->line, "order",
-                      fault_choice_missing(orders[0], orders[1]));
-    route->order = which == 0 ? ROUTE_ORDER_ROTATE : ROUTE_ORDER_SHUFFLE;
-    route->ahead = 1;
-    (void)section_get_number(&section, "ahead", (struct limits){1, STATIONS_MAX}, &route->ahead);
-    if (section_has(&section, "last"))
-        section_get_name(&section, "last", &route->last);
-    const enum status status = read_stations(&section, route);
+    section.readers = readers;
+    enum status status = section_read_keys(&section);
+    if (status == STATUS_OK)
+        status = read_stations(&section, route);
     return status == STATUS_OK ? read_starts(&section, route) : status;
 }

@@ -141,14 +141,14 @@ static struct hunt_fault explain_unknown(const struct section *section, const ch
 void section_keys(const struct section *section, const char *const *known)
 {
     /* Cached, not looked up for each duplicate: a file may repeat a key ten thousand times. */
-    const struct tree_node *first[SECTION_KEYS_MAX] = {0};
+    const struct tree_node *first[HUNT_KEYS_MAX] = {0};
     const struct tree_node *before = NULL;
     for (const struct tree_node *node = section->map->first; node != NULL;
          before = node, node = next_member(section, node)) {
         size_t i = 0;
         while (known[i] != NULL && strcmp(known[i], node->key) != 0)
             i++;
-        CHECK(i < SECTION_KEYS_MAX);
+        CHECK(i < HUNT_KEYS_MAX);
         if (known[i] != NULL && first[i] == NULL) {
             first[i] = node;
         } else {
@@ -235,8 +235,8 @@ static bool has_decimal_comma(const char *text)
            is_digits(text + whole + 1, strlen(text + whole + 1));
 }
 
-enum got section_get_int64(const struct section *section, const char *key, struct limits limits,
-                           int64_t *ret_value)
+enum got section_get_number(const struct section *section, const char *key, struct limits limits,
+                            int64_t *ret_value)
 {
     const struct tree_node *node = section_find(section, key);
     if (node == NULL)
@@ -250,22 +250,12 @@ enum got section_get_int64(const struct section *section, const char *key, struc
     return section_reject(section, node, key, fault_out_of_range__whole(limits.low, limits.high));
 }
 
-enum got section_get_number(const struct section *section, const char *key, struct limits limits,
-                            uint32_t *ret_value)
-{
-    int64_t value = 0;
-    const enum got got = section_get_int64(section, key, limits, &value);
-    if (got == GOT_VALUE)
-        *ret_value = (uint32_t)value;
-    return got;
-}
-
 static void get_coordinate(const struct section *section, const char *key, int32_t *ret_value)
 {
     int64_t value = 0;
     section_require(section, key);
-    if (section_get_int64(section, key, (struct limits){-COORDINATE_MAX, COORDINATE_MAX}, &value) ==
-        GOT_VALUE)
+    if (section_get_number(section, key, (struct limits){-COORDINATE_MAX, COORDINATE_MAX},
+                           &value) == GOT_VALUE)
         *ret_value = (int32_t)value;
 }
 
@@ -320,13 +310,14 @@ enum got section_get_time(const struct section *section, const char *key, int64_
     }
 }
 
-void section_get_flag(const struct section *section, const char *key, bool *ret_flag)
+enum got section_get_flag(const struct section *section, const char *key, bool *ret_flag)
 {
     const struct tree_node *node = section_find(section, key);
     if (node == NULL)
-        return;
-    if (node->kind != TREE_SCALAR || !word_parse_bool(node->word, ret_flag))
-        (void)section_reject(section, node, key, fault_not_boolean());
+        return GOT_NOTHING;
+    if (node->kind == TREE_SCALAR && word_parse_bool(node->word, ret_flag))
+        return GOT_VALUE;
+    return section_reject(section, node, key, fault_not_boolean());
 }
 
 enum got section_get_word(const struct section *section, const char *key,
@@ -356,12 +347,12 @@ bool section_parse_name(const struct section *section, const struct tree_node *n
     return false;
 }
 
-void section_get_name(const struct section *section, const char *key, struct name *ret_name)
+enum got section_get_name(const struct section *section, const char *key, struct name *ret_name)
 {
-    section_require(section, key);
     const struct tree_node *node = section_find(section, key);
-    if (node != NULL)
-        (void)section_parse_name(section, node, key, ret_name);
+    if (node == NULL)
+        return GOT_NOTHING;
+    return section_parse_name(section, node, key, ret_name) ? GOT_VALUE : GOT_FAULT;
 }
 
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code)
@@ -491,17 +482,4 @@ const struct tree_node *section_get_list(const struct section *section, const ch
     if (node != NULL)
         (void)section_reject(section, node, key, fault_not_list());
     return NULL;
-}
-
-bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2])
-{
-    bool whole = true;
-    for (unsigned i = 0; i < 2; i++) {
-        section_require(section, pair[i].key);
-        whole &=
-            section_get_number(section, pair[i].key, pair[i].limits, pair[i].value) == GOT_VALUE;
-    }
-    for (unsigned i = 0; i < 2 && !whole; i++)
-        *pair[i].value = 0;
-    return whole;
 }

@@ -9,15 +9,13 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
+#include "cluster/hunt/fault_table.h"
+#include "cluster/hunt/hunt_key.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
-#include "cluster/hunt/fault_table.h"
 
 /* Fits the longest path before a key, "treasures[60000].area.at.", and a NUL. */
 #define SECTION_PATH_BYTES 40
-
-/* The maximum number of known keys in a mapping, including the final NULL. */
-#define SECTION_KEYS_MAX 32
 
 /* The longest excerpt that an error quotes, including the NUL. */
 #define QUOTED_BYTES 40
@@ -25,10 +23,15 @@
 struct section {
     const struct tree_node *map;
     struct hunt_faults *faults;
-    struct definition *definition; /* being filled in */
+    struct definition *definition;    /* being filled in */
+    void *owner;                      /* the definition, or one of its treasures */
+    const struct hunt_key *keys;      /* the first key of this mapping */
+    const struct key_reader *readers; /* hunt_file_keys.h */
     bool json;
-    bool plane_known;              /* otherwise positions cannot be read */
-    char path[SECTION_PATH_BYTES]; /* "treasures[3].window."; "" at the top */
+    bool plane_known;               /* otherwise positions cannot be read */
+    bool place_known, points_known; /* the treasure's are valid, so other keys can be compared */
+    bool incomplete;                /* a required key is missing or invalid */
+    char path[SECTION_PATH_BYTES];  /* "treasures[3].window."; "" at the top */
 };
 
 /* Outputs are written only with GOT_VALUE. */
@@ -71,23 +74,19 @@ void section_require(const struct section *section, const char *key);
 const char *section_word(const struct section *section, const struct tree_node *node);
 
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
-                            uint32_t *ret_value);
-/* Like section_get_number, for 64-bit values. */
-enum got section_get_int64(const struct section *section, const char *key, struct limits limits,
-                           int64_t *ret_value);
+                            int64_t *ret_value);
 enum got section_get_time(const struct section *section, const char *key, int64_t *ret_time_ms);
 
 /* Reads one of two words, as 0 or 1. */
 enum got section_get_word(const struct section *section, const char *key,
                           const char *const words[2], unsigned *ret_which);
 
-void section_get_flag(const struct section *section, const char *key, bool *ret_flag);
+enum got section_get_flag(const struct section *section, const char *key, bool *ret_flag);
 
 /* Reads the whole mapping as `x` and `y`, or `lat` and `lon`. Returns true if it is valid. */
 bool section_get_position(const struct section *section, int32_t *ret_x, int32_t *ret_y);
 
-/* Reads a required name. */
-void section_get_name(const struct section *section, const char *key, struct name *ret_name);
+enum got section_get_name(const struct section *section, const char *key, struct name *ret_name);
 
 /* Reads any node as a name, and reports an error under `key`. Returns true if it is valid. */
 bool section_parse_name(const struct section *section, const struct tree_node *node,
@@ -95,15 +94,6 @@ bool section_parse_name(const struct section *section, const struct tree_node *n
 
 /* Reads a code, normalised as in proto/typed_code.h. */
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code);
-
-/* Two required numbers that are meaningful only together. If either is missing or invalid, both
- * become 0 to avoid follow-on errors, and section_get_pair returns false. */
-struct hunt_file_section_pair {
-    const char *key;
-    struct limits limits;
-    uint32_t *value;
-};
-bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2]);
 
 /* Copies the free text of `title` or `hint` into the definition. An empty string counts as absent.
  * STATUS_NO_MEMORY. */

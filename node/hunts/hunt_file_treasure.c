@@ -6,6 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
 #include "node/hunts/hunt_file_display.h"
+#include "node/hunts/hunt_file_keys.h"
 #include "proto/answer_code.h"
 
 /* Any scalar is taken as it is written, even in JSON: 1789, 007 and no are all answers. Returns the
@@ -86,117 +87,60 @@ static enum status read_group(const struct section *section, struct treasure *tr
     return treasure->one_of != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* A treasure with a code or answers needs no place, and without a place it has no radius. Returns
- * true if it has a valid place. */
-static bool read_site(const struct section *section, struct treasure *treasure)
+/* A treasure with a code or answers needs no place, and without a place it has no radius. */
+static enum status read_place(struct section *section)
 {
-    const enum got code = section_get_code(section, "code", &treasure->code);
+    struct treasure *treasure = section->owner;
     struct section at;
-    bool placed = false;
-    treasure->placeless =
-        (code != GOT_NOTHING || section_has(section, "answers")) && !section_has(section, "at");
+    treasure->placeless = (section_has(section, "code") || section_has(section, "answers")) &&
+                          !section_has(section, "at");
     if (!treasure->placeless) {
         section_require(section, "at");
-        placed = section_enter(section, "at", &at) &&
-                 section_get_position(&at, &treasure->x, &treasure->y);
+        section->place_known = section_enter(section, "at", &at) &&
+                               section_get_position(&at, &treasure->x, &treasure->y);
         section_require(section, "radius");
     }
-    (void)section_get_number(section, "radius", (struct limits){RADIUS_MIN, RADIUS_MAX},
-                             &treasure->radius);
-    return placed;
+    return STATUS_OK;
 }
 
-static void read_window(const struct section *outer, struct treasure *treasure)
+static enum status read_points(struct section *section)
 {
-    static const char *const known[] = {"from", "to", NULL};
-    struct section section;
-    if (!section_enter(outer, "window", &section))
-        return;
-    section_keys(&section, known);
-    section_require(&section, "from");
-    section_require(&section, "to");
-    const enum got from = section_get_time(&section, "from", &treasure->window_from_ms);
-    const enum got to = section_get_time(&section, "to", &treasure->window_to_ms);
-    treasure->has_window = from == GOT_VALUE && to == GOT_VALUE;
-}
-
-static void read_taps(const struct section *outer, struct treasure *treasure)
-{
-    static const char *const known[] = {"count", "within_ms", NULL};
-    struct section section;
-    if (!section_enter(outer, "taps", &section))
-        return;
-    section_keys(&section, known);
-    (void)section_get_pair(&section,
-                           (const struct hunt_file_section_pair[]){
-                               {"count", {TAPS_MIN, TAPS_MAX}, &treasure->taps_count},
-                               {"within_ms", {1, TAPS_WITHIN_MS_MAX}, &treasure->taps_within_ms}});
-}
-
-static void read_unlock(const struct section *outer, struct treasure *treasure)
-{
-    static const char *const known[] = {"reactions", NULL};
-    struct section section;
-    if (!section_enter(outer, "unlock", &section))
-        return;
-    section_keys(&section, known);
-    section_require(&section, "reactions");
-    (void)section_get_number(&section, "reactions", (struct limits){1, UNLOCK_REACTIONS_MAX},
-                             &treasure->unlock_reactions);
+    section->points_known = section_read_key(section, "points") == GOT_VALUE;
+    return STATUS_OK;
 }
 
 /* The floor is compared with the points only if those are valid. */
-static void read_decay(const struct section *outer, struct treasure *treasure, bool points_known)
+static enum status read_decay(struct section *outer)
 {
-    static const char *const known[] = {"per_ms", "points", "floor", "delay_ms", NULL};
+    const struct treasure *treasure = outer->owner;
     struct section section;
-    if (!section_enter(outer, "decay", &section))
-        return;
-    section_keys(&section, known);
-    const bool whole =
-        section_get_pair(&section, (const struct hunt_file_section_pair[]){
-                                       {"per_ms", {1, DECAY_PER_MS_MAX}, &treasure->decay_per_ms},
-                                       {"points", {1, POINTS_MAX}, &treasure->decay_points}});
-    (void)section_get_number(&section, "floor", (struct limits){0, POINTS_MAX},
-                             &treasure->decay_floor);
-    (void)section_get_int64(&section, "delay_ms", (struct limits){0, MOMENT_MS_MAX},
-                            &treasure->decay_delay_ms);
-    if (points_known && !whole && treasure->decay_floor > treasure->points)
+    if (!section_enter_group(outer, "decay", &section))
+        return STATUS_OK;
+    const enum status status = section_read_keys(&section);
+    if (section.points_known && section.incomplete && treasure->decay_floor > treasure->points)
         section_fault(&section, tree_member(section.map, "floor")->line, "floor",
                       fault_floor_above_points());
-    if (!points_known || !whole)
-        treasure->decay_per_ms = treasure->decay_points = treasure->decay_floor = 0;
-    if (treasure->decay_per_ms == 0)
-        treasure->decay_delay_ms = 0;
+    if (!section.points_known || section.incomplete)
+        section_clear_keys(&section);
+    return status;
 }
 
 /* Reads everything except `requires`, which needs the ids of all treasures. */
-static enum status read_treasure(const struct section *section, struct treasure *treasure)
+static enum status read_treasure(struct section *section, struct treasure *treasure)
 {
-    static const char *const known[] = {"id",      "at",     "radius",   "points", "hint",
-                                        "shown",   "supply", "requires", "window", "taps",
-                                        "unlock",  "decay",  "code",     "title",  "question",
-                                        "picture", "area",   "answers",  "one_of", NULL};
-    section_keys(section, known);
-    section_get_name(section, "id", &treasure->id);
-    const bool placed = read_site(section, treasure);
-    section_require(section, "points");
-    const enum got points =
-        section_get_number(section, "points", (struct limits){0, POINTS_MAX}, &treasure->points);
-    (void)section_get_number(section, "supply", (struct limits){SUPPLY_MIN, SUPPLY_MAX},
-                             &treasure->supply);
-    section_get_flag(section, "shown", &treasure->shown);
-    read_window(section, treasure);
-    read_taps(section, treasure);
-    read_unlock(section, treasure);
-    read_decay(section, treasure, points == GOT_VALUE);
-    enum status status = section_get_prose(section, "hint", &treasure->hint);
+    static const struct key_reader readers[] = {
+        {"title", NULL}, {"at", read_place}, {"points", read_points}, {"decay", read_decay}, {0}};
+    section->owner = treasure;
+    section->keys = treasure_keys;
+    section->readers = readers;
+    section_check_keys(section);
+    enum status status = section_read_keys(section);
     if (status == STATUS_OK)
         status = read_answers(section, treasure);
     if (status == STATUS_OK)
         status = read_group(section, treasure);
     if (status == STATUS_OK)
-        status = hunt_file_read_treasure_display(section, treasure, placed);
+        status = hunt_file_read_treasure_display(section);
     return status;
 }
 
@@ -234,8 +178,12 @@ static void read_requires(const struct section *section, const struct name_index
     }
 }
 
-enum status hunt_file_read_treasures(const struct section *top, const struct tree_node *list)
+enum status hunt_file_read_treasures(const struct section *top)
 {
+    section_require(top, "treasures");
+    const struct tree_node *list = section_get_list(top, "treasures");
+    if (list == NULL)
+        return STATUS_OK;
     struct definition *definition = top->definition;
     struct name_index ids;
     struct section section;

@@ -4,10 +4,9 @@
 
 #include "node/hunts/hunt_file_section.h"
 
-/* Reads at most TREASURES_MAX items of `list` into the definition, which has room for all of them;
+/* Reads at most TREASURES_MAX treasures into the definition, which has room for all of them;
  * definition_check reports any excess. Errors go to the section's faults. Fails only with
  * STATUS_NO_MEMORY. */
-MUST_USE enum status hunt_file_read_treasures(const struct section *top,
-                                              const struct tree_node *list);
+MUST_USE enum status hunt_file_read_treasures(const struct section *top);
 
 #endif

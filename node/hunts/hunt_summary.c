@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "cluster/hunt/definition_index.h"
+#include "cluster/hunt/hunt_key.h"
 #include "node/hunts/hunt_extent.h"
-#include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_json.h"
 
 static void write_flat(struct json_text *text, const struct hunt_extent *extent)
@@ -27,13 +27,6 @@ static void write_geo(struct json_text *text, const struct hunt_extent *extent)
     json_text_add_number(text, "width_m", extent->width_m);
 }
 
-static void write_time(struct json_text *text, const char *key, int64_t time_ms)
-{
-    char time[SCALAR_TIME_BYTES];
-    scalar_format_time(time, time_ms);
-    json_text_add_string(text, key, time);
-}
-
 static void write_extent(struct json_text *text, const struct definition *definition)
 {
     const struct hunt_extent extent = hunt_extent_measure(definition);
@@ -47,51 +40,50 @@ static void write_extent(struct json_text *text, const struct definition *defini
     json_text_object_end(text);
 }
 
-static void write_join(struct json_text *text, const struct entrance *join)
+/* Returns the hunt's JSON without its treasures, or NULL if out of memory. */
+static json_t *head_json(const struct definition *definition)
 {
-    json_text_add_object(text, "join");
-    if (join->max > 0)
-        json_text_add_number(text, "max", join->max);
-    if (join->reuse)
-        json_text_add_bool(text, "reuse", true);
-    if (join->closed)
-        json_text_add_bool(text, "closed", true);
-    if (join->fixed_names)
-        json_text_add_bool(text, "rename", false);
-    json_text_object_end(text);
+    struct definition head = *definition;
+    head.treasure_count = 0;
+    return hunt_json(&head);
 }
 
-static void write_route(struct json_text *text, const struct hunt_route *route)
+/* Copies a key from the hunt's JSON, but counts a list, and omits codes and `route.starts`. */
+static void write_key(struct json_text *text, const struct hunt_key *key, const json_t *object)
 {
-    json_text_add_object(text, "route");
-    json_text_add_string(text, "order", route->order == ROUTE_ORDER_ROTATE ? "rotate" : "shuffle");
-    json_text_add_number(text, "ahead", route->ahead);
-    json_text_add_number(text, "stations", route->station_count);
-    if (route->last.text[0] != '\0')
-        json_text_add_string(text, "last", route->last.text);
-    json_text_object_end(text);
+    const char *name = hunt_key_name(key);
+    const json_t *value = json_object_get(object, name);
+    if (value == NULL || key->type == KEY_CODE || key->type == KEY_OTHER)
+        return;
+    if (key->type == KEY_GROUP) {
+        json_text_add_object(text, name);
+        for (key++; key != NULL; key = hunt_key_next(key))
+            write_key(text, key, value);
+        json_text_object_end(text);
+    } else if (key->type == KEY_FLAG) {
+        json_text_add_bool(text, name, json_is_true(value));
+    } else if (key->type == KEY_NUMBER) {
+        json_text_add_signed(text, name, json_integer_value(value));
+    } else if (key->type == KEY_LIST) {
+        json_text_add_number(text, name, json_array_size(value));
+    } else {
+        json_text_add_string(text, name, json_string_value(value));
+    }
 }
 
 void hunt_summary_write(struct json_text *text, const struct definition *definition)
 {
-    if (definition->title != NULL)
-        json_text_add_string(text, "title", definition->title);
-    if (definition->has_opens_at)
-        write_time(text, "opens_at", definition->opens_at_ms);
-    if (definition->has_closes_at)
-        write_time(text, "closes_at", definition->closes_at_ms);
-    if (definition->late_ms > 0)
-        json_text_add_number(text, "late_ms", definition->late_ms);
-    if (definition->has_frozen_at)
-        write_time(text, "frozen_at", definition->frozen_at_ms);
-    if (code_given(&definition->join.code))
-        write_join(text, &definition->join);
-    if (definition->unlisted)
-        json_text_add_bool(text, "listed", false);
-    if (definition->max_speed_misses)
-        json_text_add_bool(text, "max_speed_misses", true);
-    if (definition->route.order != ROUTE_ORDER_NONE)
-        write_route(text, &definition->route);
+    json_t *hunt = head_json(definition);
+    text->failed |= hunt == NULL;
+    /* Flags and the route come last. */
+    for (int last = 0; last <= 1; last++) {
+        for (const struct hunt_key *key = hunt_keys; key != NULL; key = hunt_key_next(key)) {
+            if (key->summary != NULL &&
+                last == (key->type == KEY_FLAG || strcmp(key->path, "route") == 0))
+                write_key(text, key, hunt);
+        }
+    }
+    json_decref(hunt);
     json_text_add_number(text, "treasures", definition->treasure_count);
     write_extent(text, definition);
 }
@@ -117,15 +109,14 @@ static bool same_requires(const struct definition *before, const struct treasure
     return true;
 }
 
-static bool same_rules(const struct treasure *a, const struct treasure *b)
+static bool same_value(const struct hunt_key *key, const struct treasure *a,
+                       const struct treasure *b)
 {
-    const bool same_window = a->has_window == b->has_window &&
-                             (!a->has_window || (a->window_from_ms == b->window_from_ms &&
-                                                 a->window_to_ms == b->window_to_ms));
-    return same_window && a->taps_count == b->taps_count &&
-           a->taps_within_ms == b->taps_within_ms && a->unlock_reactions == b->unlock_reactions &&
-           a->decay_per_ms == b->decay_per_ms && a->decay_points == b->decay_points &&
-           a->decay_floor == b->decay_floor && a->decay_delay_ms == b->decay_delay_ms;
+    if (!hunt_key_is_set(key, a) || !hunt_key_is_set(key, b))
+        return hunt_key_is_set(key, a) == hunt_key_is_set(key, b);
+    const char *text = hunt_key_text(key, a);
+    return text != NULL ? same_text(text, hunt_key_text(key, b))
+                        : hunt_key_load(key->field, a) == hunt_key_load(key->field, b);
 }
 
 static bool same_answers(const struct treasure *a, const struct treasure *b)
@@ -139,12 +130,13 @@ static bool same_answers(const struct treasure *a, const struct treasure *b)
 static bool same_treasure(const struct definition *before, const struct treasure *a,
                           const struct definition *after, const struct treasure *b)
 {
-    return a->placeless == b->placeless && strcmp(a->code.text, b->code.text) == 0 &&
-           a->x == b->x && a->y == b->y && a->radius == b->radius && a->points == b->points &&
-           a->supply == b->supply && a->shown == b->shown && same_text(a->hint, b->hint) &&
-           same_text(a->title, b->title) && same_text(a->display, b->display) &&
+    for (const struct hunt_key *key = treasure_keys; key->path != NULL; key++) {
+        if (!same_value(key, a, b))
+            return false;
+    }
+    return a->x == b->x && a->y == b->y && same_text(a->display, b->display) &&
            same_text(a->one_of, b->one_of) && same_answers(a, b) &&
-           same_requires(before, a, after, b) && same_rules(a, b);
+           same_requires(before, a, after, b);
 }
 
 static void index_ids(struct name_index *index, const struct definition *definition)
@@ -186,9 +178,7 @@ static void write_changed(struct json_text *text, const struct definition *befor
  * the hunt's JSON means that no key can be forgotten here. Returns NULL if out of memory. */
 static json_t *flat_keys(const struct definition *definition)
 {
-    struct definition head = *definition;
-    head.treasure_count = 0;
-    json_t *hunt = hunt_json(&head);
+    json_t *hunt = head_json(definition);
     json_t *flat = hunt != NULL ? json_object() : NULL;
     bool ok = flat != NULL;
     const char *key, *inner_key;

@@ -8,9 +8,8 @@
 #include "node/base/json_text.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* Writes the title, the times, `join` (without its code), `listed`, `max_speed_misses` and `route`
- * (with a count of stations) if they are set, `treasures` (a count), and `extent` (the bounding
- * box) if any treasure has a place. The definition must pass definition_check. */
+/* Writes the keys that have a `summary` (hunt_key.h), `treasures` (a count), and `extent` (the
+ * bounding box) if any treasure has a place. The definition must pass definition_check. */
 void hunt_summary_write(struct json_text *text, const struct definition *definition);
 
 /* Writes `added`, `changed` and `removed`: treasure ids, in the order of the definition that has

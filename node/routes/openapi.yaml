@@ -3613,30 +3613,35 @@ components:
         language: { type: string, minLength: 1, maxLength: 35, description: A BCP 47 tag. }
         look: { $ref: "#/components/schemas/Look" }
         map: { $ref: "#/components/schemas/Map" }
-    Area:
+    Colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
+    # Generated from hunt_key_table.c: shared groups.
+    Look:
+      description: "The pages' colour, logo and greetings, all public."
       type: object
-      description: A circle that contains the treasure.
+      additionalProperties: false
+      properties:
+        colour: { $ref: "#/components/schemas/Colour" }
+        logo: { $ref: "#/components/schemas/DisplayPicture" }
+        welcome: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
+        farewell: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
+        teams: { description: "Pages say \"team\" instead of \"player\".", type: boolean, default: false }
+    Map:
+      description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt."
+      type: object
+      additionalProperties: false
+      properties:
+        picture: { $ref: "#/components/schemas/DisplayPicture" }
+        bounds: { description: "The south-west and north-east corners.", type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/DisplayPoint" } }
+        tiles: { description: "Shows map tiles, if the node has a source.", type: boolean, default: false }
+    Area:
+      description: "A search area, shown with the hint: a circle that must contain the treasure's `at`."
+      type: object
       additionalProperties: false
       required: [at, radius]
       properties:
         at: { $ref: "#/components/schemas/DisplayPoint" }
-        radius: { type: integer, minimum: 1 }
-    Look:
-      type: object
-      additionalProperties: false
-      properties:
-        colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
-        farewell: { type: string, maxLength: 2000 }
-        logo: { $ref: "#/components/schemas/DisplayPicture" }
-        teams: { type: boolean, description: Pages say "team" instead of "player". }
-        welcome: { type: string, maxLength: 2000 }
-    Map:
-      type: object
-      additionalProperties: false
-      properties:
-        bounds: { type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/DisplayPoint" }, description: The south-west and north-east corners. }
-        picture: { $ref: "#/components/schemas/DisplayPicture" }
-        tiles: { type: boolean }
+        radius: { type: integer, minimum: 1, maximum: 1000000 }
+    # End of generated lines.
     OpenTreasure:
       type: object
       description: |
@@ -3911,29 +3916,25 @@ components:
     HuntMembers:
       description: The fields of a hunt definition.
       type: object
+      # Generated from hunt_key_table.c: hunt.
       required: [hunt, plane, treasures]
       properties:
-        hunt: { $ref: "#/components/schemas/Id" }
-        title: { type: string, description: At most 200 bytes., maxLength: 200 }
-        plane: { enum: [flat, geo], description: "`flat`: integer units. `geo`: degrees and metres." }
-        opens_at: { $ref: "#/components/schemas/Moment" }
-        closes_at: { $ref: "#/components/schemas/Moment" }
-        late_ms: { type: integer, description: "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` still counts. Requires level 10.", minimum: 1, maximum: 86400000 }
-        frozen_at: { $ref: "#/components/schemas/Moment", description: "From this time on, only organisers see new leaderboards." }
-        ties: { enum: [first, shared], default: first, description: "How equal scores rank in the top 1000. `first`: whoever reached the score first ranks higher. `shared`: they share a rank." }
-        claim_ttl_ms: { type: integer, description: A claim older than this is `expired`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
-        clock_tolerance_ms: { type: integer, description: A client time further ahead than this is `clock_skew`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
-        max_speed: { type: integer, description: In units or metres per second. 0 disables the check., minimum: 0, maximum: 1000000, default: 0 }
-        max_speed_misses: { type: boolean, description: "Measures the speed from every claim with a position, not only from accepted ones. Requires `max_speed` and level 7.", default: false }
-        timing:
-          enum: [server, player]
-          default: server
-          description: |
-            The clock that `max_speed` and `rate` use. `player` uses each claim's `time_ms`, which may be no older than
-            `claim_ttl_ms` (required in this mode). Claims that an offline phone sends in one batch are then judged as
-            if they had arrived when they were made. A player who lies about the time can exceed the limits by as much
-            as `claim_ttl_ms` allows. Requires level 2.
+        hunt: { description: "The hunt's id, also used in URLs.", $ref: "#/components/schemas/Id" }
+        title: { description: "The name that pages show. At most 200 bytes.", type: string, maxLength: 200 }
+        plane: { description: "`flat`: integers in your own map's units. `geo`: degrees and metres.", enum: [flat, geo] }
+        opens_at: { description: "The hunt is open from this time (inclusive), or else from the start.", $ref: "#/components/schemas/Moment" }
+        closes_at: { description: "The hunt is open until this time (exclusive), which must be after `opens_at`.", $ref: "#/components/schemas/Moment" }
+        late_ms: { description: "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` still counts. Requires level 10.", type: integer, minimum: 1, maximum: 86400000 }
+        frozen_at: { description: "From then on, only organisers see new boards. Requires level 3.", $ref: "#/components/schemas/Moment" }
+        ties: { description: "How equal scores rank in the top 1000. `first`: whoever reached the score first ranks higher. `shared`: they share a rank, as they always do further down.", enum: [first, shared], default: first }
+        claim_ttl_ms: { description: "An action whose `time_ms` is older is `expired`. 0 disables the check.", type: integer, minimum: 0, maximum: 86400000, default: 0 }
+        clock_tolerance_ms: { description: "An action whose `time_ms` is further ahead is `clock_skew`. 0 disables the check.", type: integer, minimum: 0, maximum: 86400000, default: 0 }
+        max_speed: { description: "The speed limit between two finds, in units or metres per second. A faster claim is `too_fast`. 0 disables the check.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
+        listed: { description: "`false` keeps the hunt off the start page and out of lists, except for the administrator and back ends. Anyone who knows its id can still see its board, so give the id a random suffix. An organiser cannot list an unlisted hunt: it stays `false`, and the response has a note. Requires level 8.", type: boolean, default: true }
+        max_speed_misses: { description: "Applies `max_speed`, which it requires, between any two claims with a position, also those that find nothing. Requires level 7.", type: boolean, default: false }
+        timing: { description: "The clock that `max_speed` and `rate` use. `player` uses each claim's `time_ms`, so that claims which an offline phone sends in one batch are judged as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds how far a player who lies about the time can exceed the limits. Requires level 2.", enum: [server, player], default: server }
         rate:
+          description: "Each player may make `claims` actions per `per_ms`. More are `rate_limited`."
           type: object
           additionalProperties: false
           required: [claims, per_ms]
@@ -3941,41 +3942,34 @@ components:
             claims: { type: integer, minimum: 1, maximum: 1000000 }
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
         join:
+          description: "Lets players join by themselves, without a back end. Nobody can act as such a player without the player's token. Requires level 4."
           type: object
-          description: |
-            Lets players join by themselves. Nobody can act as such a player without the player's token. Requires level
-            4.
           additionalProperties: false
           required: [code]
           properties:
-            code: { $ref: "#/components/schemas/TreasureCode", description: "The join code to give to participants: letters and digits." }
-            max: { type: integer, description: The maximum number of players who can join., minimum: 1, maximum: 100000000 }
-            reuse: { type: boolean, description: Banned and erased players do not count towards `max`. Requires level 7., default: false }
-            closed: { type: boolean, description: No new player can join. Tokens stay valid and required. Requires level 7., default: false }
-            rename: { type: boolean, description: "`false` lets only the organiser change names. Requires level 10.", default: true }
-        public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
-        listed: { type: boolean, description: "`false` leaves the hunt out of public lists. Anyone who knows its id can still read its leaderboard. Only the administrator can list an unlisted hunt: with an organiser's token it stays `false`, and the response has a note. Requires level 8.", default: true }
-        reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
-        language: { type: string, minLength: 1, maxLength: 35, description: "The pages' default language, as a BCP 47 tag. Requires level 10." }
-        look: { $ref: "#/components/schemas/Look", description: "The pages' colour, logo and greetings, all of which are public. Requires level 10." }
-        map: { $ref: "#/components/schemas/Map", description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10." }
+            code: { description: "The join code to give to participants.", $ref: "#/components/schemas/TreasureCode" }
+            max: { description: "The maximum number of players who can join.", type: integer, minimum: 1, maximum: 100000000 }
+            reuse: { description: "Banned and erased players do not count towards `max`. Requires level 7.", type: boolean, default: false }
+            closed: { description: "No new player can join. Tokens stay valid and required. Requires level 7.", type: boolean, default: false }
+            rename: { description: "`false` lets only the organiser change names. Requires level 10.", type: boolean, default: true }
+        public: { description: "What is public besides boards and awards. `finds`: who found which treasure, and for how many points. Requires level 4.", type: array, items: { enum: [finds] } }
+        reactions: { description: "The emoji that players may send each other. U+FE0F is ignored in comparisons.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" } }
+        language: { description: "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`. At most 35 bytes. Requires level 10.", type: string, minLength: 1, maxLength: 35 }
+        look: { description: "The pages' colour, logo and greetings, all public. Requires level 10.", $ref: "#/components/schemas/Look" }
+        map: { description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10.", $ref: "#/components/schemas/Map" }
         route:
+          description: "Gives each player their own order of the stations. Requires level 10."
           type: object
-          description: Gives each player their own order of the stations. Requires level 10.
           additionalProperties: false
           required: [order, stations]
           properties:
-            order: { enum: [rotate, shuffle], description: "`rotate`: the listed order, from a personal start. `shuffle`: a personal order." }
-            ahead: { type: integer, description: How many of a player's next stations are open., minimum: 1, maximum: 64, default: 1 }
-            stations: { type: array, description: Treasures and `one_of` groups., minItems: 2, maxItems: 64, uniqueItems: true, items: { $ref: "#/components/schemas/Id" } }
-            last: { $ref: "#/components/schemas/Id", description: A treasure that opens after all stations. }
-            starts:
-              type: object
-              description: "With `rotate`: the first station, by player ID. From level 12 on, a key may be a hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID."
-              maxProperties: 256
-              propertyNames: { $ref: "#/components/schemas/PlayerId" }
-              additionalProperties: { $ref: "#/components/schemas/Id" }
-        treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
+            order: { description: "`rotate`: the listed order, from a personal start. `shuffle`: a personal order.", enum: [rotate, shuffle] }
+            ahead: { description: "How many of a player's next stations are open.", type: integer, minimum: 1, maximum: 64, default: 1 }
+            stations: { description: "Treasures and `one_of` groups.", type: array, minItems: 2, maxItems: 64, uniqueItems: true, items: { $ref: "#/components/schemas/Id" } }
+            last: { description: "A treasure that opens after all stations.", $ref: "#/components/schemas/Id" }
+            starts: { description: "With `rotate`: the first station, by player ID. From level 12 on, a key may be a hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID.", type: object, maxProperties: 256, propertyNames: { $ref: "#/components/schemas/PlayerId" }, additionalProperties: { $ref: "#/components/schemas/Id" } }
+        treasures: { description: "Each has the treasure keys.", type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
+      # End of generated lines.
       if: { properties: { plane: { const: flat } } }
       then: { properties: { treasures: { items: { properties: { at: { required: [x, y] } } } } } }
       else: { properties: { treasures: { items: { properties: { at: { required: [lat, lon] } } } } } }
@@ -3992,85 +3986,80 @@ components:
     Hunt:
       description: A stored hunt, with defaults filled in for fields that the file omitted.
       allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
+      # Generated from hunt_key_table.c: stored hunt.
       required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions, version, active_from_epoch, play]
       properties:
+        treasures: { items: { required: [shown, requires], properties: { decay: { required: [floor] } } } }
+      # End of generated lines.
         version: { type: integer, minimum: 1 }
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
         play: { $ref: "#/components/schemas/Play" }
         paused_since_ms: { type: integer, minimum: 0 }
         message: { $ref: "#/components/schemas/Text" }
         join: { properties: { code: { pattern: "^[A-Z0-9]{1,24}$" } } }
-        treasures: { items: { required: [shown, requires] } }
       unevaluatedProperties: false
     Treasure:
       type: object
       additionalProperties: false
-      required: [id, points]
       dependentRequired: { at: [radius], radius: [at] }
       anyOf:
         - { required: [at] }
         - { required: [code], properties: { shown: { const: false } } }
         - { required: [answers], properties: { shown: { const: false } } }
       dependentSchemas: { answers: { properties: { code: false } } }
+      # Generated from hunt_key_table.c: treasure.
+      required: [id, points]
       properties:
-        id: { $ref: "#/components/schemas/Id" }
-        title: { type: string, description: The name that pages show. At most 200 bytes. Requires level 10., maxLength: 200 }
-        question: { type: string, description: At most 1000 bytes. Requires level 10., maxLength: 1000 }
-        picture: { $ref: "#/components/schemas/DisplayPicture", description: The SHA-256 of one of the hunt's files. Requires level 10. }
-        area: { $ref: "#/components/schemas/Area", description: "A circle on the players' map, which must contain `at`. Requires level 10." }
-        answers:
-          type: array
-          description: Only claims with one of these answers match the treasure. Each has at most 200 bytes. Requires level 10.
-          minItems: 1
-          maxItems: 8
-          items: { type: string, minLength: 1, maxLength: 200 }
-        one_of: { $ref: "#/components/schemas/Id", description: "The name of a group of 2 to 16 treasures, of which each player gets one. Requires level 10." }
-        code: { $ref: "#/components/schemas/TreasureCode", description: Only claims that carry this code match the treasure. Requires level 4. }
-        at:
-          oneOf:
-            - type: object
-              additionalProperties: false
-              required: [x, y]
-              properties: { x: { $ref: "#/components/schemas/X" }, y: { $ref: "#/components/schemas/X" } }
-            - type: object
-              additionalProperties: false
-              required: [lat, lon]
-              properties: { lat: { $ref: "#/components/schemas/Latitude" }, lon: { $ref: "#/components/schemas/Longitude" } }
-        radius: { type: integer, minimum: 1, maximum: 1000000 }
-        points: { type: integer, minimum: 0, maximum: 1000000 }
-        hint: { type: string, description: At most 500 bytes., maxLength: 500 }
-        shown: { type: boolean, description: Whether players are shown the treasure's position., default: false }
-        supply: { type: integer, description: "Makes the treasure limited: only this many claims win, the earliest across the cluster.", minimum: 1, maximum: 1000000 }
-        requires: { type: array, description: Treasures that the player must have before this one opens., maxItems: 16, items: { $ref: "#/components/schemas/Id" } }
+        id: { description: "Unique within the hunt. **Visible to players**, and with a `supply` to anyone, so it must not name a hidden place.", $ref: "#/components/schemas/Id" }
+        title: { description: "The name that pages show instead of the id. At most 200 bytes. Requires level 10.", type: string, maxLength: 200 }
+        one_of: { description: "The name of a group of 2 to 16 treasures, of which each player gets one. Requires level 10.", $ref: "#/components/schemas/Id" }
+        at: { description: "The position, required unless there is a `code` or `answers`. Degrees are stored to seven decimal places, about a centimetre.", $ref: "#/components/schemas/DisplayPoint" }
+        radius: { description: "In units or metres, and required with `at`. Outdoors, a phone's position is off by 5 to 30 m.", type: integer, minimum: 1, maximum: 1000000 }
+        code: { description: "A secret that the claim must carry, unique within the hunt. Requires level 4.", $ref: "#/components/schemas/TreasureCode" }
+        question: { description: "Shown with the hint. At most 1000 bytes. Requires level 10.", type: string, maxLength: 1000 }
+        picture: { description: "One of the hunt's files, shown with the hint. Requires level 10.", $ref: "#/components/schemas/DisplayPicture" }
+        area: { description: "A search area, shown with the hint: a circle that must contain the treasure's `at`. Requires level 10.", $ref: "#/components/schemas/Area" }
+        answers: { description: "The claim must carry one of these. Not with `code`. Requires level 10.", type: array, minItems: 1, maxItems: 8, items: { $ref: "#/components/schemas/Answer" } }
+        points: { description: "Points for finding it.", type: integer, minimum: 0, maximum: 1000000 }
+        hint: { description: "A clue, shown to a player who has everything in its `requires`, once their route reaches it. At most 500 bytes.", type: string, maxLength: 500 }
+        shown: { description: "Shows its position with the hint, once the player meets its `unlock`.", type: boolean, default: false }
+        supply: { description: "Makes the treasure limited: only this many claims win, the earliest across the cluster.", type: integer, minimum: 1, maximum: 1000000 }
+        requires: { description: "Treasures that the player must have first, without cycles.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Id" } }
         window:
+          description: "It can be claimed only from `from` (inclusive) to `to` (exclusive)."
           type: object
           additionalProperties: false
           required: [from, to]
-          properties: { from: { $ref: "#/components/schemas/Moment" }, to: { $ref: "#/components/schemas/Moment" } }
+          properties:
+            from: { $ref: "#/components/schemas/Moment" }
+            to: { $ref: "#/components/schemas/Moment" }
         taps:
+          description: "The player must claim it `count` times within `within_ms`."
           type: object
-          description: The player must claim the treasure `count` times within `within_ms`.
           additionalProperties: false
           required: [count, within_ms]
           properties:
             count: { type: integer, minimum: 2, maximum: 16 }
             within_ms: { type: integer, minimum: 1, maximum: 3600000 }
         unlock:
+          description: "It is open only to players who have received that many `reactions`."
           type: object
-          description: Opens the treasure only after the player has received this many reactions.
           additionalProperties: false
           required: [reactions]
-          properties: { reactions: { type: integer, minimum: 1, maximum: 1000000 } }
+          properties:
+            reactions: { type: integer, minimum: 1, maximum: 1000000 }
         decay:
+          description: "After `delay_ms`, its value drops by `points` for each full `per_ms`, down to `floor`, which must not exceed the treasure's `points`. Time counts from `window.from`, or else `opens_at`, or else when the treasure first became active."
           type: object
-          description: "Reduces the treasure's value by `points` for each full `per_ms`, down to `floor`. Time counts from `window.from`, or else `opens_at`, or else when the treasure first became active."
           additionalProperties: false
-          required: [per_ms, points, floor]
+          required: [per_ms, points]
           properties:
             per_ms: { type: integer, minimum: 1, maximum: 604800000 }
             points: { type: integer, minimum: 1, maximum: 1000000 }
-            floor: { type: integer, minimum: 0, maximum: 1000000 }
-            delay_ms: { type: integer, description: Delays the start of the decay. Pauses add to it., minimum: 0, maximum: 253402300799999 }
+            floor: { type: integer, minimum: 0, maximum: 1000000, default: 0 }
+            delay_ms: { description: "Delays the start of the decay. Pauses add to it. Requires level 3.", type: integer, minimum: 0, maximum: 253402300799999, default: 0 }
+      # End of generated lines.
+    Answer: { type: string, description: At most 200 bytes., minLength: 1, maxLength: 200 }
     Play:
       enum: [open, paused]
       description: "Whether an organiser has paused the hunt. `open` only means not paused: see `opens_at` and `closes_at` too."
@@ -4333,31 +4322,34 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         dry_run: { const: true }
-        title: { type: string, minLength: 1, maxLength: 200 }
+        # Generated from hunt_key_table.c: summary.
+        title: { type: string, maxLength: 200, minLength: 1 }
         opens_at: { $ref: "#/components/schemas/Moment" }
         closes_at: { $ref: "#/components/schemas/Moment" }
+        late_ms: { type: integer, minimum: 1, maximum: 86400000 }
         frozen_at: { $ref: "#/components/schemas/Moment" }
+        listed: { const: false }
+        max_speed_misses: { const: true }
         join:
+          description: "Present if the hunt has `join`. Omits `code`."
           type: object
-          description: Present if the hunt has `join`. The code is omitted.
           additionalProperties: false
           properties:
-            max: { type: integer, minimum: 1 }
+            max: { type: integer, minimum: 1, maximum: 100000000 }
             reuse: { const: true }
             closed: { const: true }
             rename: { const: false }
-        late_ms: { type: integer, minimum: 1, maximum: 86400000 }
         route:
+          description: "Present if the hunt has `route`. Omits `starts`."
           type: object
           additionalProperties: false
           required: [order, ahead, stations]
           properties:
             order: { enum: [rotate, shuffle] }
             ahead: { type: integer, minimum: 1, maximum: 64 }
-            stations: { type: integer, description: The number of stations., minimum: 2, maximum: 64 }
+            stations: { description: "The number of stations.", type: integer, minimum: 2, maximum: 64 }
             last: { $ref: "#/components/schemas/Id" }
-        max_speed_misses: { const: true }
-        listed: { const: false }
+        # End of generated lines.
         treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         extent:
           description: >-
@@ -4394,7 +4386,11 @@ components:
         understood:
           description: The parsed hunt, if `understood` was requested.
           allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
+          # Generated from hunt_key_table.c: parsed hunt.
           required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions]
+          properties:
+            treasures: { items: { required: [shown, requires], properties: { decay: { required: [floor] } } } }
+          # End of generated lines.
           unevaluatedProperties: false
     HuntEntry:
       description: The fields of a hunt in the list.

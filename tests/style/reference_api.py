@@ -288,5 +288,9 @@ def check_or_update(name: str, update: str, blocks: Callable[[Path], Iterable[st
     return 1
 
 
+def main() -> int:
+    return check_or_update(PAGE, UPDATE, lambda root: page_blocks(yaml.safe_load((root / SOURCE).read_bytes())))
+
+
 if __name__ == "__main__":
-    sys.exit(check_or_update(PAGE, UPDATE, lambda root: page_blocks(yaml.safe_load((root / SOURCE).read_bytes()))))
+    sys.exit(main())

@@ -7,17 +7,19 @@
 const ADDED = ["version", "active_from_epoch", "play", "paused_since_ms", "message"];
 /** @type {Tree} */
 const DEFAULTS = {
+  // Generated from hunt_key_table.c: defaults.
   ties: "first",
   claim_ttl_ms: 0,
   clock_tolerance_ms: 0,
   max_speed: 0,
   max_speed_misses: false,
+  timing: "server",
   reuse: false,
   closed: false,
-  timing: "server",
   reactions: [],
   shown: false,
   requires: [],
+  // End of generated lines.
 };
 
 /** Keys whose members get a line each. */

@@ -1,0 +1,194 @@
+/* The rows of hunt_key.h. After a change, run tests/style/reference_hunt_keys.py. */
+#include "cluster/hunt/definition.h"
+#include "cluster/hunt/hunt_key.h"
+#include "cluster/values/levels.h"
+
+#define FIELD(name)     .field = {offsetof(OWNER, name), sizeof((OWNER *)0)->name}
+#define MARKER(name)    .marker = {offsetof(OWNER, name), sizeof((OWNER *)0)->name}
+#define RANGE(from, to) .min = (from), .max = (to)
+
+#define OWNER struct definition
+const struct hunt_key hunt_keys[] = {
+    {"hunt", KEY_NAME, FIELD(hunt), .required = true, .help = "The hunt's id, also used in URLs."},
+    {"title", KEY_TEXT, FIELD(title), .max = TITLE_BYTES_MAX, .pass = 3, .summary = "title     {}",
+     .help = "The name that pages show."},
+    {"plane", KEY_WORD, FIELD(plane), .words = {"flat", "geo"}, .required = true, .pass = 3,
+     .help = "`flat`: integers in your own map's units. `geo`: degrees and metres."},
+    {"opens_at", KEY_TIME, FIELD(opens_at_ms), MARKER(has_opens_at), .summary = "opens     {}",
+     .help = "The hunt is open from this time (inclusive), or else from the start."},
+    {"closes_at", KEY_TIME, FIELD(closes_at_ms), MARKER(has_closes_at), .summary = "closes    {}",
+     .help = "The hunt is open until this time (exclusive), which must be after `opens_at`."},
+    {"late_ms", KEY_NUMBER, FIELD(late_ms), RANGE(1, LATE_MS_MAX), .level = LEVEL_LATE_CLAIMS,
+     .pass = 1, .summary = "late      finds made before it closes count for another {} s",
+     .help = "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` "
+             "[still counts](#late-claims)."},
+    {"frozen_at", KEY_TIME, FIELD(frozen_at_ms), MARKER(has_frozen_at),
+     .level = LEVEL_FROZEN_BOARDS, .summary = "freezes   {}",
+     .help = "From then on, [only organisers see](running.md#freezing-the-boards) new boards."},
+    {"ties", KEY_WORD, FIELD(ties), .words = {"first", "shared"}, .always = true, .pass = 3,
+     .help = "How equal scores rank in the top 1000. `first`: whoever reached the score first "
+             "ranks higher. `shared`: they share a rank, as they always do further down."},
+    {"claim_ttl_ms", KEY_NUMBER, FIELD(claim_ttl_ms), .max = CLAIM_TTL_MS_MAX, .always = true,
+     .pass = 1, .help = "An action whose `time_ms` is older is `expired`. 0 disables the check."},
+    {"clock_tolerance_ms", KEY_NUMBER, FIELD(clock_tolerance_ms), .max = CLOCK_TOLERANCE_MS_MAX,
+     .always = true, .pass = 1,
+     .help = "An action whose `time_ms` is further ahead is `clock_skew`. 0 disables the check."},
+    {"max_speed", KEY_NUMBER, FIELD(max_speed), .max = SPEED_MAX, .always = true, .pass = 1,
+     .help = "The speed limit between two finds, in units or metres per second. A faster claim is "
+             "`too_fast`. 0 disables the check."},
+    {"listed", KEY_FLAG, FIELD(unlisted), .fallback = true, .level = LEVEL_UNLISTED, .pass = 2,
+     .summary = "listed    no; only those who know its id find it",
+     .help = "`false` keeps the hunt off the start page and out of lists, except for the "
+             "administrator and back ends. Anyone who knows its id can still see its board, so "
+             "give the id a random suffix. An [organiser](organisers.md#what-the-token-allows) "
+             "cannot list an unlisted hunt: it stays `false`, and the response has a note."},
+    {"max_speed_misses", KEY_FLAG, FIELD(max_speed_misses), .level = LEVEL_FAIR_PLAY, .pass = 1,
+     .summary = "speed     misses count for max_speed",
+     .help = "Applies `max_speed`, which it requires, between any two claims with a position, also "
+             "those that [find nothing](running.md#cheating)."},
+    {"timing", KEY_WORD, FIELD(player_timing), .words = {"server", "player"}, .always = true,
+     .level = LEVEL_PLAYER_TIMING, .pass = 3,
+     .help = "The clock that `max_speed` and `rate` use. `player` uses each claim's `time_ms`, so "
+             "that claims which an [offline phone](#offline-players) sends in one batch are judged "
+             "as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds "
+             "how far a player who lies about the time can exceed the limits."},
+    {"rate", KEY_GROUP, MARKER(rate_claims), .pass = 2,
+     .help = "Each player may make `claims` actions per `per_ms`. More are `rate_limited`."},
+    {"rate.claims", KEY_NUMBER, FIELD(rate_claims), RANGE(1, RATE_CLAIMS_MAX), .required = true},
+    {"rate.per_ms", KEY_NUMBER, FIELD(rate_per_ms), RANGE(1, RATE_PER_MS_MAX), .required = true},
+    {"join", KEY_GROUP, MARKER(join.code), .level = LEVEL_TOKENS, .pass = 2, .summary = "",
+     .help = "Lets players [join by themselves](#self-registration), without a back end. Nobody "
+             "can act as such a player without the player's token."},
+    {"join.code", KEY_CODE, FIELD(join.code), .required = true,
+     .help = "The join code to give to participants."},
+    {"join.max", KEY_NUMBER, FIELD(join.max), RANGE(1, PLAYERS_MAX_LIMIT),
+     .help = "The maximum number of players who can join."},
+    {"join.reuse", KEY_FLAG, FIELD(join.reuse), .level = LEVEL_JOIN_CONTROL, .rank = 1,
+     .help = "Banned and erased players do not count towards `max`."},
+    {"join.closed", KEY_FLAG, FIELD(join.closed), .level = LEVEL_JOIN_CONTROL, .rank = 1,
+     .help = "No new player can join. Tokens stay valid and required."},
+    {"join.rename", KEY_FLAG, FIELD(join.fixed_names), .fallback = true, .level = LEVEL_FIXED_NAMES,
+     .help = "`false` lets only the organiser change names."},
+    {"public", KEY_LIST, MARKER(public_finds), .words = {"finds"}, .level = LEVEL_EVENTS, .pass = 2,
+     .help = "What is public besides boards and awards. `finds`: who found which treasure, and for "
+             "how many points."},
+    {"reactions", KEY_LIST, MARKER(emoji_count), .max = EMOJI_MAX, .schema = "Emoji",
+     .always = true, .pass = 2,
+     .help = "The emoji that players may send each other. U+FE0F is ignored in comparisons."},
+    /* `look` stands for the three keys that a definition holds as `display`. */
+    {"language", KEY_TEXT, RANGE(1, LANGUAGE_BYTES_MAX), .level = LEVEL_DISPLAY,
+     .help = "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`."},
+    {"look", KEY_GROUP, MARKER(display), .schema = "Look", .level = LEVEL_DISPLAY,
+     .feature = "`language`, `look` or `map`",
+     .help = "The pages' [colour, logo and greetings](#titles-language-and-look), all public."},
+    {"look.colour", KEY_TEXT, .schema = "Colour"},
+    {"look.logo", KEY_TEXT, .schema = "DisplayPicture"},
+    {"look.welcome", KEY_TEXT, .max = GREETING_BYTES_MAX},
+    {"look.farewell", KEY_TEXT, .max = GREETING_BYTES_MAX},
+    {"look.teams", KEY_FLAG, .help = "Pages say \"team\" instead of \"player\"."},
+    {"map", KEY_GROUP, .schema = "Map", .level = LEVEL_DISPLAY,
+     .help =
+         "The players' [map](#the-map). `picture` requires `bounds`, and `tiles` a `geo` hunt."},
+    {"map.picture", KEY_TEXT, .schema = "DisplayPicture"},
+    {"map.bounds", KEY_LIST, RANGE(2, 2), .schema = "DisplayPoint",
+     .help = "The south-west and north-east corners."},
+    {"map.tiles", KEY_FLAG, .help = "Shows map tiles, if the node has a source."},
+    {"route", KEY_GROUP, MARKER(route.order), .level = LEVEL_ROUTES, .rank = 1, .summary = "",
+     .help = "Gives each player their [own order](#personal-routes) of the stations."},
+    {"route.order", KEY_WORD, FIELD(route.order), .words = {"rotate", "shuffle"},
+     .min = ROUTE_ORDER_ROTATE, .required = true,
+     .help = "`rotate`: the listed order, from a personal start. `shuffle`: a personal order."},
+    {"route.ahead", KEY_NUMBER, FIELD(route.ahead), RANGE(1, STATIONS_MAX), .fallback = 1,
+     .always = true, .help = "How many of a player's next stations are open."},
+    {"route.stations", KEY_LIST, MARKER(route.station_count), RANGE(STATIONS_MIN, STATIONS_MAX),
+     .schema = "Id", .required = true, .help = "Treasures and `one_of` groups."},
+    {"route.last", KEY_NAME, FIELD(route.last),
+     .help = "A treasure that opens after all stations."},
+    {"route.starts", KEY_OTHER, MARKER(route.start_count), .max = STARTS_MAX,
+     .help = "With `rotate`: the first station, by player ID. From level 12 on, a key may be a "
+             "hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the "
+             "first 20 hex digits of the SHA-256 of the lower-case player ID."},
+    {"treasures", KEY_LIST, MARKER(treasure_count), RANGE(1, TREASURES_MAX), .schema = "Treasure",
+     .required = true, .help = "Each has the [treasure keys](#treasure-keys)."},
+    {"version", .type = KEY_STATE, .always = true},
+    {"active_from_epoch", .type = KEY_STATE, .always = true},
+    {"play", .type = KEY_STATE, .always = true},
+    {"paused_since_ms", .type = KEY_STATE},
+    {"message", .type = KEY_STATE},
+    {0},
+};
+#undef OWNER
+
+#define OWNER struct treasure
+const struct hunt_key treasure_keys[] = {
+    {"id", KEY_NAME, FIELD(id), .required = true,
+     .help = "Unique within the hunt. **Visible to players**, and with a `supply` to anyone, so it "
+             "must not name a hidden place."},
+    {"title", KEY_TEXT, FIELD(title), .max = TITLE_BYTES_MAX, .level = LEVEL_DISPLAY,
+     .feature = "a treasure's `title`",
+     .help = "The name that [pages show](#titles-language-and-look) instead of the id."},
+    {"one_of", KEY_NAME, MARKER(one_of), .level = LEVEL_ROUTES, .rank = 1,
+     .help = "The name of a group of 2 to 16 treasures, of which [each player gets "
+             "one](#personal-routes)."},
+    {"at", KEY_OTHER, .schema = "DisplayPoint", .pass = 1,
+     .help = "The position, required unless there is a `code` or `answers`. Degrees are stored to "
+             "seven decimal places, about a centimetre."},
+    {"radius", KEY_NUMBER, FIELD(radius), RANGE(RADIUS_MIN, RADIUS_MAX), .pass = 1,
+     .help = "In units or metres, and required with `at`. Outdoors, a phone's position is off by 5 "
+             "to 30 m."},
+    {"code", KEY_CODE, FIELD(code), .level = LEVEL_CODES,
+     .help =
+         "A [secret](#treasures-with-a-code) that the claim must carry, unique within the hunt."},
+    /* `question` stands for the three keys that a treasure holds as `display`. */
+    {"question", KEY_TEXT, MARKER(display), .max = QUESTION_BYTES_MAX, .level = LEVEL_DISPLAY,
+     .feature = "`question`, `picture` or `area`", .help = "Shown with the hint."},
+    {"picture", KEY_TEXT, .schema = "DisplayPicture", .level = LEVEL_DISPLAY,
+     .help = "One of the hunt's [files](#pictures), shown with the hint."},
+    {"area", KEY_GROUP, .schema = "Area", .level = LEVEL_DISPLAY,
+     .help = "A [search area](#the-map), shown with the hint: a circle that must contain the "
+             "treasure's `at`."},
+    {"area.at", KEY_OTHER, .schema = "DisplayPoint", .required = true},
+    {"area.radius", KEY_NUMBER, RANGE(RADIUS_MIN, RADIUS_MAX), .required = true},
+    {"answers", KEY_LIST, MARKER(answer_count), RANGE(1, ANSWERS_MAX), .schema = "Answer",
+     .level = LEVEL_ANSWERS, .rank = 2,
+     .help = "The claim must carry one of [these](#typed-answers). Not with `code`."},
+    {"points", KEY_NUMBER, FIELD(points), .max = POINTS_MAX, .required = true, .pass = 1,
+     .help = "Points for finding it."},
+    {"hint", KEY_TEXT, FIELD(hint), .max = HINT_BYTES_MAX, .pass = 3,
+     .help = "A clue, shown to a player who has everything in its `requires`, once their route "
+             "reaches it."},
+    {"shown", KEY_FLAG, FIELD(shown), .always = true, .pass = 2,
+     .help = "Shows its position with the hint, once the player meets its `unlock`."},
+    {"supply", KEY_NUMBER, FIELD(supply), RANGE(SUPPLY_MIN, SUPPLY_MAX), .pass = 1,
+     .help = "Makes the treasure [limited](#limited-treasures): only this many claims win, the "
+             "earliest across the cluster."},
+    {"requires", KEY_LIST, MARKER(requires_count), .max = REQUIRES_MAX, .schema = "Id",
+     .always = true, .help = "Treasures that the player must have first, without cycles."},
+    {"window", KEY_GROUP, MARKER(has_window), .pass = 2,
+     .help = "It can be claimed only from `from` (inclusive) to `to` (exclusive)."},
+    {"window.from", KEY_TIME, FIELD(window_from_ms), MARKER(has_window), .required = true},
+    {"window.to", KEY_TIME, FIELD(window_to_ms), MARKER(has_window), .required = true},
+    {"taps", KEY_GROUP, MARKER(taps_count), .pass = 2,
+     .help = "The player must claim it `count` times within `within_ms`."},
+    {"taps.count", KEY_NUMBER, FIELD(taps_count), RANGE(TAPS_MIN, TAPS_MAX), .required = true},
+    {"taps.within_ms", KEY_NUMBER, FIELD(taps_within_ms), RANGE(1, TAPS_WITHIN_MS_MAX),
+     .required = true},
+    {"unlock", KEY_GROUP, MARKER(unlock_reactions), .pass = 2,
+     .help = "It is open only to players who have received that many `reactions`."},
+    {"unlock.reactions", KEY_NUMBER, FIELD(unlock_reactions), RANGE(1, UNLOCK_REACTIONS_MAX),
+     .required = true},
+    {"decay", KEY_GROUP, MARKER(decay_per_ms), .pass = 2,
+     .help = "After `delay_ms`, its value drops by `points` for each full `per_ms`, down to "
+             "`floor`, which must not exceed the treasure's `points`. Time counts from "
+             "`window.from`, or else `opens_at`, or else when the treasure first became active."},
+    {"decay.per_ms", KEY_NUMBER, FIELD(decay_per_ms), RANGE(1, DECAY_PER_MS_MAX), .required = true},
+    {"decay.points", KEY_NUMBER, FIELD(decay_points), RANGE(1, POINTS_MAX), .required = true},
+    {"decay.floor", KEY_NUMBER, FIELD(decay_floor), .max = POINTS_MAX, .always = true},
+    {"decay.delay_ms", KEY_NUMBER, FIELD(decay_delay_ms), .max = MOMENT_MS_MAX,
+     .level = LEVEL_DECAY_DELAY, .help = "Delays the start of the decay. Pauses add to it."},
+    {0},
+};
+
+_Static_assert(sizeof hunt_keys <= HUNT_KEYS_MAX * sizeof hunt_keys[0] &&
+                   sizeof treasure_keys <= HUNT_KEYS_MAX * sizeof hunt_keys[0],
+               "raise HUNT_KEYS_MAX");
