@@ -135,10 +135,6 @@ def _run_unittests(cases: Sequence[Any]) -> int:
     return 1 if not result.wasSuccessful() else SKIPPED if result.skipped else 0
 
 
-def _with_needs(cases: Iterable[Function]) -> set[Function]:
-    return {needed for case in cases for needed in {case} | _with_needs(_needs.get(case, ()))}
-
-
 def main(cases: Sequence[Function] = (), parallel: bool = False) -> NoReturn:
     """`cases` replaces the script's own. Cases that run in `parallel` cannot share fixtures."""
     script = sys.modules["__main__"]
@@ -155,5 +151,7 @@ def main(cases: Sequence[Function] = (), parallel: bool = False) -> NoReturn:
         sys.exit(0)
     if unittests:
         sys.exit(_run_unittests([unittests[name] for name in selected]))
-    wanted = _with_needs(named[name] for name in selected)
+    wanted = {named[name] for name in selected}
+    for case in reversed(cases):
+        wanted.update(_needs.get(case, ()) if case in wanted else ())
     sys.exit(_run_functions([case for case in cases if case in wanted], parallel))

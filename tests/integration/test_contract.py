@@ -8,6 +8,7 @@ judge nothing.
 """
 
 import importlib.util
+import inspect
 import os
 import subprocess
 import time
@@ -130,6 +131,10 @@ STEPS = [
 if "CAIRN_HTTP_THREADS" not in os.environ:
     STEPS.append(steps_rest.nearly_right_answers_are_refused)
 
+# A step of these modules needs only the earlier ones of its module. Any other step needs all earlier ones.
+SELF_CONTAINED = {steps_answers, steps_codes, steps_corrections, steps_fair_play, steps_files, steps_import, steps_join,
+                  steps_orders, steps_organisers, steps_preview, steps_runs, steps_teams, steps_throttling}
+
 
 def compile_messages(folder):
     """What protoc makes of the schema that the description holds is the same as of this file."""
@@ -162,6 +167,8 @@ def contract(stack, folder):
 
 
 if __name__ == "__main__":
-    for number, step in enumerate(STEPS):  # they share hunts, players and the record of what was seen
-        needs(*STEPS[:number][-1:])(step)
+    for number, step in enumerate(STEPS):
+        module = inspect.getmodule(step)
+        needs(*(earlier for earlier in STEPS[:number]
+                if module not in SELF_CONTAINED or inspect.getmodule(earlier) is module))(step)
     main(STEPS)

@@ -57,7 +57,7 @@ def contents(path):
     """The file's bytes, and the content of its frames."""
     with open(path, "rb") as file:
         data = file.read()
-    return data, b"".join(expand(data[found.restart():]) for found in re.finditer(re.escape(LZ4_MAGIC), data))
+    return data, b"".join(expand(data[found.start():]) for found in re.finditer(re.escape(LZ4_MAGIC), data))
 
 
 def found_in(path, needles):
