@@ -10,11 +10,10 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
+#include "tests/lib/exit_code.h"
 #include "tests/lib/process_cluster.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/test.h"
-
-#define SKIPPED 77
 
 #define SETTINGS "ranges: 8, epoch_ms: 400, players_max: 20000"
 
@@ -129,7 +128,7 @@ int main(void)
 {
     if (geteuid() != 0 || network_new() < 0 || !mount_hosts()) {
         print_message("skipped: it needs root, ip(8), and network and mount namespaces\n");
-        return SKIPPED;
+        return EXIT_SKIPPED;
     }
     return test_run();
 }

@@ -7,13 +7,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tests/lib/exit_code.h"
 #include "tests/lib/process_gold.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_trio.h"
 #include "tests/lib/test.h"
 
-#define SKIPPED 77
-#define ROUNDS  3
+#define ROUNDS 3
 
 /* Longer than any election, and than the time that claims wait for a leader. */
 #define CUT_MS 4500
@@ -120,7 +120,7 @@ int main(void)
 {
     if (geteuid() != 0 || !lay_cable()) {
         print_message("skipped: it needs root, ip(8) and network namespaces\n");
-        return SKIPPED;
+        return EXIT_SKIPPED;
     }
     return test_run();
 }

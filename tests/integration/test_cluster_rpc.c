@@ -10,13 +10,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tests/lib/exit_code.h"
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_players.h"
 #include "tests/lib/test.h"
 
-#define SKIPPED      77
 #define NODES        4 /* three replicas of each range: the last one has none */
 #define PLAYERS      12
 #define AGAIN_MS     50
@@ -383,7 +383,7 @@ int main(void)
 {
     if (geteuid() != 0 || !lay_cables()) {
         print_message("skipped: it needs root, ip(8) and network namespaces\n");
-        return SKIPPED;
+        return EXIT_SKIPPED;
     }
     return test_run();
 }

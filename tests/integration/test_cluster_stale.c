@@ -7,16 +7,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lib/exit_code.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_trio.h"
 #include "tests/lib/test.h"
 
-#define SKIPPED 77
-#define STALE   2
-#define PARK    "/v1/hunts/park"
-#define ANNA    "00000000-0000-4000-8000-0000000000a1"
-#define BEN     "00000000-0000-4000-8000-0000000000b1"
-#define KEY     "an-unguessable-key-of-a-phone"
+#define STALE 2
+#define PARK  "/v1/hunts/park"
+#define ANNA  "00000000-0000-4000-8000-0000000000a1"
+#define BEN   "00000000-0000-4000-8000-0000000000b1"
+#define KEY   "an-unguessable-key-of-a-phone"
 #define CLAIM(player)                                                                              \
     "{\"hunt\":\"park\",\"claims\":[{\"player\":\"" player                                         \
     "\",\"seq\":1,\"x\":0,\"y\":0,\"time_ms\":0}]}"
@@ -171,7 +171,7 @@ int main(void)
 {
     if (network_new() < 0) {
         print_message("skipped: network namespaces need root and ip(8)\n");
-        return SKIPPED;
+        return EXIT_SKIPPED;
     }
     return test_run();
 }

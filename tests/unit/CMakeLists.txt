@@ -30,7 +30,7 @@ cairn_unit_tests(proto answer_code envelope frame_lz4 gossip peer_message peer_q
     LINKS cairn_proto)
 cairn_unit_tests(proto actions LINKS cairn_node)
 cairn_unit_tests(proto fold LINKS cairn_proto PkgConfig::UTF8PROC)
-cairn_unit_tests(node/base allocations clock cpus histogram log loop peak suggest unfinished LINKS cairn_node)
+cairn_unit_tests(node/base clock cpus histogram log loop peak suggest unfinished LINKS cairn_node)
 cairn_unit_tests(node/base certificate LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/base supervisor LINKS cairn_scratch)
 cairn_unit_tests(node/hunts codes display_json event_cursor hunt_extent hunt_file hunt_forms hunt_game hunt_keys
@@ -76,8 +76,11 @@ foreach(name IN ITEMS unit_http unit_http_limits)
     set_property(TEST ${name} ${name}_secure ${name}_threads ${name}_secure_threads APPEND PROPERTY LABELS threads)
 endforeach()
 
-# The same with another allocator, which sanitizers do not tolerate.
-if(NOT CAIRN_SANITIZE)
+# A sanitizer replaces the allocator, so allocations cannot be counted under one.
+if(CAIRN_SANITIZE)
+    cairn_listed(node/base/test_allocations.c)
+else()
+    cairn_unit_tests(node/base allocations LINKS cairn_node)
     cairn_test(unit_allocations_jemalloc unit 40
         COMMAND env LD_PRELOAD=libjemalloc.so.2 $<TARGET_FILE:unit_allocations> jemalloc NEEDS unit_allocations)
 endif()

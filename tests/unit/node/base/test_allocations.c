@@ -137,8 +137,6 @@ TEST_IF(jemalloc_serves_what_is_counted, with_jemalloc)
 int main(int argc, char **argv)
 {
     (void)argv;
-    if (!ALLOCATIONS_COUNTED)
-        return EXIT_SKIPPED;
     if (argc > 1 && !with_jemalloc()) {
         print_message("skipped: jemalloc is not installed\n");
         return EXIT_SKIPPED;

@@ -189,6 +189,41 @@ static inline void turn(struct world *world)
         turn(world);                                                                               \
     }
 
+/* The workers' threads. */
+
+struct loop_call {
+    struct mail mail; /* first */
+    void (*fn)(struct http_server *server, void *context);
+    struct http_server *server;
+    void *context;
+    atomic_bool done;
+};
+
+static inline void open_call(struct mail *mail)
+{
+    struct loop_call *call = (struct loop_call *)mail;
+    call->fn(call->server, call->context);
+    call->done = true;
+}
+
+/* Calls `fn` for each server that has connections, on its thread. The front's loop does not run. */
+static inline void on_each_loop(const struct world *world,
+                                void (*fn)(struct http_server *server, void *context),
+                                void *context)
+{
+    struct http_workers *workers = world->server->workers;
+    if (workers == NULL)
+        fn(world->server, context);
+    for (unsigned i = 0; workers != NULL && i < workers->count; i++) {
+        struct http_worker *worker = &workers->list[i];
+        struct loop_call call = {{.open = open_call}, fn, worker->server, context, false};
+        mail_send(worker->from_front, &call.mail);
+        mail_sender_flush(worker->from_front);
+        while (!call.done)
+            (void)usleep(100);
+    }
+}
+
 /* Clients. */
 
 /* Connects from 127.0.0.`host`, without a TLS handshake. */
@@ -456,7 +491,20 @@ static inline void make_certificate(struct certificate *ret_certificate,
         abort();
 }
 
-static inline void worlds_init(int argc, char **argv)
+/* Conditions for TEST_IF. */
+
+static inline bool with_tls(void)
+{
+    return trust != NULL;
+}
+
+static inline bool without_tls(void)
+{
+    return trust == NULL;
+}
+
+/* Runs the cases in the variant that the arguments name. */
+static inline int worlds_run(int argc, char **argv)
 {
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
         abort();
@@ -468,12 +516,10 @@ static inline void worlds_init(int argc, char **argv)
         else if (strcmp(argv[i], "worker") == 0)
             threads = 1;
     }
-}
-
-static inline void worlds_fini(void)
-{
+    const int code = test_run();
     http_trust_free(trust);
     certificate_fini(&certificate);
+    return code;
 }
 
 #endif

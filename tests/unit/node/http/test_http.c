@@ -992,23 +992,34 @@ TEST(a_client_that_does_not_take_its_answer_is_cut_off)
     assert_int_equal(world->handled, 1);
 }
 
+/* Ends the write timeout now, rather than race with it, and makes the next one short. Counts the
+ * connections that are still waited for. */
+static void expire_write_timeout(struct http_server *server, void *context)
+{
+    unsigned *extended = context;
+    struct http_waits *waits = &server->waits[HTTP_WAIT_WRITE];
+    if (TAILQ_EMPTY(&waits->list))
+        return;
+    waits->after_us = 50000;
+    http_connection_expire(TAILQ_FIRST(&waits->list));
+    *extended += !TAILQ_EMPTY(&waits->list);
+}
+
 TEST(a_client_has_more_time_as_long_as_it_takes_a_big_answer)
 {
     struct world *world = *state;
     const int window = 65536;
-    world->settings.write_ms = 700;
+    unsigned extended = 0;
+    world->settings.write_ms = 600000;
     world->big = letters(BIG_BYTES);
     struct client *client = start_and_connect(world);
     assert_int_equal(setsockopt(client->fd, SOL_SOCKET, SO_RCVBUF, &window, sizeof window), 0);
-    const uint64_t began_ms = now_ms();
     client_send(client, "GET /big HTTP/1.1\r\nHost: x\r\n\r\n");
-    while (client->used < BIG_BYTES / 4 && !client->ended)
-        WAIT_UNTIL(world, client_receive(client) || client->ended);
-    const bool in_time = now_ms() - began_ms < world->settings.write_ms;
+    client_await(client, BIG_BYTES / 4);
+    on_each_loop(world, expire_write_timeout, &extended);
+    assert_int_equal(extended, 1);
+    /* The client reads no more. */
     WAIT_UNTIL(world, counters(world)->connections_open == 0);
-    if (!in_time)
-        skip();
-    assert_true(now_ms() - began_ms > world->settings.write_ms * 3 / 2);
 }
 
 TEST(a_refused_body_is_not_read_without_end)
@@ -1104,13 +1115,12 @@ TEST(a_burst_of_requests_does_not_delay_urgent_events)
     loop_event_free(world->beat);
 }
 
-TEST(accepting_goes_on_when_descriptors_are_free_again)
+/* With TLS, a client has to be accepted before it can do anything. */
+TEST_IF(accepting_goes_on_when_descriptors_are_free_again, without_tls)
 {
     struct world *world = *state;
     struct client client;
     struct rlimit before;
-    if (trust != NULL)
-        skip(); /* a client with TLS has to be accepted before it can do anything */
     start(world);
     client_open(&client, world); /* waits in the backlog: the loop has not run */
     assert_int_equal(getrlimit(RLIMIT_NOFILE, &before), 0);
@@ -1394,12 +1404,10 @@ static void note_handshake(const SSL *session, int where, int value)
 }
 
 /* Otherwise clients that time out and reconnect would take all the server's time. */
-TEST(a_client_that_has_left_costs_no_handshake)
+TEST_IF(a_client_that_has_left_costs_no_handshake, with_tls)
 {
     struct world *world = *state;
     struct client client;
-    if (trust == NULL)
-        skip();
     SSL_CTX_set_info_callback(certificate.context, note_handshake);
     start(world);
     client_connect(&client, world, 1);
@@ -1433,12 +1441,10 @@ static bool agrees_on(struct world *world, const char *ciphers)
     return agreed;
 }
 
-TEST(tls_1_2_requires_forward_secrecy_and_aead)
+TEST_IF(tls_1_2_requires_forward_secrecy_and_aead, with_tls)
 {
     struct world *world = *state;
     struct certificate rsa;
-    if (trust == NULL)
-        skip();
     make_certificate(&rsa, NULL, 2048);
     world->settings.certificate = &rsa;
     start(world);
@@ -1451,8 +1457,5 @@ TEST(tls_1_2_requires_forward_secrecy_and_aead)
 
 int main(int argc, char **argv)
 {
-    worlds_init(argc, argv);
-    const int failed = test_run();
-    worlds_fini();
-    return failed;
+    return worlds_run(argc, argv);
 }

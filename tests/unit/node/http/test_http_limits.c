@@ -26,46 +26,6 @@ static struct rng rng;
 static struct client *rival; /* asks for /rival when `slow_count` reaches `rival_from` */
 static unsigned slow_count, rival_from, slow_count_at_rival;
 
-/* --- The workers' threads --------------------------------------------------------------------- */
-
-struct loop_call {
-    struct mail mail; /* first */
-    void (*fn)(struct http_server *server, void *context);
-    struct http_server *server;
-    void *context;
-    atomic_bool done;
-};
-
-static void open_call(struct mail *mail)
-{
-    struct loop_call *call = (struct loop_call *)mail;
-    call->fn(call->server, call->context);
-    call->done = true;
-}
-
-/* Calls `fn` for each server that has connections, on its thread. The front's loop does not run. */
-static void on_each_loop(const struct world *world,
-                         void (*fn)(struct http_server *server, void *context), void *context)
-{
-    struct http_workers *workers = world->server->workers;
-    if (workers == NULL)
-        fn(world->server, context);
-    for (unsigned i = 0; workers != NULL && i < workers->count; i++) {
-        struct http_worker *worker = &workers->list[i];
-        struct loop_call call = {{.open = open_call}, fn, worker->server, context, false};
-        mail_send(worker->from_front, &call.mail);
-        mail_sender_flush(worker->from_front);
-        while (!call.done)
-            (void)usleep(100);
-    }
-}
-
-static void do_nothing(struct http_server *server, void *context)
-{
-    (void)server;
-    (void)context;
-}
-
 /* --- The server's callbacks ------------------------------------------------------------------- */
 
 static void screen(struct http_request *request, struct http_terms *terms, void *context)
@@ -144,6 +104,12 @@ static void handle_randomly(struct http_request *request, struct world *world)
     }
     reply_randomly(request, world);
     maybe_reply_to_held(world);
+}
+
+static void do_nothing(struct http_server *server, void *context)
+{
+    (void)server;
+    (void)context;
 }
 
 /* Uses up a time slice. */
@@ -714,11 +680,10 @@ TEST(a_full_reserve_drops_its_oldest_but_not_an_administrator)
     expect_last(admin, 200, "paused");
 }
 
-TEST(a_burst_does_not_flush_the_reserve_before_it_is_read)
+/* With TLS, the request cannot be sent before the accept. */
+TEST_IF(a_burst_does_not_flush_the_reserve_before_it_is_read, without_tls)
 {
     struct world *world = *state;
-    if (trust != NULL)
-        skip(); /* the request cannot be sent before the accept */
     world->settings.reserve_max = 8;
     serve(world, 1);
     (void)arrive(world, X);
@@ -1345,11 +1310,9 @@ static void update_keys(const struct client *client, int count)
 }
 
 /* OpenSSL would handle any number of them in one read. */
-TEST(a_client_gets_16_tls_records_without_data)
+TEST_IF(a_client_gets_16_tls_records_without_data, with_tls)
 {
     struct world *world = *state;
-    if (trust == NULL)
-        skip();
     serve(world, 2);
     struct client *client = arrive(world, X);
     update_keys(client, 16);
@@ -1389,11 +1352,9 @@ static void begin_handshake(struct world *world, uint8_t host)
     client_send(client, "\x16\x03\x01");
 }
 
-TEST(clients_take_turns_at_handshakes)
+TEST_IF(clients_take_turns_at_handshakes, with_tls)
 {
     struct world *world = *state;
-    if (trust == NULL)
-        skip();
     SSL_CTX_set_info_callback(certificate.context, note_handshake);
     serve(world, CLIENTS_MAX);
     begin_handshake(world, X);
@@ -1451,8 +1412,5 @@ TEST(a_draining_server_serves_but_keeps_no_connection)
 
 int main(int argc, char **argv)
 {
-    worlds_init(argc, argv);
-    const int failed = test_run();
-    worlds_fini();
-    return failed;
+    return worlds_run(argc, argv);
 }

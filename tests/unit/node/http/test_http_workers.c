@@ -559,6 +559,5 @@ TEST(closing_ends_requests_at_every_stage)
 
 int main(void)
 {
-    worlds_init(0, NULL);
-    return test_run();
+    return worlds_run(0, NULL);
 }
