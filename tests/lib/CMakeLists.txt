@@ -1,5 +1,6 @@
 cairn_library(cairn_test SYSTEM LINKS cairn_test_flags PkgConfig::CMOCKA SOURCES capture.c folder.c test.c)
-cairn_library(cairn_engine_checks LINKS cairn_test_flags cairn_cluster SOURCES engine_checks.c)
+cairn_library(cairn_engine_checks LINKS cairn_test_flags cairn_cluster
+    SOURCES engine_checks.c range_fixture.c sample_records.c)
 cairn_library(cairn_certificates SYSTEM LINKS cairn_test PkgConfig::OPENSSL SOURCES certificates.c)
 cairn_library(cairn_fake_node SYSTEM LINKS cairn_test cairn_node SOURCES fake_node.c fake_node_tool.c)
 cairn_library(cairn_scratch SYSTEM LINKS cairn_test cairn_node SOURCES scratch.c)

@@ -1,6 +1,5 @@
 /* tests/unit/cluster/hunt/stage.h -- A test fixture: a small hunt on an engine, with a manual
- * clock.
- */
+ * clock. */
 #ifndef CAIRN_TESTS_UNIT_CLUSTER_HUNT_STAGE_H
 #define CAIRN_TESTS_UNIT_CLUSTER_HUNT_STAGE_H
 
@@ -30,12 +29,13 @@ struct stage {
 };
 
 /* Treasure i is named "t<i>", is at (1000 i, 0), has radius 10 and is worth 100 + i. */
-static inline void stage_init_for(struct stage *stage, uint16_t treasures, uint32_t players_max)
+static inline void stage_init_limited(struct stage *stage, uint16_t treasures, uint32_t players_max,
+                                      uint32_t receipts_max)
 {
     memset(stage, 0, sizeof *stage);
     const struct engine_config config = {.range = STAGE_RANGE,
                                          .players_max = players_max,
-                                         .receipts_max = 20 * players_max,
+                                         .receipts_max = receipts_max,
                                          .epoch_ms = STAGE_EPOCH_MS};
     stage->engine = engine_new(&config);
     assert_non_null(stage->engine);
@@ -50,6 +50,11 @@ static inline void stage_init_for(struct stage *stage, uint16_t treasures, uint3
         treasure->radius = 10;
         treasure->points = 100U + i;
     }
+}
+
+static inline void stage_init_for(struct stage *stage, uint16_t treasures, uint32_t players_max)
+{
+    stage_init_limited(stage, treasures, players_max, 20 * players_max);
 }
 
 static inline void stage_init(struct stage *stage, uint16_t treasures)
@@ -96,16 +101,27 @@ static inline struct action stage_claim(const struct stage *stage, uint8_t playe
     };
 }
 
-static inline struct result stage_judge(struct stage *stage, const struct action *action)
+/* The moment of the next log entry, which takes the next stamp. */
+static inline struct moment stage_next(struct stage *stage)
 {
     const uint64_t now = hlc_from_us(stage_us(stage));
     stage->hlc = now > stage->hlc ? now : stage->hlc + 1;
-    const struct moment moment = {
-        .hlc = stage->hlc,
-        .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
-        .log_index = ++stage->log_index,
-        .rules = stage->rules,
-    };
+    return (struct moment){.hlc = stage->hlc,
+                           .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
+                           .log_index = ++stage->log_index,
+                           .rules = stage->rules};
+}
+
+/* The same, a second later. */
+static inline struct moment stage_later(struct stage *stage)
+{
+    stage->us += 1000000;
+    return stage_next(stage);
+}
+
+static inline struct result stage_judge(struct stage *stage, const struct action *action)
+{
+    const struct moment moment = stage_next(stage);
     struct result result;
     memset(&result, 0xee, sizeof result);
     engine_judge(stage->engine, action, &moment, &result);
@@ -117,6 +133,36 @@ static inline struct result stage_click(struct stage *stage, uint8_t player, uin
 {
     const struct action action = stage_claim(stage, player, seq, x, 0);
     return stage_judge(stage, &action);
+}
+
+static inline struct result stage_react(struct stage *stage, uint8_t player, uint32_t seq,
+                                        uint8_t to, const struct emoji *emoji)
+{
+    struct action action = stage_claim(stage, player, seq, 0, 0);
+    action.kind = ACTION_REACTION;
+    action.to = stage_player(to);
+    action.emoji = *emoji;
+    return stage_judge(stage, &action);
+}
+
+/* The receipt must exist. */
+static inline struct result stage_receipt(const struct stage *stage, uint8_t player, uint32_t seq)
+{
+    const struct player_id id = stage_player(player);
+    struct result result;
+    memset(&result, 0xee, sizeof result);
+    assert_int_equal(engine_receipt(stage->engine, STAGE_HUNT, &id, seq, &result), STATUS_OK);
+    return result;
+}
+
+/* The player's page at the current time. Valid until the next call. */
+static inline const struct player_page *stage_page(const struct stage *stage, uint8_t player)
+{
+    static struct player_page page;
+    const struct player_id id = stage_player(player);
+    const struct moment moment = {.hlc = hlc_from_us(stage_us(stage)), .rules = stage->rules};
+    engine_player(stage->engine, STAGE_HUNT, &id, &moment, &page);
+    return &page;
 }
 
 #endif

@@ -19,14 +19,7 @@ static struct engine_corrected correct(struct stage *stage, const struct correct
 {
     struct correction correction = *wanted;
     correction.hunt = STAGE_HUNT;
-    stage->us += 1000000;
-    stage->hlc = hlc_from_us(stage_us(stage));
-    const struct moment moment = {
-        .hlc = stage->hlc,
-        .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
-        .log_index = ++stage->log_index,
-        .rules = stage->rules,
-    };
+    const struct moment moment = stage_later(stage);
     struct engine_corrected corrected;
     memset(&corrected, 0xee, sizeof corrected);
     engine_correct(stage->engine, &correction, &moment, &corrected);
@@ -73,15 +66,6 @@ static const char *board_of(const struct stage *stage)
         used += (size_t)snprintf(text + used, sizeof text - used, "%s%u:%lld", i > 0 ? " " : "",
                                  (unsigned)entries[i].player.bytes[1], (long long)entries[i].score);
     return text;
-}
-
-static const struct player_page *page_of(const struct stage *stage, uint8_t player)
-{
-    static struct player_page page;
-    const struct player_id id = stage_player(player);
-    const struct moment moment = {.hlc = stage->hlc, .rules = stage->rules};
-    engine_player(stage->engine, STAGE_HUNT, &id, &moment, &page);
-    return &page;
 }
 
 /* --- Score ------------------------------------------------------------------------------------ */
@@ -167,7 +151,7 @@ TEST(adjustments_leave_capacity_for_other_corrections)
 
 static uint64_t stamp_of(const struct stage *stage, uint8_t player)
 {
-    return page_of(stage, player)->score_hlc;
+    return stage_page(stage, player)->score_hlc;
 }
 
 /* The texts of one erasure for each player would not fit into 32 bits. */
@@ -242,10 +226,10 @@ TEST(a_voided_find_brings_nothing_and_can_be_found_again)
     /* Its receipt stays, and so do the finds that depended on it. */
     const struct result again = stage_judge(&stage, &find);
     assert_true(again.replayed && again.voided && again.outcome == OUTCOME_FOUND);
-    assert_int_equal(page_of(&stage, 1)->found_count, 1);
+    assert_int_equal(stage_page(&stage, 1)->found_count, 1);
     assert_int_equal(stage_click(&stage, 1, 3, 1000).outcome, OUTCOME_NOTHING);
     assert_int_equal(stage_click(&stage, 1, 4, 69000).outcome, OUTCOME_FOUND);
-    assert_int_equal(page_of(&stage, 1)->found_count, 2);
+    assert_int_equal(stage_page(&stage, 1)->found_count, 2);
     assert_int_equal(stage_click(&stage, 1, 5, 1000).outcome, OUTCOME_ALREADY);
     stage_fini(&stage);
 }
@@ -285,7 +269,7 @@ TEST(the_hunt_is_over_for_a_banned_player)
     assert_true(correct_by_kind(&stage, CORRECTION_BAN, 1).since == banned.since);
     assert_string_equal(board_of(&stage), "2:101");
     assert_int_equal(board_players(engine_board(stage.engine, STAGE_HUNT)), 1);
-    assert_true(page_of(&stage, 1)->banned);
+    assert_true(stage_page(&stage, 1)->banned);
 
     /* The ban does not consume the seq, and a retry gets the stored result. */
     const struct action next = stage_claim(&stage, 1, 2, 2000, 0);
@@ -293,7 +277,7 @@ TEST(the_hunt_is_over_for_a_banned_player)
     assert_int_equal(ended.outcome, OUTCOME_ENDED);
     assert_int_equal(ended.why, WHY_BANNED);
     assert_true(ended.final && ended.score == 100);
-    assert_int_equal(page_of(&stage, 1)->last_seq, 1);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, 1);
     assert_int_equal(stage_judge(&stage, &find).outcome, OUTCOME_FOUND);
 
     assert_true(correct_by_kind(&stage, CORRECTION_UNBAN, 1).since == 0);

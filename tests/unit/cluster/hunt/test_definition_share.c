@@ -10,23 +10,17 @@
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/version_record.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/range_fixture.h"
 #include "tests/lib/test.h"
 
-#define EPOCH_MS    10000
-#define FIRST_EPOCH UINT64_C(179000000)
-#define START_MS    ((int64_t)FIRST_EPOCH * EPOCH_MS)
-#define HUNT        2
+#define START_MS ((int64_t)FIRST_EPOCH * EPOCH_MS)
+#define HUNT     2
 
-static const struct settings settings = {.cluster_id = 1,
-                                         .first_epoch = FIRST_EPOCH,
-                                         .ranges = 1,
-                                         .replicas = 1,
-                                         .epoch_ms = EPOCH_MS,
-                                         .players_max = 10};
 static struct intern_pool pool;
 
 static struct range_state *range_new(struct intern_pool *shared)
 {
+    const struct settings settings = range_fixture_settings(1, 10);
     struct range_state *range = range_state_new(&settings, 0, 1);
     assert_non_null(range);
     range_state_share(range, shared);
@@ -53,30 +47,15 @@ static bool apply(struct range_state *range, struct record record)
     record.rules = RULES_NEWEST;
     record.hunt = HUNT;
     record.stamp = epoch_start(FIRST_EPOCH, EPOCH_MS);
-    const size_t bytes = record_bytes(&record);
-    uint8_t *data = malloc(bytes);
-    assert_int_equal(STATUS_OK, record_encode(&record, data, bytes));
-    const struct log_entry entry = {
-        .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
-    struct arena arena;
-    struct range_applied applied;
-    arena_init(&arena);
-    assert_int_equal(STATUS_OK, range_state_apply(range, 1, &entry, &arena, &applied));
-    for (uint32_t i = 0; i < applied.summary_count; i++)
-        summary_release(applied.summaries[i]);
-    arena_fini(&arena);
-    free(data);
-    return !applied.ignored;
+    const struct log_entry entry = sample_entry(&record, 1);
+    const bool taken = range_takes(range, 1, &entry);
+    sample_entry_free(&entry);
+    return taken;
 }
 
 static bool learn(struct range_state *range, uint32_t version, const struct definition *hunt)
 {
-    struct record record = {.kind = RECORD_LEARN, .version = version};
-    uint8_t *body = definition_encoded(hunt, &record.body_bytes);
-    record.body = body;
-    const bool learned = apply(range, record);
-    free(body);
-    return learned;
+    return apply(range, sample_learn(HUNT, version, hunt));
 }
 
 static void publish(struct range_state *range, uint32_t version, const struct definition *hunt,
@@ -95,6 +74,7 @@ static struct range_state *restored(struct range_state *range)
     struct group_base base = {.index = 1, .term = 1, .replicas_index = 1};
     base.replicas.list[base.replicas.count++] =
         (struct replica){.number = 1, .node = 1, .role = REPLICA_VOTER};
+    const struct settings settings = range_fixture_settings(1, 10);
     struct snapshot_writer *writer;
     assert_int_equal(STATUS_OK, range_snapshot_begin(range, &settings, &base, &writer));
     struct range_restore *restore = range_restore_new(0, 2);

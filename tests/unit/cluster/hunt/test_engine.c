@@ -9,29 +9,11 @@
 
 #define NOWHERE (-5000)
 
-static struct result receipt_of(const struct stage *stage, uint8_t player, uint32_t seq)
-{
-    const struct player_id id = stage_player(player);
-    struct result result;
-    memset(&result, 0xee, sizeof result);
-    assert_int_equal(engine_receipt(stage->engine, STAGE_HUNT, &id, seq, &result), STATUS_OK);
-    return result;
-}
-
 static enum status receipt_status(const struct stage *stage, uint8_t player, uint32_t seq)
 {
     const struct player_id id = stage_player(player);
     struct result result;
     return engine_receipt(stage->engine, STAGE_HUNT, &id, seq, &result);
-}
-
-static const struct player_page *page_of(const struct stage *stage, uint8_t player)
-{
-    static struct player_page page;
-    const struct player_id id = stage_player(player);
-    const struct moment moment = {.hlc = hlc_from_us(stage_us(stage)), .rules = stage->rules};
-    engine_player(stage->engine, STAGE_HUNT, &id, &moment, &page);
-    return &page;
 }
 
 /* Field by field: structs have padding. */
@@ -135,7 +117,7 @@ TEST(a_retry_gets_the_receipt_with_the_present_score)
     first.replayed = true;
     first.score = 201;
     assert_same_result(&again, &first);
-    const struct result receipt = receipt_of(&stage, 1, 1);
+    const struct result receipt = stage_receipt(&stage, 1, 1);
     assert_same_result(&receipt, &first);
     assert_int_equal(engine_receipts(stage.engine), 2);
     stage_fini(&stage);
@@ -156,7 +138,7 @@ TEST(a_retry_of_a_miss_has_no_log_index)
     first.log_index = 0;
     first.definition_version = 0;
     assert_same_result(&again, &first);
-    const struct result receipt = receipt_of(&stage, 1, 1);
+    const struct result receipt = stage_receipt(&stage, 1, 1);
     assert_same_result(&receipt, &first);
     stage_fini(&stage);
 }
@@ -294,7 +276,7 @@ TEST(with_the_first_rules_no_seq_is_left_behind_the_last_one)
     const struct result stale = stage_click(&stage, 1, SEQ_FREE_MAX + 1, 2000);
     assert_int_equal(stale.outcome, OUTCOME_STALE);
     assert_int_equal(stale.remark.last_seq, SEQ_MAX);
-    assert_int_equal(page_of(&stage, 1)->last_seq, SEQ_MAX);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_MAX);
     stage_fini(&stage);
 }
 
@@ -306,7 +288,7 @@ TEST(from_level_2_an_exhausted_window_wraps)
     stage_activate(&stage);
     use_the_last_seqs(&stage);
     stage.rules = 2;
-    assert_int_equal(page_of(&stage, 1)->last_seq, SEQ_FREE_MAX);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_FREE_MAX);
     /* A seq that may have been judged is not judged again; the result says how to continue. */
     assert_int_equal(stage_click(&stage, 1, 2, 2000).outcome, OUTCOME_STALE);
     const struct result stale = stage_click(&stage, 1, 3, 2000);
@@ -317,8 +299,8 @@ TEST(from_level_2_an_exhausted_window_wraps)
     const struct result found = stage_click(&stage, 1, SEQ_FREE_MAX + 1, 2000);
     assert_int_equal(found.outcome, OUTCOME_FOUND);
     assert_true(found.score == 100 + 101 + 102);
-    assert_int_equal(page_of(&stage, 1)->last_seq, SEQ_FREE_MAX + 1);
-    assert_int_equal(page_of(&stage, 1)->found_count, 3);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_FREE_MAX + 1);
+    assert_int_equal(stage_page(&stage, 1)->found_count, 3);
     assert_int_equal(stage_click(&stage, 1, SEQ_FREE_MAX + 2, 3000).outcome, OUTCOME_FOUND);
     assert_int_equal(stage_click(&stage, 1, 4, 4000).outcome, OUTCOME_STALE);
     stage_fini(&stage);
@@ -338,7 +320,7 @@ TEST(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time)
     assert_true(stage_click(&stage, 1, 1, 0).replayed);
     assert_false(guarded(&stage, 1, SEQ_MAX, &result));
     assert_true(stage_click(&stage, 1, SEQ_MAX, 1000).replayed);
-    assert_int_equal(receipt_of(&stage, 1, SEQ_MAX).points, 101);
+    assert_int_equal(stage_receipt(&stage, 1, SEQ_MAX).points, 101);
     assert_int_equal(stage_click(&stage, 1, SEQ_MAX, 3000).outcome, OUTCOME_CONFLICT);
     /* The others are not kept; some may already be in the log when the window wraps. */
     assert_int_equal(stage_click(&stage, 1, 2, NOWHERE).outcome, OUTCOME_STALE);
@@ -348,7 +330,7 @@ TEST(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time)
     assert_int_equal(receipt_status(&stage, 1, SEQ_MAX - 1), STATUS_TRUNCATED);
     assert_int_equal(receipt_status(&stage, 1, 3), STATUS_TRUNCATED);
     assert_int_equal(receipt_status(&stage, 1, SEQ_FREE_MAX + 2), STATUS_NOT_FOUND);
-    assert_true(page_of(&stage, 1)->score == 100 + 101 + 102);
+    assert_true(stage_page(&stage, 1)->score == 100 + 101 + 102);
     stage_fini(&stage);
 }
 
@@ -361,9 +343,9 @@ TEST(receipts_from_before_do_not_stop_a_player)
     assert_int_equal(stage_click(&stage, 1, SEQ_FREE_MAX + 2, 0).outcome, OUTCOME_FOUND);
     for (uint32_t i = 1; i <= WINDOW_SEQS; i++)
         stage_click(&stage, 1, SEQ_FREE_MAX + i * SEQ_STEP_MAX, NOWHERE);
-    assert_int_equal(page_of(&stage, 1)->last_seq, SEQ_MAX);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_MAX);
     stage.rules = 2;
-    uint32_t seq = page_of(&stage, 1)->last_seq + 1;
+    uint32_t seq = stage_page(&stage, 1)->last_seq + 1;
     assert_int_equal(stage_click(&stage, 1, seq, 1000).outcome, OUTCOME_FOUND);
     const struct result conflict = stage_click(&stage, 1, seq + 1, 2000);
     assert_int_equal(conflict.outcome, OUTCOME_CONFLICT);
@@ -389,7 +371,7 @@ TEST(gaps_and_disorder_are_judged_as_they_come)
     }
     assert_int_equal(receipt_status(&stage, 1, 2), STATUS_NOT_FOUND);
     assert_int_equal(receipt_status(&stage, 1, 0), STATUS_NOT_FOUND);
-    assert_int_equal(page_of(&stage, 1)->last_seq, SEQ_MAX);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_MAX);
     stage_fini(&stage);
 }
 
@@ -441,7 +423,7 @@ TEST(the_seventeenth_seq_pushes_the_lowest_out)
     assert_int_equal(missed.definition_version, 1);
     assert_int_equal(stage_click(&stage, 1, 25, 7000).outcome, OUTCOME_STALE);
 
-    assert_int_equal(receipt_of(&stage, 1, 10).outcome, OUTCOME_FOUND);
+    assert_int_equal(stage_receipt(&stage, 1, 10).outcome, OUTCOME_FOUND);
     assert_int_equal(receipt_status(&stage, 1, 20), STATUS_TRUNCATED);
     assert_int_equal(receipt_status(&stage, 1, 25), STATUS_TRUNCATED);
     assert_int_equal(receipt_status(&stage, 1, 30), STATUS_OK);
@@ -632,7 +614,7 @@ TEST(a_new_version_leaves_scores_and_names_as_they_are)
     assert_true(found.score == 5100);
     assert_int_equal(found.treasure, 1);
     assert_int_equal(found.definition_version, 2);
-    assert_int_equal(page_of(&stage, 1)->found_count, 2);
+    assert_int_equal(stage_page(&stage, 1)->found_count, 2);
     stage_fini(&stage);
 }
 
@@ -669,12 +651,7 @@ TEST(the_last_player_gets_in_and_the_next_is_refused)
 TEST(with_full_receipts_only_finds_are_rejected)
 {
     struct stage stage;
-    stage_init(&stage, 4);
-    engine_free(stage.engine);
-    const struct engine_config config = {
-        .players_max = 3, .receipts_max = 2, .epoch_ms = STAGE_EPOCH_MS};
-    stage.engine = engine_new(&config);
-    assert_non_null(stage.engine);
+    stage_init_limited(&stage, 4, 3, 2);
     stage.treasures[3].taps_count = 2;
     stage.treasures[3].taps_within_ms = 1000;
     stage.definition.rate_claims = 100;
@@ -773,9 +750,9 @@ TEST(limited_treasures_wait_for_their_epoch)
         assert_int_equal(stage_click(&stage, 1, 2 * i + 2, x).outcome, OUTCOME_ALREADY);
     }
     assert_int_equal(stage_click(&stage, 1, 5, 1000).outcome, OUTCOME_NOTHING);
-    assert_int_equal(page_of(&stage, 1)->pending_count, 2);
-    assert_int_equal(page_of(&stage, 1)->pending[1], 65);
-    assert_int_equal(page_of(&stage, 1)->found_count, 0);
+    assert_int_equal(stage_page(&stage, 1)->pending_count, 2);
+    assert_int_equal(stage_page(&stage, 1)->pending[1], 65);
+    assert_int_equal(stage_page(&stage, 1)->found_count, 0);
     assert_int_equal(stage_click(&stage, 2, 1, 0).outcome, OUTCOME_PENDING);
     stage_fini(&stage);
 }
@@ -845,7 +822,7 @@ TEST(the_board_follows_the_scores)
     assert_true(top[0].score == 201);
     assert_true(top[0].hlc == hlc);
     assert_int_equal(top[0].range, STAGE_RANGE);
-    assert_true(page_of(&stage, 1)->score_hlc == hlc);
+    assert_true(stage_page(&stage, 1)->score_hlc == hlc);
     stage_fini(&stage);
 }
 
@@ -861,7 +838,7 @@ TEST(a_page_lists_held_and_open_treasures)
     stage.treasures[4].window_to_ms = STAGE_START_MS + 2;
     stage_activate(&stage);
 
-    const struct player_page *page = page_of(&stage, 1);
+    const struct player_page *page = stage_page(&stage, 1);
     assert_false(page->known);
     assert_true(page->score == 0);
     assert_int_equal(page->last_seq, 0);
@@ -874,7 +851,7 @@ TEST(a_page_lists_held_and_open_treasures)
     stage_click(&stage, 1, 2, 0);
     stage_click(&stage, 1, 3, 3000);
     stage.us = 1000;
-    page = page_of(&stage, 1);
+    page = stage_page(&stage, 1);
     assert_true(page->known);
     assert_true(page->score == 206);
     assert_int_equal(page->last_seq, 4);
@@ -900,9 +877,9 @@ TEST(a_player_may_find_more_treasures_than_the_record_has_bits)
     for (uint32_t i = 0; i < STAGE_TREASURES; i++)
         assert_int_equal(stage_click(&stage, 1, i + 101, (int32_t)(1000 * i)).outcome,
                          OUTCOME_ALREADY);
-    assert_int_equal(page_of(&stage, 1)->found_count, STAGE_TREASURES);
-    assert_int_equal(page_of(&stage, 1)->open_count, 0);
-    assert_int_equal(page_of(&stage, 2)->open_count, STAGE_TREASURES);
+    assert_int_equal(stage_page(&stage, 1)->found_count, STAGE_TREASURES);
+    assert_int_equal(stage_page(&stage, 1)->open_count, 0);
+    assert_int_equal(stage_page(&stage, 2)->open_count, STAGE_TREASURES);
     stage_fini(&stage);
 }
 
@@ -1012,7 +989,7 @@ TEST(reading_changes_nothing)
     stage_click(&stage, 1, 1, 0);
     const uint64_t before = engine_digest(stage.engine);
     for (uint8_t player = 0; player < 3; player++) {
-        page_of(&stage, player);
+        stage_page(&stage, player);
         (void)receipt_status(&stage, player, 1);
     }
     assert_true(engine_digest(stage.engine) == before);

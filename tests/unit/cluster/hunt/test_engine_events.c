@@ -20,16 +20,6 @@ static void begin(struct stage *stage, uint32_t rules)
     stage_activate(stage);
 }
 
-static struct moment next_moment(struct stage *stage)
-{
-    stage->us += 1000000;
-    stage->hlc = hlc_from_us(stage_us(stage));
-    return (struct moment){.hlc = stage->hlc,
-                           .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
-                           .log_index = ++stage->log_index,
-                           .rules = stage->rules};
-}
-
 static void correct(struct stage *stage, enum correction_kind kind, uint8_t player, uint32_t seq)
 {
     struct correction correction = {
@@ -37,7 +27,7 @@ static void correct(struct stage *stage, enum correction_kind kind, uint8_t play
     if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW)
         assert_int_equal(name_set(&correction.key, "dog", 3), STATUS_OK);
     assert_int_equal(reason_set(&correction.reason, "found it", "mia"), STATUS_OK);
-    const struct moment moment = next_moment(stage);
+    const struct moment moment = stage_later(stage);
     struct engine_corrected corrected;
     engine_correct(stage->engine, &correction, &moment, &corrected);
     assert_int_equal(corrected.status, STATUS_OK);
@@ -48,7 +38,7 @@ static void settle(struct stage *stage, uint8_t player, uint32_t seq)
 {
     const uint64_t through = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
     stage->us += STAGE_EPOCH_MS * 1000;
-    const struct moment moment = next_moment(stage);
+    const struct moment moment = stage_later(stage);
     const struct engine_winner winner = {.hunt = STAGE_HUNT,
                                          .place = 1,
                                          .player = stage_player(player),

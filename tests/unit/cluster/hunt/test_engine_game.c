@@ -54,16 +54,6 @@ static int end(void **state)
 
 TEST_FIXTURE(NULL, end);
 
-static struct moment next_moment(void)
-{
-    const uint64_t now = hlc_from_us(stage_us(&stage));
-    stage.hlc = now > stage.hlc ? now : stage.hlc + 1;
-    return (struct moment){.hlc = stage.hlc,
-                           .epoch = epoch_of(stage.hlc, STAGE_EPOCH_MS),
-                           .log_index = ++stage.log_index,
-                           .rules = stage.rules};
-}
-
 static struct action claim_of(uint16_t place)
 {
     struct action action = stage_claim(&stage, 0, ++seq, stage.treasures[place].x, 0);
@@ -79,7 +69,7 @@ static enum outcome claim(uint16_t place)
 
 static void read_page(void)
 {
-    const struct moment moment = next_moment();
+    const struct moment moment = stage_next(&stage);
     engine_player(stage.engine, STAGE_HUNT, &player, &moment, &page);
 }
 
@@ -164,7 +154,7 @@ TEST(a_void_reopens_the_station_and_keeps_later_finds)
     assert_int_equal(claim(ELM), OUTCOME_FOUND);
     const struct correction correction = {
         .kind = CORRECTION_VOID, .hunt = STAGE_HUNT, .player = player, .seq = 1};
-    const struct moment moment = next_moment();
+    const struct moment moment = stage_next(&stage);
     struct engine_corrected corrected;
     engine_correct(stage.engine, &correction, &moment, &corrected);
     assert_int_equal(corrected.status, STATUS_OK);
@@ -324,7 +314,7 @@ TEST(prizes_reactions_and_expired_claims_get_no_grace)
 
 static void join(void)
 {
-    const struct engine_entry entry = {.places = 1, .hlc = next_moment().hlc};
+    const struct engine_entry entry = {.places = 1, .hlc = stage_next(&stage).hlc};
     assert_int_equal(engine_enter_player(stage.engine, STAGE_HUNT, &player, &entry), STATUS_OK);
 }
 

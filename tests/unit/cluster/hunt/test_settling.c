@@ -40,16 +40,6 @@ static struct result click(struct play *play, uint8_t player, uint32_t seq, int3
     return stage_click(&play->stage, player, seq, x);
 }
 
-static struct result react(struct play *play, uint8_t player, uint32_t seq, uint8_t to,
-                           const struct emoji *emoji)
-{
-    struct action action = stage_claim(&play->stage, player, seq, 0, 0);
-    action.kind = ACTION_REACTION;
-    action.to = stage_player(to);
-    action.emoji = *emoji;
-    return stage_judge(&play->stage, &action);
-}
-
 static uint64_t open_epoch(const struct play *play)
 {
     return epoch_of(hlc_from_us(stage_us(&play->stage)), STAGE_EPOCH_MS);
@@ -106,24 +96,6 @@ static void settle(struct play *play)
     assert_int_equal(settle_status(play, open_epoch(play) - 1), STATUS_OK);
 }
 
-static struct result receipt_of(const struct play *play, uint8_t player, uint32_t seq)
-{
-    const struct player_id id = stage_player(player);
-    struct result result;
-    memset(&result, 0xee, sizeof result);
-    assert_int_equal(engine_receipt(play->stage.engine, STAGE_HUNT, &id, seq, &result), STATUS_OK);
-    return result;
-}
-
-static const struct player_page *page_of(const struct play *play, uint8_t player)
-{
-    static struct player_page page;
-    const struct player_id id = stage_player(player);
-    const struct moment moment = {.hlc = hlc_from_us(stage_us(&play->stage))};
-    engine_player(play->stage.engine, STAGE_HUNT, &id, &moment, &page);
-    return &page;
-}
-
 static int64_t score_before(const struct play *play, uint8_t player, uint64_t epoch)
 {
     const struct player_id id = stage_player(player);
@@ -155,7 +127,7 @@ TEST(a_claim_listed_as_a_winner_gets_its_points)
     name(&play, 0, 1, 1, 1);
     settle(&play);
 
-    const struct result won = receipt_of(&play, 1, 1);
+    const struct result won = stage_receipt(&play.stage, 1, 1);
     assert_int_equal(won.outcome, OUTCOME_WON);
     assert_true(won.final);
     assert_int_equal(won.points, 100);
@@ -165,7 +137,7 @@ TEST(a_claim_listed_as_a_winner_gets_its_points)
     assert_true(won.hlc == pending.hlc);
     assert_true(won.log_index == pending.log_index);
     assert_int_equal(won.definition_version, 1);
-    const struct player_page *page = page_of(&play, 1);
+    const struct player_page *page = stage_page(&play.stage, 1);
     assert_int_equal(page->won_count, 1);
     assert_int_equal(page->pending_count + page->lost_count + page->found_count, 0);
     assert_true(page->score == 100);
@@ -202,28 +174,28 @@ TEST(an_unlisted_claim_loses_and_the_player_can_claim_again)
     award(&play, 0, 1);
     settle(&play);
 
-    const struct result lost = receipt_of(&play, 1, 1);
+    const struct result lost = stage_receipt(&play.stage, 1, 1);
     assert_int_equal(lost.outcome, OUTCOME_LOST);
     assert_true(lost.final);
     assert_int_equal(lost.points, 0);
     assert_true(lost.score == 0);
     assert_true(lost.final_epoch == FIRST + 1);
-    assert_int_equal(page_of(&play, 1)->lost_count, 1);
-    assert_int_equal(page_of(&play, 1)->pending_count, 0);
-    assert_int_equal(page_of(&play, 1)->open_count, 1);
+    assert_int_equal(stage_page(&play.stage, 1)->lost_count, 1);
+    assert_int_equal(stage_page(&play.stage, 1)->pending_count, 0);
+    assert_int_equal(stage_page(&play.stage, 1)->open_count, 1);
     assert_int_equal(click(&play, 1, 2, 1000).outcome, OUTCOME_NOTHING);
 
     assert_int_equal(click(&play, 1, 3, 0).outcome, OUTCOME_PENDING);
-    assert_int_equal(page_of(&play, 1)->lost_count, 0);
-    assert_int_equal(page_of(&play, 1)->pending_count, 1);
+    assert_int_equal(stage_page(&play.stage, 1)->lost_count, 0);
+    assert_int_equal(stage_page(&play.stage, 1)->pending_count, 1);
     next_epoch(&play);
     name(&play, 0, 2, 1, 3);
     settle(&play);
-    assert_int_equal(receipt_of(&play, 1, 1).outcome, OUTCOME_LOST);
-    assert_int_equal(receipt_of(&play, 1, 3).outcome, OUTCOME_WON);
-    assert_int_equal(page_of(&play, 1)->lost_count, 0);
-    assert_int_equal(page_of(&play, 1)->won_count, 1);
-    assert_true(page_of(&play, 1)->score == 100);
+    assert_int_equal(stage_receipt(&play.stage, 1, 1).outcome, OUTCOME_LOST);
+    assert_int_equal(stage_receipt(&play.stage, 1, 3).outcome, OUTCOME_WON);
+    assert_int_equal(stage_page(&play.stage, 1)->lost_count, 0);
+    assert_int_equal(stage_page(&play.stage, 1)->won_count, 1);
+    assert_true(stage_page(&play.stage, 1)->score == 100);
     play_fini(&play);
 }
 
@@ -260,8 +232,8 @@ TEST(points_are_those_of_the_moment_of_the_click)
     next_epoch(&play);
     name(&play, 0, 1, 1, 1);
     settle(&play);
-    assert_int_equal(receipt_of(&play, 1, 1).points, 70);
-    assert_true(page_of(&play, 1)->score == 70);
+    assert_int_equal(stage_receipt(&play.stage, 1, 1).points, 70);
+    assert_true(stage_page(&play.stage, 1)->score == 70);
     play_fini(&play);
 }
 
@@ -276,8 +248,8 @@ TEST(a_treasure_without_points_is_won_and_moves_no_board)
     next_epoch(&play);
     name(&play, 0, 1, 1, 1);
     settle(&play);
-    assert_int_equal(page_of(&play, 1)->won_count, 1);
-    assert_true(page_of(&play, 1)->score_hlc == 0);
+    assert_int_equal(stage_page(&play.stage, 1)->won_count, 1);
+    assert_true(stage_page(&play.stage, 1)->score_hlc == 0);
     struct board_entry entries[BOARD_TOP];
     assert_int_equal(board_top(engine_board(play.stage.engine, STAGE_HUNT), entries), 0);
     play_fini(&play);
@@ -295,18 +267,18 @@ TEST(a_run_of_epochs_is_settled_at_once)
     }
     name(&play, 0, 1, 2, 1);
     assert_int_equal(settle_status(&play, FIRST + 2), STATUS_OK);
-    assert_int_equal(receipt_of(&play, 1, 1).outcome, OUTCOME_LOST);
-    assert_int_equal(receipt_of(&play, 2, 1).outcome, OUTCOME_WON);
-    assert_int_equal(receipt_of(&play, 3, 1).outcome, OUTCOME_LOST);
-    assert_int_equal(receipt_of(&play, 4, 1).outcome, OUTCOME_PENDING);
-    assert_true(receipt_of(&play, 1, 1).final_epoch == FIRST + 4);
+    assert_int_equal(stage_receipt(&play.stage, 1, 1).outcome, OUTCOME_LOST);
+    assert_int_equal(stage_receipt(&play.stage, 2, 1).outcome, OUTCOME_WON);
+    assert_int_equal(stage_receipt(&play.stage, 3, 1).outcome, OUTCOME_LOST);
+    assert_int_equal(stage_receipt(&play.stage, 4, 1).outcome, OUTCOME_PENDING);
+    assert_true(stage_receipt(&play.stage, 1, 1).final_epoch == FIRST + 4);
     assert_int_equal(engine_pending(play.stage.engine), 1);
     uint64_t through = 0;
     assert_true(engine_settled_through(play.stage.engine, &through));
     assert_true(through == FIRST + 2);
     assert_true(engine_settled_digest(play.stage.engine) == (FIRST + 2) * 31);
     settle(&play);
-    assert_int_equal(receipt_of(&play, 4, 1).outcome, OUTCOME_LOST);
+    assert_int_equal(stage_receipt(&play.stage, 4, 1).outcome, OUTCOME_LOST);
     play_fini(&play);
 }
 
@@ -356,9 +328,9 @@ TEST(winners_without_a_pending_claim_are_ignored)
     name(&play, 4095, 1, 1, 1);
     name(&play, UINT16_MAX, 1, 1, 1);
     assert_int_equal(settle_status(&play, FIRST), STATUS_OK);
-    assert_int_equal(receipt_of(&play, 1, 1).outcome, OUTCOME_LOST);
-    assert_int_equal(receipt_of(&play, 1, 2).outcome, OUTCOME_FOUND);
-    assert_int_equal(receipt_of(&play, 2, 1).outcome, OUTCOME_PENDING);
+    assert_int_equal(stage_receipt(&play.stage, 1, 1).outcome, OUTCOME_LOST);
+    assert_int_equal(stage_receipt(&play.stage, 1, 2).outcome, OUTCOME_FOUND);
+    assert_int_equal(stage_receipt(&play.stage, 2, 1).outcome, OUTCOME_PENDING);
     const struct engine_tally *tally = engine_tally(play.stage.engine);
     assert_true(tally->ignored == 10);
     assert_true(tally->won == 0);
@@ -367,7 +339,7 @@ TEST(winners_without_a_pending_claim_are_ignored)
     name(&play, 0, 1, 2, 1);
     name(&play, 0, 1, 2, 1); /* a duplicate */
     settle(&play);
-    assert_true(page_of(&play, 2)->score == 100);
+    assert_true(stage_page(&play.stage, 2)->score == 100);
     assert_true(tally->ignored == 11);
     assert_true(tally->won == 1);
     play_fini(&play);
@@ -422,7 +394,7 @@ TEST(a_version_may_raise_and_lower_the_supply)
     award(&play, 0, 3); /* the supply of the claim's epoch applies */
     name(&play, 0, 3, 1, 2);
     settle(&play);
-    assert_int_equal(receipt_of(&play, 1, 2).outcome, OUTCOME_WON);
+    assert_int_equal(stage_receipt(&play.stage, 1, 2).outcome, OUTCOME_WON);
     assert_int_equal(click(&play, 2, 2, 0).outcome, OUTCOME_SOLD_OUT);
     play_fini(&play);
 }
@@ -493,8 +465,8 @@ TEST(an_award_older_than_a_find_leaves_the_newer_stamp)
     next_epoch(&play);
     name(&play, 0, 1, 1, 1);
     settle(&play);
-    assert_true(page_of(&play, 1)->score == 201);
-    assert_true(page_of(&play, 1)->score_hlc == newer);
+    assert_true(stage_page(&play.stage, 1)->score == 201);
+    assert_true(stage_page(&play.stage, 1)->score_hlc == newer);
     struct board_entry entries[BOARD_TOP];
     assert_int_equal(board_top(engine_board(play.stage.engine, STAGE_HUNT), entries), 1);
     assert_true(entries[0].score == 201);
@@ -558,7 +530,7 @@ TEST(candidates_are_the_first_that_may_win)
         assert_true(player_id_equal(&claims[i].player, &id));
         assert_int_equal(claims[i].seq, 1);
         assert_true(claims[i].hlc == stamps[order[i]]);
-        assert_true(claims[i].log_index == receipt_of(&play, players[i], 1).log_index);
+        assert_true(claims[i].log_index == stage_receipt(&play.stage, players[i], 1).log_index);
     }
     play_fini(&play);
 }
@@ -611,11 +583,11 @@ TEST(reactions_of_an_epoch_are_added_up)
 {
     struct play play;
     play_limited(&play);
-    react(&play, 1, 1, 3, &FIRE);
-    react(&play, 1, 2, 2, &FIRE);
-    react(&play, 2, 1, 3, &CLAP);
-    react(&play, 2, 2, 3, &FIRE);
-    assert_int_equal(react(&play, 2, 3, 2, &FIRE).outcome, OUTCOME_INVALID);
+    stage_react(&play.stage, 1, 1, 3, &FIRE);
+    stage_react(&play.stage, 1, 2, 2, &FIRE);
+    stage_react(&play.stage, 2, 1, 3, &CLAP);
+    stage_react(&play.stage, 2, 2, 3, &FIRE);
+    assert_int_equal(stage_react(&play.stage, 2, 3, 2, &FIRE).outcome, OUTCOME_INVALID);
     struct engine_reaction list[3];
     memset(list, 0, sizeof list);
     assert_int_equal(engine_given(play.stage.engine, list, 2), 3);
@@ -632,7 +604,7 @@ TEST(reactions_of_an_epoch_are_added_up)
     }
     next_epoch(&play);
     assert_int_equal(engine_given(play.stage.engine, list, 3), 0);
-    react(&play, 1, 3, 3, &FIRE);
+    stage_react(&play.stage, 1, 3, 3, &FIRE);
     assert_int_equal(engine_given(play.stage.engine, list, 3), 1);
     assert_int_equal(list[0].count, 1);
     play_fini(&play);
@@ -642,8 +614,8 @@ TEST(a_retried_reaction_counts_once)
 {
     struct play play;
     play_limited(&play);
-    react(&play, 1, 1, 3, &FIRE);
-    assert_true(react(&play, 1, 1, 3, &FIRE).replayed);
+    stage_react(&play.stage, 1, 1, 3, &FIRE);
+    assert_true(stage_react(&play.stage, 1, 1, 3, &FIRE).replayed);
     struct engine_reaction list[1];
     assert_int_equal(engine_given(play.stage.engine, list, 1), 1);
     assert_int_equal(list[0].count, 1);
@@ -654,17 +626,17 @@ TEST(a_reaction_is_final_once_its_epoch_is_settled)
 {
     struct play play;
     play_limited(&play);
-    react(&play, 1, 1, 3, &FIRE);
+    stage_react(&play.stage, 1, 1, 3, &FIRE);
     next_epoch(&play);
-    react(&play, 1, 2, 3, &FIRE);
-    assert_false(receipt_of(&play, 1, 1).final);
+    stage_react(&play.stage, 1, 2, 3, &FIRE);
+    assert_false(stage_receipt(&play.stage, 1, 1).final);
     next_epoch(&play);
     assert_int_equal(settle_status(&play, FIRST), STATUS_OK);
-    assert_true(receipt_of(&play, 1, 1).final);
-    assert_int_equal(receipt_of(&play, 1, 1).outcome, OUTCOME_REACTED);
-    assert_false(receipt_of(&play, 1, 2).final);
+    assert_true(stage_receipt(&play.stage, 1, 1).final);
+    assert_int_equal(stage_receipt(&play.stage, 1, 1).outcome, OUTCOME_REACTED);
+    assert_false(stage_receipt(&play.stage, 1, 2).final);
     settle(&play);
-    assert_true(receipt_of(&play, 1, 2).final);
+    assert_true(stage_receipt(&play.stage, 1, 2).final);
     play_fini(&play);
 }
 
@@ -688,9 +660,9 @@ TEST(reactions_are_delivered_only_to_known_players)
     assert_int_equal(list[0].count, 2);
     assert_true(emoji_equal(&list[1].emoji, &FIRE));
     assert_int_equal(list[1].count, 7);
-    assert_int_equal(page_of(&play, 1)->reactions, 9);
+    assert_int_equal(stage_page(&play.stage, 1)->reactions, 9);
     assert_int_equal(engine_reactions(play.stage.engine, STAGE_HUNT, &two, list), 0);
-    assert_false(page_of(&play, 2)->known);
+    assert_false(stage_page(&play.stage, 2)->known);
     assert_true(engine_tally(play.stage.engine)->reactions_delivered == 9);
     assert_true(engine_tally(play.stage.engine)->reactions_dropped == 7);
     play_fini(&play);
@@ -710,22 +682,22 @@ TEST(a_treasure_is_locked_until_enough_reactions_arrive)
     stage_activate(&play.stage);
     click(&play, 1, 1, NOWHERE);
     static const uint16_t first[] = {0, 1}, then[] = {0, 4};
-    assert_int_equal(page_of(&play, 1)->locked_count, 2);
-    assert_memory_equal(page_of(&play, 1)->locked, first, sizeof first);
-    assert_int_equal(page_of(&play, 1)->open_count, 1);
-    assert_int_equal(page_of(&play, 7)->locked_count, 2); /* also for an unknown player */
+    assert_int_equal(stage_page(&play.stage, 1)->locked_count, 2);
+    assert_memory_equal(stage_page(&play.stage, 1)->locked, first, sizeof first);
+    assert_int_equal(stage_page(&play.stage, 1)->open_count, 1);
+    assert_int_equal(stage_page(&play.stage, 7)->locked_count, 2); /* also for an unknown player */
     /* Even within one range, reactions are delivered only when the epoch is settled. */
-    react(&play, 2, 1, 1, &FIRE);
-    react(&play, 2, 2, 1, &FIRE);
+    stage_react(&play.stage, 2, 1, 1, &FIRE);
+    stage_react(&play.stage, 2, 2, 1, &FIRE);
     assert_int_equal(click(&play, 1, 2, 0).outcome, OUTCOME_NOTHING);
     next_epoch(&play);
     assert_int_equal(click(&play, 1, 3, 0).outcome, OUTCOME_NOTHING);
     bring(&play, 1, &FIRE, 2);
     settle(&play);
-    assert_int_equal(page_of(&play, 1)->locked_count, 1);
-    assert_int_equal(page_of(&play, 1)->locked[0], 1);
-    assert_int_equal(page_of(&play, 1)->open_count, 2);
-    assert_memory_equal(page_of(&play, 1)->open, then, sizeof then);
+    assert_int_equal(stage_page(&play.stage, 1)->locked_count, 1);
+    assert_int_equal(stage_page(&play.stage, 1)->locked[0], 1);
+    assert_int_equal(stage_page(&play.stage, 1)->open_count, 2);
+    assert_memory_equal(stage_page(&play.stage, 1)->open, then, sizeof then);
     assert_int_equal(click(&play, 1, 4, 0).outcome, OUTCOME_FOUND);
     assert_int_equal(click(&play, 1, 5, 1000).outcome, OUTCOME_NOTHING);
     play_fini(&play);
@@ -744,7 +716,7 @@ TEST(reaction_totals_saturate)
     const struct player_id id = stage_player(1);
     assert_int_equal(engine_reactions(play.stage.engine, STAGE_HUNT, &id, list), 1);
     assert_int_equal(list[0].count, UINT32_MAX);
-    assert_int_equal(page_of(&play, 1)->reactions, UINT32_MAX);
+    assert_int_equal(stage_page(&play.stage, 1)->reactions, UINT32_MAX);
     play_fini(&play);
 }
 
@@ -779,7 +751,7 @@ static void assert_emoji_counters(uint32_t rules, uint32_t counters)
         const uint32_t kinds = engine_reactions(play.stage.engine, STAGE_HUNT, &id, list);
         assert_int_equal(kinds, counters < 5 ? counters : 5);
         counters -= kinds;
-        assert_int_equal(page_of(&play, player)->reactions, 10);
+        assert_int_equal(stage_page(&play.stage, player)->reactions, 10);
     }
     play_fini(&play);
 }
@@ -805,7 +777,7 @@ TEST(a_hunt_counts_up_to_64_emoji_separately)
         stage_activate(&play.stage);
     }
     click(&play, 1, 1, NOWHERE);
-    assert_int_equal(react(&play, 1, 2, 2, &play.stage.definition.emoji[0]).outcome,
+    assert_int_equal(stage_react(&play.stage, 1, 2, 2, &play.stage.definition.emoji[0]).outcome,
                      OUTCOME_REACTED);
     next_epoch(&play);
     for (uint32_t i = 0; i < 80; i++) {
@@ -820,7 +792,7 @@ TEST(a_hunt_counts_up_to_64_emoji_separately)
         const struct emoji emoji = numbered_emoji(37 + i);
         assert_true(emoji_equal(&list[i].emoji, &emoji));
     }
-    assert_int_equal(page_of(&play, 1)->reactions, 80);
+    assert_int_equal(stage_page(&play.stage, 1)->reactions, 80);
     play_fini(&play);
 }
 
@@ -871,7 +843,7 @@ TEST(a_reaction_creates_no_player_when_the_ledger_is_full)
         memcpy(action.to.bytes, &i, sizeof i);
         stage_judge(&play.stage, &action);
     }
-    assert_int_equal(react(&play, 2, 1, 3, &FIRE).outcome, OUTCOME_UNAVAILABLE);
+    assert_int_equal(stage_react(&play.stage, 2, 1, 3, &FIRE).outcome, OUTCOME_UNAVAILABLE);
     assert_int_equal(engine_players(play.stage.engine), 1);
     play_fini(&play);
 }
@@ -907,7 +879,7 @@ TEST(awards_are_listed_by_treasure_and_place)
         assert_true(player_id_equal(&list[i].player, &id));
         assert_int_equal(list[i].seq, 1);
         assert_true(list[i].hlc == stamps[players[i]]);
-        assert_true(list[i].log_index == receipt_of(&play, players[i], 1).log_index);
+        assert_true(list[i].log_index == stage_receipt(&play.stage, players[i], 1).log_index);
         assert_int_equal(list[i].uncertainty_us, 77);
         assert_true(list[i].epoch == FIRST);
     }
@@ -961,7 +933,7 @@ TEST(neighbours_are_listed_above_and_below_a_position)
     /* Players 3, 2, 1 and 0 have 103 to 100 points; 4 and 5 have none. The query is for player 1's
      * position. */
     struct board_entry above[2], below[2];
-    const struct player_page *page = page_of(&play, 1);
+    const struct player_page *page = stage_page(&play.stage, 1);
     const struct board_entry place = {.score = page->score,
                                       .hlc = page->score_hlc,
                                       .range = STAGE_RANGE,
@@ -1012,7 +984,7 @@ TEST(the_digest_covers_the_effects_of_settling)
     digests[count++] = engine_digest(engine);
     click(&play, 1, 1, 0);
     digests[count++] = engine_digest(engine);
-    react(&play, 1, 2, 2, &FIRE);
+    stage_react(&play.stage, 1, 2, 2, &FIRE);
     digests[count++] = engine_digest(engine);
     next_epoch(&play);
     digests[count++] = engine_digest(engine);

@@ -7,6 +7,7 @@
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "node/base/vitals.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
@@ -216,9 +217,7 @@ static bool apply(struct range_state *range, struct record record, uint8_t rules
     data[0] = rules;
     const struct log_entry entry = {
         .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)record_bytes(&record)};
-    struct range_applied applied;
-    assert_int_equal(range_state_apply(range, ++index, &entry, NULL, &applied), STATUS_OK);
-    return !applied.ignored;
+    return range_takes(range, ++index, &entry);
 }
 
 static bool raise_to(struct range_state *range, uint32_t players_max, uint8_t rules)

@@ -2,13 +2,14 @@
  * replaced when a hunt was deleted. */
 #include "cluster/ranges/range_ended.h"
 #include "tests/lib/test.h"
+#include "tests/unit/cluster/hunt/stage.h"
 
 static struct engine *retire_one(struct range_ended *ended, bool snapshot_open)
 {
-    const struct engine_config config = {.players_max = 10, .receipts_max = 10, .epoch_ms = 1000};
-    struct engine *engine = engine_new(&config);
+    struct stage stage;
+    stage_init(&stage, 0);
+    struct engine *engine = stage.engine;
     uint64_t gone = 0;
-    assert_non_null(engine);
     *ended = (struct range_ended){.from = {5}};
     assert_true(range_ended_settled(ended, 5, &engine, snapshot_open, &gone));
     assert_int_equal(gone, 1);

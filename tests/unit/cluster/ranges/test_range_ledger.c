@@ -68,16 +68,6 @@ static void close_epoch(struct lab *lab)
     engine_close_epoch(lab->stage.engine);
 }
 
-static struct result react(struct lab *lab, uint8_t player, uint32_t seq, uint8_t to,
-                           const struct emoji *emoji)
-{
-    struct action action = stage_claim(&lab->stage, player, seq, 0, 0);
-    action.kind = ACTION_REACTION;
-    action.to = stage_player(to);
-    action.emoji = *emoji;
-    return stage_judge(&lab->stage, &action);
-}
-
 TEST(a_quiet_epoch_leaves_nothing)
 {
     struct lab lab;
@@ -163,7 +153,7 @@ TEST(only_claims_of_the_epoch_are_named)
     struct lab lab;
     lab_init(&lab, 9);
     (void)stage_click(&lab.stage, 1, 1, 0);
-    (void)react(&lab, 1, 2, 2, &FIRE);
+    (void)stage_react(&lab.stage, 1, 2, 2, &FIRE);
     close_epoch(&lab);
     assert_true(ledger_empty(ledger_now(&lab)));
     (void)stage_click(&lab.stage, 2, 1, 0);
@@ -184,8 +174,9 @@ TEST(reactions_are_added_up_by_receiver_and_emoji)
         const struct emoji *emoji;
     } given[] = {{1, 6, &FIRE}, {2, 5, &FIRE}, {1, 6, &CLAP}, {3, 6, &FIRE}, {1, 6, &FIRE}};
     for (uint32_t i = 0; i < 5; i++)
-        assert_int_equal(react(&lab, given[i].from, i + 1, given[i].to, given[i].emoji).outcome,
-                         OUTCOME_REACTED);
+        assert_int_equal(
+            stage_react(&lab.stage, given[i].from, i + 1, given[i].to, given[i].emoji).outcome,
+            OUTCOME_REACTED);
     const struct ledger_hunt *hunt = &ledger_now(&lab)->hunts[0];
     assert_int_equal(hunt->treasure_count, 0);
     assert_int_equal(hunt->reaction_count, 3);
@@ -211,7 +202,7 @@ TEST(hunts_stand_by_number_and_those_that_leave_nothing_are_left_out)
     struct action action = stage_claim(&lab.stage, 1, 1, 0, 0);
     action.hunt = 40;
     assert_int_equal(stage_judge(&lab.stage, &action).outcome, OUTCOME_PENDING);
-    (void)react(&lab, 1, 2, 2, &FIRE); /* in the stage's own hunt */
+    (void)stage_react(&lab.stage, 1, 2, 2, &FIRE); /* in the stage's own hunt */
     action = stage_claim(&lab.stage, 2, 1, 2000, 0);
     action.hunt = 1;
     assert_int_equal(stage_judge(&lab.stage, &action).outcome, OUTCOME_PENDING);
@@ -269,8 +260,8 @@ TEST(the_ledger_of_any_play_is_canonical)
             const uint8_t player = (uint8_t)rng_below(&rng, 19);
             lab.stage.us += (int64_t)rng_below(&rng, 1000);
             if (rng_chance(&rng, 1, 3))
-                (void)react(&lab, player, ++seqs[player], (uint8_t)rng_below(&rng, 25),
-                            rng_chance(&rng, 1, 2) ? &FIRE : &CLAP);
+                (void)stage_react(&lab.stage, player, ++seqs[player], (uint8_t)rng_below(&rng, 25),
+                                  rng_chance(&rng, 1, 2) ? &FIRE : &CLAP);
             else
                 (void)stage_click(&lab.stage, player, ++seqs[player],
                                   1000 * (int32_t)rng_below(&rng, 4));

@@ -7,112 +7,60 @@
 #include "cluster/base/rng.h"
 #include "cluster/epochs/merge.h"
 #include "cluster/ranges/range_state.h"
+#include "tests/lib/range_fixture.h"
 #include "tests/lib/test.h"
 
-#define EPOCH_MS 10000
-#define EPOCH_US (UINT64_C(1000) * EPOCH_MS)
-#define FIRST    UINT64_C(179000000)
-#define RANGES   3
-#define HUNTS    3
-#define POINTS   10
+#define RANGES 3
+#define HUNTS  3
+#define POINTS 10
 
 /* All ranges of a cluster, and one node that merges their summaries. */
 struct lab {
-    struct range_state *ranges[RANGES];
-    uint64_t index[RANGES];
+    struct range_fixture ranges[RANGES];
     struct merge *merge;
-    struct arena arena;
-    struct range_applied applied; /* result of the last record */
 };
 
 static void lab_init(struct lab *lab)
 {
-    const struct settings settings = {.cluster_id = 1,
-                                      .first_epoch = FIRST,
-                                      .ranges = RANGES,
-                                      .replicas = 1,
-                                      .epoch_ms = EPOCH_MS,
-                                      .players_max = 300};
-    memset(lab, 0, sizeof *lab);
-    for (uint32_t i = 0; i < RANGES; i++) {
-        lab->ranges[i] = range_state_new(&settings, i, 7 * i);
-        assert_non_null(lab->ranges[i]);
-    }
-    lab->merge = merge_new(RANGES, FIRST);
+    for (uint32_t i = 0; i < RANGES; i++)
+        range_fixture_init(&lab->ranges[i], i, RANGES, 300);
+    lab->merge = merge_new(RANGES, FIRST_EPOCH);
     assert_non_null(lab->merge);
-    arena_init(&lab->arena);
-}
-
-static void lab_forget(struct lab *lab)
-{
-    for (uint32_t i = 0; i < lab->applied.summary_count; i++)
-        summary_release(lab->applied.summaries[i]);
-    lab->applied = (struct range_applied){0};
-    arena_reset(&lab->arena, 1 << 20);
 }
 
 static void lab_fini(struct lab *lab)
 {
-    lab_forget(lab);
-    arena_fini(&lab->arena);
     merge_free(lab->merge);
     for (uint32_t i = 0; i < RANGES; i++)
-        range_state_free(lab->ranges[i]);
+        range_fixture_fini(&lab->ranges[i]);
 }
 
 static const struct range_applied *apply(struct lab *lab, uint32_t range,
                                          const struct record *record)
 {
-    lab_forget(lab);
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    const struct log_entry entry = {
-        .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
-    assert_int_equal(range_state_apply(lab->ranges[range], ++lab->index[range], &entry, &lab->arena,
-                                       &lab->applied),
-                     STATUS_OK);
-    free(data);
-    assert_false(lab->applied.ignored);
-    for (uint32_t i = 0; i < lab->applied.summary_count; i++)
-        assert_int_equal(merge_add(lab->merge, lab->applied.summaries[i]), STATUS_OK);
-    return &lab->applied;
+    const struct range_applied *applied = range_fixture_apply(&lab->ranges[range], record);
+    assert_false(applied->ignored);
+    for (uint32_t i = 0; i < applied->summary_count; i++)
+        assert_int_equal(merge_add(lab->merge, applied->summaries[i]), STATUS_OK);
+    return applied;
 }
 
 /* Returns the start of `epoch`, which is relative to the first epoch. */
 static uint64_t start_of(uint64_t epoch)
 {
-    return hlc_from_us((FIRST + epoch) * EPOCH_US);
+    return hlc_from_us((FIRST_EPOCH + epoch) * EPOCH_US);
 }
 
 static void learn(struct lab *lab, uint32_t range, uint16_t hunt, uint32_t version, enum ties ties)
 {
-    struct definition *definition = definition_new(1);
-    assert_non_null(definition);
-    const char name[2] = {'h', (char)('0' + hunt)};
-    assert_int_equal(name_set(&definition->hunt, name, 2), STATUS_OK);
-    assert_int_equal(name_set(&definition->treasures[0].id, "gold", 4), STATUS_OK);
-    definition->treasure_count = 1;
-    definition->treasures[0].radius = 10;
-    definition->treasures[0].points = POINTS;
+    struct definition *definition = sample_hunt(1, POINTS);
+    definition->hunt = (struct name){{'h', (char)('0' + hunt)}};
     definition->treasures[0].supply = hunt == 0 ? 4 : 0;
     definition->ties = ties;
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *body = malloc(bytes);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, bytes);
-    definition_encode(definition, &writer);
+    struct record record = sample_learn(hunt, version, definition);
     definition_free(definition);
-    const struct record record = {.kind = RECORD_LEARN,
-                                  .stamp = start_of(0),
-                                  .hunt = hunt,
-                                  .version = version,
-                                  .body = body,
-                                  .body_bytes = bytes};
+    record.stamp = start_of(0);
     (void)apply(lab, range, &record);
-    free(body);
 }
 
 static void resolve(struct lab *lab, uint32_t range, uint16_t hunt, uint32_t version,
@@ -131,13 +79,13 @@ static void change(struct lab *lab, uint32_t range, uint16_t hunt, uint32_t vers
                    uint64_t epoch)
 {
     learn(lab, range, hunt, version, ties);
-    resolve(lab, range, hunt, version, FIRST + epoch);
+    resolve(lab, range, hunt, version, FIRST_EPOCH + epoch);
 }
 
 static const struct range_applied *close_through(struct lab *lab, uint32_t range, uint64_t epoch)
 {
     const struct record record = {
-        .kind = RECORD_CLOSE, .stamp = start_of(epoch + 1), .epoch = FIRST + epoch};
+        .kind = RECORD_CLOSE, .stamp = start_of(epoch + 1), .epoch = FIRST_EPOCH + epoch};
     return apply(lab, range, &record);
 }
 
@@ -149,16 +97,9 @@ static const struct range_applied *click(struct lab *lab, uint32_t range, uint16
                                   .hunt = hunt,
                                   .seq = 1,
                                   .player = {.bytes = {0xc2, (uint8_t)range, player}},
-                                  .time_ms = (int64_t)((FIRST + epoch) * EPOCH_MS)};
-    uint8_t body[ACTION_BYTES_MAX];
-    struct writer writer;
-    writer_init(&writer, body, sizeof body);
-    action_encode(&action, &writer);
-    const struct record record = {.kind = RECORD_ACTIONS,
-                                  .stamp = start_of(epoch),
-                                  .count = 1,
-                                  .body = body,
-                                  .body_bytes = writer.used};
+                                  .time_ms = (int64_t)((FIRST_EPOCH + epoch) * EPOCH_MS)};
+    struct record record = sample_actions(&action, 1);
+    record.stamp = start_of(epoch);
     return apply(lab, range, &record);
 }
 
@@ -166,8 +107,8 @@ static void assert_run(const struct range_applied *applied, uint32_t at, uint64_
                        uint64_t through)
 {
     assert_true(at < applied->summary_count);
-    assert_true(applied->summaries[at]->from == FIRST + from);
-    assert_true(applied->summaries[at]->through == FIRST + through);
+    assert_true(applied->summaries[at]->from == FIRST_EPOCH + from);
+    assert_true(applied->summaries[at]->through == FIRST_EPOCH + through);
 }
 
 static enum ties ties_in(const struct range_applied *applied, uint32_t at, uint16_t hunt)
@@ -191,7 +132,7 @@ TEST(a_run_ends_where_a_version_becomes_active)
         assert_run(applied, 1, 2, 4);
         assert_int_equal(ties_in(applied, 0, 2), TIES_FIRST);
         assert_int_equal(ties_in(applied, 1, 2), TIES_SHARED);
-        assert_true(range_state_open_epoch(lab.ranges[1]) == FIRST + 5);
+        assert_true(range_state_open_epoch(lab.ranges[1].state) == FIRST_EPOCH + 5);
         lab_fini(&lab);
     }
 }
@@ -316,10 +257,10 @@ static void check_boards(struct lab *lab, const struct plan *plan, uint64_t seed
     size_t work = 0;
     assert_false(merge_advance(lab->merge, &work, SIZE_MAX));
     assert_true(merge_complete(lab->merge, &complete));
-    assert_true(complete == FIRST + EPOCHS - 1);
+    assert_true(complete == FIRST_EPOCH + EPOCHS - 1);
     for (uint64_t epoch = 0; epoch < EPOCHS; epoch++) {
         struct global_board *board = NULL;
-        const enum status status = merge_board(lab->merge, FIRST + epoch, &board);
+        const enum status status = merge_board(lab->merge, FIRST_EPOCH + epoch, &board);
         if (status != STATUS_OK)
             fail_msg("seed=%llu: no board of epoch %llu: %s", (unsigned long long)seed,
                      (unsigned long long)epoch, status_name(status));

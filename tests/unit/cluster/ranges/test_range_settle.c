@@ -9,11 +9,9 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/range_fixture.h"
 #include "tests/lib/test.h"
 
-#define EPOCH_MS 10000
-#define EPOCH_US (UINT64_C(1000) * EPOCH_MS)
-#define FIRST    UINT64_C(179000000)
 #define HUNT     2
 #define RANGE    1
 #define REPLICAS 2
@@ -21,111 +19,61 @@
 
 /* Two replicas of one log, compared after each record. */
 struct lab {
-    struct range_state *replicas[REPLICAS];
-    struct arena arena;
-    uint64_t index, term;
+    struct range_fixture replicas[REPLICAS];
+    uint64_t term;
     uint64_t us; /* since the first epoch */
-    struct range_applied applied;
 };
-
-static void lab_forget(struct lab *lab)
-{
-    for (uint32_t i = 0; i < lab->applied.summary_count; i++)
-        summary_release(lab->applied.summaries[i]);
-    lab->applied = (struct range_applied){0};
-    arena_reset(&lab->arena, 1 << 20);
-}
 
 static void lab_fini(struct lab *lab)
 {
-    lab_forget(lab);
-    arena_fini(&lab->arena);
     for (uint32_t i = 0; i < REPLICAS; i++)
-        range_state_free(lab->replicas[i]);
+        range_fixture_fini(&lab->replicas[i]);
 }
 
 static struct engine *engine_of(const struct lab *lab)
 {
-    return range_state_engine(lab->replicas[0]);
+    return range_state_engine(lab->replicas[0].state);
 }
 
 static void assert_replicas_agree(const struct lab *lab)
 {
-    assert_true(range_state_digest(lab->replicas[0]) == range_state_digest(lab->replicas[1]));
+    assert_true(range_state_digest(lab->replicas[0].state) ==
+                range_state_digest(lab->replicas[1].state));
     assert_true(engine_digest(engine_of(lab)) ==
-                engine_digest(range_state_engine(lab->replicas[1])));
-    assert_true(range_state_settle_next(lab->replicas[0]) ==
-                range_state_settle_next(lab->replicas[1]));
+                engine_digest(range_state_engine(lab->replicas[1].state)));
+    assert_true(range_state_settle_next(lab->replicas[0].state) ==
+                range_state_settle_next(lab->replicas[1].state));
 }
 
 static const struct range_applied *apply(struct lab *lab, struct record *record)
 {
-    record->stamp = hlc_from_us(FIRST * EPOCH_US + lab->us);
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    const struct log_entry entry = {
-        .term = lab->term, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
-    lab->index++;
+    record->stamp = hlc_from_us(START_US + lab->us);
     for (uint32_t i = 0; i < REPLICAS; i++) {
-        lab_forget(lab);
-        assert_int_equal(
-            range_state_apply(lab->replicas[i], lab->index, &entry, &lab->arena, &lab->applied),
-            STATUS_OK);
+        lab->replicas[i].term = lab->term;
+        (void)range_fixture_apply(&lab->replicas[i], record);
     }
-    free(data);
     assert_replicas_agree(lab);
-    return &lab->applied;
+    return &lab->replicas[0].applied;
 }
 
 /* Treasure i lies at (100 i, 0); the first two are limited to four. */
 static void apply_hunt(struct lab *lab)
 {
-    enum { TREASURES = 3 };
-    struct definition *definition = definition_new(TREASURES);
-    assert_non_null(definition);
-    definition->treasure_count = TREASURES;
-    assert_int_equal(name_set(&definition->hunt, "harbour", 7), STATUS_OK);
-    for (int32_t i = 0; i < TREASURES; i++) {
-        struct treasure *treasure = &definition->treasures[i];
-        const char id[2] = {'t', (char)('0' + i)};
-        assert_int_equal(name_set(&treasure->id, id, 2), STATUS_OK);
-        treasure->number = (uint16_t)i;
-        treasure->x = 100 * i;
-        treasure->radius = 10;
-        treasure->points = POINTS;
-        treasure->supply = i < 2 ? 4 : 0;
-    }
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *body = malloc(bytes);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, bytes);
-    definition_encode(definition, &writer);
+    struct definition *definition = sample_hunt(3, POINTS);
+    definition->treasures[0].supply = definition->treasures[1].supply = 4;
+    struct record learn = sample_learn(HUNT, 1, definition);
     definition_free(definition);
-    struct record learn = {
-        .kind = RECORD_LEARN, .hunt = HUNT, .version = 1, .body = body, .body_bytes = bytes};
     assert_false(apply(lab, &learn)->ignored);
-    free(body);
-    struct record resolve = {.kind = RECORD_RESOLVE, .hunt = HUNT, .version = 1, .epoch = FIRST};
+    struct record resolve = {
+        .kind = RECORD_RESOLVE, .hunt = HUNT, .version = 1, .epoch = FIRST_EPOCH};
     assert_false(apply(lab, &resolve)->ignored);
 }
 
 static void lab_init(struct lab *lab)
 {
-    const struct settings settings = {.cluster_id = 1,
-                                      .first_epoch = FIRST,
-                                      .ranges = 3,
-                                      .replicas = 1,
-                                      .epoch_ms = EPOCH_MS,
-                                      .players_max = 300};
-    *lab = (struct lab){.index = 10, .term = 5};
-    for (uint32_t i = 0; i < REPLICAS; i++) {
-        lab->replicas[i] = range_state_new(&settings, RANGE, i);
-        assert_non_null(lab->replicas[i]);
-    }
-    arena_init(&lab->arena);
+    *lab = (struct lab){.term = 5};
+    for (uint32_t i = 0; i < REPLICAS; i++)
+        range_fixture_init(&lab->replicas[i], RANGE, 3, 300);
     apply_hunt(lab);
 }
 
@@ -141,12 +89,7 @@ static enum outcome click(struct lab *lab, uint32_t player, uint32_t seq, uint32
                                   .seq = seq,
                                   .player = player_of(player),
                                   .x = 100 * (int32_t)treasure};
-    uint8_t body[ACTION_BYTES_MAX];
-    struct writer writer;
-    writer_init(&writer, body, sizeof body);
-    action_encode(&action, &writer);
-    struct record record = {
-        .kind = RECORD_ACTIONS, .count = 1, .body = body, .body_bytes = writer.used};
+    struct record record = sample_actions(&action, 1);
     return apply(lab, &record)->results[0].outcome;
 }
 
@@ -154,7 +97,7 @@ static enum outcome click(struct lab *lab, uint32_t player, uint32_t seq, uint32
 static void close_through(struct lab *lab, uint64_t epoch)
 {
     lab->us = (epoch + 1) * EPOCH_US;
-    struct record record = {.kind = RECORD_CLOSE, .epoch = FIRST + epoch};
+    struct record record = {.kind = RECORD_CLOSE, .epoch = FIRST_EPOCH + epoch};
     assert_false(apply(lab, &record)->ignored);
 }
 
@@ -172,13 +115,13 @@ static size_t encode(const struct item *item, uint8_t *body, size_t capacity)
     struct writer writer;
     writer_init(&writer, body, capacity);
     put_u64(&writer, SETTLE_VERSION);
-    put_u64(&writer, FIRST + item->from);
-    put_u64(&writer, FIRST + item->through);
+    put_u64(&writer, FIRST_EPOCH + item->from);
+    put_u64(&writer, FIRST_EPOCH + item->through);
     put_u32(&writer, item->part);
     put_u32(&writer, item->parts);
-    put_u64(&writer, 77);                 /* inputs */
-    put_u64(&writer, 88);                 /* settled */
-    put_u64(&writer, FIRST + item->from); /* first epoch not settled by all */
+    put_u64(&writer, 77);                       /* inputs */
+    put_u64(&writer, 88);                       /* settled */
+    put_u64(&writer, FIRST_EPOCH + item->from); /* first epoch not settled by all */
     put_u32(&writer, item->awarded > 0);
     put_u32(&writer, item->winner > 0);
     put_u32(&writer, item->fires > 0);
@@ -263,14 +206,14 @@ static const struct player_page *page_of(const struct lab *lab, uint32_t player)
 {
     static struct player_page page;
     const struct player_id id = player_of(player);
-    const struct moment moment = {.hlc = range_state_last_hlc(lab->replicas[0])};
+    const struct moment moment = {.hlc = range_state_last_hlc(lab->replicas[0].state)};
     engine_player(engine_of(lab), HUNT, &id, &moment, &page);
     return &page;
 }
 
 static void assert_not_settled(const struct lab *lab)
 {
-    assert_true(range_state_settle_next(lab->replicas[0]) == FIRST);
+    assert_true(range_state_settle_next(lab->replicas[0].state) == FIRST_EPOCH);
     assert_int_equal(engine_pending(engine_of(lab)), 2);
     assert_int_equal(engine_awarded(engine_of(lab), HUNT, 0), 0);
     assert_int_equal(page_of(lab, 1)->reactions, 0);
@@ -278,7 +221,7 @@ static void assert_not_settled(const struct lab *lab)
 
 static void assert_settled_once(const struct lab *lab)
 {
-    assert_true(range_state_settle_next(lab->replicas[0]) == FIRST + 1);
+    assert_true(range_state_settle_next(lab->replicas[0].state) == FIRST_EPOCH + 1);
     assert_int_equal(engine_awarded(engine_of(lab), HUNT, 0), 2);
     assert_int_equal(receipt_of(lab, 1, 1).outcome, OUTCOME_WON);
     assert_int_equal(receipt_of(lab, 2, 1).outcome, OUTCOME_LOST);
@@ -294,12 +237,12 @@ TEST(a_settlement_takes_effect_as_a_whole_with_its_last_part)
     const uint64_t before = engine_digest(engine_of(&lab));
     for (uint32_t i = 0; i < 2; i++) {
         assert_true(settle(&lab, &RUN[i]));
-        assert_true(lab.applied.all_settled_next == 0);
+        assert_true(lab.replicas[0].applied.all_settled_next == 0);
         assert_true(engine_digest(engine_of(&lab)) == before);
         assert_not_settled(&lab);
     }
     assert_true(settle(&lab, &RUN[2]));
-    assert_true(lab.applied.all_settled_next == FIRST);
+    assert_true(lab.replicas[0].applied.all_settled_next == FIRST_EPOCH);
     assert_settled_once(&lab);
     lab_fini(&lab);
 }
@@ -311,14 +254,14 @@ TEST(a_settlement_that_is_logged_twice_applies_once)
     for (uint32_t i = 0; i < 3; i++)
         assert_true(settle(&lab, &RUN[i]));
     const uint64_t settled = engine_digest(engine_of(&lab));
-    const uint64_t last_hlc = range_state_last_hlc(lab.replicas[0]);
+    const uint64_t last_hlc = range_state_last_hlc(lab.replicas[0].state);
     for (uint32_t term = 5; term <= 6; term++) {
         lab.term = term;
         for (uint32_t i = 0; i < 3; i++)
             assert_false(settle(&lab, &RUN[i]));
     }
     assert_true(engine_digest(engine_of(&lab)) == settled);
-    assert_true(range_state_last_hlc(lab.replicas[0]) == last_hlc);
+    assert_true(range_state_last_hlc(lab.replicas[0].state) == last_hlc);
     assert_settled_once(&lab);
     lab_fini(&lab);
 }
@@ -354,7 +297,7 @@ TEST(a_run_that_was_cut_off_may_be_followed_by_a_longer_one)
         item.through = 4;
         assert_true(settle(&lab, &item));
     }
-    assert_true(range_state_settle_next(lab.replicas[0]) == FIRST + 5);
+    assert_true(range_state_settle_next(lab.replicas[0].state) == FIRST_EPOCH + 5);
     assert_int_equal(receipt_of(&lab, 1, 1).outcome, OUTCOME_WON);
     assert_int_equal(page_of(&lab, 1)->reactions, 3);
     lab_fini(&lab);
@@ -363,14 +306,14 @@ TEST(a_run_that_was_cut_off_may_be_followed_by_a_longer_one)
 static void assert_ignored(struct lab *lab, const struct item *item)
 {
     const uint64_t before = engine_digest(engine_of(lab));
-    const uint64_t next = range_state_settle_next(lab->replicas[0]);
-    const uint64_t last_hlc = range_state_last_hlc(lab->replicas[0]);
+    const uint64_t next = range_state_settle_next(lab->replicas[0].state);
+    const uint64_t last_hlc = range_state_last_hlc(lab->replicas[0].state);
     lab->us += 5;
     assert_false(settle(lab, item));
-    assert_true(lab->applied.all_settled_next == 0);
+    assert_true(lab->replicas[0].applied.all_settled_next == 0);
     assert_true(engine_digest(engine_of(lab)) == before);
-    assert_true(range_state_settle_next(lab->replicas[0]) == next);
-    assert_true(range_state_last_hlc(lab->replicas[0]) == last_hlc);
+    assert_true(range_state_settle_next(lab->replicas[0].state) == next);
+    assert_true(range_state_last_hlc(lab->replicas[0].state) == last_hlc);
 }
 
 TEST(parts_out_of_their_order_are_ignored)
@@ -403,7 +346,7 @@ TEST(a_settlement_that_does_not_begin_where_the_last_ended_is_ignored)
     }
     item.from = 2;
     assert_true(settle(&lab, &item));
-    assert_true(range_state_settle_next(lab.replicas[0]) == FIRST + 4);
+    assert_true(range_state_settle_next(lab.replicas[0].state) == FIRST_EPOCH + 4);
     lab_fini(&lab);
 }
 
@@ -411,7 +354,7 @@ TEST(an_epoch_that_is_open_is_not_settled)
 {
     struct lab lab;
     lab_play(&lab);
-    assert_true(range_state_open_epoch(lab.replicas[0]) == FIRST + 1);
+    assert_true(range_state_open_epoch(lab.replicas[0].state) == FIRST_EPOCH + 1);
     struct item item = {.part = 1, .parts = 1, .awarded = 1};
     for (item.through = 1; item.through <= 3; item.through++)
         assert_ignored(&lab, &item);
@@ -452,7 +395,7 @@ TEST(claims_and_closes_between_the_parts_change_nothing_about_them)
     assert_true(settle(&lab, &RUN[2]));
     assert_settled_once(&lab);
     assert_int_equal(receipt_of(&lab, 3, 1).outcome, OUTCOME_PENDING);
-    assert_true(receipt_of(&lab, 1, 1).final_epoch == FIRST + 3); /* the current open epoch */
+    assert_true(receipt_of(&lab, 1, 1).final_epoch == FIRST_EPOCH + 3); /* the current open epoch */
     lab_fini(&lab);
 }
 
@@ -468,18 +411,18 @@ TEST(each_claim_that_is_decided_takes_a_stamp)
     close_through(&lab, 0);
     assert_true(settle(&lab, &RUN[0]));
     assert_true(settle(&lab, &RUN[1]));
-    const uint64_t before = range_state_last_hlc(lab.replicas[0]);
+    const uint64_t before = range_state_last_hlc(lab.replicas[0].state);
     assert_true(settle(&lab, &RUN[2]));
     assert_settled_once(&lab);
 
-    assert_true(range_state_last_hlc(lab.replicas[0]) == before + 2);
+    assert_true(range_state_last_hlc(lab.replicas[0].state) == before + 2);
     const struct decisions *decisions = &engine_of(&lab)->decisions;
     assert_int_equal(decisions->count, 2);
     assert_int_equal(decisions->list[0].kind, DECISION_WON);
     assert_int_equal(decisions->list[1].kind, DECISION_LOST);
     assert_true(decisions->list[0].hlc == before + 1);
     assert_true(decisions->list[1].hlc == before + 2);
-    assert_true(decisions->list[1].log_index == lab.index);
+    assert_true(decisions->list[1].log_index == lab.replicas[0].index);
     lab_fini(&lab);
 }
 
@@ -495,7 +438,7 @@ TEST(replicas_agree_on_any_sequence_of_parts)
         uint64_t open = 0;
         uint32_t seqs[10] = {0};
         for (uint32_t i = 0; i < 150; i++) {
-            const uint64_t before = range_state_settle_next(lab.replicas[0]);
+            const uint64_t before = range_state_settle_next(lab.replicas[0].state);
             const uint32_t player = (uint32_t)rng_below(&rng, 10);
             if (rng_chance(&rng, 1, 5))
                 close_through(&lab, open++);
@@ -504,8 +447,8 @@ TEST(replicas_agree_on_any_sequence_of_parts)
             lab.term += rng_chance(&rng, 1, 20);
             const uint32_t parts = 1 + (uint32_t)rng_below(&rng, 2);
             const struct item item = {
-                .from = before - FIRST + (rng_chance(&rng, 1, 8) ? 1 : 0),
-                .through = before - FIRST + 1,
+                .from = before - FIRST_EPOCH + (rng_chance(&rng, 1, 8) ? 1 : 0),
+                .through = before - FIRST_EPOCH + 1,
                 .part = 1 + (uint32_t)rng_below(&rng, parts),
                 .parts = parts,
                 .awarded = 1 + (uint32_t)rng_below(&rng, 4),
@@ -513,9 +456,9 @@ TEST(replicas_agree_on_any_sequence_of_parts)
                 .fires = 1,
             };
             ignored += !settle(&lab, &item);
-            const uint64_t after = range_state_settle_next(lab.replicas[0]);
+            const uint64_t after = range_state_settle_next(lab.replicas[0].state);
             assert_true(after == before || after == before + 2);
-            assert_true(after <= range_state_open_epoch(lab.replicas[0]));
+            assert_true(after <= range_state_open_epoch(lab.replicas[0].state));
             whole += after > before;
         }
         lab_fini(&lab);

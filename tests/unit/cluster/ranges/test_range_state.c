@@ -7,83 +7,15 @@
 #include "cluster/base/rng.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/range_fixture.h"
 #include "tests/lib/test.h"
 
-#define EPOCH_MS    10000
-#define EPOCH_US    (UINT64_C(1000) * EPOCH_MS)
-#define FIRST_EPOCH UINT64_C(179000000)
-#define START_US    (FIRST_EPOCH * EPOCH_US)
-#define HUNT        2
-#define RANGE       1
+#define HUNT  2
+#define RANGE 1
 
-/* A range, and the result of its last record. */
-struct lab {
-    struct range_state *state;
-    struct settings settings;
-    struct arena arena;
-    uint64_t index;
-    struct range_applied applied;
-};
-
-/* Each instance has its own index secret, like real replicas. */
-static void lab_init(struct lab *lab, uint32_t players_max)
+static void lab_init(struct range_fixture *lab, uint32_t players_max)
 {
-    static uint64_t secret;
-    *lab = (struct lab){
-        .settings = {.cluster_id = 1,
-                     .first_epoch = FIRST_EPOCH,
-                     .ranges = 3,
-                     .replicas = 1,
-                     .epoch_ms = EPOCH_MS,
-                     .players_max = players_max},
-        .index = 10,
-    };
-    lab->state = range_state_new(&lab->settings, RANGE, ++secret);
-    assert_non_null(lab->state);
-    arena_init(&lab->arena);
-}
-
-static void lab_forget(struct lab *lab)
-{
-    for (uint32_t i = 0; i < lab->applied.summary_count; i++)
-        summary_release(lab->applied.summaries[i]);
-    lab->applied = (struct range_applied){0};
-    arena_reset(&lab->arena, 1 << 20);
-}
-
-static void lab_fini(struct lab *lab)
-{
-    lab_forget(lab);
-    arena_fini(&lab->arena);
-    range_state_free(lab->state);
-}
-
-static const struct range_applied *apply_bytes(struct lab *lab, const uint8_t *data, size_t bytes)
-{
-    lab_forget(lab);
-    /* Use an exact-size copy, so that a sanitizer catches overreads. */
-    uint8_t *copy = malloc(bytes > 0 ? bytes : 1);
-    assert_non_null(copy);
-    if (bytes > 0)
-        memcpy(copy, data, bytes);
-    const struct log_entry entry = {
-        .term = 1, .type = ENTRY_COMMAND, .data = copy, .bytes = (uint32_t)bytes};
-    const enum status status =
-        range_state_apply(lab->state, ++lab->index, &entry, &lab->arena, &lab->applied);
-    free(copy);
-    assert_int_equal(status, STATUS_OK);
-    return &lab->applied;
-}
-
-static const struct range_applied *apply(struct lab *lab, const struct record *record)
-{
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    const struct range_applied *applied = apply_bytes(lab, data, bytes);
-    free(data);
-    return applied;
+    range_fixture_init(lab, RANGE, 3, players_max);
 }
 
 /* The summary of a record that closed one run. */
@@ -114,92 +46,57 @@ static struct action click(uint32_t player, uint32_t seq, int32_t x)
                            .x = x};
 }
 
-static const struct range_applied *apply_actions(struct lab *lab, uint64_t stamp,
+static const struct range_applied *apply_actions(struct range_fixture *lab, uint64_t stamp,
                                                  const struct action *actions, uint32_t count)
 {
-    const size_t capacity = (size_t)count * ACTION_BYTES_MAX;
-    uint8_t *body = malloc(capacity);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, capacity);
-    for (uint32_t i = 0; i < count; i++)
-        action_encode(&actions[i], &writer);
-    assert_true(writer_ok(&writer));
-    const struct record record = {.kind = RECORD_ACTIONS,
-                                  .stamp = stamp,
-                                  .count = count,
-                                  .body = body,
-                                  .body_bytes = writer.used};
-    const struct range_applied *applied = apply(lab, &record);
-    free(body);
-    return applied;
+    struct record record = sample_actions(actions, count);
+    record.stamp = stamp;
+    return range_fixture_apply(lab, &record);
 }
 
-static struct result apply_click(struct lab *lab, uint64_t stamp, const struct action *action)
+static struct result apply_click(struct range_fixture *lab, uint64_t stamp,
+                                 const struct action *action)
 {
     const struct range_applied *applied = apply_actions(lab, stamp, action, 1);
     assert_int_equal(applied->count, 1);
     return applied->results[0];
 }
 
-static const struct range_applied *apply_close(struct lab *lab, uint64_t stamp, uint64_t epoch)
+static const struct range_applied *apply_close(struct range_fixture *lab, uint64_t stamp,
+                                               uint64_t epoch)
 {
     const struct record record = {.kind = RECORD_CLOSE, .stamp = stamp, .epoch = epoch};
-    return apply(lab, &record);
+    return range_fixture_apply(lab, &record);
 }
 
-/* A hunt with a treasure at each of `treasures` places (100 i, 0), each worth `points`. */
-static const struct range_applied *apply_learn(struct lab *lab, uint64_t stamp, uint32_t version,
-                                               uint32_t points)
+/* A sample_hunt of eight treasures. */
+static const struct range_applied *apply_learn(struct range_fixture *lab, uint64_t stamp,
+                                               uint32_t version, uint32_t points)
 {
-    enum { TREASURES = 8 };
-    struct definition *definition = definition_new(TREASURES);
-    assert_non_null(definition);
-    definition->treasure_count = TREASURES;
-    assert_int_equal(name_set(&definition->hunt, "harbour", 7), STATUS_OK);
-    for (int32_t i = 0; i < TREASURES; i++) {
-        const char id[3] = {'t', (char)('0' + i), '\0'};
-        assert_int_equal(name_set(&definition->treasures[i].id, id, 2), STATUS_OK);
-        definition->treasures[i].number = (uint16_t)i;
-        definition->treasures[i].x = 100 * i;
-        definition->treasures[i].radius = 10;
-        definition->treasures[i].points = points;
-    }
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *body = malloc(bytes);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, bytes);
-    definition_encode(definition, &writer);
-    const struct record record = {.kind = RECORD_LEARN,
-                                  .stamp = stamp,
-                                  .hunt = HUNT,
-                                  .version = version,
-                                  .body = body,
-                                  .body_bytes = bytes};
-    const struct range_applied *applied = apply(lab, &record);
-    free(body);
+    struct definition *definition = sample_hunt(8, points);
+    struct record record = sample_learn(HUNT, version, definition);
     definition_free(definition);
-    return applied;
+    record.stamp = stamp;
+    return range_fixture_apply(lab, &record);
 }
 
-static const struct range_applied *apply_resolve(struct lab *lab, uint64_t stamp, uint32_t version,
-                                                 uint64_t epoch)
+static const struct range_applied *apply_resolve(struct range_fixture *lab, uint64_t stamp,
+                                                 uint32_t version, uint64_t epoch)
 {
     const struct record record = {
         .kind = RECORD_RESOLVE, .stamp = stamp, .hunt = HUNT, .version = version, .epoch = epoch};
-    return apply(lab, &record);
+    return range_fixture_apply(lab, &record);
 }
 
 /* Version 1 is active from the first epoch. */
-static void lab_play(struct lab *lab, uint32_t players_max)
+static void lab_play(struct range_fixture *lab, uint32_t players_max)
 {
     lab_init(lab, players_max);
     assert_false(apply_learn(lab, at_us(0), 1, 10)->ignored);
     assert_false(apply_resolve(lab, at_us(1), 1, FIRST_EPOCH)->ignored);
 }
 
-static uint64_t promise_of(const struct lab *lab)
+static uint64_t promise_of(const struct range_fixture *lab)
 {
     struct range_learned learned;
     assert_true(range_state_unresolved(lab->state, 0, &learned));
@@ -213,7 +110,7 @@ struct snapshot {
     uint32_t learned, players;
 };
 
-static struct snapshot snapshot_of(const struct lab *lab)
+static struct snapshot snapshot_of(const struct range_fixture *lab)
 {
     const struct engine *engine = range_state_engine(lab->state);
     return (struct snapshot){
@@ -226,7 +123,7 @@ static struct snapshot snapshot_of(const struct lab *lab)
     };
 }
 
-static void assert_void(const struct lab *lab, const struct snapshot *before)
+static void assert_void(const struct range_fixture *lab, const struct snapshot *before)
 {
     const struct snapshot after = snapshot_of(lab);
     assert_true(lab->applied.ignored);
@@ -243,19 +140,19 @@ static void assert_void(const struct lab *lab, const struct snapshot *before)
 
 TEST(the_first_action_may_have_the_first_stamp_of_the_first_epoch)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_init(&lab, 30);
     const struct action action = click(1, 1, 0);
     const struct result result = apply_click(&lab, at_us(0), &action);
     assert_true(result.hlc == at_us(0));
     assert_true(result.epoch == FIRST_EPOCH);
     assert_int_equal(result.outcome, OUTCOME_NOT_OPEN);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(action_i_of_an_entry_has_its_stamp_plus_i)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(1, 2, 100)};
     const struct range_applied *applied = apply_actions(&lab, at_us(500), actions, 3);
@@ -266,28 +163,28 @@ TEST(action_i_of_an_entry_has_its_stamp_plus_i)
         assert_int_equal(applied->results[i].outcome, OUTCOME_FOUND);
     }
     assert_true(range_state_last_hlc(lab.state) == at_us(500) + 2);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_leader_with_a_slow_clock_goes_on_after_the_last_stamp)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action first = click(1, 1, 0);
     const struct action second = click(1, 2, 100);
     const uint64_t before = apply_click(&lab, at_us(900000), &first).hlc;
     assert_true(apply_click(&lab, at_us(3), &second).hlc == before + 1);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(every_record_that_counts_moves_the_last_stamp)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_init(&lab, 30);
     const struct record barrier = {.kind = RECORD_BARRIER, .stamp = at_us(70)};
-    assert_false(apply(&lab, &barrier)->ignored);
+    assert_false(range_fixture_apply(&lab, &barrier)->ignored);
     assert_true(range_state_last_hlc(lab.state) == at_us(70));
-    assert_false(apply(&lab, &barrier)->ignored);
+    assert_false(range_fixture_apply(&lab, &barrier)->ignored);
     assert_true(range_state_last_hlc(lab.state) == at_us(70) + 1);
     assert_false(apply_learn(&lab, at_us(5), 1, 10)->ignored);
     assert_true(range_state_last_hlc(lab.state) == at_us(70) + 2);
@@ -295,12 +192,12 @@ TEST(every_record_that_counts_moves_the_last_stamp)
     assert_true(range_state_last_hlc(lab.state) == at_us(80));
     assert_false(apply_close(&lab, at_us(90), FIRST_EPOCH)->ignored);
     assert_true(range_state_last_hlc(lab.state) >= at_us(EPOCH_US));
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(an_entry_that_spans_a_boundary_begins_at_the_later_epoch)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(3, 1, 0)};
     /* Two of three would still be in the first epoch. */
@@ -310,12 +207,12 @@ TEST(an_entry_that_spans_a_boundary_begins_at_the_later_epoch)
         assert_true(applied->results[i].epoch == FIRST_EPOCH + 1);
     }
     assert_true(only_summary(applied)->through == FIRST_EPOCH);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(an_entry_that_just_fits_stays_in_its_epoch)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(3, 1, 0)};
     const struct range_applied *applied = apply_actions(&lab, at_us(EPOCH_US) - 3, actions, 3);
@@ -323,7 +220,7 @@ TEST(an_entry_that_just_fits_stays_in_its_epoch)
     assert_true(applied->results[2].hlc == at_us(EPOCH_US) - 1);
     assert_true(applied->results[2].epoch == FIRST_EPOCH);
     assert_int_equal(applied->summary_count, 0);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(stamps_at_the_end_of_time_abort_nothing)
@@ -331,7 +228,7 @@ TEST(stamps_at_the_end_of_time_abort_nothing)
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0), click(3, 1, 0)};
     const uint64_t stamps[] = {UINT64_MAX, UINT64_MAX - 1, UINT64_MAX - 2, UINT64_MAX - 3};
     for (size_t i = 0; i < sizeof stamps / sizeof stamps[0]; i++) {
-        struct lab lab;
+        struct range_fixture lab;
         lab_play(&lab, 30);
         (void)apply_actions(&lab, stamps[i], actions, 3);
         (void)apply_actions(&lab, stamps[i], actions, 3);
@@ -344,7 +241,7 @@ TEST(stamps_at_the_end_of_time_abort_nothing)
         (void)apply_actions(&lab, at_us(5), actions, 3);
         assert_void(&lab, &before);
         assert_int_equal(lab.applied.results[0].outcome, OUTCOME_UNAVAILABLE);
-        lab_fini(&lab);
+        range_fixture_fini(&lab);
     }
 }
 
@@ -352,7 +249,7 @@ TEST(stamps_at_the_end_of_time_abort_nothing)
 
 TEST(a_record_of_a_later_epoch_closes_those_before_it)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action first = click(1, 1, 0);
     const struct action second = click(1, 2, 100);
@@ -375,7 +272,7 @@ TEST(a_record_of_a_later_epoch_closes_those_before_it)
     assert_true(summary_next_entry(&cursor, &entry));
     assert_true(entry.score == 10);
     assert_false(summary_next_entry(&cursor, &entry));
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 /* Returns the number of players on the hunt's board in the only summary, and the best score. */
@@ -397,7 +294,7 @@ static uint32_t count_on_board(const struct range_applied *applied, int64_t *ret
     return count;
 }
 
-static const struct range_applied *apply_correction(struct lab *lab, uint64_t stamp,
+static const struct range_applied *apply_correction(struct range_fixture *lab, uint64_t stamp,
                                                     const struct correction *correction)
 {
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
@@ -405,12 +302,12 @@ static const struct range_applied *apply_correction(struct lab *lab, uint64_t st
     correction_write(correction, body, &record);
     record.rules = 3;
     record.stamp = stamp;
-    return apply(lab, &record);
+    return range_fixture_apply(lab, &record);
 }
 
 TEST(a_correction_counts_from_the_board_of_its_epoch_on)
 {
-    struct lab lab;
+    struct range_fixture lab;
     int64_t best;
     lab_play(&lab, 30);
     const struct action actions[2] = {click(1, 1, 0), click(2, 1, 100)};
@@ -431,12 +328,12 @@ TEST(a_correction_counts_from_the_board_of_its_epoch_on)
     (void)apply_close(&lab, at_us(3 * EPOCH_US), FIRST_EPOCH + 2);
     assert_int_equal(count_on_board(&lab.applied, &best), 1);
     assert_true(best == 17);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_correction_past_the_promise_is_void)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action action = click(1, 1, 0);
     (void)apply_click(&lab, at_us(5), &action);
@@ -447,12 +344,12 @@ TEST(a_correction_past_the_promise_is_void)
     assert_null(apply_correction(&lab, late, &ban)->corrected);
     assert_true(lab.applied.ignored);
     assert_int_equal(apply_correction(&lab, at_us(7), &ban)->corrected->status, STATUS_OK);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(sixty_silent_hours_are_one_close)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const uint64_t through = FIRST_EPOCH + 21600 - 1;
     const struct range_applied *applied = apply_close(&lab, at_us(21600 * EPOCH_US), through);
@@ -461,12 +358,12 @@ TEST(sixty_silent_hours_are_one_close)
     assert_true(only_summary(applied)->through == through);
     assert_true(range_state_open_epoch(lab.state) == through + 1);
     assert_true(range_state_last_hlc(lab.state) >= at_us(21600 * EPOCH_US));
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(nothing_is_added_to_a_closed_epoch)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     /* A leader with a fast clock closed the epoch; its successor's clock is slow. */
     assert_false(apply_close(&lab, at_us(100), FIRST_EPOCH + 1)->ignored);
@@ -475,12 +372,12 @@ TEST(nothing_is_added_to_a_closed_epoch)
     assert_true(result.epoch == FIRST_EPOCH + 2);
     assert_true(result.hlc > at_us(2 * EPOCH_US));
     assert_int_equal(lab.applied.summary_count, 0);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_close_of_what_is_closed_is_void)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_close(&lab, at_us(EPOCH_US), FIRST_EPOCH)->ignored);
     const struct snapshot before = snapshot_of(&lab);
@@ -488,12 +385,12 @@ TEST(a_close_of_what_is_closed_is_void)
     assert_void(&lab, &before);
     (void)apply_close(&lab, at_us(EPOCH_US + 9), 0);
     assert_void(&lab, &before);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_close_that_leaves_no_epoch_to_open_is_void)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_close(&lab, at_us(9), UINT64_MAX);
@@ -502,18 +399,18 @@ TEST(a_close_that_leaves_no_epoch_to_open_is_void)
     assert_void(&lab, &before);
     (void)apply_close(&lab, at_us(9), epoch_of(UINT64_MAX, EPOCH_MS));
     assert_void(&lab, &before);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 /* ---- Versions. */
 
 static void assert_promise_at(uint64_t stamp, uint64_t expected)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_init(&lab, 30);
     assert_false(apply_learn(&lab, stamp, 1, 10)->ignored);
     assert_true(promise_of(&lab) == expected);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(learn_promises_the_next_epoch_only_in_the_last_quarter)
@@ -532,18 +429,18 @@ TEST(learn_promises_the_next_epoch_only_in_the_last_quarter)
 
 TEST(a_slow_leaders_promise_counts_from_the_last_stamp)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_init(&lab, 30);
     const struct record barrier = {.kind = RECORD_BARRIER, .stamp = at_us(EPOCH_US - 5)};
-    assert_false(apply(&lab, &barrier)->ignored);
+    assert_false(range_fixture_apply(&lab, &barrier)->ignored);
     assert_false(apply_learn(&lab, at_us(9), 1, 10)->ignored);
     assert_true(promise_of(&lab) == FIRST_EPOCH + 1);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(actions_past_the_promise_are_void_and_unavailable)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     assert_true(promise_of(&lab) == FIRST_EPOCH);
@@ -567,12 +464,12 @@ TEST(actions_past_the_promise_are_void_and_unavailable)
 
     /* The old version stays active in the promised epoch. */
     assert_int_equal(apply_click(&lab, at_us(EPOCH_US - 1), &actions[0]).points, 10);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(an_entry_that_would_spill_over_the_promise_is_void)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0)};
@@ -580,12 +477,12 @@ TEST(an_entry_that_would_spill_over_the_promise_is_void)
     (void)apply_actions(&lab, at_us(EPOCH_US) - 1, actions, 2);
     assert_void(&lab, &before);
     assert_int_equal(apply_click(&lab, at_us(EPOCH_US) - 1, &actions[0]).outcome, OUTCOME_FOUND);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_close_may_open_the_promised_epoch_and_no_later_one)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(EPOCH_US - 5), 2, 20)->ignored);
     assert_true(promise_of(&lab) == FIRST_EPOCH + 1);
@@ -594,12 +491,12 @@ TEST(a_close_may_open_the_promised_epoch_and_no_later_one)
     assert_void(&lab, &before);
     assert_false(apply_close(&lab, at_us(EPOCH_US), FIRST_EPOCH)->ignored);
     assert_true(range_state_open_epoch(lab.state) == FIRST_EPOCH + 1);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_version_judges_from_its_epoch_on_and_not_before)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     assert_false(apply_resolve(&lab, at_us(60), 2, FIRST_EPOCH + 2)->ignored);
@@ -623,12 +520,12 @@ TEST(a_version_judges_from_its_epoch_on_and_not_before)
     assert_true(again.replayed);
     assert_int_equal(again.definition_version, 1);
     assert_int_equal(again.points, 10);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_cancelled_version_never_judges)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     assert_false(apply_resolve(&lab, at_us(60), 2, RECORD_NO_EPOCH)->ignored);
@@ -643,12 +540,12 @@ TEST(a_cancelled_version_never_judges)
     assert_void(&lab, &before);
     assert_false(apply_learn(&lab, at_us(5 * EPOCH_US + 6), 3, 30)->ignored);
     assert_int_equal(range_state_learned(lab.state, HUNT), 3);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(only_one_resolve_of_a_version_counts)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     struct snapshot before = snapshot_of(&lab);
@@ -663,12 +560,12 @@ TEST(only_one_resolve_of_a_version_counts)
     assert_void(&lab, &before);
     const struct action action = click(1, 1, 0);
     assert_int_equal(apply_click(&lab, at_us(3 * EPOCH_US), &action).definition_version, 2);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_version_may_wait_for_its_epoch_while_the_next_is_undecided)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     assert_false(apply_resolve(&lab, at_us(60), 2, FIRST_EPOCH + 1)->ignored);
@@ -679,34 +576,34 @@ TEST(a_version_may_wait_for_its_epoch_while_the_next_is_undecided)
     const struct result result = apply_click(&lab, at_us(EPOCH_US), &action);
     assert_int_equal(result.definition_version, 3);
     assert_int_equal(result.points, 30);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_version_that_is_resolved_late_judges_from_the_open_epoch)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_init(&lab, 30);
     assert_false(apply_close(&lab, at_us(0), FIRST_EPOCH + 4)->ignored);
     assert_false(apply_learn(&lab, at_us(0), 1, 10)->ignored);
     assert_false(apply_resolve(&lab, at_us(0), 1, FIRST_EPOCH)->ignored);
     const struct action action = click(1, 1, 0);
     assert_int_equal(apply_click(&lab, at_us(0), &action).outcome, OUTCOME_FOUND);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 /* ---- Ignored records. */
 
 TEST(what_is_no_record_of_a_range_is_void)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
     const uint8_t garbage[24] = {1, 2, 3};
-    (void)apply_bytes(&lab, garbage, 0);
+    (void)range_fixture_apply_bytes(&lab, garbage, 0);
     assert_void(&lab, &before);
-    (void)apply_bytes(&lab, garbage, 8);
+    (void)range_fixture_apply_bytes(&lab, garbage, 8);
     assert_void(&lab, &before);
-    (void)apply_bytes(&lab, garbage, sizeof garbage);
+    (void)range_fixture_apply_bytes(&lab, garbage, sizeof garbage);
     assert_void(&lab, &before);
     const struct record foreign[] = {
         {.kind = RECORD_FOUND, .stamp = at_us(9)},
@@ -716,15 +613,15 @@ TEST(what_is_no_record_of_a_range_is_void)
         {.kind = RECORD_MEMBER, .stamp = at_us(9)},
     };
     for (size_t i = 0; i < sizeof foreign / sizeof foreign[0]; i++) {
-        (void)apply(&lab, &foreign[i]);
+        (void)range_fixture_apply(&lab, &foreign[i]);
         assert_void(&lab, &before);
     }
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(actions_that_do_not_decode_are_void_as_a_whole)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct action action = click(1, 1, 0);
     uint8_t body[2 * ACTION_BYTES_MAX];
@@ -752,21 +649,21 @@ TEST(actions_that_do_not_decode_are_void_as_a_whole)
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         record.count = wrong[i].count;
         record.body_bytes = wrong[i].bytes;
-        (void)apply(&lab, &record);
+        (void)range_fixture_apply(&lab, &record);
         assert_void(&lab, &before);
         assert_int_equal(lab.applied.count, 0);
     }
     record.count = 2;
     record.body_bytes = 2 * one;
-    assert_false(apply(&lab, &record)->ignored);
+    assert_false(range_fixture_apply(&lab, &record)->ignored);
     assert_true(lab.applied.results[1].replayed);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 /* This matches programs that predate codes. */
 TEST(codes_are_void_before_the_rules_that_have_them)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     struct action action = click(1, 1, 0);
     assert_int_equal(code_set(&action.code, "K7QX", 4), STATUS_OK);
@@ -780,19 +677,19 @@ TEST(codes_are_void_before_the_rules_that_have_them)
                             .body = body,
                             .body_bytes = writer.used};
     const struct snapshot before = snapshot_of(&lab);
-    (void)apply(&lab, &record);
+    (void)range_fixture_apply(&lab, &record);
     assert_void(&lab, &before);
     record.rules = 3;
-    assert_true(apply(&lab, &record)->ignored);
+    assert_true(range_fixture_apply(&lab, &record)->ignored);
     record.rules = 4;
-    assert_false(apply(&lab, &record)->ignored);
+    assert_false(range_fixture_apply(&lab, &record)->ignored);
     assert_int_equal(lab.applied.results[0].outcome, OUTCOME_NOTHING);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 TEST(a_learn_that_does_not_decode_is_void)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
     const uint8_t text[16] = "not a hunt";
@@ -802,22 +699,22 @@ TEST(a_learn_that_does_not_decode_is_void)
                             .version = 2,
                             .body = text,
                             .body_bytes = sizeof text};
-    (void)apply(&lab, &record);
+    (void)range_fixture_apply(&lab, &record);
     assert_void(&lab, &before);
     record.hunt = HUNTS_MAX;
-    (void)apply(&lab, &record);
+    (void)range_fixture_apply(&lab, &record);
     assert_void(&lab, &before);
     record.hunt = UINT16_MAX;
-    (void)apply(&lab, &record);
+    (void)range_fixture_apply(&lab, &record);
     assert_void(&lab, &before);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 /* ---- Players. */
 
 TEST(a_range_holds_an_equal_share_of_players_and_a_sixteenth)
 {
-    struct lab lab;
+    struct range_fixture lab;
     lab_play(&lab, 100); /* 34 for each of three ranges, plus 2 */
     for (uint32_t i = 0; i < 36; i++) {
         const struct action action = click(i, 1, 0);
@@ -829,13 +726,13 @@ TEST(a_range_holds_an_equal_share_of_players_and_a_sixteenth)
     assert_int_equal(apply_click(&lab, at_us(500), &one_more).outcome, OUTCOME_FULL);
     const struct action known = click(35, 2, 100);
     assert_int_equal(apply_click(&lab, at_us(600), &known).outcome, OUTCOME_FOUND);
-    lab_fini(&lab);
+    range_fixture_fini(&lab);
 }
 
 /* ---- Determinism. */
 
 /* Applies a random record from a leader with a drifting clock, occasionally an invalid one. */
-static void apply_random(struct lab *labs, struct rng *rng, uint64_t clock_us)
+static void apply_random(struct range_fixture *labs, struct rng *rng, uint64_t clock_us)
 {
     const uint64_t stamp = at_us(clock_us + rng_below(rng, 300000));
     const uint64_t open = range_state_open_epoch(labs[0].state);
@@ -864,12 +761,12 @@ static void apply_random(struct lab *labs, struct rng *rng, uint64_t clock_us)
         else if (dice < 96)
             (void)apply_resolve(&labs[i], stamp, version, dice < 94 ? epoch : RECORD_NO_EPOCH);
         else
-            (void)apply_bytes(&labs[i], noise, noise_bytes);
+            (void)range_fixture_apply_bytes(&labs[i], noise, noise_bytes);
     }
 }
 
 /* Stamps increase, an entry falls in one open epoch, and epochs close without gaps. */
-static void check_time(const struct lab *lab, uint64_t last_before, uint64_t open_before,
+static void check_time(const struct range_fixture *lab, uint64_t last_before, uint64_t open_before,
                        uint64_t promise_before)
 {
     const struct range_applied *applied = &lab->applied;
@@ -911,7 +808,7 @@ TEST(two_replicas_of_one_log_have_the_same_state)
     for (uint64_t seed = 1; seed <= 12; seed++) {
         struct rng rng;
         rng_init(&rng, seed);
-        struct lab labs[2];
+        struct range_fixture labs[2];
         lab_init(&labs[0], 90);
         lab_init(&labs[1], 90);
         uint64_t clock_us = 0;
@@ -929,14 +826,14 @@ TEST(two_replicas_of_one_log_have_the_same_state)
         assert_true(engine_digest(range_state_engine(labs[0].state)) ==
                     engine_digest(range_state_engine(labs[1].state)));
         assert_true(range_state_open_epoch(labs[0].state) > FIRST_EPOCH);
-        lab_fini(&labs[0]);
-        lab_fini(&labs[1]);
+        range_fixture_fini(&labs[0]);
+        range_fixture_fini(&labs[1]);
     }
 }
 
 TEST(another_log_has_another_digest)
 {
-    struct lab labs[2];
+    struct range_fixture labs[2];
     lab_play(&labs[0], 30);
     lab_play(&labs[1], 30);
     assert_true(range_state_digest(labs[0].state) == range_state_digest(labs[1].state));
@@ -945,6 +842,6 @@ TEST(another_log_has_another_digest)
     (void)apply_click(&labs[0], at_us(10), &right);
     (void)apply_click(&labs[1], at_us(10), &wrong);
     assert_true(range_state_digest(labs[0].state) != range_state_digest(labs[1].state));
-    lab_fini(&labs[0]);
-    lab_fini(&labs[1]);
+    range_fixture_fini(&labs[0]);
+    range_fixture_fini(&labs[1]);
 }

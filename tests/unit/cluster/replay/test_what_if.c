@@ -7,12 +7,12 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"
 #include "cluster/replay/what_if.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
-#define START_US    UINT64_C(1790000000000000)
-#define EPOCH_MS    1000
-#define HUNT        2
-#define ENTRIES_MAX 32
+#define START_US UINT64_C(1790000000000000)
+#define EPOCH_MS 1000
+#define HUNT     2
 
 static const struct settings settings = {
     .cluster_id = 7,
@@ -24,42 +24,17 @@ static const struct settings settings = {
     .players_max = 100,
 };
 
-/* An in-memory log with a read position. */
-struct memory_log {
-    struct log_entry entries[ENTRIES_MAX];
-    uint32_t count, at;
+struct played_log {
+    struct memory_log log;
     uint32_t rules;
     uint32_t first_version; /* of the hunt */
-    enum status end;        /* the reader's status at the end */
 };
 
-static enum status next_entry(void *context, uint64_t *ret_index, struct log_entry *ret_entry)
+static void write_record(struct played_log *played, struct record record, uint64_t after_ms)
 {
-    struct memory_log *memory_log = context;
-    if (memory_log->at == memory_log->count)
-        return memory_log->end;
-    *ret_entry = memory_log->entries[memory_log->at++];
-    *ret_index = memory_log->at;
-    return STATUS_OK;
-}
-
-static void write_record(struct memory_log *memory_log, struct record record, uint64_t after_ms)
-{
-    record.rules = memory_log->rules;
+    record.rules = played->rules;
     record.stamp = hlc_from_us(START_US + 1000 * after_ms);
-    const size_t bytes = record_bytes(&record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(&record, data, bytes), STATUS_OK);
-    assert_true(memory_log->count < ENTRIES_MAX);
-    memory_log->entries[memory_log->count++] = (struct log_entry){
-        .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
-}
-
-static void memory_log_fini(struct memory_log *memory_log)
-{
-    while (memory_log->count > 0)
-        free((void *)(uintptr_t)memory_log->entries[--memory_log->count].data);
+    memory_log_add(&played->log, &record);
 }
 
 /* An unlimited gate, and a cup for the first player. */
@@ -82,45 +57,27 @@ static struct definition *make_hunt(uint32_t radius)
     return definition;
 }
 
-static void write_version(struct memory_log *memory_log, uint32_t version,
+static void write_version(struct played_log *played, uint32_t version,
                           const struct definition *text, uint64_t after_ms)
 {
-    uint8_t body[4096];
-    struct writer writer;
-    writer_init(&writer, body, sizeof body);
-    definition_encode(text, &writer);
-    assert_true(writer_ok(&writer));
     const uint64_t epoch = settings.first_epoch + after_ms / EPOCH_MS;
-    write_record(memory_log,
-                 (struct record){.kind = RECORD_LEARN,
-                                 .hunt = HUNT,
-                                 .version = version,
-                                 .body = body,
-                                 .body_bytes = writer.used},
-                 after_ms);
-    write_record(memory_log,
+    write_record(played, sample_learn(HUNT, version, text), after_ms);
+    write_record(played,
                  (struct record){
                      .kind = RECORD_RESOLVE, .hunt = HUNT, .version = version, .epoch = epoch + 1},
                  after_ms + 1);
 }
 
-static void write_claim(struct memory_log *memory_log, uint8_t player, uint32_t seq, int32_t x,
+static void write_claim(struct played_log *played, uint8_t player, uint32_t seq, int32_t x,
                         uint64_t after_ms)
 {
     const struct action action = {
         .kind = ACTION_CLAIM, .hunt = HUNT, .seq = seq, .player = {{player}}, .x = x};
-    uint8_t body[ACTION_BYTES_MAX];
-    struct writer writer;
-    writer_init(&writer, body, sizeof body);
-    action_encode(&action, &writer);
-    write_record(memory_log,
-                 (struct record){
-                     .kind = RECORD_ACTIONS, .count = 1, .body = body, .body_bytes = writer.used},
-                 after_ms);
+    write_record(played, sample_actions(&action, 1), after_ms);
 }
 
 /* The winners are omitted: this hunt's logged settlement is ignored. */
-static void write_awards(struct memory_log *memory_log, uint64_t from_ms, uint64_t through_ms,
+static void write_awards(struct played_log *played, uint64_t from_ms, uint64_t through_ms,
                          struct engine_awarded *awarded, uint64_t after_ms)
 {
     const struct settle_part part = {
@@ -135,51 +92,40 @@ static void write_awards(struct memory_log *memory_log, uint64_t from_ms, uint64
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     settle_put_part(&part, &writer);
-    write_record(memory_log,
+    write_record(played,
                  (struct record){.kind = RECORD_SETTLE, .body = body, .body_bytes = writer.used},
                  after_ms);
 }
 
-static void write_settle(struct memory_log *memory_log, uint64_t from_ms, uint64_t through_ms,
+static void write_settle(struct played_log *played, uint64_t from_ms, uint64_t through_ms,
                          uint64_t after_ms)
 {
-    write_awards(memory_log, from_ms, through_ms, NULL, after_ms);
+    write_awards(played, from_ms, through_ms, NULL, after_ms);
 }
 
 /* Applies the first entries directly; the analysis starts with the rest. */
 static struct what_if_range begin_range(const struct settings *of, uint32_t range,
-                                        struct memory_log *memory_log, uint32_t first)
+                                        struct played_log *played, uint32_t first)
 {
     const struct what_if_range begin = {
         .played = range_state_new(of, range, 1),
         .changed = range_state_new(of, range, 1),
-        .entries = {.next = next_entry, .context = memory_log},
+        .entries = memory_log_reader(&played->log),
     };
-    struct arena arena;
-    arena_init(&arena);
-    for (memory_log->at = 0; memory_log->at < first; memory_log->at++) {
-        for (int i = 0; i < 2; i++) {
-            struct range_applied applied;
-            assert_int_equal(
-                range_state_apply(i == 0 ? begin.played : begin.changed, memory_log->at + 1,
-                                  &memory_log->entries[memory_log->at], &arena, &applied),
-                STATUS_OK);
-            while (applied.summary_count > 0)
-                summary_release(applied.summaries[--applied.summary_count]);
-        }
+    struct memory_log *log = &played->log;
+    for (log->at = 0; log->at < first; log->at++) {
+        (void)range_takes(begin.played, log->at + 1, &log->entries[log->at]);
+        (void)range_takes(begin.changed, log->at + 1, &log->entries[log->at]);
     }
-    arena_fini(&arena);
     return begin;
 }
 
-static struct what_if *judge(struct memory_log *memory_log, uint32_t first,
+static struct what_if *judge(struct played_log *played, uint32_t first,
                              const struct definition *text, enum what_if_end expected)
 {
-    const struct what_if_range begin = begin_range(&settings, 0, memory_log, first);
-    const struct what_if_config config = {.settings = &settings,
-                                          .hunt = HUNT,
-                                          .first_version = memory_log->first_version,
-                                          .text = text};
+    const struct what_if_range begin = begin_range(&settings, 0, played, first);
+    const struct what_if_config config = {
+        .settings = &settings, .hunt = HUNT, .first_version = played->first_version, .text = text};
     struct what_if *what_if = what_if_new(&config, &begin);
     assert_non_null(what_if);
     uint32_t range;
@@ -188,28 +134,28 @@ static struct what_if *judge(struct memory_log *memory_log, uint32_t first,
 }
 
 /* Two players claim the cup, the first from its edge, and then the gate. */
-static void write_hunt(struct memory_log *memory_log)
+static void write_hunt(struct played_log *played)
 {
-    *memory_log = (struct memory_log){.rules = 3, .end = STATUS_NOT_FOUND};
+    *played = (struct played_log){.rules = 3};
     struct definition *text = make_hunt(30);
-    write_version(memory_log, 1, text, 0);
+    write_version(played, 1, text, 0);
     definition_free(text);
-    write_record(memory_log, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch},
+    write_record(played, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch},
                  1000);
-    write_claim(memory_log, 1, 1, 1025, 1100);
-    write_claim(memory_log, 2, 1, 1000, 1200);
-    write_claim(memory_log, 1, 2, 0, 1300);
-    write_claim(memory_log, 2, 2, 0, 2100);
-    write_settle(memory_log, 0, 1000, 2200);
-    write_claim(memory_log, 2, 3, 5000, 2300);
+    write_claim(played, 1, 1, 1025, 1100);
+    write_claim(played, 2, 1, 1000, 1200);
+    write_claim(played, 1, 2, 0, 1300);
+    write_claim(played, 2, 2, 0, 2100);
+    write_settle(played, 0, 1000, 2200);
+    write_claim(played, 2, 3, 5000, 2300);
 }
 
 TEST(it_reports_the_new_winners_and_the_later_claims)
 {
-    struct memory_log memory_log;
-    write_hunt(&memory_log);
+    struct played_log played;
+    write_hunt(&played);
     struct definition *text = make_hunt(20);
-    struct what_if *what_if = judge(&memory_log, 0, text, WHAT_IF_DONE);
+    struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
     struct what_if_winner *winners;
     uint32_t count;
     assert_int_equal(what_if_winners(what_if, true, &winners, &count), STATUS_OK);
@@ -234,42 +180,42 @@ TEST(it_reports_the_new_winners_and_the_later_claims)
     free(players);
     what_if_free(what_if);
     definition_free(text);
-    memory_log_fini(&memory_log);
+    memory_log_fini(&played.log);
 }
 
 TEST(it_can_start_anywhere_before_the_first_claim)
 {
-    struct memory_log memory_log;
-    write_hunt(&memory_log);
+    struct played_log played;
+    write_hunt(&played);
     struct definition *text = make_hunt(20);
     /* A version that is not active yet would override the new definition. */
     const enum what_if_end ends[] = {WHAT_IF_DONE, WHAT_IF_BEGUN, WHAT_IF_BEGUN, WHAT_IF_DONE,
                                      WHAT_IF_BEGUN};
     for (uint32_t first = 0; first < 5; first++) {
-        struct what_if *what_if = judge(&memory_log, first, text, ends[first]);
+        struct what_if *what_if = judge(&played, first, text, ends[first]);
         if (ends[first] == WHAT_IF_DONE)
             assert_int_equal(what_if_counts(what_if)->changed, 2);
         what_if_free(what_if);
     }
     definition_free(text);
-    memory_log_fini(&memory_log);
+    memory_log_fini(&played.log);
 }
 
 /* No player of this range has played: the cup was won in another range. */
 TEST(it_does_not_begin_behind_a_prize_that_was_won_elsewhere)
 {
-    struct memory_log memory_log = {.rules = 3, .end = STATUS_NOT_FOUND};
+    struct played_log played = {.rules = 3};
     struct definition *text = make_hunt(30);
-    write_version(&memory_log, 1, text, 0);
-    write_record(&memory_log,
-                 (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 1}, 2000);
+    write_version(&played, 1, text, 0);
+    write_record(&played, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 1},
+                 2000);
     struct engine_awarded awarded = {.hunt = HUNT, .treasure = 1, .awarded = 1};
-    write_awards(&memory_log, 0, 1000, &awarded, 2100);
-    write_claim(&memory_log, 1, 1, 1000, 2200);
-    what_if_free(judge(&memory_log, 3, text, WHAT_IF_DONE));
-    what_if_free(judge(&memory_log, 4, text, WHAT_IF_BEGUN));
+    write_awards(&played, 0, 1000, &awarded, 2100);
+    write_claim(&played, 1, 1, 1000, 2200);
+    what_if_free(judge(&played, 3, text, WHAT_IF_DONE));
+    what_if_free(judge(&played, 4, text, WHAT_IF_BEGUN));
     definition_free(text);
-    memory_log_fini(&memory_log);
+    memory_log_fini(&played.log);
 }
 
 /* The epochs before the start of the second range's log had no winner, but have one in the first
@@ -278,10 +224,10 @@ TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
 {
     struct settings two = settings;
     two.ranges = 2;
-    struct memory_log papers[2];
+    struct played_log papers[2];
     struct definition *text = make_hunt(20);
     for (int i = 0; i < 2; i++) {
-        papers[i] = (struct memory_log){.rules = 3, .end = STATUS_NOT_FOUND};
+        papers[i] = (struct played_log){.rules = 3};
         write_version(&papers[i], 1, text, 0);
         if (i == 0)
             write_claim(&papers[i], 1, 1, 1025, 1100);
@@ -305,8 +251,8 @@ TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
         what_if_free(what_if);
     }
     definition_free(text);
-    memory_log_fini(&papers[0]);
-    memory_log_fini(&papers[1]);
+    memory_log_fini(&papers[0].log);
+    memory_log_fini(&papers[1].log);
 }
 
 /* The first record of the third epoch decides the first player's claim, which finds nothing under
@@ -314,16 +260,16 @@ TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
  * player's claim is settled. */
 TEST(what_is_settled_at_once_is_settled_by_the_new_text_too)
 {
-    struct memory_log memory_log = {.rules = 3, .end = STATUS_NOT_FOUND};
+    struct played_log played = {.rules = 3};
     struct definition *text = make_hunt(30);
-    write_version(&memory_log, 1, text, 0);
+    write_version(&played, 1, text, 0);
     definition_free(text);
-    write_claim(&memory_log, 1, 1, 1025, 1100);
-    write_claim(&memory_log, 2, 1, 1000, 2100);
-    write_settle(&memory_log, 0, 1000, 3100);
-    write_settle(&memory_log, 2000, 2000, 3200);
+    write_claim(&played, 1, 1, 1025, 1100);
+    write_claim(&played, 2, 1, 1000, 2100);
+    write_settle(&played, 0, 1000, 3100);
+    write_settle(&played, 2000, 2000, 3200);
     text = make_hunt(20);
-    struct what_if *what_if = judge(&memory_log, 0, text, WHAT_IF_DONE);
+    struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
     struct what_if_winner *winners;
     uint32_t count;
     assert_int_equal(what_if_winners(what_if, true, &winners, &count), STATUS_OK);
@@ -332,32 +278,32 @@ TEST(what_is_settled_at_once_is_settled_by_the_new_text_too)
     free(winners);
     what_if_free(what_if);
     definition_free(text);
-    memory_log_fini(&memory_log);
+    memory_log_fini(&played.log);
 }
 
 /* It has the same name too, as a rehearsal would. */
 TEST(an_earlier_hunt_that_had_the_number_is_not_judged)
 {
-    struct memory_log memory_log = {.rules = 3, .first_version = 3, .end = STATUS_NOT_FOUND};
+    struct played_log played = {.rules = 3, .first_version = 3};
     struct definition *text = make_hunt(30);
-    write_version(&memory_log, 1, text, 0);
-    write_claim(&memory_log, 1, 1, 1025, 1100);
+    write_version(&played, 1, text, 0);
+    write_claim(&played, 1, 1, 1025, 1100);
     text->ends = true;
-    write_version(&memory_log, 2, text, 1200);
+    write_version(&played, 2, text, 1200);
     text->ends = false;
-    write_record(&memory_log,
-                 (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 2}, 3000);
-    write_settle(&memory_log, 0, 2000, 3100);
-    write_version(&memory_log, 3, text, 3200);
-    write_claim(&memory_log, 1, 1, 1025, 4100);
-    write_claim(&memory_log, 2, 1, 1000, 4200);
-    write_claim(&memory_log, 2, 2, 5000, 5100);
-    write_settle(&memory_log, 3000, 4000, 5200);
+    write_record(&played, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 2},
+                 3000);
+    write_settle(&played, 0, 2000, 3100);
+    write_version(&played, 3, text, 3200);
+    write_claim(&played, 1, 1, 1025, 4100);
+    write_claim(&played, 2, 1, 1000, 4200);
+    write_claim(&played, 2, 2, 5000, 5100);
+    write_settle(&played, 3000, 4000, 5200);
     definition_free(text);
     text = make_hunt(20);
     /* The result does not depend on where the log starts. */
     for (uint32_t first = 0; first < 8; first++) {
-        struct what_if *what_if = judge(&memory_log, first, text, WHAT_IF_DONE);
+        struct what_if *what_if = judge(&played, first, text, WHAT_IF_DONE);
         struct what_if_winner *winners;
         uint32_t count;
         assert_int_equal(what_if_winners(what_if, true, &winners, &count), STATUS_OK);
@@ -369,27 +315,27 @@ TEST(an_earlier_hunt_that_had_the_number_is_not_judged)
         what_if_free(what_if);
     }
     definition_free(text);
-    memory_log_fini(&memory_log);
+    memory_log_fini(&played.log);
 }
 
 TEST(what_cannot_be_judged_is_refused)
 {
-    struct memory_log memory_log;
-    write_hunt(&memory_log);
+    struct played_log played;
+    write_hunt(&played);
     struct definition *text = make_hunt(20);
     text->plane = PLANE_GEO;
-    what_if_free(judge(&memory_log, 0, text, WHAT_IF_PLANE));
+    what_if_free(judge(&played, 0, text, WHAT_IF_PLANE));
     text->plane = PLANE_FLAT;
     assert_int_equal(code_set(&text->treasures[0].code, "ABCDEF", 6), STATUS_OK);
-    what_if_free(judge(&memory_log, 0, text, WHAT_IF_TOO_NEW));
+    what_if_free(judge(&played, 0, text, WHAT_IF_TOO_NEW));
     text->treasures[0].code = (struct code){0};
-    memory_log.end = STATUS_IO;
-    what_if_free(judge(&memory_log, 0, text, WHAT_IF_UNREADABLE));
-    memory_log.end = STATUS_NOT_FOUND;
-    const uint32_t all = memory_log.count;
-    memory_log.count = 0;
-    what_if_free(judge(&memory_log, 0, text, WHAT_IF_NOT_FOUND));
-    memory_log.count = all;
+    played.log.error = STATUS_IO;
+    what_if_free(judge(&played, 0, text, WHAT_IF_UNREADABLE));
+    played.log.error = STATUS_OK;
+    const size_t all = played.log.count;
+    played.log.count = 0;
+    what_if_free(judge(&played, 0, text, WHAT_IF_NOT_FOUND));
+    played.log.count = all;
     definition_free(text);
-    memory_log_fini(&memory_log);
+    memory_log_fini(&played.log);
 }

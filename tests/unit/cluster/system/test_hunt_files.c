@@ -5,6 +5,7 @@
 
 #include "cluster/system/system_snapshot.h"
 #include "tests/lib/sample_files.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
 #define HUNTS      10
@@ -93,37 +94,18 @@ static void add_hunt(uint16_t number)
 {
     struct treasure treasure = {.id = {"gate"}, .radius = 1};
     struct definition definition = {.treasure_count = 1, .treasures = &treasure};
-    struct writer writer;
     (void)snprintf(definition.hunt.text, sizeof definition.hunt.text, "h%u", (unsigned)number);
-    writer_init(&writer, body, sizeof body);
-    definition_encode(&definition, &writer);
-    assert_int_equal(
-        apply((struct record){.kind = RECORD_DEFINE, .body = body, .body_bytes = writer.used}),
-        STATUS_OK);
+    assert_int_equal(apply(sample_define(&definition)), STATUS_OK);
     decide(RECORD_ACTIVATE, number);
 }
 
 static int set_up(void **state)
 {
-    static const struct settings settings = {.cluster_id = 7,
-                                             .first_epoch = 100,
-                                             .ranges = 1,
-                                             .replicas = 3,
-                                             .epoch_ms = 1000,
-                                             .replace_after_ms = 30000,
-                                             .players_max = 10};
-    static const struct member member = {
-        .id = 1, .boot = 1, .name = {"n1"}, .http = "10.0.0.1:1", .peer = "tcp://10.0.0.1:2"};
-    struct writer writer;
     (void)state;
     replica = system_state_new();
     copy = system_state_new();
     system_files_drop_contents(copy);
-    writer_init(&writer, body, sizeof body);
-    found_encode(&settings, &member, 1, &writer);
-    assert_int_equal(
-        apply((struct record){.kind = RECORD_FOUND, .body = body, .body_bytes = writer.used}),
-        STATUS_OK);
+    assert_int_equal(apply(sample_found()), STATUS_OK);
     for (uint16_t i = 0; i < HUNTS; i++)
         add_hunt(i);
     return 0;

@@ -7,6 +7,7 @@
 #include "cluster/system/system_recover.h"
 #include "cluster/system/system_snapshot.h"
 #include "tests/lib/sample_organiser.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
 #define QUOTA 30
@@ -21,7 +22,8 @@ static enum status apply(struct record record)
     static uint8_t data[sizeof body + 64];
     struct system_change change;
     record.rules = LEVEL_ORGANISERS;
-    record.body = body;
+    if (record.body == NULL)
+        record.body = body;
     assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
     system_state_apply(replica, data, record_bytes(&record), &change);
     return change.status;
@@ -84,11 +86,8 @@ static struct definition hunt_of_size(const char *name, size_t bytes)
 static uint32_t define(const struct definition *definition)
 {
     struct definition_faults faults = {.list = listed, .capacity = 4};
-    struct writer writer;
     system_state_check(replica, definition, &faults);
-    writer_init(&writer, body, sizeof body);
-    definition_encode(definition, &writer);
-    assert_int_equal(apply((struct record){.kind = RECORD_DEFINE, .body_bytes = writer.used}),
+    assert_int_equal(apply(sample_define(definition)),
                      faults.count == 0 ? STATUS_OK : STATUS_INVALID);
     return faults.count;
 }
@@ -110,22 +109,9 @@ static uint16_t publish_named(const char *name, uint32_t max)
 /* Hunt 0 is `a`, and has organiser 1. Hunt 1 is `b`, and has none. */
 static int set_up(void **state)
 {
-    static const struct settings settings = {.cluster_id = 7,
-                                             .first_epoch = 100,
-                                             .ranges = 1,
-                                             .replicas = 3,
-                                             .epoch_ms = 1000,
-                                             .replace_after_ms = 30000,
-                                             .players_max = 10};
-    static const struct member member = {
-        .id = 1, .boot = 1, .name = {"n1"}, .http = "10.0.0.1:1", .peer = "tcp://10.0.0.1:2"};
-    struct writer writer;
     (void)state;
     replica = system_state_new();
-    writer_init(&writer, body, sizeof body);
-    found_encode(&settings, &member, 1, &writer);
-    assert_int_equal(apply((struct record){.kind = RECORD_FOUND, .body_bytes = writer.used}),
-                     STATUS_OK);
+    assert_int_equal(apply(sample_found()), STATUS_OK);
     (void)publish_named("a", QUOTA);
     (void)publish_named("b", QUOTA);
     assert_int_equal(set(0, 1, QUOTA), STATUS_OK);

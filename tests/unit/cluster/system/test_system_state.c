@@ -8,6 +8,7 @@
 #include "cluster/system/system_recover.h"
 #include "cluster/system/system_snapshot.h"
 #include "cluster/system/system_state.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
 static const struct settings settings = {
@@ -46,12 +47,9 @@ static struct system_change apply_bytes(struct system_state *state, const void *
 
 static struct system_change apply(struct system_state *state, const struct record *record)
 {
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    const struct system_change change = apply_bytes(state, data, bytes);
-    free(data);
+    const struct log_entry entry = sample_entry(record, 1);
+    const struct system_change change = apply_bytes(state, entry.data, entry.bytes);
+    sample_entry_free(&entry);
     return change;
 }
 
@@ -129,16 +127,8 @@ static struct definition *hunt_of(const char *name, const char *treasures)
 /* Frees the definition. */
 static struct system_change define(struct system_state *state, struct definition *definition)
 {
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *body = malloc(bytes);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, bytes);
-    definition_encode(definition, &writer);
-    assert_true(writer_ok(&writer));
-    const struct record record = {.kind = RECORD_DEFINE, .body = body, .body_bytes = bytes};
+    const struct record record = sample_define(definition);
     const struct system_change change = apply(state, &record);
-    free(body);
     definition_free(definition);
     assert_int_equal(change.kind, RECORD_DEFINE);
     return change;

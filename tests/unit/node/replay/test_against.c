@@ -15,12 +15,9 @@
 #include "node/replay/against_waiting.h"
 #include "node/replay/against.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/range_fixture.h"
 #include "tests/lib/test.h"
 
-#define EPOCH_MS   10000
-#define EPOCH_US   (UINT64_C(1000) * EPOCH_MS)
-#define FIRST      UINT64_C(179000000)
-#define START_US   (FIRST * EPOCH_US)
 #define HUNT       2
 #define RANGES     3
 #define TREASURES  9
@@ -29,95 +26,44 @@
 
 /* --- Ranges, and their logs in memory --------------------------------------------------------- */
 
-struct memory_log {
-    struct log_entry *entries;
-    size_t count, capacity, at;
-    bool damaged; /* after the last entry */
-};
-
 struct lab {
-    struct range_state *states[RANGES];
+    struct range_fixture replicas[RANGES];
     struct memory_log logs[RANGES];
     struct against_range ranges[RANGES];
     struct against_deleted deleted;
 };
 
-static enum status next_entry(void *context, uint64_t *ret_index, struct log_entry *ret_entry)
-{
-    struct memory_log *log = context;
-    if (log->at == log->count)
-        return log->damaged ? STATUS_CORRUPT : STATUS_NOT_FOUND;
-    *ret_entry = log->entries[log->at++];
-    *ret_index = log->at;
-    return STATUS_OK;
-}
-
 /* `us` counts from the start of the first epoch. */
 static void add(struct lab *lab, uint32_t range, uint64_t us, struct record *record)
 {
-    struct memory_log *log = &lab->logs[range];
     record->stamp = hlc_from_us(START_US + us);
     record->rules = RULES_NEWEST;
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    if (log->count == log->capacity) {
-        log->capacity = 2 * log->capacity + 16;
-        log->entries = reallocarray(log->entries, log->capacity, sizeof *log->entries);
-        assert_non_null(log->entries);
-    }
-    log->entries[log->count++] = (struct log_entry){
-        .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
+    memory_log_add(&lab->logs[range], record);
 }
 
 /* Treasure i is at (100 i, 0) and is worth 10 + i points. The last one has a supply of 1. */
 static void add_hunt(struct lab *lab, uint32_t range, enum plane plane)
 {
-    struct definition *definition = definition_new(TREASURES);
-    assert_non_null(definition);
-    definition->treasure_count = TREASURES;
+    struct definition *definition = sample_hunt(TREASURES, 10);
     definition->plane = plane;
-    assert_int_equal(name_set(&definition->hunt, "harbour", 7), STATUS_OK);
-    for (int32_t i = 0; i < TREASURES; i++) {
-        struct treasure *treasure = &definition->treasures[i];
-        const char id[2] = {'t', (char)('0' + i)};
-        assert_int_equal(name_set(&treasure->id, id, 2), STATUS_OK);
-        treasure->number = (uint16_t)i;
-        treasure->x = 100 * i;
-        treasure->radius = 10;
-        treasure->points = 10 + (uint32_t)i;
-        treasure->supply = i == GOLD;
-    }
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *body = malloc(bytes);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, bytes);
-    definition_encode(definition, &writer);
+    for (uint32_t i = 0; i < TREASURES; i++)
+        definition->treasures[i].points += i;
+    definition->treasures[GOLD].supply = 1;
+    struct record learn = sample_learn(HUNT, 1, definition);
     definition_free(definition);
-    struct record learn = {
-        .kind = RECORD_LEARN, .hunt = HUNT, .version = 1, .body = body, .body_bytes = bytes};
     add(lab, range, 0, &learn);
-    free(body);
-    struct record resolve = {.kind = RECORD_RESOLVE, .hunt = HUNT, .version = 1, .epoch = FIRST};
+    struct record resolve = {
+        .kind = RECORD_RESOLVE, .hunt = HUNT, .version = 1, .epoch = FIRST_EPOCH};
     add(lab, range, 0, &resolve);
 }
 
 static void lab_init_on(struct lab *lab, enum plane plane)
 {
-    const struct settings settings = {.cluster_id = 1,
-                                      .first_epoch = FIRST,
-                                      .ranges = RANGES,
-                                      .replicas = 1,
-                                      .epoch_ms = EPOCH_MS,
-                                      .players_max = 3000};
     *lab = (struct lab){0};
     for (uint32_t i = 0; i < RANGES; i++) {
-        lab->states[i] = range_state_new(&settings, i, i);
-        assert_non_null(lab->states[i]);
-        lab->ranges[i] = (struct against_range){
-            .state = lab->states[i], .log = {.next = next_entry, .context = &lab->logs[i]}};
+        range_fixture_init(&lab->replicas[i], i, RANGES, 3000);
+        lab->ranges[i] = (struct against_range){.state = lab->replicas[i].state,
+                                                .log = memory_log_reader(&lab->logs[i])};
         add_hunt(lab, i, plane);
     }
 }
@@ -130,10 +76,8 @@ static void lab_init(struct lab *lab)
 static void lab_fini(struct lab *lab)
 {
     for (uint32_t i = 0; i < RANGES; i++) {
-        for (size_t n = 0; n < lab->logs[i].count; n++)
-            free((void *)(uintptr_t)lab->logs[i].entries[n].data);
-        free(lab->logs[i].entries);
-        range_state_free(lab->states[i]);
+        memory_log_fini(&lab->logs[i]);
+        range_fixture_fini(&lab->replicas[i]);
     }
 }
 
@@ -155,14 +99,7 @@ static struct action click(uint32_t player, uint32_t seq, int32_t x)
 static void play(struct lab *lab, uint32_t range, uint64_t us, const struct action *actions,
                  uint32_t count)
 {
-    uint8_t body[8 * ACTION_BYTES_MAX];
-    struct writer writer;
-    writer_init(&writer, body, sizeof body);
-    for (uint32_t i = 0; i < count; i++)
-        action_encode(&actions[i], &writer);
-    assert_true(writer_ok(&writer));
-    struct record record = {
-        .kind = RECORD_ACTIONS, .count = count, .body = body, .body_bytes = writer.used};
+    struct record record = sample_actions(actions, count);
     add(lab, range, us, &record);
 }
 
@@ -174,13 +111,13 @@ static void play_one(struct lab *lab, uint32_t range, uint64_t us, struct action
 /* Settles the first epoch with one winner: `player`, of range `winning`, with seq 1. */
 static void settle(struct lab *lab, uint32_t range, uint32_t winning, uint32_t player)
 {
-    struct record close = {.kind = RECORD_CLOSE, .epoch = FIRST};
+    struct record close = {.kind = RECORD_CLOSE, .epoch = FIRST_EPOCH};
     add(lab, range, EPOCH_US, &close);
     struct engine_awarded awarded = {.hunt = HUNT, .treasure = GOLD, .awarded = 1};
     struct engine_winner winner = {
         .hunt = HUNT, .treasure = GOLD, .place = 1, .player = player_of(player), .seq = 1};
-    const struct settle_part part = {.from = FIRST,
-                                     .through = FIRST,
+    const struct settle_part part = {.from = FIRST_EPOCH,
+                                     .through = FIRST_EPOCH,
                                      .part = 1,
                                      .parts = 1,
                                      .awarded_count = 1,
@@ -353,9 +290,9 @@ TEST(a_rehearsal_is_left_out_where_a_later_hunt_has_its_id)
     play_one(&lab, 1, 20, click(2, 1, 0));
     play_one(&lab, 1, EPOCH_US + 10, click(3, 1, 0));
     struct against_deleted_hunt hunts[] = {
-        {.name = {"other"}, .number = HUNT + 1, .until = FIRST + 9, .followed = true},
-        {.name = {"harbour"}, .number = HUNT, .until = FIRST + 1, .followed = true},
-        {.name = {"harbour"}, .number = HUNT, .until = FIRST + 2},
+        {.name = {"other"}, .number = HUNT + 1, .until = FIRST_EPOCH + 9, .followed = true},
+        {.name = {"harbour"}, .number = HUNT, .until = FIRST_EPOCH + 1, .followed = true},
+        {.name = {"harbour"}, .number = HUNT, .until = FIRST_EPOCH + 2},
     };
     lab.deleted = (struct against_deleted){.list = hunts, .count = 3};
     struct output *output = run(&lab, "sed 's/.*/found\\tt0\\t10/'");
@@ -548,7 +485,7 @@ TEST(a_log_that_cannot_be_read_is_named)
     lab_init(&lab);
     for (uint32_t range = 0; range < RANGES; range++)
         play_one(&lab, range, 10, click(range, 1, 0));
-    lab.logs[1].damaged = true;
+    lab.logs[1].error = STATUS_CORRUPT;
     struct output *output = run(&lab, "sed 's/.*/-/'");
     assert_int_equal(output->status, STATUS_CORRUPT);
     assert_int_equal(output->error.range, 1);

@@ -19,6 +19,7 @@
 #include "node/store/archive_folder.h"
 #include "tests/lib/capture.h"
 #include "tests/lib/folder.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
 #define CLUSTER     UINT64_C(0xc1)
@@ -76,26 +77,19 @@ static void put_record(struct history *history, uint32_t at, uint64_t term,
 /* Five entries per epoch. Claims for an unknown hunt also get a result. */
 static void play_range(struct history *history, struct rng *rng)
 {
-    uint8_t body[ACTION_BYTES_MAX];
     uint64_t term = 1;
     put_change(history);
     for (uint32_t at = 1; at < ENTRIES; at++) {
         const uint64_t us = (FIRST_EPOCH * 5 + at) * (EPOCH_MS / 5) * 1000;
-        struct writer writer;
         const struct action action = {.kind = ACTION_CLAIM,
                                       .hunt = 1,
                                       .seq = at,
                                       .player = {.bytes = {(uint8_t)rng_below(rng, 9), 1}},
                                       .time_ms = (int64_t)(us / 1000)};
-        writer_init(&writer, body, sizeof body);
-        action_encode(&action, &writer);
+        struct record record = sample_actions(&action, 1);
+        record.stamp = hlc_from_us(us);
         term += rng_below(rng, 10) == 0;
-        put_record(history, at, term,
-                   &(struct record){.kind = RECORD_ACTIONS,
-                                    .stamp = hlc_from_us(us),
-                                    .count = 1,
-                                    .body = body,
-                                    .body_bytes = writer.used});
+        put_record(history, at, term, &record);
     }
 }
 

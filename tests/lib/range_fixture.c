@@ -1,0 +1,71 @@
+#include "tests/lib/range_fixture.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+
+struct settings range_fixture_settings(uint32_t ranges, uint32_t players_max)
+{
+    return (struct settings){.cluster_id = 1,
+                             .first_epoch = FIRST_EPOCH,
+                             .ranges = ranges,
+                             .replicas = 1,
+                             .epoch_ms = EPOCH_MS,
+                             .players_max = players_max};
+}
+
+void range_fixture_init(struct range_fixture *fixture, uint32_t range, uint32_t ranges,
+                        uint32_t players_max)
+{
+    static uint64_t secret;
+    const struct settings settings = range_fixture_settings(ranges, players_max);
+    *fixture = (struct range_fixture){
+        .state = range_state_new(&settings, range, ++secret), .index = 10, .term = 1};
+    CHECK(fixture->state != NULL);
+    arena_init(&fixture->arena);
+}
+
+static void release(struct range_applied *applied)
+{
+    for (uint32_t i = 0; i < applied->summary_count; i++)
+        summary_release(applied->summaries[i]);
+    *applied = (struct range_applied){0};
+}
+
+void range_fixture_fini(struct range_fixture *fixture)
+{
+    release(&fixture->applied);
+    arena_fini(&fixture->arena);
+    range_state_free(fixture->state);
+}
+
+/* Frees the entry. */
+static const struct range_applied *apply(struct range_fixture *fixture, struct log_entry entry)
+{
+    release(&fixture->applied);
+    arena_reset(&fixture->arena, 1 << 20);
+    CHECK(range_state_apply(fixture->state, ++fixture->index, &entry, &fixture->arena,
+                            &fixture->applied) == STATUS_OK);
+    sample_entry_free(&entry);
+    return &fixture->applied;
+}
+
+const struct range_applied *range_fixture_apply(struct range_fixture *fixture,
+                                                const struct record *record)
+{
+    return apply(fixture, sample_entry(record, fixture->term));
+}
+
+const struct range_applied *range_fixture_apply_bytes(struct range_fixture *fixture,
+                                                      const uint8_t *data, size_t bytes)
+{
+    /* An exact-size copy, so that a sanitizer catches overreads. */
+    uint8_t *copy = malloc(bytes > 0 ? bytes : 1);
+    CHECK(copy != NULL);
+    if (bytes > 0)
+        memcpy(copy, data, bytes);
+    const struct log_entry entry = {
+        .term = fixture->term, .type = ENTRY_COMMAND, .data = copy, .bytes = (uint32_t)bytes};
+    return apply(fixture, entry);
+}
