@@ -11,6 +11,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
@@ -78,22 +79,10 @@ static inline void play_find_players(struct play *play)
 /* Returns the hunt with this supply of PLAY_RARE, and two of PLAY_BELL. */
 static inline struct definition *play_hunt(uint32_t supply)
 {
-    struct definition *definition = definition_new(PLAY_TREASURES);
-    assert_non_null(definition);
-    definition->treasure_count = PLAY_TREASURES;
-    assert_int_equal(name_set(&definition->hunt, "harbour", 7), STATUS_OK);
+    struct definition *definition = sample_hunt(PLAY_TREASURES, PLAY_OWN_POINTS);
     definition->emoji_count = 2;
     definition->emoji[0] = PLAY_FIRE;
     definition->emoji[1] = PLAY_CLAP;
-    for (int32_t i = 0; i < PLAY_TREASURES; i++) {
-        struct treasure *treasure = &definition->treasures[i];
-        char id[16];
-        const int length = snprintf(id, sizeof id, "t%d", (int)i);
-        assert_int_equal(name_set(&treasure->id, id, (size_t)length), STATUS_OK);
-        treasure->x = 100 * i;
-        treasure->radius = 10;
-        treasure->points = PLAY_OWN_POINTS;
-    }
     definition->treasures[PLAY_RARE].points = PLAY_RARE_POINTS;
     definition->treasures[PLAY_RARE].supply = supply;
     definition->treasures[PLAY_BELL].points = PLAY_BELL_POINTS;
@@ -111,10 +100,7 @@ static inline void play_define(struct play *play, struct definition *definition)
     const uint32_t before = play->rig.defined_count;
     rig_define(&play->rig, leader, ++play->token, definition);
     definition_free(definition);
-    for (uint32_t ms = 0; play->rig.defined_count == before; ms++) {
-        assert_true(ms < 12000);
-        rig_run(&play->rig, 1);
-    }
+    RIG_AWAIT(&play->rig, play->rig.defined_count != before, 12000);
     assert_int_equal(play->rig.defined.status, STATUS_OK);
 }
 
@@ -128,10 +114,7 @@ static inline const struct rig_defined *play_ordered(struct play *play,
     event.hunt_command.token = ++play->token;
     assert_true(leader != RIG_NO_NODE);
     rig_event(&play->rig, leader, &event);
-    for (uint32_t ms = 0; play->rig.defined_count == before; ms++) {
-        assert_true(ms < 12000);
-        rig_run(&play->rig, 1);
-    }
+    RIG_AWAIT(&play->rig, play->rig.defined_count != before, 12000);
     return &play->rig.defined;
 }
 
@@ -198,10 +181,7 @@ static inline void play_grow(struct play *play, uint32_t nodes)
 {
     for (uint32_t node = 1; node < nodes; node++)
         rig_join(&play->rig, node, 0);
-    for (uint32_t ms = 0; !play_grown(play); ms += 10) {
-        assert_true(ms < PLAY_GROWN_MS);
-        rig_run(&play->rig, 10);
-    }
+    RIG_POLL(&play->rig, play_grown(play), PLAY_GROWN_MS, 10);
 }
 
 /* Returns the engine of a range on a node. */
@@ -384,10 +364,7 @@ static inline bool play_settles(const struct play *play, uint64_t epoch)
 static inline void play_settle(struct play *play, uint64_t epoch)
 {
     const uint32_t most = 20000 + 2 * play->rig.settings.epoch_ms;
-    for (uint32_t ms = 0; !play_settles(play, epoch); ms++) {
-        assert_true(ms < most);
-        rig_run(&play->rig, 1);
-    }
+    RIG_AWAIT(&play->rig, play_settles(play, epoch), most);
 }
 
 static inline bool play_level(const struct play *play)
@@ -406,10 +383,7 @@ static inline bool play_level(const struct play *play)
  * running. */
 static inline void play_assert_replicas_agree(struct play *play)
 {
-    for (uint32_t ms = 0; !play_level(play); ms++) {
-        assert_true(ms < 5000);
-        rig_run(&play->rig, 1);
-    }
+    RIG_AWAIT(&play->rig, play_level(play), 5000);
     for (uint32_t node = 1; node < play->rig.count; node++) {
         for (uint32_t i = 0; i < play->rig.settings.ranges; i++) {
             assert_true(range_state_digest(cluster_range_state(play->rig.nodes[node].core, i)) ==
@@ -607,16 +581,9 @@ static inline void play_forge_record(struct play *play, uint32_t node, uint32_t 
 {
     const struct disk_group *group = disk_find(&play->rig.nodes[node].disk, range);
     assert_non_null(group);
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = malloc(bytes);
-    assert_non_null(data);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    const struct log_entry entry = {.term = group->entries[group->count - 1].term,
-                                    .type = ENTRY_COMMAND,
-                                    .data = data,
-                                    .bytes = (uint32_t)bytes};
+    const struct log_entry entry = sample_entry(record, group->entries[group->count - 1].term);
     play_forge_entry(play, node, range, &entry);
-    free(data);
+    sample_entry_free(&entry);
 }
 
 static inline void play_power_off(struct play *play)

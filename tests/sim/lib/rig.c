@@ -943,3 +943,13 @@ const struct result *rig_result(const struct rig *rig, uint64_t token, uint32_t 
     }
     return NULL;
 }
+
+enum rig_fate rig_lose_summaries(const struct message *message)
+{
+    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
+}
+
+enum rig_fate rig_lose_system_pulls(const struct message *message)
+{
+    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
+}

@@ -84,6 +84,10 @@ enum rig_fate {
     RIG_DAMAGED, /* one byte of a snapshot chunk is corrupted */
 };
 
+/* Common choices of `rig.fate`. */
+enum rig_fate rig_lose_summaries(const struct message *message);
+enum rig_fate rig_lose_system_pulls(const struct message *message);
+
 struct rig {
     uint32_t count; /* of nodes */
     uint64_t now_us;
@@ -166,6 +170,16 @@ void rig_turn(struct rig *rig, uint32_t node, const struct cluster_event *events
               uint32_t event_count);
 
 void rig_run(struct rig *rig, uint32_t ms);
+
+/* Runs in steps until the condition holds, and fails the test case after `limit_ms`. */
+#define RIG_POLL(rig, condition, limit_ms, step_ms)                                                \
+    do {                                                                                           \
+        for (uint32_t waited_ms = 0; !(condition); waited_ms += (step_ms)) {                       \
+            assert_true(waited_ms < (limit_ms));                                                   \
+            rig_run(rig, step_ms);                                                                 \
+        }                                                                                          \
+    } while (0)
+#define RIG_AWAIT(rig, condition, limit_ms) RIG_POLL(rig, condition, limit_ms, 1)
 
 /* Runs until every group has a leader that is ready; fails after ten seconds. */
 void rig_settle(struct rig *rig);

@@ -24,10 +24,7 @@ static inline enum status roster_order(struct play *play, uint32_t node,
     if (leader == RIG_NO_NODE)
         return STATUS_NOT_LEADER;
     rig_event(&play->rig, leader, &event);
-    for (uint32_t ms = 0; play->rig.defined_count == before; ms++) {
-        assert_true(ms < 1000);
-        rig_run(&play->rig, 1);
-    }
+    RIG_AWAIT(&play->rig, play->rig.defined_count != before, 1000);
     return play->rig.defined.status;
 }
 
@@ -51,11 +48,8 @@ static inline void roster_add(struct play *play, uint32_t node, uint32_t contact
 static inline void roster_remove(struct play *play, uint32_t node)
 {
     rig_off(&play->rig, node);
-    for (uint32_t ms = 0; roster_order(play, node, MEMBER_STATE_REMOVED, false) != STATUS_OK;
-         ms += 50) {
-        assert_true(ms < ROSTER_WAIT_MS);
-        rig_run(&play->rig, 50);
-    }
+    RIG_POLL(&play->rig, roster_order(play, node, MEMBER_STATE_REMOVED, false) == STATUS_OK,
+             ROSTER_WAIT_MS, 50);
 }
 
 /* Returns true if every group has three voters, no move is in progress, and all replicas on running

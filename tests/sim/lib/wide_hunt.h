@@ -5,24 +5,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cluster/hunt/definition.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
 /* `number` selects the hunt's id, and `version` its hints. */
 static inline struct definition *wide_hunt(uint32_t number, uint32_t version)
 {
     char text[HINT_BYTES_MAX];
-    struct definition *definition = definition_new(TREASURES_MAX);
-    assert_non_null(definition);
-    definition->treasure_count = TREASURES_MAX;
+    struct definition *definition = sample_hunt(TREASURES_MAX, 10);
     (void)snprintf(definition->hunt.text, sizeof definition->hunt.text, "wide-%u",
                    (unsigned)number);
     memset(text, 'a' + (int)(version % 26), sizeof text);
     for (int32_t i = 0; i < TREASURES_MAX; i++) {
         struct treasure *treasure = &definition->treasures[i];
-        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%d", (int)i);
-        treasure->x = 100 * i;
-        treasure->radius = treasure->points = 10;
         treasure->hint = definition_text(definition, text, sizeof text);
         assert_non_null(treasure->hint);
     }

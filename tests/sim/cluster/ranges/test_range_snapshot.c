@@ -9,6 +9,7 @@
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/snapshot/snapshot.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/range_play.h"
 
@@ -521,18 +522,12 @@ static void seal_again(struct file *file)
     }
 }
 
-static void apply(struct range_play *play, struct range_state *made, struct record *record)
+static void apply(struct range_state *made, struct record *record)
 {
     record->stamp = range_state_last_hlc(made);
-    const size_t bytes = record_bytes(record);
-    uint8_t *data = arena_take(&play->arena, bytes);
-    assert_int_equal(record_encode(record, data, bytes), STATUS_OK);
-    const struct log_entry entry = {
-        .term = 3, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
-    struct range_applied applied;
-    assert_int_equal(range_state_apply(made, 1 << 20, &entry, &play->arena, &applied), STATUS_OK);
-    for (uint32_t i = 0; i < applied.summary_count; i++)
-        summary_release(applied.summaries[i]);
+    const struct log_entry entry = sample_entry(record, 3);
+    (void)range_takes(made, 1 << 20, &entry);
+    sample_entry_free(&entry);
 }
 
 /* The restored state must still judge, close and settle. */
@@ -550,9 +545,9 @@ static void exercise(struct range_play *play, struct range_state *made)
     }
     struct record acts = {
         .kind = RECORD_ACTIONS, .count = 30, .body = body, .body_bytes = writer.used};
-    apply(play, made, &acts);
+    apply(made, &acts);
     struct record closes = {.kind = RECORD_CLOSE, .epoch = range_state_open_epoch(made)};
-    apply(play, made, &closes);
+    apply(made, &closes);
     const struct settle_part part = {
         .from = range_state_settle_next(made),
         .through = range_state_open_epoch(made) - 1,
@@ -562,7 +557,7 @@ static void exercise(struct range_play *play, struct range_state *made)
     writer_init(&writer, body, SETTLE_PART_BYTES_MAX);
     settle_put_part(&part, &writer);
     struct record settles = {.kind = RECORD_SETTLE, .body = body, .body_bytes = writer.used};
-    apply(play, made, &settles);
+    apply(made, &settles);
 }
 
 TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)

@@ -2,19 +2,17 @@
  * stays deleted if any survivor knows of its deletion, and a frozen board is unchanged. */
 #include "cluster/values/record.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES   3
 #define EPOCH_MS 1000
 #define PLAYERS  4 /* per range */
 #define LEFT     2 /* the node that survives */
 
-static struct play play;
-
 static const struct system_state *system_left(void)
 {
-    return cluster_system(play.rig.nodes[LEFT].core);
+    return cluster_system(core(LEFT));
 }
 
 static uint64_t delete_hunt(void)
@@ -35,32 +33,17 @@ static void cut_log(uint32_t group, uint64_t from)
 
 static void lose_all(void)
 {
-    for (uint32_t node = 0; node < play.rig.count; node++)
-        rig_off(&play.rig, node);
-}
-
-static void recover(void)
-{
-    const struct recover_disk left = {
-        .disk = &play.rig.nodes[LEFT].disk, .cluster = 1, .node = play.rig.members[LEFT].id};
-    const struct recovery_config config = {
-        .cluster = 77, .self = play.rig.members[LEFT], .index_secret = 5};
-    struct disk disk;
-    disk_init(&disk);
-    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
-    rig_put_back(&play.rig, LEFT, &disk);
-    disk_fini(&disk);
-    rig_restart(&play.rig, LEFT);
-    rig_settle(&play.rig);
+    for (uint32_t node = 0; node < rig->count; node++)
+        rig_off(rig, node);
 }
 
 static void begin_at(uint32_t level)
 {
-    rig_init_at(&play.rig, level, 3, RANGES, EPOCH_MS);
+    rig_init_at(rig, level, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
-    rig_run(&play.rig, 50);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    rig_run(rig, 50);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
 }
 
 static uint32_t players_left(void)
@@ -77,17 +60,14 @@ TEST(a_pending_deletion_completes)
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     (void)delete_hunt();
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     lose_all();
     cut_log(GROUP_SYSTEM, end + 1);
-    recover();
+    recover_alone(LEFT, 1, 77);
     assert_null(system_state_find_hunt(system_left(), "harbour"));
     assert_int_equal(players_left(), PLAYERS * RANGES);
-    for (uint32_t ms = 0; players_left() > 0; ms++) {
-        assert_true(ms < 10000);
-        rig_run(&play.rig, 1);
-    }
-    assert_int_equal(play.rig.error_count, 0);
+    RIG_AWAIT(rig, players_left() == 0, 10000);
+    assert_int_equal(rig->error_count, 0);
     play_fini(&play);
 }
 
@@ -98,13 +78,13 @@ static void recover_with_late_ranges(void (*change)(void))
     for (uint32_t range = 0; range < RANGES; range++)
         ends[range] = play_log_end(&play, LEFT, range);
     change();
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     lose_all();
     for (uint32_t range = 0; range < RANGES; range++)
         cut_log(range, ends[range] + 1);
-    recover();
-    rig_run(&play.rig, 5 * EPOCH_MS);
-    assert_int_equal(play.rig.error_count, 0);
+    recover_alone(LEFT, 1, 77);
+    rig_run(rig, 5 * EPOCH_MS);
+    assert_int_equal(rig->error_count, 0);
 }
 
 static void order_deletion(void)
@@ -142,7 +122,7 @@ TEST(a_version_known_only_to_the_system_group_reaches_every_range)
 /* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
 static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 {
-    const struct disk_group *group = disk_find(&play.rig.nodes[LEFT].disk, range);
+    const struct disk_group *group = disk_find(&rig->nodes[LEFT].disk, range);
     for (uint64_t index = group->count;; index--) {
         assert_true(index > group->compacted);
         const struct log_entry *entry = &group->entries[index - 1];
@@ -165,14 +145,14 @@ TEST(an_undecided_deletion_is_cancelled)
     for (uint32_t range = 0; range < RANGES; range++)
         cut_log(range, resolve_index(range, from));
     cut_log(GROUP_SYSTEM, end + 1);
-    recover();
-    rig_run(&play.rig, 3 * EPOCH_MS);
+    recover_alone(LEFT, 1, 77);
+    rig_run(rig, 3 * EPOCH_MS);
     assert_non_null(system_state_find_hunt(system_left(), "harbour"));
     assert_int_equal(players_left(), PLAYERS * RANGES);
     /* It can be repeated. */
     play_run_to_epoch(&play, delete_hunt() + 3);
     assert_int_equal(players_left(), 0);
-    assert_int_equal(play.rig.error_count, 0);
+    assert_int_equal(rig->error_count, 0);
     play_fini(&play);
 }
 
@@ -182,21 +162,19 @@ TEST(a_purged_hunt_does_not_reappear)
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, 1);
     (void)delete_hunt();
-    for (uint32_t ms = 0; !system_state_hunt(system_left(), PLAY_HUNT)->freed; ms++) {
-        assert_true(ms < (BOARDS_KEPT + 5) * EPOCH_MS);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, system_state_hunt(system_left(), PLAY_HUNT)->freed,
+              (BOARDS_KEPT + 5) * EPOCH_MS);
     lose_all();
     cut_log(1, end + 1);
-    recover();
+    recover_alone(LEFT, 1, 77);
     assert_null(system_state_find_hunt(system_left(), "harbour"));
     assert_true(system_state_hunt(system_left(), PLAY_HUNT)->freed);
     /* A hunt created under its name is a new hunt. */
     play_define(&play, play_hunt(2));
     assert_int_equal(system_state_find_hunt(system_left(), "harbour")->number, PLAY_HUNT + 1);
-    rig_restart(&play.rig, LEFT);
-    rig_settle(&play.rig);
-    assert_int_equal(play.rig.error_count, 0);
+    rig_restart(rig, LEFT);
+    rig_settle(rig);
+    assert_int_equal(rig->error_count, 0);
     play_fini(&play);
 }
 
@@ -216,14 +194,11 @@ TEST(a_hunt_deleted_only_in_the_ranges_stays_deleted)
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     play_run_to_epoch(&play, delete_hunt());
-    for (uint32_t ms = 0; !all_have_ended(); ms++) {
-        assert_true(ms < EPOCH_MS);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, all_have_ended(), EPOCH_MS);
     assert_int_equal(players_left(), PLAYERS * RANGES);
     lose_all();
     cut_log(GROUP_SYSTEM, end + 1);
-    recover();
+    recover_alone(LEFT, 1, 77);
     assert_null(system_state_find_hunt(system_left(), "harbour"));
     assert_int_equal(players_left(), 0);
     play_fini(&play);
@@ -235,8 +210,8 @@ static struct global_board *frozen_board(void)
     const struct hunt *hunt = system_state_find_hunt(system_left(), "harbour");
     uint64_t last;
     assert_non_null(hunt);
-    assert_true(cluster_frozen(play.rig.nodes[LEFT].core, hunt, rig_epoch(&play.rig), &last));
-    return cluster_frozen_board(play.rig.nodes[LEFT].core, hunt->number, last);
+    assert_true(cluster_frozen(core(LEFT), hunt, rig_epoch(rig), &last));
+    return cluster_frozen_board(core(LEFT), hunt->number, last);
 }
 
 static uint64_t players_seen(void)
@@ -255,14 +230,14 @@ TEST(a_frozen_board_is_unchanged_by_recovery)
     definition->frozen_at_ms = (int64_t)(RIG_START_US / 1000) + 8 * EPOCH_MS;
     play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
-    while (play.rig.now_us < UINT64_C(9000) * EPOCH_MS)
-        rig_run(&play.rig, 1);
+    while (rig->now_us < UINT64_C(9000) * EPOCH_MS)
+        rig_run(rig, 1);
     play_claim_everywhere(&play, PLAYERS, PLAYERS, PLAY_OWN);
-    rig_run(&play.rig, 3 * EPOCH_MS);
+    rig_run(rig, 3 * EPOCH_MS);
     assert_int_equal(players_seen(), PLAYERS * RANGES);
     lose_all();
-    recover();
-    rig_run(&play.rig, 4 * EPOCH_MS);
+    recover_alone(LEFT, 1, 77);
+    rig_run(rig, 4 * EPOCH_MS);
     assert_int_equal(players_seen(), PLAYERS * RANGES);
     assert_int_equal(players_left(), 2 * PLAYERS * RANGES);
     play_fini(&play);

@@ -6,35 +6,33 @@
 #include "cluster/system/system_state_internal.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
-
-static struct play play;
 
 static void set_hunt_message(uint32_t node)
 {
     const struct hunt_command command = {
         .token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
-    rig_event(&play.rig, node,
-              &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
 TEST(a_command_beyond_the_cap_is_rejected_and_can_be_retried)
 {
     play_init(&play, 3, 1, EPOCH_MS, 2);
-    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    const uint32_t before = play.rig.defined_count;
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t before = rig->defined_count;
     for (uint32_t i = 0; i <= SYSTEM_REQUESTS_MAX; i++)
         set_hunt_message(leader);
-    assert_int_equal(play.rig.defined_count, before + 1);
-    assert_int_equal(play.rig.defined.token, play.token);
-    assert_int_equal(play.rig.defined.status, STATUS_NOT_LEADER);
-    rig_run(&play.rig, 100);
-    assert_int_equal(play.rig.defined_count, before + SYSTEM_REQUESTS_MAX + 1);
+    assert_int_equal(rig->defined_count, before + 1);
+    assert_int_equal(rig->defined.token, play.token);
+    assert_int_equal(rig->defined.status, STATUS_NOT_LEADER);
+    rig_run(rig, 100);
+    assert_int_equal(rig->defined_count, before + SYSTEM_REQUESTS_MAX + 1);
     set_hunt_message(leader);
-    rig_run(&play.rig, 100);
-    assert_int_equal(play.rig.defined.token, play.token);
-    assert_int_equal(play.rig.defined.status, STATUS_OK);
+    rig_run(rig, 100);
+    assert_int_equal(rig->defined.token, play.token);
+    assert_int_equal(rig->defined.status, STATUS_OK);
     play_fini(&play);
 }
 
@@ -43,7 +41,7 @@ static void ban(uint32_t node)
     const struct correction correction = {
         .kind = CORRECTION_BAN, .hunt = PLAY_HUNT, .player = play.players[0][0]};
     rig_event(
-        &play.rig, node,
+        rig, node,
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
 }
@@ -52,38 +50,38 @@ TEST(a_correction_beyond_the_cap_is_rejected_and_can_be_retried)
 {
     play_init(&play, 3, 1, EPOCH_MS, 2);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
-    const uint32_t leader = rig_leader(&play.rig, 0);
-    const uint32_t before = play.rig.answer_count;
+    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t before = rig->answer_count;
     for (uint32_t i = 0; i <= CORRECTIONS_WAITING_MAX; i++)
         ban(leader);
-    assert_int_equal(play.rig.answer_count, before + 1);
-    assert_int_equal(play.rig.answer.status, STATUS_FULL);
-    rig_run(&play.rig, 500);
-    assert_int_equal(play.rig.answer_count, before + CORRECTIONS_WAITING_MAX + 1);
+    assert_int_equal(rig->answer_count, before + 1);
+    assert_int_equal(rig->answer.status, STATUS_FULL);
+    rig_run(rig, 500);
+    assert_int_equal(rig->answer_count, before + CORRECTIONS_WAITING_MAX + 1);
     ban(leader);
-    rig_run(&play.rig, 100);
-    assert_int_equal(play.rig.answer_token, play.token);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
-    assert_int_equal(play.rig.answer.corrected.status, STATUS_OK);
+    rig_run(rig, 100);
+    assert_int_equal(rig->answer_token, play.token);
+    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_int_equal(rig->answer.corrected.status, STATUS_OK);
     play_fini(&play);
 }
 
 TEST(a_version_beyond_the_cap_of_one_epoch_is_cancelled)
 {
-    rig_init_at(&play.rig, RIG_TWO_PHASE, 1, 1, 20000);
+    rig_init_at(rig, RIG_TWO_PHASE, 1, 1, 20000);
     play_begin(&play, play_hunt(2));
     for (uint32_t i = 0; i < COMING_MAX; i++)
         play_define(&play, play_hunt(3 + i));
-    const uint64_t next = play.rig.defined.active_from_epoch;
-    const uint32_t newest = play.rig.defined.version;
+    const uint64_t next = rig->defined.active_from_epoch;
+    const uint32_t newest = rig->defined.version;
     struct definition *definition = play_hunt(1);
-    rig_define(&play.rig, 0, ++play.token, definition);
+    rig_define(rig, 0, ++play.token, definition);
     definition_free(definition);
-    rig_run(&play.rig, 6000);
-    assert_true(rig_epoch(&play.rig) < next);
-    assert_int_equal(play.rig.defined.token, play.token);
-    assert_int_equal(play.rig.defined.status, STATUS_NOT_FOUND);
-    assert_int_equal(play.rig.defined.missing_count, 1);
+    rig_run(rig, 6000);
+    assert_true(rig_epoch(rig) < next);
+    assert_int_equal(rig->defined.token, play.token);
+    assert_int_equal(rig->defined.status, STATUS_NOT_FOUND);
+    assert_int_equal(rig->defined.missing_count, 1);
 
     play_run_to_epoch(&play, next);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).definition_version, newest);
@@ -95,9 +93,9 @@ TEST(a_version_beyond_the_cap_of_one_epoch_is_cancelled)
 TEST(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns)
 {
     enum { OLD = 2, SUCCESSOR, GUEST, NODES };
-    rig_init_empty(&play.rig, NODES, 1, EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    rig_found(&play.rig, 3);
+    rig_init_empty(rig, NODES, 1, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig_found(rig, 3);
     play_begin(&play, play_hunt(2));
     roster_add(&play, SUCCESSOR, 0);
     roster_remove(&play, OLD);
@@ -106,21 +104,21 @@ TEST(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns)
     for (uint32_t i = 0; i < REMOVED_KEPT; i++) {
         roster_add(&play, GUEST, 0);
         roster_remove(&play, GUEST);
-        rig_replace_disk(&play.rig, GUEST);
+        rig_replace_disk(rig, GUEST);
     }
-    rig_run(&play.rig, 500);
-    const uint64_t id = play.rig.members[OLD].id;
-    assert_false(system_state_removed(cluster_system(play.rig.nodes[0].core), id));
+    rig_run(rig, 500);
+    const uint64_t id = rig->members[OLD].id;
+    assert_false(system_state_removed(cluster_system(core(0)), id));
 
-    rig_restart(&play.rig, OLD);
+    rig_restart(rig, OLD);
     roster_await_ready(&play, OLD);
-    assert_non_null(system_state_find_member(cluster_system(play.rig.nodes[0].core), id));
+    assert_non_null(system_state_find_member(cluster_system(core(0)), id));
     roster_await_stable(&play);
     const uint64_t token = ++play.token;
-    rig_send(&play.rig, OLD, token, &find->action, 1);
-    rig_run(&play.rig, 1000);
-    assert_non_null(rig_result(&play.rig, token, 0));
-    assert_int_equal(rig_result(&play.rig, token, 0)->outcome, OUTCOME_FOUND);
-    assert_true(rig_result(&play.rig, token, 0)->replayed);
+    rig_send(rig, OLD, token, &find->action, 1);
+    rig_run(rig, 1000);
+    assert_non_null(rig_result(rig, token, 0));
+    assert_int_equal(rig_result(rig, token, 0)->outcome, OUTCOME_FOUND);
+    assert_true(rig_result(rig, token, 0)->replayed);
     play_fini(&play);
 }

@@ -9,6 +9,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/hunts/learning.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
@@ -45,24 +46,6 @@ static struct action click(uint32_t range, uint32_t number, uint32_t seq, uint32
     };
 }
 
-static struct definition *hunt_worth(uint32_t points)
-{
-    struct definition *definition = definition_new(TREASURES);
-    assert_non_null(definition);
-    definition->treasure_count = TREASURES;
-    assert_int_equal(name_set(&definition->hunt, "harbour", 7), STATUS_OK);
-    for (uint32_t i = 0; i < TREASURES; i++) {
-        struct treasure *treasure = &definition->treasures[i];
-        char id[8];
-        const int length = snprintf(id, sizeof id, "t%u", i);
-        assert_int_equal(name_set(&treasure->id, id, (size_t)length), STATUS_OK);
-        treasure->x = 100 * (int32_t)i;
-        treasure->radius = 10;
-        treasure->points = points;
-    }
-    return definition;
-}
-
 /* Frees the definition. */
 static void put(uint64_t token, struct definition *definition)
 {
@@ -74,7 +57,7 @@ static void put(uint64_t token, struct definition *definition)
 
 static void define(uint64_t token, uint32_t points)
 {
-    put(token, hunt_worth(points));
+    put(token, sample_hunt(TREASURES, points));
 }
 
 /* Starts a cluster with version 1 of the hunt active. */
@@ -83,10 +66,7 @@ static void play_at(uint32_t level, uint32_t nodes, uint32_t ranges, uint32_t ep
     rig_init_at(&rig, level, nodes, ranges, epoch_ms);
     rig_settle(&rig);
     define(1, 10);
-    for (uint32_t ms = 0; rig.defined_count == 0; ms++) {
-        assert_true(ms < 2000);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, rig.defined_count != 0, 2000);
     assert_int_equal(rig.defined.status, STATUS_OK);
     while (rig_epoch(&rig) < rig.defined.active_from_epoch)
         rig_run(&rig, 10);
@@ -183,10 +163,7 @@ TEST(a_node_that_says_it_is_ready_takes_claims_and_changes)
 {
     rig_init(&rig, 1, 4, 10000);
     const char *reason;
-    for (uint32_t ms = 0; !cluster_ready(rig.nodes[0].core, &reason); ms++) {
-        assert_true(ms < 1000);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, cluster_ready(rig.nodes[0].core, &reason), 1000);
     const struct action action = click(3, 0, 1, 5);
     rig_send(&rig, 0, 100, &action, 1);
     define(1, 10);
@@ -347,10 +324,7 @@ TEST(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write)
 {
     play(1, 1, 1000);
     define(2, 20);
-    for (uint32_t ms = 0; rig.defined_count == 1; ms++) {
-        assert_true(ms < 2000);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, rig.defined_count != 1, 2000);
     while (rig_epoch(&rig) + 1 < rig.defined.active_from_epoch)
         rig_run(&rig, 10);
     rig_run(&rig, 500);
@@ -546,11 +520,9 @@ TEST(a_range_that_missed_many_cancelled_changes_goes_on)
     play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
     const uint32_t old = rig_leader(&rig, SILENT);
     define(2, 20);
-    for (uint32_t ms = 0;
-         range_state_learned(cluster_range_state(rig.nodes[old].core, SILENT), HUNT) < 2; ms++) {
-        assert_true(ms < 100);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig,
+              range_state_learned(cluster_range_state(rig.nodes[old].core, SILENT), HUNT) >= 2,
+              100);
     rig.silent_group = SILENT;
     if (rig.defined_count == 1)
         (void)run_until_defined(2);
@@ -572,7 +544,7 @@ TEST(a_range_that_missed_many_cancelled_changes_goes_on)
 /* Uploads a version in which equal scores share a rank. */
 static void share_ties(uint64_t token)
 {
-    struct definition *definition = hunt_worth(10);
+    struct definition *definition = sample_hunt(TREASURES, 10);
     definition->ties = TIES_SHARED;
     put(token, definition);
 }
@@ -621,11 +593,6 @@ static uint32_t node_that_leads_nothing(void)
     return RIG_NO_NODE;
 }
 
-static enum rig_fate without_system_pulls(const struct message *message)
-{
-    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
-}
-
 /* A node takes the tie rule from its ranges' logs, however stale its system state is. */
 TEST(a_node_that_has_not_heard_of_a_version_makes_the_same_boards)
 {
@@ -637,7 +604,7 @@ TEST(a_node_that_has_not_heard_of_a_version_makes_the_same_boards)
     const uint32_t behind = node_that_leads_nothing();
     assert_true(behind != RIG_NO_NODE);
     rig.nodes[behind].deaf_to = GROUP_SYSTEM;
-    rig.fate = without_system_pulls; /* or it would pull the state from others */
+    rig.fate = rig_lose_system_pulls; /* or it would pull the state from others */
     share_ties(2);
     (void)run_until_defined(2);
     assert_int_equal(rig.defined.status, STATUS_OK);
@@ -729,7 +696,7 @@ TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
 TEST(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn)
 {
     play(1, RANGES_MAX, 10000);
-    struct definition *definition = hunt_worth(20);
+    struct definition *definition = sample_hunt(TREASURES, 20);
     static char hint[HINT_BYTES_MAX];
     memset(hint, 'h', sizeof hint);
     for (uint32_t i = 0; i < TREASURES; i++)

@@ -2,7 +2,7 @@
  * once to any activity. */
 #include "cluster/raft/group.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    3
 #define RANGES   8
@@ -19,8 +19,6 @@
 /* A write, a message and its answer take a millisecond each. */
 #define CLOSED_MS 5
 
-static struct play play;
-
 /* Runs to the middle of an epoch, with all earlier ones settled. */
 static void begin(void)
 {
@@ -32,10 +30,10 @@ static void begin(void)
 static void count_ticks(uint32_t ms, uint64_t ticks[NODES])
 {
     for (uint32_t node = 0; node < NODES; node++)
-        ticks[node] = play.rig.nodes[node].ticks;
-    rig_run(&play.rig, ms);
+        ticks[node] = rig->nodes[node].ticks;
+    rig_run(rig, ms);
     for (uint32_t node = 0; node < NODES; node++)
-        ticks[node] = play.rig.nodes[node].ticks - ticks[node];
+        ticks[node] = rig->nodes[node].ticks - ticks[node];
 }
 
 TEST(an_idle_node_ticks_only_for_heartbeats_and_probes)
@@ -62,11 +60,11 @@ TEST(a_claim_wakes_every_node_involved)
 TEST(an_idle_cluster_closes_its_epoch_on_time)
 {
     begin();
-    const uint64_t next = rig_epoch(&play.rig) + 1;
+    const uint64_t next = rig_epoch(rig) + 1;
     play_run_to_epoch(&play, next);
-    rig_run(&play.rig, CLOSED_MS);
+    rig_run(rig, CLOSED_MS);
     for (uint32_t range = 0; range < RANGES; range++) {
-        const struct cluster *leader = play.rig.nodes[rig_leader(&play.rig, range)].core;
+        const struct cluster *leader = rig->nodes[rig_leader(rig, range)].core;
         assert_int_equal(range_state_open_epoch(cluster_range_state(leader, range)), next);
     }
     play_fini(&play);

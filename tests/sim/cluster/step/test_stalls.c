@@ -2,20 +2,14 @@
  * cause. */
 #include "node/turn/alarms.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES   4
 #define EPOCH_MS 500
 #define WAIT_MS  30000
 
-static struct play play;
 static struct alarms alarms;
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
 
 static int begin(void **state)
 {
@@ -24,14 +18,7 @@ static int begin(void **state)
     return 0;
 }
 
-static int end(void **state)
-{
-    (void)state;
-    play_fini(&play);
-    return 0;
-}
-
-TEST_FIXTURE(begin, end);
+TEST_FIXTURE(begin, scenario_end);
 
 static const char *warning(uint32_t node, enum alarm_kind kind)
 {
@@ -50,15 +37,15 @@ static void await_warning(uint32_t node, enum alarm_kind kind, const char *part)
     for (uint32_t ms = 0; strstr(warning(node, kind), part) == NULL; ms += 50) {
         if (ms >= WAIT_MS)
             fail_msg("node %u says \"%s\", not \"%s\"", node, alarms.text[kind], part);
-        rig_run(&play.rig, 50);
+        rig_run(rig, 50);
     }
 }
 
 /* Returns NULL if no running node has a warning. Some tests have more nodes than ranges. */
 static const char *any_warning(void)
 {
-    for (uint32_t node = 0; node < play.rig.count; node++) {
-        if (play.rig.nodes[node].off)
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (rig->nodes[node].off)
             continue;
         (void)warning(node, ALARM_MAJORITY);
         for (int kind = 0; kind < ALARM_COUNT; kind++) {
@@ -74,15 +61,15 @@ static void await_no_warning(void)
     for (uint32_t ms = 0; any_warning() != NULL; ms += 50) {
         if (ms >= WAIT_MS)
             fail_msg("a warning stays: %s", any_warning());
-        rig_run(&play.rig, 50);
+        rig_run(rig, 50);
     }
 }
 
 /* Starts a cluster with three replicas per range on some of the rig's nodes. */
 static void grow(uint32_t running, uint32_t nodes)
 {
-    rig_init_alone(&play.rig, nodes, 3, RANGES, EPOCH_MS);
-    rig_settle(&play.rig);
+    rig_init_alone(rig, nodes, 3, RANGES, EPOCH_MS);
+    rig_settle(rig);
     for (uint32_t node = 1; node < running; node++)
         roster_add(&play, node, 0);
     roster_await_stable(&play);
@@ -91,15 +78,15 @@ static void grow(uint32_t running, uint32_t nodes)
 TEST(an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders)
 {
     grow(6, 6);
-    rig_run(&play.rig, 6000);
+    rig_run(rig, 6000);
     for (uint32_t ms = 0; ms < 12000; ms += 100) {
         assert_null(any_warning());
-        rig_run(&play.rig, 100);
+        rig_run(rig, 100);
     }
-    for (uint32_t node = 0; node < play.rig.count; node++) {
+    for (uint32_t node = 0; node < rig->count; node++) {
         for (uint32_t range = 0; range < RANGES; range++)
             assert_int_equal(cluster_range_live_leader(core(node), range),
-                             play.rig.members[rig_leader(&play.rig, range)].id);
+                             rig->members[rig_leader(rig, range)].id);
     }
 }
 
@@ -111,22 +98,17 @@ TEST(a_leaderless_range_is_named_and_so_is_its_effect_on_settling)
         stranger++;
     /* A forwarded claim leaves a route to the leader. */
     play_begin(&play, play_hunt(1));
-    rig_send(&play.rig, stranger, ++play.token, &play_next_claim(&play, 2, 0, PLAY_OWN)->action, 1);
-    rig_run(&play.rig, 100);
-    play.rig.silent_group = 2;
-    for (uint32_t node = 0; node < play.rig.count; node++) {
+    rig_send(rig, stranger, ++play.token, &play_next_claim(&play, 2, 0, PLAY_OWN)->action, 1);
+    rig_run(rig, 100);
+    rig->silent_group = 2;
+    for (uint32_t node = 0; node < rig->count; node++) {
         await_warning(node, ALARM_NO_LEADER,
                       "ranges 2 have no leader although most of their voters are alive");
         await_warning(node, ALARM_SETTLING, "no epoch summary arrives from ranges 2");
         assert_int_equal(cluster_range_live_leader(core(node), 2), 0);
     }
-    play.rig.silent_group = RIG_NO_GROUP;
+    rig->silent_group = RIG_NO_GROUP;
     await_no_warning();
-}
-
-static enum rig_fate lose_summaries(const struct message *message)
-{
-    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
 }
 
 static uint64_t pulls_from; /* the first epoch that can be pulled */
@@ -140,27 +122,27 @@ static enum rig_fate lose_old_pulls(const struct message *message)
 TEST(a_leader_that_lacks_a_ledger_names_its_range)
 {
     grow(5, 5);
-    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
     uint32_t lost_range = 0;
     while (roster_holds(&play, leader, lost_range))
         assert_true(++lost_range < RANGES);
-    play.rig.fate = lose_summaries;
-    rig_run(&play.rig, 2 * EPOCH_MS);
-    pulls_from = rig_epoch(&play.rig);
-    play.rig.fate = lose_old_pulls;
+    rig->fate = rig_lose_summaries;
+    rig_run(rig, 2 * EPOCH_MS);
+    pulls_from = rig_epoch(rig);
+    rig->fate = lose_old_pulls;
     await_warning(leader, ALARM_SETTLING, "this node lacks the ledgers of ranges ");
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     await_no_warning();
 }
 
 TEST(groups_without_a_quorum_name_the_nodes_to_start)
 {
     grow(3, 3);
-    rig_off(&play.rig, 1);
-    rig_off(&play.rig, 2);
+    rig_off(rig, 1);
+    rig_off(rig, 2);
     await_warning(0, ALARM_SYSTEM_MAJORITY,
                   "nodes cannot join and hunts cannot change until n2 or n3 is back");
-    rig_run(&play.rig, 5000);
+    rig_run(rig, 5000);
     assert_string_equal(warning(0, ALARM_NO_LEADER), "");
 }
 
@@ -168,14 +150,14 @@ TEST(replicas_that_do_not_start_name_their_groups_and_voters)
 {
     grow(3, 3);
     for (uint32_t node = 0; node < 3; node++)
-        rig_off(&play.rig, node);
-    rig_restart(&play.rig, 0);
-    rig_run(&play.rig, 3000);
+        rig_off(rig, node);
+    rig_restart(rig, 0);
+    rig_run(rig, 3000);
     await_warning(0, ALARM_NOT_STARTED, "ranges 0-3 and the system group have not started");
     /* Its log is not applied, so it knows no names. */
     await_warning(0, ALARM_NOT_STARTED, "node 00000000000001f5 or node 00000000000001f6");
-    rig_restart(&play.rig, 1);
-    rig_restart(&play.rig, 2);
+    rig_restart(rig, 1);
+    rig_restart(rig, 2);
     await_no_warning();
 }
 
@@ -188,23 +170,23 @@ static enum rig_fate lose_all_but_first_chunk(const struct message *message)
 TEST(a_node_that_cannot_join_says_at_which_step)
 {
     grow(3, 4);
-    play.rig.silent_group = GROUP_SYSTEM;
-    rig_run(&play.rig, 1000);
-    rig_join(&play.rig, 3, 0);
-    rig_run(&play.rig, 1000);
+    rig->silent_group = GROUP_SYSTEM;
+    rig_run(rig, 1000);
+    rig_join(rig, 3, 0);
+    rig_run(rig, 1000);
     await_warning(3, ALARM_JOINING, "no member has admitted this node");
-    play.rig.silent_group = RIG_NO_GROUP;
-    play.rig.fate = lose_all_but_first_chunk;
+    rig->silent_group = RIG_NO_GROUP;
+    rig->fate = lose_all_but_first_chunk;
     await_warning(3, ALARM_JOINING, "the transfer of the cluster's state has not finished");
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     await_no_warning();
 }
 
 TEST(a_node_that_is_rejected_says_why)
 {
     grow(3, 4);
-    play.rig.members[3].name = play.rig.members[1].name;
-    rig_join(&play.rig, 3, 0);
+    rig->members[3].name = rig->members[1].name;
+    rig_join(rig, 3, 0);
     await_warning(3, ALARM_JOINING, "does not take this node in: another member has the same name");
 }
 
@@ -217,11 +199,10 @@ static enum rig_fate lose_appends_to_new_replicas(const struct message *message)
 TEST(moves_that_stand_still_are_reported_until_they_go_on)
 {
     grow(3, 4);
-    play.rig.fate = lose_appends_to_new_replicas;
-    rig_join(&play.rig, 3, 0);
-    await_warning(rig_leader(&play.rig, GROUP_SYSTEM), ALARM_MOVES,
-                  "replicas are to move, and wait for");
-    play.rig.fate = NULL;
+    rig->fate = lose_appends_to_new_replicas;
+    rig_join(rig, 3, 0);
+    await_warning(rig_leader(rig, GROUP_SYSTEM), ALARM_MOVES, "replicas are to move, and wait for");
+    rig->fate = NULL;
     await_no_warning();
 }
 
@@ -229,12 +210,12 @@ TEST(moves_that_stand_still_are_reported_until_they_go_on)
 TEST(the_quorum_warning_names_every_node)
 {
     static struct cluster_health health = {.ranges_stalled = 1, .missing_count = NODES_MAX};
-    rig_init_empty(&play.rig, 1, RANGES, EPOCH_MS);
-    memset(play.rig.members[0].name.text, 'n', NAME_LENGTH_MAX);
-    rig_found(&play.rig, 1);
-    rig_settle(&play.rig);
+    rig_init_empty(rig, 1, RANGES, EPOCH_MS);
+    memset(rig->members[0].name.text, 'n', NAME_LENGTH_MAX);
+    rig_found(rig, 1);
+    rig_settle(rig);
     for (uint32_t i = 0; i < NODES_MAX; i++)
-        health.missing[i] = play.rig.members[0].id;
+        health.missing[i] = rig->members[0].id;
     for (uint32_t range = 100; range < 1000; range++)
         health.stalled[range] = range % 3 != 0;
     memset(&alarms, 0, sizeof alarms);

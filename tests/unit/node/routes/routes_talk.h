@@ -20,6 +20,18 @@ static inline void call(struct stage *stage, const char *method, const char *pat
     stage_call(stage, &(struct asking){.method = method, .path = path}, &reply);
 }
 
+/* `headers` and `body`, which is JSON, may be NULL. */
+static inline void call_with(struct stage *stage, const char *method, const char *path,
+                             const char *headers, const char *body)
+{
+    const struct asking asking = {.method = method,
+                                  .path = path,
+                                  .headers = headers,
+                                  .type = body != NULL ? "application/json" : NULL,
+                                  .body = body};
+    stage_call(stage, &asking, &reply);
+}
+
 static inline json_t *parsed(void)
 {
     json_error_t error;
@@ -99,6 +111,15 @@ static inline int open_stage(void **state)
     return 0;
 }
 
+/* The cluster is founded at level 1. */
+static inline int open_first_level_stage(void **state)
+{
+    stage_level = RULES_FIRST;
+    const int status = open_stage(state);
+    stage_level = 0;
+    return status;
+}
+
 /* Uploads the hunt "harbour" and waits until it is active. */
 static inline void play_harbour(struct stage *stage, const char *text)
 {
@@ -156,6 +177,11 @@ static inline int close_stage(void **state)
 static inline bool has(const char *line)
 {
     return strstr(reply.head, line) != NULL;
+}
+
+static inline bool body_has(const char *text)
+{
+    return strstr(reply.body, text) != NULL;
 }
 
 /* Copies the last response's ETag, with its quotes. */

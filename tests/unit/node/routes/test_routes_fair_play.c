@@ -46,12 +46,7 @@ TEST_FIXTURE(NULL, end);
 
 static void ask(const char *method, const char *path, const char *headers, const char *body)
 {
-    const struct asking asking = {.method = method,
-                                  .path = path,
-                                  .headers = headers,
-                                  .type = body != NULL ? "application/json" : NULL,
-                                  .body = body};
-    stage_call(stage, &asking, &reply);
+    call_with(stage, method, path, headers, body);
 }
 
 static void ask_about(const char *method, const char *player, const char *suffix,
@@ -60,11 +55,6 @@ static void ask_about(const char *method, const char *player, const char *suffix
     char path[200];
     (void)snprintf(path, sizeof path, PATH "/players/%s%s", player, suffix);
     ask(method, path, headers, body);
-}
-
-static bool tells(const char *text)
-{
-    return strstr(reply.body, text) != NULL;
 }
 
 static void try_join(unsigned number)
@@ -107,9 +97,9 @@ TEST(a_closed_hunt_rejects_new_players_and_still_needs_tokens)
     assert_problem(403, "join_closed", "hunt");
     assert_string_equal(join(1).player, anna.player);
     get(stage, "/v1/hunts");
-    assert_true(tells("\"join_closed\":true"));
+    assert_true(body_has("\"join_closed\":true"));
     get(stage, PATH);
-    assert_true(tells("\"closed\":true"));
+    assert_true(body_has("\"closed\":true"));
     ask_about("PUT", anna.player, "/name", PUBLICLY, "{\"name\":\"Bo\"}");
     assert_int_equal(reply.status, 403);
     ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Bo\"}");
@@ -130,7 +120,7 @@ TEST(a_hunt_without_max_leaves_capacity_to_the_others)
     assert_int_equal(joined, 944); /* 8/9 of the range's 1062 */
     post(stage, "/v1/hunts/other/claims",
          "{\"claims\":[{\"player\":\"" ANNA "\",\"seq\":1,\"x\":0,\"y\":0,\"time_ms\":0}]}");
-    assert_true(tells("\"outcome\":\"found\""));
+    assert_true(body_has("\"outcome\":\"found\""));
     play_harbour(stage, HARBOUR(", max: 5000"));
     (void)join(joined);
 }
@@ -187,10 +177,10 @@ static void ban_a_flood(uint32_t ranges)
     assert_int_equal(ban_joined("", from_ms, to_ms), 0);
     pass_epochs(stage, 2);
     get(stage, PATH "/leaderboard");
-    assert_true(tells("\"players\":2,") && tells(ANNA) && tells(BO));
+    assert_true(body_has("\"players\":2,") && body_has(ANNA) && body_has(BO));
     json_t *root = get_json(stage, PATH "/events?types=banned&limit=1000");
     assert_int_equal(json_array_size(json_object_get(root, "events")), FLOOD);
-    assert_true(tells("\"reason\":\"script\""));
+    assert_true(body_has("\"reason\":\"script\""));
     json_decref(root);
     assert_int_equal(ban_joined("", 0, MOMENT_MS_MAX), 2);
 }
@@ -228,10 +218,12 @@ TEST(players_are_listed_by_misses_and_by_wrong_codes)
     }
     pass_epochs(stage, 2);
     get(stage, PATH "/players?order=misses&limit=1");
-    assert_true(tells(ANNA) && tells("\"misses\":3,\"wrong_codes\":0") && !tells("next_cursor"));
+    assert_true(body_has(ANNA) && body_has("\"misses\":3,\"wrong_codes\":0") &&
+                !body_has("next_cursor"));
     json_t *root = get_json(stage, PATH "/players?order=wrong_codes");
     assert_int_equal(json_array_size(json_object_get(root, "players")), 1);
-    assert_true(tells(BO) && tells("\"misses\":0,\"wrong_codes\":2") && tells("\"rank\":1"));
+    assert_true(body_has(BO) && body_has("\"misses\":0,\"wrong_codes\":2") &&
+                body_has("\"rank\":1"));
     json_decref(root);
     assert_get_refused(stage, PATH "/players?order=score", 400, "malformed", "order");
     assert_get_refused(stage, PATH "/players?order=misses&cursor=x", 400, "malformed", "cursor");
@@ -243,19 +235,19 @@ TEST(a_banned_player_cannot_rename_and_leaves_the_public_events)
     const struct phone anna = join(1);
     try_code(anna.player, 1, "OPEN");
     ask("GET", PATH "/events", PUBLICLY, NULL);
-    assert_true(tells("\"name\":\"Anna\""));
+    assert_true(body_has("\"name\":\"Anna\""));
     ask_about("PUT", anna.player, "/ban", NULL, "{}");
     ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
     assert_problem(403, "banned", "player");
     ask("GET", PATH "/events", PUBLICLY, NULL);
-    assert_true(tells("\"events\":[]"));
+    assert_true(body_has("\"events\":[]"));
     ask("GET", PATH "/events?cursor=latest&types=found", PUBLICLY, NULL);
-    assert_true(tells("\"events\":[]"));
+    assert_true(body_has("\"events\":[]"));
     get(stage, PATH "/events");
-    assert_true(tells("\"type\":\"found\""));
+    assert_true(body_has("\"type\":\"found\""));
     ask_about("DELETE", anna.player, "/ban", NULL, NULL);
     ask("GET", PATH "/events", PUBLICLY, NULL);
-    assert_true(tells("\"name\":\"Anna\""));
+    assert_true(body_has("\"name\":\"Anna\""));
 }
 
 TEST(a_removed_name_stays_removed_until_the_organiser_sets_one)
@@ -269,7 +261,7 @@ TEST(a_removed_name_stays_removed_until_the_organiser_sets_one)
     ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
     assert_problem(403, "name_locked", "name");
     (void)join(1);
-    assert_false(tells("\"name\""));
+    assert_false(body_has("\"name\""));
     ask_about("PUT", anna.player, "/name", NULL, "{\"name\":\"Polite\"}");
     ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
     assert_status(200);
@@ -288,12 +280,12 @@ TEST(an_erasure_is_an_event_with_a_hash_of_the_old_id)
     assert_string_equal(text_of(erased, "was_hash"),
                         "3edb9d74c74fccb0d79ae404e8ee17c5"); /* from sha256sum */
     assert_string_equal(text_of(erased, "player"), text_of(found, "player"));
-    assert_false(tells(ANNA));
+    assert_false(body_has(ANNA));
     ask_about("GET", text_of(erased, "player"), "/corrections", NULL, NULL);
-    assert_true(tells("\"corrections\":[]"));
+    assert_true(body_has("\"corrections\":[]"));
     json_decref(root);
     ask("GET", PATH "/events?types=erased", PUBLICLY, NULL);
-    assert_true(tells("\"events\":[]"));
+    assert_true(body_has("\"events\":[]"));
 
     ask_about("DELETE", other.player, "", NULL, NULL);
     try_join(1);
@@ -307,7 +299,7 @@ TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
     claim_at(stage, ANNA, 1, 0, 0);
     ask_about("DELETE", ANNA, "", NULL, NULL);
     claim_at(stage, ANNA, 1, 0, 0);
-    assert_true(tells("\"outcome\":\"found\"") && !tells("\"replayed\":true"));
+    assert_true(body_has("\"outcome\":\"found\"") && !body_has("\"replayed\":true"));
 }
 
 TEST(level_6_rejects_what_is_new_and_keeps_its_own_rules)
@@ -328,8 +320,8 @@ TEST(level_6_rejects_what_is_new_and_keeps_its_own_rules)
     ask_about("PUT", anna.player, "/name", NULL, "{\"name\":\"\"}");
     ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
     assert_status(200);
-    assert_true(last_joined_ms() > 0 && !tells("misses"));
+    assert_true(last_joined_ms() > 0 && !body_has("misses"));
     ask_about("DELETE", anna.player, "", NULL, NULL);
     get(stage, PATH "/events");
-    assert_true(tells("\"events\":[]"));
+    assert_true(body_has("\"events\":[]"));
 }

@@ -24,23 +24,12 @@ struct phone {
     char headers[200];
 };
 
-static void ask(struct stage *stage, const char *method, const char *path, const char *headers,
-                const char *body)
-{
-    const struct asking asking = {.method = method,
-                                  .path = path,
-                                  .headers = headers,
-                                  .type = body != NULL ? "application/json" : NULL,
-                                  .body = body};
-    stage_call(stage, &asking, &reply);
-}
-
 static void join(struct stage *stage, const char *key, const char *name, const char *code)
 {
     char body[400];
     (void)snprintf(body, sizeof body, "{\"key\":\"%s\",\"name\":\"%s\",\"code\":\"%s\"}", key, name,
                    code);
-    ask(stage, "POST", PATH "/join", PUBLICLY, body);
+    call_with(stage, "POST", PATH "/join", PUBLICLY, body);
 }
 
 static void take_token(struct phone *phone)
@@ -72,12 +61,7 @@ static void claim(struct stage *stage, const char *headers, const char *player, 
     (void)snprintf(body, sizeof body,
                    "{\"claims\":[{\"player\":\"%s\",\"seq\":%u,\"x\":%d,\"y\":0,\"time_ms\":0}]}",
                    player, seq, x);
-    ask(stage, "POST", PATH "/claims", headers, body);
-}
-
-static bool tells(const char *text)
-{
-    return strstr(reply.body, text) != NULL;
+    call_with(stage, "POST", PATH "/claims", headers, body);
 }
 
 static int open_joined(void **state)
@@ -91,14 +75,14 @@ TEST(the_same_key_is_the_same_player_and_token)
 {
     struct stage *stage = *state;
     const struct phone first = enter(stage, KEY);
-    assert_true(tells("\"hunt\":\"harbour\""));
-    assert_true(tells("\"name\":\"Anna\""));
-    assert_true(tells("\"last_seq\":\"0\""));
+    assert_true(body_has("\"hunt\":\"harbour\""));
+    assert_true(body_has("\"name\":\"Anna\""));
+    assert_true(body_has("\"last_seq\":\"0\""));
     assert_true(has("no-store"));
     claim(stage, first.headers, first.player, 3, 0);
-    assert_true(tells("found"));
+    assert_true(body_has("found"));
     const struct phone again = enter(stage, KEY);
-    assert_true(tells("\"last_seq\":\"3\""));
+    assert_true(body_has("\"last_seq\":\"3\""));
     assert_string_equal(again.player, first.player);
     assert_string_equal(again.token, first.token);
     const struct phone other = enter(stage, KEY2);
@@ -116,13 +100,13 @@ TEST(only_the_code_opens)
     assert_problem(422, "invalid_key", "key");
     join(stage, KEY, "\\u0007", "HAFEN");
     assert_problem(422, "invalid_name", "name");
-    ask(stage, "POST", PATH "/join", PUBLICLY, "{\"key\":\"" KEY "\"}");
+    call_with(stage, "POST", PATH "/join", PUBLICLY, "{\"key\":\"" KEY "\"}");
     assert_problem(400, "missing_field", "code");
-    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":7}");
+    call_with(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":7}");
     assert_problem(400, "wrong_type", "code");
-    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":\"HAFEN\",\"x\":7}");
+    call_with(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":\"HAFEN\",\"x\":7}");
     assert_problem(400, "unknown_field", "x");
-    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":\"HAFEN\"}");
+    call_with(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":\"HAFEN\"}");
     assert_status(200);
 }
 
@@ -138,19 +122,19 @@ TEST(an_id_alone_can_do_nothing)
     claim(stage, PUBLICLY "Authorization: Bearer p1.AAAA\r\n", anna.player, 1, 0);
     assert_problem(401, "unauthorized", "");
     claim(stage, anna.headers, anna.player, 1, 0);
-    assert_true(tells("found"));
+    assert_true(body_has("found"));
 
     (void)snprintf(path, sizeof path, PATH "/players/%s/name", anna.player);
-    ask(stage, "PUT", path, PUBLICLY, "{\"name\":\"Bo\"}");
+    call_with(stage, "PUT", path, PUBLICLY, "{\"name\":\"Bo\"}");
     assert_int_equal(reply.status, 403);
-    ask(stage, "PUT", path, bo.headers, "{\"name\":\"Bo\"}");
+    call_with(stage, "PUT", path, bo.headers, "{\"name\":\"Bo\"}");
     assert_problem(403, "other_player", "player");
-    ask(stage, "PUT", path, anna.headers, "{\"name\":\"Anne\"}");
+    call_with(stage, "PUT", path, anna.headers, "{\"name\":\"Anne\"}");
     assert_status(200);
     (void)snprintf(path, sizeof path, PATH "/players/%s/ban", bo.player);
-    ask(stage, "PUT", path, anna.headers, "{}");
+    call_with(stage, "PUT", path, anna.headers, "{}");
     assert_problem(403, "admin_only", "");
-    ask(stage, "GET", PATH "/players", anna.headers, NULL);
+    call_with(stage, "GET", PATH "/players", anna.headers, NULL);
     assert_problem(401, "unauthorized", "");
 }
 
@@ -165,19 +149,19 @@ TEST(others_see_what_the_board_shows)
     (void)snprintf(receipt, sizeof receipt, PATH "/players/%s/actions/1", anna.player);
     const char *const strangers[] = {PUBLICLY, bo.headers};
     for (size_t i = 0; i < 2; i++) {
-        ask(stage, "GET", page, strangers[i], NULL);
+        call_with(stage, "GET", page, strangers[i], NULL);
         assert_status(200);
-        assert_true(tells("\"score\":\"1\"") && tells("\"rank\":1") && tells("Anna"));
-        assert_false(tells("gate") || tells("open") || tells("last_seq"));
-        ask(stage, "GET", receipt, strangers[i], NULL);
+        assert_true(body_has("\"score\":\"1\"") && body_has("\"rank\":1") && body_has("Anna"));
+        assert_false(body_has("gate") || body_has("open") || body_has("last_seq"));
+        call_with(stage, "GET", receipt, strangers[i], NULL);
         assert_problem(401, "unauthorized", "");
     }
-    ask(stage, "GET", page, anna.headers, NULL);
-    assert_true(tells("\"found\":[\"gate\"]") && tells("last_seq"));
-    ask(stage, "GET", receipt, anna.headers, NULL);
-    assert_true(tells("found"));
+    call_with(stage, "GET", page, anna.headers, NULL);
+    assert_true(body_has("\"found\":[\"gate\"]") && body_has("last_seq"));
+    call_with(stage, "GET", receipt, anna.headers, NULL);
+    assert_true(body_has("found"));
     get(stage, page); /* the organiser, at this machine */
-    assert_true(tells("\"found\":[\"gate\"]"));
+    assert_true(body_has("\"found\":[\"gate\"]"));
 }
 
 TEST(a_new_token_ends_the_old_one_and_its_key)
@@ -187,11 +171,11 @@ TEST(a_new_token_ends_the_old_one_and_its_key)
     const struct phone before = anna;
     char path[200];
     (void)snprintf(path, sizeof path, PATH "/players/%s/token", anna.player);
-    ask(stage, "PUT", path, anna.headers, "");
+    call_with(stage, "PUT", path, anna.headers, "");
     assert_problem(403, "admin_only", "");
-    ask(stage, "PUT", PATH "/players/" PLAYER "/token", NULL, "");
+    call_with(stage, "PUT", PATH "/players/" PLAYER "/token", NULL, "");
     assert_problem(404, "unknown_player", "player");
-    ask(stage, "PUT", path, NULL, "");
+    call_with(stage, "PUT", path, NULL, "");
     take_token(&anna);
     assert_string_equal(anna.player, before.player);
     assert_string_not_equal(anna.token, before.token);
@@ -199,15 +183,15 @@ TEST(a_new_token_ends_the_old_one_and_its_key)
     claim(stage, before.headers, anna.player, 1, 0);
     assert_problem(401, "unauthorized", "");
     (void)snprintf(path, sizeof path, PATH "/players/%s", anna.player);
-    ask(stage, "GET", path, before.headers, NULL);
+    call_with(stage, "GET", path, before.headers, NULL);
     assert_problem(401, "unauthorized", "");
     (void)snprintf(path, sizeof path, PATH "/players/%s/name", anna.player);
-    ask(stage, "PUT", path, before.headers, "{\"name\":\"Thief\"}");
+    call_with(stage, "PUT", path, before.headers, "{\"name\":\"Thief\"}");
     assert_problem(401, "unauthorized", "");
     join(stage, KEY, "Anna", "HAFEN");
     assert_problem(401, "unauthorized", "");
     claim(stage, anna.headers, anna.player, 1, 0);
-    assert_true(tells("found"));
+    assert_true(body_has("found"));
 }
 
 TEST(joins_stop_at_the_limit)
@@ -245,14 +229,14 @@ TEST(a_limit_that_comes_later_counts_who_is_in)
 TEST(the_code_is_the_organisers)
 {
     struct stage *stage = *state;
-    ask(stage, "GET", "/v1/hunts", PUBLICLY, NULL);
+    call_with(stage, "GET", "/v1/hunts", PUBLICLY, NULL);
     assert_status(200);
-    assert_false(tells("HAFEN"));
-    assert_true(tells("\"join\":true"));
-    ask(stage, "GET", PATH, PUBLICLY, NULL);
+    assert_false(body_has("HAFEN"));
+    assert_true(body_has("\"join\":true"));
+    call_with(stage, "GET", PATH, PUBLICLY, NULL);
     assert_int_equal(reply.status, 403);
     get(stage, PATH);
-    assert_true(tells("\"join\":{\"code\":\"HAFEN\",\"max\":3}"));
+    assert_true(body_has("\"join\":{\"code\":\"HAFEN\",\"max\":3}"));
     const struct hunt *hunt =
         system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "harbour");
     assert_false(hunt_finds_public(hunt, UINT64_MAX));
@@ -271,10 +255,10 @@ TEST_WITH(without_an_entrance_a_back_end_is_trusted_as_ever, open_trusted, close
     join(stage, KEY, "Anna", "HAFEN");
     assert_problem(403, "no_join", "hunt");
     claim(stage, PUBLICLY, PLAYER, 1, 0);
-    assert_true(tells("found"));
-    ask(stage, "GET", PATH "/players/" PLAYER, PUBLICLY, NULL);
-    assert_true(tells("\"found\":[\"gate\"]"));
-    ask(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
+    assert_true(body_has("found"));
+    call_with(stage, "GET", PATH "/players/" PLAYER, PUBLICLY, NULL);
+    assert_true(body_has("\"found\":[\"gate\"]"));
+    call_with(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
     assert_status(200);
 }
 
@@ -312,9 +296,9 @@ TEST_WITH(a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active, open_st
     assert_problem(503, "unavailable", "");
     claim(stage, PUBLICLY, PLAYER, 1, 0);
     assert_int_equal(reply.status, 401);
-    ask(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
+    call_with(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
     assert_int_equal(reply.status, 401);
-    ask(stage, "GET", PATH "/info", PUBLICLY, NULL);
+    call_with(stage, "GET", PATH "/info", PUBLICLY, NULL);
     assert_problem(503, "not_ready", "");
     finish_upload(stage, upload);
     (void)enter(stage, KEY);
@@ -322,9 +306,9 @@ TEST_WITH(a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active, open_st
 
 static bool is_public_in(struct stage *stage, const char *path)
 {
-    ask(stage, "GET", path, PUBLICLY, NULL);
+    call_with(stage, "GET", path, PUBLICLY, NULL);
     assert_status(200);
-    return tells("harbour");
+    return body_has("harbour");
 }
 
 TEST(a_hunt_is_unlisted_while_any_current_version_says_so)
@@ -352,15 +336,15 @@ TEST(a_deleted_hunt_stays_unlisted)
     (void)enter(stage, KEY);
     pass_epochs(stage, 2);
     json_t *latest = get_json(stage, "/v1/epochs/latest");
-    assert_true(tells("harbour"));
+    assert_true(body_has("harbour"));
     char path[64];
     (void)snprintf(path, sizeof path, "/v1/epochs/%s", text_of(latest, "epoch"));
     json_decref(latest);
     call(stage, "DELETE", PATH);
     assert_status(200);
     for (unsigned i = 0; i < 2 * BOARDS_KEPT; i++) {
-        ask(stage, "GET", path, PUBLICLY, NULL);
-        assert_false(tells("harbour") || is_public_in(stage, "/v1/epochs/latest"));
+        call_with(stage, "GET", path, PUBLICLY, NULL);
+        assert_false(body_has("harbour") || is_public_in(stage, "/v1/epochs/latest"));
         pass_epochs(stage, 1);
     }
 }
@@ -371,7 +355,7 @@ TEST(an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id)
     (void)enter(stage, KEY);
     pass_epochs(stage, 2);
     json_t *latest = get_json(stage, "/v1/epochs/latest");
-    assert_true(tells("harbour"));
+    assert_true(body_has("harbour"));
     char path[64];
     (void)snprintf(path, sizeof path, "/v1/epochs/%s", text_of(latest, "epoch"));
     json_decref(latest);
@@ -380,7 +364,7 @@ TEST(an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id)
     put_hunt(stage, PATH, JOINED);
     assert_status(200);
     get(stage, path);
-    assert_true(tells("\"hunts\":[{\"players\":1,"));
+    assert_true(body_has("\"hunts\":[{\"players\":1,"));
     assert_false(is_public_in(stage, path));
 }
 
@@ -404,7 +388,7 @@ static void assert_rejected(struct stage *stage, const struct phone *phone, cons
     for (size_t i = 0; i < sizeof reads / sizeof reads[0]; i++) {
         char path[200];
         (void)snprintf(path, sizeof path, PATH "/players/%s%s", phone->player, reads[i]);
-        ask(stage, "GET", path, phone->headers, NULL);
+        call_with(stage, "GET", path, phone->headers, NULL);
         assert_problem(401, "unauthorized", "");
         json_t *root = parsed();
         assert_string_equal(json_object_get(root, "why") != NULL ? text_of(root, "why") : "", why);
@@ -418,7 +402,7 @@ static void order(struct stage *stage, const char *method, const struct phone *p
 {
     char path[200];
     (void)snprintf(path, sizeof path, PATH "/players/%s%s", phone->player, what);
-    ask(stage, method, path, NULL, body);
+    call_with(stage, method, path, NULL, body);
     assert_status(200);
 }
 
@@ -442,7 +426,7 @@ TEST(a_rejected_token_is_told_why)
     assert_rejected(stage, &anna, "other_hunt");
     assert_rejected(stage, &forged, "");
     claim(stage, anna.headers, anna.player, 1, 0);
-    assert_true(tells("\"why\":\"other_hunt\""));
+    assert_true(body_has("\"why\":\"other_hunt\""));
 }
 
 /* Creates the hunt again under the same number, and lets the key join it. */
@@ -456,7 +440,7 @@ static struct phone enter_next_creation(struct stage *stage)
     assert_int_equal(system_state_find_hunt(system, "harbour")->number, 0);
     const struct phone phone = enter(stage, KEY);
     claim(stage, phone.headers, phone.player, 1, 0);
-    assert_true(tells("found"));
+    assert_true(body_has("found"));
     return phone;
 }
 
@@ -489,13 +473,13 @@ TEST_WITH(a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_
     assert_int_equal(cluster_level(stage->node.cluster), RULES_NEWEST);
     play_harbour(stage, "title: Edited\n" JOINED);
     claim(stage, first.headers, first.player, 1, 0);
-    assert_true(tells("found"));
+    assert_true(body_has("found"));
 
     const struct phone second = enter_next_creation(stage);
     assert_opens_another_hunt(stage, &first);
     play_harbour(stage, "title: Edited\n" JOINED);
     claim(stage, second.headers, second.player, 2, 100);
-    assert_true(tells("found"));
+    assert_true(body_has("found"));
 
     (void)enter_next_creation(stage);
     assert_opens_another_hunt(stage, &second);
@@ -505,7 +489,7 @@ static void get_around(struct stage *stage, const struct phone *phone)
 {
     char path[200];
     (void)snprintf(path, sizeof path, PATH "/leaderboard/around/%s", phone->player);
-    ask(stage, "GET", path, PUBLICLY, NULL);
+    call_with(stage, "GET", path, PUBLICLY, NULL);
     assert_status(200);
 }
 
@@ -537,7 +521,7 @@ TEST_WITH(neighbours_have_the_names_that_the_board_may_show, open_unlimited, clo
     pass_epochs(stage, 3);
     get_around(stage, &phones[0]);
     for (size_t i = 0; i < 4; i++)
-        assert_true(tells(names[i]));
+        assert_true(body_has(names[i]));
 
     order(stage, "PUT", &phones[1], "/name", "{\"name\":\"\"}");
     order(stage, "PUT", &phones[2], "/ban", "{\"reason\":\"bot\"}");
@@ -545,7 +529,7 @@ TEST_WITH(neighbours_have_the_names_that_the_board_may_show, open_unlimited, clo
     pass_epochs(stage, 3);
     get_around(stage, &phones[0]);
     for (size_t i = 0; i < 4; i++)
-        assert_int_equal(tells(names[i]), i == 0);
+        assert_int_equal(body_has(names[i]), i == 0);
 }
 
 TEST_AGAIN(neighbours_have_the_names_that_the_board_may_show, open_unlimited_at_level_7,

@@ -213,15 +213,7 @@ TEST(a_command_that_a_new_run_overtakes_can_be_retried)
     assert_status(200);
 }
 
-static int open_first_level(void **state)
-{
-    stage_level = RULES_FIRST;
-    const int status = open_stage(state);
-    stage_level = 0;
-    return status;
-}
-
-TEST_WITH(the_level_says_whom_it_waits_for, open_first_level, close_stage)
+TEST_WITH(the_level_says_whom_it_waits_for, open_first_level_stage, close_stage)
 {
     struct stage *stage = *state;
     put_json(stage, PAUSE, "{}");

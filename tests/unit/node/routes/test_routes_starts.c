@@ -18,11 +18,6 @@
     "  - { id: zoo, at: { x: 100, y: 0 }, radius: 5, points: 1 }\n"                                \
     "  - { id: pond, at: { x: 200, y: 0 }, radius: 5, points: 1 }\n"
 
-static bool says(const char *text)
-{
-    return strstr(reply.body, text) != NULL;
-}
-
 static void upload(struct stage *stage, const char *type, const char *text)
 {
     stage_call(stage, &(struct asking){.method = "PUT", .path = PATH, .type = type, .body = text},
@@ -47,7 +42,7 @@ static void erase(struct stage *stage, const char *player)
                    "{\"claims\":[{\"player\":\"%s\",\"seq\":1,\"x\":100,\"y\":0,\"time_ms\":0}]}",
                    player);
     post(stage, PATH "/claims", claim);
-    assert_true(says("found"));
+    assert_true(body_has("found"));
     (void)snprintf(path, sizeof path, PATH "/players/%s", player);
     call(stage, "DELETE", path);
     assert_status(200);
@@ -61,7 +56,7 @@ TEST(a_start_applies_and_is_returned_as_uploaded)
     struct stage *stage = *state;
     play_harbour(stage, HUNT(PLAYER ": zoo, " OTHER ": gate"));
     get(stage, PATH);
-    assert_true(says("\"" PLAYER "\":\"zoo\"") && says("\"" OTHER "\":\"gate\""));
+    assert_true(body_has("\"" PLAYER "\":\"zoo\"") && body_has("\"" OTHER "\":\"gate\""));
     assert_starts_at(stage, PLAYER, "zoo");
     assert_starts_at(stage, OTHER, "gate");
 }
@@ -73,21 +68,21 @@ TEST(an_erasure_hashes_one_id_in_every_version)
     play_harbour(stage, HUNT(PLAYER ": zoo, " HASHED ": pond, " OTHER ": gate"));
     erase(stage, PLAYER);
     get(stage, PATH "?version=1");
-    assert_true(says("\"" HASHED "\":\"gate\"") && says(OTHER) && !says(PLAYER));
+    assert_true(body_has("\"" HASHED "\":\"gate\"") && body_has(OTHER) && !body_has(PLAYER));
     get(stage, PATH);
-    assert_true(says("\"" HASHED "\":\"zoo\"") && says(OTHER) && !says(PLAYER));
+    assert_true(body_has("\"" HASHED "\":\"zoo\"") && body_has(OTHER) && !body_has(PLAYER));
     char *shown = strdup(reply.body);
     upload(stage, "application/json", shown);
     free(shown);
-    assert_true(says("\"version\":2,"));
+    assert_true(body_has("\"version\":2,"));
 
     /* The organiser's own file still has the id. */
     put_hunt(stage, PATH, HUNT(PLAYER ": zoo, " OTHER ": gate"));
-    assert_true(says("\"version\":3,"));
-    assert_false(says("\"field\":\"route.starts\"")); /* nobody is moved */
+    assert_true(body_has("\"version\":3,"));
+    assert_false(body_has("\"field\":\"route.starts\"")); /* nobody is moved */
     pass_epochs(stage, 3);
     get(stage, PATH);
-    assert_true(says(HASHED) && !says(PLAYER));
+    assert_true(body_has(HASHED) && !body_has(PLAYER));
     assert_starts_at(stage, OTHER, "gate");
 }
 
@@ -102,7 +97,7 @@ TEST(an_id_overrides_its_hashed_entry)
     assert_int_equal(json_object_set_new(starts, HASHED, json_string("gate")), 0);
     char *changed = json_dumps(hunt, JSON_COMPACT);
     upload(stage, "application/json", changed);
-    assert_true(says("\"field\":\"route.starts\"")); /* the note that players are moved */
+    assert_true(body_has("\"field\":\"route.starts\"")); /* the note that players are moved */
     free(changed);
     json_decref(hunt);
     pass_epochs(stage, 5);
@@ -128,9 +123,9 @@ TEST_WITH(an_earlier_erasure_takes_effect_at_level_12, open_at_level_11, close_s
     play_harbour(stage, HUNT(PLAYER ": zoo"));
     erase(stage, PLAYER);
     get(stage, PATH);
-    assert_true(says(PLAYER));
+    assert_true(body_has(PLAYER));
     post(stage, "/v1/cluster/level/release", "");
     pass_epochs(stage, 20);
     get(stage, PATH);
-    assert_true(says(HASHED) && !says(PLAYER));
+    assert_true(body_has(HASHED) && !body_has(PLAYER));
 }

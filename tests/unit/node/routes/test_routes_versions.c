@@ -236,16 +236,7 @@ TEST(a_hunt_that_reuses_id_and_number_is_another_instance)
     assert_int_equal(number_now(stage), number);
 }
 
-/* The cluster is founded at level 1, which does not support the key. */
-static int open_first_level(void **state)
-{
-    stage_level = RULES_FIRST;
-    const int status = open_stage(state);
-    stage_level = 0;
-    return status;
-}
-
-TEST_WITH(what_older_nodes_do_not_know_waits_for_the_level, open_first_level, close_stage)
+TEST_WITH(what_older_nodes_do_not_know_waits_for_the_level, open_first_level_stage, close_stage)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(1));

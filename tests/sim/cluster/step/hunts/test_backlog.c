@@ -4,6 +4,7 @@
 #include "proto/envelope.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 200
 
@@ -13,17 +14,15 @@
 /* The range that loses its quorum, and the one that stays available. */
 enum { DOWN, UP };
 
-static struct play play;
-
 /* --- Budgets ---------------------------------------------------------------------------------- */
 
 static void begin_small(uint32_t ledgers_bytes_max, uint32_t backlog_bytes_max)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, 3, 2, EPOCH_MS);
-    play.rig.caps.ledgers_bytes = ledgers_bytes_max;
-    play.rig.caps.backlog_bytes = backlog_bytes_max;
-    rig_found(&play.rig, 3);
+    rig_init_empty(rig, 3, 2, EPOCH_MS);
+    rig->caps.ledgers_bytes = ledgers_bytes_max;
+    rig->caps.backlog_bytes = backlog_bytes_max;
+    rig_found(rig, 3);
     play_begin(&play, play_hunt(1));
 }
 
@@ -34,34 +33,34 @@ static const struct play_sent *react_for_an_epoch(void)
     const struct play_sent *sent = NULL;
     for (uint32_t i = 0; i < PLAY_EACH; i++)
         sent = play_react(&play, UP, i, &play.players[UP][(i + 1) % PLAY_EACH], &PLAY_FIRE);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
     return sent;
 }
 
 static enum outcome claim(uint32_t player, uint16_t treasure)
 {
     const struct play_sent *sent = play_claim(&play, UP, player, treasure);
-    rig_run(&play.rig, 20);
+    rig_run(rig, 20);
     return play_answer(&play, sent)->outcome;
 }
 
 TEST(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget)
 {
     begin_small(SMALL_BYTES, 0);
-    play.rig.silent_group = DOWN;
+    rig->silent_group = DOWN;
     for (uint32_t epoch = 0; epoch < 3 * BOARDS_KEPT; epoch++)
         assert_int_equal(OUTCOME_REACTED, play_answer(&play, react_for_an_epoch())->outcome);
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
-    const uint32_t leader = rig_leader(&play.rig, UP);
+    const uint32_t leader = rig_leader(rig, UP);
     struct cluster_memory memory;
-    cluster_memory(play.rig.nodes[leader].core, &memory);
+    cluster_memory(core(leader), &memory);
     assert_in_range(memory.ledgers_bytes, SMALL_BYTES / 2, SMALL_BYTES);
 
-    play.rig.silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(&play.rig));
-    assert_int_equal(leader, rig_leader(&play.rig, UP));
+    rig->silent_group = RIG_NO_GROUP;
+    play_settle(&play, rig_epoch(rig));
+    assert_int_equal(leader, rig_leader(rig, UP));
     assert_int_equal(OUTCOME_WON, play_receipt(&play, &play.sent[play.sent_count - 1]).outcome);
-    assert_int_equal(0, play.rig.error_count);
+    assert_int_equal(0, rig->error_count);
     play_fini(&play);
 }
 
@@ -69,21 +68,16 @@ TEST(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget)
 TEST(settling_resumes_after_a_thousand_epochs)
 {
     begin_small(5 * SMALL_BYTES, 0);
-    play.rig.silent_group = DOWN;
+    rig->silent_group = DOWN;
     for (uint32_t epoch = 0; epoch < 1000; epoch++) {
         (void)play_react(&play, UP, epoch % PLAY_EACH, &play.players[DOWN][0], &PLAY_FIRE);
-        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+        play_run_to_epoch(&play, rig_epoch(rig) + 1);
     }
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
-    play.rig.silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(&play.rig));
+    rig->silent_group = RIG_NO_GROUP;
+    play_settle(&play, rig_epoch(rig));
     assert_int_equal(OUTCOME_WON, play_receipt(&play, &play.sent[play.sent_count - 1]).outcome);
     play_fini(&play);
-}
-
-static enum rig_fate lose_summaries(const struct message *message)
-{
-    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
 }
 
 /* Four nodes and three replicas, so that a leader lacks a range and has to pull its ledgers. */
@@ -91,26 +85,26 @@ TEST(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds)
 {
     const uint32_t ranges = 4;
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, 4, ranges, EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    rig_found(&play.rig, 3);
+    rig_init_empty(rig, 4, ranges, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig_found(rig, 3);
     roster_add(&play, 3, 0);
     roster_await_stable(&play);
     play_begin(&play, play_hunt(1));
-    const uint64_t first = rig_epoch(&play.rig);
-    play.rig.fate = lose_summaries;
+    const uint64_t first = rig_epoch(rig);
+    rig->fate = rig_lose_summaries;
     for (uint32_t epoch = 0; epoch < 100; epoch++) {
         for (uint32_t range = 0; range < ranges; range++)
             (void)play_react(&play, range, epoch % PLAY_EACH, &play.players[0][0], &PLAY_FIRE);
-        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+        play_run_to_epoch(&play, rig_epoch(rig) + 1);
     }
     uint64_t settled = 0;
-    (void)cluster_settled(play.rig.nodes[0].core, &settled);
+    (void)cluster_settled(core(0), &settled);
     assert_true(settled <= first);
 
-    play.rig.fate = NULL;
-    rig_run(&play.rig, 2000);
-    assert_true(cluster_settled(play.rig.nodes[0].core, &settled));
+    rig->fate = NULL;
+    rig_run(rig, 2000);
+    assert_true(cluster_settled(core(0), &settled));
     assert_true(settled >= first + 100);
     play_fini(&play);
 }
@@ -120,27 +114,27 @@ TEST(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest)
 {
     enum { NODES = 6, RANGES = 6, EPOCHS = 2 * BOARDS_KEPT };
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    play.rig.caps = (struct caps){.ledgers_bytes = 1, .summary_pulls = 1};
-    rig_found(&play.rig, 3);
+    rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->caps = (struct caps){.ledgers_bytes = 1, .summary_pulls = 1};
+    rig_found(rig, 3);
     for (uint32_t node = 3; node < NODES; node++)
         roster_add(&play, node, 0);
     roster_await_stable(&play);
     play_begin(&play, play_hunt(1));
-    const uint64_t first = rig_epoch(&play.rig);
-    play.rig.fate = lose_summaries;
+    const uint64_t first = rig_epoch(rig);
+    rig->fate = rig_lose_summaries;
     for (uint32_t epoch = 0; epoch < EPOCHS; epoch++) {
         for (uint32_t range = 0; range < RANGES; range++)
             (void)play_react(&play, range, epoch % PLAY_EACH, &play.players[0][0], &PLAY_FIRE);
-        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+        play_run_to_epoch(&play, rig_epoch(rig) + 1);
     }
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     uint64_t settled = 0;
     for (uint32_t ms = 0; settled < first + 4; ms += 100) {
         assert_true(ms < 30000);
-        rig_run(&play.rig, 100);
-        (void)cluster_settled(play.rig.nodes[0].core, &settled);
+        rig_run(rig, 100);
+        (void)cluster_settled(core(0), &settled);
     }
     play_fini(&play);
 }
@@ -150,7 +144,7 @@ TEST(one_epoch_above_the_ledger_budget_is_settled)
     begin_small(1000, 0);
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
     (void)react_for_an_epoch();
-    play_settle(&play, rig_epoch(&play.rig));
+    play_settle(&play, rig_epoch(rig));
     assert_int_equal(OUTCOME_WON, play_receipt(&play, &play.sent[0]).outcome);
     play_fini(&play);
 }
@@ -158,7 +152,7 @@ TEST(one_epoch_above_the_ledger_budget_is_settled)
 TEST(a_full_backlog_rejects_reactions_first)
 {
     begin_small(0, SMALL_BYTES);
-    play.rig.silent_group = DOWN;
+    rig->silent_group = DOWN;
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
     for (uint32_t i = 0; play_answer(&play, react_for_an_epoch())->outcome == OUTCOME_REACTED; i++)
         assert_true(i < 10);
@@ -168,13 +162,13 @@ TEST(a_full_backlog_rejects_reactions_first)
 
     /* The count is rebuilt from the stored state. */
     for (uint32_t node = 0; node < 3; node++) {
-        rig_restart(&play.rig, node);
-        rig_run(&play.rig, 2000);
+        rig_restart(rig, node);
+        rig_run(rig, 2000);
     }
     assert_int_equal(OUTCOME_UNAVAILABLE, play_answer(&play, react_for_an_epoch())->outcome);
 
-    play.rig.silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(&play.rig) + 3);
+    rig->silent_group = RIG_NO_GROUP;
+    play_settle(&play, rig_epoch(rig) + 3);
     assert_int_equal(OUTCOME_REACTED, play_answer(&play, react_for_an_epoch())->outcome);
     play_fini(&play);
 }
@@ -183,17 +177,17 @@ TEST(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries)
 {
     const uint32_t fitting = 10;
     begin_small(0, fitting / 2 * sizeof(struct ledger_claim));
-    play.rig.silent_group = DOWN;
+    rig->silent_group = DOWN;
     for (uint32_t player = 0; player < fitting; player++)
         assert_int_equal(OUTCOME_PENDING, claim(player, PLAY_RARE));
     assert_int_equal(OUTCOME_UNAVAILABLE, claim(fitting, PLAY_BELL));
     assert_int_equal(OUTCOME_FOUND, claim(fitting, PLAY_OWN));
     const struct play_sent *retry = play_send(&play, &play.sent[0]);
-    rig_run(&play.rig, 20);
+    rig_run(rig, 20);
     assert_true(play_answer(&play, retry)->replayed);
 
-    play.rig.silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(&play.rig) + 3);
+    rig->silent_group = RIG_NO_GROUP;
+    play_settle(&play, rig_epoch(rig) + 3);
     assert_int_equal(OUTCOME_PENDING, claim(fitting, PLAY_BELL));
     play_fini(&play);
 }
@@ -214,61 +208,48 @@ static uint64_t rush(uint32_t knows, enum rig_fate (*fate)(const struct message 
 {
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, 4, 1, RUSH_EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    play.rig.settings.players_max = 2 * RUSH_CLAIMS;
+    rig_init_empty(rig, 4, 1, RUSH_EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->settings.players_max = 2 * RUSH_CLAIMS;
     for (uint32_t node = 0; node < 4; node++)
-        play.rig.nodes[node].knows = knows;
-    play.rig.level_wait_ms = 600000;
-    rig_found(&play.rig, 3);
+        rig->nodes[node].knows = knows;
+    rig->level_wait_ms = 600000;
+    rig_found(rig, 3);
     roster_add(&play, OUTSIDER, 0);
     play_begin(&play, play_hunt(SUPPLY_MAX));
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     for (uint32_t made = 0; made < RUSH_CLAIMS;) {
         for (uint32_t i = 0; i < ACTIONS_PER_REQUEST_MAX; i++, made++) {
             actions[i] = (struct action){.kind = ACTION_CLAIM, .seq = 1, .player = {.bytes = {1}}};
             memcpy(&actions[i].player.bytes[8], &made, sizeof made);
         }
-        play.rig.reply_count = 0;
-        rig_send(&play.rig, rig_leader(&play.rig, 0), 1, actions, ACTIONS_PER_REQUEST_MAX);
-        rig_run(&play.rig, 10);
-        assert_int_equal(OUTCOME_PENDING, rig_result(&play.rig, 1, 0)->outcome);
+        rig->reply_count = 0;
+        rig_send(rig, rig_leader(rig, 0), 1, actions, ACTIONS_PER_REQUEST_MAX);
+        rig_run(rig, 10);
+        assert_int_equal(OUTCOME_PENDING, rig_result(rig, 1, 0)->outcome);
     }
-    assert_true(rig_epoch(&play.rig) == epoch);
+    assert_true(rig_epoch(rig) == epoch);
     parts_sent = 0;
-    play.rig.fate = fate;
+    rig->fate = fate;
     return epoch;
-}
-
-static bool has_board(uint32_t node, uint64_t epoch)
-{
-    struct global_board *board = cluster_board(play.rig.nodes[node].core, epoch);
-    const bool complete = board != NULL && board->complete;
-    if (board != NULL)
-        global_board_release(board);
-    return complete;
 }
 
 static void await_board(uint64_t epoch)
 {
-    for (uint32_t ms = 0; !has_board(OUTSIDER, epoch); ms += 10) {
-        assert_true(ms < 4 * RUSH_EPOCH_MS);
-        rig_run(&play.rig, 10);
-    }
-    const struct summary *summary =
-        merge_summary(cluster_merge(play.rig.nodes[OUTSIDER].core), epoch, 0);
+    RIG_POLL(rig, has_complete_board(OUTSIDER, epoch), 4 * RUSH_EPOCH_MS, 10);
+    const struct summary *summary = merge_summary(cluster_merge(core(OUTSIDER)), epoch, 0);
     assert_true(summary->size > ENVELOPE_BODY_MAX);
-    assert_int_equal(0, play.rig.error_count);
+    assert_int_equal(0, rig->error_count);
 }
 
 TEST(a_summary_above_the_size_of_a_message_arrives_at_once)
 {
     const uint64_t epoch = rush(0, NULL);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, 100);
-    assert_true(has_board(OUTSIDER, epoch));
+    rig_run(rig, 100);
+    assert_true(has_complete_board(OUTSIDER, epoch));
     await_board(epoch);
-    assert_int_equal(0, play.rig.oversized);
+    assert_int_equal(0, rig->oversized);
     play_fini(&play);
 }
 
@@ -297,11 +278,11 @@ TEST(a_transfer_restarts_when_its_sender_dies)
 {
     const uint64_t epoch = rush(0, lose_later_parts);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     assert_true(parts_sent > 0);
-    assert_false(has_board(OUTSIDER, epoch));
-    rig_off(&play.rig, rig_leader(&play.rig, 0));
-    play.rig.fate = NULL;
+    assert_false(has_complete_board(OUTSIDER, epoch));
+    rig_off(rig, rig_leader(rig, 0));
+    rig->fate = NULL;
     await_board(epoch);
     play_fini(&play);
 }
@@ -337,16 +318,16 @@ TEST(older_nodes_get_no_parts_and_catch_up_once_upgraded)
 {
     const uint64_t epoch = rush(LEVEL_SUMMARY_PARTS - 1, count_parts);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, 1000);
-    assert_false(has_board(OUTSIDER, epoch));
+    rig_run(rig, 1000);
+    assert_false(has_complete_board(OUTSIDER, epoch));
     assert_int_equal(0, parts_sent);
-    assert_true(play.rig.oversized > 0);
+    assert_true(rig->oversized > 0);
     for (uint32_t node = 0; node < 4; node++) {
-        play.rig.nodes[node].knows = 0;
-        rig_restart(&play.rig, node);
-        rig_settle(&play.rig);
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+        rig_settle(rig);
     }
     await_board(epoch);
-    assert_int_equal(LEVEL_SUMMARY_PARTS - 1, cluster_level(play.rig.nodes[0].core));
+    assert_int_equal(LEVEL_SUMMARY_PARTS - 1, cluster_level(core(0)));
     play_fini(&play);
 }

@@ -5,9 +5,9 @@
 #include "cluster/ranges/range_capacity.h"
 #include "node/turn/alarms.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    3
 #define RANGES   4
@@ -18,49 +18,39 @@
 /* So few that each range can hold them all, from LEVEL_CAPACITY. */
 #define FEW 10
 
-static struct play play;
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
-
 /* Founds a cluster for FEW players on the first `founders` nodes. Level 0 is the newest. */
 static void found(uint32_t nodes, uint32_t founders, uint32_t level, uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, nodes, RANGES, EPOCH_MS);
-    play.rig.settings.replicas = NODES;
-    play.rig.settings.players_max = FEW;
-    play.rig.snapshot_bytes = snapshot_bytes;
-    play.rig.snapshot_us = snapshot_bytes != 0 ? 1000 * EPOCH_MS : 0;
+    rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
+    rig->settings.replicas = NODES;
+    rig->settings.players_max = FEW;
+    rig->snapshot_bytes = snapshot_bytes;
+    rig->snapshot_us = snapshot_bytes != 0 ? 1000 * EPOCH_MS : 0;
     for (uint32_t node = 0; node < nodes; node++)
-        play.rig.nodes[node].knows = level;
-    rig_found(&play.rig, founders);
+        rig->nodes[node].knows = level;
+    rig_found(rig, founders);
     play_begin(&play, play_hunt(2));
 }
 
 static void set_players_max(uint32_t players_max)
 {
-    const uint32_t before = play.rig.defined_count;
+    const uint32_t before = rig->defined_count;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
         .settings_command = {.token = ++play.token,
                              .change = {SETTING_PLAYERS_MAX, {.players_max = players_max}}}};
-    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
-    for (uint32_t ms = 0; play.rig.defined_count == before; ms++) {
-        assert_true(ms < WAIT_MS);
-        rig_run(&play.rig, 1);
-    }
-    assert_int_equal(play.rig.defined.status, STATUS_OK);
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    RIG_AWAIT(rig, rig->defined_count != before, WAIT_MS);
+    assert_int_equal(rig->defined.status, STATUS_OK);
 }
 
 /* Returns true if every replica on a running node has the capacity for this setting. */
 static bool all_follow(uint32_t players_max)
 {
     const uint32_t players = range_capacity_of(players_max, RANGES, LEVEL_CAPACITY).players;
-    for (uint32_t node = 0; node < play.rig.count; node++) {
-        for (uint32_t range = 0; !play.rig.nodes[node].off && range < RANGES; range++) {
+    for (uint32_t node = 0; node < rig->count; node++) {
+        for (uint32_t range = 0; !rig->nodes[node].off && range < RANGES; range++) {
             struct range_state *state = cluster_range_state(core(node), range);
             if (state != NULL &&
                 engine_usage(range_state_engine(state), RESOURCE_PLAYERS).capacity != players)
@@ -72,10 +62,7 @@ static bool all_follow(uint32_t players_max)
 
 static void await_all_follow(uint32_t players_max)
 {
-    for (uint32_t ms = 0; !all_follow(players_max); ms += 10) {
-        assert_true(ms < WAIT_MS);
-        rig_run(&play.rig, 10);
-    }
+    RIG_POLL(rig, all_follow(players_max), WAIT_MS, 10);
 }
 
 /* Retries, as a client does. */
@@ -83,10 +70,10 @@ static enum outcome join(uint32_t range, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
     for (uint32_t ms = 0; ms < WAIT_MS; ms += 50) {
-        rig_settle(&play.rig);
+        rig_settle(rig);
         (void)play_send(&play, sent);
-        rig_run(&play.rig, 50);
-        const struct result *result = rig_result(&play.rig, sent->token, 0);
+        rig_run(rig, 50);
+        const struct result *result = rig_result(rig, sent->token, 0);
         if (result != NULL && result->outcome != OUTCOME_UNAVAILABLE)
             return result->outcome;
     }
@@ -96,7 +83,7 @@ static enum outcome join(uint32_t range, uint32_t number)
 /* Adds players until the range has `count`. */
 static void fill(uint32_t range, uint32_t count)
 {
-    rig_settle(&play.rig);
+    rig_settle(rig);
     for (uint32_t n = engine_players(play_leading(&play, range)); n < count; n++)
         assert_int_equal(join(range, n), OUTCOME_FOUND);
 }
@@ -114,12 +101,12 @@ static const char *warning(uint32_t node, enum alarm_kind kind)
 /* Waits until every running node has this text, or none for "". */
 static void await_warning(enum alarm_kind kind, const char *text)
 {
-    for (uint32_t node = 0; node < play.rig.count; node++) {
-        for (uint32_t ms = 0; !play.rig.nodes[node].off && strcmp(warning(node, kind), text) != 0;
+    for (uint32_t node = 0; node < rig->count; node++) {
+        for (uint32_t ms = 0; !rig->nodes[node].off && strcmp(warning(node, kind), text) != 0;
              ms += 50) {
             if (ms >= WAIT_MS)
                 fail_msg("node %u says \"%s\", not \"%s\"", node, warning(node, kind), text);
-            rig_run(&play.rig, 50);
+            rig_run(rig, 50);
         }
     }
 }
@@ -136,7 +123,7 @@ TEST(a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss)
     fill(1, 2 * FEW);
     play_power_off(&play);
     play_power_on(&play);
-    rig_run(&play.rig, 2000);
+    rig_run(rig, 2000);
     assert_true(all_follow(2 * FEW));
     assert_int_equal(join(1, 2 * FEW), OUTCOME_FULL);
     for (uint32_t range = 0; range < RANGES; range++)
@@ -162,18 +149,18 @@ static enum rig_fate lose_capacity_records(const struct message *message)
 TEST(a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one)
 {
     found(NODES, NODES, 0, 0);
-    const uint32_t old = rig_leader(&play.rig, 0);
-    play.rig.fate = lose_capacity_records;
+    const uint32_t old = rig_leader(rig, 0);
+    rig->fate = lose_capacity_records;
     set_players_max(2 * FEW);
-    rig_run(&play.rig, 150);
+    rig_run(rig, 150);
     assert_int_equal(play_count_records(&play, old, 0, 1, RECORD_CAPACITY), 1);
     assert_int_equal(range_capacity_players_max(cluster_range_state(core(old), 0)), FEW);
-    rig_off(&play.rig, old);
-    play.rig.fate = NULL;
+    rig_off(rig, old);
+    rig->fate = NULL;
     await_all_follow(2 * FEW);
     fill(0, 2 * FEW);
-    rig_restart(&play.rig, old);
-    rig_settle(&play.rig);
+    rig_restart(rig, old);
+    rig_settle(rig);
     play_assert_replicas_agree(&play);
     play_fini(&play);
 }
@@ -185,11 +172,11 @@ TEST(a_moved_replica_has_the_raised_capacity)
     await_all_follow(3 * FEW);
     for (uint32_t range = 0; range < RANGES; range++)
         fill(range, 3 * FEW);
-    const uint32_t chunks = play.rig.chunks;
+    const uint32_t chunks = rig->chunks;
     roster_add(&play, NODES, 0);
     assert_int_equal(roster_order(&play, 0, MEMBER_STATE_DRAINING, false), STATUS_OK);
     roster_await_stable(&play);
-    assert_true(play.rig.chunks >= chunks + RANGES);
+    assert_true(rig->chunks >= chunks + RANGES);
     assert_true(all_follow(3 * FEW));
     for (uint32_t range = 0; range < RANGES; range++)
         assert_int_equal(engine_players(play_engine(&play, NODES, range)), 3 * FEW);
@@ -205,18 +192,18 @@ TEST(a_recovery_takes_the_raise_from_the_ranges_that_are_left)
     play_power_off(&play);
     play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
     play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = 2});
-    const struct recover_disk left = {.disk = &play.rig.nodes[0].disk,
-                                      .cluster = play.rig.settings.cluster_id,
-                                      .node = play.rig.members[0].id,
-                                      .settings = &play.rig.settings};
-    const struct recovery_config config = {.cluster = 77, .self = play.rig.members[0]};
+    const struct recover_disk left = {.disk = &rig->nodes[0].disk,
+                                      .cluster = rig->settings.cluster_id,
+                                      .node = rig->members[0].id,
+                                      .settings = &rig->settings};
+    const struct recovery_config config = {.cluster = 77, .self = rig->members[0]};
     struct disk disk;
     disk_init(&disk);
     assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
-    rig_put_back(&play.rig, 0, &disk);
+    rig_put_back(rig, 0, &disk);
     disk_fini(&disk);
-    rig_restart(&play.rig, 0);
-    rig_settle(&play.rig);
+    rig_restart(rig, 0);
+    rig_settle(rig);
     assert_int_equal(cluster_live_settings(core(0))->players_max, 2 * FEW);
     await_all_follow(2 * FEW);
     assert_int_equal(engine_players(play_leading(&play, 1)), FEW + 5);
@@ -243,21 +230,21 @@ static void raise_under_faults(uint64_t seed)
         const uint32_t victim = (uint32_t)rng_below(&rng, NODES);
         const uint32_t range = (uint32_t)rng_below(&rng, RANGES);
         set_players_max(players_max);
-        play.rig.fate = unreliably;
-        rig_run(&play.rig, (uint32_t)rng_below(&rng, 15));
-        rig_off(&play.rig, victim);
+        rig->fate = unreliably;
+        rig_run(rig, (uint32_t)rng_below(&rng, 15));
+        rig_off(rig, victim);
         await_all_follow(players_max);
         fill(range, players_max);
         assert_int_equal(join(range, players_max), OUTCOME_FULL);
-        rig_run(&play.rig, (uint32_t)rng_below(&rng, 6 * EPOCH_MS));
-        rig_restart(&play.rig, victim);
-        play.rig.fate = NULL;
-        rig_run(&play.rig, 1000);
-        rig_settle(&play.rig);
+        rig_run(rig, (uint32_t)rng_below(&rng, 6 * EPOCH_MS));
+        rig_restart(rig, victim);
+        rig->fate = NULL;
+        rig_run(rig, 1000);
+        rig_settle(rig);
         play_assert_replicas_agree(&play);
         assert_true(all_follow(players_max));
     }
-    assert_true(play.rig.chunks > 0);
+    assert_true(rig->chunks > 0);
     play_fini(&play);
 }
 
@@ -280,8 +267,8 @@ TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
                   "delete a hunt");
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(join(2, OLD_SHARE), OUTCOME_FULL);
-        play.rig.nodes[node].knows = 0;
-        rig_restart(&play.rig, node);
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
     }
     await_all_follow(FEW);
     fill(2, FEW);
@@ -303,7 +290,7 @@ TEST(nodes_without_a_replica_of_the_range_warn_too)
         roster_add(&play, node, 0);
     roster_await_stable(&play);
     fill(3, 7);
-    rig_run(&play.rig, 3000);
+    rig_run(rig, 3000);
     for (uint32_t node = 0; node < RIG_NODES_MAX; node++)
         assert_string_equal(warning(node, ALARM_CAPACITY_LOW), "");
     fill(3, 8);
@@ -314,9 +301,9 @@ TEST(nodes_without_a_replica_of_the_range_warn_too)
     await_warning(ALARM_CAPACITY_LOW, "");
 
     /* The last word of a failed node does not keep the warning alive. */
-    rig_off(&play.rig, rig_leader(&play.rig, 3));
-    rig_run(&play.rig, 1000);
-    rig_settle(&play.rig);
+    rig_off(rig, rig_leader(rig, 3));
+    rig_run(rig, 1000);
+    rig_settle(rig);
     set_players_max(2 * FEW);
     await_warning(ALARM_CAPACITY_FULL, "");
     await_warning(ALARM_CAPACITY_LOW, "");
@@ -330,12 +317,12 @@ TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
     found(NODES, NODES, 0, 0);
     set_players_max(PLAYERS_MAX_LIMIT - 1);
     await_all_follow(PLAYERS_MAX_LIMIT - 1);
-    rig_run(&play.rig, 200);
+    rig_run(rig, 200);
     alarms_add_stalls(&alarms, cluster_system(core(0)), &stalls);
     assert_non_null(strstr(alarms.text[ALARM_CAPACITY_LOW], "for finds and corrections: "));
     assert_non_null(strstr(alarms.text[ALARM_CAPACITY_LOW], "set players_max 100000000`"));
     set_players_max(PLAYERS_MAX_LIMIT);
-    rig_run(&play.rig, 200);
+    rig_run(rig, 200);
     memset(&alarms, 0, sizeof alarms);
     alarms_add_stalls(&alarms, cluster_system(core(0)),
                       &(struct cluster_stalls){.moves = "", .shortages.full = 7});

@@ -2,29 +2,22 @@
  * nothing behind. */
 #include "cluster/hunt_numbers.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
 #define RANGES   3
-
-static struct play play;
 
 static const struct rig_defined *delete_hunt(uint16_t hunt)
 {
     return play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt});
 }
 
-static const struct system_state *system_of(uint32_t node)
-{
-    return cluster_system(play.rig.nodes[node].core);
-}
-
 /* Counts the players and receipts that remain on running nodes. */
 static uint32_t players_left(void)
 {
     uint32_t players = 0;
-    for (uint32_t node = 0; node < play.rig.count; node++) {
-        for (uint32_t range = 0; !play.rig.nodes[node].off && range < RANGES; range++)
+    for (uint32_t node = 0; node < rig->count; node++) {
+        for (uint32_t range = 0; !rig->nodes[node].off && range < RANGES; range++)
             players += engine_players(play_engine(&play, node, range)) +
                        engine_receipts(play_engine(&play, node, range));
     }
@@ -33,17 +26,14 @@ static uint32_t players_left(void)
 
 static void run_until_forgotten(void)
 {
-    for (uint32_t ms = 0; players_left() > 0; ms++) {
-        assert_true(ms < 20000);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, players_left() == 0, 20000);
 }
 
 static void rehearse(void)
 {
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
     play_claim_everywhere(&play, 0, 5, PLAY_RARE);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     assert_true(players_left() > 0);
 }
 
@@ -70,7 +60,7 @@ TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     struct play_sent *sent = play_next_claim(&play, 1, 0, PLAY_OWN);
     (void)play_send(&play, sent);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
     assert_null(system_state_find_hunt(system_of(0), "harbour"));
     play_define(&play, play_hunt(2));
@@ -78,22 +68,22 @@ TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
     assert_non_null(again);
     assert_int_equal(again->number, PLAY_HUNT + 1);
     assert_int_equal(again->newest, 1);
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
-    rig_run(&play.rig, 20);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    rig_run(rig, 20);
     sent->action.hunt = again->number;
     (void)play_send(&play, sent);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_FOUND);
     assert_false(play_answer(&play, sent)->replayed);
     assert_int_equal(play_answer(&play, sent)->score, PLAY_OWN_POINTS);
     /* The old hunt is purged, and the new one is unaffected. */
-    rig_run(&play.rig, 4000);
+    rig_run(rig, 4000);
     for (uint32_t node = 0; node < 3; node++) {
         assert_int_equal(engine_players(play_engine(&play, node, 1)), 1);
         assert_int_equal(engine_receipts(play_engine(&play, node, 1)), 1);
     }
     (void)play_send(&play, sent);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     assert_true(play_answer(&play, sent)->replayed);
     play_assert_replicas_agree(&play);
     play_fini(&play);
@@ -102,12 +92,12 @@ TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
 /* Snapshots are taken meanwhile, and nodes restart from them. */
 TEST(deletion_completes_despite_node_failures)
 {
-    rig_init_taking(&play.rig, 3, RANGES, EPOCH_MS, 4096);
+    rig_init_taking(rig, 3, RANGES, EPOCH_MS, 4096);
     play_begin(&play, play_hunt(2));
     rehearse();
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    rig_off(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
-    rig_settle(&play.rig);
+    rig_off(rig, rig_leader(rig, GROUP_SYSTEM));
+    rig_settle(rig);
     run_until_forgotten();
     play_power_off(&play);
     play_power_on(&play);
@@ -130,14 +120,11 @@ TEST(deletion_frees_capacity_for_another_hunt)
     assert_false(system_state_has_capacity(system_of(0)));
     rehearse();
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    for (uint32_t ms = 0; !system_state_has_capacity(system_of(0)); ms++) {
-        assert_true(ms < (BOARDS_KEPT + 5) * EPOCH_MS);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, system_state_has_capacity(system_of(0)), (BOARDS_KEPT + 5) * EPOCH_MS);
     play_define(&play, play_hunt(1));
     const struct hunt *next = system_state_find_hunt(system_of(0), "harbour");
     assert_int_equal(next->number, PLAY_HUNT);
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
     play_power_off(&play);
     play_power_on(&play);
     const struct result result = play_now(&play, 0, 0, PLAY_RARE);
@@ -151,10 +138,7 @@ TEST(deletion_frees_capacity_for_another_hunt)
 
 static void await_defined(uint32_t count)
 {
-    for (uint32_t ms = 0; play.rig.defined_count < count; ms++) {
-        assert_true(ms < 12000);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, rig->defined_count >= count, 12000);
 }
 
 static struct definition *hunt_named(const char *id)
@@ -166,27 +150,24 @@ static struct definition *hunt_named(const char *id)
 
 TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
 {
-    rig_init_at(&play.rig, RIG_TWO_PHASE, 3, RANGES, 200);
+    rig_init_at(rig, RIG_TWO_PHASE, 3, RANGES, 200);
     play_begin(&play, play_hunt(2));
     const uint16_t number = PLAY_HUNT + 1;
     struct definition *definition = hunt_named("park");
-    play.rig.silent_group = 1;
-    rig_define(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), ++play.token, definition);
+    rig->silent_group = 1;
+    rig_define(rig, rig_leader(rig, GROUP_SYSTEM), ++play.token, definition);
     definition_free(definition);
-    await_defined(play.rig.defined_count + 1);
-    assert_int_equal(play.rig.defined.status, STATUS_NOT_FOUND);
+    await_defined(rig->defined_count + 1);
+    assert_int_equal(rig->defined.status, STATUS_NOT_FOUND);
     /* Like any deletion, it needs all ranges. */
     assert_int_equal(delete_hunt(number)->status, STATUS_NOT_FOUND);
-    play.rig.silent_group = RIG_NO_GROUP;
-    rig_settle(&play.rig);
+    rig->silent_group = RIG_NO_GROUP;
+    rig_settle(rig);
     assert_true(hunt_cancelled(system_state_hunt(system_of(0), number)));
     assert_non_null(engine_treasure_id(play_engine(&play, 0, 0), number, PLAY_OWN));
 
     assert_int_equal(delete_hunt(number)->status, STATUS_OK);
-    for (uint32_t ms = 0; !system_state_hunt(system_of(0), number)->freed; ms++) {
-        assert_true(ms < 10000);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, system_state_hunt(system_of(0), number)->freed, 10000);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_null(engine_treasure_id(play_engine(&play, 0, range), number, PLAY_OWN));
     play_assert_replicas_agree(&play);
@@ -197,11 +178,8 @@ TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
 
 static const struct query_reply *await_answer(void)
 {
-    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
-        assert_true(ms < 8000);
-        rig_run(&play.rig, 1);
-    }
-    return &play.rig.answer;
+    RIG_AWAIT(rig, rig->answer_token == play.token, 8000);
+    return &rig->answer;
 }
 
 static void assert_old_number_is_rejected(void)
@@ -212,12 +190,12 @@ static void assert_old_number_is_rejected(void)
         {.kind = RECORD_ENTER, .player = play.players[0][0], .bytes = ENTER_NAME_AT},
         {.kind = RECORD_RENEW, .player = play.players[0][0], .bytes = RENEW_BYTES},
     };
-    const uint32_t follower = (rig_leader(&play.rig, 0) + 1) % 3;
+    const uint32_t follower = (rig_leader(rig, 0) + 1) % 3;
     for (uint32_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         play_ask_player_command(&play, follower, &commands[i]);
         assert_int_equal(await_answer()->done.status, STATUS_NOT_LEADER);
     }
-    rig_ask(&play.rig, follower,
+    rig_ask(rig, follower,
             &(struct query){.kind = QUERY_AWARDS, .token = ++play.token, .limit = 10});
     assert_int_equal(await_answer()->status, STATUS_NOT_LEADER);
 }
@@ -239,21 +217,21 @@ static bool is_outdated(uint32_t node)
 {
     const struct hunt *hunt = system_state_find_hunt(system_of(node), "harbour");
     assert_non_null(hunt);
-    return cluster_hunt_outdated(play.rig.nodes[node].core, hunt);
+    return cluster_hunt_outdated(core(node), hunt);
 }
 
 static bool may_hold_write(uint32_t node)
 {
-    return cluster_may_hold_write(play.rig.nodes[node].core, &play.players[0][0]);
+    return cluster_may_hold_write(core(node), &play.players[0][0]);
 }
 
 /* It leads nothing, so that versions are rolled out without it. */
 static uint32_t make_follower(void)
 {
-    rig_off(&play.rig, 2);
-    rig_settle(&play.rig);
-    rig_restart(&play.rig, 2);
-    rig_settle(&play.rig);
+    rig_off(rig, 2);
+    rig_settle(rig);
+    rig_restart(rig, 2);
+    rig_settle(rig);
     return 2;
 }
 
@@ -261,25 +239,25 @@ TEST(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     const uint32_t node = make_follower();
-    play.rig.nodes[node].deaf_to = GROUP_SYSTEM;
+    rig->nodes[node].deaf_to = GROUP_SYSTEM;
     play_define(&play, play_hunt(3));
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     assert_false(is_outdated(node));
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
     play_define(&play, play_hunt(2));
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     assert_true(is_outdated(node));
-    play.rig.nodes[node].deaf_to = RIG_NO_GROUP;
-    rig_settle(&play.rig);
-    rig_run(&play.rig, 500);
+    rig->nodes[node].deaf_to = RIG_NO_GROUP;
+    rig_settle(rig);
+    rig_run(rig, 500);
     assert_false(is_outdated(node));
     play_fini(&play);
 }
 
 static void cut_off(uint32_t node, bool cut)
 {
-    play.rig.nodes[node].deaf = cut;
-    play.rig.nodes[node].mute = cut;
+    rig->nodes[node].deaf = cut;
+    rig->nodes[node].mute = cut;
 }
 
 /* In time for the earliest moment at which another hunt could get the number. */
@@ -287,20 +265,20 @@ static void assert_lease_expires_before_reuse(uint32_t node)
 {
     cut_off(node, true);
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    rig_run(&play.rig, 4000);
+    rig_run(rig, 4000);
     assert_true(may_hold_write(node));
     while (may_hold_write(node)) {
         assert_false(system_state_hunt(system_of(0), PLAY_HUNT)->freed);
-        rig_run(&play.rig, 10);
+        rig_run(rig, 10);
     }
-    assert_false(cluster_system_current(play.rig.nodes[node].core));
+    assert_false(cluster_system_current(core(node)));
     /* It still serves stale reads, with the time since which it is behind. */
     assert_false(is_outdated(node));
     cut_off(node, false);
     for (uint32_t ms = 0; system_state_find_hunt(system_of(node), "harbour") != NULL; ms++) {
         assert_true(ms < 20000);
         assert_true(!may_hold_write(node) || is_outdated(node));
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
 }
 
@@ -313,13 +291,13 @@ TEST(a_partitioned_node_stops_using_a_number_before_it_can_be_reused)
 
 TEST(a_partitioned_node_without_replicas_stops_using_a_number_too)
 {
-    rig_init_beside(&play.rig, 3, 1, EPOCH_MS);
+    rig_init_beside(rig, 3, 1, EPOCH_MS);
     play_begin(&play, play_hunt(2));
-    rig_join(&play.rig, 3, 0);
-    rig_settle(&play.rig);
+    rig_join(rig, 3, 0);
+    rig_settle(rig);
     assert_false(is_outdated(3));
     assert_true(may_hold_write(3));
-    rig_run(&play.rig, 2000);
+    rig_run(rig, 2000);
     assert_lease_expires_before_reuse(3);
     play_fini(&play);
 }
@@ -327,9 +305,9 @@ TEST(a_partitioned_node_without_replicas_stops_using_a_number_too)
 TEST(numbers_stay_usable_while_only_the_system_group_is_down)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
-    play.rig.silent_group = GROUP_SYSTEM;
+    rig->silent_group = GROUP_SYSTEM;
     for (uint32_t ms = 0; ms < BOARDS_KEPT * EPOCH_MS; ms += 100) {
-        rig_run(&play.rig, 100);
+        rig_run(rig, 100);
         for (uint32_t node = 0; node < 3; node++)
             assert_true(may_hold_write(node) && !is_outdated(node));
     }

@@ -7,8 +7,8 @@
 #include "tests/lib/sample_files.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/lib/scenario.h"
 #include "tests/sim/world/world.h"
 
 /* The first three nodes hold the system group. */
@@ -16,8 +16,6 @@
 #define FILES       6
 #define PATIENCE_MS 60000
 
-static struct play play;
-static struct rig *const rig = &play.rig;
 static uint64_t worlds = 6;
 static size_t copied_bytes; /* of copies and changes */
 
@@ -29,31 +27,12 @@ static enum rig_fate fate(const struct message *message)
     return RIG_ARRIVES;
 }
 
-static const struct system_state *state_of(uint32_t node)
-{
-    return cluster_system(rig->nodes[node].core);
-}
-
-#define AWAIT(condition)                                                                           \
-    for (uint32_t ms = 0; !(condition); ms += 10) {                                                \
-        assert_true(ms < PATIENCE_MS);                                                             \
-        rig_run(rig, 10);                                                                          \
-    }
-
-static bool all_agree(void)
-{
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    bool agree = leader != RIG_NO_NODE;
-    for (uint32_t node = 0; agree && node < NODES; node++)
-        agree = rig->nodes[node].off ||
-                system_state_digest(state_of(node)) == system_state_digest(state_of(leader));
-    return agree;
-}
+#define AWAIT(condition) RIG_POLL(rig, condition, PATIENCE_MS, 10)
 
 static enum status put(uint32_t number)
 {
     const struct file_info info = sample_file(number, FILE_BYTES_MAX - number);
-    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE)
+    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE);
     const struct hunt_command command = {
         .kind = HUNT_PUT_FILE, .hunt = PLAY_HUNT, .file = info, .content = sample_content(&info)};
     return play_ordered(&play, &command)->status;
@@ -62,19 +41,19 @@ static enum status put(uint32_t number)
 static void put_files(uint32_t from, uint32_t to)
 {
     for (uint32_t number = from; number < to; number++)
-        AWAIT(put(number) == STATUS_OK)
+        AWAIT(put(number) == STATUS_OK);
 }
 
 /* Returns the number of running nodes that have the contents. */
 static uint32_t assert_files(uint32_t count)
 {
     uint32_t holders = 0;
-    AWAIT(all_agree())
+    AWAIT(system_states_agree());
     for (uint32_t node = 0; node < NODES; node++) {
         if (rig->nodes[node].off)
             continue;
-        const struct hunt_files *files = &system_state_hunt(state_of(node), PLAY_HUNT)->files;
-        const bool holds = system_is_ours(rig->nodes[node].core);
+        const struct hunt_files *files = &system_state_hunt(system_of(node), PLAY_HUNT)->files;
+        const bool holds = system_is_ours(core(node));
         assert_int_equal(files->count, count);
         for (uint32_t i = 0; i < count; i++)
             assert_true(holds ? sample_is_intact(&files->list[i]) : files->list[i].content == NULL);
@@ -90,9 +69,9 @@ static void set_state(uint32_t node, enum member_state member_state)
                                                          .node = rig->members[node].id,
                                                          .member_state = member_state}};
     const uint32_t before = rig->defined_count;
-    AWAIT(all_agree())
+    AWAIT(system_states_agree());
     rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
-    AWAIT(rig->defined_count > before)
+    AWAIT(rig->defined_count > before);
     assert_int_equal(rig->defined.status, STATUS_OK);
 }
 
@@ -104,26 +83,13 @@ static void found(uint32_t level, uint32_t snapshot_bytes)
     rig->settings.replace_after_ms = 600000;
     rig->snapshot_bytes = snapshot_bytes;
     rig->fate = fate;
-    for (uint32_t node = 0; node < NODES; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
-    rig_settle(rig);
-    rig_join(rig, 3, 0);
-    rig_join(rig, 4, 0);
-    rig_run(rig, 5000);
+    found_three_and_join(level);
     play_define(&play, play_hunt(1));
-    AWAIT(all_agree())
+    AWAIT(system_states_agree());
     copied_bytes = 0;
 }
 
-static int end(void **state)
-{
-    (void)state;
-    rig_fini(rig);
-    return 0;
-}
-
-TEST_FIXTURE(NULL, end);
+TEST_FIXTURE(NULL, scenario_end);
 
 TEST(contents_are_in_neither_changes_nor_copies)
 {
@@ -145,12 +111,11 @@ static void move_the_group_round(void)
     for (uint32_t node = 0; node < NODES; node++) {
         set_state(node, MEMBER_STATE_DRAINING);
         put_files(FILES + node, FILES + node + 1);
-        AWAIT(cluster_voters(rig->nodes[node].core, GROUP_SYSTEM) == 0 &&
-              !system_is_ours(rig->nodes[node].core))
+        AWAIT(cluster_voters(core(node), GROUP_SYSTEM) == 0 && !system_is_ours(core(node)));
         assert_true(assert_files(FILES + node + 1) >= 3);
         set_state(node, MEMBER_STATE_FULL);
     }
-    assert_true(system_is_ours(rig->nodes[0].core) || system_is_ours(rig->nodes[1].core));
+    assert_true(system_is_ours(core(0)) || system_is_ours(core(1)));
     assert_in_range(copied_bytes, 1, 100000);
     assert_int_equal(rig->oversized, 0);
 }
@@ -177,7 +142,7 @@ TEST(files_wait_for_the_level)
         rig_restart(rig, node);
         rig_settle(rig);
     }
-    AWAIT(all_agree() && cluster_level(rig->nodes[0].core) >= LEVEL_FILES)
+    AWAIT(system_states_agree() && cluster_level(core(0)) >= LEVEL_FILES);
     put_files(0, 2);
     assert_int_equal(assert_files(2), 3);
 }
@@ -210,25 +175,9 @@ TEST(the_files_of_a_deleted_hunt_are_purged)
                      STATUS_OK);
     (void)assert_files(0);
     for (uint32_t node = 0; node < 3; node++)
-        AWAIT(cluster_purge(rig->nodes[node].core).replicas == 0)
+        AWAIT(cluster_purge(core(node)).replicas == 0);
     rig_run(rig, 100);
     assert_false(disk_has_content(0) || disk_has_content(1) || disk_has_content(2));
-}
-
-/* Of three nodes, each has every range. */
-static void recover_from_the_first(void)
-{
-    const struct recover_disk left = {
-        .disk = &rig->nodes[0].disk, .cluster = 1, .node = rig->members[0].id};
-    const struct recovery_config config = {
-        .cluster = 77, .self = rig->members[0], .index_secret = 5};
-    struct disk disk;
-    disk_init(&disk);
-    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
-    rig_put_back(rig, 0, &disk);
-    disk_fini(&disk);
-    rig_restart(rig, 0);
-    rig_settle(rig);
 }
 
 TEST(a_recovery_keeps_the_files)
@@ -237,8 +186,8 @@ TEST(a_recovery_keeps_the_files)
     put_files(0, 2);
     rig_run(rig, 100);
     play_power_off(&play);
-    recover_from_the_first();
-    const struct hunt_files *files = &system_state_hunt(state_of(0), PLAY_HUNT)->files;
+    recover_alone(0, 1, 77);
+    const struct hunt_files *files = &system_state_hunt(system_of(0), PLAY_HUNT)->files;
     assert_int_equal(files->count, 2);
     assert_true(sample_is_intact(&files->list[0]) && sample_is_intact(&files->list[1]));
 }
@@ -256,8 +205,8 @@ TEST(a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted)
     play_forge(
         &play, 0,
         &(struct effect){.kind = EFFECT_TRUNCATE, .group = GROUP_SYSTEM, .truncate.from = from});
-    recover_from_the_first();
-    assert_int_equal(system_files_bytes(state_of(0)), 0);
+    recover_alone(0, 1, 77);
+    assert_int_equal(system_files_bytes(system_of(0)), 0);
 }
 
 TEST_WITH(files_survive_random_faults, NULL, NULL)

@@ -4,23 +4,15 @@
 #include "cluster/step/state.h"
 #include "cluster/system/hunt_versions.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
 #define RANGES   6
 #define OTHER    1 /* the number of the second hunt */
 
-static struct play play;
-static struct rig *const rig = &play.rig;
-
 /* The node that hears nothing from the system group, a range that it leads, and one that it does
  * not. */
 static uint32_t late_node, late_range, prompt_range;
-
-static const struct cluster *core(uint32_t node)
-{
-    return rig->nodes[node].core;
-}
 
 static const struct hunt *system_hunt(uint16_t number)
 {
@@ -80,10 +72,8 @@ static void run_until_in_force(uint16_t hunt)
 
 static void run_until_confirmed(uint16_t hunt)
 {
-    for (uint32_t ms = 0; !hunt_version_confirmed(hunt_newest_active(system_hunt(hunt))); ms++) {
-        assert_true(ms < 2 * FOLLOWING_REPORT_MS_MAX);
-        rig_run(rig, 1);
-    }
+    RIG_AWAIT(rig, hunt_version_confirmed(hunt_newest_active(system_hunt(hunt))),
+              2 * FOLLOWING_REPORT_MS_MAX);
 }
 
 static struct result claim_in(uint16_t hunt, uint32_t range, uint32_t player, uint16_t treasure)
@@ -104,14 +94,7 @@ static bool is_missing(const struct rig_defined *reply, uint32_t range)
     return false;
 }
 
-static int finish(void **state)
-{
-    (void)state;
-    play_fini(&play);
-    return 0;
-}
-
-TEST_FIXTURE(NULL, finish);
+TEST_FIXTURE(NULL, scenario_end);
 
 /* --- A lost range ----------------------------------------------------------------------------- */
 
@@ -152,10 +135,7 @@ static void regain_the_range(void)
 {
     rig_restart(rig, down[0]);
     rig_restart(rig, down[1]);
-    for (uint32_t ms = 0; rig_leader(rig, late_range) == RIG_NO_NODE; ms++) {
-        assert_true(ms < 10000);
-        rig_run(rig, 1);
-    }
+    RIG_AWAIT(rig, rig_leader(rig, late_range) != RIG_NO_NODE, 10000);
 }
 
 /* Claims in the returned range as a client would, until the claim is judged. */
@@ -256,11 +236,6 @@ TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures)
 
 /* --- A leader that has not heard -------------------------------------------------------------- */
 
-static enum rig_fate lose_system_copies(const struct message *message)
-{
-    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
-}
-
 static void cut_a_leader_off_from_the_system(void)
 {
     late_range = prompt_range = RANGES;
@@ -270,7 +245,7 @@ static void cut_a_leader_off_from_the_system(void)
     assert_true(late_range < RANGES && prompt_range < RANGES);
     late_node = rig_leader(rig, late_range);
     rig->nodes[late_node].deaf_to = GROUP_SYSTEM;
-    rig->fate = lose_system_copies;
+    rig->fate = rig_lose_system_pulls;
 }
 
 static void let_the_leader_hear(void)
@@ -337,7 +312,7 @@ TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
     while (system_state_hunt(core(deaf)->system, OTHER) == NULL)
         rig_run(rig, 1);
     rig->nodes[deaf].deaf_to = GROUP_SYSTEM;
-    rig->fate = lose_system_copies;
+    rig->fate = rig_lose_system_pulls;
     rig_run(rig, 2 * EPOCH_MS);
     assert_null(hunt_newest_active(system_state_hunt(core(deaf)->system, OTHER)));
 

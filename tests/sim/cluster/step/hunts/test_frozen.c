@@ -1,33 +1,26 @@
 /* tests/sim/cluster/step/hunts/test_frozen.c -- Frozen boards on nodes that lag or restart, across
  * an upgrade, while a range is lost, and with more players than a board lists. */
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 200
 #define PLAYERS  3 /* per range, before the freeze and again after it */
 
-static struct play play;
-
-static const struct cluster *core_of(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
-
 static const struct hunt *hunt_on(uint32_t node)
 {
-    return system_state_hunt(cluster_system(core_of(node)), PLAY_HUNT);
+    return system_state_hunt(cluster_system(core(node)), PLAY_HUNT);
 }
 
 static void pass_epochs(uint32_t epochs)
 {
-    rig_run(&play.rig, epochs * EPOCH_MS);
+    rig_run(rig, epochs * EPOCH_MS);
 }
 
 /* Publishes a freeze a few epochs ahead, and returns its time. */
 static uint64_t publish_freeze(void)
 {
     struct definition *definition = play_hunt(2);
-    const uint64_t at_ms = (rig_epoch(&play.rig) + 4) * EPOCH_MS + EPOCH_MS / 2;
+    const uint64_t at_ms = (rig_epoch(rig) + 4) * EPOCH_MS + EPOCH_MS / 2;
     definition->has_frozen_at = true;
     definition->frozen_at_ms = (int64_t)at_ms;
     play_define(&play, definition);
@@ -47,7 +40,7 @@ static struct global_board *public_board(uint32_t node)
 {
     uint64_t epoch;
     struct global_board *board =
-        cluster_public_board(core_of(node), hunt_on(node), rig_epoch(&play.rig), &epoch);
+        cluster_public_board(core(node), hunt_on(node), rig_epoch(rig), &epoch);
     assert_non_null(board);
     return board;
 }
@@ -55,19 +48,17 @@ static struct global_board *public_board(uint32_t node)
 static void assert_frozen_on(uint32_t node)
 {
     struct global_board *board = public_board(node);
-    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players,
-                     PLAYERS * play.rig.settings.ranges);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS * rig->settings.ranges);
     global_board_release(board);
-    assert_true(
-        cluster_frozen_since(core_of(node), hunt_on(node), RIG_START_US + play.rig.now_us) != 0);
+    assert_true(cluster_frozen_since(core(node), hunt_on(node), RIG_START_US + rig->now_us) != 0);
 }
 
 static void begin(uint32_t ranges, uint32_t level)
 {
-    rig_init_empty(&play.rig, 3, ranges, EPOCH_MS);
+    rig_init_empty(rig, 3, ranges, EPOCH_MS);
     for (uint32_t node = 0; node < 3; node++)
-        play.rig.nodes[node].knows = level;
-    rig_found(&play.rig, 3);
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
     play_begin(&play, play_hunt(2));
 }
 
@@ -76,10 +67,10 @@ static uint32_t find_follower(void)
 {
     for (uint32_t node = 0;; node++) {
         uint64_t term;
-        assert_true(node < play.rig.count);
-        bool leads = cluster_leads(core_of(node), GROUP_SYSTEM, &term);
-        for (uint32_t range = 0; range < play.rig.settings.ranges; range++)
-            leads = leads || cluster_leads(core_of(node), range, &term);
+        assert_true(node < rig->count);
+        bool leads = cluster_leads(core(node), GROUP_SYSTEM, &term);
+        for (uint32_t range = 0; range < rig->settings.ranges; range++)
+            leads = leads || cluster_leads(core(node), range, &term);
         if (!leads)
             return node;
     }
@@ -89,30 +80,25 @@ TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
 {
     begin(1, LEVEL_FROZEN_FIXED - 1);
     const uint32_t node = find_follower();
-    play.rig.nodes[node].deaf_to = GROUP_SYSTEM;
+    rig->nodes[node].deaf_to = GROUP_SYSTEM;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     assert_frozen_on(node);
     play_fini(&play);
 }
 
-static enum rig_fate lose_system_pulls(const struct message *message)
-{
-    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
-}
-
 TEST(a_node_without_replicas_learns_it_from_the_summaries)
 {
-    rig_init_alone(&play.rig, 3, 1, 1, EPOCH_MS);
-    rig_settle(&play.rig);
-    rig_join(&play.rig, 1, 0);
-    rig_join(&play.rig, 2, 0);
-    rig_run(&play.rig, 5000);
+    rig_init_alone(rig, 3, 1, 1, EPOCH_MS);
+    rig_settle(rig);
+    rig_join(rig, 1, 0);
+    rig_join(rig, 2, 0);
+    rig_run(rig, 5000);
     play_begin(&play, play_hunt(2));
-    rig_run(&play.rig, 2000);
+    rig_run(rig, 2000);
     const uint32_t node = find_follower();
-    assert_null(cluster_range_state(core_of(node), 0));
-    play.rig.fate = lose_system_pulls;
+    assert_null(cluster_range_state(core(node), 0));
+    rig->fate = rig_lose_system_pulls;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     assert_frozen_on(node);
@@ -123,20 +109,20 @@ TEST(a_node_without_replicas_learns_it_from_the_summaries)
 TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
 {
     const uint32_t node = 3;
-    rig_init_alone(&play.rig, 4, 3, 2, EPOCH_MS);
-    rig_settle(&play.rig);
+    rig_init_alone(rig, 4, 3, 2, EPOCH_MS);
+    rig_settle(rig);
     play_grow(&play, 3);
-    rig_join(&play.rig, node, 0);
-    rig_run(&play.rig, 20000);
+    rig_join(rig, node, 0);
+    rig_run(rig, 20000);
     play_begin(&play, play_hunt(2));
-    const uint32_t late = cluster_range_state(core_of(node), 0) != NULL ? 0 : 1;
-    assert_null(cluster_range_state(core_of(node), 1 - late));
-    const uint32_t leader = rig_leader(&play.rig, late);
-    assert_int_not_equal(leader, rig_leader(&play.rig, GROUP_SYSTEM));
-    assert_int_not_equal(leader, rig_leader(&play.rig, 1 - late));
-    play.rig.nodes[leader].deaf_to = GROUP_SYSTEM;
-    play.rig.nodes[leader].offset_us = 20000;
-    play.rig.fate = lose_system_pulls;
+    const uint32_t late = cluster_range_state(core(node), 0) != NULL ? 0 : 1;
+    assert_null(cluster_range_state(core(node), 1 - late));
+    const uint32_t leader = rig_leader(rig, late);
+    assert_int_not_equal(leader, rig_leader(rig, GROUP_SYSTEM));
+    assert_int_not_equal(leader, rig_leader(rig, 1 - late));
+    rig->nodes[leader].deaf_to = GROUP_SYSTEM;
+    rig->nodes[leader].offset_us = 20000;
+    rig->fate = rig_lose_system_pulls;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     for (uint32_t ms = 0; ms < 2 * EPOCH_MS; ms++) {
@@ -145,7 +131,7 @@ TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
         assert_int_equal(board->missing[0], late);
         assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS);
         global_board_release(board);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
     play_fini(&play);
 }
@@ -155,32 +141,31 @@ TEST(a_slow_clock_does_not_delay_the_freeze)
     begin(1, 0);
     const uint32_t node = find_follower();
     const uint64_t at_ms = publish_freeze(), slow_us = UINT64_C(1000) * (at_ms - 150);
-    while (RIG_START_US + play.rig.now_us < slow_us)
-        rig_run(&play.rig, 1);
-    assert_int_equal(cluster_frozen_since(core_of(node), hunt_on(node), slow_us), 0);
-    rig_run(&play.rig, 151);
+    while (RIG_START_US + rig->now_us < slow_us)
+        rig_run(rig, 1);
+    assert_int_equal(cluster_frozen_since(core(node), hunt_on(node), slow_us), 0);
+    rig_run(rig, 151);
     (void)play_claim(&play, 0, 0, PLAY_OWN);
-    rig_run(&play.rig, 90);
-    assert_true(cluster_frozen_since(core_of(node), hunt_on(node), slow_us) != 0);
+    rig_run(rig, 90);
+    assert_true(cluster_frozen_since(core(node), hunt_on(node), slow_us) != 0);
     play_fini(&play);
 }
 
 TEST(a_restarted_node_knows_that_it_may_have_missed_a_freeze)
 {
-    rig_init_taking(&play.rig, 3, 1, EPOCH_MS, 200);
+    rig_init_taking(rig, 3, 1, EPOCH_MS, 200);
     play_begin(&play, play_hunt(2));
     pass_epochs(5);
     const uint32_t node = find_follower();
-    rig_off(&play.rig, node);
+    rig_off(rig, node);
     play_through_freeze();
-    rig_restart(&play.rig, node);
-    assert_non_null(cluster_settings(core_of(node)));
-    for (uint32_t ms = 0; !cluster_freezes_known(core_of(node)); ms++) {
+    rig_restart(rig, node);
+    assert_non_null(cluster_settings(core(node)));
+    for (uint32_t ms = 0; !cluster_freezes_known(core(node)); ms++) {
         assert_in_range(ms, 0, 2000);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
-    assert_true(
-        cluster_frozen_since(core_of(node), hunt_on(node), RIG_START_US + play.rig.now_us) != 0);
+    assert_true(cluster_frozen_since(core(node), hunt_on(node), RIG_START_US + rig->now_us) != 0);
     play_fini(&play);
 }
 
@@ -190,23 +175,23 @@ TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
     begin(2, LEVEL_FROZEN_FIXED - 1);
     play_through_freeze();
     pass_epochs(2 * BOARDS_KEPT);
-    assert_true(cluster_frozen(core_of(0), hunt_on(0), rig_epoch(&play.rig), &last));
-    assert_non_null(range_state_frozen(cluster_range_state(core_of(0), 0), last));
+    assert_true(cluster_frozen(core(0), hunt_on(0), rig_epoch(rig), &last));
+    assert_non_null(range_state_frozen(cluster_range_state(core(0), 0), last));
     for (uint32_t node = 0; node < 3; node++) {
-        rig_off(&play.rig, node);
-        play.rig.nodes[node].knows = 0;
-        rig_restart(&play.rig, node);
-        rig_run(&play.rig, 2000);
+        rig_off(rig, node);
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+        rig_run(rig, 2000);
     }
-    for (uint32_t ms = 0; ms < 2000 || cluster_level(core_of(0)) < LEVEL_FROZEN_FIXED; ms++) {
+    for (uint32_t ms = 0; ms < 2000 || cluster_level(core(0)) < LEVEL_FROZEN_FIXED; ms++) {
         assert_in_range(ms, 0, 60000);
         assert_frozen_on(0);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
     pass_epochs(3);
     for (uint32_t node = 0; node < 3; node++) {
         assert_frozen_on(node);
-        assert_null(range_state_frozen(cluster_range_state(core_of(node), 0), last));
+        assert_null(range_state_frozen(cluster_range_state(core(node), 0), last));
     }
     play_fini(&play);
 }
@@ -215,7 +200,7 @@ TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
 
 static void lose_range(void)
 {
-    play.rig.silent_group = LOST;
+    rig->silent_group = LOST;
     pass_epochs(2 * BOARDS_KEPT);
 }
 
@@ -246,20 +231,20 @@ TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
     const struct player_command erasure =
         play_erasure(&play.players[2][0], &play.players[2][2 * PLAYERS]);
     assert_true(is_listed(0, &ban.player) && is_listed(0, &erasure.player));
-    rig_event(&play.rig, rig_leader(&play.rig, 0),
+    rig_event(rig, rig_leader(rig, 0),
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &ban}});
     play_ask_player_command(&play, 0, &erasure);
     pass_epochs(3);
-    rig_off(&play.rig, 2);
-    rig_restart(&play.rig, 2);
-    rig_run(&play.rig, 4000);
+    rig_off(rig, 2);
+    rig_restart(rig, 2);
+    rig_run(rig, 4000);
     for (uint32_t node = 0; node < 3; node++) {
         assert_partial_on(node, 2 * PLAYERS - 1);
         assert_false(is_listed(node, &ban.player) || is_listed(node, &erasure.player));
     }
-    play.rig.silent_group = RIG_NO_GROUP;
-    rig_settle(&play.rig);
+    rig->silent_group = RIG_NO_GROUP;
+    rig_settle(rig);
     pass_epochs(5);
     struct global_board *board = public_board(0);
     assert_true(board->complete);
@@ -273,18 +258,18 @@ TEST(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks)
     begin(3, 0);
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
     const uint64_t at_ms = publish_freeze();
-    play.rig.silent_group = LOST;
+    rig->silent_group = LOST;
     for (uint32_t epochs = 6; epochs <= 2 * BOARDS_KEPT; epochs += BOARDS_KEPT) {
         pass_epochs(epochs);
         assert_partial_on(0, 2 * PLAYERS);
-        rig_ask(&play.rig, rig_leader(&play.rig, 0),
+        rig_ask(rig, rig_leader(rig, 0),
                 &(struct query){.kind = QUERY_PLAYER,
                                 .token = ++play.token,
                                 .hunt = PLAY_HUNT,
                                 .player = play.players[0][0],
                                 .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
-        assert_int_equal(play.rig.answer.player.page.score, PLAY_OWN_POINTS);
-        assert_false(play.rig.answer.player.ranked);
+        assert_int_equal(rig->answer.player.page.score, PLAY_OWN_POINTS);
+        assert_false(rig->answer.player.ranked);
     }
     assert_int_equal(play_now(&play, 0, PLAYERS, PLAY_OWN).outcome, OUTCOME_FOUND);
     pass_epochs(3);
@@ -301,15 +286,15 @@ TEST(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal)
     play_init_with(&play, 3, 1, epoch_ms, definition_copy(frozen));
     const uint32_t node = find_follower();
     play_define(&play, play_hunt(2));
-    const uint64_t reveals = play.rig.defined.active_from_epoch;
-    rig_run(&play.rig, 100);
-    play.rig.nodes[node].deaf = play.rig.nodes[node].mute = true;
+    const uint64_t reveals = rig->defined.active_from_epoch;
+    rig_run(rig, 100);
+    rig->nodes[node].deaf = rig->nodes[node].mute = true;
     play_define(&play, frozen);
-    assert_int_equal(play.rig.defined.active_from_epoch, reveals);
+    assert_int_equal(rig->defined.active_from_epoch, reveals);
     assert_int_equal(hunt_on(node)->newest, 2);
     play_run_to_epoch(&play, reveals + 1);
     uint64_t last;
-    assert_true(cluster_frozen(core_of(node), hunt_on(node), rig_epoch(&play.rig), &last));
+    assert_true(cluster_frozen(core(node), hunt_on(node), rig_epoch(rig), &last));
     play_fini(&play);
 }
 
@@ -325,26 +310,26 @@ static void claim_as(uint32_t number, uint32_t seq, uint16_t treasure)
                                   .player = numbered(number),
                                   .time_ms = (int64_t)(RIG_START_US / 1000),
                                   .x = 100 * treasure};
-    rig_send(&play.rig, 0, ++play.token, &action, 1);
+    rig_send(rig, 0, ++play.token, &action, 1);
 }
 
 /* The player who moves up was on no list at the freeze, and has taken the lead since. */
 TEST(a_ban_moves_the_next_player_onto_a_full_board)
 {
-    rig_init_empty(&play.rig, 1, 1, EPOCH_MS);
-    play.rig.settings.players_max = 2 * BOARD_TOP;
-    rig_found(&play.rig, 1);
+    rig_init_empty(rig, 1, 1, EPOCH_MS);
+    rig->settings.players_max = 2 * BOARD_TOP;
+    rig_found(rig, 1);
     play_begin(&play, play_hunt(2));
     for (uint32_t number = 0; number < BOARD_TOP + 2; number++) {
         claim_as(number, 1, PLAY_OWN);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
     (void)publish_freeze();
     pass_epochs(5);
     claim_as(BOARD_TOP, 2, PLAY_OWN + 1);
     pass_epochs(2);
     const struct correction ban = {.kind = CORRECTION_BAN, .player = numbered(0)};
-    rig_event(&play.rig, 0,
+    rig_event(rig, 0,
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &ban}});
     pass_epochs(2);

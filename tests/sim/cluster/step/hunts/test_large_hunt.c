@@ -7,15 +7,12 @@
 #include "cluster/step/snapshots/purge.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
 #define PLAYERS  20000
 #define BATCH    500
 #define NEVER    UINT32_MAX /* a snapshot threshold that no log reaches */
-
-static struct play play;
-static struct rig *const rig = &play.rig;
 
 static void check_found(const struct reply *reply)
 {
@@ -148,14 +145,14 @@ TEST(the_disk_space_is_released_before_the_boards_expire)
         delete_hunt(PLAY_HUNT);
         rig_run(rig, 4 * EPOCH_MS);
         for (uint32_t node = 0; node < 3; node++) {
-            const struct cluster_purge purge = cluster_purge(rig->nodes[node].core);
+            const struct cluster_purge purge = cluster_purge(core(node));
             assert_true(stored_bytes(node) < before / 3);
             assert_true(purge.deletions >= 2); /* makes the node rewrite its log store */
             assert_int_equal(3, purge.replicas);
         }
         rig_run(rig, (BOARDS_KEPT + 2) * EPOCH_MS);
         for (uint32_t node = 0; node < 3; node++)
-            assert_int_equal(0, cluster_purge(rig->nodes[node].core).replicas);
+            assert_int_equal(0, cluster_purge(core(node)).replicas);
         play_fini(&play);
     }
 }

@@ -3,46 +3,25 @@
 #include "cluster/step/nodes/system.h"
 #include "tests/lib/sample_organiser.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/lib/scenario.h"
 
 /* The first three nodes hold the system group, and the others a copy. */
 #define NODES       5
 #define QUOTA       30
 #define PATIENCE_MS 60000
 
-static struct play play;
-static struct rig *const rig = &play.rig;
-
-#define AWAIT(condition)                                                                           \
-    for (uint32_t waited_ms = 0; !(condition); waited_ms += 10) {                                  \
-        assert_true(waited_ms < PATIENCE_MS);                                                      \
-        rig_run(rig, 10);                                                                          \
-    }
+#define AWAIT(condition) RIG_POLL(rig, condition, PATIENCE_MS, 10)
 
 static const struct hunt *hunt_on(uint32_t node)
 {
-    return system_state_find_hunt(cluster_system(rig->nodes[node].core), "harbour");
-}
-
-static uint64_t digest_on(uint32_t node)
-{
-    return system_state_digest(cluster_system(rig->nodes[node].core));
+    return system_state_find_hunt(cluster_system(core(node)), "harbour");
 }
 
 static uint32_t await_leader(void)
 {
-    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE)
+    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE);
     return rig_leader(rig, GROUP_SYSTEM);
-}
-
-static bool all_agree(void)
-{
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    bool agree = leader != RIG_NO_NODE;
-    for (uint32_t node = 0; agree && node < rig->count; node++)
-        agree = rig->nodes[node].off || digest_on(node) == digest_on(leader);
-    return agree;
 }
 
 /* Organiser n has a quota of QUOTA + n. 0 stands for none. */
@@ -68,7 +47,7 @@ static void submit(uint32_t node, struct hunt_command command)
 
 static void assert_organiser(uint8_t number)
 {
-    AWAIT(all_agree())
+    AWAIT(system_states_agree());
     for (uint32_t node = 0; node < rig->count; node++) {
         if (rig->nodes[node].off)
             continue;
@@ -98,26 +77,13 @@ static void found(uint32_t level)
     rig->settings.replicas = 3;
     rig->settings.replace_after_ms = 600000;
     rig->snapshot_bytes = 500;
-    for (uint32_t node = 0; node < NODES; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
-    rig_settle(rig);
-    rig_join(rig, 3, 0);
-    rig_join(rig, 4, 0);
-    rig_run(rig, 5000);
+    found_three_and_join(level);
     play_define(&play, hunt_for(QUOTA));
-    AWAIT(all_agree())
+    AWAIT(system_states_agree());
     assert_false(system_is_ours(rig->nodes[NODES - 1].core));
 }
 
-static int end(void **state)
-{
-    (void)state;
-    rig_fini(rig);
-    return 0;
-}
-
-TEST_FIXTURE(NULL, end);
+TEST_FIXTURE(NULL, scenario_end);
 
 /* Pushes the earlier records out of the log, so that only snapshots have the organiser. */
 static void compact(uint32_t node)
@@ -140,7 +106,7 @@ TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
     const uint32_t leader = await_leader(), follower = (leader + 1) % 3;
     rig_off(rig, follower);
     rig_off(rig, NODES - 1);
-    AWAIT(appoint(2) == STATUS_OK)
+    AWAIT(appoint(2) == STATUS_OK);
     rig_settle(rig);
     compact(leader);
     rig_restart(rig, follower);
@@ -163,7 +129,7 @@ TEST(organisers_wait_for_the_level)
         rig_restart(rig, node);
         rig_settle(rig);
     }
-    AWAIT(appoint(1) == STATUS_OK)
+    AWAIT(appoint(1) == STATUS_OK);
     assert_organiser(1);
 }
 
@@ -177,7 +143,7 @@ TEST(a_retry_after_a_change_of_leader_wins)
         submit(leader, command_for(1 + ms));
         rig_run(rig, ms);
         rig_off(rig, leader);
-        AWAIT(appoint(retried) == STATUS_OK)
+        AWAIT(appoint(retried) == STATUS_OK);
         rig_restart(rig, leader);
         rig_run(rig, 1000);
         assert_organiser(retried);
@@ -190,7 +156,7 @@ TEST(of_a_token_and_a_larger_limit_only_the_first_applies)
     found(0);
     submit(await_leader(), command_for(1));
     submit_hunt(await_leader(), 1000);
-    AWAIT(rig->defined.token == play.token)
+    AWAIT(rig->defined.token == play.token);
     assert_int_equal(rig->defined.status, STATUS_INVALID);
     assert_organiser(1);
     assert_int_equal(appoint(0), STATUS_OK);
@@ -220,33 +186,17 @@ TEST(an_upload_during_the_deletion_does_not_create_the_hunt_again)
     assert_organiser(0);
 }
 
-/* Of three nodes, each has every range. */
-static void recover_from_the_first(uint64_t from, uint64_t to)
-{
-    const struct recover_disk left = {
-        .disk = &rig->nodes[0].disk, .cluster = from, .node = rig->members[0].id};
-    const struct recovery_config config = {
-        .cluster = to, .self = rig->members[0], .index_secret = 5};
-    struct disk disk;
-    disk_init(&disk);
-    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
-    rig_put_back(rig, 0, &disk);
-    disk_fini(&disk);
-    rig_restart(rig, 0);
-    rig_settle(rig);
-}
-
 TEST(a_recovery_keeps_the_organiser_only_with_the_system_group)
 {
     play_init_with(&play, 3, 2, 1000, hunt_for(QUOTA));
     assert_int_equal(appoint(1), STATUS_OK);
     rig_run(rig, 100);
     play_power_off(&play);
-    recover_from_the_first(1, 77);
+    recover_alone(0, 1, 77);
     assert_organiser(1);
     rig_off(rig, 0);
     play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
-    recover_from_the_first(77, 78);
+    recover_alone(0, 77, 78);
     assert_organiser(0);
     assert_int_equal(appoint(2), STATUS_OK);
     assert_organiser(2);

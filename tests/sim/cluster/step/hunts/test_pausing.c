@@ -1,11 +1,9 @@
 /* tests/sim/cluster/step/hunts/test_pausing.c -- Pausing and resuming a hunt. */
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
 #define RANGES   3
-
-static struct play play;
 
 static const struct rig_defined *order(enum hunt_command_kind kind, bool extends)
 {
@@ -25,14 +23,14 @@ static void resume_hunt(bool extends)
 {
     const struct rig_defined *defined = order(HUNT_RESUME, extends);
     assert_int_equal(defined->status, STATUS_OK);
-    assert_true(defined->active_from_epoch <= rig_epoch(&play.rig) + 2);
+    assert_true(defined->active_from_epoch <= rig_epoch(rig) + 2);
     play_run_to_epoch(&play, defined->active_from_epoch);
-    rig_run(&play.rig, 20);
+    rig_run(rig, 20);
 }
 
 static const struct hunt *known_hunt(uint32_t node)
 {
-    return system_state_hunt(cluster_system(play.rig.nodes[node].core), PLAY_HUNT);
+    return system_state_hunt(cluster_system(core(node)), PLAY_HUNT);
 }
 
 static void assert_paused(const struct result *result)
@@ -55,13 +53,13 @@ TEST(a_claim_rejected_in_a_pause_can_be_retried_with_its_seq)
         sent[range] = play_next_claim(&play, range, 0, PLAY_OWN);
         (void)play_send(&play, sent[range]);
     }
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_paused(play_answer(&play, sent[range]));
     resume_hunt(false);
     for (uint32_t range = 0; range < RANGES; range++)
         (void)play_send(&play, sent[range]);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     for (uint32_t range = 0; range < RANGES; range++) {
         assert_int_equal(play_answer(&play, sent[range])->outcome, OUTCOME_FOUND);
         assert_false(play_answer(&play, sent[range])->replayed);
@@ -75,10 +73,10 @@ TEST(a_retry_in_a_pause_returns_the_earlier_result)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     struct play_sent *found = play_next_claim(&play, 1, 0, PLAY_OWN);
     (void)play_send(&play, found);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     pause_hunt();
     (void)play_send(&play, found);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     assert_int_equal(play_answer(&play, found)->outcome, OUTCOME_FOUND);
     assert_true(play_answer(&play, found)->replayed);
     play_fini(&play);
@@ -88,7 +86,7 @@ TEST(what_was_pending_is_settled_in_a_pause)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct play_sent *sent = play_claim(&play, 2, 0, PLAY_RARE);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     const uint64_t epoch = play_answer(&play, sent)->epoch;
     pause_hunt();
     play_settle(&play, epoch);
@@ -99,15 +97,15 @@ TEST(what_was_pending_is_settled_in_a_pause)
 TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
-    play.rig.silent_group = 1;
-    rig_run(&play.rig, 3000);
+    rig->silent_group = 1;
+    rig_run(rig, 3000);
     const struct rig_defined *defined = order(HUNT_PAUSE, false);
     assert_int_equal(defined->status, STATUS_OK);
     assert_int_equal(defined->missing_count, 1);
     assert_int_equal(defined->missing[0], 1);
-    play.rig.silent_group = RIG_NO_GROUP;
-    rig_settle(&play.rig);
-    rig_run(&play.rig, 100);
+    rig->silent_group = RIG_NO_GROUP;
+    rig_settle(rig);
+    rig_run(rig, 100);
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct result result = play_now(&play, range, 0, PLAY_OWN);
         assert_paused(&result);
@@ -117,12 +115,12 @@ TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
 
 TEST(a_pause_survives_leader_changes_and_restarts)
 {
-    rig_init_taking(&play.rig, 3, RANGES, EPOCH_MS, 4096);
+    rig_init_taking(rig, 3, RANGES, EPOCH_MS, 4096);
     play_begin(&play, play_hunt(1));
     pause_hunt();
-    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    rig_off(&play.rig, leader);
-    rig_settle(&play.rig);
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    rig_off(rig, leader);
+    rig_settle(rig);
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct result result = play_now(&play, range, 1, PLAY_OWN);
         assert_paused(&result);
@@ -130,12 +128,12 @@ TEST(a_pause_survives_leader_changes_and_restarts)
     /* A repeated request returns the start of the pause. A new leader lists no range as having
      * it. */
     const uint64_t since_us = known_hunt((leader + 1) % 3)->pause.since_us;
-    rig_run(&play.rig, 11000);
+    rig_run(rig, 11000);
     pause_hunt();
     assert_true(known_hunt((leader + 1) % 3)->pause.since_us == since_us);
 
-    rig_restart(&play.rig, leader);
-    rig_run(&play.rig, 5000); /* snapshots are taken meanwhile */
+    rig_restart(rig, leader);
+    rig_run(rig, 5000); /* snapshots are taken meanwhile */
     play_power_off(&play);
     play_power_on(&play);
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -173,7 +171,7 @@ TEST(every_time_of_the_hunt_moves_by_the_pause)
     const uint32_t points = play_now(&play, 0, 0, PLAY_OWN + 1).points;
     pause_hunt();
     const uint64_t since_us = known_hunt(0)->pause.since_us;
-    rig_run(&play.rig, 30000);
+    rig_run(rig, 30000);
     resume_hunt(true);
     const struct hunt *hunt = known_hunt(1);
     const uint64_t resumed_ms = hunt->pause.until_epoch * EPOCH_MS;
@@ -200,7 +198,7 @@ static enum outcome claim_made_at(uint32_t number, int64_t time_ms)
     struct play_sent *sent = play_next_claim(&play, 0, number, PLAY_OWN);
     sent->action.time_ms = time_ms;
     (void)play_send(&play, sent);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     return play_answer(&play, sent)->outcome;
 }
 
@@ -214,7 +212,7 @@ TEST(extending_a_late_hunt_counts_only_finds_made_before_it_closed)
     play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
     play_run_to_epoch(&play, (uint64_t)closes_ms / EPOCH_MS + 2);
     pause_hunt();
-    rig_run(&play.rig, 10000);
+    rig_run(rig, 10000);
     resume_hunt(true);
     assert_int_equal(claim_made_at(0, closes_ms + 1000), OUTCOME_ENDED);
     assert_int_equal(claim_made_at(1, closes_ms - 1000), OUTCOME_FOUND);
@@ -227,7 +225,7 @@ TEST(no_time_moves_unless_a_shift_is_requested)
 {
     play_init_with(&play, 1, RANGES, EPOCH_MS, timed_hunt());
     pause_hunt();
-    rig_run(&play.rig, 30000);
+    rig_run(rig, 30000);
     resume_hunt(false);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_ENDED);
     play_fini(&play);
@@ -238,7 +236,7 @@ TEST(a_pause_during_a_pending_resume_starts_at_the_resume)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     const uint64_t resumes = order(HUNT_RESUME, false)->active_from_epoch;
-    assert_true(resumes > rig_epoch(&play.rig));
+    assert_true(resumes > rig_epoch(rig));
     pause_hunt();
     assert_true(known_hunt(0)->pause.since_us == resumes * EPOCH_MS * 1000);
     play_run_to_epoch(&play, resumes + 1);
@@ -253,25 +251,25 @@ TEST(a_pause_during_a_pending_resume_starts_at_the_resume)
 /* The first reply may have been lost while the resume is in progress. */
 TEST(a_retried_resume_waits_for_the_same_version)
 {
-    rig_init_at(&play.rig, RIG_TWO_PHASE, 3, RANGES, EPOCH_MS);
+    rig_init_at(rig, RIG_TWO_PHASE, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     pause_hunt();
     const struct cluster_event event = {
         .kind = EVENT_HUNT,
         .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true},
     };
-    const uint32_t answers = play.rig.defined_count;
-    play.rig.silent_group = 1; /* so that it cannot be decided yet */
-    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
-    rig_run(&play.rig, 1000);
-    assert_int_equal(play.rig.defined_count, answers);
+    const uint32_t answers = rig->defined_count;
+    rig->silent_group = 1; /* so that it cannot be decided yet */
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    rig_run(rig, 1000);
+    assert_int_equal(rig->defined_count, answers);
     /* The pending resume shifts the times, and this request does not ask for that. */
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_CONFLICT);
-    play.rig.silent_group = RIG_NO_GROUP;
+    rig->silent_group = RIG_NO_GROUP;
     const struct rig_defined *again = order(HUNT_RESUME, true);
     assert_int_equal(again->status, STATUS_OK);
     assert_int_equal(again->version, 2);
-    assert_int_equal(play.rig.defined_count, answers + 3);
+    assert_int_equal(rig->defined_count, answers + 3);
     assert_true(known_hunt(0)->pause.until_epoch == again->active_from_epoch);
     play_fini(&play);
 }
@@ -281,7 +279,7 @@ TEST(an_upload_does_not_end_a_pause)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     play_define(&play, play_hunt(2));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
     const struct result result = play_now(&play, 0, 0, PLAY_OWN);
     assert_paused(&result);
     assert_int_equal(result.definition_version, 2);
@@ -294,7 +292,7 @@ TEST(an_upload_does_not_end_a_pause)
 
 TEST(a_pause_is_rejected_at_an_older_level)
 {
-    rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
+    rig_init_old(rig, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     assert_int_equal(order(HUNT_PAUSE, false)->status, STATUS_UNSUPPORTED);
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_UNSUPPORTED);

@@ -6,8 +6,8 @@
 #include "tests/lib/sample_files.h"
 #include "tests/lib/sample_organiser.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES      2
 #define EPOCH_MS    500
@@ -15,29 +15,17 @@
 #define FILE_BYTES  1000
 #define PATIENCE_MS 60000
 
-static struct play play;
-static struct rig *const rig = &play.rig;
-
-#define AWAIT(condition)                                                                           \
-    for (uint32_t waited_ms = 0; !(condition); waited_ms += 5) {                                   \
-        assert_true(waited_ms < PATIENCE_MS);                                                      \
-        rig_run(rig, 5);                                                                           \
-    }
+#define AWAIT(condition) RIG_POLL(rig, condition, PATIENCE_MS, 5)
 
 static uint32_t leader(void)
 {
-    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE)
+    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE);
     return rig_leader(rig, GROUP_SYSTEM);
-}
-
-static const struct system_state *state_on(uint32_t node)
-{
-    return cluster_system(rig->nodes[node].core);
 }
 
 static const struct hunt *find(const char *id)
 {
-    return system_state_find_hunt(state_on(leader()), id);
+    return system_state_find_hunt(system_of(leader()), id);
 }
 
 static const struct hunt *harbour(void)
@@ -52,10 +40,10 @@ static const struct definition *definition_of(const struct hunt *hunt)
 
 static bool all_agree(void)
 {
-    const uint64_t digest = system_state_digest(state_on(leader()));
+    const uint64_t digest = system_state_digest(system_of(leader()));
     bool agree = true;
     for (uint32_t node = 0; agree && node < rig->count; node++)
-        agree = rig->nodes[node].off || system_state_digest(state_on(node)) == digest;
+        agree = rig->nodes[node].off || system_state_digest(system_of(node)) == digest;
     return agree;
 }
 
@@ -98,7 +86,7 @@ static struct result first_claim(uint16_t hunt, uint32_t range, uint16_t treasur
     struct play_sent *sent = play_next_claim(&play, range, 0, treasure);
     sent->action.hunt = hunt;
     (void)play_send(&play, sent);
-    AWAIT(rig_result(rig, sent->token, 0) != NULL)
+    AWAIT(rig_result(rig, sent->token, 0) != NULL);
     return *play_answer(&play, sent);
 }
 
@@ -132,13 +120,13 @@ static void furnish(void)
 
 static void assert_second_run_is_furnished(uint32_t node)
 {
-    const struct hunt *hunt = system_state_find_hunt(state_on(node), "harbour");
+    const struct hunt *hunt = system_state_find_hunt(system_of(node), "harbour");
     assert_int_equal(PLAY_HUNT + 1, hunt->number);
     assert_true(sample_organises(1, hunt));
     assert_int_equal(QUOTA, hunt->organiser.players_max);
     assert_int_equal(1, hunt->files.count);
-    assert_int_equal(FILE_BYTES, system_files_bytes(state_on(node)));
-    assert_int_equal(system_is_ours(rig->nodes[node].core), sample_is_intact(&hunt->files.list[0]));
+    assert_int_equal(FILE_BYTES, system_files_bytes(system_of(node)));
+    assert_int_equal(system_is_ours(core(node)), sample_is_intact(&hunt->files.list[0]));
 }
 
 static int end(void **state)
@@ -185,7 +173,7 @@ TEST(the_new_run_has_no_scores_prizes_pause_or_message)
     assert_true(hunt_paused(harbour(), rig_epoch(rig)));
     assert_int_equal(0, definition_of(harbour())->resumes);
 
-    AWAIT(system_state_hunt(state_on(leader()), PLAY_HUNT)->freed)
+    AWAIT(system_state_hunt(system_of(leader()), PLAY_HUNT)->freed);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_null(engine_board(play_leading(&play, range), PLAY_HUNT));
     play_assert_replicas_agree(&play);
@@ -224,17 +212,17 @@ TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser)
     furnish();
     const uint64_t index = play_log_end(&play, leader(), GROUP_SYSTEM) + 1;
     run_again();
-    AWAIT(all_agree())
-    assert_false(system_is_ours(rig->nodes[3].core));
+    AWAIT(all_agree());
+    assert_false(system_is_ours(core(3)));
     for (uint32_t node = 0; node < rig->count; node++)
         assert_second_run_is_furnished(node);
 
     /* The purge of the previous run replaces the log by a snapshot. */
     for (uint32_t node = 0; node < 3; node++)
-        AWAIT(disk_find(&rig->nodes[node].disk, GROUP_SYSTEM)->compacted >= index)
+        AWAIT(disk_find(&rig->nodes[node].disk, GROUP_SYSTEM)->compacted >= index);
     play_power_off(&play);
     play_power_on(&play);
-    AWAIT(all_agree())
+    AWAIT(all_agree());
     for (uint32_t node = 0; node < rig->count; node++)
         assert_second_run_is_furnished(node);
 }
@@ -244,7 +232,7 @@ TEST(the_system_group_purges_the_previous_run)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_int_equal(STATUS_OK, command(rerun_of(harbour(), false)));
     struct cluster_backup backup;
-    AWAIT(cluster_backup(rig->nodes[leader()].core, GROUP_SYSTEM, 0, &backup))
+    AWAIT(cluster_backup(rig->nodes[leader()].core, GROUP_SYSTEM, 0, &backup));
     assert_in_range(backup.purge_epoch, 1, rig_epoch(rig));
 }
 
@@ -260,11 +248,11 @@ TEST(a_hunt_from_an_earlier_level_runs_again_once_the_level_has_risen)
         rig_restart(rig, node);
     }
     rig_settle(rig);
-    AWAIT(system_state_level(state_on(leader())) >= LEVEL_RERUN)
+    AWAIT(system_state_level(system_of(leader())) >= LEVEL_RERUN);
     run_again();
     assert_true(definition_of(harbour())->instance != 0 && definition_of(harbour())->binds_tokens);
     assert_first_claims(harbour()->number, OUTCOME_FOUND, false);
-    AWAIT(system_state_hunt(state_on(leader()), PLAY_HUNT)->freed)
+    AWAIT(system_state_hunt(system_of(leader()), PLAY_HUNT)->freed);
 }
 
 /* --- Concurrent requests ---------------------------------------------------------------------- */
@@ -281,7 +269,7 @@ TEST(a_repeated_request_starts_one_run)
     submit(rerun);
     submit(rerun);
     assert_int_equal(STATUS_CONFLICT, rig->defined.status);
-    AWAIT(rig->defined.status == STATUS_OK)
+    AWAIT(rig->defined.status == STATUS_OK);
     submit(rerun);
     assert_int_equal(STATUS_INVALID, rig->defined.status);
     assert_int_equal(1, count_reruns());
@@ -315,7 +303,7 @@ TEST(a_hunt_runs_again_only_once_its_previous_run_is_freed)
 {
     play_init(&play, 1, RANGES, EPOCH_MS, 1);
     run_again();
-    for (uint32_t tries = 0; !system_state_hunt(state_on(0), PLAY_HUNT)->freed; tries++) {
+    for (uint32_t tries = 0; !system_state_hunt(system_of(0), PLAY_HUNT)->freed; tries++) {
         assert_true(tries < 4 * BOARDS_KEPT);
         submit(rerun_of(harbour(), false));
         assert_int_equal(STATUS_CONFLICT, rig->defined.status);
@@ -327,10 +315,10 @@ TEST(a_hunt_runs_again_only_once_its_previous_run_is_freed)
 
 static void add_hunts_until_free(uint32_t free_numbers)
 {
-    while (system_state_hunts(state_on(0)) < HUNTS_MAX - free_numbers) {
+    while (system_state_hunts(system_of(0)) < HUNTS_MAX - free_numbers) {
         struct definition *definition = play_hunt(1);
         (void)snprintf(definition->hunt.text, sizeof definition->hunt.text, "h%u",
-                       (unsigned)system_state_hunts(state_on(0)));
+                       (unsigned)system_state_hunts(system_of(0)));
         play_define(&play, definition);
     }
 }
@@ -339,7 +327,7 @@ static enum status rerun_status(const char *id, bool by_organiser)
 {
     const uint32_t replies = rig->defined_count;
     submit(rerun_of(find(id), by_organiser));
-    AWAIT(rig->defined_count > replies)
+    AWAIT(rig->defined_count > replies);
     return rig->defined.status;
 }
 
@@ -358,7 +346,7 @@ TEST(organisers_leave_the_last_numbers_to_others)
 
     add_hunts_until_free(RERUN_SPARE);
     rig_run(rig, (BOARDS_KEPT + 8) * rig->settings.epoch_ms);
-    assert_true(system_state_hunt(state_on(0), 1)->freed);
+    assert_true(system_state_hunt(system_of(0), 1)->freed);
     rig_off(rig, 0);
     rig->nodes[0].offset_us = INT64_C(1000) * (RERUN_YOUNG_MS + 60000);
     rig_restart(rig, 0);
@@ -387,8 +375,8 @@ TEST(a_lost_range_joins_the_new_run_when_it_returns)
 
     rig->silent_group = RIG_NO_GROUP;
     rig_settle(rig);
-    AWAIT(first_claim(harbour()->number, 1, PLAY_OWN).outcome == OUTCOME_FOUND)
-    AWAIT(system_state_hunt(state_on(leader()), PLAY_HUNT)->freed)
+    AWAIT(first_claim(harbour()->number, 1, PLAY_OWN).outcome == OUTCOME_FOUND);
+    AWAIT(system_state_hunt(system_of(leader()), PLAY_HUNT)->freed);
     assert_first_claims(harbour()->number, OUTCOME_FOUND, true);
     assert_int_equal(1, engine_players(play_leading(&play, 1)));
 }
@@ -412,7 +400,7 @@ TEST_WITH(a_leader_that_fails_at_any_moment_leaves_one_whole_run, NULL, NULL)
             assert_int_equal(STATUS_OK, command(rerun));
         else
             reruns++;
-        AWAIT(hunt_version_confirmed(hunt_newest_active(harbour())))
+        AWAIT(hunt_version_confirmed(hunt_newest_active(harbour())));
         assert_second_run_is_furnished(leader());
         assert_int_equal(0, end(state));
     }
@@ -471,7 +459,7 @@ static void recover_after_a_rerun(enum damage damage, bool in_force)
         assert_second_run_is_furnished(0);
     rig_run(rig, 4 * EPOCH_MS);
     assert_first_claims(harbour()->number, OUTCOME_FOUND, false);
-    AWAIT(system_state_hunt(state_on(0), PLAY_HUNT)->freed)
+    AWAIT(system_state_hunt(system_of(0), PLAY_HUNT)->freed);
     assert_int_equal(1, engine_players(play_leading(&play, 0)));
     run_again();
 }

@@ -5,12 +5,9 @@
 #include "cluster/step/hunts/learning.h"
 #include "cluster/step/state.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
-
-static struct play play;
-static struct rig *const rig = &play.rig;
 
 static uint32_t level; /* that the nodes support; 0: the newest */
 
@@ -34,25 +31,15 @@ static void set_level(void)
         rig->nodes[node].knows = level;
 }
 
-static const struct cluster *core(uint32_t node)
-{
-    return rig->nodes[node].core;
-}
-
 /* Every treasure has a hint of the maximum length. */
 static struct definition *hunt_new(uint32_t number, uint16_t treasures)
 {
     char hint[HINT_BYTES_MAX];
     memset(hint, 'h', sizeof hint);
-    struct definition *hunt = definition_new(treasures);
-    assert_non_null(hunt);
+    struct definition *hunt = sample_hunt(treasures, 1);
     (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "h%u", (unsigned)number);
-    for (uint16_t i = 0; i < treasures; i++) {
-        struct treasure *treasure = &hunt->treasures[i];
-        *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1};
-        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
-        treasure->hint = definition_text(hunt, hint, sizeof hint);
-    }
+    for (uint16_t i = 0; i < treasures; i++)
+        hunt->treasures[i].hint = definition_text(hunt, hint, sizeof hint);
     return hunt;
 }
 

@@ -4,18 +4,16 @@
 #include "cluster/epochs/settle.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES 4
-
-static struct play play;
 
 /* Claims on both limited treasures and finds in all ranges, and reactions for their first players:
  * 2 of their own range and of the next. */
 static void play_an_epoch(void)
 {
     play_claim_everywhere(&play, 0, 2, PLAY_OWN);
-    rig_run(&play.rig, 20);
+    rig_run(rig, 20);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
     play_claim_everywhere(&play, 2, 2, PLAY_BELL);
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -23,7 +21,7 @@ static void play_an_epoch(void)
         play_react(&play, range, 1, to, &PLAY_FIRE);
         play_react(&play, (range + 1) % RANGES, 1, to, &PLAY_FIRE);
     }
-    rig_run(&play.rig, 40);
+    rig_run(rig, 40);
 }
 
 /* Asserts on every node the expected results of play_an_epoch with a PLAY_RARE supply of three,
@@ -44,11 +42,11 @@ static void assert_goes_on(void)
 {
     const int64_t before = play_points(&play, 0);
     play_define(&play, play_hunt(4)); /* one more */
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     const struct play_sent *fourth = play_claim(&play, 3, 20, PLAY_RARE);
-    rig_run(&play.rig, 20);
+    rig_run(rig, 20);
     const struct play_sent *fifth = play_claim(&play, 0, 20, PLAY_RARE);
-    play_settle(&play, rig_epoch(&play.rig));
+    play_settle(&play, rig_epoch(rig));
     assert_int_equal(play_receipt(&play, fourth).outcome, OUTCOME_WON);
     assert_int_equal(play_receipt(&play, fifth).outcome, OUTCOME_LOST);
     play_assert_points(&play, before + PLAY_RARE_POINTS);
@@ -58,11 +56,11 @@ static void assert_goes_on(void)
 /* Runs until no write or message is in flight. */
 static void come_to_rest(void)
 {
-    const uint64_t epoch = rig_epoch(&play.rig);
-    rig_run(&play.rig, 500);
-    assert_true(rig_epoch(&play.rig) == epoch);
-    for (uint32_t node = 0; node < play.rig.count; node++) {
-        assert_true(disk_next_us(&play.rig.nodes[node].disk) == UINT64_MAX);
+    const uint64_t epoch = rig_epoch(rig);
+    rig_run(rig, 500);
+    assert_true(rig_epoch(rig) == epoch);
+    for (uint32_t node = 0; node < rig->count; node++) {
+        assert_true(disk_next_us(&rig->nodes[node].disk) == UINT64_MAX);
         for (uint32_t range = 0; range < RANGES; range++)
             assert_true(play_log_end(&play, node, range) == play_log_end(&play, 0, range));
     }
@@ -73,7 +71,7 @@ static void come_to_rest(void)
 /* The index of the first SETTLE of an epoch's settlement in a log; 0: there is none. */
 static uint64_t find_settle(uint32_t range, uint64_t epoch, uint32_t *ret_parts)
 {
-    const struct disk_group *group = disk_find(&play.rig.nodes[0].disk, range);
+    const struct disk_group *group = disk_find(&rig->nodes[0].disk, range);
     for (uint64_t index = 1; index <= group->count; index++) {
         const struct log_entry *entry = &group->entries[index - 1];
         struct record record;
@@ -96,7 +94,7 @@ TEST(a_settlement_that_is_logged_twice_counts_once)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, RANGES, 10000, 3);
-        const uint64_t epoch = rig_epoch(&play.rig);
+        const uint64_t epoch = rig_epoch(rig);
         play_an_epoch();
         play_settle(&play, epoch);
         come_to_rest();
@@ -109,15 +107,15 @@ TEST(a_settlement_that_is_logged_twice_counts_once)
             assert_true(index > 0 && parts == 1);
             for (uint32_t node = 0; node < nodes; node++) {
                 const struct log_entry again =
-                    disk_find(&play.rig.nodes[node].disk, range)->entries[index - 1];
+                    disk_find(&rig->nodes[node].disk, range)->entries[index - 1];
                 play_forge_entry(&play, node, range, &again);
             }
             end[range] = play_log_end(&play, 0, range);
         }
         play_power_on(&play);
         for (uint32_t range = 0; range < RANGES; range++) {
-            const uint32_t leader = rig_leader(&play.rig, range);
-            assert_true(cluster_applied(play.rig.nodes[leader].core, range) >= end[range]);
+            const uint32_t leader = rig_leader(rig, range);
+            assert_true(cluster_applied(core(leader), range) >= end[range]);
             assert_true(engine_digest(play_leading(&play, range)) == before[range]);
         }
         assert_outcome();
@@ -156,9 +154,9 @@ static void flood_send(struct flood *flood, struct action *actions, uint32_t cou
 {
     if (count == 0)
         return;
-    play.rig.reply_count = 0;
-    rig_send(&play.rig, 0, ++play.token, actions, count);
-    rig_run(&play.rig, 1);
+    rig->reply_count = 0;
+    rig_send(rig, 0, ++play.token, actions, count);
+    rig_run(rig, 1);
     flood->sent += count;
 }
 
@@ -189,7 +187,7 @@ static void flood_ranges(struct flood *flood)
     }
     flood_send(flood, actions, count);
     free(actions);
-    rig_run(&play.rig, 20);
+    rig_run(rig, 20);
 }
 
 /* Power fails when only the first part is on disk. That leftover part must not affect the next
@@ -198,10 +196,10 @@ TEST(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole)
 {
     struct flood flood = {.receivers = 700};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     flood_ranges(&flood);
     play_an_epoch();
-    assert_true(rig_epoch(&play.rig) == epoch);
+    assert_true(rig_epoch(rig) == epoch);
     play_settle(&play, epoch);
     come_to_rest();
     const uint64_t whole = engine_digest(play_engine(&play, 0, 0));
@@ -231,16 +229,13 @@ TEST(a_share_larger_than_what_may_wait_for_the_disk_is_settled)
 {
     struct flood flood = {.receivers = 6000};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     flood_ranges(&flood);
-    assert_true(rig_epoch(&play.rig) == epoch);
+    assert_true(rig_epoch(rig) == epoch);
     play_run_to_epoch(&play, epoch + 1);
     const uint64_t before = play_log_end(&play, 0, 0);
-    for (uint32_t ms = 0; !play_settles(&play, epoch); ms++) {
-        assert_true(ms < 400);
-        rig_run(&play.rig, 1);
-    }
-    rig_run(&play.rig, 50);
+    RIG_AWAIT(rig, play_settles(&play, epoch), 400);
+    rig_run(rig, 50);
     uint32_t parts = 0;
     assert_true(find_settle(0, epoch, &parts) > 0);
     assert_true(parts * SETTLE_PART_BYTES_MAX > 2 * (size_t)TAIL_BYTES_MAX);
@@ -256,16 +251,16 @@ TEST(shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write)
     const size_t write_bytes_max = (size_t)10 << 20;
     struct flood flood = {.receivers = 16000, .everywhere = true};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     flood_ranges(&flood);
-    assert_true(rig_epoch(&play.rig) == epoch);
+    assert_true(rig_epoch(rig) == epoch);
     assert_true(flood.sent * (size_t)EMOJI_BYTES_MAX > 3 * write_bytes_max / 4);
     play_settle(&play, epoch);
     uint64_t dropped = 0;
     for (uint32_t range = 0; range < RANGES; range++)
         dropped += engine_tally(play_engine(&play, 0, range))->reactions_dropped;
     assert_int_equal(dropped, flood.sent);
-    assert_true(play.rig.nodes[0].disk.turn_bytes_max < write_bytes_max);
+    assert_true(rig->nodes[0].disk.turn_bytes_max < write_bytes_max);
     play_fini(&play);
 }
 
@@ -275,21 +270,18 @@ static void assert_slept(uint64_t epochs)
 {
     play_init(&play, 1, RANGES, 10000, 3);
     play_an_epoch();
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     uint64_t end[RANGES];
     for (uint32_t range = 0; range < RANGES; range++) {
         end[range] = play_log_end(&play, 0, range);
         assert_true(engine_pending(play_engine(&play, 0, range)) > 0);
     }
     play_power_off(&play);
-    play.rig.now_us += UINT64_C(10000000) * epochs;
+    rig->now_us += UINT64_C(10000000) * epochs;
     play_power_on(&play);
-    assert_true(rig_epoch(&play.rig) == epoch + epochs);
-    for (uint32_t ms = 0; !play_settles(&play, epoch + epochs - 1); ms++) {
-        assert_true(ms < 1000);
-        rig_run(&play.rig, 1);
-    }
-    rig_run(&play.rig, 100);
+    assert_true(rig_epoch(rig) == epoch + epochs);
+    RIG_AWAIT(rig, play_settles(&play, epoch + epochs - 1), 1000);
+    rig_run(rig, 100);
     assert_outcome();
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint64_t first = end[range] + 1;
@@ -298,7 +290,7 @@ static void assert_slept(uint64_t epochs)
         assert_true(play_log_end(&play, 0, range) <= end[range] + 4);
     }
     uint64_t complete;
-    assert_true(merge_complete(cluster_merge(play.rig.nodes[0].core), &complete));
+    assert_true(merge_complete(cluster_merge(core(0)), &complete));
     assert_true(complete == epoch + epochs - 1);
     assert_goes_on();
     play_fini(&play);
@@ -318,14 +310,14 @@ TEST(three_nodes_off_for_60_hours_go_on_as_one_does)
 {
     play_init(&play, 3, RANGES, 10000, 3);
     play_an_epoch();
-    rig_run(&play.rig, 200);
+    rig_run(rig, 200);
     uint64_t end[RANGES];
     for (uint32_t range = 0; range < RANGES; range++)
         end[range] = play_log_end(&play, 0, range);
     play_power_off(&play);
-    play.rig.now_us += UINT64_C(60) * 3600 * 1000000;
+    rig->now_us += UINT64_C(60) * 3600 * 1000000;
     play_power_on(&play);
-    play_settle(&play, rig_epoch(&play.rig) - 1);
+    play_settle(&play, rig_epoch(rig) - 1);
     assert_outcome();
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(play_log_end(&play, 0, range) <= end[range] + 8);
@@ -337,13 +329,13 @@ TEST(three_nodes_off_for_60_hours_go_on_as_one_does)
 TEST(a_node_that_missed_360_epochs_reaches_the_same_state)
 {
     play_init(&play, 3, RANGES, 200, 3);
-    const uint64_t first = rig_epoch(&play.rig);
-    const uint32_t away = rig_leader(&play.rig, 0);
+    const uint64_t first = rig_epoch(rig);
+    const uint32_t away = rig_leader(rig, 0);
     play_claim(&play, 0, 0, PLAY_RARE);
     play_claim(&play, 1, 0, PLAY_RARE);
-    rig_run(&play.rig, 30);
-    rig_off(&play.rig, away);
-    rig_settle(&play.rig);
+    rig_run(rig, 30);
+    rig_off(rig, away);
+    rig_settle(rig);
     for (uint16_t i = 0; i < 18; i++) {
         play_claim_everywhere(&play, 2, 1, PLAY_OWN + i);
         play_claim(&play, 2, 10 + i, PLAY_RARE);
@@ -351,12 +343,11 @@ TEST(a_node_that_missed_360_epochs_reaches_the_same_state)
     }
     play_settle(&play, first + 359);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_true(range_state_settle_next(
-                        cluster_range_state(play.rig.nodes[away].core, range)) <= first);
+        assert_true(range_state_settle_next(cluster_range_state(core(away), range)) <= first);
 
-    rig_restart(&play.rig, away);
-    rig_settle(&play.rig);
-    play_settle(&play, rig_epoch(&play.rig));
+    rig_restart(rig, away);
+    rig_settle(rig);
+    play_settle(&play, rig_epoch(rig));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
     play_assert_points(&play, 3 * PLAY_RARE_POINTS + 18 * RANGES * PLAY_OWN_POINTS);
     play_assert_replicas_agree(&play);
@@ -373,7 +364,7 @@ struct disks {
 static struct disks look_at_disks(const uint64_t *end)
 {
     struct disks disks = {0};
-    for (uint32_t node = 0; node < play.rig.count; node++) {
+    for (uint32_t node = 0; node < rig->count; node++) {
         for (uint32_t range = 0; range < RANGES; range++) {
             const uint64_t first = end[range] + 1;
             disks.closes += play_count_records(&play, node, range, first, RECORD_CLOSE);
@@ -387,14 +378,14 @@ static struct disks look_at_disks(const uint64_t *end)
 static struct disks lose_power_after(uint32_t nodes, uint32_t ms)
 {
     play_init(&play, nodes, RANGES, 1000, 3);
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     play_an_epoch();
     play_run_before_end(&play, 5);
-    assert_true(rig_epoch(&play.rig) == epoch);
+    assert_true(rig_epoch(rig) == epoch);
     uint64_t end[RANGES];
     for (uint32_t range = 0; range < RANGES; range++)
         end[range] = play_log_end(&play, 0, range);
-    rig_run(&play.rig, 5 + ms);
+    rig_run(rig, 5 + ms);
     const struct disks disks = look_at_disks(end);
     play_power_off(&play);
     play_power_on(&play);
@@ -429,7 +420,7 @@ static bool all_closed(const uint64_t *end)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
         uint32_t closes = 0;
-        for (uint32_t node = 0; node < play.rig.count; node++)
+        for (uint32_t node = 0; node < rig->count; node++)
             closes += play_count_records(&play, node, range, end[range] + 1, RECORD_CLOSE);
         if (closes == 0)
             return false;
@@ -442,21 +433,21 @@ TEST(a_settlement_that_reached_no_disk_is_made_again)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, RANGES, 1000, 3);
-        const uint64_t epoch = rig_epoch(&play.rig);
+        const uint64_t epoch = rig_epoch(rig);
         play_an_epoch();
         play_run_before_end(&play, 5);
         uint64_t end[RANGES];
         for (uint32_t range = 0; range < RANGES; range++)
             end[range] = play_log_end(&play, 0, range);
         while (!all_closed(end))
-            rig_run(&play.rig, 1);
-        rig_run(&play.rig, nodes == 1 ? 0 : 2); /* until the leader has heard of a quorum */
+            rig_run(rig, 1);
+        rig_run(rig, nodes == 1 ? 0 : 2); /* until the leader has heard of a quorum */
         for (uint32_t node = 0; node < nodes; node++)
-            play.rig.nodes[node].stuck = true;
-        rig_run(&play.rig, 60);
+            rig->nodes[node].stuck = true;
+        rig_run(rig, 60);
         bool writing = false;
         for (uint32_t node = 0; node < nodes; node++) {
-            writing |= disk_next_us(&play.rig.nodes[node].disk) != UINT64_MAX;
+            writing |= disk_next_us(&rig->nodes[node].disk) != UINT64_MAX;
             for (uint32_t range = 0; range < RANGES; range++)
                 assert_int_equal(
                     play_count_records(&play, node, range, end[range] + 1, RECORD_SETTLE), 0);
@@ -464,7 +455,7 @@ TEST(a_settlement_that_reached_no_disk_is_made_again)
         assert_true(writing);
         play_power_off(&play);
         for (uint32_t node = 0; node < nodes; node++)
-            play.rig.nodes[node].stuck = false;
+            rig->nodes[node].stuck = false;
         play_power_on(&play);
         play_settle(&play, epoch);
         assert_outcome();
@@ -478,10 +469,10 @@ TEST(a_settlement_that_reached_no_disk_is_made_again)
 /* Range 2 logs a settlement of an idle epoch that differs from the other ranges'. */
 static void forge_settlement(void)
 {
-    const struct range_state *range_state = cluster_range_state(play.rig.nodes[0].core, 2);
+    const struct range_state *range_state = cluster_range_state(core(0), 2);
     const uint64_t epoch = range_state_open_epoch(range_state);
     assert_true(range_state_settle_next(range_state) == epoch);
-    const uint64_t stamp = hlc_from_us(RIG_START_US + play.rig.now_us);
+    const uint64_t stamp = hlc_from_us(RIG_START_US + rig->now_us);
     const struct record close = {.kind = RECORD_CLOSE, .stamp = stamp, .epoch = epoch};
     play_forge_record(&play, 0, 2, &close);
 
@@ -501,33 +492,29 @@ TEST(ranges_that_settled_differently_stop_settling_with_an_alarm)
 {
     play_init(&play, 1, RANGES, 1000, 3);
     play_an_epoch();
-    play_settle(&play, rig_epoch(&play.rig));
-    assert_int_equal(play.rig.error_count, 0);
+    play_settle(&play, rig_epoch(rig));
+    assert_int_equal(rig->error_count, 0);
     play_power_off(&play);
     forge_settlement();
     play_power_on(&play);
-    for (uint32_t ms = 0; play.rig.error_count == 0; ms++) {
-        assert_true(ms < 5000);
-        rig_run(&play.rig, 1);
-    }
-    assert_non_null(strstr(play.rig.error, "range 2 "));
+    RIG_AWAIT(rig, rig->error_count != 0, 5000);
+    assert_non_null(strstr(rig->error, "range 2 "));
 
     const int64_t points = play_points(&play, 0);
     uint64_t next[RANGES];
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     for (uint32_t range = 0; range < RANGES; range++)
-        next[range] = range_state_settle_next(cluster_range_state(play.rig.nodes[0].core, range));
+        next[range] = range_state_settle_next(cluster_range_state(core(0), range));
     play_define(&play, play_hunt(9));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     const uint32_t sent = play.sent_count;
     play_claim_everywhere(&play, 30, 1, PLAY_RARE);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    play_run_to_epoch(&play, rig_epoch(rig) + 3);
     for (uint32_t i = sent; i < play.sent_count; i++)
         assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_PENDING);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_true(range_state_settle_next(cluster_range_state(play.rig.nodes[0].core, range)) ==
-                    next[range]);
+        assert_true(range_state_settle_next(cluster_range_state(core(0), range)) == next[range]);
     play_assert_points(&play, points);
-    assert_int_equal(play.rig.error_count, 1); /* logged once */
+    assert_int_equal(rig->error_count, 1); /* logged once */
     play_fini(&play);
 }

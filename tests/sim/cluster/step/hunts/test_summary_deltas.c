@@ -4,6 +4,7 @@
 #include "cluster/epochs/summary_codec.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    5 /* three founders, one that joins at the start, and LATE */
 #define LATE     4
@@ -15,7 +16,6 @@
 #define UNCHANGED_BYTES_MAX 100 /* the summary of a range without changes */
 #define SECTION_BYTES_MAX   2500
 
-static struct play play;
 static uint32_t seq;
 
 /* The exchange since the start of the last epoch. */
@@ -45,14 +45,9 @@ static enum rig_fate count(const struct message *message)
     return ++counted % loss_period == 0 ? RIG_LOST : counted % 2 == 0 ? RIG_TWICE : RIG_LATE;
 }
 
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
-
 static bool runs(uint32_t node)
 {
-    return !play.rig.nodes[node].off && !play.rig.nodes[node].deaf;
+    return !rig->nodes[node].off && !rig->nodes[node].deaf;
 }
 
 /* --- Playing ---------------------------------------------------------------------------------- */
@@ -69,8 +64,8 @@ static struct definition *hunt_named(uint16_t hunt)
 static void publish(struct definition *definition)
 {
     play_define(&play, definition);
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
-    rig_run(&play.rig, 300);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    rig_run(rig, 300);
 }
 
 static struct player_id player_of(uint32_t number)
@@ -98,9 +93,9 @@ static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t trea
                                      .x = 100 * treasure};
     for (uint32_t at = 0; at < players; at += ACTIONS_PER_REQUEST_MAX) {
         const uint32_t left = players - at;
-        rig_send(&play.rig, rig_leader(&play.rig, 0), ++play.token, actions + at,
+        rig_send(rig, rig_leader(rig, 0), ++play.token, actions + at,
                  left < ACTIONS_PER_REQUEST_MAX ? left : ACTIONS_PER_REQUEST_MAX);
-        rig_run(&play.rig, 8);
+        rig_run(rig, 8);
     }
     free(actions);
 }
@@ -108,8 +103,8 @@ static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t trea
 static void command(uint16_t hunt, struct player_command what)
 {
     what.hunt = hunt;
-    play_ask_player_command(&play, rig_leader(&play.rig, 0), &what);
-    rig_run(&play.rig, 20);
+    play_ask_player_command(&play, rig_leader(rig, 0), &what);
+    rig_run(rig, 20);
 }
 
 static void name(uint16_t hunt, uint32_t number, const char *text)
@@ -140,7 +135,7 @@ static struct summary *summarise_afresh(uint32_t range)
 static uint64_t digest_afresh(void)
 {
     struct summary *summaries[RANGES];
-    const uint32_t ranges = play.rig.settings.ranges;
+    const uint32_t ranges = rig->settings.ranges;
     for (uint32_t range = 0; range < ranges; range++)
         summaries[range] = summarise_afresh(range);
     struct global_board *board;
@@ -161,12 +156,12 @@ static bool completed(uint32_t node, uint64_t epoch)
 
 static void await_board(uint64_t epoch, uint64_t digest)
 {
-    for (uint32_t node = 0, ms = 0; node < play.rig.count; node++) {
+    for (uint32_t node = 0, ms = 0; node < rig->count; node++) {
         if (!runs(node))
             continue;
         for (; !completed(node, epoch); ms++) {
             assert_in_range(ms, 0, 3 * EPOCH_MS);
-            rig_run(&play.rig, 1);
+            rig_run(rig, 1);
         }
         struct global_board *board = cluster_board(core(node), epoch);
         assert_true(board != NULL && board->complete && board->digest == digest);
@@ -178,10 +173,10 @@ static void await_board(uint64_t epoch, uint64_t digest)
 static uint64_t close_epoch(void)
 {
     play_run_before_end(&play, 2);
-    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
+    const uint64_t epoch = rig_epoch(rig), digest = digest_afresh();
     traffic = (struct traffic){0};
     await_board(epoch, digest);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     return epoch;
 }
 
@@ -197,7 +192,7 @@ static uint32_t count_unshared(const struct global_board *board, const struct gl
 /* Asserts how many live and frozen boards each node merged for the epoch. */
 static void assert_merged(uint64_t epoch, uint32_t live, uint32_t frozen)
 {
-    for (uint32_t node = 0; node < play.rig.count; node++) {
+    for (uint32_t node = 0; node < rig->count; node++) {
         if (!runs(node))
             continue;
         struct global_board *board = cluster_board(core(node), epoch);
@@ -213,7 +208,7 @@ static void assert_merged(uint64_t epoch, uint32_t live, uint32_t frozen)
 static size_t most_encoded(void)
 {
     size_t most = 0;
-    for (uint32_t i = 0; i < play.rig.count * RANGES; i++) {
+    for (uint32_t i = 0; i < rig->count * RANGES; i++) {
         const struct range_state *state =
             runs(i / RANGES) ? cluster_range_state(core(i / RANGES), i % RANGES) : NULL;
         if (state == NULL)
@@ -231,7 +226,7 @@ static void assert_idle_epoch_is_free(void)
     assert_merged(close_epoch(), 0, 0);
     assert_int_equal(most_encoded(), 0);
     assert_int_equal(traffic.pulls + traffic.parts, 0);
-    assert_true(traffic.summaries >= play.rig.settings.ranges);
+    assert_true(traffic.summaries >= rig->settings.ranges);
     assert_in_range(traffic.bytes, 1, traffic.summaries * UNCHANGED_BYTES_MAX);
 }
 
@@ -248,17 +243,17 @@ static void begin_with(struct cluster_shape shape)
 {
     memset(&play, 0, sizeof play);
     loss_period = 0;
-    rig_init_empty(&play.rig, NODES, shape.ranges, EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    play.rig.settings.players_max = 4 * shape.hunts * shape.players;
-    play.rig.snapshot_bytes = shape.snapshot_bytes;
-    play.rig.caps.epoch_work = shape.epoch_work;
-    play.rig.replied = ignore;
-    play.rig.fate = count;
+    rig_init_empty(rig, NODES, shape.ranges, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->settings.players_max = 4 * shape.hunts * shape.players;
+    rig->snapshot_bytes = shape.snapshot_bytes;
+    rig->caps.epoch_work = shape.epoch_work;
+    rig->replied = ignore;
+    rig->fate = count;
     for (uint32_t node = 0; node < NODES; node++)
-        play.rig.nodes[node].knows = shape.level;
-    rig_found(&play.rig, 3);
-    rig_settle(&play.rig);
+        rig->nodes[node].knows = shape.level;
+    rig_found(rig, 3);
+    rig_settle(rig);
     roster_add(&play, 3, 0);
     roster_await_stable(&play);
     for (uint16_t hunt = 0; hunt + 1U < shape.hunts; hunt++)
@@ -266,7 +261,7 @@ static void begin_with(struct cluster_shape shape)
     publish(hunt_named((uint16_t)(shape.hunts - 1)));
     for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
         claim(hunt, 0, shape.players, PLAY_OWN);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     (void)close_epoch();
 }
 
@@ -274,8 +269,8 @@ static const struct cluster_shape SMALL = {.ranges = RANGES, .hunts = HUNTS, .pl
 
 static void end(void)
 {
-    if (play.rig.error_count > 0)
-        fail_msg("an alarm: %s", play.rig.error);
+    if (rig->error_count > 0)
+        fail_msg("an alarm: %s", rig->error);
     play_fini(&play);
 }
 
@@ -385,7 +380,7 @@ TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
     name(1, 7, "first");
     struct definition *freezing = hunt_named(1);
     freezing->has_frozen_at = true;
-    freezing->frozen_at_ms = (int64_t)(rig_epoch(&play.rig) + 3) * EPOCH_MS;
+    freezing->frozen_at_ms = (int64_t)(rig_epoch(rig) + 3) * EPOCH_MS;
     publish(freezing);
     for (uint32_t i = 0; i < 3; i++)
         (void)close_epoch();
@@ -398,7 +393,7 @@ TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
     assert_merged(close_epoch(), 1, 1);
     assert_frozen_entry(7, "second");
     const struct correction ban = {.kind = CORRECTION_BAN, .hunt = 1, .player = player_of(7)};
-    rig_event(&play.rig, rig_leader(&play.rig, hash_range(hash_player(&ban.player), RANGES)),
+    rig_event(rig, rig_leader(rig, hash_range(hash_player(&ban.player), RANGES)),
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &ban}});
     assert_merged(close_epoch(), 1, 1);
@@ -436,11 +431,11 @@ TEST(a_node_that_lacks_the_base_pulls_at_once)
     begin_with(SMALL);
     loss_period = 1;
     claim(0, 0, PLAYERS, PLAY_OWN + 1);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
     play_run_before_end(&play, 1);
     loss_period = 0;
     const uint64_t epoch = close_epoch();
-    assert_in_range(RIG_START_US + play.rig.now_us, 0, (epoch + 1) * EPOCH_MS * 1000 + 200000);
+    assert_in_range(RIG_START_US + rig->now_us, 0, (epoch + 1) * EPOCH_MS * 1000 + 200000);
     assert_true(traffic.pulls_with_base > 0);
     assert_int_equal(traffic.deltas, traffic.summaries);
     end();
@@ -452,12 +447,12 @@ static void restart_each_node(uint32_t snapshot_bytes)
     shape.snapshot_bytes = snapshot_bytes;
     begin_with(shape);
     for (uint32_t node = 0; node < LATE; node++) {
-        rig_off(&play.rig, node);
-        rig_run(&play.rig, 1500);
-        rig_settle(&play.rig);
+        rig_off(rig, node);
+        rig_run(rig, 1500);
+        rig_settle(rig);
         /* The first node stays away for longer than boards are kept. */
         play_epochs(node == 0 ? BOARDS_KEPT + 2 : 2);
-        rig_restart(&play.rig, node);
+        rig_restart(rig, node);
         roster_await_ready(&play, node);
         play_epochs(1);
     }
@@ -483,7 +478,7 @@ TEST(a_node_that_joins_late_gets_each_range_in_full_at_most_twice)
     play_epochs(BOARDS_KEPT);
     traffic = (struct traffic){0};
     roster_add(&play, LATE, 0);
-    rig_run(&play.rig, 6 * EPOCH_MS);
+    rig_run(rig, 6 * EPOCH_MS);
     assert_in_range(traffic.summaries - traffic.deltas, 1, 2 * RANGES);
     roster_await_stable(&play);
     play_epochs(2);
@@ -496,12 +491,12 @@ TEST(deltas_start_when_the_level_rises)
     struct cluster_shape shape = SMALL;
     shape.level = LEVEL_SUMMARY_DIGESTS - 1;
     begin_with(shape);
-    play.rig.level_wait_ms = 5 * EPOCH_MS;
+    rig->level_wait_ms = 5 * EPOCH_MS;
     for (uint32_t node = 0; node < LATE; node++) {
-        play.rig.nodes[node].knows = 0;
-        rig_restart(&play.rig, node);
-        rig_run(&play.rig, 1500);
-        rig_settle(&play.rig);
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+        rig_run(rig, 1500);
+        rig_settle(rig);
         assert_int_equal(cluster_level(core(node)), shape.level);
         play_epochs(1);
         assert_true(traffic.summaries > 0);
@@ -534,12 +529,12 @@ TEST(closing_and_merging_beyond_the_work_of_a_tick_are_spread)
     for (uint16_t hunt = 0; hunt < HUNTS; hunt++)
         claim(hunt, 0, PLAYERS, PLAY_OWN + 1);
     play_run_before_end(&play, 2);
-    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
+    const uint64_t epoch = rig_epoch(rig), digest = digest_afresh();
     uint32_t merging_ms = 0, missing[RANGES_MAX];
     for (uint32_t ms = 0; !completed(0, epoch); ms++) {
         assert_in_range(ms, 0, EPOCH_MS / 2);
         const uint32_t before = count_closed(0, epoch);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
         assert_in_range(count_closed(0, epoch), before, before + 1);
         merging_ms += merge_missing(cluster_merge(core(0)), epoch, missing) == 0;
     }
@@ -562,22 +557,22 @@ TEST(a_partial_board_is_built_in_steps_and_shared_by_the_next)
     struct cluster_shape shape = SMALL;
     shape.epoch_work = 1000;
     begin_with(shape);
-    const uint64_t epoch = rig_epoch(&play.rig);
-    play.rig.silent_group = 1;
+    const uint64_t epoch = rig_epoch(rig);
+    rig->silent_group = 1;
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, EPOCH_MS / 2 + 10 * (HUNTS - 3));
+    rig_run(rig, EPOCH_MS / 2 + 10 * (HUNTS - 3));
     assert_false(shows_partial(0, epoch, RANGES - 1));
     play_run_before_end(&play, 1);
     assert_true(shows_partial(0, epoch, RANGES - 1));
     struct global_board *first = cluster_newest_board(core(0));
-    rig_run(&play.rig, EPOCH_MS);
+    rig_run(rig, EPOCH_MS);
     assert_true(shows_partial(0, epoch + 1, RANGES - 1));
     struct global_board *second = cluster_newest_board(core(0));
     assert_int_equal(count_unshared(second, first), 0);
     global_board_release(second);
     global_board_release(first);
-    play.rig.silent_group = RIG_NO_GROUP;
-    rig_run(&play.rig, 2 * EPOCH_MS);
+    rig->silent_group = RIG_NO_GROUP;
+    rig_run(rig, 2 * EPOCH_MS);
     (void)close_epoch();
     assert_idle_epoch_is_free();
     end();
@@ -613,7 +608,7 @@ static uint32_t begin_announcing(void)
     shape.hunts = 4;
     begin_with(shape);
     uint32_t follower = 0;
-    while (follower == rig_leader(&play.rig, 0) || !roster_holds(&play, follower, 0))
+    while (follower == rig_leader(rig, 0) || !roster_holds(&play, follower, 0))
         follower++;
     for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
         claim(hunt, 0, 1, PLAY_OWN + 1);
@@ -624,12 +619,12 @@ TEST(a_lagging_replica_pulls_an_announced_summary_only_after_a_second)
 {
     const uint32_t follower = begin_announcing();
     play_run_before_end(&play, 1);
-    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
-    play.rig.nodes[follower].deaf_to = 0;
+    const uint64_t epoch = rig_epoch(rig), digest = digest_afresh();
+    rig->nodes[follower].deaf_to = 0;
     traffic = (struct traffic){0};
-    rig_run(&play.rig, 950);
+    rig_run(rig, 950);
     assert_int_equal(traffic.pulls, 0);
-    rig_run(&play.rig, 700);
+    rig_run(rig, 700);
     await_board(epoch, digest);
     assert_int_equal(range_state_open_epoch(cluster_range_state(core(follower), 0)), epoch);
     end();
@@ -642,14 +637,14 @@ static void diverge(bool announced_first)
     const uint32_t follower = begin_announcing();
     board_join(engine_board(play_engine(&play, follower, 0), 0));
     play_run_before_end(&play, 1);
-    play.rig.nodes[follower].deaf_to = announced_first ? 0 : RIG_NO_GROUP;
-    play.rig.pushes_lost = !announced_first;
-    rig_run(&play.rig, 100);
-    assert_int_equal(play.rig.error_count, 0);
-    play.rig.nodes[follower].deaf_to = RIG_NO_GROUP;
-    play.rig.pushes_lost = false;
-    rig_run(&play.rig, announced_first ? 150 : EPOCH_MS);
-    assert_non_null(strstr(play.rig.error, "range 0 has diverged"));
+    rig->nodes[follower].deaf_to = announced_first ? 0 : RIG_NO_GROUP;
+    rig->pushes_lost = !announced_first;
+    rig_run(rig, 100);
+    assert_int_equal(rig->error_count, 0);
+    rig->nodes[follower].deaf_to = RIG_NO_GROUP;
+    rig->pushes_lost = false;
+    rig_run(rig, announced_first ? 150 : EPOCH_MS);
+    assert_non_null(strstr(rig->error, "range 0 has diverged"));
     play_fini(&play);
 }
 

@@ -2,19 +2,12 @@
  * were rolled back, copied or lost. */
 #include "cluster/step/nodes/start.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES   4
 #define EPOCH_MS 10000
 
 #define WATERMARK_MS 1200 /* time for all nodes to exchange watermarks */
-
-static struct play play;
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
 
 static const char *why_not_ready(uint32_t node)
 {
@@ -32,13 +25,13 @@ static void assert_says(uint32_t node, const char *part)
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_beside(&play.rig, 3, RANGES, EPOCH_MS);
-    rig_settle(&play.rig);
+    rig_init_beside(rig, 3, RANGES, EPOCH_MS);
+    rig_settle(rig);
     play_find_players(&play);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 3, PLAY_OWN);
-    rig_run(&play.rig, WATERMARK_MS);
+    rig_run(rig, WATERMARK_MS);
 }
 
 static void assert_all_found(void)
@@ -51,7 +44,7 @@ static uint32_t led_by(uint32_t node)
 {
     uint32_t led = 0;
     for (uint32_t range = 0; range < RANGES; range++)
-        led += rig_leader(&play.rig, range) == node;
+        led += rig_leader(rig, range) == node;
     return led;
 }
 
@@ -62,28 +55,28 @@ static void go_back_in_time(uint32_t node)
 {
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &play.rig.nodes[node].disk);
+    disk_copy(&backup, &rig->nodes[node].disk);
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(&play.rig, WATERMARK_MS);
-    rig_off(&play.rig, node);
-    rig_put_back(&play.rig, node, &backup);
+    rig_run(rig, WATERMARK_MS);
+    rig_off(rig, node);
+    rig_put_back(rig, node, &backup);
     disk_fini(&backup);
-    rig_restart(&play.rig, node);
+    rig_restart(rig, node);
 }
 
 TEST(a_rolled_back_directory_does_not_participate)
 {
     begin();
     go_back_in_time(1);
-    rig_run(&play.rig, 1000);
+    rig_run(rig, 1000);
     assert_says(1, "this directory is older than what the cluster has heard of this node (write ");
     assert_false(cluster_may_use_id(core(1)));
-    assert_int_equal(1, play.rig.error_count);
+    assert_int_equal(1, rig->error_count);
     play_claim_everywhere(&play, 6, 2, PLAY_OWN);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     assert_all_found();
     assert_int_equal(0, led_by(1));
-    rig_run(&play.rig, 4000);
+    rig_run(rig, 4000);
     assert_true(cluster_rejoins(core(1)));
     play_fini(&play);
 }
@@ -93,17 +86,17 @@ TEST(an_old_copy_is_detected_although_all_others_have_restarted)
     for (uint32_t phase_ms = 0; phase_ms < 10000; phase_ms += 2500) {
         struct disk backup;
         begin();
-        rig_run(&play.rig, phase_ms);
+        rig_run(rig, phase_ms);
         disk_init(&backup);
-        disk_copy(&backup, &play.rig.nodes[1].disk);
+        disk_copy(&backup, &rig->nodes[1].disk);
         play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-        rig_run(&play.rig, 2 * WATERMARK_MS);
+        rig_run(rig, 2 * WATERMARK_MS);
         play_power_off(&play);
-        rig_put_back(&play.rig, 1, &backup);
+        rig_put_back(rig, 1, &backup);
         disk_fini(&backup);
-        rig_restart(&play.rig, 0);
-        rig_restart(&play.rig, 1);
-        rig_run(&play.rig, 1000);
+        rig_restart(rig, 0);
+        rig_restart(rig, 1);
+        rig_run(rig, 1000);
         assert_says(1, "this directory is older");
         play_fini(&play);
     }
@@ -116,19 +109,19 @@ TEST(of_two_nodes_rolled_back_together_neither_rejoins_empty)
     struct disk backups[2];
     for (uint32_t i = 0; i < 2; i++) {
         disk_init(&backups[i]);
-        disk_copy(&backups[i], &play.rig.nodes[1 + i].disk);
+        disk_copy(&backups[i], &rig->nodes[1 + i].disk);
     }
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(&play.rig, WATERMARK_MS);
+    rig_run(rig, WATERMARK_MS);
     for (uint32_t i = 0; i < 2; i++) {
-        rig_off(&play.rig, 1 + i);
-        rig_put_back(&play.rig, 1 + i, &backups[i]);
+        rig_off(rig, 1 + i);
+        rig_put_back(rig, 1 + i, &backups[i]);
         disk_fini(&backups[i]);
     }
-    rig_restart(&play.rig, 1);
-    rig_restart(&play.rig, 2);
+    rig_restart(rig, 1);
+    rig_restart(rig, 2);
     for (uint32_t i = 0; i < 100; i++) {
-        rig_run(&play.rig, 100);
+        rig_run(rig, 100);
         assert_false(cluster_rejoins(core(1)));
         assert_false(cluster_rejoins(core(2)));
     }
@@ -141,18 +134,18 @@ TEST(of_two_nodes_rolled_back_together_neither_rejoins_empty)
 TEST(an_old_directory_is_kept_while_it_may_be_needed)
 {
     begin();
-    rig_off(&play.rig, 2);
+    rig_off(rig, 2);
     play_claim_everywhere(&play, 9, 1, PLAY_OWN);
-    rig_restart(&play.rig, 2);
-    rig_run(&play.rig, 1000);
+    rig_restart(rig, 2);
+    rig_run(rig, 1000);
     go_back_in_time(1);
-    rig_off(&play.rig, 0);
-    rig_restart(&play.rig, 1);
-    rig_run(&play.rig, 3000);
+    rig_off(rig, 0);
+    rig_restart(rig, 1);
+    rig_run(rig, 3000);
     assert_false(cluster_may_use_id(core(1)));
     assert_false(cluster_rejoins(core(1)));
-    rig_restart(&play.rig, 0);
-    rig_run(&play.rig, 3000);
+    rig_restart(rig, 0);
+    rig_run(rig, 3000);
     assert_true(cluster_rejoins(core(1)));
     play_fini(&play);
 }
@@ -162,13 +155,13 @@ TEST(nothing_is_lost_when_the_others_lack_a_quorum)
 {
     begin();
     go_back_in_time(1);
-    rig_run(&play.rig, 500);
-    rig_off(&play.rig, 0);
-    rig_run(&play.rig, 5000);
+    rig_run(rig, 500);
+    rig_off(rig, 0);
+    rig_run(rig, 5000);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(RIG_NO_NODE, rig_leader(&play.rig, range));
-    rig_restart(&play.rig, 0);
-    rig_run(&play.rig, 3000);
+        assert_int_equal(RIG_NO_NODE, rig_leader(rig, range));
+    rig_restart(rig, 0);
+    rig_run(rig, 3000);
     assert_int_equal(RANGES, led_by(0) + led_by(2));
     assert_all_found();
     for (uint32_t i = 0; i < play.sent_count; i++)
@@ -180,11 +173,11 @@ TEST(a_detected_rollback_is_remembered_without_peers)
 {
     begin();
     go_back_in_time(1);
-    rig_run(&play.rig, 500);
-    rig_off(&play.rig, 0);
-    rig_off(&play.rig, 2);
-    rig_restart(&play.rig, 1);
-    rig_run(&play.rig, 3000);
+    rig_run(rig, 500);
+    rig_off(rig, 0);
+    rig_off(rig, 2);
+    rig_restart(rig, 1);
+    rig_run(rig, 3000);
     assert_says(1, "this directory was found to be older");
     assert_false(cluster_may_use_id(core(1)));
     play_fini(&play);
@@ -206,25 +199,25 @@ static enum rig_fate without_its_answers(const struct message *message)
 static bool lacks_writes(uint64_t count)
 {
     begin();
-    rig_off(&play.rig, 0);
+    rig_off(rig, 0);
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(&play.rig, WATERMARK_MS);
-    rig_off(&play.rig, 1);
+    rig_run(rig, WATERMARK_MS);
+    rig_off(rig, 1);
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &play.rig.nodes[1].disk);
+    disk_copy(&backup, &rig->nodes[1].disk);
     backup.writes -= count;
-    rig_put_back(&play.rig, 1, &backup);
+    rig_put_back(rig, 1, &backup);
     disk_fini(&backup);
-    silenced = play.rig.members[2].id;
-    play.rig.fate = without_its_answers;
-    rig_restart(&play.rig, 0);
-    rig_restart(&play.rig, 1);
-    rig_run(&play.rig, 20);
-    play.rig.fate = NULL;
+    silenced = rig->members[2].id;
+    rig->fate = without_its_answers;
+    rig_restart(rig, 0);
+    rig_restart(rig, 1);
+    rig_run(rig, 20);
+    rig->fate = NULL;
     bool old = false;
     for (uint32_t i = 0; i < 200; i++) {
-        rig_run(&play.rig, 10);
+        rig_run(rig, 10);
         assert_true(!old || !cluster_may_use_id(core(1)));
         old = cluster_stays_out(core(1));
     }
@@ -246,20 +239,20 @@ TEST(starts_do_not_make_a_directory_newer)
     begin();
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &play.rig.nodes[1].disk);
+    disk_copy(&backup, &rig->nodes[1].disk);
     play_claim_everywhere(&play, 3, 1, PLAY_OWN);
-    rig_run(&play.rig, WATERMARK_MS);
-    const uint64_t written = play.rig.nodes[1].disk.writes - backup.writes;
-    rig_off(&play.rig, 1);
-    rig_put_back(&play.rig, 1, &backup);
+    rig_run(rig, WATERMARK_MS);
+    const uint64_t written = rig->nodes[1].disk.writes - backup.writes;
+    rig_off(rig, 1);
+    rig_put_back(rig, 1, &backup);
     disk_fini(&backup);
-    play.rig.nodes[1].deaf = true;
+    rig->nodes[1].deaf = true;
     for (uint64_t i = 0; i <= written; i++) {
-        rig_restart(&play.rig, 1);
-        rig_run(&play.rig, 1);
+        rig_restart(rig, 1);
+        rig_run(rig, 1);
     }
-    play.rig.nodes[1].deaf = false;
-    rig_run(&play.rig, 1500);
+    rig->nodes[1].deaf = false;
+    rig_run(rig, 1500);
     assert_says(1, "this directory is older");
     play_fini(&play);
 }
@@ -270,14 +263,14 @@ TEST(a_restarted_node_needs_only_a_reply_to_start)
 {
     begin();
     for (uint32_t i = 0; i < 6; i++) {
-        rig_restart(&play.rig, i % 3);
-        rig_run(&play.rig, 10);
+        rig_restart(rig, i % 3);
+        rig_run(rig, 10);
         assert_true(cluster_may_use_id(core(i % 3)));
         play_claim_everywhere(&play, 3 + i, 1, PLAY_OWN);
-        rig_run(&play.rig, 2000);
+        rig_run(rig, 2000);
         assert_string_equal("ready", why_not_ready(i % 3));
     }
-    assert_int_equal(0, play.rig.error_count);
+    assert_int_equal(0, rig->error_count);
     play_fini(&play);
 }
 
@@ -285,14 +278,14 @@ TEST(all_nodes_can_restart_at_once)
 {
     begin();
     for (uint32_t i = 0; i < 3; i++)
-        rig_off(&play.rig, i);
+        rig_off(rig, i);
     for (uint32_t i = 0; i < 3; i++)
-        rig_restart(&play.rig, i);
-    rig_run(&play.rig, 10);
+        rig_restart(rig, i);
+    rig_run(rig, 10);
     for (uint32_t i = 0; i < 3; i++)
         assert_true(cluster_may_use_id(core(i)));
-    rig_settle(&play.rig);
-    assert_int_equal(0, play.rig.error_count);
+    rig_settle(rig);
+    assert_int_equal(0, rig->error_count);
     play_fini(&play);
 }
 
@@ -300,13 +293,13 @@ TEST(a_lone_restarted_node_waits_and_reports_why)
 {
     begin();
     for (uint32_t i = 0; i < 3; i++)
-        rig_off(&play.rig, i);
-    rig_restart(&play.rig, 2);
-    rig_run(&play.rig, 5000);
+        rig_off(rig, i);
+    rig_restart(rig, 2);
+    rig_run(rig, 5000);
     assert_false(cluster_may_use_id(core(2)));
     assert_says(2, "waiting for a peer to confirm that the data directory is current");
-    rig_restart(&play.rig, 0);
-    rig_run(&play.rig, 2000);
+    rig_restart(rig, 0);
+    rig_run(rig, 2000);
     assert_string_equal("ready", why_not_ready(2));
     play_fini(&play);
 }
@@ -319,28 +312,28 @@ static enum rig_fate without_watermark(const struct message *message)
 /* Members that do not reply are addressing the last boot that they heard from. */
 static void restart_unanswered(void)
 {
-    play.rig.fate = without_watermark;
-    rig_restart(&play.rig, 1);
+    rig->fate = without_watermark;
+    rig_restart(rig, 1);
     for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
         assert_true(ms >= START_MUTE_MS || !cluster_may_use_id(core(1)));
         const struct cluster_event event = {
             .kind = EVENT_OVERHEARD,
-            .overheard = {.node = play.rig.members[0].id, .cluster = 1},
+            .overheard = {.node = rig->members[0].id, .cluster = 1},
         };
-        rig_event(&play.rig, 1, &event);
-        rig_run(&play.rig, 100);
+        rig_event(rig, 1, &event);
+        rig_run(rig, 100);
     }
-    rig_run(&play.rig, 1000);
+    rig_run(rig, 1000);
 }
 
 TEST(older_versions_count_as_having_heard_nothing)
 {
     memset(&play, 0, sizeof play);
-    rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
-    rig_settle(&play.rig);
+    rig_init_old(rig, 3, RANGES, EPOCH_MS);
+    rig_settle(rig);
     restart_unanswered();
     assert_string_equal("ready", why_not_ready(1));
-    rig_fini(&play.rig);
+    rig_fini(rig);
 }
 
 /* The request may reach a node that has taken over the member's address. */
@@ -357,7 +350,6 @@ TEST(silence_is_no_answer_once_the_level_has_risen)
 /* The third node's directory, started a second time under another address. */
 static void start_copy(void)
 {
-    struct rig *rig = &play.rig;
     const struct member elsewhere = rig->members[3];
     rig->members[3] = rig->members[2];
     memcpy(rig->members[3].peer, elsewhere.peer, sizeof elsewhere.peer);
@@ -372,7 +364,7 @@ TEST(of_two_processes_with_one_directory_the_running_one_stays)
     start_copy();
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
     for (uint32_t i = 0; i < 30; i++) {
-        rig_run(&play.rig, 100);
+        rig_run(rig, 100);
         assert_false(cluster_may_use_id(core(3)));
         assert_false(cluster_rejoins(core(3)));
     }
@@ -384,12 +376,12 @@ TEST(of_two_processes_with_one_directory_the_running_one_stays)
 TEST(an_up_to_date_copy_takes_over_when_the_original_stops)
 {
     begin();
-    rig_run(&play.rig, 2 * WATERMARK_MS); /* until nothing is written any more */
+    rig_run(rig, 2 * WATERMARK_MS); /* until nothing is written any more */
     start_copy();
-    rig_run(&play.rig, 300);
+    rig_run(rig, 300);
     assert_false(cluster_may_use_id(core(3)));
-    rig_off(&play.rig, 2);
-    rig_run(&play.rig, 2 * START_SILENT_MS + 500);
+    rig_off(rig, 2);
+    rig_run(rig, 2 * START_SILENT_MS + 500);
     assert_true(cluster_may_use_id(core(3)));
     play_fini(&play);
 }
@@ -399,29 +391,29 @@ TEST(an_up_to_date_copy_takes_over_when_the_original_stops)
 TEST(three_empty_nodes_with_one_configuration_make_one_cluster)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, 3, RANGES, EPOCH_MS);
-    rig_start_founder(&play.rig, 2);
-    rig_start_founder(&play.rig, 1);
-    rig_run(&play.rig, 5000);
-    assert_int_equal(0, play.rig.founded);
+    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
+    rig_start_founder(rig, 2);
+    rig_start_founder(rig, 1);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
     assert_says(2, "tcp://n1:1 does not answer");
-    rig_start_founder(&play.rig, 0);
-    rig_run(&play.rig, 5000);
-    assert_int_equal(1, play.rig.founded);
+    rig_start_founder(rig, 0);
+    rig_run(rig, 5000);
+    assert_int_equal(1, rig->founded);
     for (uint32_t i = 0; i < 3; i++) {
         assert_string_equal("ready", why_not_ready(i));
         assert_int_equal(3, system_state_members(cluster_system(core(i))));
     }
-    rig_fini(&play.rig);
+    rig_fini(rig);
 }
 
 TEST(a_founder_that_lost_its_disk_founds_no_second_cluster)
 {
     begin();
-    rig_off(&play.rig, 0);
-    rig_start_founder(&play.rig, 3);
-    rig_run(&play.rig, 5000);
-    assert_int_equal(0, play.rig.founded);
+    rig_off(rig, 0);
+    rig_start_founder(rig, 3);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
     assert_int_equal(4, system_state_members(cluster_system(core(3))));
     play_fini(&play);
 }

@@ -3,20 +3,13 @@
 #include "cluster/step/nodes/inquiry.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS       1000
 #define SNAPSHOT_BYTES 256
 
 /* For rig_resolve. Ids rise with the nodes' numbers. */
 enum { N0 = 1, N1 = 2, N2 = 4, N3 = 8 };
-
-static struct play play;
-static struct rig *const rig = &play.rig;
-
-static const struct cluster *core(uint32_t node)
-{
-    return rig->nodes[node].core;
-}
 
 static void assert_says(uint32_t node, const char *part)
 {
@@ -36,13 +29,6 @@ static int set_up_empty(void **state)
     return 0;
 }
 
-static int tear_down_empty(void **state)
-{
-    (void)state;
-    rig_fini(rig);
-    return 0;
-}
-
 /* The first `count` nodes. */
 static void resolve_all(uint32_t count, uint32_t expect)
 {
@@ -58,7 +44,7 @@ static void assert_one_cluster(uint32_t count)
         assert_int_equal(count, system_state_members(cluster_system(core(node))));
 }
 
-TEST_WITH(nodes_that_resolve_only_to_themselves_wait_for_each_other, set_up_empty, tear_down_empty)
+TEST_WITH(nodes_that_resolve_only_to_themselves_wait_for_each_other, set_up_empty, scenario_end)
 {
     for (uint32_t node = 0; node < 3; node++)
         rig_resolve(rig, node, 1U << node, 0);
@@ -69,13 +55,13 @@ TEST_WITH(nodes_that_resolve_only_to_themselves_wait_for_each_other, set_up_empt
     assert_one_cluster(3);
 }
 
-TEST_WITH(a_node_that_expects_one_founds_alone, set_up_empty, tear_down_empty)
+TEST_WITH(a_node_that_expects_one_founds_alone, set_up_empty, scenario_end)
 {
     resolve_all(1, 1);
     assert_one_cluster(1);
 }
 
-TEST_WITH(founding_waits_for_the_expected_number, set_up_empty, tear_down_empty)
+TEST_WITH(founding_waits_for_the_expected_number, set_up_empty, scenario_end)
 {
     resolve_all(2, 3);
     rig_run(rig, 5000);
@@ -87,7 +73,7 @@ TEST_WITH(founding_waits_for_the_expected_number, set_up_empty, tear_down_empty)
     assert_one_cluster(4);
 }
 
-TEST_WITH(more_nodes_than_expected_do_not_found, set_up_empty, tear_down_empty)
+TEST_WITH(more_nodes_than_expected_do_not_found, set_up_empty, scenario_end)
 {
     resolve_all(4, 3);
     rig_run(rig, 5000);
@@ -95,7 +81,7 @@ TEST_WITH(more_nodes_than_expected_do_not_found, set_up_empty, tear_down_empty)
     assert_says(0, "the number of empty nodes is 4");
 }
 
-TEST_WITH(a_silent_address_is_awaited_until_dns_drops_it, set_up_empty, tear_down_empty)
+TEST_WITH(a_silent_address_is_awaited_until_dns_drops_it, set_up_empty, scenario_end)
 {
     for (uint32_t node = 0; node < 3; node++)
         rig_resolve(rig, node, N0 | N1 | N2 | N3, 3);
@@ -107,7 +93,7 @@ TEST_WITH(a_silent_address_is_awaited_until_dns_drops_it, set_up_empty, tear_dow
 }
 
 /* Nodes 0 and 1 each have the smallest id of those that they know. */
-TEST_WITH(a_stale_answer_of_the_name_server_makes_no_second_founder, set_up_empty, tear_down_empty)
+TEST_WITH(a_stale_answer_of_the_name_server_makes_no_second_founder, set_up_empty, scenario_end)
 {
     rig_resolve(rig, 0, N0 | N1 | N2, 0);
     rig_resolve(rig, 1, N1 | N2, 0);
@@ -119,7 +105,7 @@ TEST_WITH(a_stale_answer_of_the_name_server_makes_no_second_founder, set_up_empt
 }
 
 /* Node 1 knows of the cluster and cannot join it yet; node 0 knows only node 1. */
-TEST_WITH(a_node_that_is_about_to_join_does_not_count_as_empty, set_up_empty, tear_down_empty)
+TEST_WITH(a_node_that_is_about_to_join_does_not_count_as_empty, set_up_empty, scenario_end)
 {
     rig_resolve(rig, 1, N1, 0);
     rig_event(
@@ -130,7 +116,7 @@ TEST_WITH(a_node_that_is_about_to_join_does_not_count_as_empty, set_up_empty, te
     assert_int_equal(0, rig->founded);
 }
 
-TEST_WITH(waiting_for_a_vanished_candidate_times_out, set_up_empty, tear_down_empty)
+TEST_WITH(waiting_for_a_vanished_candidate_times_out, set_up_empty, scenario_end)
 {
     rig_resolve(rig, 0, N0 | N1 | N2 | N3, 0);
     rig_resolve(rig, 1, N1 | N2, 0);
@@ -161,7 +147,7 @@ static bool answers_competitor(uint32_t node, uint64_t competitor)
            rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }
 
-TEST_WITH(a_candidate_beyond_the_cap_is_not_answered, set_up_empty, tear_down_empty)
+TEST_WITH(a_candidate_beyond_the_cap_is_not_answered, set_up_empty, scenario_end)
 {
     rig->members[0].id = 1000;
     resolve_all(1, 0);

@@ -49,10 +49,7 @@ static void play_on(struct play *play)
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t number = play->seqs[range][0]; /* claims so far, each by a new player */
         const struct play_sent *sent = play_claim(play, range, 0, (uint16_t)(PLAY_OWN + number));
-        for (uint32_t ms = 0; rig_result(&play->rig, sent->token, 0) == NULL; ms++) {
-            assert_true(ms < 1000);
-            rig_run(&play->rig, 1);
-        }
+        RIG_AWAIT(&play->rig, rig_result(&play->rig, sent->token, 0) != NULL, 1000);
         assert_int_equal(play_answer(play, sent)->outcome, OUTCOME_FOUND);
     }
 }
@@ -68,10 +65,8 @@ static void upgrade_all(struct play *play)
 static void run_until_level(struct play *play, uint32_t level)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        for (uint32_t ms = 0; !play->rig.nodes[node].off && level_of(play, node) < level; ms++) {
-            assert_true(ms < 2 * WAIT_MS);
-            rig_run(&play->rig, 1);
-        }
+        RIG_AWAIT(&play->rig, play->rig.nodes[node].off || level_of(play, node) >= level,
+                  2 * WAIT_MS);
     }
 }
 

@@ -135,10 +135,7 @@ TEST(a_restarted_node_is_not_ready_before_it_has_caught_up)
     const char *reason;
     rig_off(&rig, LAST);
     rig_restart(&rig, LAST);
-    for (uint32_t ms = 0; !stays_ready(LAST); ms++) {
-        assert_true(ms < MOVES_MS);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, stays_ready(LAST), MOVES_MS);
     assert_true(cluster_ready(rig.nodes[LAST].core, &reason));
 }
 
@@ -208,9 +205,6 @@ TEST_WITH(a_founder_that_never_hears_the_system_group_gets_the_settings, NULL, N
     rig_init_empty(&rig, 3, 2, 1000);
     rig.nodes[2].deaf_to = GROUP_SYSTEM;
     rig_found(&rig, 3);
-    for (uint32_t ms = 0; cluster_settings(rig.nodes[2].core) == NULL; ms++) {
-        assert_true(ms < 5000);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, cluster_settings(rig.nodes[2].core) != NULL, 5000);
     rig_fini(&rig);
 }

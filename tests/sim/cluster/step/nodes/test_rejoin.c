@@ -2,13 +2,12 @@
  * than a group has replicas, and that may have changed meanwhile. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
 
 /* Each hunt is at least two chunks of the system group's state, and one answer carries eight. */
 #define HUNTS 12
-
-static struct play play;
 
 static void define_hunts(uint32_t count)
 {
@@ -25,10 +24,10 @@ static void define_hunts(uint32_t count)
 static void begin(uint32_t ranges, uint32_t replace_after_ms)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, RIG_NODES_MAX, ranges, EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    play.rig.settings.replace_after_ms = replace_after_ms;
-    rig_found(&play.rig, 3);
+    rig_init_empty(rig, RIG_NODES_MAX, ranges, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->settings.replace_after_ms = replace_after_ms;
+    rig_found(rig, 3);
     play_begin(&play, play_hunt(3));
 }
 
@@ -42,19 +41,19 @@ static void grow(void)
 static void assert_all_ranges_take_claims(uint32_t player)
 {
     const uint32_t first = play.sent_count;
-    rig_settle(&play.rig);
+    rig_settle(rig);
     play_claim_everywhere(&play, player, 1, PLAY_OWN);
-    rig_run(&play.rig, 200);
-    assert_int_equal(first + play.rig.settings.ranges, play.sent_count);
+    rig_run(rig, 200);
+    assert_int_equal(first + rig->settings.ranges, play.sent_count);
     for (uint32_t i = first; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
 
 static void assert_knows_what_the_leader_knows(uint32_t node)
 {
-    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    assert_true(system_state_digest(cluster_system(play.rig.nodes[node].core)) ==
-                system_state_digest(cluster_system(play.rig.nodes[leader].core)));
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    assert_true(system_state_digest(cluster_system(core(node))) ==
+                system_state_digest(cluster_system(core(leader))));
 }
 
 TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
@@ -66,7 +65,7 @@ TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
     play_power_on(&play);
     assert_all_ranges_take_claims(0);
     for (uint32_t node = 0; node < RIG_NODES_MAX; node++) {
-        rig_restart(&play.rig, node);
+        rig_restart(rig, node);
         assert_all_ranges_take_claims(1 + node);
     }
     play_fini(&play);
@@ -75,13 +74,13 @@ TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
 static void forget_all_but(uint32_t node, uint32_t contact)
 {
     for (uint32_t other = 0; other < RIG_NODES_MAX; other++)
-        play.rig.nodes[node].forgot[other] = other != contact;
+        rig->nodes[node].forgot[other] = other != contact;
 }
 
 /* A node without the system group, and a contact that has no replica of one of its ranges. */
 static void find_stranger(uint32_t *ret_node, uint32_t *ret_contact)
 {
-    for (uint32_t i = 0; i < RIG_NODES_MAX * RIG_NODES_MAX * play.rig.settings.ranges; i++) {
+    for (uint32_t i = 0; i < RIG_NODES_MAX * RIG_NODES_MAX * rig->settings.ranges; i++) {
         const uint32_t node = i % RIG_NODES_MAX, contact = i / RIG_NODES_MAX % RIG_NODES_MAX;
         const uint32_t range = i / RIG_NODES_MAX / RIG_NODES_MAX;
         *ret_node = node;
@@ -100,7 +99,7 @@ TEST(a_replica_starts_although_its_fellow_voters_are_no_contacts)
     grow();
     find_stranger(&node, &contact);
     forget_all_but(node, contact);
-    rig_restart(&play.rig, node);
+    rig_restart(rig, node);
     assert_all_ranges_take_claims(0);
     play_fini(&play);
 }
@@ -113,8 +112,8 @@ TEST(nodes_start_in_any_order_and_far_apart)
     for (uint32_t first = 0; first < RIG_NODES_MAX; first++) {
         play_power_off(&play);
         for (uint32_t i = 0; i < RIG_NODES_MAX; i++) {
-            rig_restart(&play.rig, (first + 5 * i) % RIG_NODES_MAX);
-            rig_run(&play.rig, 1500);
+            rig_restart(rig, (first + 5 * i) % RIG_NODES_MAX);
+            rig_run(rig, 1500);
         }
         assert_all_ranges_take_claims(first);
     }
@@ -124,41 +123,38 @@ TEST(nodes_start_in_any_order_and_far_apart)
 static void drain(uint32_t node)
 {
     assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
-    for (uint32_t ms = 0; roster_holds(&play, node, 0) || roster_holds(&play, node, GROUP_SYSTEM);
-         ms += 10) {
-        assert_true(ms < ROSTER_WAIT_MS);
-        rig_run(&play.rig, 10);
-    }
+    RIG_POLL(rig, !roster_holds(&play, node, 0) && !roster_holds(&play, node, GROUP_SYSTEM),
+             ROSTER_WAIT_MS, 10);
 }
 
 /* Of the five voters that node 0 remembers, only it and node 4 are left. */
 TEST(a_replica_starts_although_its_fellow_voters_were_replaced)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, 5, 1, EPOCH_MS);
-    play.rig.settings.replace_after_ms = 600000;
-    rig_found(&play.rig, 5);
+    rig_init_empty(rig, 5, 1, EPOCH_MS);
+    rig->settings.replace_after_ms = 600000;
+    rig_found(rig, 5);
     play_begin(&play, play_hunt(3));
-    rig_off(&play.rig, 0);
+    rig_off(rig, 0);
     for (uint32_t node = 1; node <= 3; node++) {
         roster_remove(&play, node);
-        rig_replace_disk(&play.rig, node);
+        rig_replace_disk(rig, node);
         roster_add(&play, node, 4);
-        rig_run(&play.rig, 5000);
+        rig_run(rig, 5000);
     }
-    rig_restart(&play.rig, 0);
+    rig_restart(rig, 0);
     roster_await_ready(&play, 0);
-    rig_off(&play.rig, 1);
-    rig_off(&play.rig, 2); /* node 0 is needed for the quorum */
-    rig_run(&play.rig, 2000);
+    rig_off(rig, 1);
+    rig_off(rig, 2); /* node 0 is needed for the quorum */
+    rig_run(rig, 2000);
     assert_all_ranges_take_claims(0);
     play_fini(&play);
 }
 
 static void cut_off(uint32_t node, bool cut)
 {
-    play.rig.nodes[node].deaf = cut;
-    play.rig.nodes[node].mute = cut;
+    rig->nodes[node].deaf = cut;
+    rig->nodes[node].mute = cut;
 }
 
 /* Node 0 is cut off while the system group moves to nodes that joined later. */
@@ -167,14 +163,14 @@ TEST(a_node_finds_the_system_group_on_members_that_it_never_knew)
     begin(1, 3000);
     define_hunts(HUNTS);
     cut_off(0, true);
-    rig_run(&play.rig, 2000);
+    rig_run(rig, 2000);
     for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
         roster_add(&play, node, 1);
-    rig_run(&play.rig, 10000);
+    rig_run(rig, 10000);
     drain(1);
     drain(2);
     cut_off(0, false);
-    rig_run(&play.rig, 10000);
+    rig_run(rig, 10000);
     roster_await_ready(&play, 0);
     assert_knows_what_the_leader_knows(0);
     play_fini(&play);
@@ -188,36 +184,28 @@ TEST(a_node_asks_any_member_when_the_holders_that_it_knows_are_gone)
     roster_add(&play, 4, 0);
     roster_await_stable(&play);
     cut_off(3, true);
-    rig_run(&play.rig, 5000);
+    rig_run(rig, 5000);
     for (uint32_t node = 0; node < 3; node++) {
         roster_remove(&play, node);
-        rig_replace_disk(&play.rig, node);
+        rig_replace_disk(rig, node);
         roster_add(&play, node, 4);
         roster_await_stable(&play);
     }
     cut_off(3, false);
-    rig_run(&play.rig, 15000);
+    rig_run(rig, 15000);
     assert_knows_what_the_leader_knows(3);
     play_fini(&play);
-}
-
-static enum rig_fate lose_pulls(const struct message *message)
-{
-    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
 }
 
 TEST(a_transfer_that_stalls_is_logged_and_retried)
 {
     begin(1, 60000);
     define_hunts(HUNTS);
-    play.rig.fate = lose_pulls;
-    rig_join(&play.rig, 3, 0);
-    for (uint32_t ms = 0; strstr(play.rig.warning, "state stalled after 8 chunks") == NULL; ms++) {
-        assert_true(ms < 5000);
-        rig_run(&play.rig, 1);
-    }
-    assert_non_null(strstr(play.rig.warning, "can reach tcp://n"));
-    play.rig.fate = NULL;
+    rig->fate = rig_lose_system_pulls;
+    rig_join(rig, 3, 0);
+    RIG_AWAIT(rig, strstr(rig->warning, "state stalled after 8 chunks") != NULL, 5000);
+    assert_non_null(strstr(rig->warning, "can reach tcp://n"));
+    rig->fate = NULL;
     roster_await_ready(&play, 3);
     play_fini(&play);
 }

@@ -3,16 +3,13 @@
 #include "cluster/step/nodes/system_changes.h"
 #include "proto/peer_message.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 #include "tests/sim/lib/wide_hunt.h"
 
 /* The first three nodes hold the system group. */
 #define NODES       5
 #define EPOCH_MS    1000
 #define PATIENCE_MS 30000
-
-static struct play play;
-static struct rig *const rig = &play.rig;
 
 static struct {
     size_t bytes;       /* of copies and changes */
@@ -46,17 +43,9 @@ static enum rig_fate fate(const struct message *message)
                             : RIG_ARRIVES;
 }
 
-static const struct system_state *state_of(uint32_t node)
-{
-    return cluster_system(rig->nodes[node].core);
-}
-
 static uint32_t leader(void)
 {
-    for (uint32_t ms = 0; rig_leader(rig, GROUP_SYSTEM) == RIG_NO_NODE; ms++) {
-        assert_true(ms < PATIENCE_MS);
-        rig_run(rig, 1);
-    }
+    RIG_AWAIT(rig, rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE, PATIENCE_MS);
     return rig_leader(rig, GROUP_SYSTEM);
 }
 
@@ -65,7 +54,7 @@ static bool all_agree(void)
     const uint32_t leads = leader();
     for (uint32_t node = 0; node < NODES; node++) {
         if (!rig->nodes[node].off &&
-            system_state_digest(state_of(node)) != system_state_digest(state_of(leads)))
+            system_state_digest(system_of(node)) != system_state_digest(system_of(leads)))
             return false;
     }
     return true;
@@ -74,10 +63,7 @@ static bool all_agree(void)
 static void await_agreement(void)
 {
     rig_run(rig, 20);
-    for (uint32_t ms = 0; !all_agree(); ms += 10) {
-        assert_true(ms < PATIENCE_MS);
-        rig_run(rig, 10);
-    }
+    RIG_POLL(rig, all_agree(), PATIENCE_MS, 10);
 }
 
 /* Proposes one small entry, which changes the digest. */
@@ -99,7 +85,7 @@ static void change_a_setting(void)
 {
     const struct settings_change raise = {
         .which = SETTING_PLAYERS_MAX,
-        .values.players_max = system_state_live_settings(state_of(leader()))->players_max + 1};
+        .values.players_max = system_state_live_settings(system_of(leader()))->players_max + 1};
     rig_event(
         rig, leader(),
         &(struct cluster_event){.kind = EVENT_SETTINGS,
@@ -114,13 +100,7 @@ static void count_afresh(void)
 /* The nodes support this level; 0: the newest. Caps and snapshots are as set in `rig`. */
 static void found(uint32_t level)
 {
-    for (uint32_t node = 0; node < NODES; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
-    rig_settle(rig);
-    rig_join(rig, 3, 0);
-    rig_join(rig, 4, 0);
-    rig_run(rig, 5000);
+    found_three_and_join(level);
     await_agreement();
     count_afresh();
 }
@@ -136,14 +116,7 @@ static int prepare(void **state)
     return 0;
 }
 
-static int end(void **state)
-{
-    (void)state;
-    rig_fini(rig);
-    return 0;
-}
-
-TEST_FIXTURE(prepare, end);
+TEST_FIXTURE(prepare, scenario_end);
 
 TEST(a_change_costs_its_own_size_whatever_the_state)
 {
@@ -161,7 +134,7 @@ TEST(a_change_costs_its_own_size_whatever_the_state)
     await_agreement();
     assert_in_range(seen.bytes, 1, 2 * 4000);
     assert_int_equal(0, seen.copies);
-    assert_non_null(system_state_find_hunt(state_of(4), "harbour"));
+    assert_non_null(system_state_find_hunt(system_of(4), "harbour"));
 }
 
 TEST(changes_survive_losses_elections_restarts_and_compaction)
@@ -246,7 +219,7 @@ TEST(copies_finish_while_entries_keep_coming)
     rig_restart(rig, 4);
     count_afresh();
     network = LOSSY;
-    for (uint32_t ms = 0; system_state_hunts(state_of(3)) + system_state_hunts(state_of(4)) < 2;
+    for (uint32_t ms = 0; system_state_hunts(system_of(3)) + system_state_hunts(system_of(4)) < 2;
          ms += 5) {
         assert_true(ms < PATIENCE_MS);
         change_a_setting();
@@ -271,7 +244,7 @@ TEST(the_system_group_moves_without_copies_for_the_others)
         change_a_setting();
     }
     await_agreement();
-    assert_int_equal(0, cluster_voters(rig->nodes[0].core, GROUP_SYSTEM));
+    assert_int_equal(0, cluster_voters(core(0), GROUP_SYSTEM));
     assert_in_range(seen.copies, 0, 1); /* for the node whose replica was removed */
 }
 
@@ -304,8 +277,8 @@ TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
 {
     found(0);
     network = CUT;
-    const uint64_t known = cluster_applied(rig->nodes[0].core, GROUP_SYSTEM);
-    const uint64_t digest = system_state_digest(state_of(0));
+    const uint64_t known = cluster_applied(core(0), GROUP_SYSTEM);
+    const uint64_t digest = system_state_digest(system_of(0));
     change();
     rig_run(rig, 20);
     const struct log_entry *entry = &disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->entries[known];
@@ -316,7 +289,7 @@ TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
                                  {cluster_id, UINT64_MAX},
                                  {cluster_id, known}};
     for (uint32_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        assert_true(digest == system_state_digest(state_of(4)));
+        assert_true(digest == system_state_digest(system_of(4)));
         const struct message message = {
             .kind = MESSAGE_SYSTEM_CHANGES,
             .system_changes = {
@@ -327,5 +300,5 @@ TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
                                                          .message = &message}};
         rig_event(rig, 4, &event);
     }
-    assert_true(system_state_digest(state_of(0)) == system_state_digest(state_of(4)));
+    assert_true(system_state_digest(system_of(0)) == system_state_digest(system_of(4)));
 }

@@ -2,30 +2,23 @@
  * logs, because they were off for a year or because the clock is wrong. */
 #include "cluster/step/nodes/time_jump.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES   4
 #define EPOCH_MS 1000
 #define DAY_US   (INT64_C(86400) * 1000000)
 #define YEAR_US  (365 * DAY_US)
 
-static struct play play;
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
-
 static void play_a_while(void)
 {
     play_claim_everywhere(&play, 0, 3, PLAY_OWN);
-    rig_run(&play.rig, 2 * EPOCH_MS);
+    rig_run(rig, 2 * EPOCH_MS);
 }
 
 static void switch_off(void)
 {
-    for (uint32_t i = 0; i < play.rig.count; i++)
-        rig_off(&play.rig, i);
+    for (uint32_t i = 0; i < rig->count; i++)
+        rig_off(rig, i);
 }
 
 static void begin_and_switch_off(uint32_t nodes)
@@ -37,15 +30,15 @@ static void begin_and_switch_off(uint32_t nodes)
 
 static void start(uint32_t node, int64_t offset_us, bool synchronised)
 {
-    play.rig.nodes[node].offset_us = offset_us;
-    play.rig.nodes[node].unsynchronised = !synchronised;
-    rig_restart(&play.rig, node);
+    rig->nodes[node].offset_us = offset_us;
+    rig->nodes[node].unsynchronised = !synchronised;
+    rig_restart(rig, node);
 }
 
 static void assert_waits(uint32_t node, const char *awaited)
 {
     const char *reason;
-    rig_run(&play.rig, 3000);
+    rig_run(rig, 3000);
     assert_false(cluster_ready(core(node), &reason));
     assert_false(cluster_may_use_id(core(node)));
     if (strstr(reason, awaited) == NULL || strstr(reason, "--allow-clock-jump") == NULL)
@@ -56,24 +49,17 @@ static void assert_waits(uint32_t node, const char *awaited)
 static void assert_plays_at(int64_t offset_us)
 {
     uint64_t settled = 0;
-    rig_run(&play.rig, 4000); /* rig_settle() would wait for nodes with wrong clocks too */
+    rig_run(rig, 4000); /* rig_settle() would wait for nodes with wrong clocks too */
     const struct result result = play_now(&play, 0, 5, PLAY_OWN);
-    const uint64_t now_us = RIG_START_US + play.rig.now_us + (uint64_t)offset_us;
+    const uint64_t now_us = RIG_START_US + rig->now_us + (uint64_t)offset_us;
     assert_int_equal(OUTCOME_FOUND, result.outcome);
     assert_in_range(hlc_us(result.hlc), now_us - 1000000, now_us + 1000000);
-    rig_run(&play.rig, 5 * EPOCH_MS);
-    assert_true(cluster_settled(core(rig_leader(&play.rig, 0)), &settled));
+    rig_run(rig, 5 * EPOCH_MS);
+    assert_true(cluster_settled(core(rig_leader(rig, 0)), &settled));
     assert_true(settled >= epoch_of(result.hlc, EPOCH_MS));
 }
 
-static int finish(void **state)
-{
-    (void)state;
-    play_fini(&play);
-    return 0;
-}
-
-TEST_FIXTURE(NULL, finish);
+TEST_FIXTURE(NULL, scenario_end);
 
 TEST(a_lone_node_waits_until_its_clock_is_synchronised)
 {
@@ -82,7 +68,7 @@ TEST(a_lone_node_waits_until_its_clock_is_synchronised)
     assert_waits(0, "365 days ahead of the log: waiting for NTP synchronisation.");
     start(0, YEAR_US, false); /* waiting has not made the log any newer */
     assert_waits(0, "365 days");
-    play.rig.nodes[0].unsynchronised = false;
+    rig->nodes[0].unsynchronised = false;
     assert_plays_at(YEAR_US);
 }
 
@@ -100,7 +86,7 @@ TEST(a_corrected_clock_leaves_no_trace_in_the_stamps)
     begin_and_switch_off(1);
     start(0, YEAR_US, false);
     assert_waits(0, "NTP");
-    play.rig.nodes[0].offset_us = 0;
+    rig->nodes[0].offset_us = 0;
     assert_plays_at(0);
 }
 
@@ -132,8 +118,8 @@ TEST(a_peer_that_has_stopped_no_longer_counts)
     start(0, YEAR_US, false);
     start(1, YEAR_US, false);
     assert_waits(0, "most members");
-    rig_off(&play.rig, 1);
-    rig_run(&play.rig, TIME_JUMP_FRESH_MS);
+    rig_off(rig, 1);
+    rig_run(rig, TIME_JUMP_FRESH_MS);
     start(2, YEAR_US, false);
     assert_waits(0, "most members");
 }

@@ -4,7 +4,7 @@
 #include "cluster/step/state.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    6
 #define RANGES   8
@@ -12,22 +12,20 @@
 
 #define QUIET_MS 5000 /* time for replicas and leaders to rebalance */
 
-static struct play play;
-
 /* ---- The cluster. */
 
 static void begin_with(uint32_t ranges)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(&play.rig, NODES, 3, ranges, EPOCH_MS);
-    asking_begin(&play.rig);
-    rig_settle(&play.rig);
+    rig_init_alone(rig, NODES, 3, ranges, EPOCH_MS);
+    asking_begin(rig);
+    rig_settle(rig);
     play_find_players(&play);
     play_grow(&play, NODES);
-    rig_run(&play.rig, QUIET_MS);
-    rig_settle(&play.rig);
+    rig_run(rig, QUIET_MS);
+    rig_settle(rig);
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
 }
 
 static void begin(void)
@@ -38,9 +36,9 @@ static void begin(void)
 static bool have_settled(uint64_t epoch)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
-        const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NO_NODE || range_state_settle_next(cluster_range_state(
-                                         play.rig.nodes[leader].core, range)) <= epoch)
+        const uint32_t leader = rig_leader(rig, range);
+        if (leader == RIG_NO_NODE ||
+            range_state_settle_next(cluster_range_state(core(leader), range)) <= epoch)
             return false;
     }
     return true;
@@ -48,10 +46,7 @@ static bool have_settled(uint64_t epoch)
 
 static void settle(uint64_t epoch)
 {
-    for (uint32_t ms = 0; !have_settled(epoch); ms += 10) {
-        assert_true(ms < PLAY_GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
+    RIG_POLL(rig, have_settled(epoch), PLAY_GROWN_MS, 10);
 }
 
 /* ---- Queries. */
@@ -59,7 +54,7 @@ static void settle(uint64_t epoch)
 /* Returns how long it took. */
 static uint32_t ask(uint32_t node, const struct query *query)
 {
-    return asking_ask(&play.rig, node, query);
+    return asking_ask(rig, node, query);
 }
 
 static struct query awards_query(uint32_t limit)
@@ -186,9 +181,9 @@ static void assert_around_is_right(const struct global_board *board, const struc
 /* Two of each range, and more than are needed. */
 static uint64_t claim_rare(uint32_t first, uint16_t treasure)
 {
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     play_claim_everywhere(&play, first, 2, treasure);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     return epoch;
 }
 
@@ -205,7 +200,7 @@ TEST(every_node_names_all_winners)
         assert_int_equal(heard.reply.awards.winner_count, 7);
         assert_false(heard.reply.awards.more);
         for (uint32_t range = 0; range < RANGES; range++)
-            lacks |= cluster_range_state(play.rig.nodes[node].core, range) == NULL;
+            lacks |= cluster_range_state(core(node), range) == NULL;
     }
     assert_true(lacks); /* some node had to query others */
     play_fini(&play);
@@ -274,12 +269,12 @@ static void score(uint16_t players)
     for (uint16_t i = 1; i < players; i++) {
         for (uint16_t treasure = 0; treasure < i; treasure++) {
             play_claim_everywhere(&play, i, 1, PLAY_OWN + treasure);
-            rig_run(&play.rig, 5);
+            rig_run(rig, 5);
         }
     }
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, EPOCH_MS / 2);
+    rig_run(rig, EPOCH_MS / 2);
 }
 
 TEST(every_node_shows_the_same_neighbours)
@@ -289,7 +284,7 @@ TEST(every_node_shows_the_same_neighbours)
     for (uint32_t node = 0; node < NODES; node++) {
         for (uint32_t limit = 1; limit <= 40; limit += 13) {
             const struct query query = around_query(node, 1 + node, limit);
-            struct global_board *board = cluster_newest_board(play.rig.nodes[node].core);
+            struct global_board *board = cluster_newest_board(core(node));
             assert_true(board->complete);
             ask(node, &query);
             assert_around_is_right(board, &query);
@@ -314,7 +309,7 @@ TEST(a_range_without_a_leader_is_named_or_answers_late)
     const struct query query = awards_query(10);
     ask(0, &query);
     const uint32_t winners = heard.reply.awards.winner_count;
-    play.rig.silent_group = 3;
+    rig->silent_group = 3;
     for (uint32_t node = 0; node < NODES; node++) {
         ask(node, &query);
         if (heard.reply.status == STATUS_OK) {
@@ -325,8 +320,8 @@ TEST(a_range_without_a_leader_is_named_or_answers_late)
         assert_int_equal(heard.reply.missing.count, 1);
         assert_int_equal(heard.missing[0], 3);
     }
-    play.rig.silent_group = RIG_NO_GROUP;
-    rig_settle(&play.rig);
+    rig->silent_group = RIG_NO_GROUP;
+    rig_settle(rig);
     ask(NODES - 1, &query);
     assert_awards_are_right();
     play_fini(&play);
@@ -348,17 +343,17 @@ TEST(replicas_without_a_leader_report_their_staleness)
     begin();
     settle(claim_rare(0, PLAY_RARE));
     uint32_t requester = 0;
-    while (disk_find(&play.rig.nodes[requester].disk, 3) != NULL)
+    while (disk_find(&rig->nodes[requester].disk, 3) != NULL)
         requester++;
-    struct cluster *core = play.rig.nodes[requester].core;
-    router_learn(&core->router, 3, play.rig.members[rig_leader(&play.rig, 3)].id,
-                 router_term(&core->router, 3) + 1);
-    assert_true(cluster_all_behind_since_ms(core) == 0);
-    play.rig.silent_group = 3;
-    rig_run(&play.rig, 2 * ASKING_MS);
-    assert_true(cluster_all_behind_since_ms(core) != 0);
+    struct cluster *asker = core(requester);
+    router_learn(&asker->router, 3, rig->members[rig_leader(rig, 3)].id,
+                 router_term(&asker->router, 3) + 1);
+    assert_true(cluster_all_behind_since_ms(asker) == 0);
+    rig->silent_group = 3;
+    rig_run(rig, 2 * ASKING_MS);
+    assert_true(cluster_all_behind_since_ms(asker) != 0);
     const struct query query = awards_query(10);
-    play.rig.fate = note_since;
+    rig->fate = note_since;
     ask(requester, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_true(reported_since_ms != 0);
@@ -369,7 +364,7 @@ TEST(replicas_without_a_leader_report_their_staleness)
 static bool is_held(uint32_t range)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (!play.rig.nodes[node].off && disk_find(&play.rig.nodes[node].disk, range) != NULL)
+        if (!rig->nodes[node].off && disk_find(&rig->nodes[node].disk, range) != NULL)
             return true;
     }
     return false;
@@ -381,13 +376,13 @@ TEST(ranges_without_a_live_replica_are_named)
     settle(claim_rare(0, PLAY_RARE));
     uint32_t left = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (disk_find(&play.rig.nodes[node].disk, 3) != NULL)
-            rig_off(&play.rig, node);
+        if (disk_find(&rig->nodes[node].disk, 3) != NULL)
+            rig_off(rig, node);
         else
             left = node;
     }
     assert_false(is_held(3));
-    rig_run(&play.rig, 2 * ASKING_MS);
+    rig_run(rig, 2 * ASKING_MS);
     const struct query queries[] = {
         awards_query(10),
         around_query(3, 0, 10),
@@ -417,16 +412,16 @@ TEST(a_query_survives_the_death_of_a_leader)
     for (uint32_t dead = 0; dead < NODES; dead++) {
         const uint32_t node = (dead + 1) % NODES;
         const struct query query = awards_query(10);
-        rig_off(&play.rig, dead);
+        rig_off(rig, dead);
         ask(node, &query);
         assert_awards_are_right();
         const struct query around = around_query(dead, 1, 5);
         ask(node, &around);
         assert_int_equal(heard.reply.status, STATUS_OK);
         assert_int_equal(heard.reply.around.count, 5);
-        rig_restart(&play.rig, dead);
-        rig_settle(&play.rig);
-        rig_run(&play.rig, QUIET_MS);
+        rig_restart(rig, dead);
+        rig_settle(rig);
+        rig_run(rig, QUIET_MS);
     }
     play_fini(&play);
 }
@@ -446,7 +441,7 @@ TEST(lost_query_messages_are_retried)
 {
     begin();
     settle(claim_rare(0, PLAY_RARE));
-    play.rig.fate = lose_some;
+    rig->fate = lose_some;
     for (uint32_t lost = 1; lost < 8; lost++) {
         const struct query query = awards_query(10);
         left_to_lose = lost;
@@ -472,7 +467,7 @@ TEST(every_node_counts_each_range_once)
 {
     begin();
     score(4);
-    play.rig.fate = lose_some;
+    rig->fate = lose_some;
     for (uint32_t node = 0; node < NODES; node++) {
         left_to_lose = node;
         ask(node, &usage_query);
@@ -488,12 +483,12 @@ TEST(the_usage_leaves_out_and_names_ranges_without_a_live_replica)
     score(4);
     uint32_t left = 0, held = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (disk_find(&play.rig.nodes[node].disk, 3) != NULL)
-            rig_off(&play.rig, node);
+        if (disk_find(&rig->nodes[node].disk, 3) != NULL)
+            rig_off(rig, node);
         else
             left = node;
     }
-    rig_run(&play.rig, 2 * ASKING_MS);
+    rig_run(rig, 2 * ASKING_MS);
     ask(left, &usage_query);
     for (uint32_t range = 0; range < RANGES; range++) {
         assert_true(range_set_has(&heard.reply.usage.missing, range) == !is_held(range));
@@ -508,15 +503,14 @@ TEST(a_system_leader_without_a_range_reports_throttled_changes)
 {
     begin_with(1);
     score(4);
-    for (uint32_t tries = 0; rig_leader(&play.rig, GROUP_SYSTEM) == rig_leader(&play.rig, 0);
-         tries++) {
+    for (uint32_t tries = 0; rig_leader(rig, GROUP_SYSTEM) == rig_leader(rig, 0); tries++) {
         assert_true(tries < 20);
-        const uint32_t both = rig_leader(&play.rig, 0);
-        rig_off(&play.rig, both);
-        rig_run(&play.rig, ASKING_MS);
-        rig_restart(&play.rig, both);
-        rig_run(&play.rig, QUIET_MS);
-        rig_settle(&play.rig);
+        const uint32_t both = rig_leader(rig, 0);
+        rig_off(rig, both);
+        rig_run(rig, ASKING_MS);
+        rig_restart(rig, both);
+        rig_run(rig, QUIET_MS);
+        rig_settle(rig);
     }
     for (uint32_t node = 0; node < NODES; node++) {
         ask(node, &usage_query);

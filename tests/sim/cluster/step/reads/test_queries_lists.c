@@ -3,7 +3,7 @@
  * the players received. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    5
 #define RANGES   8
@@ -11,32 +11,23 @@
 
 #define LISTS_MAX ASKING_LINES_MAX
 
-static struct play play;
-
 /* All tests share one cluster, and each builds on the previous one. */
 static int begin(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
-    asking_begin(&play.rig);
-    rig_settle(&play.rig);
+    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
+    asking_begin(rig);
+    rig_settle(rig);
     play_find_players(&play);
     play_grow(&play, NODES);
-    rig_settle(&play.rig);
+    rig_settle(rig);
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     return 0;
 }
 
-static int end(void **state)
-{
-    (void)state;
-    play_fini(&play);
-    return 0;
-}
-
-TEST_GROUP_FIXTURE(begin, end);
+TEST_GROUP_FIXTURE(begin, scenario_end);
 
 /* ---- Expected values, from the results. */
 
@@ -53,7 +44,7 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
     uint32_t count = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = rig_result(&play.rig, sent->token, sent->place);
+        const struct result *result = rig_result(rig, sent->token, sent->place);
         if (sent->treasure != treasure || result == NULL || !outcome_accepted(result->outcome))
             continue;
         const struct result receipt = play_receipt(&play, sent);
@@ -117,10 +108,10 @@ static void assert_player_is_right(uint32_t at, uint64_t epoch)
 static void play_some(void)
 {
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
-    rig_run(&play.rig, 30);
+    rig_run(rig, 30);
     for (uint16_t i = 0; i < 5; i++) {
         play_claim_everywhere(&play, i, 3, PLAY_OWN + i);
-        rig_run(&play.rig, 30);
+        rig_run(rig, 30);
     }
 }
 
@@ -133,7 +124,7 @@ TEST(every_node_lists_what_was_answered)
         for (uint32_t node = 0; node < NODES; node++) {
             const struct query query = {
                 .kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 100, .treasure = PLAY_RARE};
-            (void)asking_ask(&play.rig, node, &query);
+            (void)asking_ask(rig, node, &query);
             assert_int_equal(heard.reply.status, STATUS_OK);
             assert_int_equal(heard.reply.list.count, expect_finders(PLAY_RARE, expected));
             assert_int_equal(heard.reply.list.count, 2 * RANGES);
@@ -143,12 +134,12 @@ TEST(every_node_lists_what_was_answered)
             const enum outcome first = round == 0 ? OUTCOME_PENDING : OUTCOME_WON;
             assert_int_equal(heard.lines[0].outcome, first);
         }
-        play_run_to_epoch(&play, rig_epoch(&play.rig) + 5);
+        play_run_to_epoch(&play, rig_epoch(rig) + 5);
     }
     for (uint32_t node = 0; node < NODES; node++) {
         const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 100};
-        struct global_board *board = cluster_newest_board(play.rig.nodes[node].core);
-        (void)asking_ask(&play.rig, node, &query);
+        struct global_board *board = cluster_newest_board(core(node));
+        (void)asking_ask(rig, node, &query);
         assert_int_equal(heard.reply.status, STATUS_OK);
         assert_int_equal(heard.reply.list.count, 7 * RANGES);
         assert_true(heard.reply.list.epoch == board->through);
@@ -171,7 +162,7 @@ static uint32_t read_pages(struct query query, void (*meanwhile)(void),
 {
     uint32_t count = 0;
     for (uint32_t page = 0;; page++) {
-        (void)asking_ask(&play.rig, page % NODES, &query);
+        (void)asking_ask(rig, page % NODES, &query);
         assert_int_equal(heard.reply.status, STATUS_OK);
         assert_true(heard.reply.list.count <= query.limit);
         for (uint32_t i = 0; i < heard.reply.list.count; i++) {
@@ -214,14 +205,14 @@ static void play_on(void)
 {
     if (newcomer < PLAY_EACH)
         play_claim_everywhere(&play, newcomer++, 1, PLAY_OWN);
-    rig_run(&play.rig, 200);
+    rig_run(rig, 200);
     if (newcomer % 8 != 0)
         return;
     const uint32_t node = newcomer / 8 % NODES;
-    rig_off(&play.rig, node);
-    rig_run(&play.rig, 50);
-    rig_restart(&play.rig, node);
-    rig_settle(&play.rig);
+    rig_off(rig, node);
+    rig_run(rig, 50);
+    rig_restart(rig, node);
+    rig_settle(rig);
 }
 
 static bool is_listed(const struct list_line *list, uint32_t count, const struct list_line *wanted)
@@ -242,7 +233,7 @@ TEST(paging_skips_and_repeats_no_player_while_others_join)
     for (enum query_kind kind = QUERY_PLAYERS; kind <= QUERY_FINDERS; kind++) {
         const struct query query = {
             .kind = kind, .hunt = PLAY_HUNT, .limit = 3, .treasure = PLAY_OWN};
-        play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+        play_run_to_epoch(&play, rig_epoch(rig) + 3);
         const uint32_t there = expect_finders(PLAY_OWN, before);
         const uint32_t count = read_pages(query, play_on, list);
         assert_true(there >= 3 * RANGES);
@@ -264,7 +255,7 @@ static uint32_t ask_events(uint32_t node, const struct event_positions *cursor)
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL,
                                 .cursor = cursor};
-    const uint32_t ms = asking_ask(&play.rig, node, &query);
+    const uint32_t ms = asking_ask(rig, node, &query);
     assert_true(ms < 400);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_false(heard.reply.events.more);
@@ -277,16 +268,16 @@ TEST(events_wait_for_no_range)
 {
     static struct event_positions cursor;
     bool holds[NODES];
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    play_run_to_epoch(&play, rig_epoch(rig) + 3);
     const uint32_t all = ask_events(0, &cursor);
     assert_true(range_set_empty(&heard.reply.events.silent));
     assert_true(all > 2 * 7 * RANGES);
     for (uint32_t node = 0; node < NODES; node++)
-        holds[node] = cluster_range_state(play.rig.nodes[node].core, 0) != NULL;
+        holds[node] = cluster_range_state(core(node), 0) != NULL;
     uint32_t asked = 0;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
-            rig_off(&play.rig, node);
+            rig_off(rig, node);
         else
             asked = node;
     }
@@ -297,10 +288,10 @@ TEST(events_wait_for_no_range)
     cursor = heard.cursor;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
-            rig_restart(&play.rig, node);
+            rig_restart(rig, node);
     }
-    rig_settle(&play.rig);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    rig_settle(rig);
+    play_run_to_epoch(&play, rig_epoch(rig) + 3);
     assert_int_equal(ask_events(asked, &cursor), all - some);
     assert_true(heard.reply.events.complete > 0);
 }
@@ -310,7 +301,7 @@ TEST(events_wait_for_no_range)
 static bool is_final(uint32_t node)
 {
     const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = LISTS_MAX};
-    (void)asking_ask(&play.rig, node, &query);
+    (void)asking_ask(rig, node, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     return heard.reply.list.final;
 }
@@ -319,7 +310,7 @@ TEST(a_list_is_final_when_all_is_counted)
 {
     struct definition *definition = play_hunt(5);
     definition->has_closes_at = true;
-    definition->closes_at_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000) + 6 * EPOCH_MS;
+    definition->closes_at_ms = (int64_t)((RIG_START_US + rig->now_us) / 1000) + 6 * EPOCH_MS;
     const uint64_t last =
         epoch_of(hlc_from_us((uint64_t)definition->closes_at_ms * 1000), EPOCH_MS);
     play_define(&play, definition);
@@ -327,9 +318,9 @@ TEST(a_list_is_final_when_all_is_counted)
     play_claim_everywhere(&play, 0, 1, PLAY_BELL);
     for (uint32_t asked = 0; !is_final(asked % NODES); asked++) {
         assert_true(asked < 1000);
-        rig_run(&play.rig, 50);
+        rig_run(rig, 50);
     }
-    assert_true(rig_epoch(&play.rig) > last);
+    assert_true(rig_epoch(rig) > last);
     int64_t scores = 0, points = 0;
     for (uint32_t i = 0; i < heard.reply.list.count; i++)
         scores += heard.lines[i].score;
@@ -345,35 +336,30 @@ TEST(a_list_is_final_when_all_is_counted)
 
 TEST(a_list_is_not_final_once_a_reopening_is_published)
 {
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
     assert_true(is_final(0));
     play_define(&play, play_hunt(5));
-    rig_run(&play.rig, EPOCH_MS / 2);
+    rig_run(rig, EPOCH_MS / 2);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(is_final(node));
-    assert_true(rig_epoch(&play.rig) < play.rig.defined.active_from_epoch);
-}
-
-static enum rig_fate lose_summaries(const struct message *message)
-{
-    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
+    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
 }
 
 TEST(an_end_in_the_past_waits_for_the_claims_since)
 {
-    const int64_t past_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000);
+    const int64_t past_ms = (int64_t)((RIG_START_US + rig->now_us) / 1000);
     play_define(&play, play_hunt(100));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 3);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch + 3);
     struct definition *definition = play_hunt(100);
     definition->has_closes_at = true;
     definition->closes_at_ms = past_ms;
     play_define(&play, definition);
     const struct play_sent *sent = play_claim(&play, 0, PLAY_EACH - 1, PLAY_RARE);
-    play.rig.fate = lose_summaries;
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+    rig->fate = rig_lose_summaries;
+    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_PENDING);
     assert_false(is_final(0));
-    play.rig.fate = NULL;
-    rig_run(&play.rig, 5 * EPOCH_MS);
+    rig->fate = NULL;
+    rig_run(rig, 5 * EPOCH_MS);
     assert_true(is_final(0));
 }

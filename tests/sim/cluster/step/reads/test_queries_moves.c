@@ -5,7 +5,7 @@
 #include "cluster/query_message.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    6
 #define FIRST    3 /* nodes present while players play */
@@ -18,15 +18,8 @@
 
 #define ASKED_FOR 3 /* players */
 
-static struct play play;
-
 /* The replies from before any move. */
 static struct asking awards, arounds[ASKED_FOR], lists[2];
-
-static struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
 
 /* ---- The cluster. */
 
@@ -50,26 +43,26 @@ static struct query around_query(uint32_t number)
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
-    asking_begin(&play.rig);
-    rig_settle(&play.rig);
+    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
+    asking_begin(rig);
+    rig_settle(rig);
     play_find_players(&play);
     play_grow(&play, FIRST);
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     for (uint16_t i = 0; i < 4; i++) {
         play_claim_everywhere(&play, i, 4, PLAY_OWN + i);
-        rig_run(&play.rig, 50);
+        rig_run(rig, 50);
     }
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 5);
-    (void)asking_ask(&play.rig, 0, &awards_query);
+    play_run_to_epoch(&play, rig_epoch(rig) + 5);
+    (void)asking_ask(rig, 0, &awards_query);
     awards = heard;
     assert_int_equal(awards.reply.status, STATUS_OK);
     assert_int_equal(awards.reply.awards.winner_count, 5);
     for (uint32_t i = 0; i < 2; i++) {
-        (void)asking_ask(&play.rig, 0, &list_queries[i]);
+        (void)asking_ask(rig, 0, &list_queries[i]);
         lists[i] = heard;
         assert_int_equal(lists[i].reply.status, STATUS_OK);
         /* In each range seven players have a find, and two of them claimed the rare treasure. */
@@ -77,7 +70,7 @@ static void begin(void)
     }
     for (uint32_t i = 0; i < ASKED_FOR; i++) {
         const struct query query = around_query(i);
-        (void)asking_ask(&play.rig, 0, &query);
+        (void)asking_ask(rig, 0, &query);
         arounds[i] = heard;
         assert_int_equal(arounds[i].reply.status, STATUS_OK);
         assert_int_equal(arounds[i].reply.around.count, query.limit);
@@ -147,26 +140,26 @@ static bool has_board(uint32_t node)
 static bool is_ready(uint32_t node)
 {
     const char *reason;
-    return !play.rig.nodes[node].off && cluster_ready(core(node), &reason) && has_board(node);
+    return !rig->nodes[node].off && cluster_ready(core(node), &reason) && has_board(node);
 }
 
 /* Repeatedly queries every ready node. */
 static void keep_asking(uint32_t ms)
 {
-    const uint64_t until_us = play.rig.now_us + UINT64_C(1000) * ms;
-    for (uint32_t round = 0; play.rig.now_us < until_us; round++) {
+    const uint64_t until_us = rig->now_us + UINT64_C(1000) * ms;
+    for (uint32_t round = 0; rig->now_us < until_us; round++) {
         const struct query around = around_query(round % ASKED_FOR);
         for (uint32_t node = 0; node < NODES; node++) {
             if (!is_ready(node))
                 continue;
-            (void)asking_ask(&play.rig, node, &awards_query);
+            (void)asking_ask(rig, node, &awards_query);
             assert_same_awards();
-            (void)asking_ask(&play.rig, node, &around);
+            (void)asking_ask(rig, node, &around);
             assert_same_around(&arounds[round % ASKED_FOR]);
-            (void)asking_ask(&play.rig, node, &list_queries[round % 2]);
+            (void)asking_ask(rig, node, &list_queries[round % 2]);
             assert_same_list(&lists[round % 2]);
         }
-        rig_run(&play.rig, PAUSE_MS);
+        rig_run(rig, PAUSE_MS);
     }
 }
 
@@ -184,7 +177,7 @@ TEST(replies_are_stable_while_nodes_join)
 {
     begin();
     for (uint32_t node = FIRST; node < NODES; node++) {
-        rig_join(&play.rig, node, 0);
+        rig_join(rig, node, 0);
         keep_asking(JOINED_MS);
     }
     ask_until_all_are_ready();
@@ -195,12 +188,12 @@ TEST(replies_are_stable_while_dead_nodes_are_replaced)
 {
     begin();
     for (uint32_t node = FIRST; node < NODES; node++)
-        rig_join(&play.rig, node, 0);
+        rig_join(rig, node, 0);
     keep_asking(JOINED_MS);
     for (uint32_t dead = 0; dead < NODES; dead += 3) {
-        rig_off(&play.rig, dead);
+        rig_off(rig, dead);
         keep_asking(REPLACED_MS);
-        rig_restart(&play.rig, dead);
+        rig_restart(rig, dead);
         ask_until_all_are_ready();
     }
     play_fini(&play);
@@ -223,7 +216,7 @@ static enum rig_fate note_reply(const struct message *message)
 /* Returns true if the range's leader answers this query from another node. */
 static bool speaks(uint32_t range, struct query_message ask)
 {
-    const uint32_t leader = rig_leader(&play.rig, range);
+    const uint32_t leader = rig_leader(rig, range);
     const uint32_t requester = (leader + 1) % FIRST;
     const uint32_t before = reply_count;
     ask.limit = 1;
@@ -231,12 +224,12 @@ static bool speaks(uint32_t range, struct query_message ask)
     const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = play.rig.members[requester].id,
-                     .boot = play.rig.nodes[requester].boot,
-                     .stamp = hlc_from_us(RIG_START_US + play.rig.now_us),
+        .received = {.node = rig->members[requester].id,
+                     .boot = rig->nodes[requester].boot,
+                     .stamp = hlc_from_us(RIG_START_US + rig->now_us),
                      .message = &message},
     };
-    rig_event(&play.rig, leader, &event);
+    rig_event(rig, leader, &event);
     assert_int_equal(reply_count, before + 1);
     return range_set_has(&told, range);
 }
@@ -245,8 +238,8 @@ static bool speaks(uint32_t range, struct query_message ask)
 TEST(a_lagging_range_does_not_answer)
 {
     begin();
-    play.rig.fate = note_reply;
-    const struct range_state *range = cluster_range_state(core(rig_leader(&play.rig, 0)), 0);
+    rig->fate = note_reply;
+    const struct range_state *range = cluster_range_state(core(rig_leader(rig, 0)), 0);
     const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
     assert_true(speaks(0, (struct query_message){.kind = ASK_SETTLED}));
     assert_true(speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));

@@ -2,15 +2,12 @@
  * together, large ones and those of unknown size four at a time. */
 #include "cluster/system/plan.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 #include "tests/sim/lib/wide_hunt.h"
 
 #define NODES       6
 #define EPOCH_MS    10000
 #define PATIENCE_MS 120000
-
-static struct play play;
-static struct rig *const rig = &play.rig;
 
 static struct {
     uint32_t moving_max;          /* ranges at once */
@@ -36,7 +33,7 @@ static enum rig_fate fate(const struct message *message)
 /* Node 1 has a replica of the system group throughout. */
 static const struct placement *placement(void)
 {
-    return system_state_placement(cluster_system(rig->nodes[1].core));
+    return system_state_placement(cluster_system(core(1)));
 }
 
 static uint32_t count_moving(void)
@@ -53,8 +50,8 @@ static bool is_balanced(void)
     for (uint32_t node = 0; node < NODES; node++) {
         uint32_t held = 0, led = 0;
         for (uint32_t range = 0; range < ranges; range++) {
-            held += cluster_range_state(rig->nodes[node].core, range) != NULL;
-            led += cluster_serves(rig->nodes[node].core, range);
+            held += cluster_range_state(core(node), range) != NULL;
+            led += cluster_serves(core(node), range);
         }
         if (held != 3 * ranges / NODES || led != ranges / NODES)
             return false;
@@ -98,14 +95,7 @@ static void grow(void)
         rig_join(rig, node, 1);
 }
 
-static int end(void **state)
-{
-    (void)state;
-    rig_fini(rig);
-    return 0;
-}
-
-TEST_FIXTURE(NULL, end);
+TEST_FIXTURE(NULL, scenario_end);
 
 TEST(small_ranges_move_together_up_to_the_limit)
 {

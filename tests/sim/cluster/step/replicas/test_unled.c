@@ -3,15 +3,13 @@
 #include "cluster/system/placement.h"
 #include "cluster/system/plan.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    5
 #define RANGES   8
 #define EPOCH_MS 10000
 
 #define MOVED_MS 30000
-
-static struct play play;
 
 /* Ranges whose replicas cannot reach each other, as if most of their nodes were down. */
 static bool silent[RANGES];
@@ -27,13 +25,13 @@ static enum rig_fate fate(const struct message *message)
 /* Returns the plan according to the system group's leader, waiting for one if necessary. */
 static const struct placement *placed(void)
 {
-    uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
     for (uint32_t ms = 0; leader == RIG_NO_NODE; ms++) {
         assert_true(ms < MOVED_MS);
-        rig_run(&play.rig, 1);
-        leader = rig_leader(&play.rig, GROUP_SYSTEM);
+        rig_run(rig, 1);
+        leader = rig_leader(rig, GROUP_SYSTEM);
     }
-    return system_state_placement(cluster_system(play.rig.nodes[leader].core));
+    return system_state_placement(cluster_system(core(leader)));
 }
 
 /* Checks that every group has three replicas and that none is moving. */
@@ -54,7 +52,7 @@ static uint32_t held_by(uint32_t node, bool unheard)
     uint64_t number;
     for (uint32_t range = 0; range < RANGES; range++)
         count += silent[range] == unheard &&
-                 placement_find(placed(), range, play.rig.members[node].id, &number);
+                 placement_find(placed(), range, rig->members[node].id, &number);
     return count;
 }
 
@@ -63,10 +61,10 @@ static void drain(uint32_t node)
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
-                         .node = play.rig.members[node].id,
+                         .node = rig->members[node].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
-    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
 }
 
 /* Starts the maximum number of concurrent moves off the node, and then partitions those ranges. */
@@ -74,7 +72,7 @@ static void silence_those_that_move(void)
 {
     for (uint32_t ms = 0, moving = 0; moving < PLAN_LARGE_MOVES_MAX; ms++) {
         assert_true(ms < MOVED_MS);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
         moving = 0;
         for (uint32_t range = 0; range < RANGES; range++) {
             silent[range] = placement_staying(placed(), range) < placed()->groups[range].count;
@@ -85,15 +83,12 @@ static void silence_those_that_move(void)
 
 TEST(a_drain_continues_beside_blocked_ranges)
 {
-    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
+    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     for (uint32_t node = 1; node < NODES; node++)
-        rig_join(&play.rig, node, 0);
-    rig_run(&play.rig, 5000);
-    for (uint32_t ms = 0; !is_settled(); ms += 10) {
-        assert_true(ms < MOVED_MS);
-        rig_run(&play.rig, 10);
-    }
+        rig_join(rig, node, 0);
+    rig_run(rig, 5000);
+    RIG_POLL(rig, is_settled(), MOVED_MS, 10);
     /* The fullest node holds more ranges than may move at a time. */
     uint32_t node = 0;
     for (uint32_t i = 1; i < NODES; i++)
@@ -101,19 +96,13 @@ TEST(a_drain_continues_beside_blocked_ranges)
     assert_true(held_by(node, false) > PLAN_LARGE_MOVES_MAX);
     (void)placed();
     drain(node);
-    play.rig.fate = fate;
+    rig->fate = fate;
     silence_those_that_move();
-    for (uint32_t ms = 0; held_by(node, false) > 0; ms += 10) {
-        assert_true(ms < MOVED_MS);
-        rig_run(&play.rig, 10);
-    }
+    RIG_POLL(rig, held_by(node, false) == 0, MOVED_MS, 10);
     assert_int_equal(PLAN_LARGE_MOVES_MAX, held_by(node, true));
     /* Once reconnected, they move too. */
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     memset(silent, 0, sizeof silent);
-    for (uint32_t ms = 0; held_by(node, false) > 0 || !is_settled(); ms += 10) {
-        assert_true(ms < MOVED_MS);
-        rig_run(&play.rig, 10);
-    }
+    RIG_POLL(rig, held_by(node, false) == 0 && is_settled(), MOVED_MS, 10);
     play_fini(&play);
 }

@@ -16,10 +16,7 @@ static struct rig rig;
 
 static const struct cluster *system_leader(void)
 {
-    for (uint32_t ms = 0; rig_leader(&rig, GROUP_SYSTEM) == RIG_NO_NODE; ms++) {
-        assert_true(ms < PATIENCE_MS);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, rig_leader(&rig, GROUP_SYSTEM) != RIG_NO_NODE, PATIENCE_MS);
     return rig.nodes[rig_leader(&rig, GROUP_SYSTEM)].core;
 }
 

@@ -5,6 +5,7 @@
 #include "tests/lib/test.h"
 #include "tests/sim/lib/mail.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define REPLICAS 3
 #define OUTSIDER 3 /* has no replica */
@@ -17,8 +18,6 @@
 #define DETECT_MS  1500 /* until a dead leader is known and replaced */
 #define KEPT_SEQS  16
 #define QUEUE_FULL 256
-
-static struct play play;
 
 /* The network's script: it counts the messages of one kind, and withholds the first of them. */
 static struct {
@@ -54,16 +53,16 @@ static void withhold_first(enum message_kind kind)
 
 static void deliver(uint32_t from, uint32_t to, const struct message *message)
 {
-    rig_event(&play.rig, to,
+    rig_event(rig, to,
               &(struct cluster_event){.kind = EVENT_MESSAGE,
-                                      .received = {.node = play.rig.members[from].id,
-                                                   .boot = play.rig.nodes[from].boot,
+                                      .received = {.node = rig->members[from].id,
+                                                   .boot = rig->nodes[from].boot,
                                                    .message = message}});
 }
 
 static uint32_t leader(void)
 {
-    const uint32_t node = rig_leader(&play.rig, RANGE);
+    const uint32_t node = rig_leader(rig, RANGE);
     assert_int_not_equal(node, RIG_NO_NODE);
     return node;
 }
@@ -84,7 +83,7 @@ static void depose(uint32_t node)
     struct message message = {.kind = MESSAGE_GROUP, .group = net.ack};
     message.group.term++;
     deliver((node + 1) % REPLICAS, node, &message);
-    assert_false(cluster_serves(play.rig.nodes[node].core, RANGE));
+    assert_false(cluster_serves(core(node), RANGE));
 }
 
 /* --- Clients ---------------------------------------------------------------------------------- */
@@ -93,16 +92,13 @@ static const struct play_sent *send_claim(uint32_t node, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, RANGE, number, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(&play.rig, node, sent->token, &sent->action, 1);
+    rig_send(rig, node, sent->token, &sent->action, 1);
     return sent;
 }
 
 static enum outcome await_outcome(const struct play_sent *sent)
 {
-    for (uint32_t ms = 0; rig_result(&play.rig, sent->token, 0) == NULL; ms++) {
-        assert_true(ms < HELD_MS);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, rig_result(rig, sent->token, 0) != NULL, HELD_MS);
     return play_answer(&play, sent)->outcome;
 }
 
@@ -121,11 +117,8 @@ static uint64_t send_name(uint32_t node, const char *name)
 /* Returns STATUS_NOT_LEADER if the outcome is unknown, and otherwise the command's own status. */
 static enum status await_status(uint64_t token)
 {
-    for (uint32_t ms = 0; play.rig.answer_token != token; ms++) {
-        assert_true(ms < HELD_MS);
-        rig_run(&play.rig, 1);
-    }
-    const struct query_reply *reply = &play.rig.answer;
+    RIG_AWAIT(rig, rig->answer_token == token, HELD_MS);
+    const struct query_reply *reply = &rig->answer;
     return reply->status == STATUS_OK ? reply->done.status : reply->status;
 }
 
@@ -133,7 +126,7 @@ static void correct(enum correction_kind kind)
 {
     const struct correction correction = {.kind = kind, .hunt = PLAY_HUNT, .player = *player()};
     rig_event(
-        &play.rig, leader(),
+        rig, leader(),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
     assert_int_equal(await_status(play.token), STATUS_OK);
@@ -156,18 +149,18 @@ static void begin(uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
     memset(&net, 0, sizeof net);
-    rig_init_empty(&play.rig, REPLICAS + 1, 1, EPOCH_MS);
-    play.rig.settings.replicas = REPLICAS;
-    play.rig.snapshot_bytes = snapshot_bytes;
-    play.rig.fate = intercept;
-    rig_found(&play.rig, REPLICAS);
+    rig_init_empty(rig, REPLICAS + 1, 1, EPOCH_MS);
+    rig->settings.replicas = REPLICAS;
+    rig->snapshot_bytes = snapshot_bytes;
+    rig->fate = intercept;
+    rig_found(rig, REPLICAS);
     roster_add(&play, OUTSIDER, 0);
     play_begin(&play, play_hunt(1));
     assert_false(roster_holds(&play, OUTSIDER, RANGE));
-    for (uint32_t i = 0; cluster_range_leader(play.rig.nodes[OUTSIDER].core, RANGE) == 0; i++) {
+    for (uint32_t i = 0; cluster_range_leader(core(OUTSIDER), RANGE) == 0; i++) {
         assert_true(i < PLAY_EACH);
         assert_int_equal(await_outcome(send_claim(OUTSIDER, i)), OUTCOME_FOUND);
-        rig_run(&play.rig, LEADERS_TURN_MS);
+        rig_run(rig, LEADERS_TURN_MS);
     }
 }
 
@@ -202,7 +195,7 @@ TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t first = send_name(follower(), "Rude");
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     assert_called("Rude");
     assert_int_equal(await_status(send_name(leader(), "Kind")), STATUS_OK);
     assert_int_equal(await_status(first), STATUS_NOT_LEADER);
@@ -213,7 +206,7 @@ TEST(a_name_whose_reply_is_late_is_acknowledged)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t token = send_name(follower(), "Anna");
-    rig_run(&play.rig, RESENT_MS);
+    rig_run(rig, RESENT_MS);
     deliver(leader(), follower(), &net.withheld.message);
     assert_int_equal(await_status(token), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
@@ -234,10 +227,10 @@ TEST(a_name_that_outlives_its_leaders_term_is_applied_once)
     const uint32_t deposed = leader();
     const uint64_t token = send_name(follower(), "Anna");
     while (play_count_records(&play, deposed, RANGE, 1, RECORD_NAME) == 0)
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     depose(deposed);
     assert_int_equal(await_status(token), STATUS_OK);
-    rig_run(&play.rig, HELD_MS);
+    rig_run(rig, HELD_MS);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
@@ -245,24 +238,24 @@ static void await_successor(uint32_t deposed)
 {
     for (uint32_t ms = 0, node = deposed; node == deposed || node == RIG_NO_NODE; ms++) {
         assert_true(ms < DETECT_MS);
-        rig_run(&play.rig, 1);
-        node = rig_leader(&play.rig, RANGE);
+        rig_run(rig, 1);
+        node = rig_leader(rig, RANGE);
     }
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
 }
 
 /* A leader that nobody hears proposes that many claims, and then a name. */
 static void assert_unreplicated_name_is_retried(uint32_t claims)
 {
     const uint32_t deposed = leader(), asked = follower();
-    play.rig.nodes[deposed].mute = true;
+    rig->nodes[deposed].mute = true;
     for (uint32_t i = 0; i < claims; i++) {
         (void)send_claim(deposed, i);
-        rig_run(&play.rig, 5);
+        rig_run(rig, 5);
     }
     const uint64_t token = send_name(asked, "Anna");
     await_successor(deposed);
-    play.rig.nodes[deposed].mute = false;
+    rig->nodes[deposed].mute = false;
     assert_int_equal(await_status(token), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
@@ -282,23 +275,23 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
 {
     const uint32_t deposed = leader();
     const uint64_t first = send_name(deposed, "Rude");
-    play.rig.nodes[deposed].deaf_to = RANGE;
-    rig_run(&play.rig, SOON_MS);
+    rig->nodes[deposed].deaf_to = RANGE;
+    rig_run(rig, SOON_MS);
     assert_int_equal(play_count_records(&play, (deposed + 1) % REPLICAS, RANGE, 1, RECORD_NAME), 1);
     await_successor(deposed);
     assert_called("Rude");
     assert_int_equal(await_status(send_name(leader(), "Kind")), STATUS_OK);
     for (uint32_t i = 0; i < 500; i++) {
         (void)send_claim(leader(), 1 + i % (PLAY_EACH - 1));
-        rig_run(&play.rig, 2);
+        rig_run(rig, 2);
     }
-    const uint32_t chunks = play.rig.chunks;
-    play.rig.nodes[deposed].deaf_to = RIG_NO_GROUP;
-    for (uint32_t ms = 0; play.rig.answer_token != first; ms += SOON_MS) {
+    const uint32_t chunks = rig->chunks;
+    rig->nodes[deposed].deaf_to = RIG_NO_GROUP;
+    for (uint32_t ms = 0; rig->answer_token != first; ms += SOON_MS) {
         assert_true(ms < HELD_MS);
         (void)play_now(&play, RANGE, 1, PLAY_OWN);
     }
-    assert_true(play.rig.chunks > chunks);
+    assert_true(rig->chunks > chunks);
     assert_int_equal(await_status(first), STATUS_NOT_LEADER);
     assert_called("Kind");
 }
@@ -307,22 +300,22 @@ TEST(a_leader_does_not_disown_a_command_that_may_still_commit)
 {
     count_messages(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint32_t asked = follower();
-    play.rig.silent_group = RANGE;
+    rig->silent_group = RANGE;
     assert_int_equal(await_status(send_name(asked, "Anna")), STATUS_NOT_LEADER);
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     assert_int_equal(net.count, 0);
 }
 
 TEST(a_name_that_finds_the_leaders_queue_full_is_retried)
 {
     for (uint32_t node = 0; node < REPLICAS; node++)
-        play.rig.nodes[node].stuck = true;
+        rig->nodes[node].stuck = true;
     for (uint32_t i = 0; i < QUEUE_FULL; i++)
         (void)send_name(leader(), "Anna");
     const uint64_t token = send_name(follower(), "Bea");
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     for (uint32_t node = 0; node < REPLICAS; node++)
-        play.rig.nodes[node].stuck = false;
+        rig->nodes[node].stuck = false;
     assert_int_equal(await_status(token), STATUS_OK);
     assert_called("Bea");
 }
@@ -339,9 +332,9 @@ static struct player_command renewal_to(uint8_t generation)
 /* The outsider's cached route still names the dead leader, and replies take several ticks. */
 TEST(a_command_is_sent_once_while_a_former_leader_is_down)
 {
-    rig_off(&play.rig, leader());
-    rig_run(&play.rig, DETECT_MS);
-    play.rig.trips_ms[leader()][OUTSIDER] = 100;
+    rig_off(rig, leader());
+    rig_run(rig, DETECT_MS);
+    rig->trips_ms[leader()][OUTSIDER] = 100;
     const struct player_command command = renewal_to(1);
     assert_int_equal(await_status(send_command(OUTSIDER, &command)), STATUS_OK);
     assert_int_equal(count_logged(RECORD_RENEW), 1);
@@ -352,7 +345,7 @@ TEST(a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token)
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const struct player_command command = renewal_to(0);
     assert_int_equal(await_status(send_command(follower(), &command)), STATUS_OK);
-    assert_int_equal(play.rig.answer.done.generation, 2);
+    assert_int_equal(rig->answer.done.generation, 2);
     assert_int_equal(engine_generation(play_leading(&play, RANGE), PLAY_HUNT, player()), 2);
 }
 
@@ -379,7 +372,7 @@ TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count)
     assert_int_equal(net.count, 2);
     correct(CORRECTION_UNBAN);
     deliver(follower(), leader(), &net.withheld.message);
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_ALREADY);
 }
 
@@ -404,7 +397,7 @@ TEST(a_judged_claim_is_not_stale_because_it_was_resent)
 {
     withhold_first(MESSAGE_RESULTS);
     const struct play_sent *sent = send_claim(follower(), 0);
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     for (uint32_t i = 0; i < KEPT_SEQS; i++)
         assert_int_equal(await_outcome(send_claim(leader(), 0)), OUTCOME_ALREADY);
     assert_int_equal(await_outcome(sent), OUTCOME_UNAVAILABLE);
@@ -416,8 +409,8 @@ static enum outcome claim_across_terms(uint32_t node)
     const uint32_t deposed = leader();
     correct(CORRECTION_BAN);
     const struct play_sent *sent = send_claim(node, 0);
-    while (cluster_in_flight(play.rig.nodes[deposed].core) == 0)
-        rig_run(&play.rig, 1);
+    while (cluster_in_flight(core(deposed)) == 0)
+        rig_run(rig, 1);
     depose(deposed);
     return await_outcome(sent);
 }

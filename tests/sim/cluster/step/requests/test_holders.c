@@ -1,7 +1,7 @@
 /* tests/sim/cluster/step/requests/test_holders.c -- Request routing on a node without replicas: the
  * last of four nodes, with three replicas per range. */
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    4
 #define RANGES   4
@@ -12,18 +12,16 @@
 #define HEARD_MS 3000 /* time to learn of a dead node and the new leader */
 #define AWAY_MS  1000 /* time to elect another leader */
 
-static struct play play;
-
 static const struct cluster *stranger(void)
 {
-    return play.rig.nodes[STRANGER].core;
+    return core(STRANGER);
 }
 
 static bool grown(void)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
         for (uint32_t node = 0; node < STRANGER; node++) {
-            if (cluster_voters(play.rig.nodes[node].core, range) != 3)
+            if (cluster_voters(core(node), range) != 3)
                 return false;
         }
     }
@@ -36,48 +34,42 @@ static void drain_stranger(void)
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
-                         .node = play.rig.members[STRANGER].id,
+                         .node = rig->members[STRANGER].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
     if (cluster_level(stranger()) < LEVEL_MOVES)
         return;
-    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
-    rig_run(&play.rig, 1000);
-    for (uint32_t ms = 0; play.rig.nodes[STRANGER].disk.group_count > 0 || !grown(); ms += 10) {
-        assert_true(ms < GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
-    rig_run(&play.rig, 3000); /* leaders spread */
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    rig_run(rig, 1000);
+    RIG_POLL(rig, rig->nodes[STRANGER].disk.group_count == 0 && grown(), GROWN_MS, 10);
+    rig_run(rig, 3000); /* leaders spread */
 }
 
-typedef void init_fn(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
+typedef void init_fn(struct rig *empty, uint32_t nodes, uint32_t replicas, uint32_t ranges,
                      uint32_t epoch_ms);
 
 static void begin(init_fn *init)
 {
     memset(&play, 0, sizeof play);
-    init(&play.rig, NODES, 3, RANGES, EPOCH_MS);
-    rig_settle(&play.rig);
+    init(rig, NODES, 3, RANGES, EPOCH_MS);
+    rig_settle(rig);
     play_find_players(&play);
     for (uint32_t node = 1; node < STRANGER; node++)
-        rig_join(&play.rig, node, 0);
-    for (uint32_t ms = 0; !grown(); ms += 10) {
-        assert_true(ms < GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
-    rig_join(&play.rig, STRANGER, 0);
-    rig_run(&play.rig, HEARD_MS);
+        rig_join(rig, node, 0);
+    RIG_POLL(rig, grown(), GROWN_MS, 10);
+    rig_join(rig, STRANGER, 0);
+    rig_run(rig, HEARD_MS);
     drain_stranger();
-    rig_settle(&play.rig);
+    rig_settle(rig);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_null(cluster_range_state(stranger(), range));
 }
 
 static uint64_t id_of(uint32_t node)
 {
-    return play.rig.members[node].id;
+    return rig->members[node].id;
 }
 
 /* A claim through this node reveals the leader. Leadership is then transferred, and no further
@@ -86,24 +78,21 @@ TEST(a_new_leader_is_found_without_a_claim)
 {
     begin(rig_init_alone);
     const uint32_t range = 1;
-    const uint32_t home = rig_leader(&play.rig, range);
-    rig_off(&play.rig, home);
-    rig_run(&play.rig, AWAY_MS);
+    const uint32_t home = rig_leader(rig, range);
+    rig_off(rig, home);
+    rig_run(rig, AWAY_MS);
     struct play_sent *sent = play_next_claim(&play, range, 0, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(&play.rig, STRANGER, sent->token, &sent->action, 1);
-    rig_run(&play.rig, AWAY_MS);
+    rig_send(rig, STRANGER, sent->token, &sent->action, 1);
+    rig_run(rig, AWAY_MS);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
-    const uint32_t deputy = rig_leader(&play.rig, range);
+    const uint32_t deputy = rig_leader(rig, range);
     assert_int_not_equal(deputy, home);
     assert_int_equal(cluster_range_holder(stranger(), range), id_of(deputy));
 
-    rig_restart(&play.rig, home);
-    for (uint32_t ms = 0; rig_leader(&play.rig, range) != home; ms += 10) {
-        assert_true(ms < GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
-    rig_run(&play.rig, HEARD_MS);
+    rig_restart(rig, home);
+    RIG_POLL(rig, rig_leader(rig, range) == home, GROWN_MS, 10);
+    rig_run(rig, HEARD_MS);
     assert_int_equal(cluster_range_holder(stranger(), range), id_of(home));
     play_fini(&play);
 }
@@ -122,15 +111,15 @@ TEST(queries_go_to_a_live_node_that_holds_every_range)
         const uint64_t another = cluster_scatter_node(stranger(), asked);
         assert_int_not_equal(another, 0);
         assert_int_not_equal(another, asked);
-        rig_off(&play.rig, node);
-        rig_run(&play.rig, HEARD_MS);
+        rig_off(rig, node);
+        rig_run(rig, HEARD_MS);
         const uint64_t next = cluster_scatter_node(stranger(), 0);
         assert_int_not_equal(next, 0);
         assert_int_not_equal(next, asked);
         assert_int_not_equal(next, id_of(STRANGER));
-        rig_restart(&play.rig, node);
-        rig_settle(&play.rig);
-        rig_run(&play.rig, HEARD_MS);
+        rig_restart(rig, node);
+        rig_settle(rig);
+        rig_run(rig, HEARD_MS);
     }
     play_fini(&play);
 }
@@ -138,7 +127,7 @@ TEST(queries_go_to_a_live_node_that_holds_every_range)
 TEST(a_node_without_replicas_learns_that_all_ranges_have_leaders)
 {
     begin(rig_init_alone);
-    rig_run(&play.rig, 5000);
+    rig_run(rig, 5000);
     assert_true(cluster_all_behind_since_ms(stranger()) == 0);
     play_fini(&play);
 }

@@ -5,7 +5,7 @@
 #include "cluster/step/requests/corrections.h"
 #include "tests/lib/sample_organiser.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 enum { GREEDY, HONEST };
 
@@ -13,9 +13,6 @@ enum { GREEDY, HONEST };
 #define OTHER_RANGE 1
 
 #define REPLY_MS 50
-
-static struct play play;
-static struct rig *const rig = &play.rig;
 
 /* Since the last call of forget_replies. A correction or command counts by its own status. */
 static uint32_t outcomes[OUTCOME_COUNT], statuses[STATUS_LOCKED + 1];
@@ -208,10 +205,7 @@ static void send_correction(struct correction correction)
 
 static void await_answer(void)
 {
-    for (uint32_t ms = 0; rig->answer_token != play.token; ms++) {
-        assert_true(ms < 1000);
-        rig_run(rig, 1);
-    }
+    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
 }
 
 static enum status await_correction(struct correction correction)
@@ -599,10 +593,7 @@ static void send_query(uint16_t hunt)
 static void assert_queue_is_shared(void (*send)(uint16_t hunt), uint32_t capacity)
 {
     begin(&(struct setup){.stalls = true});
-    for (uint32_t ms = 0; rig_leader(rig, OTHER_RANGE) != RIG_NO_NODE; ms++) {
-        assert_true(ms < 5000);
-        rig_run(rig, 1);
-    }
+    RIG_AWAIT(rig, rig_leader(rig, OTHER_RANGE) == RIG_NO_NODE, 5000);
     for (uint32_t i = 0; i < capacity; i++)
         send(GREEDY);
     assert_share(capacity - statuses[STATUS_FULL], capacity, 1);

@@ -3,13 +3,12 @@
 #include "cluster/base/rng.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    3
 #define RANGES   4
 #define EPOCH_MS 1000
 #define HELD_MS  3200 /* how long a command waits for a leader */
-
-static struct play play;
 
 static struct definition *hunt_with(struct entrance join)
 {
@@ -21,30 +20,30 @@ static struct definition *hunt_with(struct entrance join)
 
 static void begin(struct entrance join)
 {
-    rig_init_taking(&play.rig, NODES, RANGES, EPOCH_MS, 2048);
+    rig_init_taking(rig, NODES, RANGES, EPOCH_MS, 2048);
     play_begin(&play, hunt_with(join));
 }
 
 static void change(struct entrance join)
 {
     play_define(&play, hunt_with(join));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
 }
 
 static const struct query_reply *answered(void)
 {
-    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; rig->answer_token != play.token; ms++) {
         assert_true(ms <= HELD_MS);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
-    return &play.rig.answer;
+    return &rig->answer;
 }
 
 static enum status command(uint32_t node, struct player_command what)
 {
     play_ask_player_command(&play, node, &what);
     assert_int_equal(answered()->status, STATUS_OK);
-    return play.rig.answer.done.status;
+    return rig->answer.done.status;
 }
 
 static struct player_command entry(uint32_t range, uint32_t number)
@@ -62,7 +61,7 @@ static void send_correction(enum correction_kind kind, uint32_t range, uint32_t 
 {
     const struct correction correction = {.kind = kind, .player = play.players[range][number]};
     rig_event(
-        &play.rig, rig_leader(&play.rig, range),
+        rig, rig_leader(rig, range),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
 }
@@ -71,7 +70,7 @@ static enum status correct(enum correction_kind kind, uint32_t range, uint32_t n
 {
     send_correction(kind, range, number);
     assert_int_equal(answered()->status, STATUS_OK);
-    return play.rig.answer.corrected.status;
+    return rig->answer.corrected.status;
 }
 
 /* Takes all of a hunt's three places in range 0. */
@@ -114,16 +113,16 @@ TEST(at_most_32_joins_wait_for_a_place_to_be_released)
     enum { WAITING = 32, JOINS = 50 };
     begin((struct entrance){.max = 3, .reuse = true});
     fill_three();
-    const uint32_t before = play.rig.answer_count;
-    play.rig.answered = expect_hunt_full;
+    const uint32_t before = rig->answer_count;
+    rig->answered = expect_hunt_full;
     for (uint32_t number = 0; number < JOINS; number++) {
         const struct player_command joining = entry(1, number);
-        play_ask_player_command(&play, rig_leader(&play.rig, 1), &joining);
+        play_ask_player_command(&play, rig_leader(rig, 1), &joining);
     }
-    rig_run(&play.rig, 100);
-    assert_int_equal(play.rig.answer_count - before, JOINS - WAITING);
-    rig_run(&play.rig, 1000);
-    assert_int_equal(play.rig.answer_count - before, JOINS);
+    rig_run(rig, 100);
+    assert_int_equal(rig->answer_count - before, JOINS - WAITING);
+    rig_run(rig, 1000);
+    assert_int_equal(rig->answer_count - before, JOINS);
     play_fini(&play);
 }
 
@@ -148,7 +147,7 @@ TEST(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable)
     begin((struct entrance){.max = 3, .reuse = true});
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
-    play.rig.silent_group = GROUP_SYSTEM;
+    rig->silent_group = GROUP_SYSTEM;
     send_correction(CORRECTION_UNBAN, 0, 0);
     assert_int_equal(answered()->status, STATUS_NOT_LEADER);
     play_fini(&play);
@@ -193,7 +192,7 @@ static uint32_t count_on_boards(void)
 static enum rig_fate quota_messages_are_unreliable(const struct message *message)
 {
     static const enum rig_fate fates[] = {RIG_LOST, RIG_TWICE, RIG_LATE, RIG_ARRIVES};
-    return message->kind == MESSAGE_QUOTA_REQUEST ? fates[play.rig.now_us / 7000 % 4] : RIG_ARRIVES;
+    return message->kind == MESSAGE_QUOTA_REQUEST ? fates[rig->now_us / 7000 % 4] : RIG_ARRIVES;
 }
 
 static void send_at_random(struct rng *rng)
@@ -214,22 +213,22 @@ TEST(joins_bans_and_restarts_in_any_order_keep_the_limit)
         rng_init(&rng, seed);
         print_message("seed %u\n", (unsigned)seed);
         begin((struct entrance){.max = MAX, .reuse = true});
-        play.rig.fate = quota_messages_are_unreliable;
+        rig->fate = quota_messages_are_unreliable;
         for (uint32_t round = 0; round < 60; round++) {
             for (uint32_t i = 0; i < 6; i++)
                 send_at_random(&rng);
-            rig_run(&play.rig, (uint32_t)rng_between(&rng, 1, 100));
+            rig_run(rig, (uint32_t)rng_between(&rng, 1, 100));
             if (rng_chance(&rng, 1, 10)) {
                 const uint32_t node = (uint32_t)rng_below(&rng, NODES);
-                rig_off(&play.rig, node);
-                rig_restart(&play.rig, node);
-                rig_run(&play.rig, 1000);
-                rig_settle(&play.rig);
+                rig_off(rig, node);
+                rig_restart(rig, node);
+                rig_run(rig, 1000);
+                rig_settle(rig);
             }
             assert_true(count_on_boards() <= MAX);
         }
         /* No place was lost either. */
-        rig_run(&play.rig, HELD_MS);
+        rig_run(rig, HELD_MS);
         for (uint32_t i = 0; i < RANGES * MAX; i++)
             (void)join(i % RANGES, 10 + i / RANGES);
         assert_int_equal(count_on_boards(), MAX);
@@ -274,7 +273,7 @@ TEST(a_rename_in_flight_does_not_undo_the_removal_of_a_name)
     rename.generation = 1;
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(command(0, rename), STATUS_OK);
-    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
     play_ask_player_command(&play, leader, &removal);
     assert_int_equal(command(leader, rename), STATUS_LOCKED);
     assert_int_equal(command((leader + 1) % NODES, rename), STATUS_LOCKED);

@@ -2,14 +2,13 @@
  * ranges they hash to: after the limit changes, during outages, and across an upgrade. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS   1000
 #define HELD_MS    3200 /* how long a command waits */
 #define NOTICED_MS 5000 /* after which a range counts as lost */
 #define ANY_RANGE  UINT32_MAX
 
-static struct play play;
-static struct rig *const rig = &play.rig;
 static uint32_t players_made;
 
 static struct definition *limited_to(uint32_t max)
@@ -46,14 +45,7 @@ static void begin_spread(uint32_t nodes, uint32_t ranges, uint32_t max)
     set_max(max);
 }
 
-static int tear_down(void **state)
-{
-    (void)state;
-    play_fini(&play);
-    return 0;
-}
-
-TEST_FIXTURE(NULL, tear_down);
+TEST_FIXTURE(NULL, scenario_end);
 
 static void send_join(uint32_t node, uint16_t hunt, uint32_t range)
 {
@@ -306,10 +298,7 @@ TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact)
     for (uint32_t node = 0; node < 3; node++)
         rig->nodes[node].knows = 0;
     play_power_on(&play);
-    for (uint32_t ms = 0; cluster_level(rig->nodes[0].core) < LEVEL_RETURNED_PLACES; ms += 10) {
-        assert_true(ms < 60000);
-        rig_run(rig, 10);
-    }
+    RIG_POLL(rig, cluster_level(core(0)) >= LEVEL_RETURNED_PLACES, 60000, 10);
     rig_run(rig, 100);
     assert_int_equal(fill(ANY_RANGE), 3);
     assert_int_equal(fill_every_range(), 0);

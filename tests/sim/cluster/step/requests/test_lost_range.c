@@ -4,6 +4,7 @@
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    6
 #define RANGES   8
@@ -13,13 +14,6 @@
 #define HELD_MS    3100 /* how long a request waits for a leader */
 #define NOTICED_MS 5000 /* after a fault, as the manual promises */
 #define COMMANDS   300  /* more than a node holds */
-
-static struct play play;
-
-static const struct cluster *core_of(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
 
 /* Sets of nodes are bit masks. */
 static bool has(uint32_t nodes, uint32_t node)
@@ -55,12 +49,12 @@ static int set_up(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
-    play.rig.settings.replicas = 3;
-    play.rig.settings.replace_after_ms = 3600 * 1000;
-    rig_found(&play.rig, 1);
-    asking_begin(&play.rig);
-    rig_settle(&play.rig);
+    rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->settings.replace_after_ms = 3600 * 1000;
+    rig_found(rig, 1);
+    asking_begin(rig);
+    rig_settle(rig);
     play_grow(&play, NODES);
     roster_await_stable(&play);
     play_begin(&play, play_hunt(1));
@@ -70,14 +64,7 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
-{
-    (void)state;
-    play_fini(&play);
-    return 0;
-}
-
-TEST_FIXTURE(set_up, tear_down);
+TEST_FIXTURE(set_up, scenario_end);
 
 /* --- Faults ----------------------------------------------------------------------------------- */
 
@@ -85,7 +72,7 @@ static void switch_off(uint32_t nodes)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         if (has(nodes, node))
-            rig_off(&play.rig, node);
+            rig_off(rig, node);
     }
 }
 
@@ -94,7 +81,7 @@ static void silence(uint32_t nodes, bool silent)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         if (has(nodes, node))
-            play.rig.nodes[node].mute = play.rig.nodes[node].deaf = silent;
+            rig->nodes[node].mute = rig->nodes[node].deaf = silent;
     }
 }
 
@@ -109,7 +96,7 @@ static const struct play_sent *send_claim(uint32_t node, uint32_t range)
 {
     struct play_sent *sent = play_next_claim(&play, range, node, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(&play.rig, node, sent->token, &sent->action, 1);
+    rig_send(rig, node, sent->token, &sent->action, 1);
     return sent;
 }
 
@@ -124,8 +111,8 @@ static void assert_fails_at_once(uint32_t node, uint32_t range)
     assert_int_equal(play_answer(&play, send_claim(node, range))->outcome, OUTCOME_UNAVAILABLE);
     for (uint32_t i = 0; i < COMMANDS; i++) {
         send_name(node, range);
-        assert_int_equal(play.rig.answer_token, play.token);
-        assert_int_equal(play.rig.answer.status, STATUS_NOT_LEADER);
+        assert_int_equal(rig->answer_token, play.token);
+        assert_int_equal(rig->answer.status, STATUS_NOT_LEADER);
     }
 }
 
@@ -133,14 +120,10 @@ static void assert_served(uint32_t node, uint32_t range, uint32_t within_ms)
 {
     const struct play_sent *sent = send_claim(node, range);
     send_name(node, range);
-    for (uint32_t ms = 0;
-         play.rig.answer_token != play.token || rig_result(&play.rig, sent->token, 0) == NULL;
-         ms++) {
-        assert_true(ms < within_ms);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, rig->answer_token == play.token && rig_result(rig, sent->token, 0) != NULL,
+              within_ms);
     assert_int_not_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_int_equal(rig->answer.status, STATUS_OK);
 }
 
 /* On nodes that reach only each other, exactly the ranges without a quorum among them fail. */
@@ -163,7 +146,7 @@ TEST(requests_for_a_range_whose_nodes_died_fail_at_once)
 {
     const uint32_t dead = two_of(holders[0]);
     switch_off(dead);
-    rig_run(&play.rig, NOTICED_MS);
+    rig_run(rig, NOTICED_MS);
     assert_contained(~dead);
 }
 
@@ -171,7 +154,7 @@ TEST(requests_for_a_range_behind_a_partition_fail_at_once)
 {
     const uint32_t silent = two_of(holders[0]);
     silence(silent, true);
-    rig_run(&play.rig, NOTICED_MS);
+    rig_run(rig, NOTICED_MS);
     assert_contained(~silent);
 }
 
@@ -179,10 +162,10 @@ TEST(requests_fail_at_once_on_a_node_that_is_cut_off)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         silence(1U << node, true);
-        rig_run(&play.rig, NOTICED_MS);
+        rig_run(rig, NOTICED_MS);
         assert_contained(1U << node);
         silence(1U << node, false);
-        rig_run(&play.rig, NOTICED_MS);
+        rig_run(rig, NOTICED_MS);
         assert_contained(UINT32_MAX);
     }
 }
@@ -192,10 +175,10 @@ TEST(requests_fail_at_once_in_a_minority)
     for (uint32_t node = 0; node < NODES; node++) {
         const uint32_t minority = 1U << node | 1U << (node + 1) % NODES;
         silence(~minority, true);
-        rig_run(&play.rig, NOTICED_MS);
+        rig_run(rig, NOTICED_MS);
         assert_contained(minority);
         silence(~minority, false);
-        rig_run(&play.rig, NOTICED_MS);
+        rig_run(rig, NOTICED_MS);
         assert_contained(UINT32_MAX);
     }
 }
@@ -205,13 +188,13 @@ TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one)
     const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
     const uint32_t node = lowest(~holders[0]);
     switch_off(two_of(holders[0]));
-    rig_run(&play.rig, NOTICED_MS);
-    assert_true(asking_ask(&play.rig, node, &awards) < SOON_MS);
+    rig_run(rig, NOTICED_MS);
+    assert_true(asking_ask(rig, node, &awards) < SOON_MS);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_int_not_equal(heard.reply.behind_since_ms, 0);
     switch_off(1U << lowest(holders[0]));
-    rig_run(&play.rig, NOTICED_MS);
-    assert_true(asking_ask(&play.rig, node, &awards) < SOON_MS);
+    rig_run(rig, NOTICED_MS);
+    assert_true(asking_ask(rig, node, &awards) < SOON_MS);
     assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
     uint32_t without_replica = 0;
     for (uint32_t range = 0; range < RANGES; range++)
@@ -221,13 +204,13 @@ TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one)
 
 TEST(a_failover_never_makes_a_range_lost)
 {
-    const uint32_t silent = 1U << rig_leader(&play.rig, 0);
+    const uint32_t silent = 1U << rig_leader(rig, 0);
     silence(silent, true);
     for (uint32_t ms = 0; ms < 2 * NOTICED_MS; ms += 10) {
         for (uint32_t at = 0; at < NODES * RANGES; at++)
             assert_true(has(silent, at / RANGES) ||
-                        !cluster_range_lost(core_of(at / RANGES), at % RANGES));
-        rig_run(&play.rig, 10);
+                        !cluster_range_lost(core(at / RANGES), at % RANGES));
+        rig_run(rig, 10);
     }
     assert_contained(~silent);
 }
@@ -236,11 +219,11 @@ TEST(requests_ride_out_a_brief_loss_of_the_quorum)
 {
     const uint32_t dead = two_of(holders[0]);
     switch_off(dead);
-    rig_run(&play.rig, 700);
+    rig_run(rig, 700);
     const struct play_sent *sent = send_claim(lowest(~holders[0]), 0);
-    rig_restart(&play.rig, lowest(dead));
+    rig_restart(rig, lowest(dead));
     assert_served(lowest(holders[0]), 0, HELD_MS);
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_FOUND);
 }
 
@@ -249,7 +232,7 @@ TEST(requests_ride_out_a_brief_loss_of_the_quorum)
 static bool is_among(uint64_t id, uint32_t nodes)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (has(nodes, node) && play.rig.members[node].id == id)
+        if (has(nodes, node) && rig->members[node].id == id)
             return true;
     }
     return false;
@@ -262,16 +245,16 @@ static void assert_never_chosen(uint32_t dead)
         for (uint32_t node = 0; node < NODES; node++) {
             if (has(dead, node))
                 continue;
-            const uint64_t system = cluster_system_leader(core_of(node));
+            const uint64_t system = cluster_system_leader(core(node));
             assert_true((system_holders & ~dead & ~(1U << node)) == 0 ||
                         is_among(system, system_holders & ~dead));
             assert_false(is_among(system, dead));
             for (uint32_t range = 0; range < RANGES; range++) {
-                assert_false(is_among(cluster_range_holder(core_of(node), range), dead));
-                assert_false(is_among(leaders_to_ask(core_of(node), range), dead));
+                assert_false(is_among(cluster_range_holder(core(node), range), dead));
+                assert_false(is_among(leaders_to_ask(core(node), range), dead));
             }
         }
-        rig_run(&play.rig, LEADERS_TURN_MS);
+        rig_run(rig, LEADERS_TURN_MS);
     }
 }
 
@@ -281,28 +264,28 @@ TEST(no_request_goes_to_a_dead_replica_of_the_system_group)
         const uint32_t next = 1U << lowest(system_holders & ~dead);
         dead |= next;
         switch_off(next);
-        rig_run(&play.rig, 1500);
+        rig_run(rig, 1500);
         assert_never_chosen(dead);
     }
     /* Its copy may be stale, so it must not deny that a hunt or a token exists. */
-    assert_false(cluster_system_caught_up(core_of(lowest(~system_holders))));
+    assert_false(cluster_system_caught_up(core(lowest(~system_holders))));
 }
 
 TEST(no_request_goes_to_a_dead_replica_of_a_range)
 {
     switch_off(holders[0]);
-    rig_run(&play.rig, 1500);
+    rig_run(rig, 1500);
     assert_never_chosen(holders[0]);
 }
 
 TEST(no_summary_is_pulled_from_a_dead_node)
 {
     const uint32_t dead = lowest(holders[0]);
-    rig_off(&play.rig, dead);
-    rig_run(&play.rig, 1500);
-    play.rig.pushes_lost = true;
-    memset(play.rig.pulls, 0, sizeof play.rig.pulls);
-    rig_run(&play.rig, 5 * EPOCH_MS);
+    rig_off(rig, dead);
+    rig_run(rig, 1500);
+    rig->pushes_lost = true;
+    memset(rig->pulls, 0, sizeof rig->pulls);
+    rig_run(rig, 5 * EPOCH_MS);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.rig.pulls[dead][node], 0);
+        assert_int_equal(rig->pulls[dead][node], 0);
 }

@@ -5,7 +5,7 @@
 #include "tests/lib/sample_files.h"
 #include "tests/lib/sample_organiser.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define QUOTA 200
 
@@ -15,8 +15,6 @@ enum { GREEDY, HONEST, ADMINS };
 /* With hints of the maximum length, this many treasures are just within an organiser's limit. */
 #define LARGEST 230
 
-static struct play play;
-static struct rig *const rig = &play.rig;
 static uint32_t serial; /* makes each version, message and file differ from all earlier ones */
 
 static uint32_t leader(void)
@@ -41,10 +39,7 @@ static uint64_t log_end(void)
 
 static const struct rig_defined *await_reply(void)
 {
-    for (uint32_t ms = 0; rig->defined.token != play.token; ms++) {
-        assert_true(ms < 30000);
-        rig_run(rig, 1);
-    }
+    RIG_AWAIT(rig, rig->defined.token == play.token, 30000);
     return &rig->defined;
 }
 
@@ -84,16 +79,11 @@ static struct definition *hunt_new(uint32_t number, uint16_t treasures)
 {
     char hint[HINT_BYTES_MAX];
     memset(hint, 'h', sizeof hint);
-    struct definition *hunt = definition_new(treasures);
-    assert_non_null(hunt);
+    struct definition *hunt = sample_hunt(treasures, 1 + serial);
     (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "h%u", (unsigned)number);
     hunt->join = (struct entrance){.code = {"A"}, .max = QUOTA};
-    for (uint16_t i = 0; i < treasures; i++) {
-        struct treasure *treasure = &hunt->treasures[i];
-        *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1 + serial};
-        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
-        treasure->hint = definition_text(hunt, hint, sizeof hint);
-    }
+    for (uint16_t i = 0; i < treasures; i++)
+        hunt->treasures[i].hint = definition_text(hunt, hint, sizeof hint);
     return hunt;
 }
 
@@ -395,7 +385,7 @@ TEST(organisers_leave_a_quarter_of_the_space_for_pictures)
 
 static uint32_t versions_waiting_in_range(void)
 {
-    return cluster_range_state(rig->nodes[0].core, 0)->coming_count;
+    return cluster_range_state(core(0), 0)->coming_count;
 }
 
 /* Tries more versions than a range can hold, all in one epoch. Returns how many were accepted. */

@@ -3,6 +3,7 @@
  * their epoch on. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    3
 #define RANGES   4
@@ -13,12 +14,10 @@
 #define HELD_MS 3100 /* how long a command waits for a leader */
 #define LOST_MS 2000 /* and for a quorum */
 
-static struct play play;
-
 /* A node that does not lead the range. */
 static uint32_t another(uint32_t range)
 {
-    return (rig_leader(&play.rig, range) + 1) % NODES;
+    return (rig_leader(rig, range) + 1) % NODES;
 }
 
 static void send_name(uint32_t node, uint32_t range, uint32_t number, const char *name)
@@ -41,9 +40,9 @@ static struct player_id other_of(const struct player_id *player, uint8_t first)
 static uint32_t answered(uint32_t ms_max)
 {
     uint32_t ms = 0;
-    for (; play.rig.answer_token != play.token; ms++) {
+    for (; rig->answer_token != play.token; ms++) {
         assert_true(ms <= ms_max);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
     return ms;
 }
@@ -52,24 +51,24 @@ static void name(uint32_t node, uint32_t range, uint32_t number, const char *tex
 {
     send_name(node, range, number, text);
     (void)answered(SOON_MS);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
-    assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_int_equal(rig->answer.done.status, STATUS_OK);
 }
 
 static void assert_called(uint32_t range, uint32_t number, const char *expected)
 {
     const struct query query = {
         .kind = QUERY_PLAYER, .hunt = PLAY_HUNT, .player = play.players[range][number]};
-    rig_ask(&play.rig, rig_leader(&play.rig, range), &query);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
-    assert_string_equal(play.rig.answer.name.text, expected);
+    rig_ask(rig, rig_leader(rig, range), &query);
+    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_string_equal(rig->answer.name.text, expected);
 }
 
 /* The name beside the player's entry on the board of an epoch, on every node. */
 static void assert_on_board(uint64_t epoch, const struct player_id *player, const char *expected)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        struct global_board *board = cluster_board(play.rig.nodes[node].core, epoch);
+        struct global_board *board = cluster_board(core(node), epoch);
         assert_non_null(board);
         assert_true(board->complete);
         const struct global_hunt *hunt = global_board_hunt(board, PLAY_HUNT);
@@ -91,7 +90,7 @@ TEST(any_node_names_a_player_of_any_range)
         }
     }
     for (uint32_t node = 0; node < NODES; node++)
-        assert_false(cluster_busy(play.rig.nodes[node].core));
+        assert_false(cluster_busy(core(node)));
     play_assert_replicas_agree(&play);
     play_fini(&play);
 }
@@ -101,7 +100,7 @@ TEST(boards_show_a_name_as_of_the_end_of_their_epoch)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct player_id *player = &play.players[1][0];
     (void)play_now(&play, 1, 0, PLAY_OWN);
-    const uint64_t first = rig_epoch(&play.rig);
+    const uint64_t first = rig_epoch(rig);
     play_run_to_epoch(&play, first + 1);
     name(another(1), 1, 0, "Anna");
     play_run_to_epoch(&play, first + 2);
@@ -109,7 +108,7 @@ TEST(boards_show_a_name_as_of_the_end_of_their_epoch)
     play_run_to_epoch(&play, first + 3);
     name(another(1), 1, 0, "");
     play_run_to_epoch(&play, first + 4);
-    rig_run(&play.rig, 1000);
+    rig_run(rig, 1000);
     assert_on_board(first, player, "");
     assert_on_board(first + 1, player, "Anna");
     assert_on_board(first + 2, player, "Bea");
@@ -135,21 +134,21 @@ TEST(setting_a_name_creates_the_player)
 TEST(winners_and_receipts_have_names)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    asking_begin(&play.rig);
+    asking_begin(rig);
     const struct play_sent *sent = play_claim(&play, 3, 0, PLAY_RARE);
-    const uint64_t epoch = rig_epoch(&play.rig);
-    rig_run(&play.rig, SOON_MS);
+    const uint64_t epoch = rig_epoch(rig);
+    rig_run(rig, SOON_MS);
     name(another(3), 3, 0, "Anna");
     play_settle(&play, epoch);
     const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
-    (void)asking_ask(&play.rig, another(3), &awards);
+    (void)asking_ask(rig, another(3), &awards);
     assert_int_equal(heard.reply.awards.winner_count, 1);
     assert_string_equal(heard.winners[0].name.text, "Anna");
     const struct query receipt = {.kind = QUERY_RECEIPT,
                                   .hunt = PLAY_HUNT,
                                   .player = sent->action.player,
                                   .seq = sent->action.seq};
-    (void)asking_ask(&play.rig, rig_leader(&play.rig, 3), &receipt);
+    (void)asking_ask(rig, rig_leader(rig, 3), &receipt);
     assert_int_equal(heard.reply.receipt.outcome, OUTCOME_WON);
     assert_string_equal(heard.reply.name.text, "Anna");
     play_fini(&play);
@@ -159,12 +158,12 @@ TEST(a_command_waits_while_the_range_has_no_leader)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(2);
-    rig_off(&play.rig, rig_leader(&play.rig, 2));
-    rig_run(&play.rig, 1); /* the link breaks */
+    rig_off(rig, rig_leader(rig, 2));
+    rig_run(rig, 1); /* the link breaks */
     send_name(node, 2, 0, "Anna");
     (void)answered(HELD_MS);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
-    assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_int_equal(rig->answer.done.status, STATUS_OK);
     assert_called(2, 0, "Anna");
     play_fini(&play);
 }
@@ -183,12 +182,12 @@ static void send_join(uint32_t node, uint32_t range, const char *name)
 TEST(a_join_lost_with_its_leader_is_applied_by_the_next)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
+    const uint32_t leader = rig_leader(rig, 1), node = another(1);
     send_join(node, 1, "Anna");
-    rig_run(&play.rig, 1); /* it is only in the leader's log */
-    rig_off(&play.rig, leader);
+    rig_run(rig, 1); /* it is only in the leader's log */
+    rig_off(rig, leader);
     (void)answered(HELD_MS);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_int_equal(rig->answer.status, STATUS_OK);
     assert_called(1, 0, "Anna");
     play_fini(&play);
 }
@@ -207,24 +206,24 @@ TEST(a_join_is_retried_when_its_reply_is_lost)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     answers_lost = 0;
-    play.rig.fate = lose_an_answer;
+    rig->fate = lose_an_answer;
     send_join(another(0), 0, "Anna");
     assert_true(answered(HELD_MS) > SOON_MS);
     assert_int_equal(answers_lost, 1);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_int_equal(rig->answer.status, STATUS_OK);
     assert_called(0, 0, "Anna");
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     play_fini(&play);
 }
 
 TEST(without_a_quorum_the_result_of_a_command_is_unknown)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig_off(&play.rig, 1);
-    rig_off(&play.rig, 2);
+    rig_off(rig, 1);
+    rig_off(rig, 2);
     send_name(0, 0, 0, "Anna");
     assert_true(answered(HELD_MS) >= LOST_MS);
-    assert_int_equal(play.rig.answer.status, STATUS_NOT_LEADER);
+    assert_int_equal(rig->answer.status, STATUS_NOT_LEADER);
     play_fini(&play);
 }
 
@@ -233,8 +232,8 @@ static enum status erase(const struct player_id *player, const struct player_id 
     const struct player_command command = play_erasure(player, other);
     play_ask_player_command(&play, another(0), &command);
     (void)answered(SOON_MS);
-    assert_int_equal(play.rig.answer.status, STATUS_OK);
-    return play.rig.answer.done.status;
+    assert_int_equal(rig->answer.status, STATUS_OK);
+    return rig->answer.done.status;
 }
 
 /* Returns the award of a place of PLAY_RARE. */
@@ -253,8 +252,8 @@ TEST(an_erased_players_results_stay_under_the_new_id)
     for (uint32_t range = 0; range < RANGES; range++)
         (void)play_now(&play, range, 0, PLAY_RARE);
     const struct play_sent *own = play_claim(&play, 2, 0, PLAY_OWN);
-    const uint64_t epoch = rig_epoch(&play.rig);
-    rig_run(&play.rig, SOON_MS);
+    const uint64_t epoch = rig_epoch(rig);
+    rig_run(rig, SOON_MS);
     name(0, 2, 0, "Anna");
     assert_int_equal(erase(player, &other), STATUS_CONFLICT); /* the player has a pending claim */
     assert_called(2, 0, "Anna");
@@ -265,7 +264,7 @@ TEST(an_erased_players_results_stay_under_the_new_id)
         before[i] = award_of(i + 1);
     assert_int_equal(erase(player, &other), STATUS_OK);
     assert_int_equal(erase(player, &other), STATUS_OK); /* the same again */
-    const uint64_t erased = rig_epoch(&play.rig);
+    const uint64_t erased = rig_epoch(rig);
     for (uint32_t i = 0; i < SUPPLY; i++) {
         const struct engine_award now = award_of(i + 1);
         const bool belongs_to = player_id_equal(&before[i].player, player);
@@ -285,7 +284,7 @@ TEST(an_erased_players_results_stay_under_the_new_id)
     play.seqs[2][0] = 0;
     assert_int_equal(play_now(&play, 2, 0, PLAY_OWN).score, PLAY_OWN_POINTS);
     play_run_to_epoch(&play, erased + 1);
-    rig_run(&play.rig, 1000);
+    rig_run(rig, 1000);
     assert_on_board(erased, &other, "");
     assert_on_board(erased, player, "");
     play_assert_replicas_agree(&play);
@@ -311,15 +310,15 @@ TEST(a_retried_erasure_spares_a_new_player_with_the_same_id)
 
 TEST(player_commands_are_rejected_at_an_older_level)
 {
-    rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
+    rig_init_old(rig, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(SUPPLY));
     const uint64_t digest = engine_digest(play_leading(&play, 0));
     for (uint32_t node = 0; node < NODES; node++) {
         send_name(node, 0, 0, "Anna");
         (void)answered(0);
-        assert_int_equal(play.rig.answer.status, STATUS_UNSUPPORTED);
+        assert_int_equal(rig->answer.status, STATUS_UNSUPPORTED);
     }
-    rig_run(&play.rig, SOON_MS);
+    rig_run(rig, SOON_MS);
     assert_true(engine_digest(play_leading(&play, 0)) == digest);
     play_fini(&play);
 }
@@ -327,13 +326,13 @@ TEST(player_commands_are_rejected_at_an_older_level)
 TEST(commands_beyond_the_cap_are_rejected)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig_off(&play.rig, 1);
-    rig_off(&play.rig, 2);
+    rig_off(rig, 1);
+    rig_off(rig, 2);
     for (int i = 0; i < 256; i++)
         send_name(0, 0, 0, "Anna");
-    assert_int_not_equal(play.rig.answer_token, play.token);
+    assert_int_not_equal(rig->answer_token, play.token);
     send_name(0, 0, 0, "Anna");
     (void)answered(0);
-    assert_int_equal(play.rig.answer.status, STATUS_FULL);
+    assert_int_equal(rig->answer.status, STATUS_FULL);
     play_fini(&play);
 }

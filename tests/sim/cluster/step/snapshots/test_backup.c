@@ -1,8 +1,8 @@
 /* tests/sim/cluster/step/snapshots/test_backup.c -- Backups at the end of an epoch: what nodes
  * report, what they retain on disk during a backup, and the state of a restored cluster. */
 #include "tests/lib/test.h"
-#include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    3
 #define RANGES   4
@@ -11,13 +11,6 @@
 
 #define OLD_CLUSTER UINT64_C(1)
 #define NEW_CLUSTER UINT64_C(77)
-
-static struct play play;
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
 
 /* Gets each range's boards at the end of the epoch, on which all replicas must agree. */
 static void note_boards(uint64_t epoch, uint64_t boards[RANGES])
@@ -37,27 +30,27 @@ static void note_boards(uint64_t epoch, uint64_t boards[RANGES])
 static void restore(uint64_t epoch, uint64_t boards[RANGES])
 {
     const struct recover_disk left = {
-        .disk = &play.rig.nodes[0].disk, .cluster = OLD_CLUSTER, .node = play.rig.members[0].id};
+        .disk = &rig->nodes[0].disk, .cluster = OLD_CLUSTER, .node = rig->members[0].id};
     const struct recovery_config config = {
         .cluster = NEW_CLUSTER,
-        .self = play.rig.members[0],
+        .self = rig->members[0],
         .index_secret = 5,
         .last_epoch = epoch,
-        .first_epoch = rig_epoch(&play.rig),
+        .first_epoch = rig_epoch(rig),
     };
     uint64_t restored[RANGES_MAX];
     struct disk disk;
     for (uint32_t node = 0; node < NODES; node++)
-        rig_off(&play.rig, node);
+        rig_off(rig, node);
     recover_boards(&left, &config, restored);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(restored[range] == boards[range]);
     disk_init(&disk);
     assert_int_equal(RECOVERY_POSSIBLE, recover_disks(&left, 1, &config, &disk));
-    rig_put_back(&play.rig, 0, &disk);
+    rig_put_back(rig, 0, &disk);
     disk_fini(&disk);
-    rig_restart(&play.rig, 0);
-    rig_settle(&play.rig);
+    rig_restart(rig, 0);
+    rig_settle(rig);
     assert_true(cluster_settings(core(0))->first_epoch >= config.first_epoch);
     assert_true(system_state_backed_up(cluster_system(core(0))) == epoch);
 }
@@ -70,13 +63,13 @@ TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     play_run_before_end(&play, 100);
     play_claim_everywhere(&play, 4, 2, PLAY_RARE);
-    rig_run(&play.rig, 70);
+    rig_run(rig, 70);
     const uint32_t early = play.sent_count;
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     play_run_to_epoch(&play, epoch + 1);
     play_claim_everywhere(&play, 6, 4, PLAY_OWN);
     play_claim_everywhere(&play, 10, 2, PLAY_RARE);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
     for (uint32_t i = 0; i < SUPPLY; i++)
@@ -85,7 +78,7 @@ TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
     restore(epoch, boards);
     for (uint32_t i = 0; i < early; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = rig_result(&play.rig, sent->token, sent->place);
+        const struct result *result = rig_result(rig, sent->token, sent->place);
         assert_non_null(result);
         assert_true(play_receipt(&play, sent).hlc == result->hlc);
     }
@@ -113,7 +106,7 @@ TEST(a_restore_keeps_names_and_erasures)
     uint64_t boards[RANGES];
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
-    rig_run(&play.rig, 50);
+    rig_run(rig, 50);
     const struct player_command commands[] = {
         play_naming(&play.players[1][0], "Anna"),
         play_naming(&play.players[1][1], "Bea"),
@@ -121,15 +114,15 @@ TEST(a_restore_keeps_names_and_erasures)
     };
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         play_ask_player_command(&play, 0, &commands[i]);
-        rig_run(&play.rig, 50);
-        assert_int_equal(play.rig.answer_token, play.token);
-        assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+        rig_run(rig, 50);
+        assert_int_equal(rig->answer_token, play.token);
+        assert_int_equal(rig->answer.done.status, STATUS_OK);
     }
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     play_run_to_epoch(&play, epoch + 1);
     play_ask_player_command(
         &play, 0, &(struct player_command){.kind = RECORD_NAME, .player = play.players[1][0]});
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
     restore(epoch, boards);
@@ -149,12 +142,12 @@ TEST(tokens_stay_valid_after_a_restore)
     const struct player_command entry = {
         .kind = RECORD_ENTER, .player = play.players[1][0], .bytes = ENTER_NAME_AT};
     play_ask_player_command(&play, 0, &entry);
-    rig_run(&play.rig, 50);
-    assert_int_equal(play.rig.answer.done.generation, 1);
+    rig_run(rig, 50);
+    assert_int_equal(rig->answer.done.generation, 1);
     memcpy(secret, system_state_secret(cluster_system(core(0))), sizeof secret);
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
     restore(epoch, boards);
@@ -168,13 +161,13 @@ TEST(a_range_is_reported_once_its_epoch_has_ended)
 {
     struct cluster_backup backup;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     assert_false(cluster_backup(core(0), 0, epoch, &backup));
     assert_true(cluster_backup(core(0), 0, 0, &backup));
     assert_true(cluster_backup(core(0), GROUP_SYSTEM, epoch, &backup));
     assert_false(cluster_backup(core(0), RANGES, 0, &backup));
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(&play.rig, 200);
+    rig_run(rig, 200);
     assert_true(cluster_backup(core(0), 0, epoch, &backup));
     assert_int_equal(cluster_applied(core(0), 0), backup.through);
     play_fini(&play);
@@ -186,7 +179,7 @@ static uint64_t snapshot_after_claims(uint32_t first)
     struct cluster_snapshot snapshot;
     for (uint32_t i = 0; i < 8; i++) {
         play_claim_everywhere(&play, first, 4, PLAY_OWN + (uint16_t)i);
-        rig_run(&play.rig, 50);
+        rig_run(rig, 50);
     }
     assert_true(cluster_snapshot(core(0), 0, &snapshot));
     return snapshot.index;
@@ -196,16 +189,16 @@ TEST(stored_data_is_retained_while_a_backup_reads)
 {
     const struct cluster_event reads = {.kind = EVENT_BACKUP};
     play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
-    rig_restart_taking(&play.rig, 0, 1000);
-    rig_settle(&play.rig);
+    rig_restart_taking(rig, 0, 1000);
+    rig_settle(rig);
     const uint64_t first = snapshot_after_claims(0);
     assert_true(first > 0);
-    rig_event(&play.rig, 0, &reads);
-    rig_run(&play.rig, 100);
+    rig_event(rig, 0, &reads);
+    rig_run(rig, 100);
     const uint64_t held = snapshot_after_claims(4);
     assert_int_equal(held, snapshot_after_claims(8));
     /* The backup client has disappeared. */
-    rig_run(&play.rig, 61000);
+    rig_run(rig, 61000);
     assert_true(snapshot_after_claims(12) > held);
     play_fini(&play);
 }
@@ -213,28 +206,25 @@ TEST(stored_data_is_retained_while_a_backup_reads)
 /* Notes a backup at the system group's leader, and returns the status. */
 static enum status note(uint64_t epoch)
 {
-    const uint32_t before = play.rig.defined_count;
+    const uint32_t before = rig->defined_count;
     const struct cluster_event taken = {.kind = EVENT_BACKED_UP,
                                         .backed_up = {.token = ++play.token, .epoch = epoch}};
-    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &taken);
-    for (uint32_t ms = 0; play.rig.defined_count == before; ms++) {
-        assert_true(ms < 1000);
-        rig_run(&play.rig, 1);
-    }
-    return play.rig.defined.status;
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &taken);
+    RIG_AWAIT(rig, rig->defined_count != before, 1000);
+    return rig->defined.status;
 }
 
 TEST(all_nodes_know_of_the_newest_backup_after_a_restart_too)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint64_t epoch = rig_epoch(&play.rig);
+    const uint64_t epoch = rig_epoch(rig);
     assert_int_equal(STATUS_INVALID, note(epoch + 1)); /* would mask all backups until then */
     play_run_to_epoch(&play, epoch + 1);
     assert_int_equal(STATUS_OK, note(epoch));
     assert_int_equal(STATUS_OK, note(epoch - 1));
-    rig_run(&play.rig, 200);
-    rig_restart(&play.rig, 0);
-    rig_settle(&play.rig);
+    rig_run(rig, 200);
+    rig_restart(rig, 0);
+    rig_settle(rig);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(system_state_backed_up(cluster_system(core(node))) == epoch);
     play_fini(&play);

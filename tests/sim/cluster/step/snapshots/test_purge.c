@@ -5,7 +5,7 @@
 #include "cluster/step/snapshots/purge.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define NODES    3
 #define RANGES   2
@@ -19,16 +19,9 @@
 #define ONLY_PURGES UINT32_MAX /* a snapshot threshold that no log reaches */
 #define OFTEN       1500
 
-static struct play play;
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
-
 static const struct disk_group *stored(uint32_t node, uint32_t group)
 {
-    return disk_find(&play.rig.nodes[node].disk, group);
+    return disk_find(&rig->nodes[node].disk, group);
 }
 
 /* --- Searching the disks ---------------------------------------------------------------------- */
@@ -46,7 +39,7 @@ static bool log_holds(uint32_t node, uint32_t group, const void *needle, size_t 
 
 static bool snapshots_hold(uint32_t node, const void *needle, size_t bytes)
 {
-    const struct disk_snapshot *file = play.rig.nodes[node].disk.snapshots;
+    const struct disk_snapshot *file = rig->nodes[node].disk.snapshots;
     for (; file != NULL; file = file->next) {
         for (uint32_t i = 0; i < file->count; i++) {
             if (memmem(file->chunks[i].data, file->chunks[i].bytes, needle, bytes) != NULL)
@@ -91,12 +84,9 @@ static void assert_all_purged(void)
 
 static void command(const struct player_command *what)
 {
-    play_ask_player_command(&play, rig_leader(&play.rig, 0), what);
-    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
-        assert_true(ms < 1000);
-        rig_run(&play.rig, 1);
-    }
-    assert_int_equal(STATUS_OK, play.rig.answer.done.status);
+    play_ask_player_command(&play, rig_leader(rig, 0), what);
+    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
+    assert_int_equal(STATUS_OK, rig->answer.done.status);
 }
 
 /* The replacement ids are the second half of the range's players. */
@@ -111,25 +101,25 @@ static void erase(uint32_t number)
 static void begin(uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_taking(&play.rig, NODES, RANGES, EPOCH_MS, snapshot_bytes);
+    rig_init_taking(rig, NODES, RANGES, EPOCH_MS, snapshot_bytes);
     play_begin(&play, play_hunt(3));
     const struct player_command naming = play_naming(&play.players[0][0], NAME);
     command(&naming);
     play_claim(&play, 0, 0, PLAY_RARE);
     play_claim_everywhere(&play, 0, PLAY_EACH / 2, PLAY_OWN);
-    rig_run(&play.rig, 3 * EPOCH_MS);
+    rig_run(rig, 3 * EPOCH_MS);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(holds_player(node));
 }
 
 static uint32_t follower(void)
 {
-    return (rig_leader(&play.rig, 0) + 1) % NODES;
+    return (rig_leader(rig, 0) + 1) % NODES;
 }
 
 static void assert_nothing_lost(void)
 {
-    rig_settle(&play.rig);
+    rig_settle(rig);
     play_assert_replicas_agree(&play);
     assert_int_equal(PLAY_RARE_POINTS + PLAY_OWN_POINTS, play_page(&play, 0, PLAY_EACH / 2)->score);
     assert_int_equal(PLAY_EACH / 2, engine_players(play_leading(&play, 0)));
@@ -140,10 +130,7 @@ static void assert_nothing_lost(void)
 static uint64_t purge_epoch(uint32_t node, uint32_t group)
 {
     struct cluster_backup backup;
-    for (uint32_t ms = 0; !cluster_backup(core(node), group, 0, &backup); ms++) {
-        assert_true(ms < WORK_MS);
-        rig_run(&play.rig, 1);
-    }
+    RIG_AWAIT(rig, cluster_backup(core(node), group, 0, &backup), WORK_MS);
     return backup.purge_epoch;
 }
 
@@ -153,17 +140,17 @@ TEST(an_erased_player_leaves_every_replica_with_one_snapshot)
 {
     begin(ONLY_PURGES);
     erase(0);
-    rig_run(&play.rig, RETAINED_MS / 2);
+    rig_run(rig, RETAINED_MS / 2);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_true(purge_epoch(node, 0) != 0);
         assert_int_equal(0, stored(node, 0)->snapshot_index);
     }
-    rig_run(&play.rig, RETAINED_MS / 2 + WORK_MS);
+    rig_run(rig, RETAINED_MS / 2 + WORK_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(0, purge_epoch(node, 0));
         assert_int_equal(1, cluster_purge(core(node)).deletions);
-        assert_int_equal(0, play.rig.nodes[node].disk.adopted);
+        assert_int_equal(0, rig->nodes[node].disk.adopted);
         assert_int_equal(0, stored(node, 1)->snapshot_index);
     }
     assert_nothing_lost();
@@ -195,15 +182,15 @@ TEST(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure)
     begin(ONLY_PURGES);
     give_starts(1);
     give_starts(2);
-    play.rig.silent_group = GROUP_SYSTEM;
-    rig_run(&play.rig, 3000);
+    rig->silent_group = GROUP_SYSTEM;
+    rig_run(rig, 3000);
     erase(0);
-    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    rig_run(rig, RETAINED_MS + WORK_MS);
     assert_true(holds_id(0, 0));
     play_power_off(&play);
-    play.rig.silent_group = RIG_NO_GROUP;
+    rig->silent_group = RIG_NO_GROUP;
     play_power_on(&play);
-    rig_run(&play.rig, 2 * PERIOD_MS);
+    rig_run(rig, 2 * PERIOD_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(snapshots_hold(node, &play.players[0][1], sizeof(struct player_id)));
@@ -232,7 +219,7 @@ TEST(a_player_who_is_on_no_board_is_purged_at_once)
 {
     begin(ONLY_PURGES);
     erase_a_player_who_is_on_no_board();
-    rig_run(&play.rig, WORK_MS);
+    rig_run(rig, WORK_MS);
     assert_int_equal(0, count_nodes_with_that_player());
     play_fini(&play);
 }
@@ -245,13 +232,13 @@ TEST(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires)
         memcpy(&recipient.bytes[4], &i, sizeof i);
         play_react(&play, 0, 1 + i % 20, &recipient, &PLAY_FIRE);
         if (i % 500 == 0)
-            rig_run(&play.rig, 1);
+            rig_run(rig, 1);
     }
-    rig_run(&play.rig, 2 * EPOCH_MS);
+    rig_run(rig, 2 * EPOCH_MS);
     erase_a_player_who_is_on_no_board();
-    rig_run(&play.rig, WORK_MS);
+    rig_run(rig, WORK_MS);
     assert_int_equal(NODES, count_nodes_with_that_player());
-    rig_run(&play.rig, RETAINED_MS);
+    rig_run(rig, RETAINED_MS);
     assert_int_equal(0, count_nodes_with_that_player());
     play_fini(&play);
 }
@@ -262,7 +249,7 @@ TEST(a_new_player_with_the_old_id_does_not_hide_the_old_boards)
     const struct player_command naming = play_naming(&play.players[0][0], "Successor");
     erase(0);
     command(&naming);
-    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    rig_run(rig, RETAINED_MS + WORK_MS);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(holds(node, NAME, strlen(NAME)));
     play_fini(&play);
@@ -276,10 +263,10 @@ TEST(a_power_failure_at_any_time_only_delays_a_purge)
         erase(0);
         for (uint16_t i = 0; i < 8; i++)
             play_claim_everywhere(&play, 1, PLAY_EACH / 2 - 1, PLAY_OWN + 2 + i);
-        rig_run(&play.rig, ms);
+        rig_run(rig, ms);
         play_power_off(&play);
         play_power_on(&play);
-        rig_run(&play.rig, RETAINED_MS + PERIOD_MS + WORK_MS);
+        rig_run(rig, RETAINED_MS + PERIOD_MS + WORK_MS);
         assert_all_purged();
         assert_nothing_lost();
         play_fini(&play);
@@ -291,14 +278,14 @@ TEST(a_crash_at_each_step_of_the_snapshot_loses_nothing)
     for (uint32_t ms = 0; ms < 30; ms += ms < 12 ? 2 : 8) {
         begin(ONLY_PURGES);
         erase(0);
-        for (uint32_t waited = 0; play.rig.nodes[0].disk.snapshots == NULL; waited++) {
+        for (uint32_t waited = 0; rig->nodes[0].disk.snapshots == NULL; waited++) {
             assert_true(waited < RETAINED_MS + WORK_MS);
-            rig_run(&play.rig, 1);
+            rig_run(rig, 1);
         }
-        rig_run(&play.rig, ms);
+        rig_run(rig, ms);
         play_power_off(&play);
         play_power_on(&play);
-        rig_run(&play.rig, WORK_MS);
+        rig_run(rig, WORK_MS);
         assert_all_purged();
         assert_nothing_lost();
         play_fini(&play);
@@ -309,18 +296,18 @@ TEST(the_log_waits_one_period_for_a_replica_that_is_down)
 {
     begin(ONLY_PURGES);
     const uint32_t away = follower(), other = (away + 1) % NODES;
-    rig_off(&play.rig, away);
+    rig_off(rig, away);
     erase(0);
-    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    rig_run(rig, RETAINED_MS + WORK_MS);
     assert_true(stored(other, 0)->snapshot_index > 0);
     assert_true(holds_player(other));
-    rig_restart(&play.rig, other); /* only the directory's mark tells it to trim */
-    rig_run(&play.rig, PERIOD_MS + 3 * WORK_MS);
+    rig_restart(rig, other); /* only the directory's mark tells it to trim */
+    rig_run(rig, PERIOD_MS + 3 * WORK_MS);
     assert_purged(other);
     assert_purged((away + 2) % NODES);
-    rig_restart(&play.rig, away);
-    rig_run(&play.rig, PERIOD_MS + 3 * WORK_MS);
-    assert_int_equal(1, play.rig.nodes[away].disk.adopted);
+    rig_restart(rig, away);
+    rig_run(rig, PERIOD_MS + 3 * WORK_MS);
+    assert_int_equal(1, rig->nodes[away].disk.adopted);
     assert_all_purged();
     assert_nothing_lost();
     play_fini(&play);
@@ -331,10 +318,10 @@ static uint32_t strand_one(void)
 {
     begin(OFTEN);
     const uint32_t away = follower();
-    rig_off(&play.rig, away);
-    rig_settle(&play.rig);
-    rig_run(&play.rig, 10 * RETAINED_MS);
-    assert_true(stored(rig_leader(&play.rig, 0), 0)->compacted > stored(away, 0)->count);
+    rig_off(rig, away);
+    rig_settle(rig);
+    rig_run(rig, 10 * RETAINED_MS);
+    assert_true(stored(rig_leader(rig, 0), 0)->compacted > stored(away, 0)->count);
     return away;
 }
 
@@ -342,14 +329,14 @@ TEST(a_replica_purges_a_snapshot_that_it_was_sent)
 {
     const uint32_t away = strand_one();
     erase(0);
-    play.rig.snapshot_bytes = ONLY_PURGES;
-    rig_restart(&play.rig, away);
-    rig_run(&play.rig, RETAINED_MS / 2);
-    assert_true(play.rig.nodes[away].disk.adopted > 0);
+    rig->snapshot_bytes = ONLY_PURGES;
+    rig_restart(rig, away);
+    rig_run(rig, RETAINED_MS / 2);
+    assert_true(rig->nodes[away].disk.adopted > 0);
     assert_false(log_holds(away, 0, &play.players[0][0], sizeof(struct player_id)));
     assert_true(holds_player(away));
     assert_true(cluster_purge(core(away)).deletions > 0);
-    rig_run(&play.rig, RETAINED_MS + PERIOD_MS);
+    rig_run(rig, RETAINED_MS + PERIOD_MS);
     assert_all_purged();
     assert_nothing_lost();
     play_fini(&play);
@@ -361,18 +348,18 @@ TEST(a_series_of_erasures_shares_snapshots)
     begin(ONLY_PURGES);
     for (uint32_t number = 0; number < PLAY_EACH / 2; number++) {
         erase(number);
-        rig_run(&play.rig, STEP_MS);
+        rig_run(rig, STEP_MS);
         const uint32_t due = (RETAINED_MS + PERIOD_MS + WORK_MS) / STEP_MS;
         for (uint32_t node = 0; node < NODES && number >= due; node++)
             assert_false(holds_id(node, number - due));
     }
-    rig_run(&play.rig, RETAINED_MS + PERIOD_MS);
+    rig_run(rig, RETAINED_MS + PERIOD_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++) {
         assert_false(holds_id(node, PLAY_EACH / 2 - 1));
         assert_in_range(cluster_purge(core(node)).deletions, 2,
                         PLAY_EACH / 2 * STEP_MS / PERIOD_MS + 2);
-        assert_int_equal(0, play.rig.nodes[node].disk.adopted);
+        assert_int_equal(0, rig->nodes[node].disk.adopted);
     }
     assert_nothing_lost();
     play_fini(&play);
@@ -382,15 +369,14 @@ TEST(a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it)
 {
     begin(ONLY_PURGES);
     erase(0);
-    rig_event(&play.rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
-    rig_event(&play.rig, 1,
-              &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = rig_epoch(&play.rig)});
-    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
+    rig_event(rig, 1, &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = rig_epoch(rig)});
+    rig_run(rig, RETAINED_MS + WORK_MS);
     assert_purged(1);
-    rig_run(&play.rig, PURGE_PATIENCE_MS / 2);
+    rig_run(rig, PURGE_PATIENCE_MS / 2);
     assert_int_equal(0, stored(0, 0)->snapshot_index);
-    rig_event(&play.rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
-    rig_run(&play.rig, PURGE_PATIENCE_MS / 2);
+    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
+    rig_run(rig, PURGE_PATIENCE_MS / 2);
     assert_purged(0);
     play_fini(&play);
 }
@@ -405,36 +391,36 @@ static enum rig_fate crawling(const struct message *message)
         message->snapshot.to == 0)
         return RIG_ARRIVES;
     if (message->snapshot.chunk > 0 &&
-        (message->snapshot.chunk != next_chunk || play.rig.now_us < next_chunk_us))
+        (message->snapshot.chunk != next_chunk || rig->now_us < next_chunk_us))
         return RIG_LOST;
     next_chunk = message->snapshot.chunk + 1;
-    next_chunk_us = play.rig.now_us + 2900000;
+    next_chunk_us = rig->now_us + 2900000;
     return RIG_ARRIVES;
 }
 
 TEST(a_purge_interrupts_a_slow_transfer_but_not_the_next)
 {
     const uint32_t away = strand_one();
-    const uint32_t leader = rig_leader(&play.rig, 0);
-    rig_restart_taking(&play.rig, leader, ONLY_PURGES);
-    rig_restart_taking(&play.rig, NODES - away - leader, ONLY_PURGES);
-    rig_settle(&play.rig);
-    play.rig.fate = crawling;
-    rig_restart(&play.rig, away);
-    rig_run(&play.rig, 2000);
-    const uint32_t sender = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
+    rig_restart_taking(rig, leader, ONLY_PURGES);
+    rig_restart_taking(rig, NODES - away - leader, ONLY_PURGES);
+    rig_settle(rig);
+    rig->fate = crawling;
+    rig_restart(rig, away);
+    rig_run(rig, 2000);
+    const uint32_t sender = rig_leader(rig, 0);
     erase(0);
-    rig_run(&play.rig, PURGE_PATIENCE_MS);
+    rig_run(rig, PURGE_PATIENCE_MS);
     assert_true(holds_player(sender));
-    rig_run(&play.rig, RETAINED_MS + PERIOD_MS + WORK_MS);
+    rig_run(rig, RETAINED_MS + PERIOD_MS + WORK_MS);
     assert_purged(sender);
     assert_true(holds_player(away) && stored(away, 0)->count < stored(sender, 0)->compacted);
     const uint64_t purged = stored(sender, 0)->snapshot_index;
     erase(1);
-    rig_run(&play.rig, RETAINED_MS + PURGE_PATIENCE_MS + WORK_MS);
+    rig_run(rig, RETAINED_MS + PURGE_PATIENCE_MS + WORK_MS);
     assert_int_equal(purged, stored(sender, 0)->snapshot_index);
-    play.rig.fate = NULL;
-    rig_run(&play.rig, 3 * PERIOD_MS);
+    rig->fate = NULL;
+    rig_run(rig, 3 * PERIOD_MS);
     assert_all_purged();
     assert_false(holds_id(sender, 1));
     assert_nothing_lost();
@@ -450,19 +436,19 @@ TEST(a_deleted_hunt_leaves_the_ranges_and_the_system_group)
     assert_int_equal(STATUS_OK, play_ordered(&play, &tell)->status);
     assert_int_equal(STATUS_OK,
                      play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status);
-    assert_true(purge_epoch(rig_leader(&play.rig, GROUP_SYSTEM), GROUP_SYSTEM) != 0);
+    assert_true(purge_epoch(rig_leader(rig, GROUP_SYSTEM), GROUP_SYSTEM) != 0);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(holds(node, message, strlen(message)) && holds(node, "t22", 3));
-    rig_restart(&play.rig, follower());
-    rig_run(&play.rig, 2 * RETAINED_MS);
+    rig_restart(rig, follower());
+    rig_run(rig, 2 * RETAINED_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(holds(node, message, strlen(message)) || holds(node, "t22", 3));
     /* The system group's logs are empty now, and it still elects leaders and commits. */
-    rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
-    rig_settle(&play.rig);
+    rig_restart(rig, rig_leader(rig, GROUP_SYSTEM));
+    rig_settle(rig);
     play_define(&play, play_hunt(3));
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(0, play.rig.nodes[node].disk.adopted);
+        assert_int_equal(0, rig->nodes[node].disk.adopted);
     play_fini(&play);
 }

@@ -4,7 +4,7 @@
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
-#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/scenario.h"
 
 #define RANGES         2
 #define EPOCH_MS       250
@@ -12,37 +12,31 @@
 #define AWAY_MS        100000 /* far more than two snapshots */
 #define CAUGHT_UP_MS   20000
 
-static struct play play;
 static uint32_t faults; /* network faults injected so far */
-
-static const struct cluster *core(uint32_t node)
-{
-    return play.rig.nodes[node].core;
-}
 
 static struct disk_group *stored(uint32_t node, uint32_t group)
 {
-    struct disk_group *found = disk_find(&play.rig.nodes[node].disk, group);
+    struct disk_group *found = disk_find(&rig->nodes[node].disk, group);
     assert_non_null(found);
     return found;
 }
 
 static uint32_t adopted(uint32_t node)
 {
-    return play.rig.nodes[node].disk.adopted;
+    return rig->nodes[node].disk.adopted;
 }
 
 static void begin_with(uint32_t nodes)
 {
     memset(&play, 0, sizeof play);
     faults = 0;
-    rig_init_taking(&play.rig, nodes, RANGES, EPOCH_MS, SNAPSHOT_BYTES);
-    rig_settle(&play.rig);
+    rig_init_taking(rig, nodes, RANGES, EPOCH_MS, SNAPSHOT_BYTES);
+    rig_settle(rig);
     play_find_players(&play);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
 }
 
 static void begin(void)
@@ -54,9 +48,9 @@ static void begin(void)
 static uint32_t leave_one_behind(void)
 {
     begin();
-    const uint32_t away = (rig_leader(&play.rig, 0) + 1) % 3;
-    rig_off(&play.rig, away);
-    rig_settle(&play.rig);
+    const uint32_t away = (rig_leader(rig, 0) + 1) % 3;
+    rig_off(rig, away);
+    rig_settle(rig);
     const uint64_t has = stored(away, 0)->count;
     play_claim_everywhere(&play, 10, 5, PLAY_OWN);
     for (uint32_t ms = 0;
@@ -64,14 +58,14 @@ static uint32_t leave_one_behind(void)
          ms += 100) {
         if (ms >= AWAY_MS)
             fail_msg("the log stays for a replica that is away");
-        rig_run(&play.rig, 100);
+        rig_run(rig, 100);
     }
     return away;
 }
 
 static bool equals_leader(uint32_t node, uint32_t range)
 {
-    const uint32_t leader = rig_leader(&play.rig, range);
+    const uint32_t leader = rig_leader(rig, range);
     if (leader == RIG_NO_NODE ||
         cluster_applied(core(node), range) != cluster_applied(core(leader), range))
         return false;
@@ -97,13 +91,13 @@ static void catch_up(uint32_t node)
     for (uint32_t ms = 0; !is_level(node); ms++) {
         if (ms >= CAUGHT_UP_MS)
             fail_msg("node %u is not level with the leaders", node);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
 }
 
 static bool is_receiving(uint32_t node)
 {
-    const struct disk_snapshot *snapshot = play.rig.nodes[node].disk.snapshots;
+    const struct disk_snapshot *snapshot = rig->nodes[node].disk.snapshots;
     for (; snapshot != NULL; snapshot = snapshot->next) {
         if (!snapshot->stored && snapshot->index > stored(node, snapshot->group)->count)
             return true;
@@ -116,7 +110,7 @@ static void run_until_receiving(uint32_t node)
     for (uint32_t ms = 0; !is_receiving(node); ms++) {
         if (ms >= CAUGHT_UP_MS)
             fail_msg("node %u is sent no snapshot", node);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
 }
 
@@ -125,12 +119,12 @@ static void assert_nothing_lost(uint32_t node)
 {
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
-    rig_off(&play.rig, (node + 1) % 3);
-    rig_settle(&play.rig);
+    rig_off(rig, (node + 1) % 3);
+    rig_settle(rig);
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
     play_claim_everywhere(&play, 30, 2, PLAY_OWN);
-    rig_run(&play.rig, 200);
+    rig_run(rig, 200);
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
@@ -141,7 +135,7 @@ static void assert_too_late_for(uint32_t node, uint64_t epoch)
     struct cluster_backup backup;
     for (uint32_t ms = 0; !cluster_backup(core(node), 0, 0, &backup); ms++) {
         assert_true(ms < CAUGHT_UP_MS); /* the next one is being written */
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
     assert_false(cluster_backup(core(node), 0, epoch, &backup));
 }
@@ -149,17 +143,17 @@ static void assert_too_late_for(uint32_t node, uint64_t epoch)
 TEST(a_node_that_was_down_for_long_catches_up)
 {
     const uint32_t away = leave_one_behind();
-    const uint64_t then = play.rig.defined.active_from_epoch;
-    rig_restart(&play.rig, away);
+    const uint64_t then = rig->defined.active_from_epoch;
+    rig_restart(rig, away);
     catch_up(away);
     assert_too_late_for(away, then);           /* the snapshot it received */
     assert_too_late_for((away + 1) % 3, then); /* its own snapshot */
     assert_true(adopted(away) >= 1);
-    assert_true(play.rig.chunks > 0);
+    assert_true(rig->chunks > 0);
     /* Its log starts after the snapshot, and a restart from there changes nothing. */
     assert_true(stored(away, 0)->compacted > 0);
-    rig_restart(&play.rig, away);
-    rig_settle(&play.rig);
+    rig_restart(rig, away);
+    rig_settle(rig);
     catch_up(away);
     assert_too_late_for(away, then);
     assert_nothing_lost(away);
@@ -171,7 +165,7 @@ TEST(logs_are_bounded_while_one_is_away)
     const uint32_t away = leave_one_behind();
     const uint32_t other = (away + 1) % 3;
     for (uint32_t i = 0; i < 5; i++) {
-        rig_run(&play.rig, 10000);
+        rig_run(rig, 10000);
         const struct disk_group *group = stored(other, 0);
         uint64_t bytes = 0;
         for (uint64_t at = group->compacted; at < group->count; at++)
@@ -188,18 +182,18 @@ TEST(logs_are_bounded_while_one_is_away)
 TEST(a_sender_takes_its_own_snapshot_after_a_transfer)
 {
     const uint32_t away = leave_one_behind();
-    play.rig.snapshot_bytes = UINT32_MAX;
-    play.rig.snapshot_us = UINT64_MAX;
+    rig->snapshot_bytes = UINT32_MAX;
+    rig->snapshot_us = UINT64_MAX;
     for (uint32_t node = 0; node < 3; node++) {
         if (node != away)
-            rig_restart(&play.rig, node);
+            rig_restart(rig, node);
     }
-    rig_settle(&play.rig);
+    rig_settle(rig);
     play_claim_everywhere(&play, 20, 2, PLAY_OWN);
-    rig_run(&play.rig, 1000);
-    rig_restart(&play.rig, away);
+    rig_run(rig, 1000);
+    rig_restart(rig, away);
     catch_up(away);
-    rig_run(&play.rig, 2000);
+    rig_run(rig, 2000);
     for (uint32_t range = 0; range < RANGES; range++) {
         uint64_t newest = 0;
         for (uint32_t node = 0; node < 3; node++) {
@@ -214,15 +208,15 @@ TEST(a_sender_takes_its_own_snapshot_after_a_transfer)
 TEST(no_claim_is_rejected_during_a_transfer)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(&play.rig, away);
+    rig_restart(rig, away);
     run_until_receiving(away);
     const uint32_t before = play.sent_count;
     for (uint32_t number = 15; number < 20; number++) {
         play_claim_everywhere(&play, number, 1, PLAY_OWN);
-        rig_run(&play.rig, 5);
+        rig_run(rig, 5);
     }
     catch_up(away);
-    rig_run(&play.rig, 100);
+    rig_run(rig, 100);
     for (uint32_t i = before; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
     play_fini(&play);
@@ -231,11 +225,11 @@ TEST(no_claim_is_rejected_during_a_transfer)
 TEST(the_receiver_dies_in_the_middle)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(&play.rig, away);
+    rig_restart(rig, away);
     for (uint32_t times = 0; times < 3; times++) {
         run_until_receiving(away);
-        rig_run(&play.rig, times);
-        rig_restart(&play.rig, away);
+        rig_run(rig, times);
+        rig_restart(rig, away);
         /* Nothing of it is left behind. */
         assert_false(is_receiving(away));
     }
@@ -248,14 +242,14 @@ TEST(the_receiver_dies_in_the_middle)
 TEST(a_receiver_that_stays_away_is_left_alone)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(&play.rig, away);
+    rig_restart(rig, away);
     run_until_receiving(away);
-    rig_off(&play.rig, away);
-    rig_run(&play.rig, 15000);
-    const uint32_t chunks = play.rig.chunks;
+    rig_off(rig, away);
+    rig_run(rig, 15000);
+    const uint32_t chunks = rig->chunks;
     const uint64_t index = stored((away + 1) % 3, 0)->snapshot_index;
-    rig_run(&play.rig, 20000);
-    assert_int_equal(chunks, play.rig.chunks);
+    rig_run(rig, 20000);
+    assert_int_equal(chunks, rig->chunks);
     assert_true(stored((away + 1) % 3, 0)->snapshot_index > index);
     play_fini(&play);
 }
@@ -263,15 +257,15 @@ TEST(a_receiver_that_stays_away_is_left_alone)
 TEST(the_leader_dies_in_the_middle)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(&play.rig, away);
+    rig_restart(rig, away);
     run_until_receiving(away);
-    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
     assert_true(leader != away);
-    rig_off(&play.rig, leader);
-    rig_settle(&play.rig); /* with the lagging node's vote */
+    rig_off(rig, leader);
+    rig_settle(rig); /* with the lagging node's vote */
     catch_up(away);
-    rig_restart(&play.rig, leader);
-    rig_settle(&play.rig);
+    rig_restart(rig, leader);
+    rig_settle(rig);
     catch_up(leader);
     assert_nothing_lost(away);
     play_fini(&play);
@@ -281,12 +275,12 @@ TEST(a_full_disk_at_either_end_only_delays_a_transfer)
 {
     const uint32_t away = leave_one_behind();
     for (uint32_t node = 0; node < 3; node++)
-        play.rig.nodes[node].full = true;
-    rig_restart(&play.rig, away);
-    rig_run(&play.rig, 3000);
+        rig->nodes[node].full = true;
+    rig_restart(rig, away);
+    rig_run(rig, 3000);
     assert_int_equal(0, adopted(away));
     assert_false(is_level(away));
-    play.rig.nodes[away].full = false; /* the senders need no disk space */
+    rig->nodes[away].full = false; /* the senders need no disk space */
     catch_up(away);
     assert_true(adopted(away) >= 1);
     play_fini(&play);
@@ -320,8 +314,8 @@ TEST(chunks_may_be_lost_repeated_and_reordered)
     enum rig_fate (*const wires[])(const struct message *) = {lossy, doubling, overtaking};
     for (uint32_t i = 0; i < 3; i++) {
         const uint32_t away = leave_one_behind();
-        play.rig.fate = wires[i];
-        rig_restart(&play.rig, away);
+        rig->fate = wires[i];
+        rig_restart(rig, away);
         catch_up(away);
         assert_true(faults > 3);
         assert_true(adopted(away) >= 1);
@@ -338,13 +332,13 @@ static enum rig_fate damaging(const struct message *message)
 TEST(a_damaged_chunk_is_refused)
 {
     const uint32_t away = leave_one_behind();
-    play.rig.fate = damaging;
-    rig_restart(&play.rig, away);
-    rig_run(&play.rig, 5000);
+    rig->fate = damaging;
+    rig_restart(rig, away);
+    rig_run(rig, 5000);
     assert_true(faults > 0);
     assert_int_equal(0, adopted(away));
     assert_false(is_level(away));
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     catch_up(away);
     assert_true(adopted(away) >= 1);
     play_fini(&play);
@@ -356,13 +350,13 @@ static void hold_log_until(uint32_t away, uint64_t percent)
 {
     for (uint32_t ms = 0;; ms += 100) {
         struct cluster_snapshot last;
-        assert_true(cluster_snapshot(core(rig_leader(&play.rig, 0)), 0, &last));
+        assert_true(cluster_snapshot(core(rig_leader(rig, 0)), 0, &last));
         assert_true(last.bytes >= SNAPSHOT_BYTES && ms < 4 * AWAY_MS);
         if (100 * last.log_bytes >= percent * last.bytes)
             return;
         for (uint32_t i = 1; i < 3; i++)
-            rig_event(&play.rig, (away + i) % 3, &(struct cluster_event){.kind = EVENT_BACKUP});
-        rig_run(&play.rig, 100);
+            rig_event(rig, (away + i) % 3, &(struct cluster_event){.kind = EVENT_BACKUP});
+        rig_run(rig, 100);
     }
 }
 
@@ -370,9 +364,9 @@ TEST(a_transfer_succeeds_while_a_backup_holds_a_long_log)
 {
     const uint32_t away = leave_one_behind();
     hold_log_until(away, 500);
-    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
     const uint64_t held = stored(leader, 0)->snapshot_index;
-    rig_restart(&play.rig, away);
+    rig_restart(rig, away);
     catch_up(away);
     assert_true(adopted(away) >= 1);
     assert_int_equal(stored(leader, 0)->snapshot_index, held);
@@ -391,23 +385,23 @@ static enum rig_fate stalling(const struct message *message)
 TEST(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup)
 {
     const uint32_t away = leave_one_behind();
-    play.rig.caps.snapshot_hold_bytes = 1;
+    rig->caps.snapshot_hold_bytes = 1;
     for (uint32_t i = 1; i < 3; i++)
-        rig_restart(&play.rig, (away + i) % 3);
-    rig_settle(&play.rig);
+        rig_restart(rig, (away + i) % 3);
+    rig_settle(rig);
     hold_log_until(away, 370);
-    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
     const uint64_t held = stored(leader, 0)->snapshot_index;
-    play.rig.fate = stalling;
-    rig_restart(&play.rig, away);
-    for (uint32_t ms = 0; strstr(play.rig.warning, "the log has grown too much") == NULL; ms++) {
+    rig->fate = stalling;
+    rig_restart(rig, away);
+    for (uint32_t ms = 0; strstr(rig->warning, "the log has grown too much") == NULL; ms++) {
         assert_true(ms < CAUGHT_UP_MS);
         assert_int_equal(stored(leader, 0)->snapshot_index, held);
-        rig_run(&play.rig, 1);
+        rig_run(rig, 1);
     }
-    rig_run(&play.rig, 500);
+    rig_run(rig, 500);
     assert_true(stored(leader, 0)->snapshot_index > held);
-    play.rig.fate = NULL;
+    rig->fate = NULL;
     catch_up(away);
     play_fini(&play);
 }
@@ -416,21 +410,19 @@ TEST(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup)
 TEST(two_lagging_nodes_catch_up_together)
 {
     begin_with(5);
-    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t leader = rig_leader(rig, 0);
     const uint32_t away[] = {(leader + 1) % 5, (leader + 2) % 5};
-    rig_off(&play.rig, away[0]);
-    rig_off(&play.rig, away[1]);
-    rig_settle(&play.rig);
+    rig_off(rig, away[0]);
+    rig_off(rig, away[1]);
+    rig_settle(rig);
     play_claim_everywhere(&play, 10, 5, PLAY_OWN);
-    for (uint32_t ms = 0; stored(leader, 0)->compacted <= stored(away[0], 0)->count ||
-                          stored(leader, 0)->compacted <= stored(away[1], 0)->count;
-         ms += 100) {
-        assert_true(ms < AWAY_MS);
-        rig_run(&play.rig, 100);
-    }
-    rig_restart(&play.rig, away[0]);
-    rig_restart(&play.rig, away[1]);
-    rig_run(&play.rig, 5000);
+    RIG_POLL(rig,
+             stored(leader, 0)->compacted > stored(away[0], 0)->count &&
+                 stored(leader, 0)->compacted > stored(away[1], 0)->count,
+             AWAY_MS, 100);
+    rig_restart(rig, away[0]);
+    rig_restart(rig, away[1]);
+    rig_run(rig, 5000);
     assert_true(adopted(away[0]) >= 1);
     assert_true(adopted(away[1]) >= 1);
     assert_true(is_level(away[0]) && is_level(away[1]));
@@ -442,26 +434,26 @@ TEST(two_lagging_nodes_catch_up_together)
 TEST(a_node_without_the_settings_is_sent_them_first)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
-    rig_off(&play.rig, 1); /* so that its logs are shorter, and it is not elected */
-    rig_settle(&play.rig);
+    rig_off(rig, 1); /* so that its logs are shorter, and it is not elected */
+    rig_settle(rig);
     play_define(&play, play_hunt(4));
-    rig_run(&play.rig, 2000);
-    rig_off(&play.rig, 2);
-    rig_restart_taking(&play.rig, 0, SNAPSHOT_BYTES);
-    rig_restart(&play.rig, 1);
-    rig_settle(&play.rig);
+    rig_run(rig, 2000);
+    rig_off(rig, 2);
+    rig_restart_taking(rig, 0, SNAPSHOT_BYTES);
+    rig_restart(rig, 1);
+    rig_settle(rig);
     for (uint32_t i = 0; stored(0, GROUP_SYSTEM)->compacted <= stored(2, GROUP_SYSTEM)->count ||
                          stored(0, 0)->compacted <= stored(2, 0)->count;
          i++) {
         assert_true(i < 100);
         play_define(&play, play_hunt(3 + i % 2));
-        rig_run(&play.rig, 2000);
+        rig_run(rig, 2000);
     }
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(0, rig_leader(&play.rig, range));
-    assert_int_equal(0, rig_leader(&play.rig, GROUP_SYSTEM));
+        assert_int_equal(0, rig_leader(rig, range));
+    assert_int_equal(0, rig_leader(rig, GROUP_SYSTEM));
     assert_int_equal(0, stored(2, GROUP_SYSTEM)->snapshot_index);
-    rig_restart(&play.rig, 2);
+    rig_restart(rig, 2);
     catch_up(2);
     play_fini(&play);
 }
@@ -470,7 +462,7 @@ static bool votes_everywhere(uint32_t voters)
 {
     for (uint32_t range = 0; range <= RANGES; range++) {
         const uint32_t group = range == RANGES ? GROUP_SYSTEM : range;
-        for (uint32_t node = 0; node < play.rig.count; node++) {
+        for (uint32_t node = 0; node < rig->count; node++) {
             if (cluster_voters(core(node), group) != voters)
                 return false;
         }
@@ -482,23 +474,23 @@ static bool votes_everywhere(uint32_t voters)
 TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(&play.rig, 3, 3, RANGES, EPOCH_MS);
-    rig_restart_taking(&play.rig, 0, SNAPSHOT_BYTES / 4);
-    rig_settle(&play.rig);
+    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
+    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
+    rig_settle(rig);
     play_find_players(&play);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
-    rig_run(&play.rig, 20000);
+    rig_run(rig, 20000);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(stored(0, range)->compacted > 0);
     assert_true(stored(0, GROUP_SYSTEM)->compacted > 0);
-    rig_join(&play.rig, 1, 0);
-    rig_join(&play.rig, 2, 0);
+    rig_join(rig, 1, 0);
+    rig_join(rig, 2, 0);
     for (uint32_t ms = 0; !votes_everywhere(3); ms += 10) {
         if (ms >= 2 * CAUGHT_UP_MS)
             fail_msg("not three voters in every group");
-        rig_run(&play.rig, 10);
+        rig_run(rig, 10);
     }
     assert_int_equal(RANGES + 1, adopted(1));
     assert_int_equal(RANGES + 1, adopted(2));
@@ -506,7 +498,7 @@ TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
     catch_up(2);
     assert_true(system_state_digest(cluster_system(core(0))) ==
                 system_state_digest(cluster_system(core(1))));
-    rig_settle(&play.rig);
+    rig_settle(rig);
     assert_nothing_lost(2);
     play_fini(&play);
 }
@@ -515,24 +507,21 @@ TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
 TEST(a_replica_that_heard_nothing_is_there_after_a_restart)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(&play.rig, 3, 3, RANGES, EPOCH_MS);
-    rig_restart_taking(&play.rig, 0, SNAPSHOT_BYTES / 4);
-    rig_settle(&play.rig);
-    rig_run(&play.rig, 20000);
-    play.rig.silent_group = 0;
-    rig_join(&play.rig, 1, 0);
-    rig_join(&play.rig, 2, 0);
-    rig_run(&play.rig, 10000);
+    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
+    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
+    rig_settle(rig);
+    rig_run(rig, 20000);
+    rig->silent_group = 0;
+    rig_join(rig, 1, 0);
+    rig_join(rig, 2, 0);
+    rig_run(rig, 10000);
     for (uint32_t node = 1; node < 3; node++) {
         assert_non_null(cluster_range_state(core(node), 0));
-        assert_null(disk_find(&play.rig.nodes[node].disk, 0));
+        assert_null(disk_find(&rig->nodes[node].disk, 0));
         assert_true(stored(node, GROUP_SYSTEM)->snapshot_index > 0);
-        rig_restart(&play.rig, node);
+        rig_restart(rig, node);
     }
-    play.rig.silent_group = RIG_NO_GROUP;
-    for (uint32_t ms = 0; !votes_everywhere(3); ms += 10) {
-        assert_true(ms < CAUGHT_UP_MS);
-        rig_run(&play.rig, 10);
-    }
+    rig->silent_group = RIG_NO_GROUP;
+    RIG_POLL(rig, votes_everywhere(3), CAUGHT_UP_MS, 10);
     play_fini(&play);
 }

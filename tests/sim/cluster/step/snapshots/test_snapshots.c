@@ -5,6 +5,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/rig.h"
@@ -40,35 +41,14 @@ static struct action click(uint32_t range, uint32_t number, uint32_t seq)
     };
 }
 
-static struct definition *make_hunt(void)
-{
-    struct definition *definition = definition_new(TREASURES);
-    assert_non_null(definition);
-    definition->treasure_count = TREASURES;
-    assert_int_equal(name_set(&definition->hunt, "harbour", 7), STATUS_OK);
-    for (uint32_t i = 0; i < TREASURES; i++) {
-        struct treasure *treasure = &definition->treasures[i];
-        char id[8];
-        const int length = snprintf(id, sizeof id, "t%u", i);
-        assert_int_equal(name_set(&treasure->id, id, (size_t)length), STATUS_OK);
-        treasure->x = 100 * (int32_t)i;
-        treasure->radius = 10;
-        treasure->points = 10;
-    }
-    return definition;
-}
-
 static void play(uint32_t nodes, uint32_t ranges)
 {
     rig_init_taking(&rig, nodes, ranges, 1000, SNAPSHOT_BYTES);
     rig_settle(&rig);
-    struct definition *definition = make_hunt();
+    struct definition *definition = sample_hunt(TREASURES, 10);
     rig_define(&rig, rig_leader(&rig, GROUP_SYSTEM), 1, definition);
     definition_free(definition);
-    for (uint32_t ms = 0; rig.defined_count == 0; ms++) {
-        assert_true(ms < 2000);
-        rig_run(&rig, 1);
-    }
+    RIG_AWAIT(&rig, rig.defined_count != 0, 2000);
     assert_int_equal(rig.defined.status, STATUS_OK);
     while (rig_epoch(&rig) < rig.defined.active_from_epoch)
         rig_run(&rig, 10);
@@ -147,7 +127,7 @@ TEST(the_system_group_starts_from_a_snapshot_too)
     /* Restarts are announced in its log, with addresses; versions of the hunt are longer. */
     for (uint32_t version = 2; stored(0, GROUP_SYSTEM)->snapshot_index == 0; version++) {
         assert_true(version < 20);
-        struct definition *definition = make_hunt();
+        struct definition *definition = sample_hunt(TREASURES, 10);
         rig_define(&rig, 0, version, definition);
         definition_free(definition);
         rig_run(&rig, 3000);

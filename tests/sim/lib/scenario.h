@@ -1,0 +1,80 @@
+/* tests/sim/lib/scenario.h -- The one simulated cluster of a test program (play.h), with
+ * shorthands for its nodes. */
+#ifndef CAIRN_TESTS_SIM_LIB_SCENARIO_H
+#define CAIRN_TESTS_SIM_LIB_SCENARIO_H
+
+#include "cluster/epochs/global_board.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+/* A teardown function. */
+static inline int scenario_end(void **state)
+{
+    (void)state;
+    rig_fini(rig);
+    return 0;
+}
+
+static inline struct cluster *core(uint32_t node)
+{
+    return rig->nodes[node].core;
+}
+
+static inline const struct system_state *system_of(uint32_t node)
+{
+    return cluster_system(core(node));
+}
+
+/* Returns true if all running nodes have the system state of the group's leader. */
+static inline bool system_states_agree(void)
+{
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    bool agree = leader != RIG_NO_NODE;
+    for (uint32_t node = 0; agree && node < rig->count; node++)
+        agree = rig->nodes[node].off ||
+                system_state_digest(system_of(node)) == system_state_digest(system_of(leader));
+    return agree;
+}
+
+static inline bool has_complete_board(uint32_t node, uint64_t epoch)
+{
+    struct global_board *board = cluster_board(core(node), epoch);
+    const bool complete = board != NULL && board->complete;
+    if (board != NULL)
+        global_board_release(board);
+    return complete;
+}
+
+/* Founds a cluster on three nodes of an empty rig, and has the others join. The nodes support this
+ * level; 0: the newest. */
+static inline void found_three_and_join(uint32_t level)
+{
+    for (uint32_t node = 0; node < rig->count; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
+    rig_settle(rig);
+    for (uint32_t node = 3; node < rig->count; node++)
+        rig_join(rig, node, 0);
+    rig_run(rig, 5000);
+}
+
+/* Recovers the cluster `from` as `to`, from the disk of one node that is off, and starts it. */
+static inline void recover_alone(uint32_t node, uint64_t from, uint64_t to)
+{
+    const struct recover_disk left = {
+        .disk = &rig->nodes[node].disk, .cluster = from, .node = rig->members[node].id};
+    const struct recovery_config config = {
+        .cluster = to, .self = rig->members[node], .index_secret = 5};
+    struct disk disk;
+    disk_init(&disk);
+    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
+    rig_put_back(rig, node, &disk);
+    disk_fini(&disk);
+    rig_restart(rig, node);
+    rig_settle(rig);
+}
+
+#endif
