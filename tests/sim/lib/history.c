@@ -405,12 +405,11 @@ static void upload(struct history *history, uint32_t id)
 {
     struct history_hunt *hunt = &history->now.hunts[id];
     const bool can_join = system_state_level(system_of(history)) >= LEVEL_TOKENS;
-    if (hunt->serial == 0)
-        *hunt = (struct history_hunt){
-            .serial = ++history->serials,
-            .supply = (uint32_t)rng_between(&history->rng, 1, 2),
-            .join_max = can_join && rng_chance(&history->rng, 1, 2) ? 5 : 0,
-        };
+    if (hunt->serial == 0) {
+        *hunt = (struct history_hunt){.serial = ++history->serials};
+        hunt->supply = (uint32_t)rng_between(&history->rng, 1, 2);
+        hunt->join_max = can_join && rng_chance(&history->rng, 1, 2) ? 5 : 0;
+    }
     if (hunt->version != 0 || rng_chance(&history->freezes, 1, 2))
         freeze_or_reveal(history, hunt);
     send_definition(history, ids[id], hunt);

@@ -131,13 +131,11 @@ static void slow_down(struct world *world, const struct node *leader)
     struct world_once *once = world->once;
     const uint32_t other = any_node(world)->number;
     const bool replies = rng_chance(&once->rng, 1, 2);
-    once->slow = (struct slow_link){
-        .from = replies ? leader->number : other,
-        .to = replies ? other : leader->number,
-        .delay_us =
-            rng_between(&once->rng, ATTEMPT_US, 2 * regions_extend_us(world, ATTEMPT_US, 2)),
-        .until_us = world->now_us + rng_between(&once->rng, ATTEMPT_US, SLOW_US_MAX),
-    };
+    once->slow.from = replies ? leader->number : other;
+    once->slow.to = replies ? other : leader->number;
+    once->slow.delay_us =
+        rng_between(&once->rng, ATTEMPT_US, 2 * regions_extend_us(world, ATTEMPT_US, 2));
+    once->slow.until_us = world->now_us + rng_between(&once->rng, ATTEMPT_US, SLOW_US_MAX);
 }
 
 uint64_t once_delay_us(const struct world *world, uint32_t from, uint32_t to)
