@@ -73,9 +73,9 @@ export async function join(page, name, code, words = ENGLISH) {
   await page.getByRole("heading", { name: words.open }).waitFor();
 }
 
-/** A new phone whose player has joined a hunt that has the code TENT. */
+/** A new phone whose player has joined a hunt that has the code TENT. It saves the CPU time of animations. */
 export async function phoneIn(stage, hunt, name, options) {
-  const context = await stage.profile(options);
+  const context = await stage.profile({ reducedMotion: "reduce", ...options });
   const page = await visit(stage, context, `/play/${hunt}`);
   await join(page, name, "TENT");
   return { context, page };
