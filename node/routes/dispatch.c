@@ -78,13 +78,10 @@ static void refuse_method(struct http_request *request, const struct http_route 
 {
     char methods[sizeof ALLOW_ALL];
     const struct http_header allow = {"Allow", list_methods(methods, route)};
-    http_reply_problem(
-        request,
-        &(struct http_problem){.status = 405,
-                               .code = "method_not_allowed",
-                               .detail = "method not allowed for this path; see the Allow header",
-                               .headers = &allow,
-                               .headers_count = 1});
+    routes_refuse_problem(
+        request, &(struct http_problem){405, "method_not_allowed",
+                                        "method not allowed for this path; see the Allow header",
+                                        .headers = &allow, .headers_count = 1});
 }
 
 /* Answers OPTIONS, with the CORS headers if it is a preflight from an allowed origin. Only the

@@ -92,29 +92,19 @@ static bool make_parts(struct routes *routes, struct node *node)
     return init_scratch(routes, routes->scratch, ROUTES_LARGE_BYTES);
 }
 
-/* Logs an error and returns false on failure. */
-static bool routes_init(struct routes *routes, struct node *node)
-{
-    const struct config *config = node_config(node);
-    if (!make_parts(routes, node)) {
-        log_write(LOG_LEVEL_ERROR,
-                  "cannot initialise the HTTP routes: out of memory, descriptors or threads", NULL);
-        return false;
-    }
-    return take_tokens(&routes->admin, config_secret(config, CONFIG_ADMIN_TOKEN),
-                       "cannot read the admin token") &&
-           take_tokens(&routes->backend, config_secret(config, CONFIG_BACKEND_TOKEN),
-                       "cannot read the back-end token");
-}
-
 struct routes *routes_new(struct node *node)
 {
+    const struct config *config = node_config(node);
     struct routes *routes = calloc(1, sizeof *routes);
-    if (routes == NULL) {
+    if (routes == NULL)
         log_write(LOG_LEVEL_ERROR, "cannot initialise the HTTP routes: out of memory", NULL);
-        return NULL;
-    }
-    if (routes_init(routes, node))
+    else if (!make_parts(routes, node))
+        log_write(LOG_LEVEL_ERROR,
+                  "cannot initialise the HTTP routes: out of memory, descriptors or threads", NULL);
+    else if (take_tokens(&routes->admin, config_secret(config, CONFIG_ADMIN_TOKEN),
+                         "cannot read the admin token") &&
+             take_tokens(&routes->backend, config_secret(config, CONFIG_BACKEND_TOKEN),
+                         "cannot read the back-end token"))
         return routes;
     routes_free(routes);
     return NULL;

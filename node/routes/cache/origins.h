@@ -1,6 +1,5 @@
 /* node/routes/cache/origins.h -- A copy of the members' public origins, for the CORS headers of
- * responses that the HTTP worker threads write. A page of one node may then fail over to another.
- */
+ * responses that HTTP worker threads write. A page of one node may then fail over to another. */
 #ifndef CAIRN_NODE_ROUTES_CACHE_ORIGINS_H
 #define CAIRN_NODE_ROUTES_CACHE_ORIGINS_H
 

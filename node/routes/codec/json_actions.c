@@ -137,16 +137,22 @@ enum status json_actions_read(struct request_actions *ret_actions,
     return STATUS_OK;
 }
 
+const char *json_member_text(const struct request_reading *reading, const json_t *object,
+                             const char *member, const char *fallback)
+{
+    const json_t *value = json_object_get(object, member);
+    if (value == NULL && fallback == NULL)
+        (void)request_refuse_missing(reading, member);
+    else if (value != NULL && !json_is_string(value))
+        (void)request_refuse_type(reading, member, "a string");
+    return value != NULL ? json_string_value(value) : fallback;
+}
+
 static bool take_hunt(const struct request_reading *reading, const json_t *root,
                       struct name *ret_hunt)
 {
-    const json_t *value = json_object_get(root, "hunt");
-    if (value == NULL)
-        return request_refuse_missing(reading, "hunt");
-    if (!json_is_string(value))
-        return request_refuse_type(reading, "hunt", "a string");
-    return request_check_hunt(reading, json_string_value(value), json_string_length(value),
-                              ret_hunt);
+    const char *text = json_member_text(reading, root, "hunt", NULL);
+    return text != NULL && request_check_hunt(reading, text, strlen(text), ret_hunt);
 }
 
 /* Maps a parser error: an overflowing number is 422; bad syntax or a duplicate key is 400. */

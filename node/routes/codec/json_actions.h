@@ -56,6 +56,10 @@ MUST_USE enum status json_actions_read(struct request_actions *ret_actions,
 /* Records a fault and returns false unless this is an object with only the `known` members. */
 bool json_object_check(const struct request_reading *reading, const json_t *object,
                        const char *const *known, size_t count);
+/* Returns a string member, or `fallback` if it is absent. Records a fault and returns NULL if it
+ * has another type, or is absent and `fallback` is NULL. */
+const char *json_member_text(const struct request_reading *reading, const json_t *object,
+                             const char *member, const char *fallback);
 /* For other bodies that hold actions. Parses an object that has only the `known` members, which the
  * caller releases. Errors as above. */
 MUST_USE enum status json_object_read(json_t **ret_root, const void *body, size_t bytes,

@@ -9,18 +9,6 @@
 #include "cluster/hunt/definition.h"
 #include "node/routes/codec/json_actions.h"
 
-/* Returns "" if the member is absent. Records a fault and returns NULL if it is not a string. */
-static const char *take_text(const struct request_reading *reading, const json_t *root,
-                             const char *member)
-{
-    const json_t *value = json_object_get(root, member);
-    if (value == NULL)
-        return "";
-    if (!json_is_string(value))
-        (void)request_refuse_type(reading, member, "a string");
-    return json_string_value(value);
-}
-
 /* Counts UTF-8 code points: each has exactly one byte that is not a continuation byte. */
 static size_t count_points(const char *text)
 {
@@ -33,8 +21,8 @@ static size_t count_points(const char *text)
 static bool take_reason(const struct request_reading *reading, const json_t *root,
                         struct reason *ret_reason)
 {
-    const char *text = take_text(reading, root, "reason");
-    const char *by = text != NULL ? take_text(reading, root, "by") : NULL;
+    const char *text = json_member_text(reading, root, "reason", "");
+    const char *by = text != NULL ? json_member_text(reading, root, "by", "") : NULL;
     if (by == NULL)
         return false;
     if (strlen(text) > REASON_BYTES_MAX)

@@ -1,5 +1,4 @@
-/* node/routes/codec/json_correction.h -- JSON decoding of a correction's reason, author and points.
- */
+/* node/routes/codec/json_correction.h -- JSON decoding of the body of a correction. */
 #ifndef CAIRN_NODE_ROUTES_CODEC_JSON_CORRECTION_H
 #define CAIRN_NODE_ROUTES_CODEC_JSON_CORRECTION_H
 

@@ -73,7 +73,5 @@ void routes_get_around(const struct call *call)
         return;
     query.hunt = hunt->number;
     const struct around_read read = {hunt->number, query.player};
-    struct waiting *waiting = routes_await_answer(call, on_around, &read, sizeof read);
-    if (waiting != NULL)
-        node_query(call->routes->node, &query, routes_on_answer, waiting);
+    routes_query(call, &query, on_around, &read, sizeof read);
 }

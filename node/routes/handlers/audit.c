@@ -102,7 +102,5 @@ void routes_get_corrections(const struct call *call)
         return;
     query.hunt = hunt->number;
     const struct audit_read read = {hunt->number, query.player, routes_retry_deadline_ms(call)};
-    struct waiting *waiting = routes_await_answer(call, on_audit, &read, sizeof read);
-    if (waiting != NULL)
-        node_query(call->routes->node, &query, routes_on_answer, waiting);
+    routes_query(call, &query, on_audit, &read, sizeof read);
 }

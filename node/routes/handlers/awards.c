@@ -181,7 +181,5 @@ void routes_get_awards(const struct call *call)
     const bool hides_voids =
         query.before != 0 && cluster_level(node_cluster(call->routes->node)) < LEVEL_FROZEN_FIXED;
     const struct awards_read read = {hunt->number, field, hides_voids, hides_treasures(call, hunt)};
-    struct waiting *waiting = routes_await_answer(call, on_awards, &read, sizeof read);
-    if (waiting != NULL)
-        node_query(call->routes->node, &query, routes_on_answer, waiting);
+    routes_query(call, &query, on_awards, &read, sizeof read);
 }

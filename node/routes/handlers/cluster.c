@@ -306,10 +306,7 @@ static void ranges_read(const struct call *call, void *state, const struct query
 
 void routes_get_cluster(const struct call *call)
 {
-    struct waiting *waiting = routes_await_answer(call, ranges_read, NULL, 0);
-    if (waiting != NULL)
-        node_query(call->routes->node, &(struct query){.kind = QUERY_RANGES}, routes_on_answer,
-                   waiting);
+    routes_query(call, &(struct query){.kind = QUERY_RANGES}, ranges_read, NULL, 0);
 }
 
 void routes_get_health(const struct call *call)
@@ -351,9 +348,7 @@ static void refuse_not_ready(struct http_request *request, const struct alarms *
     else if (alarms->text[ALARM_JOINING][0] != '\0')
         reason = alarms->text[ALARM_JOINING];
     routes_refuse_problem(
-        request, &(struct http_problem){.status = 503,
-                                        .code = "not_ready",
-                                        .detail = reason,
+        request, &(struct http_problem){503, "not_ready", reason,
                                         .members = warnings != NULL
                                                        ? json_pack("{s:o}", "warnings", warnings)
                                                        : NULL});

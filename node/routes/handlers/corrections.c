@@ -60,9 +60,7 @@ static void refuse_organiser(struct http_request *request)
         "the hunt has no space for more corrections of this player, and a retry will not help. "
         "You can still ban and erase players; ask the administrator for other corrections";
     routes_refuse_problem(
-        request, &(struct http_problem){.status = 409,
-                                        .code = "full",
-                                        .detail = detail,
+        request, &(struct http_problem){409, "full", detail,
                                         .members = json_pack("{s:s}", "why", "organiser_limit")});
 }
 

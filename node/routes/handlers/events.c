@@ -60,10 +60,9 @@ static bool admit_events(const struct call *call, const struct hunt *hunt,
 
 static void refuse_reader(struct http_request *request)
 {
-    const struct http_problem problem = {.status = 503,
-                                         .code = "too_many_readers",
-                                         .detail = "this node has reached its limit of event "
-                                                   "readers (limits.readers); try another node",
+    const struct http_problem problem = {503, "too_many_readers",
+                                         "this node has reached its limit of event "
+                                         "readers (limits.readers); try another node",
                                          .retry_after_s = OVERLOAD_RETRY_S};
     routes_refuse_problem(request, &problem);
 }
@@ -140,12 +139,10 @@ static void refuse_gone(const struct call *call)
     routes_refuse_problem(
         call->request,
         &(struct http_problem){
-            .status = 410,
-            .code = "cursor_gone",
-            .field = "cursor",
-            .detail = "the cursor is from another cluster, or from before a restore or recovery; "
-                      "discard the hunt's events and read them again from restart_cursor",
-            .members = json_pack("{s:s}", "restart_cursor", restart)});
+            410, "cursor_gone",
+            "the cursor is from another cluster, or from before a restore or recovery; "
+            "discard the hunt's events and read them again from restart_cursor",
+            .field = "cursor", .members = json_pack("{s:s}", "restart_cursor", restart)});
 }
 
 /* Parses `latest` or a cursor. Replies and returns false if it is invalid or from another

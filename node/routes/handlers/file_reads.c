@@ -72,12 +72,9 @@ static void reply_file(struct http_request *request, const struct file_info *inf
 static void refuse_unknown(struct http_request *request)
 {
     static const struct http_header no_store = {"Cache-Control", "no-store"};
-    http_reply_problem(request, &(struct http_problem){.status = 404,
-                                                       .code = "unknown_file",
-                                                       .field = "file",
-                                                       .detail = "the hunt has no such file",
-                                                       .headers = &no_store,
-                                                       .headers_count = 1});
+    routes_refuse_problem(
+        request, &(struct http_problem){404, "unknown_file", "the hunt has no such file",
+                                        .field = "file", .headers = &no_store, .headers_count = 1});
 }
 
 /* Returns false if this node cannot answer by itself. */

@@ -111,17 +111,12 @@ static void refuse(const struct call *call, const struct file_change *change,
 static void deleted(const struct call *call, void *state, const struct effect *defined)
 {
     const struct file_change *change = state;
-    if (defined->defined.status != STATUS_OK) {
-        refuse(call, change, defined);
-        return;
-    }
     char hash[FILE_HASH_TEXT_BYTES];
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_string(&text, "file", file_hash_format(&change->info.hash, hash));
-    json_text_add_bool(&text, "deleted", true);
-    json_text_object_end(&text);
-    routes_reply(call->request, &text);
+    if (defined->defined.status == STATUS_OK)
+        routes_reply_done(call->request, "file", file_hash_format(&change->info.hash, hash),
+                          "deleted");
+    else
+        refuse(call, change, defined);
 }
 
 void routes_delete_file(const struct call *call)

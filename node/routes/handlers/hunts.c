@@ -162,13 +162,10 @@ static void reply_new_version(const struct call *call, const struct publication 
 static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)
 {
     const struct http_problem problem = {
-        .status = 504,
-        .code = "unknown",
-        .detail =
-            "the version is published, but some ranges have not confirmed it in time, and may "
-            "judge claims by the previous one; repeat the request until it succeeds",
-        .members = json_pack("{s:I}", "version", (json_int_t)defined->defined.version),
-    };
+        504, "unknown",
+        "the version is published, but some ranges have not confirmed it in time, and may "
+        "judge claims by the previous one; repeat the request until it succeeds",
+        .members = json_pack("{s:I}", "version", (json_int_t)defined->defined.version)};
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);
 }

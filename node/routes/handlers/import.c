@@ -125,9 +125,8 @@ static void reply(const struct call *call, struct reading *reading)
     else if (job->report == NULL)
         routes_refuse_memory(request);
     else
-        http_reply_problem(request, &(struct http_problem){.status = 422,
-                                                           .code = "invalid_import",
-                                                           .detail = "no places can be imported",
+        http_reply_problem(request, &(struct http_problem){422, "invalid_import",
+                                                           "no places can be imported",
                                                            .members = job->report});
 }
 

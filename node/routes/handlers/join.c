@@ -255,9 +255,7 @@ void routes_join_hunt(const struct call *call)
     memcpy(command.body + ENTER_NAME_AT, wanted.name.text, command.bytes - ENTER_NAME_AT);
     const struct token_grant grant = {hunt->number, hunt->name, command.player,
                                       by_admin && !supported};
-    struct waiting *waiting = routes_await_answer(call, entered, &grant, sizeof grant);
-    if (waiting != NULL)
-        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
+    routes_command_player(call, &command, entered, &grant, sizeof grant);
 }
 
 /* --- Replacing a token */
@@ -306,7 +304,5 @@ void routes_renew_token(const struct call *call)
         return;
     command.hunt = hunt->number;
     const struct token_grant grant = {.hunt = hunt->number, .player = command.player};
-    struct waiting *waiting = routes_await_answer(call, renewed, &grant, sizeof grant);
-    if (waiting != NULL)
-        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
+    routes_command_player(call, &command, renewed, &grant, sizeof grant);
 }

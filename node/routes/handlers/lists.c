@@ -136,9 +136,7 @@ static void ask(const struct call *call, struct query *query, uint16_t treasure)
     if (!take_cursor(call, treasure, query) || routes_forward_to_owner(call))
         return;
     const struct list_read read = {query->hunt, treasure, query->order >= PLAYERS_MISSES};
-    struct waiting *waiting = routes_await_answer(call, on_list, &read, sizeof read);
-    if (waiting != NULL)
-        node_query(call->routes->node, query, routes_on_answer, waiting);
+    routes_query(call, query, on_list, &read, sizeof read);
 }
 
 /* Sets the query's limit and returns the path's hunt, or NULL once the request is answered. */

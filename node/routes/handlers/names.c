@@ -66,9 +66,7 @@ static void named(const struct call *call, void *state, const struct query_reply
 static void submit_name(const struct call *call, void *state)
 {
     const struct naming *naming = state;
-    struct waiting *waiting = routes_await_answer(call, named, naming, sizeof *naming);
-    if (waiting != NULL)
-        node_player_command(call->routes->node, &naming->command, routes_on_answer, waiting);
+    routes_command_player(call, &naming->command, named, naming, sizeof *naming);
 }
 
 static void looked_up(const struct call *call, void *state, const struct query_reply *reply)
@@ -93,9 +91,7 @@ static void look_up(const struct call *call, const struct naming *naming)
     struct writer writer;
     writer_init(&writer, command.body, RENEW_BYTES);
     put_u16(&writer, 1);
-    struct waiting *waiting = routes_await_answer(call, looked_up, naming, sizeof *naming);
-    if (waiting != NULL)
-        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
+    routes_command_player(call, &command, looked_up, naming, sizeof *naming);
 }
 
 /* Returns the path's hunt if the player may be written to, or NULL once the request is answered. */
@@ -152,24 +148,18 @@ void routes_put_name(const struct call *call)
 /* An unknown player counts as erased, which makes the request idempotent. */
 static void erased(const struct call *call, void *state, const struct query_reply *reply)
 {
-    const struct player_id *player = state;
-    struct http_request *request = call->request;
     const enum status done = reply->status == STATUS_OK ? reply->done.status : reply->status;
-    if ((done == STATUS_OK || done == STATUS_NOT_FOUND)) {
-        struct json_text text = {0};
-        json_text_object(&text);
-        json_text_add_player(&text, "player", player);
-        json_text_add_bool(&text, "erased", true);
-        json_text_object_end(&text);
-        routes_reply(request, &text);
-    } else if (done == STATUS_CONFLICT) {
-        routes_refuse(request, 409, "conflict", "player",
+    char player[PLAYER_TEXT_LENGTH + 1];
+    player_id_format(player, state);
+    if (done == STATUS_OK || done == STATUS_NOT_FOUND)
+        routes_reply_done(call->request, "player", player, "erased");
+    else if (done == STATUS_CONFLICT)
+        routes_refuse(call->request, 409, "conflict", "player",
                       "the player has a pending claim; retry once its epoch is settled");
-    } else if (reply->status == STATUS_OK && done == STATUS_FULL) {
-        routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
-    } else {
-        routes_refuse_player_command(request, done);
-    }
+    else if (reply->status == STATUS_OK && done == STATUS_FULL)
+        routes_refuse(call->request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
+    else
+        routes_refuse_player_command(call->request, done);
 }
 
 /* Draws a random version 4 UUID (RFC 9562) in the same range, so that lookups of the replacement id
@@ -214,8 +204,5 @@ void routes_erase_player(const struct call *call)
     memcpy(command.body, other.bytes, sizeof other.bytes);
     if (find_tag(call, hunt, &command.player, command.body + command.bytes))
         command.bytes += PROOF_TAG_BYTES;
-    struct waiting *waiting =
-        routes_await_answer(call, erased, &command.player, sizeof command.player);
-    if (waiting != NULL)
-        node_player_command(call->routes->node, &command, routes_on_answer, waiting);
+    routes_command_player(call, &command, erased, &command.player, sizeof command.player);
 }

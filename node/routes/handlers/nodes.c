@@ -67,29 +67,6 @@ static void refuse_waited_for(const struct call *call)
                   "cairnd --recover creates a new cluster from the survivors");
 }
 
-static void refuse(const struct call *call, const struct node_change *change, enum status status)
-{
-    switch (status) {
-    case STATUS_NOT_FOUND:
-    case STATUS_INVALID: /* removed a moment ago */
-        refuse_unknown(call->request);
-        return;
-    case STATUS_CONFLICT:
-        routes_refuse(
-            call->request, 409, "node_alive", "name",
-            "the node is running, and only a dead node can be removed: drain it, then stop it");
-        return;
-    case STATUS_FULL:
-        if (change->removes)
-            refuse_waited_for(call);
-        else
-            refuse_few(call, change);
-        return;
-    default:
-        routes_retry_leaderless(call, change->retry_until_ms);
-    }
-}
-
 static void reply_member_state(const struct call *call, const struct node_change *change)
 {
     const struct member *member = routes_find_member(call->routes, &change->name);
@@ -104,25 +81,26 @@ static void reply_member_state(const struct call *call, const struct node_change
     routes_reply(call->request, &text);
 }
 
-static void reply_removed(const struct call *call, const struct node_change *change)
-{
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_string(&text, "node", change->name.text);
-    json_text_add_bool(&text, "removed", true);
-    json_text_object_end(&text);
-    routes_reply(call->request, &text);
-}
-
 static void decided(const struct call *call, void *state, const struct effect *defined)
 {
     const struct node_change *change = state;
-    if (defined->defined.status != STATUS_OK)
-        refuse(call, change, defined->defined.status);
-    else if (change->removes)
-        reply_removed(call, change);
-    else
+    const enum status status = defined->defined.status;
+    if (status == STATUS_OK && change->removes)
+        routes_reply_done(call->request, "node", change->name.text, "removed");
+    else if (status == STATUS_OK)
         reply_member_state(call, change);
+    else if (status == STATUS_NOT_FOUND || status == STATUS_INVALID) /* or removed a moment ago */
+        refuse_unknown(call->request);
+    else if (status == STATUS_CONFLICT)
+        routes_refuse(
+            call->request, 409, "node_alive", "name",
+            "the node is running, and only a dead node can be removed: drain it, then stop it");
+    else if (status == STATUS_FULL && change->removes)
+        refuse_waited_for(call);
+    else if (status == STATUS_FULL)
+        refuse_few(call, change);
+    else
+        routes_retry_leaderless(call, change->retry_until_ms);
 }
 
 /* --- Handlers */

@@ -136,12 +136,7 @@ static void revoked(const struct call *call, void *state, const struct effect *d
     }
     log_write(LOG_LEVEL_INFO, "organiser token revoked",
               LOG_FIELDS(log_text("hunt", change->name.text)));
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_string(&text, "hunt", change->name.text);
-    json_text_add_bool(&text, "revoked", true);
-    json_text_object_end(&text);
-    routes_reply(call->request, &text);
+    routes_reply_done(call->request, "hunt", change->name.text, "revoked");
 }
 
 void routes_delete_organiser(const struct call *call)

@@ -106,9 +106,7 @@ static void get_page(const struct call *call, struct query query)
                                    .brief = query.generation == 0 && hunt_requires_tokens(hunt) &&
                                             !routes_sees_hunt(call),
                                    .retry_until_ms = routes_retry_deadline_ms(call)};
-    struct waiting *waiting = routes_await_answer(call, on_page, &read, sizeof read);
-    if (waiting != NULL)
-        node_query(call->routes->node, &query, routes_on_answer, waiting);
+    routes_query(call, &query, on_page, &read, sizeof read);
 }
 
 /* --- Leaders below LEVEL_PAGE_EXTRAS, which may reject the parameters ------------------------- */

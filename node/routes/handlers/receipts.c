@@ -60,38 +60,32 @@ static bool reply_signed(const struct call *call, uint16_t number, const struct 
 static void reply_receipt(struct http_request *request, const struct query_reply *reply)
 {
     struct json_text text = {0};
-    switch (reply->status) {
-    case STATUS_OK:
-        json_text_object(&text);
-        json_result_members(&text, &reply->receipt);
-        routes_write_name(&text, reply->name.text);
-        routes_write_behind(&text, reply->behind_since_ms);
-        json_text_object_end(&text);
-        routes_reply(request, &text);
-        return;
-    case STATUS_NOT_FOUND:
-        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
-        return;
-    case STATUS_UNSUPPORTED:
-        routes_refuse_frozen(request);
-        return;
-    case STATUS_CONFLICT:
-        routes_refuse_generation(request, reply);
-        return;
-    case STATUS_TRUNCATED:
-        routes_refuse(request, 410, "receipt_gone", "seq", "this receipt has expired");
-        return;
-    default:
-        routes_refuse_leaderless(request);
-    }
+    json_text_object(&text);
+    json_result_members(&text, &reply->receipt);
+    routes_write_name(&text, reply->name.text);
+    routes_write_behind(&text, reply->behind_since_ms);
+    json_text_object_end(&text);
+    routes_reply(request, &text);
 }
+
+static const struct refusal receipt_refusals[] = {
+    {STATUS_NOT_FOUND, 404, "not_judged", "seq", "no action with this seq has been judged"},
+    {STATUS_TRUNCATED, 410, "receipt_gone", "seq", "this receipt has expired"},
+    {STATUS_OK, 503, "no_leader", NULL, ROUTES_NO_LEADER},
+};
 
 static void on_receipt(const struct call *call, void *state, const struct query_reply *reply)
 {
     const struct receipt_read *read = state;
     if (reply->status == STATUS_NOT_LEADER)
         routes_retry_leaderless(call, read->retry_until_ms);
-    else if (reply->status != STATUS_OK || !read->is_signed)
+    else if (reply->status == STATUS_UNSUPPORTED)
+        routes_refuse_frozen(call->request);
+    else if (reply->status == STATUS_CONFLICT)
+        routes_refuse_generation(call->request, reply);
+    else if (reply->status != STATUS_OK)
+        routes_refuse_from(call->request, receipt_refusals, reply->status);
+    else if (!read->is_signed)
         reply_receipt(call->request, reply);
     else if (!reply_signed(call, read->hunt, &reply->receipt))
         routes_refuse(call->request, 409, "nothing_to_prove", "seq",
@@ -124,9 +118,7 @@ static void get_receipt(const struct call *call, bool is_signed)
     /* A signed receipt is shown to others, so it must agree with the list that they can see. */
     query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
     const struct receipt_read read = {hunt->number, is_signed, routes_retry_deadline_ms(call)};
-    struct waiting *waiting = routes_await_answer(call, on_receipt, &read, sizeof read);
-    if (waiting != NULL)
-        node_query(call->routes->node, &query, routes_on_answer, waiting);
+    routes_query(call, &query, on_receipt, &read, sizeof read);
 }
 
 void routes_get_receipt(const struct call *call)

@@ -5,6 +5,7 @@
 #include "node/base/metrics_text.h"
 #include "node/peers/peers.h"
 #include "node/routes/metrics/page.h"
+#include "node/routes/request/reply.h"
 
 /* Incoming peer messages that were rejected. */
 static void write_refused(const struct metrics_page *page, const struct peers_measures *peers)
@@ -150,9 +151,6 @@ static void write_moves(const struct metrics_page *page, const struct settings *
 /* The cluster's level, and what the next level is waiting for. */
 static void write_level(const struct metrics_page *page)
 {
-    static const char *const names[] = {"nodes", "operator", "rest", "marks"};
-    static const enum level_waits waits[] = {LEVEL_WAITS_FOR_NODES, LEVEL_WAITS_FOR_OPERATOR,
-                                             LEVEL_WAITS_FOR_REST, LEVEL_WAITS_FOR_MARKS};
     struct cluster_level_view view;
     cluster_level_view(node_cluster(page->node), &view);
     gauge(page, "cairn_level", view.level,
@@ -160,9 +158,9 @@ static void write_level(const struct metrics_page *page)
     gauge(page, "cairn_level_known", view.known, "Highest level that this node's cairnd supports.");
     metrics_text_family(page->text, "cairn_level_waits", METRICS_GAUGE,
                         "1 for what keeps the level from rising; releases.md explains the values.");
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const struct metrics_label label = {"for", names[i]};
-        metrics_text_number(page->text, &label, view.waits == waits[i]);
+    for (enum level_waits waits = LEVEL_WAITS_FOR_NODES; waits <= LEVEL_WAITS_FOR_MARKS; waits++) {
+        const struct metrics_label label = {"for", routes_level_waits[waits]};
+        metrics_text_number(page->text, &label, view.waits == waits);
     }
 }
 

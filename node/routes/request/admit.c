@@ -35,12 +35,11 @@ bool routes_admit_growth(const struct call *call)
 {
     if (!node_disk_full(call->routes->node))
         return true;
-    http_reply_problem(
+    routes_refuse_problem(
         call->request,
         &(struct http_problem){
-            .status = 503,
-            .code = "disk_full",
-            .detail = "this node's disk is nearly full; writes are rejected until space is freed",
+            503, "disk_full",
+            "this node's disk is nearly full; writes are rejected until space is freed",
             .retry_after_s = DISK_FULL_RETRY_S});
     return false;
 }
@@ -93,11 +92,9 @@ void routes_refuse_level(const struct call *call, const char *field, const char 
     json_t *members = json_text_ok(&text) ? json_loadb(text.data, text.used, 0, NULL) : NULL;
     json_text_fini(&text);
     (void)json_object_set_new(members, "args", hunt_fault_arguments_json(&fault));
-    routes_refuse_problem(call->request, &(struct http_problem){.status = 501,
-                                                                .code = "not_supported",
-                                                                .field = field,
-                                                                .detail = fault.detail,
-                                                                .members = members});
+    routes_refuse_problem(call->request,
+                          &(struct http_problem){501, "not_supported", fault.detail, .field = field,
+                                                 .members = members});
 }
 
 bool routes_admit_level(const struct call *call)

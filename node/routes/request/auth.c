@@ -17,11 +17,7 @@ void routes_challenge_why(struct http_request *request, const char *detail, cons
                                            : "Bearer error=\"invalid_token\""};
     routes_refuse_problem(
         request,
-        &(struct http_problem){.status = 401,
-                               .code = "unauthorized",
-                               .detail = detail,
-                               .headers = &header,
-                               .headers_count = 1,
+        &(struct http_problem){401, "unauthorized", detail, .headers = &header, .headers_count = 1,
                                .members = why != NULL ? json_pack("{s:s}", "why", why) : NULL});
 }
 

@@ -59,10 +59,7 @@ bool routes_take_correction(const struct call *call, struct correction *correcti
 static void refuse_name(struct http_request *request, const struct name_fault *fault)
 {
     routes_refuse_problem(request,
-                          &(struct http_problem){.status = 422,
-                                                 .code = "invalid_name",
-                                                 .field = "name",
-                                                 .detail = fault->text,
+                          &(struct http_problem){422, "invalid_name", fault->text, .field = "name",
                                                  .members = json_pack("{s:s}", "why", fault->why)});
 }
 

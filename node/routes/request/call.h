@@ -15,23 +15,6 @@
 #include "node/turn/node.h"
 #include "proto/player_token.h"
 
-struct body_reader;
-struct feeds;
-struct file_cache;
-struct file_uploads;
-struct forwarder;
-struct hunt_queue;
-struct join_budget;
-struct origins;
-struct page_cache;
-struct player_write_rates;
-struct proofs;
-struct proxy;
-struct site;
-struct token_set;
-struct usage_cache;
-struct wire_scratch;
-
 struct routes {
     struct node *node;
     struct proxy *proxy;
@@ -48,7 +31,7 @@ struct routes {
     struct join_budget *join_budget; /* rate limits on joining */
     void *description_gzip;          /* NULL if compression ran out of memory */
     size_t description_gzip_bytes;
-    struct file_cache *files;
+    struct file_cache *files; /* fetched from other nodes */
     struct file_uploads *file_uploads;
     struct player_write_rates *player_writes;
     struct hunt_queue *imports;

@@ -29,8 +29,7 @@ const struct http_problem *routes_loopback_problem(const struct http_request *re
 
 /* --- Organiser tokens ------------------------------------------------------------------------- */
 
-/* Returns true if the bearer token has an organiser token's prefix. Does not verify it. Any thread.
- */
+/* Returns true if the bearer token has an organiser token's prefix, valid or not. Any thread. */
 bool routes_has_organiser_token(const struct call *call);
 /* Returns true if it also has the right length, and the path names a hunt. Any thread. */
 bool routes_may_be_organiser(const struct call *call);
@@ -50,8 +49,7 @@ uint64_t routes_organiser_tag(const struct hunt *hunt);
 const struct player_keys *routes_player_keys(const struct call *call);
 /* Returns true if the bearer token has a player token's prefix. Does not verify it. */
 bool routes_is_player(const struct call *call);
-/* Returns true if the request has a player token that this cluster issued for a hunt of this name.
- */
+/* Returns true if this cluster issued the request's player token for a hunt of this name. */
 bool routes_verify_token(const struct call *call, const struct name *hunt,
                          struct player_token *ret_token);
 /* The same for an HTTP worker thread. Returns false until the event loop has derived the keys. */

@@ -12,7 +12,7 @@ bool routes_forward(const struct call *call, uint64_t node);
  * body, `node` first checks the token alone, and the request is dispatched again if that is valid.
  */
 bool routes_forward_unknown_token(const struct call *call, uint64_t node);
-/* Forwards to the owner that the route table (table.h) names. Returns false if it is this node. */
+/* Forwards to the owner that the call's method names. Returns false if it is this node. */
 bool routes_forward_to_owner(const struct call *call);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */
 uint64_t routes_system_node(const struct call *call);

@@ -57,12 +57,9 @@ bool routes_admit_public_scatter(const struct call *call)
 void routes_refuse_frozen(struct http_request *request)
 {
     static const struct http_header uncached = {"Cache-Control", "no-store"};
-    http_reply_problem(
+    routes_refuse_problem(
         request,
         &(struct http_problem){
-            .status = 403,
-            .code = "frozen",
-            .detail = "the hunt's boards are frozen; this is hidden until they are revealed",
-            .headers = &uncached,
-            .headers_count = 1});
+            403, "frozen", "the hunt's boards are frozen; this is hidden until they are revealed",
+            .headers = &uncached, .headers_count = 1});
 }

@@ -190,6 +190,17 @@ void routes_reply(struct http_request *request, struct json_text *text)
     reply_json(request, text, false, "no-store");
 }
 
+void routes_reply_done(struct http_request *request, const char *kind, const char *id,
+                       const char *done)
+{
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, kind, id);
+    json_text_add_bool(&text, done, true);
+    json_text_object_end(&text);
+    routes_reply(request, &text);
+}
+
 void routes_reply_cached(struct http_request *request, struct json_text *text,
                          const char *cache_control)
 {
@@ -375,9 +386,7 @@ void routes_refuse_faults(struct http_request *request, const struct hunt_faults
                    faults->count == 1 ? "" : "s");
     routes_refuse_problem(
         request,
-        &(struct http_problem){.status = 422,
-                               .code = "invalid_hunt",
-                               .detail = detail,
+        &(struct http_problem){422, "invalid_hunt", detail,
                                .members = json_pack("{s:o}", "errors", hunt_faults_json(faults))});
 }
 
@@ -441,22 +450,10 @@ void routes_write_file(struct json_text *text, const struct file_info *info)
     json_text_object_end(text);
 }
 
-static const char *wait_name(enum level_waits waits)
-{
-    switch (waits) {
-    case LEVEL_WAITS_FOR_NOTHING:
-        return NULL;
-    case LEVEL_WAITS_FOR_NODES:
-        return "nodes";
-    case LEVEL_WAITS_FOR_OPERATOR:
-        return "operator";
-    case LEVEL_WAITS_FOR_REST:
-        return "rest";
-    case LEVEL_WAITS_FOR_MARKS:
-        return "marks";
-    }
-    UNREACHABLE();
-}
+const char *const routes_level_waits[] = {[LEVEL_WAITS_FOR_NODES] = "nodes",
+                                          [LEVEL_WAITS_FOR_OPERATOR] = "operator",
+                                          [LEVEL_WAITS_FOR_REST] = "rest",
+                                          [LEVEL_WAITS_FOR_MARKS] = "marks"};
 
 static void write_nodes(struct json_text *text, const struct system_state *system,
                         const struct cluster_level_view *view)
@@ -474,7 +471,7 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
 {
     struct cluster_level_view view;
     cluster_level_view(cluster, &view);
-    const char *waits = wait_name(view.waits);
+    const char *waits = routes_level_waits[view.waits];
     json_text_object(text);
     json_text_add_number(text, "level", view.level);
     json_text_add_number(text, "known", view.known);

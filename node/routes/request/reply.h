@@ -9,8 +9,7 @@
 /* --- Problems --------------------------------------------------------------------------------- */
 
 /* Replies with the problem, and releases its `members`. Any status but 200 ends a browser's
- * EventSource for good (HTML 9.2.2), so in place of a 503 it gets an empty stream, and reconnects.
- */
+ * EventSource for good (HTML 9.2.2), so in place of a 503 it gets an empty stream. */
 void routes_refuse_problem(struct http_request *request, const struct http_problem *problem);
 /* The same for a plain problem. `field` and `detail` may be NULL. */
 void routes_refuse(struct http_request *request, int status, const char *code, const char *field,
@@ -42,8 +41,7 @@ void routes_refuse_boardless(struct http_request *request);
 void routes_refuse_no_hunt(struct http_request *request);
 /* 415: the body's Content-Encoding is not one of `accepted`. */
 void routes_refuse_coding(struct http_request *request, const char *accepted, const char *detail);
-/* Replies to a body that failed to parse with this status: 503 if out of memory, or else `fault`.
- */
+/* Rejects a body that failed to parse with this status: 503 if out of memory, or else `fault`. */
 struct request_fault;
 void routes_refuse_body(struct http_request *request, enum status status,
                         const struct request_fault *fault);
@@ -79,6 +77,9 @@ void routes_reply_body(struct http_request *request, const struct routes_body *b
 bool routes_wants_gzip(struct http_request *request, size_t bytes);
 /* Replies 200 with the JSON, and frees it. */
 void routes_reply(struct http_request *request, struct json_text *text);
+/* Replies 200 with `{"kind":"id","done":true}`, such as `{"node":"n1","removed":true}`. */
+void routes_reply_done(struct http_request *request, const char *kind, const char *id,
+                       const char *done);
 /* Like routes_reply(), with an ETag. */
 void routes_reply_cached(struct http_request *request, struct json_text *text,
                          const char *cache_control);
@@ -111,6 +112,8 @@ void routes_write_name(struct json_text *text, const char *name);
 void routes_write_behind(struct json_text *text, uint64_t since_ms);
 /* Writes an object with `file`, `bytes` and `type`. */
 void routes_write_file(struct json_text *text, const struct file_info *info);
+/* The names of what a level can wait for; NULL for nothing. */
+extern const char *const routes_level_waits[LEVEL_WAITS_FOR_MARKS + 1];
 /* Writes an object with the cluster's level and what the next level is waiting for. */
 void routes_write_level(struct json_text *text, const struct cluster *cluster);
 

@@ -18,12 +18,9 @@ static void refuse_throttled(struct http_request *request, const char *why, cons
     char detail[256];
     (void)snprintf(detail, sizeof detail, "%s; nothing was changed, retry in %u %s%s", what,
                    (unsigned)shown, seconds < 120 ? "second" : "minute", shown == 1 ? "" : "s");
-    routes_refuse_problem(request,
-                          &(struct http_problem){.status = 429,
-                                                 .code = "too_many_changes",
-                                                 .detail = detail,
-                                                 .retry_after_s = seconds,
-                                                 .members = json_pack("{s:s}", "why", why)});
+    routes_refuse_problem(
+        request, &(struct http_problem){429, "too_many_changes", detail, .retry_after_s = seconds,
+                                        .members = json_pack("{s:s}", "why", why)});
 }
 
 bool routes_refuse_limit(struct http_request *request, const struct effect *defined)

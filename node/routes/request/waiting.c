@@ -67,6 +67,22 @@ void routes_on_answer(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
+void routes_query(const struct call *call, const struct query *query, routes_answer_fn *fn,
+                  const void *state, size_t bytes)
+{
+    struct waiting *waiting = routes_await_answer(call, fn, state, bytes);
+    if (waiting != NULL)
+        node_query(call->routes->node, query, routes_on_answer, waiting);
+}
+
+void routes_command_player(const struct call *call, const struct player_command *command,
+                           routes_answer_fn *fn, const void *state, size_t bytes)
+{
+    struct waiting *waiting = routes_await_answer(call, fn, state, bytes);
+    if (waiting != NULL)
+        node_player_command(call->routes->node, command, routes_on_answer, waiting);
+}
+
 struct waiting *routes_await_defined(const struct call *call, routes_defined_fn *fn,
                                      const void *state, size_t bytes)
 {

@@ -1,19 +1,15 @@
 /* node/routes/request/waiting.h -- A request's wait for the core's reply. Event loop only.
  *
- *   struct waiting *waiting = routes_await_answer(call, page_read, &read, sizeof read);
- *   if (waiting != NULL)
- *       node_query(node, &query, routes_on_answer, waiting);
- *
  * The wait holds the request and a copy of the handler's state, in one allocation, which it frees
  * itself. The handler's callback runs once, perhaps before the node's function returns, and must
  * reply or hand the request on. It does not run if the server closes first, since `struct routes`
- * may be gone by then. Its `call` has no path and no method. */
+ * may be gone by then. Its `call` has no path and no method.
+ *
+ * `state` may be NULL if `bytes` is 0. Each function replies 503 if out of memory. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_WAITING_H
 #define CAIRN_NODE_ROUTES_REQUEST_WAITING_H
 
 #include "node/routes/request/call.h"
-
-struct waiting;
 
 typedef void routes_answer_fn(const struct call *call, void *state,
                               const struct query_reply *reply);
@@ -21,8 +17,14 @@ typedef void routes_defined_fn(const struct call *call, void *state, const struc
 typedef void routes_results_fn(const struct call *call, void *state, const struct result *results,
                                uint32_t count);
 
-/* These return the context for the node's callback of the same kind, below. They reply 503 and
- * return NULL if out of memory. `state` may be NULL if `bytes` is 0. */
+/* These call node_query() and node_player_command(), and wait. */
+void routes_query(const struct call *call, const struct query *query, routes_answer_fn *fn,
+                  const void *state, size_t bytes);
+void routes_command_player(const struct call *call, const struct player_command *command,
+                           routes_answer_fn *fn, const void *state, size_t bytes);
+
+/* For the node's other requests: these return the context for the routes_on_*() of the same kind,
+ * or NULL once they have replied. */
 struct waiting *routes_await_answer(const struct call *call, routes_answer_fn *fn,
                                     const void *state, size_t bytes);
 struct waiting *routes_await_defined(const struct call *call, routes_defined_fn *fn,

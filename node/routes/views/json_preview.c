@@ -13,21 +13,11 @@
 
 /* --- The request */
 
-static bool take_text(const struct request_reading *reading, const json_t *root, const char *member,
-                      const char **ret_text)
-{
-    const json_t *value = json_object_get(root, member);
-    if (value == NULL)
-        return request_refuse_missing(reading, member);
-    *ret_text = json_string_value(value);
-    return *ret_text != NULL || request_refuse_type(reading, member, "a string");
-}
-
 static bool take_player(const struct request_reading *reading, const json_t *root,
                         struct player_id *ret_player)
 {
-    const char *text = "";
-    return take_text(reading, root, "player", &text) &&
+    const char *text = json_member_text(reading, root, "player", NULL);
+    return text != NULL &&
            (player_id_parse(ret_player, text, strlen(text)) == STATUS_OK ||
             request_refuse_type(reading, "player", "a UUID in the form 8-4-4-4-12"));
 }
@@ -35,9 +25,10 @@ static bool take_player(const struct request_reading *reading, const json_t *roo
 static bool take_draft(const struct request_reading *reading, const json_t *root,
                        struct hunt_file *file)
 {
-    const char *format = "yaml";
-    if (!take_text(reading, root, "draft", &file->text) ||
-        (json_object_get(root, "format") != NULL && !take_text(reading, root, "format", &format)))
+    file->text = json_member_text(reading, root, "draft", NULL);
+    const char *format =
+        file->text != NULL ? json_member_text(reading, root, "format", "yaml") : NULL;
+    if (format == NULL)
         return false;
     file->size = strlen(file->text);
     if (file->size > HUNT_FILE_BYTES_MAX)
