@@ -900,3 +900,26 @@ TEST(an_answer_after_the_server_has_closed_goes_nowhere)
     assert_int_equal(stage->node.asked[0].token, 0);
     (void)close(fd);
 }
+
+TEST(closing_the_server_between_two_commands_drops_the_second)
+{
+    struct stage *stage = *state;
+    const char *organiser = invite_organiser(stage);
+    stage->node.deaf = true;
+    const int fd = stage_connect(stage);
+    stage_send(fd, &(struct asking){.method = "PUT",
+                                    .path = "/v1/hunts/harbour/players/" PLAYER "/name",
+                                    .headers = organiser,
+                                    .type = "application/json",
+                                    .body = "{\"name\":\"Anna\"}"});
+    const struct asked *look_up = &stage->node.asked[0];
+    for (unsigned i = 0; i < PATIENCE && look_up->token == 0; i++)
+        stage_turn(stage);
+    const uint64_t last = stage->node.last_token;
+    look_up->on_answer(look_up->context, &(struct query_reply){.status = STATUS_OK});
+    http_server_close(stage->server);
+    stage->server = NULL;
+    stage_turn(stage);
+    assert_int_equal(stage->node.last_token, last);
+    (void)close(fd);
+}
