@@ -10,8 +10,6 @@ import { randomCode, setAt } from "./tree.js";
 import { w as admin } from "./words.js";
 import { toYaml } from "./yaml.js";
 
-/** @typedef {import("./yaml.js").Tree} Tree */
-
 const TITLE_LENGTH_MAX = 60;
 
 /**
@@ -23,7 +21,7 @@ function duplicateOf(original, { hunt, title, code }) {
   return original.route ? setAt(copy, ["route", "starts"], undefined) : copy;
 }
 
-/** @param {{ id: string, title: string, close: () => void, doer: import("./parts.js").Doer }} props */
+/** @param {{ id: string, title: string, close: () => void, doer: Doer }} props */
 export function Duplicate({ id, title, close, doer }) {
   // A second attempt continues with the hunt of the first.
   const [made] = useState({ hunt: "", code: randomCode() });

@@ -11,7 +11,6 @@ import { BASE_URL } from "../shared/base.js";
 import { sleep } from "../shared/cluster.js";
 import { wordsOf } from "../shared/words.js";
 
-/** @typedef {import("./api.js").Refusal} Refusal */
 /** @typedef {{ url: string, needed?: number }} Link `needed` is the `players_max` that all quotas need, if it is lacking. */
 
 /** @type {typeof import("./words/organiser-en.js").default} */
@@ -112,7 +111,7 @@ export function InviteOrganiser({ close }) {
   <//>`;
 }
 
-/** @param {{ id: string, title: string, close: () => void, doer: import("./parts.js").Doer }} props */
+/** @param {{ id: string, title: string, close: () => void, doer: Doer }} props */
 export function OrganiserLink({ id, title, close, doer }) {
   const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
   const [state, setState] = useState(/** @type {{ quota?: number, max?: number } | undefined} */ (undefined));

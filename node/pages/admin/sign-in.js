@@ -3,7 +3,7 @@ import { html } from "../vendor/preact.js";
 import { signIn, signature, token } from "./session.js";
 import { w } from "./words.js";
 
-/** @param {{ refusal: import("./api.js").Refusal, again: () => void }} props */
+/** @param {{ refusal: Refusal, again: () => void }} props */
 export function SignIn({ refusal, again }) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
@@ -25,7 +25,7 @@ export function SignIn({ refusal, again }) {
   </main>`;
 }
 
-/** @param {{ refusal: import("./api.js").Refusal, again: () => void }} props */
+/** @param {{ refusal: Refusal, again: () => void }} props */
 export function LinkRejected({ refusal, again }) {
   const invalid = refusal.status === 401 || refusal.status === 404;
   return html`<main class="signin">

@@ -71,7 +71,7 @@ export function startOf(starts, player) {
 /**
  * The teams that can be given a start. One that has found something is on its way, and would be sent elsewhere.
  *
- * @param {import("./yaml.js").Tree | undefined} route
+ * @param {Tree | undefined} route
  * @param {Team[]} teams
  */
 export function withoutStart(route, teams) {
@@ -85,7 +85,7 @@ export function withoutStart(route, teams) {
  * `route.starts` with new entries for `teams`, or undefined if there are none to add. They go to the stations with the
  * fewest teams, at equal distances.
  *
- * @param {import("./yaml.js").Tree} route
+ * @param {Tree} route
  * @param {Team[]} teams
  * @param {Team[]} all The entry of a player who is not among them, such as a banned one, stays but does not count.
  * @returns {Record<string, string> | undefined}

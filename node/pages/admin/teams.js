@@ -10,8 +10,6 @@ import { toYaml } from "./yaml.js";
 import { Silence, sleep } from "../shared/cluster.js";
 
 /**
- * @typedef {import("./api.js").Refusal} Refusal
- * @typedef {import("./yaml.js").Tree} Tree
  * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
  *             banned?: true, own_name?: true, joined_ms?: number }} Team
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job

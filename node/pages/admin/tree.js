@@ -1,9 +1,6 @@
 /** Paths into a hunt's tree, changes that leave the original alone, and random ids and codes. */
 
-/**
- * @typedef {import("./yaml.js").Tree} Tree
- * @typedef {(string | number)[]} Path Such as ["treasures", 3, "at", "lat"].
- */
+/** @typedef {(string | number)[]} Path Such as ["treasures", 3, "at", "lat"]. */
 
 /** The server's name for a path: "treasures[3].at.lat". */
 export const fieldOf = (/** @type {Path} */ path) =>

@@ -4,8 +4,6 @@ import { correct } from "../api.js";
 import { Dialog, Reason, Trouble } from "../parts.js";
 import { w } from "../words.js";
 
-/** @typedef {import("../parts.js").Doer} Doer */
-
 /** The period that the dialog suggests ends now, and is this long. */
 const PERIOD_MS = 600_000;
 

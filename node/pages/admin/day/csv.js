@@ -85,7 +85,7 @@ async function readTreasures(path) {
     try {
       lists.push((await getWithRetries(`${path}?version=${newest.version - back}`)).treasures);
     } catch (error) {
-      const { code } = /** @type {import("../api.js").Refusal} */ (error);
+      const { code } = /** @type {Refusal} */ (error);
       if (code !== "version_gone" && code !== "unknown_version") throw error;
     }
   }

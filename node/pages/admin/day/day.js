@@ -10,7 +10,6 @@ import { isFrozen, isPartial } from "../../shared/hunt-model.js";
 
 /**
  * @typedef {import("../hunts.js").Hunt} Hunt
- * @typedef {import("../yaml.js").Tree} Tree
  *
  * @typedef {object} Day What every section is given.
  * @property {Hunt} hunt From `/info`.
@@ -18,7 +17,7 @@ import { isFrozen, isPartial } from "../../shared/hunt-model.js";
  * @property {import("../../shared/hunt-model.js").Board} [board] With only its first entry.
  * @property {number} [quota] An organiser's limit on `join.max`.
  * @property {() => Promise<void>} again Reads the hunt at once.
- * @property {import("../parts.js").Doer} doer
+ * @property {Doer} doer
  */
 
 const HUNT_MS = 3000;

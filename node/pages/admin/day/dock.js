@@ -7,7 +7,7 @@ import { t } from "../team-rules.js";
 import { w } from "../words.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
-/** @typedef {Pick<import("./day.js").Day, "hunt" | "again" | "doer">} Props */
+/** @typedef {Pick<Day, "hunt" | "again" | "doer">} Props */
 
 const SECTIONS = /** @type {const} */ (["invite", "progress", "reveal", "winners", "export"]);
 

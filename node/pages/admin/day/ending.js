@@ -5,8 +5,6 @@ import { w } from "../words.js";
 import { toYaml } from "../yaml.js";
 import { send, sleep } from "../../shared/cluster.js";
 
-/** @typedef {import("../yaml.js").Tree} Tree */
-
 /** Another version may be on its way, or the node that was read may lag. */
 const TRIES = 8;
 const RETRY_MS = 400;
@@ -45,7 +43,7 @@ export async function amend(id, keysFor) {
       const file = toYaml(Object.fromEntries(members.filter(([, value]) => value !== undefined)));
       return { value: await publish(file, stored, allowMissing), before: stored.hunt };
     } catch (error) {
-      const { status } = /** @type {import("../api.js").Refusal} */ (error);
+      const { status } = /** @type {Refusal} */ (error);
       if ((status !== 409 && status !== 412) || tries === TRIES) throw error;
       await sleep(RETRY_MS);
     }

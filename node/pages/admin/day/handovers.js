@@ -68,7 +68,7 @@ export class Handovers {
         this.cursor = page.next_cursor;
         more = page.more === true;
       } catch (error) {
-        if (/** @type {import("../api.js").Refusal} */ (error).code !== "cursor_gone") throw error;
+        if (/** @type {Refusal} */ (error).code !== "cursor_gone") throw error;
         // The cluster was restored, and may have lost handovers.
         this.cursor = "";
         this.fed.clear();

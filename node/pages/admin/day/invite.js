@@ -9,8 +9,6 @@ import { epochBefore } from "../teams.js";
 import { moment } from "../words.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
-/** @typedef {import("./day.js").Day} Day */
-
 /** @param {Day} day */
 function Codes({ hunt, file }) {
   const coded = file.treasures.filter((/** @type {{ code?: string }} */ one) => one.code).length;

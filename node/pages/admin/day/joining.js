@@ -10,8 +10,6 @@ import { BASE_PATH } from "../../shared/base.js";
 import { readableCode, withJoinCode } from "../../shared/join-link.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
-/** @typedef {import("./day.js").Day} Day */
-
 /**
  * Publishes the newest version with some members of `join` changed, and creates `join` if there is none.
  *

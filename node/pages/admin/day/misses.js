@@ -51,7 +51,7 @@ function Table({ hunt, rows, ban }) {
   </div>`;
 }
 
-/** @param {{ hunt: string, joinable?: boolean, doer: import("../parts.js").Doer }} props */
+/** @param {{ hunt: string, joinable?: boolean, doer: Doer }} props */
 export function Misses({ hunt, joinable, doer }) {
   const [banning, setBanning] = useState(false);
   const [order, setOrder] = useState("");

@@ -1,7 +1,6 @@
 /** How far a player has got, and since when they have been searching. No I/O. */
 
 /**
- * @typedef {import("../yaml.js").Tree} Tree
  * @typedef {import("./roster.js").Person} Person
  * @typedef {Person & { lastFind?: number, since: number }} Row `since` is when the present search began, or NEVER.
  */

@@ -13,7 +13,6 @@ import { namesOf, titleOf } from "../../shared/names.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
 /**
- * @typedef {import("./day.js").Day} Day
  * @typedef {import("./roster.js").Person} Person
  * @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent
  * @typedef {import("./progress-rules.js").Row} Row

@@ -10,8 +10,7 @@ import { wordsOf } from "../../shared/words.js";
 
 /**
  * @typedef {import("../../shared/hunt-model.js").Hunt} Hunt
- * @typedef {import("../yaml.js").Tree} Tree
- * @typedef {{ hunt: Hunt, file?: Tree, again: () => Promise<void>, doer: import("../parts.js").Doer }} Props
+ * @typedef {{ hunt: Hunt, file?: Tree, again: () => Promise<void>, doer: Doer }} Props
  * @typedef {Props & { close: () => void, amendNow: (keysFor: (file: Tree, now: number) => Tree) => ReturnType<amend> }} Asked
  */
 

@@ -78,7 +78,7 @@ async function readRoster(hunt, players) {
 /**
  * The players as of the latest leaderboard.
  *
- * @param {Pick<import("./day.js").Day, "hunt" | "board">} day
+ * @param {Pick<Day, "hunt" | "board">} day
  */
 export function useRoster({ hunt, board }) {
   const players = useRef(0);

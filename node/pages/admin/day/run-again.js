@@ -7,11 +7,7 @@ import { reuseWords as w } from "../reuse-words.js";
 import { moment, w as admin } from "../words.js";
 import { isFrozen, phaseOf } from "../../shared/hunt-model.js";
 
-/**
- * @typedef {import("../api.js").Refusal} Refusal
- * @typedef {import("./day.js").Day} Day
- * @typedef {import("./day.js").Hunt} Hunt
- */
+/** @typedef {import("./day.js").Hunt} Hunt */
 
 /**
  * Ends the run that the organiser has seen, and never a later one. After a lost response, the hunt shows the outcome.

@@ -16,8 +16,6 @@ import { readableCode } from "../../shared/join-link.js";
 import { LANGUAGES, language } from "../../shared/words.js";
 
 /**
- * @typedef {import("./day.js").Day} Day
- * @typedef {import("../yaml.js").Tree} Tree
  * @typedef {typeof import("./words/sheets-en.js").default} Words
  * @typedef {(words: Words, head: () => unknown) => unknown} Pages `head` draws the hunt's logo and title.
  */

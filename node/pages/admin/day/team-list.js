@@ -20,10 +20,7 @@ import { number } from "../words.js";
 import { namesOf, titleOf } from "../../shared/names.js";
 import { language } from "../../shared/words.js";
 
-/**
- * @typedef {import("./day.js").Day} Day
- * @typedef {import("../teams.js").Team} Team
- */
+/** @typedef {import("../teams.js").Team} Team */
 
 /** A longer list is folded. */
 const SHOWN = 12;
@@ -148,7 +145,7 @@ export function Card({ hunt, team, close }) {
 /**
  * A group is called by its treasures.
  *
- * @param {import("../yaml.js").Tree} file
+ * @param {Tree} file
  * @param {string} station
  */
 const stationName = (file, station) =>

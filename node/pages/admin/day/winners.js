@@ -10,7 +10,6 @@ import { wordsOf } from "../../shared/words.js";
 
 /**
  * @typedef {import("./handovers.js").Handover} Handover
- * @typedef {import("../parts.js").Doer} Doer
  * @typedef {import("../../shared/hunt-model.js").Winner & { key: string, treasure: string, prize: string, supply?: number,
  *   label: string, searchable: string }} Win
  * @typedef {{ win: Win, text: string, kind: "twice" | "doubt" | "undo" }} Question
@@ -178,7 +177,7 @@ function useDesk(wins, handovers, doer) {
   return { busy, press, dialog };
 }
 
-/** @param {{ hunt: import("../../shared/hunt-model.js").Hunt, file?: import("../yaml.js").Tree, doer: Doer }} props */
+/** @param {{ hunt: import("../../shared/hunt-model.js").Hunt, file?: Tree, doer: Doer }} props */
 export function Winners({ hunt, file, doer }) {
   const { wins, trouble, handovers } = useWinners(hunt.hunt);
   const { busy, press, dialog } = useDesk(wins ?? [], handovers, doer);

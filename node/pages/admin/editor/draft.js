@@ -9,8 +9,6 @@ import { privateStorage } from "../session.js";
 import { storageName } from "../../shared/base.js";
 
 /**
- * @typedef {import("../yaml.js").Tree} Tree
- *
  * @typedef {object} Draft
  * @property {string} base The published file that the edits started from; "" if there was none.
  * @property {Tree} [tree] What the forms edit. A new hunt has none until its start has been chosen.

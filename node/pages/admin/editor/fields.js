@@ -16,7 +16,6 @@ export { fieldOf, getAt, randomCode, randomId, setAt } from "../tree.js";
 export { parseNumber } from "./typed.js";
 
 /**
- * @typedef {import("../yaml.js").Tree} Tree
  * @typedef {import("../tree.js").Path} Path
  * @typedef {import("./faults.js").Fault} Fault
  * @typedef {{ hunt: Tree, change: (edit: (tree: Tree) => Tree) => void, faults: Fault[] }} Form

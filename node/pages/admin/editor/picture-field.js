@@ -5,8 +5,6 @@ import { addPicture, draftPicture } from "./pictures.js";
 import { sw } from "./stations/words.js";
 import { usePicture } from "../../shared/picture.js";
 
-/** @typedef {Record<string, any>} Tree */
-
 /**
  * @param {string} id
  * @param {string | undefined} file
@@ -53,7 +51,7 @@ function FileButton({ text, name, capture, take }) {
 /**
  * `write` is called once the picture is encoded. By then the draft may have changed.
  *
- * @param {import("./fields.js").Form & { id?: string, path: import("../tree.js").Path, label: string,
+ * @param {Form & { id?: string, path: import("../tree.js").Path, label: string,
  *           help?: string, kind?: "photo" | "logo" | "plan",
  *           write?: (tree: Tree, file: string | undefined, size?: { width: number, height: number }) => Tree }} props
  */

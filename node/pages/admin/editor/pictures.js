@@ -7,11 +7,6 @@ import { encodePicture, LIMITS } from "./picture-encode.js";
 import { sha256 } from "../picture-hash.js";
 import { clearPictures, loadPicture } from "../../shared/picture-store.js";
 
-/**
- * @typedef {import("../api.js").Refusal} Refusal
- * @typedef {Record<string, any>} Tree
- */
-
 /** A hunt's quota, as in cluster/base/bounds.h. */
 const FILES_MAX = 256;
 const BYTES_MAX = 8 << 20;

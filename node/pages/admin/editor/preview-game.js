@@ -9,8 +9,6 @@ import { Problem } from "../../shared/cluster.js";
 import { titleOf } from "../../shared/names.js";
 
 /**
- * @typedef {import("../api.js").Refusal} Refusal
- * @typedef {import("../yaml.js").Tree} Tree
  * @typedef {import("../../play/preview/types").Host} Host
  * @typedef {{ claims?: object[], reactions?: object[] }} Actions
  *

@@ -6,8 +6,6 @@ import { numberedName } from "./stations/words.js";
 import { moment, w } from "../words.js";
 import { wordsOf } from "../../shared/words.js";
 
-/** @typedef {import("../yaml.js").Tree} Tree */
-
 /** @type {typeof import("./words/preview-en.js").default} */
 const words = wordsOf("preview");
 

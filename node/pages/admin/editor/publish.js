@@ -13,12 +13,10 @@ import { toYaml } from "../yaml.js";
 import { isPartial } from "../../shared/hunt-model.js";
 
 /**
- * @typedef {import("../api.js").Refusal} Refusal
  * @typedef {import("./draft.js").Draft} Draft
  * @typedef {import("./draft.js").Unfinished} Unfinished
  * @typedef {import("./state.js").HuntFile} HuntFile
  * @typedef {import("../publish.js").Stored} Stored
- * @typedef {import("../yaml.js").Tree} Tree
  * @typedef {"" | "hunt" | NonNullable<Unfinished["failed"]>} Step
  */
 
@@ -82,7 +80,7 @@ async function finish(tree, unfinished, teams, report) {
  * hunt, and whether the other ranges have it already.
  *
  * @param {HuntFile} huntFile
- * @param {import("../parts.js").Doer} doer
+ * @param {Doer} doer
  */
 export function usePublishing(huntFile, doer) {
   const { id, stored, store, draft, update, isOpen, placeholder } = huntFile;

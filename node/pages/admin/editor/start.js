@@ -6,8 +6,6 @@ import { addStations } from "./stations/edits.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES } from "./templates.js";
 import { wordsOf } from "../../shared/words.js";
 
-/** @typedef {import("../yaml.js").Tree} Tree */
-
 /** @type {typeof import("./words/import-en.js").default} */
 const w = wordsOf("import");
 

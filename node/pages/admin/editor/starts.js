@@ -2,8 +2,6 @@
 import { setAt } from "../tree.js";
 import { toYaml } from "../yaml.js";
 
-/** @typedef {import("../yaml.js").Tree} Tree */
-
 const STARTS = /^ {2}starts:\n( {4}"?[0-9a-f-]{36}"?: .*\n)+/m;
 
 /** @type {(a: string, b: string) => boolean} Both are files as `toYaml` writes them. */

@@ -4,8 +4,6 @@
 import { randomCode, randomId } from "./fields.js";
 import { language, wordsOf } from "../../shared/words.js";
 
-/** @typedef {import("../yaml.js").Tree} Tree */
-
 /** @type {typeof import("./words/import-en.js").default} */
 const w = wordsOf("import");
 

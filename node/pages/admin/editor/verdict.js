@@ -12,7 +12,6 @@ import { differences } from "../yaml.js";
  * @typedef {import("../publish.js").Checked} Checked
  * @typedef {import("../publish.js").Fault} Fault
  * @typedef {import("../publish.js").Stored} Stored
- * @typedef {import("../yaml.js").Tree} Tree
  */
 
 /** The server puts keys and values in backticks. */

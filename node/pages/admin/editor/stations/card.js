@@ -10,10 +10,9 @@ import * as places from "./places.js";
 import { sw } from "./words.js";
 
 /**
- * @typedef {Record<string, any>} Tree
  * @typedef {object} Card
  * @property {string} id the hunt's
- * @property {import("../fields.js").Form} form
+ * @property {Form} form
  * @property {Tree} station
  * @property {import("../../tree.js").Path} path
  * @property {(edit: (station: Tree) => Tree) => void} edit
@@ -165,7 +164,7 @@ function Others({ form, station, path }) {
 }
 
 /**
- * @param {{ id: string, form: import("../fields.js").Form, index: number, remove: () => void,
+ * @param {{ id: string, form: Form, index: number, remove: () => void,
  *           showMap?: () => void }} props
  */
 export function StationForm({ id, form, index, remove, showMap }) {

@@ -5,10 +5,7 @@
  * The editor calls every treasure a station. An entry of `route.stations`, a treasure or a group, is a *stop* here.
  */
 
-/**
- * @typedef {Record<string, any>} Tree
- * @typedef {"any" | "listed" | "rotate" | "shuffle"} Order `listed` is a chain of `requires`.
- */
+/** @typedef {"any" | "listed" | "rotate" | "shuffle"} Order `listed` is a chain of `requires`. */
 
 export const STATIONS_MAX = 1024;
 export const STOPS_MAX = 64;

@@ -5,10 +5,7 @@ import { Field, randomId } from "../fields.js";
 import * as edits from "./edits.js";
 import { numberedName, sw } from "./words.js";
 
-/**
- * @typedef {Record<string, any>} Tree
- * @typedef {import("./card.js").Card} Card
- */
+/** @typedef {import("./card.js").Card} Card */
 
 /**
  * Some of the hunt's stations, and a menu to add one. Arrow keys change a menu's value, so a button confirms it.

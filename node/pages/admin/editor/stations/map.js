@@ -8,7 +8,6 @@ import { boundsOf, placeOf } from "../../../shared/map-places.js";
 import { locate } from "../../../shared/position.js";
 
 /**
- * @typedef {Record<string, any>} Tree
  * @typedef {import("../../../shared/map-canvas.js").Mark} Mark
  * @typedef {import("../../../shared/map-places.js").Place} Place
  * @typedef {{ url: string, attribution: string }} Tiles

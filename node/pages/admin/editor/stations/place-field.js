@@ -6,7 +6,6 @@ import { sw } from "./words.js";
 import { locate } from "../../../shared/position.js";
 
 /**
- * @typedef {Record<string, any>} Tree
  * @typedef {object} Own
  * @property {string} id the hunt's
  * @property {import("../../tree.js").Path} path
@@ -14,7 +13,7 @@ import { locate } from "../../../shared/position.js";
  * @property {(tree: Tree, place: any) => Tree} write It may be called much later, so it must not rely on an index.
  * @property {number} [radius] A position that is less accurate gets a warning.
  * @property {() => void} [showMap]
- * @typedef {import("../fields.js").Form & Own} Props
+ * @typedef {Form & Own} Props
  */
 
 /** @param {{ showMap?: () => void }} props */

@@ -4,7 +4,6 @@ import { placeOf, signed } from "../../../shared/map-places.js";
 import { distance } from "../../../shared/position.js";
 
 /**
- * @typedef {Record<string, any>} Tree
  * @typedef {import("../../../shared/map-places.js").Place} Place
  * @typedef {"place" | "code" | "question"} Way
  * @typedef {"shown" | "area" | "hidden"} Visibility

@@ -10,8 +10,7 @@ import { planBounds } from "./places.js";
 import { placeOf } from "../../../shared/map-places.js";
 
 /**
- * @typedef {Record<string, any>} Tree
- * @typedef {import("../fields.js").Form & { id: string }} Props
+ * @typedef {Form & { id: string }} Props
  * @typedef {{ station: string, right: number, down: number }} Spot as shares of the plan's width and height
  */
 

@@ -5,11 +5,6 @@ import { Messages, NumberField, SelectField } from "../fields.js";
 import * as edits from "./edits.js";
 import { nameOf, numberedName, sw } from "./words.js";
 
-/**
- * @typedef {import("../fields.js").Form} Form
- * @typedef {Record<string, any>} Tree
- */
-
 /** @param {Form} form */
 function Stops({ hunt, change, faults }) {
   /** @type {Map<string, string[]>} */

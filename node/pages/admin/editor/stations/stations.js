@@ -10,8 +10,6 @@ import { nameOf, sw } from "./words.js";
 import { w } from "../../words.js";
 
 /**
- * @typedef {Record<string, any>} Tree
- * @typedef {import("../fields.js").Form} Form
  * @typedef {import("../../../shared/map-places.js").Place} Place
  * @typedef {ReturnType<typeof useActions>} Actions
  * @typedef {{ text: string, before: Tree, after: Tree, index?: number }} Undo `index` is that of a removed station.
@@ -288,6 +286,6 @@ export function Stations({ id, hunt, change, faults, kind = "place", reveal }) {
         <${AddFromFile} ...${{ id, hunt, change }} />
       </div>
     </div>
-    <p class="stations-said" role="status">${actions.said.text}</p>
+    <p class="unseen" role="status">${actions.said.text}</p>
   </div>`;
 }
