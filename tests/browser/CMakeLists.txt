@@ -4,6 +4,7 @@ cairn_test(unit_station_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURC
 cairn_test(unit_event_day_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/event_day.js")
 cairn_test(unit_editor_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/editor.js")
 cairn_test(unit_page_colour unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/colour.js")
+cairn_test(unit_page_faults unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/faults.js")
 cairn_test(unit_page_words unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/words.js")
 
 set(run "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js")

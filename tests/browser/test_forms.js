@@ -51,7 +51,7 @@ const AT = { lat: 45.78, lon: 4.85 };
 const station = (id, more) => ({ id, at: AT, radius: 30, points: 1, ...more });
 const coded = (id, more) => ({ id, code: `K7QXM2PL${id}`, points: 1, ...more });
 
-/** Between them, these provoke every message that has a translation. The first is published. */
+/** Between them, these provoke every fault of a hunt that has a translation. The first is published. */
 const FAULTY = [
   {
     join: { code: "K7QXM2PLRA44", max: 5, closed: true },
@@ -192,7 +192,7 @@ export const tests = {
     assert.equal(await name.inputValue(), "Formed");
   },
 
-  async "the server's messages and their translations match"(stage) {
+  async "the faults that the forms can provoke are translated"(stage) {
     await put(stage, FAULTY[0]);
     const page = await visitAdmin(stage, "/edit/faulty/look", { locale: "fr-FR" });
     await sees(page, "Message d’accueil");
@@ -213,14 +213,23 @@ export const tests = {
       const { explain, f, kindOf } = await import("/pages/admin-faults.js");
       const verdicts = await Promise.all(hunts.map((one) => check(toYaml(one), one.hunt.replace("other", "faulty"))));
       const all = verdicts.flatMap(({ faults, checked }) => checked?.notes ?? faults);
+      const kinds = Object.keys(f.codes);
       return {
         unknown: all.filter((fault) => !kindOf(fault) || /undefined|NaN|[{}]/.test(explain(fault))),
-        unused: Object.keys(f.said).filter((kind) => !all.some((fault) => kindOf(fault) === kind)),
+        // The importer's codes come last.
+        unused: kinds
+          .slice(0, kinds.indexOf("spreadsheet"))
+          .filter((kind) => !all.some((fault) => kindOf(fault) === kind)),
       };
     }, files);
     assert.deepEqual(unknown, []);
     // It takes thousands of stations, over several versions.
-    assert.deepEqual(unused, ["tooManyEver"]);
+    assert.deepEqual(unused, ["too_many_ids"]);
+
+    // Only the leader publishes, so the other nodes forward this.
+    const withCode = /"code":"too_many_items","args":{"count":1025,"max":1024}/;
+    for (const node of stage.cluster.nodes)
+      await assert.rejects(node.ask("PUT", "/v1/hunts/faulty", FAULTY[6]), withCode);
   },
 };
 

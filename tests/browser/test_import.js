@@ -56,40 +56,40 @@ async function drop(page, name, text) {
   return page.getByRole("dialog", { name });
 }
 
-/** For each translated message, a file that causes it. */
+/** For each translated code, a file that causes it. */
 const rows = (...lines) => ["name;coordinates;radius;points;supply;code;hint", "Gate;52.5, 13.4", ...lines].join("\n");
 const NEAR = ["A;52.51, 13.41", "B;52.52, 13.42"];
 const FAULTY = {
   spreadsheet: zip([["xl/workbook.xml", ""]]),
-  format: "%PDF-1.7",
+  unknown_format: "%PDF-1.7",
   damaged: "<gpx><wpt",
-  encoding: Buffer.from("name,lat,lon\n\xcf\xe0\xf0\xea,52.5,13.4", "latin1"),
-  tooLarge: JSON.stringify({ type: "LineString", coordinates: Array(30000).fill([1, 2]) }),
-  tooMany: rows(...Array(1024).fill(NEAR[0])),
-  empty: "",
-  onlyLines: "<gpx><trk/></gpx>",
-  networkLink: "<kml><NetworkLink><Link><href>https://maps.example/a.kml</href></Link></NetworkLink></kml>",
-  columns: "name,street\nGate,Main Street",
-  cells: "name,lat,lon\nGate,52,5,13,4",
-  total: rows("Total"),
-  noPosition: rows("Pond"),
+  wrong_encoding: Buffer.from("name,lat,lon\n\xcf\xe0\xf0\xea,52.5,13.4", "latin1"),
+  file_too_large: JSON.stringify({ type: "LineString", coordinates: Array(30000).fill([1, 2]) }),
+  too_many_places: rows(...Array(1024).fill(NEAR[0])),
+  no_places: "",
+  only_lines: "<gpx><trk/></gpx>",
+  only_network_link: "<kml><NetworkLink><Link><href>https://maps.example/a.kml</href></Link></NetworkLink></kml>",
+  columns_missing: "name,street\nGate,Main Street",
+  invalid_row: "name,lat,lon\nGate,52,5,13,4",
+  row_of_totals: rows("Total"),
+  no_position: rows("Pond"),
   address: rows("Pond;Main Street"),
-  shortLink: rows("Pond;https://maps.app.goo.gl/abc"),
-  viewCentre: rows("Pond;https://www.openstreetmap.org/#map=17/52.51/13.41"),
-  shortPlusCode: rows("Pond;G98H+G3 Berlin"),
+  link_without_position: rows("Pond;https://maps.app.goo.gl/abc"),
+  view_centre: rows("Pond;https://www.openstreetmap.org/#map=17/52.51/13.41"),
+  short_plus_code: rows("Pond;G98H+G3 Berlin"),
   projected: rows("Pond;33U 389918 5819699"),
   swapped: rows(...NEAR, "Pond;13.4, 52.5"),
-  position: rows("Pond;95.5, 113.4"),
-  wholeDegrees: rows("Pond;52, 13"),
-  far: rows(...NEAR, "Pond;-52.5, 13.4"),
-  radius: rows(`${NEAR[0]};0`),
-  points: rows(`${NEAR[0]};;many`),
-  supply: rows(`${NEAR[0]};;;0`),
-  longText: rows(`${NEAR[0]};;;;;${"long ".repeat(101)}`),
-  sameCode: rows("A;;;;;K7QX", "B;;;;;K7QX"),
-  codeNeeded: rows(`${NEAR[0]};;;;K7QX`),
-  fromColumn: 'name,pin\nGate,"52.5163, 13.3777"',
-  xAndY: "name,X,Y\nGate,13.3777,52.5163",
+  invalid_position: rows("Pond;95.5, 113.4"),
+  whole_degrees: rows("Pond;52, 13"),
+  outlier: rows(...NEAR, "Pond;-52.5, 13.4"),
+  invalid_radius: rows(`${NEAR[0]};0`),
+  invalid_points: rows(`${NEAR[0]};;many`),
+  invalid_supply: rows(`${NEAR[0]};;;0`),
+  text_too_long: rows(`${NEAR[0]};;;;;${"long ".repeat(101)}`),
+  repeated_code: rows("A;;;;;K7QX", "B;;;;;K7QX"),
+  code_required: rows(`${NEAR[0]};;;;K7QX`),
+  position_column: 'name,pin\nGate,"52.5163, 13.3777"',
+  x_and_y: "name,X,Y\nGate,13.3777,52.5163",
 };
 
 export const tests = {
@@ -221,16 +221,15 @@ Pont;52;13;;`;
     const files = Object.entries(FAULTY).map(([key, content]) => [key, Buffer.from(content).toString("base64")]);
     const untranslated = await page.evaluate(async (encoded) => {
       const { send } = await import("/pages/admin-api.js");
-      const { PATTERNS } = await import("/pages/admin-import-faults.js");
-      const missed = new Map(PATTERNS.map(([key]) => [key, "no file"]));
-      for (const [key, content] of encoded) {
+      const { explain } = await import("/pages/admin-import-faults.js");
+      const missed = [];
+      for (const [code, content] of encoded) {
         const body = new Blob([Uint8Array.from(atob(content), (one) => one.charCodeAt(0))]);
         const { value, told } = await send("POST", "/v1/hunts/new/import", body).catch((refusal) => refusal);
-        const details = [...(value ?? told).errors, ...(value ?? told).notes].map((fault) => fault.detail);
-        missed.set(key, details);
-        if (details.some((one) => PATTERNS.find(([, pattern]) => pattern.test(one))?.[0] === key)) missed.delete(key);
+        const faults = [...(value ?? told).errors, ...(value ?? told).notes];
+        if (!faults.some((fault) => fault.code === code && explain(fault).translated)) missed.push([code, faults]);
       }
-      return [...missed];
+      return missed;
     }, files);
     assert.deepEqual(untranslated, []);
 

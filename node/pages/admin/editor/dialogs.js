@@ -3,7 +3,6 @@ import { html, useEffect, useState } from "../../vendor/preact.js";
 import { changeHunt, organiserOf } from "../api.js";
 import { discardDraft, isEdited } from "./draft.js";
 import { e } from "./words.js";
-import { kindOf } from "./faults.js";
 import { Dialog } from "../parts.js";
 import { reuseWords } from "../reuse-words.js";
 import { Changes } from "./verdict.js";
@@ -42,7 +41,7 @@ function Delete({ id, close, doer }) {
 
 /** Whether the dry run says that publishing lets a hunt with a final result go on. */
 export const reopensResult = (/** @type {import("../publish.js").Checked} */ { notes }) =>
-  notes.some((note) => kindOf(note) === "reopensResult");
+  notes.some((note) => note.code === "hunt_reopened");
 
 /**
  * @param {{ id: string, removed: string[], stale: boolean, reopens: boolean, close: () => void,

@@ -50,7 +50,7 @@ export function teamFaults(hunt, teams) {
   if (!hunt || names.length === 0) return [];
   const full = names.length > hunt.join?.max ? e.tooManyTeams(names.length, hunt.join.max) : "";
   const detail = hunt.join ? checkTeamNames(names) || full : t.needsJoin;
-  return detail ? [{ field: "team_names", detail, translated: true }] : [];
+  return detail ? [{ field: "team_names", detail }] : [];
 }
 
 /**

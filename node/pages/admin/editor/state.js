@@ -3,7 +3,6 @@ import { useCallback, useEffect, useState } from "../../vendor/preact.js";
 import { isPlaceholder, organiserOf } from "../api.js";
 import { changesFile, readDraft, useDraft } from "./draft.js";
 import { e } from "./words.js";
-import { kindOf } from "./faults.js";
 import { check, fileOf, huntOf, read, UNPUBLISHED } from "../publish.js";
 import { sameButForStarts, withNewStarts } from "./starts.js";
 import { getAt, pathOf } from "../tree.js";
@@ -100,12 +99,11 @@ export function useHuntFile(id) {
  * @param {HuntFile} huntFile
  */
 async function relevantNotes({ notes, understood }, { placeholder, draft }) {
-  const waiting = new Map(notes.some((note) => kindOf(note) === "noPicture") ? await draftSizes() : []);
+  const waiting = new Map(notes.some((note) => note.code === "picture_missing") ? await draftSizes() : []);
   const isRelevant = (/** @type {Fault} */ note) => {
-    const kind = kindOf(note);
-    if (kind === "noPicture") return !waiting.has(getAt(understood, pathOf(note.field ?? "")));
-    if (kind === "displaces" && note.field === "route.starts") return draft?.text !== undefined;
-    return !(placeholder && (kind === "reopens" || kind === "displaces"));
+    if (note.code === "picture_missing") return !waiting.has(getAt(understood, pathOf(note.field ?? "")));
+    if (note.code === "route_changed" && note.field === "route.starts") return draft?.text !== undefined;
+    return !(placeholder && (note.code === "join_reopened" || note.code === "route_changed"));
   };
   return notes.filter(isRelevant).map((note) => ({ ...note, note: true }));
 }

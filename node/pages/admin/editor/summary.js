@@ -47,9 +47,9 @@ const placeOf = (/** @type {Fault} */ { field = "" }) => PLACES.find(([outer]) =
 export const sectionOf = (fault) => placeOf(fault)?.[1] ?? "yaml";
 
 /** What is still to do in any new hunt. It is no error until the organiser tries to publish. */
-const TO_DO = ["missing", "needsPlace", "needsCorners", "noStations", "noAnswers", "shortRoute", "groupSize"];
+const TO_DO = ["missing", "corners_missing", "no_treasures", "no_answers", "route_too_short", "group_size"];
 
-export const isToDo = (/** @type {Fault} */ fault) => TO_DO.includes(kindOf(fault) ?? "");
+export const isToDo = (/** @type {Fault} */ fault) => TO_DO.includes(fault.code ?? "");
 
 /**
  * @param {Fault} fault

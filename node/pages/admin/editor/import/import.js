@@ -3,6 +3,7 @@ import { html, useEffect, useRef, useState } from "../../../vendor/preact.js";
 import { send } from "../../api.js";
 import { Help } from "../../help.js";
 import { randomId } from "../fields.js";
+import { f, kindOf } from "../faults.js";
 import { explain, explainRefusal } from "./faults.js";
 import { pack } from "./pack.js";
 import { Dialog } from "../../parts.js";
@@ -46,7 +47,7 @@ export async function readPosition(id, text) {
   } catch (error) {
     const refusal = /** @type {Refusal} */ (error);
     const fault = refusal.status === 413 ? { detail: "" } : refusal.told?.errors?.[0];
-    const message = fault ? (explain(fault).translated ? explain(fault).text : w.faults.position()) : undefined;
+    const message = fault && (kindOf(fault) ? explain(fault).text : f.codes.invalid_position);
     throw new Error(message ?? explainRefusal(refusal), { cause: error });
   }
 }

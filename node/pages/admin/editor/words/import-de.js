@@ -61,44 +61,4 @@ export default {
   slowUpload: "Das Hochladen hat zu lange gedauert. Versuche es mit einer besseren Verbindung.",
   unreadable: "Der Browser kann diese Datei nicht öffnen. Wähle sie noch einmal.",
   failed: (reason) => `Der Import ist fehlgeschlagen: ${reason}`,
-  faults: {
-    spreadsheet: () => "Speichere die Tabelle als CSV und wähle diese Datei.",
-    format: () => "Diese Art von Datei lässt sich nicht lesen. Wähle CSV, GPX, KML, KMZ oder GeoJSON.",
-    damaged: () => "Die Datei ist beschädigt oder unvollständig. Exportiere sie noch einmal.",
-    encoding: () => "Manche Buchstaben sind nicht lesbar. Speichere die Datei als UTF-8 (in Excel „CSV UTF-8“).",
-    tooLarge: () => "Die Datei ist zu groß. Exportiere nur die Orte, ohne Tracks und Flächen, als CSV, GPX oder KML.",
-    tooMany: (places, most) => `Die Datei hat ${places} Orte, eine Suche höchstens ${most}. Entferne einige.`,
-    empty: () => "Die Datei enthält keine Orte. Trage sie ein und exportiere sie noch einmal.",
-    onlyLines: () => "Die Datei enthält nur Tracks oder Flächen. Markiere jede Station mit einem Wegpunkt.",
-    networkLink: () =>
-      "Die Datei verweist nur auf eine Online-Karte. Exportiere sie ohne die Option, die die Daten aktuell hält.",
-    columns: () =>
-      "Benenne die Spalten in der ersten Zeile, etwa „Name, Breite, Länge“ oder „Name, Frage, Antwort“. Adressen werden nicht gesucht.",
-    cells: () => "Diese Zeile passt nicht zu den Spalten. Prüfe ihre Kommas und Anführungszeichen.",
-    total: () => "Das sieht nach einer Summenzeile aus. Wenn es ein Ort ist, benenne ihn um.",
-    noPosition: () => "Die Position fehlt. Trage die Koordinaten ein.",
-    address: (text) =>
-      `„${text}“ enthält keine Koordinaten, und Adressen werden nicht gesucht. Kopiere die Koordinaten aus einer Karte, etwa 52.5163, 13.3777.`,
-    shortLink: () =>
-      "Dieser Link enthält keine Position. Öffne ihn, halte den Ort auf der Karte gedrückt und kopiere die Koordinaten.",
-    viewCentre: () => "Der Link hat keine Markierung, daher gilt die Mitte seiner Karte. Prüfe den Ort.",
-    shortPlusCode: () => "Dieser Plus Code ist gekürzt. Nimm den ganzen Code oder die Koordinaten.",
-    projected: () =>
-      "Diese Koordinaten sind keine Breiten- und Längengrade (WGS 84). Rechne sie um oder prüfe das Dezimalzeichen.",
-    swapped: () => "Breite und Länge scheinen vertauscht zu sein.",
-    position: () => "Die Position ist nicht lesbar. Schreibe sie wie 52.5163, 13.3777.",
-    wholeDegrees: () => "Die Koordinaten haben keine Nachkommastellen. Sind sie verloren gegangen?",
-    far: (km) => `Dieser Ort liegt ${km} km von den anderen entfernt. Prüfe seine Koordinaten.`,
-    radius: (low, high) => `Der Radius muss zwischen ${count(Number(low))} und ${count(Number(high))} Metern liegen.`,
-    points: (low, high) =>
-      `Die Punkte müssen eine ganze Zahl von ${count(Number(low))} bis ${count(Number(high))} sein.`,
-    supply: (low, high) =>
-      `Die Anzahl der Preise muss eine ganze Zahl von ${count(Number(low))} bis ${count(Number(high))} sein.`,
-    longText: () => "Hinweis, Frage oder Antwort ist zu lang. Kürze den Text.",
-    sameCode: (first, second) => `Die Zeilen ${first} und ${second} haben denselben Code. Ändere einen davon.`,
-    codeNeeded: () =>
-      "An einer Station mit Code muss auch dieser Code eingegeben werden. Sind die Codes nur Nummern, benenne ihre Spalte um.",
-    fromColumn: (column) => `Die Positionen stammen aus der Spalte „${column}“.`,
-    xAndY: () => "X gilt als Länge und Y als Breite. Prüfe die Orte auf der Karte.",
-  },
 };

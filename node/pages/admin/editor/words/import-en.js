@@ -62,43 +62,4 @@ export default {
   slowUpload: "The upload took too long. Try again with a better connection.",
   unreadable: "The browser cannot open this file. Choose it again.",
   failed: (/** @type {string} */ reason) => `The import failed: ${reason}`,
-  faults: /** @type {Record<string, (...values: string[]) => string>} */ ({
-    spreadsheet: () => "Save the spreadsheet as CSV, and choose that file.",
-    format: () => "This kind of file cannot be read. Choose a CSV, GPX, KML, KMZ or GeoJSON file.",
-    damaged: () => "The file is damaged or incomplete. Export it again.",
-    encoding: () => "Some letters cannot be read. Save the file as UTF-8 (in Excel, “CSV UTF-8”).",
-    tooLarge: () => "The file is too large. Export only the places, without tracks or shapes, as CSV, GPX or KML.",
-    tooMany: (places, most) => `The file has ${places} places, and a hunt can have ${most}. Remove some.`,
-    empty: () => "The file has no places. Add them, and export it again.",
-    onlyLines: () => "The file has only tracks or shapes. Mark each station with a pin or a waypoint.",
-    networkLink: () =>
-      "The file only links to an online map. Export it again without the option that keeps its data up to date.",
-    columns: () =>
-      "Name the columns in the first row, for example “name, latitude, longitude” or “name, question, answer”. Addresses are not looked up.",
-    cells: () => "This row does not fit the columns. Check its commas and quotation marks.",
-    total: () => "This looks like a row of totals. If it is a place, rename it.",
-    noPosition: () => "The position is missing. Enter its coordinates.",
-    address: (text) =>
-      `“${text}” has no coordinates, and addresses are not looked up. Copy the coordinates from a map, such as 52.5163, 13.3777.`,
-    shortLink: () =>
-      "This link does not contain a position. Open it, press and hold the place on the map, and copy its coordinates.",
-    viewCentre: () => "The link has no pin, so the centre of its map is used. Check the place.",
-    shortPlusCode: () => "This plus code is shortened. Use the full code, or the coordinates.",
-    projected: () =>
-      "These coordinates are not degrees of latitude and longitude (WGS 84). Convert them, or check the decimal point.",
-    swapped: () => "Latitude and longitude seem to be swapped.",
-    position: () => "The position cannot be read. Write it like 52.5163, 13.3777.",
-    wholeDegrees: () => "The coordinates have no decimals. Were they lost?",
-    far: (km) => `This place is ${km} km from the others. Check its coordinates.`,
-    radius: (low, high) => `The radius must be from ${count(Number(low))} to ${count(Number(high))} metres.`,
-    points: (low, high) => `The points must be a whole number from ${count(Number(low))} to ${count(Number(high))}.`,
-    supply: (low, high) =>
-      `The number of prizes must be a whole number from ${count(Number(low))} to ${count(Number(high))}.`,
-    longText: () => "The hint, question or answer is too long. Shorten it.",
-    sameCode: (first, second) => `Lines ${first} and ${second} have the same code. Change one of them.`,
-    codeNeeded: () =>
-      "At a station with a code, players must also enter that code. If the codes are only reference numbers, rename their column.",
-    fromColumn: (column) => `The positions are taken from the column “${column}”.`,
-    xAndY: () => "X is read as the longitude, and Y as the latitude. Check the places on the map.",
-  }),
 };

@@ -63,44 +63,4 @@ export default {
   slowUpload: "El envío tardó demasiado. Inténtalo con una conexión mejor.",
   unreadable: "El navegador no puede abrir este archivo. Elígelo de nuevo.",
   failed: (reason) => `La importación falló: ${reason}`,
-  faults: {
-    spreadsheet: () => "Guarda la hoja de cálculo como CSV y elige ese archivo.",
-    format: () => "Este tipo de archivo no se puede leer. Elige un archivo CSV, GPX, KML, KMZ o GeoJSON.",
-    damaged: () => "El archivo está dañado o incompleto. Expórtalo de nuevo.",
-    encoding: () => "Algunas letras no se pueden leer. Guarda el archivo como UTF-8 (en Excel, «CSV UTF-8»).",
-    tooLarge: () =>
-      "El archivo es demasiado grande. Exporta solo los lugares, sin recorridos ni formas, como CSV, GPX o KML.",
-    tooMany: (places, most) => `El archivo tiene ${places} lugares y una búsqueda admite ${most}. Quita algunos.`,
-    empty: () => "El archivo no tiene lugares. Añádelos y expórtalo de nuevo.",
-    onlyLines: () => "El archivo solo tiene recorridos o formas. Señala cada estación con un marcador.",
-    networkLink: () =>
-      "El archivo solo enlaza a un mapa en línea. Expórtalo sin la opción que mantiene los datos actualizados.",
-    columns: () =>
-      "Nombra las columnas en la primera fila, por ejemplo «nombre, latitud, longitud» o «nombre, pregunta, respuesta». No se buscan direcciones.",
-    cells: () => "Esta fila no encaja con las columnas. Revisa sus comas y comillas.",
-    total: () => "Parece una fila de totales. Si es un lugar, cámbiale el nombre.",
-    noPosition: () => "Falta la posición. Escribe sus coordenadas.",
-    address: (text) =>
-      `«${text}» no tiene coordenadas y no se buscan direcciones. Copia las coordenadas de un mapa, por ejemplo 40.4169, -3.7035.`,
-    shortLink: () =>
-      "Este enlace no contiene una posición. Ábrelo, mantén pulsado el lugar en el mapa y copia sus coordenadas.",
-    viewCentre: () => "El enlace no tiene marcador, así que se usa el centro de su mapa. Comprueba el lugar.",
-    shortPlusCode: () => "Este plus code está abreviado. Usa el código completo o las coordenadas.",
-    projected: () =>
-      "Estas coordenadas no son grados de latitud y longitud (WGS 84). Conviértelas o revisa el separador decimal.",
-    swapped: () => "La latitud y la longitud parecen estar intercambiadas.",
-    position: () => "No se puede leer la posición. Escríbela como 40.4169, -3.7035.",
-    wholeDegrees: () => "Las coordenadas no tienen decimales. ¿Se han perdido?",
-    far: (km) => `Este lugar está a ${km} km de los demás. Revisa sus coordenadas.`,
-    radius: (low, high) => `El radio debe estar entre ${count(Number(low))} y ${count(Number(high))} metros.`,
-    points: (low, high) => `Los puntos deben ser un número entero de ${count(Number(low))} a ${count(Number(high))}.`,
-    supply: (low, high) =>
-      `La cantidad de premios debe ser un número entero de ${count(Number(low))} a ${count(Number(high))}.`,
-    longText: () => "La pista, la pregunta o la respuesta es demasiado larga. Acórtala.",
-    sameCode: (first, second) => `Las líneas ${first} y ${second} tienen el mismo código. Cambia uno.`,
-    codeNeeded: () =>
-      "En una estación con código también hay que escribir ese código. Si solo son referencias, cambia el nombre de su columna.",
-    fromColumn: (column) => `Las posiciones se toman de la columna «${column}».`,
-    xAndY: () => "X se lee como longitud e Y como latitud. Comprueba los lugares en el mapa.",
-  },
 };

@@ -61,45 +61,4 @@ export default {
   slowUpload: "L’envoi a pris trop de temps. Réessayez avec une meilleure connexion.",
   unreadable: "Le navigateur ne peut pas ouvrir ce fichier. Choisissez-le de nouveau.",
   failed: (reason) => `L’importation a échoué\u00a0: ${reason}`,
-  faults: {
-    spreadsheet: () => "Enregistrez le tableau au format CSV, puis choisissez ce fichier.",
-    format: () => "Ce type de fichier ne peut pas être lu. Choisissez un fichier CSV, GPX, KML, KMZ ou GeoJSON.",
-    damaged: () => "Le fichier est endommagé ou incomplet. Exportez-le de nouveau.",
-    encoding: () =>
-      "Certaines lettres sont illisibles. Enregistrez le fichier en UTF-8 (dans Excel, «\u00a0CSV UTF-8\u00a0»).",
-    tooLarge: () =>
-      "Le fichier est trop volumineux. Exportez seulement les lieux, sans traces ni formes, en CSV, GPX ou KML.",
-    tooMany: (places, most) => `Le fichier contient ${places} lieux, et une chasse en accepte ${most}. Retirez-en.`,
-    empty: () => "Le fichier ne contient aucun lieu. Ajoutez-en, puis exportez-le de nouveau.",
-    onlyLines: () => "Le fichier ne contient que des traces ou des formes. Marquez chaque étape d’un repère.",
-    networkLink: () =>
-      "Le fichier ne fait que renvoyer à une carte en ligne. Exportez-le sans l’option de mise à jour des données.",
-    columns: () =>
-      "Nommez les colonnes sur la première ligne, par exemple «\u00a0nom, latitude, longitude\u00a0» ou «\u00a0nom, question, réponse\u00a0». Les adresses ne sont pas recherchées.",
-    cells: () => "Cette ligne ne correspond pas aux colonnes. Vérifiez ses virgules et ses guillemets.",
-    total: () => "Cela ressemble à une ligne de totaux. Si c’est un lieu, renommez-le.",
-    noPosition: () => "La position manque. Saisissez ses coordonnées.",
-    address: (text) =>
-      `«\u00a0${text}\u00a0» ne contient pas de coordonnées, et les adresses ne sont pas recherchées. Copiez les coordonnées depuis une carte, par exemple 48.8584, 2.2945.`,
-    shortLink: () =>
-      "Ce lien ne contient pas de position. Ouvrez-le, appuyez longuement sur le lieu et copiez ses coordonnées.",
-    viewCentre: () => "Le lien n’a pas de repère\u00a0: le centre de sa carte est utilisé. Vérifiez le lieu.",
-    shortPlusCode: () => "Ce plus code est abrégé. Utilisez le code complet ou les coordonnées.",
-    projected: () =>
-      "Ces coordonnées ne sont pas des degrés de latitude et de longitude (WGS 84). Convertissez-les ou vérifiez le séparateur décimal.",
-    swapped: () => "La latitude et la longitude semblent inversées.",
-    position: () => "La position est illisible. Écrivez-la comme 48.8584, 2.2945.",
-    wholeDegrees: () => "Les coordonnées n’ont pas de décimales. Ont-elles été perdues\u00a0?",
-    far: (km) => `Ce lieu est à ${km} km des autres. Vérifiez ses coordonnées.`,
-    radius: (low, high) => `Le rayon doit être compris entre ${count(Number(low))} et ${count(Number(high))} mètres.`,
-    points: (low, high) =>
-      `Les points doivent être un nombre entier de ${count(Number(low))} à ${count(Number(high))}.`,
-    supply: (low, high) => `Le nombre de lots doit être un entier de ${count(Number(low))} à ${count(Number(high))}.`,
-    longText: () => "L’indice, la question ou la réponse est trop long. Raccourcissez le texte.",
-    sameCode: (first, second) => `Les lignes ${first} et ${second} ont le même code. Modifiez-en un.`,
-    codeNeeded: () =>
-      "À une étape avec un code, les joueurs doivent aussi saisir ce code. Si ce ne sont que des références, renommez leur colonne.",
-    fromColumn: (column) => `Les positions proviennent de la colonne «\u00a0${column}\u00a0».`,
-    xAndY: () => "X est lu comme la longitude et Y comme la latitude. Vérifiez les lieux sur la carte.",
-  },
 };
