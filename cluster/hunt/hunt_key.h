@@ -10,8 +10,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define HUNT_KEYS_MAX   96 /* rows of one owner, including the last */
-#define HUNT_KEY_PASSES 4
+#define HUNT_KEYS_MAX       96 /* rows of one owner, including the last */
+#define HUNT_KEY_PASSES     4
+#define PICTURE_HASH_LENGTH 64 /* a file's SHA-256, in lower-case hex */
+#define COLOUR_LENGTH       7  /* #rrggbb */
 
 enum hunt_key_type {
     KEY_FLAG,   /* a bool, which is true if the key differs from `fallback` */
@@ -39,8 +41,10 @@ struct hunt_key {
     int64_t min, max;
     int64_t fallback; /* the default of a flag, or of a number in a group; others default to zero */
     const char *words[2];
-    bool required;       /* in a file, or in its group if the file has that */
-    bool always;         /* printed even if it has its default */
+    bool required; /* in a file, or in its group if the file has that */
+    bool always;   /* printed even if it has its default */
+    bool
+        display; /* only pages use it: it has no field, and is packed (node/hunts/hunt_display.h) */
     uint32_t level;      /* needed if the key is set (values/levels.h); 0: any */
     const char *feature; /* its name in the error for that level, unless the path will do */
     uint8_t rank;        /* of keys with equal levels, that error names the highest, or the first */

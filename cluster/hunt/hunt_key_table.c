@@ -7,6 +7,7 @@
 #define MARKER(name)    .marker = {offsetof(OWNER, name), sizeof((OWNER *)0)->name}
 #define RANGE(from, to) .min = (from), .max = (to)
 
+/* The row with MARKER(display) stands for all of its owner's display keys in level errors. */
 #define OWNER struct definition
 const struct hunt_key hunt_keys[] = {
     {"hunt", KEY_NAME, FIELD(hunt), .required = true, .help = "The hunt's id, also used in URLs."},
@@ -75,21 +76,20 @@ const struct hunt_key hunt_keys[] = {
     {"reactions", KEY_LIST, MARKER(emoji_count), .max = EMOJI_MAX, .schema = "Emoji",
      .always = true, .pass = 2,
      .help = "The emoji that players may send each other. U+FE0F is ignored in comparisons."},
-    /* `look` stands for the three keys that a definition holds as `display`. */
-    {"language", KEY_TEXT, RANGE(1, LANGUAGE_BYTES_MAX), .level = LEVEL_DISPLAY,
+    {"language", KEY_TEXT, .display = true, RANGE(1, LANGUAGE_BYTES_MAX), .level = LEVEL_DISPLAY,
      .help = "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`."},
-    {"look", KEY_GROUP, MARKER(display), .schema = "Look", .level = LEVEL_DISPLAY,
+    {"look", KEY_GROUP, .display = true, MARKER(display), .schema = "Look", .level = LEVEL_DISPLAY,
      .feature = "`language`, `look` or `map`",
      .help = "The pages' [colour, logo and greetings](#titles-language-and-look), all public."},
-    {"look.colour", KEY_TEXT, .schema = "Colour"},
-    {"look.logo", KEY_TEXT, .schema = "DisplayPicture"},
+    {"look.colour", KEY_TEXT, .max = COLOUR_LENGTH, .schema = "Colour"},
+    {"look.logo", KEY_TEXT, .max = PICTURE_HASH_LENGTH, .schema = "DisplayPicture"},
     {"look.welcome", KEY_TEXT, .max = GREETING_BYTES_MAX},
     {"look.farewell", KEY_TEXT, .max = GREETING_BYTES_MAX},
     {"look.teams", KEY_FLAG, .help = "Pages say \"team\" instead of \"player\"."},
-    {"map", KEY_GROUP, .schema = "Map", .level = LEVEL_DISPLAY,
+    {"map", KEY_GROUP, .display = true, .schema = "Map", .level = LEVEL_DISPLAY,
      .help =
          "The players' [map](#the-map). `picture` requires `bounds`, and `tiles` a `geo` hunt."},
-    {"map.picture", KEY_TEXT, .schema = "DisplayPicture"},
+    {"map.picture", KEY_TEXT, .max = PICTURE_HASH_LENGTH, .schema = "DisplayPicture"},
     {"map.bounds", KEY_LIST, RANGE(2, 2), .schema = "DisplayPoint",
      .help = "The south-west and north-east corners."},
     {"map.tiles", KEY_FLAG, .help = "Shows map tiles, if the node has a source."},
@@ -139,12 +139,12 @@ const struct hunt_key treasure_keys[] = {
     {"code", KEY_CODE, FIELD(code), .level = LEVEL_CODES,
      .help =
          "A [secret](#treasures-with-a-code) that the claim must carry, unique within the hunt."},
-    /* `question` stands for the three keys that a treasure holds as `display`. */
-    {"question", KEY_TEXT, MARKER(display), .max = QUESTION_BYTES_MAX, .level = LEVEL_DISPLAY,
-     .feature = "`question`, `picture` or `area`", .help = "Shown with the hint."},
-    {"picture", KEY_TEXT, .schema = "DisplayPicture", .level = LEVEL_DISPLAY,
-     .help = "One of the hunt's [files](#pictures), shown with the hint."},
-    {"area", KEY_GROUP, .schema = "Area", .level = LEVEL_DISPLAY,
+    {"question", KEY_TEXT, .display = true, MARKER(display), .max = QUESTION_BYTES_MAX,
+     .level = LEVEL_DISPLAY, .feature = "`question`, `picture` or `area`",
+     .help = "Shown with the hint."},
+    {"picture", KEY_TEXT, .display = true, .max = PICTURE_HASH_LENGTH, .schema = "DisplayPicture",
+     .level = LEVEL_DISPLAY, .help = "One of the hunt's [files](#pictures), shown with the hint."},
+    {"area", KEY_GROUP, .display = true, .schema = "Area", .level = LEVEL_DISPLAY,
      .help = "A [search area](#the-map), shown with the hint: a circle that must contain the "
              "treasure's `at`."},
     {"area.at", KEY_OTHER, .schema = "DisplayPoint", .required = true},

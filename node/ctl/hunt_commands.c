@@ -8,12 +8,12 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
-#include "cluster/hunt/hunt_key.h"
 #include "node/base/tree.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file.h"
+#include "node/hunts/hunt_json.h"
 #include "cluster/hunt/fault_table.h"
 
 /* List. */
@@ -161,11 +161,7 @@ static void show_ids(const json_t *object, const char *key)
 /* Prints the key's line if the response has it. Milliseconds are shown as seconds. */
 static void show_key(const json_t *object, const struct hunt_key *key)
 {
-    const struct hunt_key *group = key;
-    while (hunt_key_name(group) != group->path)
-        group--;
-    const json_t *value = json_object_get(
-        group != key ? json_object_get(object, group->path) : object, hunt_key_name(key));
+    const json_t *value = hunt_json_find(object, key);
     if (value == NULL || key->summary == NULL || key->type == KEY_GROUP)
         return;
     const char *gap = strstr(key->summary, "{}");

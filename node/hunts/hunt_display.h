@@ -1,6 +1,7 @@
 /* node/hunts/hunt_display.h -- Display content: the hunt keys that only pages use. A definition
  * holds them as compact JSON with sorted keys, called `display`, which the core does not interpret.
- * Here they are structs, in which an empty text means that the key is absent. Any thread. */
+ * Replicas do not validate it, so these functions accept any text, and omit what is malformed. Any
+ * thread. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_DISPLAY_H
 #define CAIRN_NODE_HUNTS_HUNT_DISPLAY_H
 
@@ -9,29 +10,23 @@
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"
-
-#define PICTURE_HASH_LENGTH 64 /* a file's SHA-256, in lower-case hex */
-#define COLOUR_LENGTH       7  /* #rrggbb */
+#include "cluster/hunt/hunt_key.h"
 
 /* In the units of struct treasure. */
 struct hunt_point {
     int32_t x, y;
 };
 
+/* The keys that a node examines. An empty text means that the key is absent. */
 struct treasure_display {
-    char question[QUESTION_BYTES_MAX + 1];
     char picture[PICTURE_HASH_LENGTH + 1];
     struct hunt_point area_at;
     uint32_t area_radius; /* 0: no search area */
 };
 
 struct hunt_display {
-    char language[LANGUAGE_BYTES_MAX + 1];
     struct hunt_look {
-        char colour[COLOUR_LENGTH + 1];
         char logo[PICTURE_HASH_LENGTH + 1];
-        char welcome[GREETING_BYTES_MAX + 1];
-        char farewell[GREETING_BYTES_MAX + 1];
         bool teams;
     } look;
     struct hunt_map {
@@ -42,21 +37,18 @@ struct hunt_display {
     } map;
 };
 
-/* Each stores the packed form in the definition, or NULL if no key is set. STATUS_NO_MEMORY. */
-MUST_USE enum status treasure_display_pack(struct definition *definition, struct treasure *treasure,
-                                           const struct treasure_display *display);
-MUST_USE enum status hunt_display_pack(struct definition *definition,
-                                       const struct hunt_display *display);
-
-/* Replicas do not validate `display`, so these accept any text, and leave out what is malformed.
- * They return false only if out of memory, and then leave out everything. */
-bool treasure_display_unpack(struct treasure_display *ret_display, enum plane plane,
+/* If memory runs out, they omit everything. */
+void treasure_display_unpack(struct treasure_display *ret_display, enum plane plane,
                              const struct treasure *treasure);
-bool hunt_display_unpack(struct hunt_display *ret_display, const struct definition *definition);
+void hunt_display_unpack(struct hunt_display *ret_display, const struct definition *definition);
 
-/* Each adds the keys that are set to a JSON object. Returns false if out of memory. */
-bool treasure_display_add(json_t *object, enum plane plane, const struct treasure_display *display);
-bool hunt_display_add(json_t *object, enum plane plane, const struct hunt_display *display);
+/* Sets *ret_json to a new value, or to NULL if `display` is NULL or not JSON. Returns false if out
+ * of memory. */
+bool hunt_display_load(json_t **ret_json, const char *display);
+
+/* Copies one key from such a value to `object`, if it is set. Returns false if out of memory. */
+bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *key,
+                       const json_t *display);
 
 /* Finds the treasure's place, or else the centre of its area. Returns false if it has neither. */
 bool treasure_locate(struct hunt_point *ret_point, enum plane plane,

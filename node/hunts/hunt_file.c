@@ -75,15 +75,6 @@ static enum status read_plane(struct section *top)
     return STATUS_OK;
 }
 
-/* `look` and `route` are read after the treasures. */
-static const struct key_reader readers[] = {{"plane", read_plane},
-                                            {"join", read_join},
-                                            {"public", read_public},
-                                            {"reactions", read_emoji},
-                                            {"look", NULL},
-                                            {"route", NULL},
-                                            {0}};
-
 static void check_hunt(const struct section *top, const struct name *hunt)
 {
     const struct definition *definition = top->definition;
@@ -146,13 +137,20 @@ static enum status check_definition(const struct tree *tree, const struct defini
 
 static enum status read_hunt(struct section *top, const struct tree *tree, const struct name *hunt)
 {
+    static const struct key_reader readers[] = {
+        {"plane", read_plane},     {"join", read_join}, {"public", read_public},
+        {"reactions", read_emoji}, {"route", NULL},     {0},
+    };
+    top->owner = top->definition;
+    top->keys = hunt_keys;
+    top->readers = readers;
     section_check_keys(top);
     enum status status = section_read_keys(top);
     check_hunt(top, hunt);
     if (status == STATUS_OK)
         status = hunt_file_read_treasures(top);
     if (status == STATUS_OK)
-        status = hunt_file_read_display(top);
+        status = hunt_file_read_display(top, &top->definition->display);
     if (status == STATUS_OK)
         status = hunt_file_read_route(top);
     if (status == STATUS_OK)
@@ -189,9 +187,6 @@ static enum status read_definition(const struct hunt_file *file, const struct tr
     struct section top = {.map = tree->root,
                           .faults = faults,
                           .definition = definition,
-                          .owner = definition,
-                          .keys = hunt_keys,
-                          .readers = readers,
                           .json = file->format == HUNT_FILE_JSON};
     enum status status = read_hunt(&top, tree, file->hunt);
     if (status == STATUS_OK && faults->count > 0)

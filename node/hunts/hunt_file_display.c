@@ -1,10 +1,13 @@
 #include "node/hunts/hunt_file_display.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/check.h"
 #include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file_keys.h"
+#include "node/hunts/hunt_json.h"
 
 #define LETTERS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define HEX_DIGITS "0123456789abcdefABCDEF"
@@ -26,8 +29,6 @@ static void read_picture(const struct section *section, const char *key,
     if (node != NULL && !copy_hex(ret_hash, section_word(section, node), PICTURE_HASH_LENGTH))
         (void)section_reject(section, node, key, fault_invalid_picture());
 }
-
-/* --- The hunt --------------------------------------------------------------------------------- */
 
 /* Copies a BCP 47 tag in its conventional case, as in zh-Hant-TW. Accepts the _ of POSIX locales.
  * Returns false unless it is a language of two or three letters and subtags of up to eight. */
@@ -84,18 +85,6 @@ static void read_colour(const struct section *section, char ret_colour[COLOUR_LE
         (void)section_reject(section, node, "colour", fault_invalid_colour());
 }
 
-static void read_look(const struct section *top, struct hunt_look *look)
-{
-    struct section section;
-    if (!section_enter_group(top, "look", &section))
-        return;
-    read_colour(&section, look->colour);
-    read_picture(&section, "logo", look->logo);
-    section_get_text(&section, "welcome", look->welcome, sizeof look->welcome);
-    section_get_text(&section, "farewell", look->farewell, sizeof look->farewell);
-    (void)section_get_flag(&section, "teams", &look->teams);
-}
-
 /* Corners in the wrong order are not swapped, because the picture might be upside down too. A west
  * more than 180 degrees beyond the east means that the map crosses the date line. */
 static void check_corners(const struct section *section, uint32_t line,
@@ -114,86 +103,125 @@ static void check_corners(const struct section *section, uint32_t line,
                       : fault_corners_reversed__flat(first, second));
 }
 
-static void read_bounds(const struct section *section, struct hunt_map *map)
+/* The following functions add a key to `object` if it is set. They return false if out of memory.
+ */
+
+static bool read_bounds(const struct section *section, json_t *object)
 {
+    const enum plane plane = section->definition->plane;
     const struct tree_node *list = section_get_list(section, "bounds");
     if (list == NULL)
-        return;
+        return true;
     if (tree_length(list) != 2) {
         section_fault(section, list->line, "bounds", fault_corners_missing());
-        return;
+        return true;
     }
-    map->has_bounds = true;
+    struct hunt_point at[2] = {0};
+    bool valid = true;
     const struct tree_node *item = list->first;
-    for (uint16_t at = 0; at < 2; at++, item = item->next) {
+    for (uint16_t i = 0; i < 2; i++, item = item->next) {
         struct section corner;
-        if (!section_enter_item(section, list, item, at, &corner) ||
-            !section_get_position(&corner, &map->bounds[at].x, &map->bounds[at].y))
-            map->has_bounds = false;
+        valid &= section_enter_item(section, list, item, i, &corner) &&
+                 section_get_position(&corner, &at[i].x, &at[i].y);
     }
-    if (map->has_bounds)
-        check_corners(section, list->line, map->bounds);
+    if (valid)
+        check_corners(section, list->line, at);
+    return json_object_set_new(object, "bounds",
+                               json_pack("[o, o]", hunt_point_json(plane, at[0]),
+                                         hunt_point_json(plane, at[1]))) == 0;
 }
 
-static void read_map(const struct section *top, struct hunt_map *map)
+static void check_map(const struct section *section, const json_t *map)
 {
-    struct section section;
-    if (!section_enter_group(top, "map", &section))
-        return;
-    read_picture(&section, "picture", map->picture);
-    read_bounds(&section, map);
-    (void)section_get_flag(&section, "tiles", &map->tiles);
-    if (section_has(&section, "picture") && !section_has(&section, "bounds"))
-        section_fault(&section, section.map->line, "bounds", fault_corners_missing__picture());
-    if (map->tiles && section.plane_known && section.definition->plane == PLANE_FLAT)
-        section_fault(&section, section_find(&section, "tiles")->line, "tiles",
+    if (section_has(section, "picture") && !section_has(section, "bounds"))
+        section_fault(section, section->map->line, "bounds", fault_corners_missing__picture());
+    if (json_object_get(map, "tiles") != NULL && section->plane_known &&
+        section->definition->plane == PLANE_FLAT)
+        section_fault(section, section_find(section, "tiles")->line, "tiles",
                       fault_tiles_need_geo());
 }
 
-enum status hunt_file_read_display(const struct section *top)
+static bool read_area(const struct section *outer, json_t *object)
 {
-    struct hunt_display display = {0};
-    read_language(top, display.language);
-    read_look(top, &display.look);
-    read_map(top, &display.map);
-    return hunt_display_pack(top->definition, &display);
-}
-
-/* --- Treasures -------------------------------------------------------------------------------- */
-
-static void read_area(const struct section *outer, struct treasure_display *display)
-{
-    struct section section, at;
+    const enum plane plane = outer->definition->plane;
+    const struct treasure *treasure = outer->owner;
+    struct section section, inner;
+    struct hunt_point at = {0};
+    int64_t radius = 0;
     if (!section_enter_group(outer, "area", &section))
-        return;
+        return true;
     section_require(&section, "at");
     section_require(&section, "radius");
-    int64_t radius = 0;
     (void)section_get_number(&section, "radius", (struct limits){RADIUS_MIN, RADIUS_MAX}, &radius);
-    if (section_enter(&section, "at", &at) &&
-        section_get_position(&at, &display->area_at.x, &display->area_at.y))
-        display->area_radius = (uint32_t)radius;
+    if (!section_enter(&section, "at", &inner) || !section_get_position(&inner, &at.x, &at.y) ||
+        radius == 0)
+        return true;
+    if (outer->place_known &&
+        !hunt_point_within(plane, at, (struct hunt_point){treasure->x, treasure->y},
+                           (uint32_t)radius))
+        section_fault(outer, section.map->line, "area", fault_area_misses_place());
+    return json_object_set_new(object, "area",
+                               json_pack("{s:o, s:i}", "at", hunt_point_json(plane, at), "radius",
+                                         (int)radius)) == 0;
 }
 
-enum status hunt_file_read_treasure_display(const struct section *section)
+static bool read_text(const struct section *section, const struct hunt_key *key, json_t *object)
 {
-    struct treasure *treasure = section->owner;
-    struct definition *definition = section->definition;
-    struct treasure_display display = {0};
-    char title[TITLE_BYTES_MAX + 1] = "";
-    section_get_text(section, "title", title, sizeof title);
-    section_get_text(section, "question", display.question, sizeof display.question);
-    read_picture(section, "picture", display.picture);
-    read_area(section, &display);
-    if (display.area_radius > 0 && section->place_known &&
-        !hunt_point_within(definition->plane, display.area_at,
-                           (struct hunt_point){treasure->x, treasure->y}, display.area_radius))
-        section_fault(section, section_find(section, "area")->line, "area",
-                      fault_area_misses_place());
-    if (title[0] != '\0') {
-        treasure->title = definition_text(definition, title, strlen(title));
-        if (treasure->title == NULL)
-            return STATUS_NO_MEMORY;
+    const char *name = hunt_key_name(key);
+    char text[GREETING_BYTES_MAX + 1] = "";
+    CHECK(key->type == KEY_TEXT && key->max <= GREETING_BYTES_MAX);
+    if (strcmp(name, "language") == 0)
+        read_language(section, text);
+    else if (strcmp(name, "colour") == 0)
+        read_colour(section, text);
+    else if (key->schema != NULL)
+        read_picture(section, name, text);
+    else
+        section_get_text(section, name, text, (size_t)key->max + 1);
+    return text[0] == '\0' || json_object_set_new(object, name, json_string(text)) == 0;
+}
+
+static bool read_key(const struct section *section, const struct hunt_key *key, json_t *object)
+{
+    const char *name = hunt_key_name(key);
+    bool flag = false;
+    struct section group;
+    if (strcmp(name, "bounds") == 0)
+        return read_bounds(section, object);
+    if (strcmp(name, "area") == 0)
+        return read_area(section, object);
+    if (key->type == KEY_FLAG)
+        return section_get_flag(section, name, &flag) != GOT_VALUE || !flag ||
+               json_object_set_new(object, name, json_true()) == 0;
+    if (key->type != KEY_GROUP)
+        return read_text(section, key, object);
+    if (!section_enter_group(section, name, &group))
+        return true;
+    json_t *inner = json_object();
+    bool ok = true;
+    for (key = group.keys; ok && key != NULL; key = hunt_key_next(key))
+        ok = read_key(&group, key, inner);
+    if (strcmp(name, "map") == 0)
+        check_map(&group, inner);
+    ok = ok && (json_object_size(inner) == 0 || json_object_set(object, name, inner) == 0);
+    json_decref(inner);
+    return ok;
+}
+
+enum status hunt_file_read_display(const struct section *section, const char **ret_packed)
+{
+    json_t *object = json_object();
+    bool ok = true;
+    for (const struct hunt_key *key = section->keys; ok && key != NULL; key = hunt_key_next(key))
+        ok = !key->display || read_key(section, key, object);
+    if (ok && json_object_size(object) > 0) {
+        char *text = json_dumps(object, JSON_COMPACT | JSON_SORT_KEYS |
+                                            JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
+        *ret_packed =
+            text != NULL ? definition_text(section->definition, text, strlen(text)) : NULL;
+        ok = *ret_packed != NULL;
+        free(text);
     }
-    return treasure_display_pack(definition, treasure, &display);
+    json_decref(object);
+    return ok ? STATUS_OK : STATUS_NO_MEMORY;
 }

@@ -1,15 +1,12 @@
 /* node/hunts/hunt_file_display.h -- Parser of the hunt keys that only pages use (hunt_display.h).
  * The core does not interpret them, so this is their only validation. Errors go to the section's
- * faults; the functions fail only with STATUS_NO_MEMORY. */
+ * faults; it fails only with STATUS_NO_MEMORY. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_DISPLAY_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_DISPLAY_H
 
 #include "node/hunts/hunt_file_section.h"
 
-/* Reads `language`, `look` and `map`. */
-MUST_USE enum status hunt_file_read_display(const struct section *top);
-
-/* Reads a treasure's `title`, `question`, `picture` and `area`. */
-MUST_USE enum status hunt_file_read_treasure_display(const struct section *section);
+/* Reads the section's display keys, and packs them into the definition; NULL if none is set. */
+MUST_USE enum status hunt_file_read_display(const struct section *section, const char **ret_packed);
 
 #endif

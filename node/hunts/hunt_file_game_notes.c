@@ -139,7 +139,7 @@ static void note_area(const struct noted_treasure *noted, enum plane plane)
 {
     const struct treasure *treasure = noted->treasure;
     struct treasure_display display;
-    (void)treasure_display_unpack(&display, plane, treasure);
+    treasure_display_unpack(&display, plane, treasure);
     if (display.area_radius > 0 && !treasure->placeless && !treasure->shown &&
         hunt_point_within(plane, display.area_at, (struct hunt_point){treasure->x, treasure->y},
                           treasure->radius))
@@ -174,7 +174,7 @@ void hunt_note_display(const struct tree *tree, const struct definition *definit
                        struct hunt_faults *notes)
 {
     struct hunt_display display;
-    (void)hunt_display_unpack(&display, definition);
+    hunt_display_unpack(&display, definition);
     if (display.look.teams && definition->max_speed > 0)
         hunt_fault(notes, tree_line(tree, "max_speed"), "max_speed", fault_team_speed());
     for (uint16_t i = 0; i < definition->treasure_count; i++)
@@ -189,7 +189,7 @@ void hunt_note_pictures(const struct definition *definition,
 {
     struct noted_findings missing = {0};
     struct hunt_display display;
-    (void)hunt_display_unpack(&display, definition);
+    hunt_display_unpack(&display, definition);
     if (display.look.logo[0] != '\0' && !has_file(context, display.look.logo))
         found(&missing, "look.logo");
     if (display.map.picture[0] != '\0' && !has_file(context, display.map.picture))
@@ -197,7 +197,7 @@ void hunt_note_pictures(const struct definition *definition,
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         char field[32];
         struct treasure_display shown;
-        (void)treasure_display_unpack(&shown, definition->plane, &definition->treasures[i]);
+        treasure_display_unpack(&shown, definition->plane, &definition->treasures[i]);
         (void)snprintf(field, sizeof field, "treasures[%u].picture", (unsigned)i);
         if (shown.picture[0] != '\0' && !has_file(context, shown.picture))
             found(&missing, field);

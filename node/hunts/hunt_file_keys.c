@@ -98,7 +98,7 @@ static enum status read_key(struct section *section, const struct hunt_key *key)
         if (strcmp(reader->path, key->path) == 0)
             return reader->read != NULL ? reader->read(section) : STATUS_OK;
     }
-    if (key->type == KEY_GROUP && key->marker.size > 0)
+    if (key->type == KEY_GROUP && !key->display)
         return read_group(section, key);
     if (key->type == KEY_TEXT && key->field.size > 0)
         return section_get_prose(section, hunt_key_name(key),

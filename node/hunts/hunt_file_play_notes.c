@@ -31,7 +31,7 @@ static void box_add(struct shown_box *box, struct hunt_point centre, uint32_t ra
 static void box_open(struct shown_box *box, const struct treasure *treasure)
 {
     struct treasure_display display;
-    (void)treasure_display_unpack(&display, PLANE_FLAT, treasure);
+    treasure_display_unpack(&display, PLANE_FLAT, treasure);
     if (treasure->shown)
         box_add(box, (struct hunt_point){treasure->x, treasure->y}, treasure->radius);
     if (display.area_radius > 0)
@@ -99,7 +99,7 @@ void hunt_note_unplayable(const struct tree *tree, const struct definition *defi
     bool found[TREASURES_MAX] = {0};
     struct shown_box box = {HUGE_VAL, -HUGE_VAL, HUGE_VAL, -HUGE_VAL};
     struct hunt_display display;
-    (void)hunt_display_unpack(&display, definition);
+    hunt_display_unpack(&display, definition);
     for (unsigned i = 0; display.map.has_bounds && i < 2; i++)
         box_add(&box, display.map.bounds[i], 0);
     const unsigned left = play_through(definition, found, &box);

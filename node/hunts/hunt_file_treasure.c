@@ -87,6 +87,17 @@ static enum status read_group(const struct section *section, struct treasure *tr
     return treasure->one_of != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
+/* Unlike a hunt's title, it loses the white space around it. */
+static enum status read_title(const struct section *section, struct treasure *treasure)
+{
+    char title[TITLE_BYTES_MAX + 1] = "";
+    section_get_text(section, "title", title, sizeof title);
+    if (title[0] == '\0')
+        return STATUS_OK;
+    treasure->title = definition_text(section->definition, title, strlen(title));
+    return treasure->title != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
 /* A treasure with a code or answers needs no place, and without a place it has no radius. */
 static enum status read_place(struct section *section)
 {
@@ -140,7 +151,9 @@ static enum status read_treasure(struct section *section, struct treasure *treas
     if (status == STATUS_OK)
         status = read_group(section, treasure);
     if (status == STATUS_OK)
-        status = hunt_file_read_treasure_display(section);
+        status = read_title(section, treasure);
+    if (status == STATUS_OK)
+        status = hunt_file_read_display(section, &treasure->display);
     return status;
 }
 

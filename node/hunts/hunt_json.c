@@ -3,7 +3,6 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "cluster/hunt/hunt_key.h"
 #include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file_scalar.h"
 
@@ -19,9 +18,17 @@ struct printing {
     json_t *object;
     const struct definition *definition;
     const void *owner; /* the definition or one of its treasures */
+    json_t *display;   /* the owner's */
 };
 
 static bool print_keys(struct printing to, const struct hunt_key *first);
+
+static bool print_owner(struct printing to, const struct hunt_key *keys, const char *display)
+{
+    const bool ok = hunt_display_load(&to.display, display) && print_keys(to, keys);
+    json_decref(to.display);
+    return ok;
+}
 
 static bool print_group(struct printing to, const struct hunt_key *group)
 {
@@ -35,8 +42,9 @@ static bool append_item(json_t *list, struct printing to, const struct hunt_key 
     const struct definition *definition = to.definition;
     const struct treasure *treasure = to.owner;
     if (strcmp(key->path, "treasures") == 0) {
-        to = (struct printing){json_object(), definition, &definition->treasures[at]};
-        return json_array_append_new(list, to.object) == 0 && print_keys(to, treasure_keys);
+        to = (struct printing){json_object(), definition, &definition->treasures[at], NULL};
+        return json_array_append_new(list, to.object) == 0 &&
+               print_owner(to, treasure_keys, definition->treasures[at].display);
     }
     const char *text = key->words[0];
     if (strcmp(key->path, "reactions") == 0)
@@ -76,16 +84,8 @@ static bool print_by_hand(struct printing to, const struct hunt_key *key)
 {
     const enum plane plane = to.definition->plane;
     const struct treasure *treasure = to.owner;
-    if (strcmp(key->path, "look") == 0) {
-        struct hunt_display display;
-        return hunt_display_unpack(&display, to.definition) &&
-               hunt_display_add(to.object, plane, &display);
-    }
-    if (strcmp(key->path, "question") == 0) {
-        struct treasure_display display;
-        return treasure_display_unpack(&display, plane, treasure) &&
-               treasure_display_add(to.object, plane, &display);
-    }
+    if (key->display)
+        return hunt_display_copy(to.object, plane, key, to.display);
     if (strcmp(key->path, "at") == 0)
         return treasure->placeless ||
                set(to.object, "at",
@@ -94,7 +94,7 @@ static bool print_by_hand(struct printing to, const struct hunt_key *key)
         return set(to.object, "one_of", json_string(treasure->one_of));
     if (strcmp(key->path, "route.starts") == 0)
         return print_starts(to.object, &to.definition->route);
-    if (key->type == KEY_GROUP && key->marker.size > 0)
+    if (key->type == KEY_GROUP)
         return print_group(to, key);
     return key->type != KEY_LIST || print_list(to, key);
 }
@@ -128,10 +128,19 @@ static bool print_keys(struct printing to, const struct hunt_key *first)
     return ok;
 }
 
+const json_t *hunt_json_find(const json_t *hunt, const struct hunt_key *key)
+{
+    const char *name = hunt_key_name(key);
+    if (name != key->path)
+        hunt = json_object_getn(hunt, key->path, (size_t)(name - key->path) - 1);
+    return json_object_get(hunt, name);
+}
+
 json_t *hunt_json(const struct definition *definition)
 {
     json_t *object = json_object();
-    if (print_keys((struct printing){object, definition, definition}, hunt_keys))
+    if (print_owner((struct printing){object, definition, definition, NULL}, hunt_keys,
+                    definition->display))
         return object;
     json_decref(object);
     return NULL;

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "cluster/hunt/definition.h"
+#include "cluster/hunt/hunt_key.h"
 #include "node/hunts/hunt_file_fault.h"
 
 /* Dump with JSON_REAL_PRECISION(HUNT_JSON_DIGITS) to show degrees as they were given. With
@@ -16,6 +17,9 @@
 /* Returns a new object, or NULL if out of memory. Absent values are omitted; empty lists and
  * defaults are included. The definition must pass definition_check. */
 json_t *hunt_json(const struct definition *definition);
+
+/* Returns the value of one of `hunt_keys` in such an object or in a summary, borrowed, or NULL. */
+const json_t *hunt_json_find(const json_t *hunt, const struct hunt_key *key);
 
 /* Returns a new array of the listed faults, or NULL if out of memory. */
 json_t *hunt_faults_json(const struct hunt_faults *faults);

@@ -1,11 +1,9 @@
 #include "node/hunts/hunt_summary.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/hunt/definition_index.h"
-#include "cluster/hunt/hunt_key.h"
 #include "node/hunts/hunt_extent.h"
 #include "node/hunts/hunt_json.h"
 
@@ -174,51 +172,25 @@ static void write_changed(struct json_text *text, const struct definition *befor
     json_text_array_end(text);
 }
 
-/* Returns the keys outside `treasures` and their values, with those of a map as "join.max". Using
- * the hunt's JSON means that no key can be forgotten here. Returns NULL if out of memory. */
-static json_t *flat_keys(const struct definition *definition)
-{
-    json_t *hunt = head_json(definition);
-    json_t *flat = hunt != NULL ? json_object() : NULL;
-    bool ok = flat != NULL;
-    const char *key, *inner_key;
-    json_t *value, *inner;
-    json_object_foreach(hunt, key, value)
-    {
-        ok = ok && (json_is_object(value) || json_object_set(flat, key, value) == 0);
-        json_object_foreach(value, inner_key, inner)
-        {
-            char path[64];
-            (void)snprintf(path, sizeof path, "%s.%s", key, inner_key);
-            ok = ok && json_object_set(flat, path, inner) == 0;
-        }
-    }
-    json_decref(hunt);
-    if (ok)
-        return flat;
-    json_decref(flat);
-    return NULL;
-}
-
+/* Lists the keys that `after` has, then those that it removes. */
 static void write_changed_keys(struct json_text *text, const struct definition *before,
                                const struct definition *after)
 {
-    json_t *old = flat_keys(before), *new = flat_keys(after);
-    json_t *all = json_copy(new);
-    const char *key;
-    json_t *value;
-    if (json_object_update_missing(all, old) != 0) {
+    json_t *old = head_json(before), *new = head_json(after);
+    if (old == NULL || new == NULL) {
         text->failed = true;
     } else if (!json_equal(old, new)) {
         json_text_add_array(text, "changed_keys");
-        json_object_foreach(all, key, value)
-        {
-            if (!json_equal(json_object_get(old, key), json_object_get(new, key)))
-                json_text_string(text, key);
+        for (int removed = 0; removed <= 1; removed++) {
+            for (const struct hunt_key *key = hunt_keys; key->path != NULL; key++) {
+                const json_t *was = hunt_json_find(old, key), *is = hunt_json_find(new, key);
+                if (key->type != KEY_GROUP && was != is && !json_equal(was, is) &&
+                    removed == (is == NULL))
+                    json_text_string(text, key->path);
+            }
         }
         json_text_array_end(text);
     }
-    json_decref(all);
     json_decref(old);
     json_decref(new);
 }

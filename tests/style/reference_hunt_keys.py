@@ -144,7 +144,7 @@ def plain_help(key: Key) -> str:
 
 
 def key_schema(key: Key) -> Node:
-    sentences = [plain_help(key), f"At most {key.max} bytes." if key.type == "text" and key.max else "",
+    sentences = [plain_help(key), f"At most {key.max} bytes." if key.type == "text" and not key.schema else "",
                  f"Requires level {key.level}." if key.level else ""]
     return present({"description": " ".join(filter(None, sentences)), **value_schema(key), "default": key.default})
 
