@@ -156,7 +156,8 @@ def test_slow_imports_delay_neither_claims_nor_stopping(node):
         expect(select.select(waiting, [], [], 0)[0], [])
         status, problem = first_answer(waiting)
         expect((status, problem["errors"]),
-               (422, [{"detail": "reading the file takes too long: export only the places"}]))
+               (422, [{"detail": "reading the file takes too long: export only the places",
+                       "code": "file_too_large", "args": {}}]))
         node.process.terminate()
         while waiting:
             status, problem = first_answer(waiting)

@@ -199,7 +199,8 @@ TEST(an_upload_reports_its_changes)
         "{\"hunt\":\"trail\",\"dry_run\":true,\"title\":\"Hunt\",\"treasures\":2,\"extent\":{"
         "\"x_min\":5,\"y_min\":7,\"x_max\":5,\"y_max\":7},\"added\":[\"d\"],\"changed\":[\"a\"],"
         "\"removed\":[\"b\",\"c\"],\"notes\":[{\"line\":3,\"field\":\"title\",\"detail\":\"ends "
-        "at the #, which starts a comment: quote the text if the # is part of it\"}]}");
+        "at the #, which starts a comment: quote the text if the # is part of it\","
+        "\"code\":\"cut_by_comment\",\"args\":{}}]}");
     put_hunt(stage, "/v1/hunts/trail", TRAIL STOP("a", "2") STOP("d", "1"));
     assert_status(200);
     assert_non_null(

@@ -362,7 +362,7 @@ TEST(it_is_of_this_version)
 /* Returns the file's text in a static buffer. */
 static const char *read_source(const char *name)
 {
-    static char data[1 << 18];
+    static char data[1 << 19];
     char path[512];
     const char *source = getenv("CAIRN_SOURCE");
     (void)snprintf(path, sizeof path, "%s/%s", source != NULL ? source : ".", name);
