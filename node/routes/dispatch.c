@@ -210,15 +210,19 @@ void routes_handle(struct http_request *request, void *context)
         call.method->handle(&call);
 }
 
+/* Like match(), but finds only the route, and never replies. */
+static const struct http_route *peek_route(const struct http_request *request,
+                                           struct http_path *ret_path)
+{
+    const enum status status = http_path_segments(ret_path, http_request_path(request));
+    return status == STATUS_OK ? routes_find_route(ret_path) : NULL;
+}
+
 static bool is_essential(const struct call *call)
 {
     struct http_path path;
-    if (routes_is_admin(call))
-        return true;
-    if (http_path_segments(&path, http_request_path(call->request)) != STATUS_OK)
-        return false;
-    const struct http_route *route = routes_find_route(&path);
-    return route != NULL && route->essential;
+    const struct http_route *route = peek_route(call->request, &path);
+    return (route != NULL && route->essential) || routes_is_admin(call);
 }
 
 static void limit_body(struct http_terms *terms, const struct route_method *method)
@@ -227,17 +231,6 @@ static void limit_body(struct http_terms *terms, const struct route_method *meth
         method->body_bytes_max != 0 ? method->body_bytes_max : ROUTE_BODY_BYTES;
     if (bytes_max < terms->body_bytes_max)
         terms->body_bytes_max = bytes_max;
-}
-
-/* Like match(), but ignores the query and never replies. */
-static const struct route_method *peek_method(const struct http_request *request)
-{
-    struct http_path path;
-    const struct http_route *route =
-        http_path_segments(&path, http_request_path(request)) == STATUS_OK
-            ? routes_find_route(&path)
-            : NULL;
-    return route != NULL ? routes_find_method(route, http_request_verb(request)) : NULL;
 }
 
 void routes_screen_head(struct http_request *request, struct http_terms *terms, void *context)
@@ -252,7 +245,9 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
         return;
     /* The server rejects a body that no route takes, and names this route's limit. */
     if (bytes > terms->body_bytes_max && bytes != UINT64_MAX) {
-        const struct route_method *method = peek_method(request);
+        const struct http_route *route = peek_route(request, &path);
+        const struct route_method *method =
+            route != NULL ? routes_find_method(route, http_request_verb(request)) : NULL;
         if (method != NULL)
             limit_body(terms, method);
         return;

@@ -17,13 +17,6 @@ static const char *const types[CORRECTION_KINDS] = {
     [CORRECTION_VOID] = "voided",
 };
 
-static void write_text(struct json_text *text, const char *key, const char *value)
-{
-    if (value[0] == '\0')
-        return;
-    json_text_add_string(text, key, value);
-}
-
 /* Writes the correction's position in the log, and the time from which it applies. */
 static void write_place(struct json_text *text, const struct engine_audit *done, uint32_t range,
                         uint32_t epoch_ms)
@@ -44,16 +37,16 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
         json_text_add_quoted(text, "seq", done->seq);
         /* The range can be ahead of this node's view of the system group. */
         if (done->treasure < hunt->names.count)
-            write_text(text, "treasure", hunt->names.names[done->treasure].text);
+            routes_write_text(text, "treasure", hunt->names.names[done->treasure].text);
         display_write_title(text, display_definition(hunt), done->treasure);
     }
-    write_text(text, "key", done->key.text);
+    routes_write_text(text, "key", done->key.text);
     if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN)
         json_text_add_signed(text, "points", done->points);
     routes_write_flag(text, "withdrawn", done->undone);
-    write_text(text, "reason", done->reason.text);
-    write_text(text, "by", done->reason.by);
-    write_text(text, "role", author_role_name(done->reason.role));
+    routes_write_text(text, "reason", done->reason.text);
+    routes_write_text(text, "by", done->reason.by);
+    routes_write_text(text, "role", author_role_name(done->reason.role));
 }
 
 static void reply_done(const struct call *call, const struct audit_read *read,
@@ -65,7 +58,7 @@ static void reply_done(const struct call *call, const struct audit_read *read,
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_player(&text, "player", &read->player);
-    routes_write_name(&text, reply->name.text);
+    routes_write_text(&text, "name", reply->name.text);
     json_text_add_array(&text, "corrections");
     for (uint32_t i = 0; i < answer->count; i++) {
         json_text_object(&text);

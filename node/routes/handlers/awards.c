@@ -21,7 +21,7 @@ static void write_winner(struct json_text *text, const struct award_winner *winn
     json_text_object(text);
     json_text_add_number(text, "place", award->place);
     json_text_add_player(text, "player", &award->player);
-    routes_write_name(text, winner->name.text);
+    routes_write_text(text, "name", winner->name.text);
     json_text_add_quoted(text, "hlc", award->hlc);
     json_text_add_number(text, "range", winner->range);
     json_text_add_quoted(text, "log_index", award->log_index);

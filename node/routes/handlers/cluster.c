@@ -147,11 +147,9 @@ static void write_member(struct json_text *text, const struct cluster_report *re
     json_text_add_string(text, "name", member->name);
     json_text_add_string(text, "state", liveness_name(member->liveness));
     json_text_add_bool(text, "draining", member->member_state != MEMBER_STATE_FULL);
-    if (member->zone[0] != '\0')
-        json_text_add_string(text, "zone", member->zone);
+    routes_write_text(text, "zone", member->zone);
     json_text_add_string(text, "http", member->http);
-    if (member->public[0] != '\0')
-        json_text_add_string(text, "public", member->public);
+    routes_write_text(text, "public", member->public);
     json_text_add_string(text, "peer", member->peer);
     write_drained(text, report, member, write_share(text, report, member, own));
     if (own)
@@ -208,9 +206,7 @@ static uint32_t first_hash(uint32_t range, uint32_t ranges)
 static void write_group(struct json_text *text, const struct system_state *system,
                         const struct range_report *group)
 {
-    const char *leader = member_name(system, group->leader);
-    if (leader != NULL)
-        json_text_add_string(text, "leader", leader);
+    routes_write_text(text, "leader", member_name(system, group->leader));
     write_replicas(text, system, group, REPLICA_VOTER);
     write_replicas(text, system, group, REPLICA_LEARNER);
     write_nodes(text, system, "joining", group->move.joining, group->move.joining_count);

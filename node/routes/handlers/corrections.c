@@ -67,9 +67,8 @@ static void refuse_organiser(struct http_request *request)
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
 {
     json_text_add_bool(text, "banned", corrected->since != 0);
-    if (corrected->since == 0)
-        return;
-    json_text_add_number(text, "since_ms", hlc_us(corrected->since) / 1000);
+    if (corrected->since != 0)
+        json_text_add_number(text, "since_ms", hlc_us(corrected->since) / 1000);
 }
 
 static void write_adjustment(struct json_text *text, const struct correction *correction,

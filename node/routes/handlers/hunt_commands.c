@@ -10,7 +10,6 @@
 #include "node/hunts/organiser_text.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_changes.h"
-#include "node/routes/views/hunt_info.h"
 
 /* Limit for `reason` and `by`. */
 #define TEXT_BYTES_MAX 200
@@ -180,7 +179,7 @@ static void message_set(const struct call *call, void *state, const struct effec
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
-    routes_write_message(&text, hunt);
+    routes_write_text(&text, "message", hunt->message);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }

@@ -108,7 +108,7 @@ static void reply_entered(const struct call *call, const struct token_grant *gra
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", grant->hunt_name.text);
-    routes_write_name(&text, done->name.text);
+    routes_write_text(&text, "name", done->name.text);
     write_token(&text, call, grant, done->generation);
     json_text_add_quoted(&text, "last_seq", done->last_seq);
     json_text_object_end(&text);

@@ -17,7 +17,7 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
 {
     json_text_object(text);
     json_text_add_player(text, "player", &line->player);
-    routes_write_name(text, line->name.text);
+    routes_write_text(text, "name", line->name.text);
     routes_write_flag(text, "own_name", line->own_name);
     json_text_add_quoted_signed(text, "score", line->score);
     json_text_add_number(text, "rank", line->rank);
@@ -37,7 +37,7 @@ static void write_finder(struct json_text *text, const struct list_line *line)
 {
     json_text_object(text);
     json_text_add_player(text, "player", &line->player);
-    routes_write_name(text, line->name.text);
+    routes_write_text(text, "name", line->name.text);
     json_text_add_quoted(text, "seq", line->seq);
     json_text_add_string(text, "outcome", outcome_name(line->outcome));
     routes_write_flag(text, "voided", line->voided);

@@ -75,8 +75,8 @@ static void reply_member_state(const struct call *call, const struct node_change
     json_text_add_string(&text, "node", change->name.text);
     json_text_add_bool(&text, "draining",
                        member != NULL && member->member_state != MEMBER_STATE_FULL);
-    if (member != NULL && member->member_state == MEMBER_STATE_PASSIVE)
-        json_text_add_bool(&text, "copies_stay", true);
+    routes_write_flag(&text, "copies_stay",
+                      member != NULL && member->member_state == MEMBER_STATE_PASSIVE);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }

@@ -62,7 +62,7 @@ static void reply_receipt(struct http_request *request, const struct query_reply
     struct json_text text = {0};
     json_text_object(&text);
     json_result_members(&text, &reply->receipt);
-    routes_write_name(&text, reply->name.text);
+    routes_write_text(&text, "name", reply->name.text);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_object_end(&text);
     routes_reply(request, &text);

@@ -12,10 +12,8 @@ static void write_refused(const struct metrics_page *page, const struct peers_me
 {
     metrics_text_family(page->text, "cairn_peer_messages_refused_total", METRICS_COUNTER,
                         "Incoming peer messages rejected; troubleshoot.md explains the reasons.");
-    for (unsigned i = ENVELOPE_OK + 1; i < ENVELOPE_FAULTS; i++) {
-        const struct metrics_label why = {"reason", envelope_fault_name((enum envelope_fault)i)};
-        metrics_text_number(page->text, &why, peers->refused[i]);
-    }
+    for (unsigned i = ENVELOPE_OK + 1; i < ENVELOPE_FAULTS; i++)
+        labelled(page, "reason", envelope_fault_name((enum envelope_fault)i), peers->refused[i]);
     counter(page, "cairn_peer_messages_replayed_total", peers->replayed,
             "Duplicate or outdated peer messages.");
     counter(page, "cairn_peer_pieces_malformed_total", page->metrics->messages_malformed,
@@ -25,15 +23,12 @@ static void write_refused(const struct metrics_page *page, const struct peers_me
 /* Outgoing peer messages that were dropped. */
 static void write_dropped(const struct metrics_page *page, const struct peers_measures *peers)
 {
-    const struct metrics_label full = {"reason", "full"};
-    const struct metrics_label stale = {"reason", "stale"};
-    const struct metrics_label no_link = {"reason", "no_link"};
     metrics_text_family(
         page->text, "cairn_peer_dropped_total", METRICS_COUNTER,
         "Outgoing peer frames dropped, by reason: queue full, waited too long, or no connection.");
-    metrics_text_number(page->text, &full, peers->dropped_full);
-    metrics_text_number(page->text, &stale, peers->dropped_stale);
-    metrics_text_number(page->text, &no_link, peers->dropped_unlinked);
+    labelled(page, "reason", "full", peers->dropped_full);
+    labelled(page, "reason", "stale", peers->dropped_stale);
+    labelled(page, "reason", "no_link", peers->dropped_unlinked);
     counter(page, "cairn_peer_connections_dropped_total", peers->connections_dropped,
             "Incoming peer connections closed for a protocol error, a stall or an exceeded limit.");
     counter(page, "cairn_messages_dropped_total", page->metrics->messages_dropped,
@@ -64,13 +59,11 @@ static void write_members(const struct metrics_page *page)
 {
     struct cluster_membership membership;
     cluster_membership(node_cluster(page->node), &membership);
-    const struct metrics_label live = {"state", "live"};
-    const struct metrics_label gone = {"state", "gone"};
     metrics_text_family(page->text, "cairn_members", METRICS_GAUGE,
                         "Members as seen by this node, including itself: live (alive or suspected) "
                         "or gone (failed or left).");
-    metrics_text_number(page->text, &live, membership.live);
-    metrics_text_number(page->text, &gone, membership.gone);
+    labelled(page, "state", "live", membership.live);
+    labelled(page, "state", "gone", membership.gone);
     uint64_t term;
     gauge(page, "cairn_system_leader", cluster_leads(node_cluster(page->node), GROUP_SYSTEM, &term),
           "1 while this node leads the system group.");
@@ -98,10 +91,8 @@ static void write_health(const struct metrics_page *page)
     metrics_text_family(
         page->text, "cairn_warning", METRICS_GAUGE,
         "1 while /readyz has a warning with this cause; troubleshoot.md explains each.");
-    for (int kind = 0; kind < ALARM_COUNT; kind++) {
-        const struct metrics_label cause = {"cause", alarm_cause((enum alarm_kind)kind)};
-        metrics_text_number(page->text, &cause, alarms.text[kind][0] != '\0');
-    }
+    for (int kind = 0; kind < ALARM_COUNT; kind++)
+        labelled(page, "cause", alarm_cause((enum alarm_kind)kind), alarms.text[kind][0] != '\0');
     gauge(page, "cairn_range_copies_wanted", health.copies_wanted,
           "Target number of voting replicas for each range.");
     gauge(page, "cairn_range_copies_least", health.copies_least,
@@ -158,10 +149,8 @@ static void write_level(const struct metrics_page *page)
     gauge(page, "cairn_level_known", view.known, "Highest level that this node's cairnd supports.");
     metrics_text_family(page->text, "cairn_level_waits", METRICS_GAUGE,
                         "1 for what keeps the level from rising; releases.md explains the values.");
-    for (enum level_waits waits = LEVEL_WAITS_FOR_NODES; waits <= LEVEL_WAITS_FOR_MARKS; waits++) {
-        const struct metrics_label label = {"for", routes_level_waits[waits]};
-        metrics_text_number(page->text, &label, view.waits == waits);
-    }
+    for (enum level_waits waits = LEVEL_WAITS_FOR_NODES; waits <= LEVEL_WAITS_FOR_MARKS; waits++)
+        labelled(page, "for", routes_level_waits[waits], view.waits == waits);
 }
 
 /* Epochs by this node's clock, and the lag of boards and settlement. */
@@ -256,21 +245,18 @@ static void write_capacity(const struct metrics_page *page, const struct setting
 {
     const struct cluster *cluster = node_cluster(page->node);
     struct usage usages[RESOURCE_COUNT];
-    struct metrics_label labels[RESOURCE_COUNT];
-    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++) {
+    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
         usages[resource] = fullest(cluster, settings->ranges, resource);
-        labels[resource] = (struct metrics_label){"resource", resource_name(resource)};
-    }
     gauge(page, "cairn_players_max", cluster_live_settings(cluster)->players_max,
           "The cluster's players_max setting.");
     metrics_text_family(page->text, "cairn_range_used", METRICS_GAUGE,
                         "Use of each resource in the local replica that has the least of it left.");
     for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
-        metrics_text_number(page->text, &labels[resource], usages[resource].used);
+        labelled(page, "resource", resource_name(resource), usages[resource].used);
     metrics_text_family(page->text, "cairn_range_capacity", METRICS_GAUGE,
                         "Capacity of the same replica, which follows from players_max.");
     for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
-        metrics_text_number(page->text, &labels[resource], usages[resource].capacity);
+        labelled(page, "resource", resource_name(resource), usages[resource].capacity);
 }
 
 /* Memory of the core outside the engines and boards. */

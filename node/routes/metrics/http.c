@@ -33,26 +33,20 @@ static void write_fairness(const struct metrics_page *page, const struct http_co
 {
     const struct routes *routes = page->call->routes;
     const struct join_measures joins = join_budget_measure(routes->join_budget);
-    const struct metrics_label connections = {"resource", "connections"};
-    const struct metrics_label buffers = {"resource", "buffers"};
-    const struct metrics_label readers = {"resource", "readers"};
-    const struct metrics_label join = {"reason", "join"};
     gauge(page, "cairn_http_buffer_bytes", http->buffer_bytes,
           "Memory of large request and response buffers, which share one budget.");
     metrics_text_family(page->text, "cairn_http_evicted_total", METRICS_COUNTER,
                         "Connections and event readers closed because a resource ran out, and "
                         "their client held most of it.");
-    metrics_text_number(page->text, &connections, http->evicted_connections);
-    metrics_text_number(page->text, &buffers, http->evicted_buffers);
-    metrics_text_number(page->text, &readers, feeds_measure(routes->feeds).evicted);
+    labelled(page, "resource", "connections", http->evicted_connections);
+    labelled(page, "resource", "buffers", http->evicted_buffers);
+    labelled(page, "resource", "readers", feeds_measure(routes->feeds).evicted);
     metrics_text_family(page->text, "cairn_http_throttled_total", METRICS_COUNTER,
                         "Requests delayed or rejected because their client had used up its share; "
                         "troubleshoot.md explains the reasons.");
-    metrics_text_number(page->text, &join, joins.throttled);
-    for (enum share_kind kind = SHARE_NONE + 1; kind < SHARE_KINDS; kind++) {
-        const struct metrics_label reason = {"reason", shares_reason(kind)};
-        metrics_text_number(page->text, &reason, shares_throttled(routes->shares, kind));
-    }
+    labelled(page, "reason", "join", joins.throttled);
+    for (enum share_kind kind = SHARE_NONE + 1; kind < SHARE_KINDS; kind++)
+        labelled(page, "reason", shares_reason(kind), shares_throttled(routes->shares, kind));
     counter(page, "cairn_join_wrong_code_total", joins.wrong_codes,
             "Join requests whose code was compared and was wrong.");
 }
@@ -90,20 +84,16 @@ static void write_threads(const struct metrics_page *page, const struct http_cou
 
 static void write_server(const struct metrics_page *page)
 {
-    static const struct {
-        unsigned at;
-        const char *name;
-    } classes[] = {{2, "2xx"}, {3, "3xx"}, {4, "4xx"}, {5, "5xx"}};
     const struct http_counters *http =
         http_server_counters(http_request_server(page->call->request));
     counter(page, "cairn_http_requests_total", http->requests,
             "Well-formed HTTP requests received.");
     metrics_text_family(page->text, "cairn_http_responses_total", METRICS_COUNTER,
                         "HTTP responses by status class, including those to malformed requests.");
-    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++) {
-        const struct metrics_label class_label = {"class", classes[i].name};
-        metrics_text_number(page->text, &class_label, http->replies[classes[i].at]);
-    }
+    labelled(page, "class", "2xx", http->replies[2]);
+    labelled(page, "class", "3xx", http->replies[3]);
+    labelled(page, "class", "4xx", http->replies[4]);
+    labelled(page, "class", "5xx", http->replies[5]);
     counter(page, "cairn_http_malformed_total", http->malformed,
             "Requests rejected for violating the protocol or a limit.");
     counter(page, "cairn_http_timeouts_total", http->timeouts,

@@ -89,8 +89,7 @@ void metrics_page_hunts(const struct metrics_page *page)
         for (uint32_t i = 0; i < count; i++) {
             uint64_t value;
             if (find_value(metric, shown[i], report, &value))
-                metrics_text_number(page->text,
-                                    &(struct metrics_label){"hunt", shown[i]->name.text}, value);
+                labelled(page, "hunt", shown[i]->name.text, value);
         }
     }
 }

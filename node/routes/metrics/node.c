@@ -20,11 +20,10 @@ static void write_node(const struct metrics_page *page)
 {
     const char *reason;
     const bool draining = http_server_is_draining(http_request_server(page->call->request));
-    const struct metrics_label version = {"version", CAIRN_VERSION};
     const uint64_t up_us = page->now.monotonic_us - page->metrics->started.monotonic_us;
     metrics_text_family(page->text, "cairn_build_info", METRICS_GAUGE,
                         "Always 1; the label carries the version.");
-    metrics_text_number(page->text, &version, 1);
+    labelled(page, "version", CAIRN_VERSION, 1);
     gauge_seconds(page, "cairn_start_time_seconds", page->metrics->started.physical_us,
                   "Start time of the node, in Unix seconds.");
     gauge_seconds(page, "cairn_uptime_seconds", up_us, "Time since the node started.");
@@ -39,10 +38,8 @@ static void write_actions(const struct metrics_page *page)
     const struct metrics *metrics = page->metrics;
     metrics_text_family(page->text, "cairn_actions_total", METRICS_COUNTER,
                         "Actions answered, by outcome. Retries are counted again.");
-    for (unsigned i = OUTCOME_NONE + 1; i < OUTCOME_COUNT; i++) {
-        const struct metrics_label outcome = {"outcome", outcome_name((enum outcome)i)};
-        metrics_text_number(page->text, &outcome, metrics->actions[i]);
-    }
+    for (unsigned i = OUTCOME_NONE + 1; i < OUTCOME_COUNT; i++)
+        labelled(page, "outcome", outcome_name((enum outcome)i), metrics->actions[i]);
     counter(page, "cairn_requests_shed_total", metrics->requests_shed,
             "Requests rejected with 503 because of overload.");
     counter(page, "cairn_requests_expired_total", metrics->requests_expired,

@@ -20,6 +20,13 @@ void metrics_page_http(const struct metrics_page *page);
 void metrics_page_cluster(const struct metrics_page *page);
 void metrics_page_hunts(const struct metrics_page *page);
 
+/* Writes one sample of the family that was begun last. */
+static inline void labelled(const struct metrics_page *page, const char *label, const char *text,
+                            uint64_t value)
+{
+    metrics_text_number(page->text, &(struct metrics_label){label, text}, value);
+}
+
 /* These write a family with one sample. */
 
 static inline void counter(const struct metrics_page *page, const char *name, uint64_t value,

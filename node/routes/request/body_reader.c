@@ -8,11 +8,7 @@
 #include "node/base/loop.h"
 #include "node/base/worker.h"
 
-/* First in, first out. */
-struct queue {
-    struct body_job *first;
-    struct body_job **end; /* the link to append at */
-};
+STAILQ_HEAD(queue, body_job);
 
 struct body_reader {
     struct worker worker; /* signals finished work; its mutex guards the next fields */
@@ -25,47 +21,15 @@ struct body_reader {
     unsigned waiting;
 };
 
-/* --- Queues, with the mutex held */
+/* --- On the worker thread */
 
-static void queue_init(struct queue *queue)
-{
-    queue->first = NULL;
-    queue->end = &queue->first;
-}
-
-static void put(struct queue *queue, struct body_job *job)
-{
-    job->next = NULL;
-    *queue->end = job;
-    queue->end = &job->next;
-}
-
+/* Removes the first job, with the mutex held. */
 static struct body_job *take(struct queue *queue)
 {
-    struct body_job *job = queue->first;
-    if (job == NULL)
-        return NULL;
-    queue->first = job->next;
-    if (queue->first == NULL)
-        queue->end = &queue->first;
+    struct body_job *job = STAILQ_FIRST(queue);
+    STAILQ_REMOVE_HEAD(queue, entry);
     return job;
 }
-
-/* Returns false if the job is not in the queue. */
-static bool take_out(struct queue *queue, const struct body_job *job)
-{
-    struct body_job **at = &queue->first;
-    while (*at != NULL && *at != job)
-        at = &(*at)->next;
-    if (*at == NULL)
-        return false;
-    *at = job->next;
-    if (*at == NULL)
-        queue->end = at;
-    return true;
-}
-
-/* --- On the worker thread */
 
 /* Called with the mutex held, which it releases during the work. */
 static void work_on(struct body_reader *reader, struct body_job *job)
@@ -95,9 +59,9 @@ static void run(void *context)
     worker_lower_priority();
     worker_lock(&reader->worker);
     for (;;) {
-        if (reader->dropped.first != NULL)
+        if (!STAILQ_EMPTY(&reader->dropped))
             drop(reader, take(&reader->dropped));
-        else if (reader->due.first != NULL && reader->begun == NULL)
+        else if (!STAILQ_EMPTY(&reader->due) && reader->begun == NULL)
             work_on(reader, take(&reader->due));
         else if (reader->worker.ending)
             break;
@@ -112,7 +76,7 @@ static void run(void *context)
 static void put_and_wake(struct body_reader *reader, struct queue *queue, struct body_job *job)
 {
     worker_lock(&reader->worker);
-    put(queue, job);
+    STAILQ_INSERT_TAIL(queue, job, entry);
     worker_wake(&reader->worker);
     worker_unlock(&reader->worker);
 }
@@ -156,8 +120,8 @@ struct body_reader *body_reader_new(struct event_base *base)
     if (reader == NULL)
         return NULL;
     worker_init(&reader->worker);
-    queue_init(&reader->due);
-    queue_init(&reader->dropped);
+    STAILQ_INIT(&reader->due);
+    STAILQ_INIT(&reader->dropped);
     reader->news = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     if (reader->news >= 0)
         reader->reports = loop_reader_new(base, reader->news, LOOP_REQUESTS, read_news, reader);
@@ -195,11 +159,15 @@ void body_reader_cancel(struct body_reader *reader, struct body_job *job)
     worker_lock(&reader->worker);
     while (reader->begun == job && reader->worked != job)
         worker_await(&reader->worker);
-    const bool found = reader->worked == job || take_out(&reader->due, job);
+    const struct body_job *due = STAILQ_FIRST(&reader->due);
+    while (due != NULL && due != job)
+        due = STAILQ_NEXT(due, entry);
+    CHECK(reader->worked == job || due == job);
     if (reader->worked == job)
         reader->worked = NULL;
+    else
+        STAILQ_REMOVE(&reader->due, job, body_job, entry);
     worker_unlock(&reader->worker);
-    CHECK(found);
     reader->waiting--;
     put_and_wake(reader, &reader->dropped, job);
 }

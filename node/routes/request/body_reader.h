@@ -11,7 +11,7 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_BODY_READER_H
 #define CAIRN_NODE_ROUTES_REQUEST_BODY_READER_H
 
-#include <stdbool.h>
+#include <sys/queue.h>
 
 struct event_base;
 struct body_reader;
@@ -22,7 +22,7 @@ struct body_job {
     void (*done)(void *context); /* then on the event loop, at request priority */
     void (*drop)(void *context); /* last, on the worker */
     void *context;
-    struct body_job *next; /* private */
+    STAILQ_ENTRY(body_job) entry; /* private */
 };
 
 /* Returns NULL if out of memory, descriptors or threads. `base` must outlive the reader. */

@@ -394,9 +394,8 @@ void routes_refuse_faults(struct http_request *request, const struct hunt_faults
 
 void routes_write_flag(struct json_text *text, const char *key, bool flag)
 {
-    if (!flag)
-        return;
-    json_text_add_bool(text, key, true);
+    if (flag)
+        json_text_add_bool(text, key, true);
 }
 
 void routes_write_numbers(struct json_text *text, const char *key, const uint32_t *numbers,
@@ -421,23 +420,20 @@ void routes_write_treasures(struct json_text *text, const char *key, const struc
 
 void routes_write_settled(struct json_text *text, bool settled, uint64_t epoch)
 {
-    if (!settled)
-        return;
-    json_text_add_quoted(text, "settled_through_epoch", epoch);
+    if (settled)
+        json_text_add_quoted(text, "settled_through_epoch", epoch);
 }
 
-void routes_write_name(struct json_text *text, const char *name)
+void routes_write_text(struct json_text *text, const char *key, const char *value)
 {
-    if (name == NULL || name[0] == '\0')
-        return;
-    json_text_add_string(text, "name", name);
+    if (value != NULL && value[0] != '\0')
+        json_text_add_string(text, key, value);
 }
 
 void routes_write_behind(struct json_text *text, uint64_t since_ms)
 {
-    if (since_ms == 0)
-        return;
-    json_text_add_number(text, "behind_since_ms", since_ms);
+    if (since_ms != 0)
+        json_text_add_number(text, "behind_since_ms", since_ms);
 }
 
 void routes_write_file(struct json_text *text, const struct file_info *info)
@@ -471,14 +467,12 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
 {
     struct cluster_level_view view;
     cluster_level_view(cluster, &view);
-    const char *waits = routes_level_waits[view.waits];
     json_text_object(text);
     json_text_add_number(text, "level", view.level);
     json_text_add_number(text, "known", view.known);
     if (view.next != 0)
         json_text_add_number(text, "next", view.next);
-    if (waits != NULL)
-        json_text_add_string(text, "waits_for", waits);
+    routes_write_text(text, "waits_for", routes_level_waits[view.waits]);
     if (view.count > 0)
         write_nodes(text, cluster_system(cluster), &view);
     json_text_add_bool(text, "held", view.held_until_us != 0);

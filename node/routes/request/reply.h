@@ -106,8 +106,8 @@ void routes_write_treasures(struct json_text *text, const char *key, const struc
                             const uint16_t *numbers, uint16_t count);
 /* Writes `settled_through_epoch`, or nothing while no epoch is settled. */
 void routes_write_settled(struct json_text *text, bool settled, uint64_t epoch);
-/* Writes a player's `name`, or nothing if it is NULL or empty. */
-void routes_write_name(struct json_text *text, const char *name);
+/* Writes `"key":"value"`, or nothing if the value is NULL or empty. */
+void routes_write_text(struct json_text *text, const char *key, const char *value);
 /* Writes `behind_since_ms` for a stale read, or nothing if it is 0. */
 void routes_write_behind(struct json_text *text, uint64_t since_ms);
 /* Writes an object with `file`, `bytes` and `type`. */

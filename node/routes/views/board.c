@@ -18,7 +18,7 @@ void routes_write_entry(struct json_text *text, uint64_t rank, const struct boar
     if (rank > 0)
         json_text_add_number(text, "rank", rank);
     json_text_add_player(text, "player", &entry->player);
-    routes_write_name(text, name);
+    routes_write_text(text, "name", name);
     json_text_add_quoted_signed(text, "score", entry->score);
     /* The stamp of the last claim that scored. */
     if (entry->hlc > 0)

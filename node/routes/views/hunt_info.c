@@ -46,16 +46,8 @@ static struct hunt_status status_of(const struct call *call, const struct hunt *
 static void write_play(struct json_text *text, const struct hunt *hunt, bool paused)
 {
     json_text_add_string(text, "play", paused ? "paused" : "open");
-    if (!paused)
-        return;
-    json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
-}
-
-void routes_write_message(struct json_text *text, const struct hunt *hunt)
-{
-    if (hunt->message[0] == '\0')
-        return;
-    json_text_add_string(text, "message", hunt->message);
+    if (paused)
+        json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
 }
 
 /* Writes what the player's page needs before it can make other requests. */
@@ -87,7 +79,7 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
     routes_write_flag(text, "join_closed",
                       hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
     write_play(text, hunt, status.paused);
-    routes_write_message(text, hunt);
+    routes_write_text(text, "message", hunt->message);
     if (version->definition->unlisted)
         json_text_add_bool(text, "listed", false);
 }

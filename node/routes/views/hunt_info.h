@@ -26,8 +26,6 @@ void routes_write_draft_info(struct json_text *text, const struct config *config
 /* Writes the shorter object that the list of hunts has. */
 void routes_write_listed_hunt(struct json_text *text, const struct call *call,
                               const struct hunt *hunt);
-/* Writes the hunt's `message`, if it has one. */
-void routes_write_message(struct json_text *text, const struct hunt *hunt);
 /* Writes `tiles` if this node has a tile server. */
 void routes_write_tile_source(struct json_text *text, const struct config *config);
 

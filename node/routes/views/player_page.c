@@ -157,10 +157,9 @@ static void write_head(struct json_text *text, const struct player_id *player,
 {
     const struct player_answer *answer = &reply->player;
     json_text_add_player(text, "player", player);
-    routes_write_name(text, reply->name.text);
+    routes_write_text(text, "name", reply->name.text);
     json_text_add_quoted_signed(text, "score", answer->page.score);
-    if (answer->page.banned)
-        json_text_add_bool(text, "banned", true);
+    routes_write_flag(text, "banned", answer->page.banned);
     if (!answer->ranked)
         return;
     json_text_add_number(text, "rank", answer->rank);
