@@ -4,8 +4,6 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-const SKIPPED = 77;
-
 /** Prints the page. `sheets` has the texts of the QR codes on each sheet of paper. */
 export async function assertPrints(page, name, format, sheets) {
   await page.locator(".sheet .qr").first().waitFor();
@@ -17,7 +15,6 @@ export async function assertPrints(page, name, format, sheets) {
   const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
   assert.equal(input.toString("latin1").match(/\/Type \/Page\b/g).length, sheets.length);
   const { status, stdout, stderr } = spawnSync(python, [reader], { input });
-  if (status === SKIPPED) return console.log(`${stdout}`.trim());
   assert.equal(status, 0, `${stderr}`);
   const sorted = (pages) => pages.map((texts) => [...texts].sort());
   assert.deepEqual(sorted(JSON.parse(stdout)), sorted(sheets));

@@ -8,7 +8,6 @@ import sys
 import tempfile
 from pathlib import Path
 
-from harness.cases import SKIPPED
 from integration.cards import read_symbols
 
 
@@ -27,8 +26,7 @@ def read_page(path: Path) -> list[str]:
 
 def main() -> int:
     if ctypes.util.find_library("zbar") is None or shutil.which("pdftoppm") is None:
-        print("the QR codes are not read: libzbar or pdftoppm is missing (./dev install brings them)")
-        return SKIPPED
+        sys.exit("cannot read the QR codes: libzbar or pdftoppm is missing (./dev install brings them)")
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["pdftoppm", "-gray", "-r", "150", "-", f"{folder}/page"], check=True)
         print(json.dumps([read_page(path) for path in sorted(Path(folder).iterdir())]))
