@@ -4,7 +4,6 @@ import { toYaml } from "./yaml.js";
 import { sleep } from "../shared/cluster.js";
 
 /**
- * @typedef {import("./editor/faults.js").Fault} Fault
  * @typedef {{ hunt: string, added: string[], changed: string[], removed: string[], notes: Fault[], understood: Tree }} Checked
  * @typedef {{ checked?: Checked, faults: Fault[], trouble?: Refusal }} Verdict
  * @typedef {{ hunt?: Tree, etag: string }} Stored The published version. Without `hunt`, there is none.

@@ -8,11 +8,6 @@ import { reuseWords } from "../reuse-words.js";
 import { Changes } from "./verdict.js";
 import { w } from "../words.js";
 
-/**
- * @typedef {import("./state.js").HuntFile} HuntFile
- * @typedef {import("../parts.js").Doer} Doer
- */
-
 /** @param {{ id: string, close: () => void, doer: Doer }} props */
 function Delete({ id, close, doer }) {
   const [typed, type] = useState("");
@@ -40,8 +35,7 @@ function Delete({ id, close, doer }) {
 }
 
 /** Whether the dry run says that publishing lets a hunt with a final result go on. */
-export const reopensResult = (/** @type {import("../publish.js").Checked} */ { notes }) =>
-  notes.some((note) => note.code === "hunt_reopened");
+export const reopensResult = (/** @type {Checked} */ { notes }) => notes.some((note) => note.code === "hunt_reopened");
 
 /**
  * @param {{ id: string, removed: string[], stale: boolean, reopens: boolean, close: () => void,
@@ -79,7 +73,7 @@ export const Missing = ({ published, close, act }) =>
 /**
  * What the organiser must know before they go on.
  *
- * @param {{ huntFile: HuntFile, checked?: import("../publish.js").Checked, busy: boolean, retry: () => void }} props
+ * @param {{ huntFile: HuntFile, checked?: Checked, busy: boolean, retry: () => void }} props
  */
 export function Alerts({ huntFile: { draft, stored, saved, stale }, checked, busy, retry }) {
   const unfinished = busy ? undefined : draft?.unfinished;

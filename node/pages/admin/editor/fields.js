@@ -17,7 +17,6 @@ export { parseNumber } from "./typed.js";
 
 /**
  * @typedef {import("../tree.js").Path} Path
- * @typedef {import("./faults.js").Fault} Fault
  * @typedef {{ hunt: Tree, change: (edit: (tree: Tree) => Tree) => void, faults: Fault[] }} Form
  *
  * @typedef {object} Labelled

@@ -10,11 +10,7 @@ import { randomCode, setAt } from "../tree.js";
 import { parseNumber } from "./typed.js";
 import { language, LANGUAGES } from "../../shared/words.js";
 
-/**
- * @typedef {import("./fields.js").Form} Form
- * @typedef {import("../yaml.js").Tree} Tree
- * @typedef {(tree: Tree, value: any) => Tree} Write
- */
+/** @typedef {(tree: Tree, value: any) => Tree} Write */
 
 const LATE_MS = 15 * MINUTE_MS;
 /** How long a find may wait on a phone when the phone's clock counts. The dry run asks for this much. */
@@ -43,7 +39,7 @@ export const NameForm = ({ form, isNew }) =>
  *
  * @param {Tree | undefined} hunt
  * @param {string} teams
- * @returns {import("./faults.js").Fault[]}
+ * @returns {Fault[]}
  */
 export function teamFaults(hunt, teams) {
   const names = splitTeamNames(teams);

@@ -15,8 +15,6 @@ import { isPartial } from "../../shared/hunt-model.js";
 /**
  * @typedef {import("./draft.js").Draft} Draft
  * @typedef {import("./draft.js").Unfinished} Unfinished
- * @typedef {import("./state.js").HuntFile} HuntFile
- * @typedef {import("../publish.js").Stored} Stored
  * @typedef {"" | "hunt" | NonNullable<Unfinished["failed"]>} Step
  */
 

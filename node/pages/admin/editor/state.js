@@ -12,11 +12,7 @@ import { draftSizes } from "./picture-drafts.js";
 
 /**
  * @typedef {import("./draft.js").Draft} Draft
- * @typedef {import("./faults.js").Fault} Fault
- * @typedef {import("../publish.js").Checked} Checked
- * @typedef {import("../publish.js").Stored} Stored
  * @typedef {import("../publish.js").Verdict & { file: string }} Verdict
- * @typedef {import("../yaml.js").Tree} Tree
  * @typedef {ReturnType<typeof useHuntFile>} HuntFile
  */
 

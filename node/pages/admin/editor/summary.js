@@ -4,11 +4,7 @@ import { e, rateLabel } from "./words.js";
 import { explain, kindOf } from "./faults.js";
 import { isWithin, pathOf } from "../tree.js";
 
-/**
- * @typedef {import("./faults.js").Fault} Fault
- * @typedef {import("../yaml.js").Tree} Tree
- * @typedef {keyof typeof e.sections} Section
- */
+/** @typedef {keyof typeof e.sections} Section */
 
 const LISTED_MAX = 30;
 

@@ -8,12 +8,6 @@ import { titlesOf } from "../publish.js";
 import { treasureName, w } from "../words.js";
 import { differences } from "../yaml.js";
 
-/**
- * @typedef {import("../publish.js").Checked} Checked
- * @typedef {import("../publish.js").Fault} Fault
- * @typedef {import("../publish.js").Stored} Stored
- */
-
 /** The server puts keys and values in backticks. */
 const withCode = (/** @type {string} */ detail) =>
   detail.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));

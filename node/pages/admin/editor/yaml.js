@@ -3,8 +3,6 @@ import { html, useEffect, useMemo, useRef } from "../../vendor/preact.js";
 import { e } from "./words.js";
 import { Verdict } from "./verdict.js";
 
-/** @typedef {import("./faults.js").Fault} Fault */
-
 /** Lines that a jump leaves above. */
 const ABOVE = 4;
 
@@ -41,7 +39,7 @@ function Text({ text, type, faults, notes, area }) {
 }
 
 /**
- * @param {{ text: string, type: (text: string) => void, stored: import("../publish.js").Stored, stale: boolean,
+ * @param {{ text: string, type: (text: string) => void, stored: Stored, stale: boolean,
  *           verdict: import("../publish.js").Verdict, reveal?: Fault }} props
  */
 export function YamlTab({ text, type, stored, stale, verdict, reveal }) {

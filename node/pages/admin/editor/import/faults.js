@@ -3,13 +3,11 @@ import { Silence } from "../../../shared/cluster.js";
 import { wordsOf } from "../../../shared/words.js";
 import { explain as translate, f, kindOf } from "../faults.js";
 
-/** @typedef {import("../faults.js").Fault} ImportFault */
-
 /** @type {typeof import("../words/import-en.js").default} */
 const w = wordsOf("import");
 
 /**
- * @param {ImportFault} fault
+ * @param {Fault} fault
  * @returns {{ text: string, translated: boolean }}
  */
 export function explain(fault) {
@@ -21,7 +19,7 @@ export function explain(fault) {
 /**
  * The reason why the importer did not get to read the file.
  *
- * @param {import("../../api.js").Refusal} refusal
+ * @param {Refusal} refusal
  */
 export function explainRefusal(refusal) {
   if (refusal.status === 413) return f.codes.file_too_large;

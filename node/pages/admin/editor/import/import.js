@@ -11,16 +11,13 @@ import { addStations, STATIONS_MAX } from "../stations/edits.js";
 import { wordsOf } from "../../../shared/words.js";
 
 /**
- * @typedef {import("../../api.js").Refusal} Refusal
- * @typedef {import("./faults.js").ImportFault} ImportFault
- * @typedef {import("../../yaml.js").Tree} Tree
  *
  * @typedef {object} Imported
  * @property {Tree[]} treasures
  * @property {{ line: number, name?: string, description?: string }[]} places One for each treasure.
- * @property {ImportFault[]} errors
+ * @property {Fault[]} errors
  * @property {number} error_count
- * @property {ImportFault[]} notes
+ * @property {Fault[]} notes
  * @property {{ names: string[], lines: number, others: number }} ignored
  */
 
@@ -88,10 +85,10 @@ const stationsOf = ({ treasures, places }, options) =>
     return station;
   });
 
-/** @param {{ title: string, faults: ImportFault[], total?: number, kind: string }} props */
+/** @param {{ title: string, faults: Fault[], total?: number, kind: string }} props */
 function Faults({ title, faults, total = faults.length, kind }) {
   if (total === 0) return null;
-  const entry = (/** @type {ImportFault} */ fault) => {
+  const entry = (/** @type {Fault} */ fault) => {
     const { text, translated } = explain(fault);
     const where = [fault.line && w.line(fault.line), fault.field?.replace(/^"|"$/g, "")].filter(Boolean).join(", ");
     return html`<li>${where && html`<b>${where}</b>`} <span lang=${translated ? undefined : "en"}>${text}</span></li>`;
