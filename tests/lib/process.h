@@ -34,8 +34,8 @@ struct process {
     char peer[PROCESS_PATH_BYTES]; /* its latest peer address: "tcp://..." */
 };
 
-/* Prints and returns the seed: CAIRN_SEED; else the time, if ./dev soak has set CAIRN_FRESH_SEEDS=1;
- * else 1, so that a commit always meets the same faults in the gate. */
+/* Prints and returns the seed: CAIRN_SEED; else the time, if ./dev soak has set
+ * CAIRN_FRESH_SEEDS=1; else 1, so that a commit always meets the same faults in the gate. */
 uint64_t process_seed(void);
 
 uint64_t process_now_ms(void);
