@@ -9,8 +9,48 @@
 const BASE_PATH = new URL("..", location.href).pathname.slice(0, -1);
 const PREFIX = BASE_PATH === "" ? "cairn-play-" : `${BASE_PATH}#cairn-play-`;
 
-/** It links every file that it needs to start. */
 const PAGE = `${BASE_PATH}/pages/play.html`;
+const FILES = [
+  "/pages/base.js",
+  "/pages/cluster.js",
+  "/pages/colour.js",
+  "/pages/icon.svg",
+  "/pages/languages.js",
+  "/pages/logo.js",
+  "/pages/names.js",
+  "/pages/picture-store.js",
+  "/pages/picture.css",
+  "/pages/picture.js",
+  "/pages/play-access.js",
+  "/pages/play-actions.js",
+  "/pages/play-celebration.css",
+  "/pages/play-celebration.js",
+  "/pages/play-entrance.js",
+  "/pages/play-game.js",
+  "/pages/play-identity.js",
+  "/pages/play-map.js",
+  "/pages/play-neighbours.js",
+  "/pages/play-notices.js",
+  "/pages/play-outbox.js",
+  "/pages/play-place.js",
+  "/pages/play-poll.js",
+  "/pages/play-proof.js",
+  "/pages/play-question.js",
+  "/pages/play-queue.js",
+  "/pages/play-rules.js",
+  "/pages/play-session.js",
+  "/pages/play-store.js",
+  "/pages/play-transfer.js",
+  "/pages/play-treasures.js",
+  "/pages/play.css",
+  "/pages/play.html",
+  "/pages/play.js",
+  "/pages/position.js",
+  "/pages/screen-state.js",
+  "/pages/style.css",
+  "/pages/vendor/preact.js",
+  "/pages/words.js",
+].map((file) => BASE_PATH + file);
 
 /** Kept only once a page has shown a map. */
 const MAP_FILES = [
@@ -68,9 +108,7 @@ async function fetchOfRelease(file, name) {
  * @param {Parts} parts to keep from now on
  */
 async function renew({ language, map }) {
-  const page = await fetch(PAGE, { cache: "no-cache" });
-  const name = tagOf(page);
-  const linked = [...(await page.text()).matchAll(/"\.\.(\/pages\/[^"]+)"/g)].map(([, file]) => BASE_PATH + file);
+  const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
   const languages = new Set(paths.filter((path) => path.startsWith(WORDS)).map((path) => path.slice(-5, -3)));
@@ -80,7 +118,7 @@ async function renew({ language, map }) {
   const withMap = map || paths.includes(MAP_FILES[0]);
   const tables = withMap ? ["play", "map"] : ["play"];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
-  const missing = [PAGE, ...linked, ...(withMap ? MAP_FILES : []), ...texts].filter(
+  const missing = [...FILES, ...(withMap ? MAP_FILES : []), ...texts].filter(
     (file) => before[0] !== name || !paths.includes(file),
   );
   const answers = await Promise.all(missing.map((file) => fetchOfRelease(file, name)));
@@ -114,7 +152,7 @@ async function answer(request) {
 const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
 /** @param {string} path */
-const isPart = (path) => path.startsWith(`${BASE_PATH}/pages/`);
+const isPart = (path) => FILES.includes(path) || MAP_FILES.includes(path) || path.startsWith(WORDS);
 
 /*
  * The page names its language during the first renewal, and the installation waits for that one too. The worker then
