@@ -158,14 +158,6 @@ void definition_fault(struct definition_faults *faults, const char *field, struc
     faults->count++;
 }
 
-static void index_treasures(struct name_index *index, const struct definition *definition)
-{
-    name_index_init(index);
-    for (uint16_t i = 0; i < definition->treasure_count; i++)
-        name_index_add(index, &definition->treasures[i].id, i);
-    name_index_sort(index);
-}
-
 static void index_names(struct name_index *index, const struct definition_names *names)
 {
     name_index_init(index);
@@ -178,25 +170,19 @@ static void index_names(struct name_index *index, const struct definition_names 
 static void check_limit(bool was_limited, const struct treasure *after, uint16_t at,
                         struct definition_faults *faults)
 {
-    char field[48];
-    if (was_limited == (after->supply > 0))
-        return;
-    (void)snprintf(field, sizeof field, "treasures[%u].supply", (unsigned)at);
-    definition_fault(faults, field,
-                     was_limited ? fault_must_stay_limited() : fault_must_stay_unlimited());
+    if (was_limited != (after->supply > 0))
+        definition_fault(faults, TREASURE_FIELD(at, "supply"),
+                         was_limited ? fault_must_stay_limited() : fault_must_stay_unlimited());
 }
 
 /* Checks a treasure that an earlier version had and the active version omits. */
 static void check_return(const struct treasure *treasure, bool was_limited, uint16_t at,
                          uint32_t rules, struct definition_faults *faults)
 {
-    char field[48];
-    if (rules >= LEVEL_TREASURES_KEPT) {
+    if (rules >= LEVEL_TREASURES_KEPT)
         check_limit(was_limited, treasure, at, faults);
-        return;
-    }
-    (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)at);
-    definition_fault(faults, field, fault_id_retired(treasure->id.text));
+    else
+        definition_fault(faults, TREASURE_FIELD(at, "id"), fault_id_retired(treasure->id.text));
 }
 
 void definition_check_change(const struct definition *before, const struct definition *after,
@@ -206,9 +192,8 @@ void definition_check_change(const struct definition *before, const struct defin
     CHECK(names->count <= TREASURE_NUMBERS_MAX);
     CHECK(after->treasure_count <= TREASURES_MAX);
     struct name_index old, known;
-    name_index_init(&old);
+    name_index_treasures(&old, before);
     if (before != NULL) {
-        index_treasures(&old, before);
         if (!name_equal(&before->hunt, &after->hunt))
             definition_fault(faults, "hunt", fault_wrong_hunt__existing(before->hunt.text));
         if (before->plane != after->plane)
@@ -265,7 +250,7 @@ void definition_retire(const struct definition *before, const struct definition 
     CHECK(before->treasure_count <= TREASURES_MAX);
     CHECK(after->treasure_count <= TREASURES_MAX);
     struct name_index present;
-    index_treasures(&present, after);
+    name_index_treasures(&present, after);
     for (uint16_t i = 0; i < after->treasure_count; i++) {
         CHECK(after->treasures[i].number < names->count);
         names->retired[after->treasures[i].number] = false;

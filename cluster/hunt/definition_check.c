@@ -70,9 +70,7 @@ struct definition_position {
 static void fault_at(const struct definition_position *place, const char *field,
                      struct hunt_fault fault)
 {
-    char path[sizeof fault.field];
-    (void)snprintf(path, sizeof path, "%s%s", place->prefix, field);
-    definition_fault(place->faults, path, fault);
+    definition_fault(place->faults, fault_field("%s%s", place->prefix, field).text, fault);
 }
 
 static void check_text(const struct definition_position *place, const char *field, const char *text,
@@ -319,33 +317,24 @@ static void check_distinct(const struct definition *definition, struct definitio
     struct name_index index;
     bool numbered = false;
     uint8_t used[TREASURE_NUMBERS_MAX / 8] = {0};
-    char field[48];
-    name_index_init(&index);
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        numbered = numbered || treasure->number != 0;
-        if (treasure->id.text[0] != '\0')
-            name_index_add(&index, &treasure->id, i);
-    }
-    name_index_sort(&index);
+    name_index_treasures(&index, definition);
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        numbered = numbered || definition->treasures[i].number != 0;
 
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         const uint16_t first = name_index_find(&index, &treasure->id);
-        if (first < i) {
-            (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)i);
-            definition_fault(faults, field, fault_duplicate_id(first));
-        }
+        if (first < i)
+            definition_fault(faults, TREASURE_FIELD(i, "id"), fault_duplicate_id(first));
         if (!numbered)
             continue;
         const uint16_t number = treasure->number;
         const uint8_t bit = (uint8_t)(1u << number % 8u);
-        if (number >= TREASURE_NUMBERS_MAX || (used[number / 8] & bit) != 0) {
-            (void)snprintf(field, sizeof field, "treasures[%u].number", (unsigned)i);
-            definition_fault(faults, field, fault_inconsistent__number(TREASURE_NUMBERS_MAX));
-            continue;
-        }
-        used[number / 8] |= bit;
+        if (number >= TREASURE_NUMBERS_MAX || (used[number / 8] & bit) != 0)
+            definition_fault(faults, TREASURE_FIELD(i, "number"),
+                             fault_inconsistent__number(TREASURE_NUMBERS_MAX));
+        else
+            used[number / 8] |= bit;
     }
 }
 
@@ -394,16 +383,12 @@ static void check_codes(const struct definition *definition, struct definition_f
     uint16_t twins[TREASURES_MAX];
     find_twins(definition, twins);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        char field[48];
-        if (twins[i] == i)
-            continue;
-        (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
-                       code_key(&definition->treasures[i]));
+        const struct treasure *treasure = &definition->treasures[i];
         const char *key = code_key(&definition->treasures[twins[i]]);
-        definition_fault(faults, field,
-                         definition->treasures[i].answer_count > 0
-                             ? fault_duplicate_answer(twins[i], key)
-                             : fault_duplicate_code(twins[i], key));
+        if (twins[i] != i)
+            definition_fault(faults, TREASURE_FIELD(i, code_key(treasure)),
+                             treasure->answer_count > 0 ? fault_duplicate_answer(twins[i], key)
+                                                        : fault_duplicate_code(twins[i], key));
     }
 }
 
@@ -472,10 +457,7 @@ static void walk_step(struct definition_check_walk *walk)
     if (walk->colour[to] == COLOUR_NEW) {
         walk_enter(walk, to);
     } else if (walk->colour[to] == COLOUR_OPEN) {
-        char field[48];
-        (void)snprintf(field, sizeof field, "treasures[%u].requires[%u]", (unsigned)at,
-                       (unsigned)which);
-        definition_fault(walk->faults, field,
+        definition_fault(walk->faults, fault_field("treasures[%u].requires[%u]", at, which).text,
                          fault_cycle(walk->definition->treasures[to].id.text, treasure->id.text));
     }
 }

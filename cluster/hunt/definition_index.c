@@ -54,3 +54,13 @@ uint16_t name_index_find(const struct name_index *index, const struct name *name
         return NAME_INDEX_NONE;
     return index->entries[low].place;
 }
+
+void name_index_treasures(struct name_index *index, const struct definition *definition)
+{
+    name_index_init(index);
+    for (uint16_t i = 0; definition != NULL && i < definition->treasure_count; i++) {
+        if (definition->treasures[i].id.text[0] != '\0')
+            name_index_add(index, &definition->treasures[i].id, i);
+    }
+    name_index_sort(index);
+}

@@ -5,8 +5,7 @@
 
 #include <stdint.h>
 
-#include "cluster/base/bounds.h"
-#include "cluster/base/ids.h"
+#include "cluster/hunt/definition.h"
 
 #define NAME_INDEX_NONE UINT16_MAX
 
@@ -26,6 +25,10 @@ void name_index_add_text(struct name_index *index, const char *text, uint16_t pl
 
 /* Must be called after the last add and before the first find. */
 void name_index_sort(struct name_index *index);
+
+/* Makes a sorted index of the ids of at most TREASURES_MAX treasures, without the empty ones. NULL
+ * has none. */
+void name_index_treasures(struct name_index *index, const struct definition *definition);
 
 /* Returns the lowest `place` added with this name, or NAME_INDEX_NONE. */
 uint16_t name_index_find(const struct name_index *index, const struct name *name);

@@ -1,5 +1,6 @@
 #include "cluster/hunt/fault.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -61,4 +62,14 @@ size_t fault_code_length(const struct hunt_fault *fault)
 {
     const char *wording = strstr(fault->row, "__");
     return wording != NULL ? (size_t)(wording - fault->row) : strlen(fault->row);
+}
+
+struct fault_field fault_field(const char *format, ...)
+{
+    struct fault_field field;
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(field.text, sizeof field.text, format, arguments);
+    va_end(arguments);
+    return field;
 }

@@ -15,6 +15,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cluster/base/status.h"
+
 #define FAULT_ARGUMENTS_MAX 4
 
 struct fault_argument {
@@ -43,6 +45,13 @@ size_t fault_code_length(const struct hunt_fault *fault);
 
 /* Continues the message. If `clause` has a placeholder, `text` becomes a further argument. */
 void fault_append(struct hunt_fault *fault, const char *clause, const char *text);
+
+/* A formatted `field`. Like any value that a function returns, it lasts for the expression. */
+struct fault_field {
+    char text[sizeof((struct hunt_fault *)0)->field];
+};
+PRINTF_LIKE(1, 2) struct fault_field fault_field(const char *format, ...);
+#define TREASURE_FIELD(index, key) fault_field("treasures[%u].%s", (unsigned)(index), key).text
 
 /* --- For the tables --------------------------------------------------------------------------- */
 

@@ -1,12 +1,9 @@
 /* Validation of a definition's route and `one_of` groups. */
-#include <stdio.h>
 #include <string.h>
 
 #include "cluster/hunt/definition_index.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt/fault_table.h"
-
-#define FIELD_BYTES sizeof((struct hunt_fault *)0)->field
 
 struct stations_checker {
     const struct definition *definition;
@@ -14,12 +11,6 @@ struct stations_checker {
     struct name_index ids;
     struct definition_faults *faults;
 };
-
-static const char *treasure_field(char field[FIELD_BYTES], uint16_t place, const char *key)
-{
-    (void)snprintf(field, FIELD_BYTES, "treasures[%u].%s", (unsigned)place, key);
-    return field;
-}
 
 /* Returns the size of the group if `place` is its first member, and otherwise 0. */
 static uint32_t group_size(const struct stations *stations, uint16_t place)
@@ -35,15 +26,14 @@ static void check_group(const struct stations_checker *checker, uint16_t place)
 {
     const char *group = checker->definition->treasures[place].one_of;
     const uint32_t members = group_size(checker->stations, place);
-    char field[FIELD_BYTES];
+    const struct fault_field field = fault_field("treasures[%u].one_of", place);
     struct name name;
-    treasure_field(field, place, "one_of");
     if (name_set(&name, group, strlen(group)) != STATUS_OK)
-        definition_fault(checker->faults, field, fault_invalid_id(NAME_LENGTH_MAX));
+        definition_fault(checker->faults, field.text, fault_invalid_id(NAME_LENGTH_MAX));
     else if (name_index_find(&checker->ids, &name) != NAME_INDEX_NONE)
-        definition_fault(checker->faults, field, fault_duplicate_id__group());
+        definition_fault(checker->faults, field.text, fault_duplicate_id__group());
     else if (members != 0 && (members < ONE_OF_MIN || members > ONE_OF_MAX))
-        definition_fault(checker->faults, field,
+        definition_fault(checker->faults, field.text,
                          fault_group_size(ONE_OF_MIN, ONE_OF_MAX, group, members));
 }
 
@@ -64,23 +54,18 @@ static void check_treasure(const struct stations_checker *checker, uint16_t plac
     const struct definition *definition = checker->definition;
     const struct treasure *treasure = &definition->treasures[place];
     const char *key = blocking_key(treasure);
-    char field[FIELD_BYTES];
     if (checker->stations->treasures[place].station != STATIONS_NONE && key != NULL)
-        definition_fault(checker->faults, treasure_field(field, place, key),
-                         fault_station_blocks_route());
+        definition_fault(checker->faults, TREASURE_FIELD(place, key), fault_station_blocks_route());
     else if (treasure->one_of != NULL && treasure->supply > 0)
-        definition_fault(checker->faults, treasure_field(field, place, "supply"),
-                         fault_group_member());
+        definition_fault(checker->faults, TREASURE_FIELD(place, "supply"), fault_group_member());
     if (treasure->one_of != NULL)
         check_group(checker, place);
     for (uint16_t i = 0; i < treasure->requires_count && i < REQUIRES_MAX; i++) {
         const uint16_t required = treasure->requires[i];
-        if (required >= definition->treasure_count ||
-            definition->treasures[required].one_of == NULL)
-            continue;
-        (void)snprintf(field, sizeof field, "treasures[%u].requires[%u]", (unsigned)place,
-                       (unsigned)i);
-        definition_fault(checker->faults, field, fault_group_member());
+        if (required < definition->treasure_count && definition->treasures[required].one_of != NULL)
+            definition_fault(checker->faults,
+                             fault_field("treasures[%u].requires[%u]", place, i).text,
+                             fault_group_member());
     }
 }
 
@@ -89,15 +74,14 @@ static void check_station(const struct stations_checker *checker, uint16_t stati
     const struct definition *definition = checker->definition;
     const uint16_t first = checker->stations->first[station];
     const uint16_t member = name_index_find(&checker->ids, &definition->route.stations[station]);
-    char field[FIELD_BYTES];
-    (void)snprintf(field, sizeof field, "route.stations[%u]", (unsigned)station);
+    const struct fault_field field = fault_field("route.stations[%u]", station);
     if (first == STATIONS_NONE && member != NAME_INDEX_NONE)
-        definition_fault(checker->faults, field,
+        definition_fault(checker->faults, field.text,
                          fault_group_member__station(definition->treasures[member].one_of));
     else if (first == STATIONS_NONE)
-        definition_fault(checker->faults, field, fault_unknown_treasure__station());
+        definition_fault(checker->faults, field.text, fault_unknown_treasure__station());
     else if (checker->stations->treasures[first].station != station)
-        definition_fault(checker->faults, field, fault_listed_twice());
+        definition_fault(checker->faults, field.text, fault_listed_twice());
 }
 
 static void check_last(const struct stations_checker *checker)
@@ -114,19 +98,19 @@ static void check_start(const struct hunt_route *route, uint16_t at,
                         struct definition_faults *faults)
 {
     const struct route_start *start = &route->starts[at];
-    char player[PLAYER_TEXT_LENGTH + 1], field[FIELD_BYTES];
+    char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &start->player);
-    (void)snprintf(field, sizeof field, "route.starts.%s", player);
+    const struct fault_field field = fault_field("route.starts.%s", player);
     const int order =
         at > 0 ? player_id_compare(&route->starts[at - 1].player, &start->player) : -1;
     if (order >= 0)
-        definition_fault(faults, field,
+        definition_fault(faults, field.text,
                          order == 0 ? fault_listed_twice() : fault_inconsistent__starts());
     for (uint16_t i = 0; i < route->station_count; i++) {
         if (name_equal(&route->stations[i], &start->station))
             return;
     }
-    definition_fault(faults, field, fault_unknown_treasure__start());
+    definition_fault(faults, field.text, fault_unknown_treasure__start());
 }
 
 static void check_route(const struct stations_checker *checker)
@@ -171,11 +155,7 @@ void stations_check(const struct definition *definition, struct definition_fault
         .stations = &storage.stations,
         .faults = faults,
     };
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        if (definition->treasures[i].id.text[0] != '\0')
-            name_index_add(&checker.ids, &definition->treasures[i].id, i);
-    }
-    name_index_sort(&checker.ids);
+    name_index_treasures(&checker.ids, definition);
     if (has_route(&definition->route))
         check_route(&checker);
     for (uint16_t i = 0; i < definition->treasure_count; i++)

@@ -14,7 +14,6 @@
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_json.h"
-#include "cluster/hunt/fault_table.h"
 
 /* List. */
 

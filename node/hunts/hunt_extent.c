@@ -115,3 +115,47 @@ void hunt_extent_find_far(const struct definition *definition, uint32_t ret_km[T
             ret_km[i] = (uint32_t)(distance + 500) / 1000;
     }
 }
+
+/* In 1e-7 degrees. A hunt is rarely wider than NEAR, and a treasure is not plausibly FAR from the
+ * rest. */
+#define NEAR_DEGREES INT64_C(20000000)
+#define FAR_DEGREES  INT64_C(50000000)
+
+static int64_t apart(int32_t a, int32_t b)
+{
+    return llabs((int64_t)a - b);
+}
+
+/* Returns the median x or y of the `count` treasures that have a place. */
+static int32_t middle(const struct definition *definition, uint16_t count, bool of_x)
+{
+    int32_t values[TREASURES_MAX];
+    uint16_t at = 0;
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        if (!treasure->placeless)
+            values[at++] = of_x ? treasure->x : treasure->y;
+    }
+    CHECK(at == count);
+    qsort(values, count, sizeof values[0], compare);
+    return values[count / 2];
+}
+
+void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX])
+{
+    uint16_t count = 0;
+    CHECK(definition->treasure_count <= TREASURES_MAX);
+    memset(ret_swapped, 0, TREASURES_MAX * sizeof *ret_swapped);
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        count = (uint16_t)(count + !definition->treasures[i].placeless);
+    if (definition->plane != PLANE_GEO || count < 3)
+        return;
+    const int32_t x = middle(definition, count, true);
+    const int32_t y = middle(definition, count, false);
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        ret_swapped[i] = !treasure->placeless &&
+                         apart(treasure->x, x) + apart(treasure->y, y) >= FAR_DEGREES &&
+                         apart(treasure->y, x) + apart(treasure->x, y) <= NEAR_DEGREES;
+    }
+}

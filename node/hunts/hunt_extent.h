@@ -27,4 +27,8 @@ struct hunt_extent hunt_extent_measure(const struct definition *definition);
  * outlier, and 0 otherwise. It takes three positions to tell. */
 void hunt_extent_find_far(const struct definition *definition, uint32_t ret_km[TREASURES_MAX]);
 
+/* Marks the treasures that are far from the others, but would be among them with latitude and
+ * longitude swapped. */
+void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
+
 #endif

@@ -1,13 +1,11 @@
 #include "node/hunts/hunt_file.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_display.h"
-#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_keys.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_file_route.h"
@@ -29,9 +27,9 @@ static enum status read_emoji(struct section *section)
             emoji->length = (uint8_t)length;
             memcpy(emoji->text, text, length + 1);
         } else {
-            char key[24];
-            (void)snprintf(key, sizeof key, "reactions[%u]", (unsigned)definition->emoji_count);
-            section_fault(section, item->line, key, fault_invalid_reaction__file(EMOJI_BYTES_MAX));
+            section_fault(section, item->line,
+                          fault_field("reactions[%u]", definition->emoji_count).text,
+                          fault_invalid_reaction__file(EMOJI_BYTES_MAX));
         }
         definition->emoji_count++;
     }
@@ -58,13 +56,12 @@ static enum status read_public(struct section *section)
     const struct tree_node *list = section_get_list(section, "public");
     const struct tree_node *item = list != NULL ? list->first : NULL;
     for (uint32_t at = 0; item != NULL; item = item->next, at++) {
-        char key[24];
         const char *word = section_word(section, item);
-        (void)snprintf(key, sizeof key, "public[%u]", (unsigned)at);
         if (word != NULL && strcmp(word, "finds") == 0)
             section->definition->public_finds = true;
         else
-            section_fault(section, item->line, key, fault_invalid_choice__single("finds"));
+            section_fault(section, item->line, fault_field("public[%u]", at).text,
+                          fault_invalid_choice__single("finds"));
     }
     return STATUS_OK;
 }
@@ -114,7 +111,7 @@ static void add_uncovered(const struct tree *tree, const struct definition_fault
     for (uint32_t i = 0; i < listed; i++) {
         const struct hunt_fault *fault = &found->list[i];
         if (!covered[i])
-            hunt_fault(faults, tree_line(tree, fault->field), fault->field, *fault);
+            hunt_fault_in(faults, tree, fault->field, *fault);
     }
     faults->count += found->count - listed;
 }
@@ -241,22 +238,16 @@ static void tree_close(const struct hunt_file *file, struct tree *tree)
         tree_free(tree);
 }
 
-static void add_listed(const struct hunt_file *file, const struct hunt_fault *list, uint32_t count,
-                       struct hunt_faults *faults)
-{
-    struct tree *tree = tree_open(file);
-    for (uint32_t i = 0; i < count; i++)
-        hunt_fault(faults, tree != NULL ? tree_line(tree, list[i].field) : 0, list[i].field,
-                   list[i]);
-    tree_close(file, tree);
-}
-
 void hunt_file_add(const struct hunt_file *file, const struct definition_faults *found,
                    struct hunt_faults *faults)
 {
     const uint32_t listed = found->count < found->capacity ? found->count : found->capacity;
-    if (listed > 0)
-        add_listed(file, found->list, listed, faults);
+    struct tree *tree = listed > 0 ? tree_open(file) : NULL;
+    for (uint32_t i = 0; i < listed; i++) {
+        const struct hunt_fault *fault = &found->list[i];
+        hunt_fault(faults, tree != NULL ? tree_line(tree, fault->field) : 0, fault->field, *fault);
+    }
+    tree_close(file, tree);
     faults->count += found->count - listed;
 }
 

@@ -42,3 +42,9 @@ void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field,
     (void)snprintf(fault.field, sizeof fault.field, "%s", field);
     faults->list[at] = fault;
 }
+
+void hunt_fault_in(struct hunt_faults *faults, const struct tree *tree, const char *field,
+                   struct hunt_fault fault)
+{
+    hunt_fault(faults, tree_line(tree, field), field, fault);
+}

@@ -4,7 +4,8 @@
 
 #include <stdint.h>
 
-#include "cluster/hunt/fault.h"
+#include "cluster/hunt/fault_table.h"
+#include "node/base/tree.h"
 
 /* Errors beyond this limit are only counted. */
 #define HUNT_FAULTS_MAX 1000
@@ -22,5 +23,9 @@ void hunt_faults_fini(struct hunt_faults *faults);
 /* Adds a fault at this line and field. If it cannot be stored, it is only counted. */
 void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field,
                 struct hunt_fault fault);
+
+/* Likewise, at the line of the field in `tree`. */
+void hunt_fault_in(struct hunt_faults *faults, const struct tree *tree, const char *field,
+                   struct hunt_fault fault);
 
 #endif

@@ -1,12 +1,10 @@
-#include "node/hunts/hunt_file_game_notes.h"
+#include "node/hunts/hunt_file_notes.h"
 
-#include <stdio.h>
+#include <ctype.h>
 #include <string.h>
 
 #include "node/hunts/hunt_display.h"
-#include "node/hunts/hunt_file_notes.h"
 #include "proto/answer_code.h"
-#include "cluster/hunt/fault_table.h"
 
 #define DIGITS "0123456789"
 
@@ -20,9 +18,7 @@ struct noted_treasure {
 
 static void note(const struct noted_treasure *noted, const char *key, struct hunt_fault fault)
 {
-    char field[48];
-    (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)noted->at, key);
-    hunt_fault(noted->notes, tree_line(noted->tree, field), field, fault);
+    hunt_fault_in(noted->notes, noted->tree, TREASURE_FIELD(noted->at, key), fault);
 }
 
 /* --- Answers ---------------------------------------------------------------------------------- */
@@ -36,18 +32,13 @@ bool hunt_has_answers(const struct definition *definition)
     return false;
 }
 
-static bool is_digit(char byte)
-{
-    return byte >= '0' && byte <= '9';
-}
-
 /* Matches 3.14, 1/2, 12:30 and -5. */
 static bool has_punctuated_number(const char *text)
 {
     for (const char *at = text; *at != '\0'; at++) {
         const bool first = at == text;
-        if (strchr(first ? "-." : "-.,/:", *at) != NULL && is_digit(at[1]) &&
-            (first || is_digit(at[-1])))
+        if (strchr(first ? "-." : "-.,/:", *at) != NULL && isdigit((unsigned char)at[1]) &&
+            (first || isdigit((unsigned char)at[-1])))
             return true;
     }
     return false;
@@ -59,7 +50,7 @@ static bool is_split_number(const struct tree_node *item)
     const struct tree_node *next = item->next;
     const size_t digits = strspn(item->word, "-" DIGITS);
     return item->plain && item->word[digits] == '\0' && next != NULL && next->line == item->line &&
-           next->column == item->column + digits + 1 && is_digit(next->word[0]);
+           next->column == item->column + digits + 1 && isdigit((unsigned char)next->word[0]);
 }
 
 static bool accepts(const struct treasure *treasure, const char *text)
@@ -91,11 +82,8 @@ static void note_treasure_answers(const struct noted_treasure *noted, const stru
 {
     const bool listed = node->kind == TREE_LIST;
     const struct tree_node *item = listed ? node->first : node;
-    for (uint16_t i = 0; i < noted->treasure->answer_count; i++, item = item->next) {
-        char key[24];
-        (void)snprintf(key, sizeof key, "answers[%u]", (unsigned)i);
-        note_answer(noted, key, item, listed);
-    }
+    for (uint16_t i = 0; i < noted->treasure->answer_count; i++, item = item->next)
+        note_answer(noted, fault_field("answers[%u]", i).text, item, listed);
     if (accepts(noted->treasure, noted->treasure->title))
         note(noted, "title", fault_reveals_answer());
     if (accepts(noted->treasure, noted->treasure->id.text))
@@ -116,9 +104,9 @@ void hunt_note_answers(const struct tree *tree, const struct definition *definit
             note_treasure_answers(&noted, tree_member(item, "answers"));
     }
     if (definition->rate_claims == 0)
-        hunt_fault(notes, tree_line(tree, "rate"), "rate", fault_no_rate__answers());
+        hunt_fault_in(notes, tree, "rate", fault_no_rate__answers());
     if (definition->player_timing)
-        hunt_fault(notes, tree_line(tree, "timing"), "timing", fault_backdated_answers());
+        hunt_fault_in(notes, tree, "timing", fault_backdated_answers());
 }
 
 /* --- Display content -------------------------------------------------------------------------- */
@@ -126,13 +114,13 @@ void hunt_note_answers(const struct tree *tree, const struct definition *definit
 /* One note covers several findings, so that it does not bury the others. */
 struct noted_findings {
     unsigned count;
-    char field[48]; /* of the first */
+    struct fault_field first;
 };
 
 static void found(struct noted_findings *findings, const char *field)
 {
     if (findings->count++ == 0)
-        (void)snprintf(findings->field, sizeof findings->field, "%s", field);
+        findings->first = fault_field("%s", field);
 }
 
 static void note_area(const struct noted_treasure *noted, enum plane plane)
@@ -153,21 +141,17 @@ static void note_outside(const struct tree *tree, const struct definition *defin
     struct noted_findings outside = {0};
     unsigned placed = 0;
     for (uint16_t i = 0; map->has_bounds && i < definition->treasure_count; i++) {
-        char field[32];
         struct hunt_point point;
         if (!treasure_locate(&point, definition->plane, &definition->treasures[i]))
             continue;
         placed++;
-        (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
-                       definition->treasures[i].placeless ? "area" : "at");
         if (!hunt_map_contains(map, point))
-            found(&outside, field);
+            found(&outside, TREASURE_FIELD(i, definition->treasures[i].placeless ? "area" : "at"));
     }
     if (outside.count > 1 && outside.count == placed)
-        hunt_fault(notes, tree_line(tree, "map.bounds"), "map.bounds", fault_map_empty());
+        hunt_fault_in(notes, tree, "map.bounds", fault_map_empty());
     else if (outside.count > 0 && !map->tiles)
-        hunt_fault(notes, tree_line(tree, outside.field), outside.field,
-                   fault_outside_map(outside.count - 1));
+        hunt_fault_in(notes, tree, outside.first.text, fault_outside_map(outside.count - 1));
 }
 
 void hunt_note_display(const struct tree *tree, const struct definition *definition,
@@ -176,7 +160,7 @@ void hunt_note_display(const struct tree *tree, const struct definition *definit
     struct hunt_display display;
     hunt_display_unpack(&display, definition);
     if (display.look.teams && definition->max_speed > 0)
-        hunt_fault(notes, tree_line(tree, "max_speed"), "max_speed", fault_team_speed());
+        hunt_fault_in(notes, tree, "max_speed", fault_team_speed());
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         note_area(&(struct noted_treasure){tree, notes, &definition->treasures[i], i},
                   definition->plane);
@@ -195,13 +179,11 @@ void hunt_note_pictures(const struct definition *definition,
     if (display.map.picture[0] != '\0' && !has_file(context, display.map.picture))
         found(&missing, "map.picture");
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        char field[32];
         struct treasure_display shown;
         treasure_display_unpack(&shown, definition->plane, &definition->treasures[i]);
-        (void)snprintf(field, sizeof field, "treasures[%u].picture", (unsigned)i);
         if (shown.picture[0] != '\0' && !has_file(context, shown.picture))
-            found(&missing, field);
+            found(&missing, TREASURE_FIELD(i, "picture"));
     }
     if (missing.count > 0)
-        hunt_fault(notes, 0, missing.field, fault_picture_missing(missing.count - 1));
+        hunt_fault(notes, 0, missing.first.text, fault_picture_missing(missing.count - 1));
 }

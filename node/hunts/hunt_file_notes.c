@@ -1,25 +1,15 @@
 #include "node/hunts/hunt_file_notes.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "node/hunts/hunt_extent.h"
-#include "node/hunts/hunt_file_game_notes.h"
-#include "node/hunts/hunt_file_play_notes.h"
-#include "node/hunts/hunt_route_notes.h"
-#include "cluster/hunt/fault_table.h"
 
 static void note_remark(const struct tree_node *map, const char *key, const char *path,
                         struct hunt_faults *notes)
 {
-    char field[80];
     const struct tree_node *node = map != NULL ? tree_member(map, key) : NULL;
-    if (node == NULL || !node->remark)
-        return;
-    (void)snprintf(field, sizeof field, "%s%s", path, key);
-    hunt_fault(notes, node->line, field, fault_cut_by_comment());
+    if (node != NULL && node->remark)
+        hunt_fault(notes, node->line, fault_field("%s%s", path, key).text, fault_cut_by_comment());
 }
 
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
@@ -31,82 +21,22 @@ void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
     note_remark(tree_member(tree->root, "look"), "farewell", "look.", notes);
     for (const struct tree_node *item = treasures != NULL ? treasures->first : NULL; item != NULL;
          item = item->next) {
-        char path[32];
-        (void)snprintf(path, sizeof path, "treasures[%u].", at++);
-        note_remark(item, "title", path, notes);
-        note_remark(item, "hint", path, notes);
-        note_remark(item, "question", path, notes);
+        const struct fault_field path = fault_field("treasures[%u].", at++);
+        note_remark(item, "title", path.text, notes);
+        note_remark(item, "hint", path.text, notes);
+        note_remark(item, "question", path.text, notes);
     }
 }
 
 /* --- Places ----------------------------------------------------------------------------------- */
-
-/* In 1e-7 degrees. A hunt is rarely wider than NEAR, and a treasure is not plausibly FAR from the
- * rest. */
-#define NEAR_DEGREES INT64_C(20000000)
-#define FAR_DEGREES  INT64_C(50000000)
-
-static int compare(const void *left, const void *right)
-{
-    const int32_t a = *(const int32_t *)left;
-    const int32_t b = *(const int32_t *)right;
-    return (a > b) - (a < b);
-}
-
-static int32_t median(int32_t *values, uint16_t count)
-{
-    qsort(values, count, sizeof *values, compare);
-    return values[count / 2];
-}
-
-static int64_t apart(int32_t a, int32_t b)
-{
-    return llabs((int64_t)a - b);
-}
-
-/* Returns the median x or y of the `count` treasures that have a place. */
-static int32_t middle(const struct definition *definition, uint16_t count, bool of_x)
-{
-    int32_t values[TREASURES_MAX];
-    uint16_t at = 0;
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        if (!treasure->placeless)
-            values[at++] = of_x ? treasure->x : treasure->y;
-    }
-    CHECK(at == count);
-    return median(values, count);
-}
-
-void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX])
-{
-    uint16_t count = 0;
-    CHECK(definition->treasure_count <= TREASURES_MAX);
-    memset(ret_swapped, 0, TREASURES_MAX * sizeof *ret_swapped);
-    for (uint16_t i = 0; i < definition->treasure_count; i++)
-        count = (uint16_t)(count + !definition->treasures[i].placeless);
-    if (definition->plane != PLANE_GEO || count < 3)
-        return;
-    const int32_t x = middle(definition, count, true);
-    const int32_t y = middle(definition, count, false);
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        ret_swapped[i] = !treasure->placeless &&
-                         apart(treasure->x, x) + apart(treasure->y, y) >= FAR_DEGREES &&
-                         apart(treasure->y, x) + apart(treasure->x, y) <= NEAR_DEGREES;
-    }
-}
 
 /* Only a note, because players keep the reactions that an earlier version allowed. */
 static void note_locked(const struct tree *tree, const struct definition *definition,
                         struct hunt_faults *notes)
 {
     for (uint16_t i = 0; definition->emoji_count == 0 && i < definition->treasure_count; i++) {
-        char field[32];
-        if (definition->treasures[i].unlock_reactions == 0)
-            continue;
-        (void)snprintf(field, sizeof field, "treasures[%u].unlock", (unsigned)i);
-        hunt_fault(notes, tree_line(tree, field), field, fault_unlock_impossible());
+        if (definition->treasures[i].unlock_reactions > 0)
+            hunt_fault_in(notes, tree, TREASURE_FIELD(i, "unlock"), fault_unlock_impossible());
     }
 }
 
@@ -118,13 +48,10 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
     hunt_find_swapped(definition, swapped);
     hunt_extent_find_far(definition, far_km);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        char field[32];
-        if (!swapped[i] && far_km[i] == 0)
-            continue;
-        (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
-                       definition->treasures[i].placeless ? "area" : "at");
-        hunt_fault(notes, tree_line(tree, field), field,
-                   swapped[i] ? fault_swapped() : fault_far_away());
+        const char *key = definition->treasures[i].placeless ? "area" : "at";
+        if (swapped[i] || far_km[i] > 0)
+            hunt_fault_in(notes, tree, TREASURE_FIELD(i, key),
+                          swapped[i] ? fault_swapped() : fault_far_away());
     }
     note_locked(tree, definition, notes);
 }
@@ -169,16 +96,13 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
     uint16_t codes = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct code *code = &definition->treasures[i].code;
-        char field[32];
         codes = (uint16_t)(codes + code_given(code));
-        if (!code_given(code) || !is_short(code))
-            continue;
-        (void)snprintf(field, sizeof field, "treasures[%u].code", (unsigned)i);
-        hunt_fault(notes, tree_line(tree, field), field, fault_short_code());
+        if (code_given(code) && is_short(code))
+            hunt_fault_in(notes, tree, TREASURE_FIELD(i, "code"), fault_short_code());
     }
     /* With answers, hunt_note_answers asks for `rate`. */
     if (codes > 0 && definition->rate_claims == 0 && !hunt_has_answers(definition))
-        hunt_fault(notes, tree_line(tree, "rate"), "rate", rate_warning(definition));
+        hunt_fault_in(notes, tree, "rate", rate_warning(definition));
 }
 
 /* --- Ids -------------------------------------------------------------------------------------- */
@@ -231,14 +155,11 @@ uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles
 static void note_ids(const struct tree *tree, const struct definition *definition,
                      struct hunt_faults *notes)
 {
-    char field[32];
     uint16_t first = 0;
     const uint16_t count = hunt_count_telling_ids(definition, true, &first);
-    if (count == 0)
-        return;
-    (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)first);
-    hunt_fault(notes, tree_line(tree, field), field,
-               fault_id_reveals_place(definition->treasures[first].id.text, count - 1));
+    if (count > 0)
+        hunt_fault_in(notes, tree, TREASURE_FIELD(first, "id"),
+                      fault_id_reveals_place(definition->treasures[first].id.text, count - 1));
 }
 
 /* --- Joining ---------------------------------------------------------------------------------- */
@@ -256,13 +177,12 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
     if (join->closed)
         return;
     if (strlen(join->code.text) < JOIN_CODE_SAFE_LENGTH)
-        hunt_fault(notes, tree_line(tree, "join.code"), "join.code",
-                   fault_short_join_code(JOIN_CODE_SAFE_LENGTH));
+        hunt_fault_in(notes, tree, "join.code", fault_short_join_code(JOIN_CODE_SAFE_LENGTH));
     if (join->max == 0)
         hunt_fault(notes, tree_line(tree, "join"), "join.max", fault_no_join_max());
     /* Answers always call for `rate`, and no key makes them unguessable. */
     if (definition->rate_claims > 0 && has_guessable(definition) && !hunt_has_answers(definition))
-        hunt_fault(notes, tree_line(tree, "rate"), "rate", fault_rate_per_player());
+        hunt_fault_in(notes, tree, "rate", fault_rate_per_player());
 }
 
 void hunt_note_change(const struct definition *before, const struct definition *after,

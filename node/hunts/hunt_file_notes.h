@@ -12,9 +12,6 @@
 /* Warns about an unquoted text that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 
-/* Marks the treasures that are far from the others, but would be among them with latitude and
- * longitude swapped. */
-void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
 
 /* Warns about treasures that nobody will reach: those that are swapped or far from the others, and
  * those with `unlock` in a hunt without `reactions`. */
@@ -29,8 +26,8 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
 #define JOIN_CODE_SAFE_LENGTH 12
 
 /* Warns about what strangers can do in a hunt with `join`: guess its code, fill the cluster, evade
- * `rate` by joining again, and read hidden places from their ids. Also adds the notes of
- * hunt_file_play_notes.h. */
+ * `rate` by joining again, and read hidden places from their ids. Also calls hunt_note_unplayable
+ * and hunt_note_offline. */
 void hunt_note_join(const struct tree *tree, const struct definition *definition,
                     struct hunt_faults *notes);
 
@@ -44,5 +41,36 @@ uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles
  * for a new hunt. These notes have no line. */
 void hunt_note_change(const struct definition *before, const struct definition *after,
                       struct hunt_faults *notes);
+
+bool hunt_has_answers(const struct definition *definition);
+
+/* Warns about answers that are easy to guess, or that are not compared as they seem to be. */
+void hunt_note_answers(const struct tree *tree, const struct definition *definition,
+                       struct hunt_faults *notes);
+
+/* Warns about teams with a speed limit, areas that give their place away, and treasures outside
+ * the map. */
+void hunt_note_display(const struct tree *tree, const struct definition *definition,
+                       struct hunt_faults *notes);
+
+/* Warns about the pictures for which `has_file` returns false. It gets `context` and a SHA-256 in
+ * lower-case hex. One note without a line covers all of them. */
+void hunt_note_pictures(const struct definition *definition,
+                        bool (*has_file)(const void *context, const char *hash),
+                        const void *context, struct hunt_faults *notes);
+
+/* Warns about the treasures of a flat hunt that can be neither tapped on the map nor found with a
+ * code alone. One note covers all of them. */
+void hunt_note_unplayable(const struct tree *tree, const struct definition *definition,
+                          struct hunt_faults *notes);
+
+/* Warns about settings under which finds made offline arrive slowly, or expire. */
+void hunt_note_offline(const struct tree *tree, const struct definition *definition,
+                       struct hunt_faults *notes);
+
+/* Warns, without a line, if `after` changes the routes or `one_of` treasures of players on their
+ * way. */
+void hunt_note_route_change(const struct definition *before, const struct definition *after,
+                            struct hunt_faults *notes);
 
 #endif

@@ -1,13 +1,10 @@
-#include "node/hunts/hunt_file_play_notes.h"
+#include "node/hunts/hunt_file_notes.h"
 
 #include <math.h>
 #include <stdbool.h>
-#include <stdio.h>
 
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_display.h"
-#include "node/hunts/hunt_file_game_notes.h"
-#include "cluster/hunt/fault_table.h"
 
 /* --- The map of a flat hunt ------------------------------------------------------------------- */
 
@@ -112,10 +109,8 @@ void hunt_note_unplayable(const struct tree *tree, const struct definition *defi
         CHECK(first < definition->treasure_count);
     }
     CHECK(!is_reachable(&box, &definition->treasures[first]));
-    char field[32];
-    (void)snprintf(field, sizeof field, "treasures[%u]", (unsigned)first);
-    hunt_fault(notes, tree_line(tree, field), field,
-               has_map(&box) ? fault_unreachable__view(left - 1) : fault_unreachable(left - 1));
+    hunt_fault_in(notes, tree, fault_field("treasures[%u]", first).text,
+                  has_map(&box) ? fault_unreachable__view(left - 1) : fault_unreachable(left - 1));
 }
 
 /* --- Offline finds ---------------------------------------------------------------------------- */
@@ -145,6 +140,5 @@ void hunt_note_offline(const struct tree *tree, const struct definition *definit
                    definition->rate_claims > 0 ? fault_rate_delays_finds(needed_ms)
                                                : fault_speed_delays_finds(needed_ms));
     if (expires)
-        hunt_fault(notes, tree_line(tree, "claim_ttl_ms"), "claim_ttl_ms",
-                   fault_short_ttl(needed_ms));
+        hunt_fault_in(notes, tree, "claim_ttl_ms", fault_short_ttl(needed_ms));
 }

@@ -25,10 +25,9 @@ const char *quoted(char text[QUOTED_BYTES], const char *from)
 void section_fault(const struct section *section, uint32_t line, const char *key,
                    struct hunt_fault fault)
 {
-    char field[sizeof fault.field];
     char shown[QUOTED_BYTES];
-    (void)snprintf(field, sizeof field, "%s%s", section->path, quoted(shown, key));
-    hunt_fault(section->faults, line, field, fault);
+    hunt_fault(section->faults, line, fault_field("%s%s", section->path, quoted(shown, key)).text,
+               fault);
 }
 
 /* --- Commas inside { } ------------------------------------------------------------------------ */

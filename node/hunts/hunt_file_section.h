@@ -9,7 +9,6 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
-#include "cluster/hunt/fault_table.h"
 #include "cluster/hunt/hunt_key.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"

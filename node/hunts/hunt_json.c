@@ -13,6 +13,15 @@ static bool set(json_t *object, const char *key, json_t *value)
     return json_object_set_new(object, key, value) == 0;
 }
 
+/* Returns the value, or frees it and returns NULL. */
+static json_t *kept_if(bool ok, json_t *value)
+{
+    if (ok)
+        return value;
+    json_decref(value);
+    return NULL;
+}
+
 /* A JSON object that is being filled. The outer one owns it, so a failure leaks nothing. */
 struct printing {
     json_t *object;
@@ -139,54 +148,36 @@ const json_t *hunt_json_find(const json_t *hunt, const struct hunt_key *key)
 json_t *hunt_json(const struct definition *definition)
 {
     json_t *object = json_object();
-    if (print_owner((struct printing){object, definition, definition, NULL}, hunt_keys,
-                    definition->display))
-        return object;
-    json_decref(object);
-    return NULL;
+    const struct printing to = {object, definition, definition, NULL};
+    return kept_if(print_owner(to, hunt_keys, definition->display), object);
 }
 
 json_t *hunt_fault_arguments_json(const struct hunt_fault *fault)
 {
     json_t *object = json_object();
-    for (uint8_t i = 0; object != NULL && i < fault->argument_count; i++) {
-        const struct fault_argument *argument = &fault->arguments[i];
-        json_t *value = argument->is_text
-                            ? json_stringn(fault->detail + argument->start, argument->length)
-                            : json_integer(argument->number);
-        if (json_object_setn_new(object, argument->name, strcspn(argument->name, "}"), value) !=
-            0) {
-            json_decref(object);
-            object = NULL;
-        }
+    bool ok = true;
+    for (uint8_t i = 0; ok && i < fault->argument_count; i++) {
+        const struct fault_argument *one = &fault->arguments[i];
+        json_t *value = one->is_text ? json_stringn(fault->detail + one->start, one->length)
+                                     : json_integer(one->number);
+        ok = json_object_setn_new(object, one->name, strcspn(one->name, "}"), value) == 0;
     }
-    return object;
-}
-
-/* Appends one fault, omitting members that do not apply. */
-static bool append_fault(json_t *errors, const struct hunt_fault *fault)
-{
-    json_t *error = json_object();
-    bool ok = error != NULL;
-    if (fault->line > 0)
-        ok = ok && json_object_set_new(error, "line", json_integer(fault->line)) == 0;
-    if (fault->field[0] != '\0')
-        ok = ok && json_object_set_new(error, "field", json_string(fault->field)) == 0;
-    ok = ok && json_object_set_new(error, "detail", json_string(fault->detail)) == 0 &&
-         json_object_set_new(error, "code", json_stringn(fault->row, fault_code_length(fault))) ==
-             0 &&
-         json_object_set_new(error, "args", hunt_fault_arguments_json(fault)) == 0;
-    return json_array_append_new(errors, error) == 0 && ok;
+    return kept_if(ok, object);
 }
 
 json_t *hunt_faults_json(const struct hunt_faults *faults)
 {
-    json_t *errors = json_array();
-    bool ok = errors != NULL;
-    for (uint32_t i = 0; ok && i < faults->listed; i++)
-        ok = append_fault(errors, &faults->list[i]);
-    if (ok)
-        return errors;
-    json_decref(errors);
-    return NULL;
+    json_t *list = json_array();
+    bool ok = true;
+    for (uint32_t i = 0; ok && i < faults->listed; i++) {
+        const struct hunt_fault *fault = &faults->list[i];
+        json_t *item = json_object();
+        ok = json_array_append_new(list, item) == 0 &&
+             (fault->line == 0 || set(item, "line", json_integer(fault->line))) &&
+             (fault->field[0] == '\0' || set(item, "field", json_string(fault->field))) &&
+             set(item, "detail", json_string(fault->detail)) &&
+             set(item, "code", json_stringn(fault->row, fault_code_length(fault))) &&
+             set(item, "args", hunt_fault_arguments_json(fault));
+    }
+    return kept_if(ok, list);
 }

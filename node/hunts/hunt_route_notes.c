@@ -1,11 +1,9 @@
-#include "node/hunts/hunt_route_notes.h"
+#include "node/hunts/hunt_file_notes.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "cluster/hunt/definition_index.h"
 #include "cluster/hunt/route_starts.h"
-#include "cluster/hunt/fault_table.h"
 
 /* --- The route -------------------------------------------------------------------------------- */
 
@@ -88,10 +86,7 @@ static const struct treasure *find_extra_member(const struct definition *definit
                                                 const struct definition *other)
 {
     struct name_index ids;
-    name_index_init(&ids);
-    for (uint16_t i = 0; i < other->treasure_count; i++)
-        name_index_add(&ids, &other->treasures[i].id, i);
-    name_index_sort(&ids);
+    name_index_treasures(&ids, other);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *member = &definition->treasures[i];
         if (member->one_of == NULL)
@@ -111,12 +106,9 @@ void hunt_note_route_change(const struct definition *before, const struct defini
     if (key != NULL)
         hunt_fault(notes, 0, key, fault_route_changed());
     const struct treasure *added = find_extra_member(after, before);
-    if (added != NULL) {
-        char field[32];
-        (void)snprintf(field, sizeof field, "treasures[%u].one_of",
-                       (unsigned)(added - after->treasures));
-        hunt_fault(notes, 0, field, fault_group_changed());
-    }
+    if (added != NULL)
+        hunt_fault(notes, 0, TREASURE_FIELD(added - after->treasures, "one_of"),
+                   fault_group_changed());
     const struct treasure *removed = find_extra_member(before, after);
     if (removed != NULL)
         hunt_fault(notes, 0, "treasures", fault_group_changed__left(removed->id.text));

@@ -137,14 +137,6 @@ static bool same_treasure(const struct definition *before, const struct treasure
            same_requires(before, a, after, b);
 }
 
-static void index_ids(struct name_index *index, const struct definition *definition)
-{
-    name_index_init(index);
-    for (uint16_t i = 0; definition != NULL && i < definition->treasure_count; i++)
-        name_index_add(index, &definition->treasures[i].id, i);
-    name_index_sort(index);
-}
-
 /* Writes the ids that are in `definition` but not in `other`. */
 static void write_missing(struct json_text *text, const char *key,
                           const struct definition *definition, const struct name_index *other)
@@ -199,10 +191,10 @@ void hunt_summary_write_change(struct json_text *text, const struct definition *
                                const struct definition *after)
 {
     struct name_index ids;
-    index_ids(&ids, before);
+    name_index_treasures(&ids, before);
     write_missing(text, "added", after, &ids);
     write_changed(text, before, &ids, after);
-    index_ids(&ids, after);
+    name_index_treasures(&ids, after);
     write_missing(text, "removed", before, &ids);
     if (before != NULL)
         write_changed_keys(text, before, after);

@@ -17,10 +17,8 @@ void places_report(struct hunt_faults *list, uint32_t line, const char *name,
                    struct hunt_fault fault)
 {
     char shown[QUOTED_BYTES];
-    char field[QUOTED_BYTES + 2] = "";
-    if (name[0] != '\0')
-        (void)snprintf(field, sizeof field, "\"%s\"", quoted(shown, name));
-    hunt_fault(list, line, field, fault);
+    const struct fault_field field = fault_field("\"%s\"", quoted(shown, name));
+    hunt_fault(list, line, name[0] != '\0' ? field.text : "", fault);
 }
 
 /* --- Conversion ------------------------------------------------------------------------------- */

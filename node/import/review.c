@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/hunts/hunt_extent.h"
-#include "node/hunts/hunt_file_notes.h"
 
 /* In 1e-7 degrees: a spreadsheet shows a sum with two decimals or more, and a mean with as many as
  * the places have. */

@@ -2,11 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/hunt/fault_table.h"
 #include "cluster/hunt/phase.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file.h"
-#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
@@ -68,11 +66,6 @@ struct outcome_of_put {
     bool kept_unlisted;
 };
 
-static void note_kept_unlisted(struct hunt_faults *notes)
-{
-    hunt_fault(notes, 0, "listed", fault_stays_unlisted());
-}
-
 /* Returns false only if the newest board shows that the hunt has no players. */
 static bool may_have_players(const struct cluster *cluster, const struct hunt *hunt)
 {
@@ -112,7 +105,7 @@ static void write_change(struct json_text *text, const struct node *node,
     hunt_note_change(put->before, put->after, &notes);
     note_reopening(node, put->before, put->after, &notes);
     if (put->kept_unlisted)
-        note_kept_unlisted(&notes);
+        hunt_fault(&notes, 0, "listed", fault_stays_unlisted());
     if (notes.listed > 0)
         hunt_summary_write_notes(text, &notes);
     hunt_faults_fini(&notes);
@@ -289,7 +282,7 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     hunt_note_change(before, definition, &reading->notes);
     note_reopening(call->routes->node, before, definition, &reading->notes);
     if (reading->kept_unlisted)
-        note_kept_unlisted(&reading->notes);
+        hunt_fault(&reading->notes, 0, "listed", fault_stays_unlisted());
     hunt_note_pictures(definition, has_file, hunt, &reading->notes);
     json_text_object(&text);
     json_text_add_string(&text, "hunt", definition->hunt.text);

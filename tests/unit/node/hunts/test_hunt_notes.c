@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
-#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "tests/lib/test.h"
 
