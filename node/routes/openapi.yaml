@@ -3165,7 +3165,7 @@ components:
       required: [level]
       properties:
         level: { $ref: "#/components/schemas/Level" }
-        args: { $ref: "#/components/schemas/FaultArguments", description: Those of the fault `needs_level`. }
+        args: { $ref: "#/components/schemas/FaultArguments", required: [feature, needed, level], description: Those of `needs_level`. }
       unevaluatedProperties: false
 
     # Actions.
@@ -4109,7 +4109,10 @@ components:
         wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
-      additionalProperties: { oneOf: [{ type: integer }, { type: string }] }
+      additionalProperties: false
+      patternProperties:
+        "^(bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|min|more|needed|ttl_ms|value)$": { type: integer }
+        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|reason|rest|second|source|suggestion)$": { type: string }
       description: |
         The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
         are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.

@@ -79,6 +79,9 @@ def description(root: Path) -> Iterator[str]:
                                  ("FaultArguments", "Integers:", fill("Integers: ", numbers, ".")),
                                  ("FaultArguments", "By code:", fill("By code: ", signatures, "."))]:
         text = re.sub(rf"(\n    {schema}:\n(?:.*\n)*?) {{8}}{start}.*\n(?: {{8}}.*\n)*", rf"\g<1>{lines}", text, 1)
+    for kind, schema in [("number", "integer"), ("text", "string")]:
+        names = "|".join(sorted(name for name in types if types[name] == kind))
+        text = re.sub(rf'"\^\([\w|]*\)\$"(?=: {{ type: {schema} }})', f'"^({names})$"', text, 1)
     yield text.removesuffix("\n")
 
 

@@ -26,6 +26,7 @@ OPTIONAL = {
     "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
     "colour", "logo", "welcome", "farewell", "teams", "route", "last", "starts", "one_of", "rename",
     "more",                                                                # events
+    "args",                                                                # not from older nodes
     "why", "voided", "banned", "reason", "by", "withdrawn",                # an organiser's hand
 }
 
@@ -89,5 +90,7 @@ def mutants(value, operation=None):
             yield "%s/%s of another type" % (place, key), changed(value, path, retype)
             if key == "name" and "player" in at(value, path):
                 continue  # few players have one
+            if path[-1:] == ("args",) and len(path) > 1:
+                continue  # they depend on the fault's code
             if key not in optional or (key in ("hunt", "version") and not path):
                 yield "%s/%s missing" % (place, key), changed(value, path, lambda o: o.pop(key))

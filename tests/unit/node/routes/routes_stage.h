@@ -35,7 +35,7 @@
 #define STEP_US        10000
 #define PATIENCE       2000 /* clock steps to wait for a response */
 #define ASKED_MAX      256
-#define REPLY_BYTES    (1 << 18)
+#define REPLY_BYTES    (1 << 19)
 
 /* A pending call into the core. */
 struct asked {
