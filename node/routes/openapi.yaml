@@ -3640,7 +3640,7 @@ components:
       required: [at, radius]
       properties:
         at: { $ref: "#/components/schemas/DisplayPoint" }
-        radius: { type: integer, minimum: 1, maximum: 1000000 }
+        radius: { type: integer, minimum: 1 }
     # End of generated lines.
     OpenTreasure:
       type: object
@@ -3989,7 +3989,7 @@ components:
       # Generated from hunt_key_table.c: stored hunt.
       required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions, version, active_from_epoch, play]
       properties:
-        treasures: { items: { required: [shown, requires], properties: { decay: { required: [floor] } } } }
+        treasures: { items: { required: [shown, requires] } }
       # End of generated lines.
         version: { type: integer, minimum: 1 }
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
@@ -4013,7 +4013,7 @@ components:
         id: { description: "Unique within the hunt. **Visible to players**, and with a `supply` to anyone, so it must not name a hidden place.", $ref: "#/components/schemas/Id" }
         title: { description: "The name that pages show instead of the id. At most 200 bytes. Requires level 10.", type: string, maxLength: 200 }
         one_of: { description: "The name of a group of 2 to 16 treasures, of which each player gets one. Requires level 10.", $ref: "#/components/schemas/Id" }
-        at: { description: "The position, required unless there is a `code` or `answers`. Degrees are stored to seven decimal places, about a centimetre.", $ref: "#/components/schemas/DisplayPoint" }
+        at: { description: "The position, required unless there is a `code` or `answers`. Degrees are stored to seven decimal places, about a centimetre.", oneOf: [{ type: object, additionalProperties: false, required: [x, y], properties: { x: { $ref: "#/components/schemas/X" }, y: { $ref: "#/components/schemas/X" } } }, { type: object, additionalProperties: false, required: [lat, lon], properties: { lat: { $ref: "#/components/schemas/Latitude" }, lon: { $ref: "#/components/schemas/Longitude" } } }] }
         radius: { description: "In units or metres, and required with `at`. Outdoors, a phone's position is off by 5 to 30 m.", type: integer, minimum: 1, maximum: 1000000 }
         code: { description: "A secret that the claim must carry, unique within the hunt. Requires level 4.", $ref: "#/components/schemas/TreasureCode" }
         question: { description: "Shown with the hint. At most 1000 bytes. Requires level 10.", type: string, maxLength: 1000 }
@@ -4052,7 +4052,7 @@ components:
           description: "After `delay_ms`, its value drops by `points` for each full `per_ms`, down to `floor`, which must not exceed the treasure's `points`. Time counts from `window.from`, or else `opens_at`, or else when the treasure first became active."
           type: object
           additionalProperties: false
-          required: [per_ms, points]
+          required: [per_ms, points, floor]
           properties:
             per_ms: { type: integer, minimum: 1, maximum: 604800000 }
             points: { type: integer, minimum: 1, maximum: 1000000 }
@@ -4392,7 +4392,7 @@ components:
           # Generated from hunt_key_table.c: parsed hunt.
           required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions]
           properties:
-            treasures: { items: { required: [shown, requires], properties: { decay: { required: [floor] } } } }
+            treasures: { items: { required: [shown, requires] } }
           # End of generated lines.
           unevaluatedProperties: false
     HuntEntry:

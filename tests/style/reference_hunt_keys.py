@@ -112,7 +112,8 @@ def present(schema: Node) -> Node:
 
 
 def members_schema(keys: list[Key]) -> Node:
-    return present({"required": [key.name for key in keys if key.required],
+    # Responses share the schema, and clients rely on their `decay.floor`.
+    return present({"required": [key.name for key in keys if key.required or key.name == "floor"],
                     "properties": {key.name: key_schema(key) for key in in_files(keys)}})
 
 
@@ -125,6 +126,12 @@ def value_schema(key: Key) -> Node:
         return present({"type": "array", "minItems": key.min or None, "maxItems": key.max or None,
                         "uniqueItems": key.name == "stations" or None,
                         "items": reference(key.schema) if key.schema else {"enum": key.words}})
+    if key.name == "at" and not key.required:
+        return {"oneOf": [{"type": "object", "additionalProperties": False, "required": list(axes),
+                           "properties": {axis: reference(name) for axis, name in axes.items()}}
+                          for axes in ({"x": "X", "y": "X"}, {"lat": "Latitude", "lon": "Longitude"})]}
+    if key.name == "radius" and not key.stored:  # that of an area: a published request schema is never narrowed
+        return {"type": "integer", "minimum": key.min}
     if key.schema:
         return reference(key.schema)
     if key.type == "group":
@@ -170,11 +177,8 @@ def printed_names(keys: list[Key]) -> list[str]:
 
 def printed_schema(hunt: list[Key], treasure: list[Key]) -> Node:
     """The optional keys that a response always has."""
-    def always(keys: list[Key]) -> Node:
-        return present({"required": [key.name for key in keys if key.always]})
-
-    groups = present({key.name: always(key.members) for key in treasure})
-    return always(hunt) | {"properties": {"treasures": {"items": always(treasure) | {"properties": groups}}}}
+    items = {"required": [key.name for key in treasure if key.always]}
+    return {"required": [key.name for key in hunt if key.always], "properties": {"treasures": {"items": items}}}
 
 
 def flow(value: object) -> str:
@@ -182,7 +186,7 @@ def flow(value: object) -> str:
         return "{ " + ", ".join(f"{name}: {flow(member)}" for name, member in value.items()) + " }"
     if isinstance(value, list):
         return f"[{', '.join(map(flow, value))}]"
-    plain = isinstance(value, str) and re.fullmatch(r"(?!(on|off|yes|no|true|false|null)$)[a-z_]{2,}", value)
+    plain = isinstance(value, str) and re.fullmatch(r"(?!(on|off|yes|no|true|false|null)$)[a-z_]+", value)
     return str(value) if plain else json.dumps(value, ensure_ascii=False)
 
 
