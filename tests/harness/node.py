@@ -36,8 +36,8 @@ class Node(Process, Endpoint):
         self.folder = folder or self.resources.enter_context(tempfile.TemporaryDirectory("", "cairn-node-", parent))
         self.log = Path(self.folder, "log")
         self.program, self.arguments = program, list(arguments)
-        self.config = {**defaults, "node.name": name, "node.data": self.folder + "/data", "http.listen": "127.0.0.1:0",
-                       "peer.listen": "tcp://127.0.0.1:0", **config}
+        self.config: dict[str, Any] = {**defaults, "node.name": name, "node.data": self.folder + "/data",
+                                       "http.listen": "127.0.0.1:0", "peer.listen": "tcp://127.0.0.1:0", **config}
         self.config["cluster.join" if join else "cluster.found"] = [join] if join else True
         self.config |= {"cluster." + key: value for key, value in cluster.items()}
         self.settings: dict[str, Any] = {} if threads is None else {"http.threads": threads}

@@ -131,9 +131,9 @@ STEPS = [
 if "CAIRN_HTTP_THREADS" not in os.environ:
     STEPS.append(steps_rest.nearly_right_answers_are_refused)
 
-# A step of these modules needs only the earlier ones of its module. Any other step needs all earlier ones.
-SELF_CONTAINED = {steps_answers, steps_codes, steps_corrections, steps_fair_play, steps_files, steps_import, steps_join,
-                  steps_orders, steps_organisers, steps_preview, steps_runs, steps_teams, steps_throttling}
+# A step of these modules needs only `hunts_are_put` and the earlier steps of its module. Others need all earlier steps.
+SELF_CONTAINED = {steps_codes, steps_corrections, steps_fair_play, steps_import, steps_orders, steps_organisers,
+                  steps_preview, steps_runs, steps_teams, steps_throttling}
 
 
 def compile_messages(folder):
@@ -169,6 +169,6 @@ def contract(stack, folder):
 if __name__ == "__main__":
     for number, step in enumerate(STEPS):
         module = inspect.getmodule(step)
-        needs(*(earlier for earlier in STEPS[:number]
-                if module not in SELF_CONTAINED or inspect.getmodule(earlier) is module))(step)
+        own = [earlier for earlier in STEPS[:number] if inspect.getmodule(earlier) is module]
+        needs(*([steps_hunts.hunts_are_put, *own] if module in SELF_CONTAINED else STEPS[:number]))(step)
     main(STEPS)
