@@ -68,7 +68,10 @@ def it_equals_the_separate_routes(node):
     for one, rank in ((top[7]["player"], top[7]["rank"]), (player(CROWD), None), (player(CROWD + 1), None)):
         page = poll(node, "crowd", one)
         info, around = page.pop("info"), page.pop("neighbours")
-        assert info == get(node, "/v1/hunts/crowd/info")
+        separate = get(node, "/v1/hunts/crowd/info")
+        if ("instance" in info) != ("instance" in separate):  # see instance(), and the test of it below
+            del (info if "instance" in info else separate)["instance"]
+        assert info == separate
         assert page == get(node, "/v1/hunts/crowd/players/" + one)
         assert (around["players"], around.get("rank"), len(around["entries"])) == (CROWD, rank, 5 if rank else 0)
     assert poll(node, "crowd", player(CROWD))["rank"] == 1001
