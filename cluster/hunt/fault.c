@@ -55,7 +55,7 @@ struct hunt_fault fault_make(const char *row, const char *message,
 
 void fault_append(struct hunt_fault *fault, const char *clause, const char *text)
 {
-    write_message(fault, clause, &(struct fault_value){.text = text});
+    write_message(fault, clause, (struct fault_value[FAULT_ARGUMENTS_MAX]){{.text = text}});
 }
 
 size_t fault_code_length(const struct hunt_fault *fault)
