@@ -12,7 +12,6 @@
 /* Warns about an unquoted text that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 
-
 /* Warns about treasures that nobody will reach: those that are swapped or far from the others, and
  * those with `unlock` in a hunt without `reactions`. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
