@@ -161,7 +161,8 @@ def test_a_node_that_may_be_behind_rejects_nothing_for_good(stack):
         node.kill()
     for place in ({"treasure": "a", "answer": "a"}, {"lat": 1, "lon": 1}):
         wait_until("503", lambda: status("POST", "/claims", {"claims": [claim(new_player(), 1, **place)]}) == 503)
-    assert status("GET", "/organiser") == 503
+    # The node trusts its view of the level for one second after it was last current, which can end a little later.
+    wait_until("503", lambda: status("GET", "/organiser") == 503)
 
 
 def test_new_keys_and_answers_wait_for_level_10(level_9):
