@@ -133,8 +133,8 @@ target_link_options(cairn_flags INTERFACE
 set(CAIRN_LTO "$<AND:$<CONFIG:Release>,$<C_COMPILER_ID:GNU>>")
 target_compile_options(cairn_flags INTERFACE "$<${CAIRN_LTO}:-flto=auto;-ffat-lto-objects>")
 if(CAIRN_SANITIZE)
-    target_compile_options(cairn_flags INTERFACE
-        "-fsanitize=${CAIRN_SANITIZE}" -fno-sanitize-recover=all -O1)
+    add_compile_options(-O1 -g1)
+    target_compile_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}" -fno-sanitize-recover=all)
     target_link_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}")
 endif()
 

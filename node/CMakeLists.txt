@@ -1,3 +1,8 @@
+# Optimising code with these sanitizers takes four fifths of its compile time, and tests spend little time here.
+if(CAIRN_SANITIZE STREQUAL "address,undefined")
+    add_compile_options(-O0)
+endif()
+
 # Everything that cairnd does beside the core. The folders of the first group add their sources to it.
 cairn_library(cairn_node SYSTEM
     LINKS cairn_proto cairn_description cairn_site PkgConfig::JANSSON PkgConfig::ROCKSDB PkgConfig::LIBEVENT
