@@ -9,27 +9,29 @@ find_program(nodejs node NO_CACHE)
 # --- Tiers --------------------------------------------------------------------------------------
 
 # Each test is in one tier, so none can be left out: ./dev test runs `fast`, ./dev test full adds `full`, and
-# ./dev soak runs `soak`. A tier is a label, and a target that builds what its tests need. `soak` and `full` list
-# regular expressions for whole names, and are tried in that order.
-set(default_tier soak)
+# ./dev soak runs `soak`. A tier is a label, and a target that builds what its tests need. The rules are pairs of a
+# tier and a regular expression for the whole name, and the first that matches decides.
 if(CAIRN_SANITIZE STREQUAL "thread")
-    set(full "unit_(http_limits_threads|http_workers|routes_workers)"
-        "integration_(cluster_rpc_threads|overload_threads|peers_messages|snapshot_kill|transport)")
+    set(tier_rules
+        full "unit_(http_limits_threads|http_workers|routes_workers)"
+        full "integration_(cluster_rpc_threads|overload_threads|peers_messages|snapshot_kill|transport)"
+        soak ".*")
 elseif(CAIRN_SANITIZE)
-    set(full "(unit|fuzz)_.*" "integration_(bad_input|contract_threads)" sim_three_nodes)
+    set(tier_rules full "(unit|fuzz)_.*|integration_(bad_input|contract_threads)|sim_three_nodes" soak ".*")
 else()
-    set(default_tier fast)
-    set(full lint_tidy "chaos_.*" sim_world sim_what_if "integration_browser_[0-9]"
-        "integration_(backup|cluster_(aged|behind|pause|peers)|purge|relay.*|shedding|stored_data|tools_load)"
+    set(tier_rules
+        soak "(kubernetes|package)_.*|.*_long|lint_analyzer"
+        soak "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
+        soak "integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads"
         # The gate upgrades from the latest release, and opens stored data of all.
-        "integration_(latest_release|files_upgrade|upgrade_(boards|five|page))")
-    set(soak "(kubernetes|package)_.*" ".*_long" lint_analyzer
-        "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
-        "integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads"
-        "integration_(first_release|level_5_.*|mixed|poll_upgrade|relay_upgrade|upgrade)")
+        soak "integration_(first_release|level_5_.*|mixed|poll_upgrade|relay_upgrade|upgrade)"
+        fast "integration_(browser_(player|organiser)|cluster_(hunts|kill|moves|names|rpc|status)|contract)"
+        fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|replay|tls|tools_ctl|transport)"
+        fast "integration_(codes|events_live|game|import|late|organiser|proof|public_hunt|results|teams|up_island)"
+        full "(integration|chaos)_.*|lint_(tidy|javascript|pages_format|.*_types)"
+        full "sim_(more_three_nodes|six_nodes|_nodes_24.*|differential|regions|tokens|what_if|world)"
+        fast ".*")
 endif()
-list(JOIN soak "|" soak)
-list(JOIN full "|" full)
 foreach(tier IN ITEMS fast full soak)
     add_custom_target(${tier})
 endforeach()
@@ -93,12 +95,12 @@ function(cairn_test name kind timeout_s)
     if(arg_NEEDS)
         add_dependencies(build_${name} ${arg_NEEDS})
     endif()
-    set(tier ${default_tier})
-    if(name MATCHES "^(${soak})$")
-        set(tier soak)
-    elseif(name MATCHES "^(${full})$")
-        set(tier full)
-    endif()
+    while(tier_rules)
+        list(POP_FRONT tier_rules tier pattern)
+        if(name MATCHES "^(${pattern})$")
+            break()
+        endif()
+    endwhile()
     add_dependencies(${tier} build_${name})
     if(DEFINED seconds_of_${name})
         set_tests_properties(${name} PROPERTIES COST ${seconds_of_${name}})

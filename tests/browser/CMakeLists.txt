@@ -15,8 +15,8 @@ function(cairn_browser_test name)
 endfunction()
 
 # The main journeys, for ./dev test.
-set(player play island teams riddles delivery)
-set(organiser rally import finale screen)
+set(player play island teams riddles)
+set(organiser rally import finale help)
 cairn_browser_test(player ${player})
 cairn_browser_test(organiser ${organiser})
 foreach(part RANGE 1 2)
