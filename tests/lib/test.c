@@ -5,9 +5,10 @@
 
 #include "tests/lib/environment.h"
 
-/* The defaults, which TEST_FIXTURE and TEST_GROUP_FIXTURE replace. */
-__attribute__((weak)) const struct test_fixture test_fixture = {NULL, NULL};
-__attribute__((weak)) const struct test_fixture test_group_fixture = {NULL, NULL};
+/* The defaults, which TEST_FIXTURE and TEST_GROUP_FIXTURE replace. If they were const, clang would
+ * use these values in this file regardless. */
+__attribute__((weak)) struct test_fixture test_fixture = {NULL, NULL};
+__attribute__((weak)) struct test_fixture test_group_fixture = {NULL, NULL};
 
 /* The bounds of the section, from the linker. Both are NULL in a program without cases. */
 extern const struct test_case *const __start_test_cases[] __attribute__((weak));

@@ -36,11 +36,11 @@
     TEST_REGISTER(name##_##setup, name, TEST_PAIR(setup, teardown), NULL)
 
 /* The file's fixture, which is set up and torn down for each case. */
-#define TEST_FIXTURE(setup, teardown) const struct test_fixture test_fixture = {setup, teardown}
+#define TEST_FIXTURE(setup, teardown) struct test_fixture test_fixture = {setup, teardown}
 
 /* A fixture that is set up before the first case and torn down after the last. */
 #define TEST_GROUP_FIXTURE(setup, teardown)                                                        \
-    const struct test_fixture test_group_fixture = {setup, teardown}
+    struct test_fixture test_group_fixture = {setup, teardown}
 
 /* Runs the selected cases and returns an exit code. Fails if there are none. */
 int test_run(void);
@@ -60,7 +60,7 @@ struct test_case {
     int line;
 };
 
-extern const struct test_fixture test_fixture, test_group_fixture;
+extern struct test_fixture test_fixture, test_group_fixture;
 
 #define TEST_PAIR(setup, teardown) (&(const struct test_fixture){setup, teardown})
 
