@@ -1,4 +1,4 @@
-foreach(name IN ITEMS scale versus moves envelope cores rows)
+foreach(name IN ITEMS scale versus moves envelope cores rows paired)
     cairn_python_test(unit_bench_${name} unit 60 bench/test_${name}.py)
 endforeach()
 
@@ -30,6 +30,9 @@ set_property(TEST integration_bench_envelope PROPERTY RUN_SERIAL ON)
 cairn_python_test(integration_bench_cores integration 240 bench/cores --short --no-shares
     --baseline "${PROJECT_BINARY_DIR}/bin"
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_cores" NEEDS programs)
+cairn_python_test(integration_bench_compare integration 240 bench/compare.py --short
+    --baseline "${PROJECT_BINARY_DIR}/bin"
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_compare" NEEDS programs)
 cairn_python_test(integration_bench_cores_shares integration 240 bench/cores --short --shares scaling
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_cores_shares" NEEDS programs)
 set_property(TEST integration_bench_cores_shares PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")

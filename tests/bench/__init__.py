@@ -10,6 +10,7 @@ from bench.node import SHED
 from harness import Failure
 
 HEADINGS = ("figure", "measured", "bound", "", "Redis, same run")
+VERDICTS = {None: "", True: "holds", False: "MISSED"}
 
 
 def begin(description: str) -> tuple[str, str, bool]:
@@ -36,6 +37,20 @@ def exit_code(code: int) -> int:
     return 1 if SHED else code
 
 
+def misses_bound(rows, short: bool) -> bool:
+    """Names each row that misses its bound. A short run is too noisy to judge, except by rows that count errors."""
+    missed = [row for row in rows if row.holds() is False and (row.counts_errors or not short)]
+    for row in missed:
+        say(f"missed its bound: {row.key}")
+    return bool(missed)
+
+
+def alternate(sides, rounds: int):
+    """Yields every side once per round, in alternating order, so that a drift in speed favours none."""
+    for index in range(rounds):
+        yield from reversed(sides) if index % 2 else sides
+
+
 def number(value, digits):
     return f"{value:,.{digits}f}".replace(",", " ")
 
@@ -49,8 +64,7 @@ def cells(row):
         word, limit = row.bound
         bound = ("at least " if word == ">=" else "at most ") + number(
             limit, 0 if limit == int(limit) else len(str(limit).partition(".")[2]))
-    verdict = {None: "", True: "holds", False: "MISSED"}[row.holds()]
-    return (row.title, measured, bound, verdict, row.redis)
+    return (row.title, measured, bound, VERDICTS[row.holds()], row.redis)
 
 
 def without_empty(lines):

@@ -19,6 +19,7 @@ import bench
 from bench.events import cpu_s
 from bench.guarded import CLUB, EPOCH_MS, GuardedNode, X, Y, greedy, three_nodes
 from bench.node import HUNT, BenchNode
+from bench.paired import build_folder
 from bench.rows import Row
 from bench.scale import without_workers
 from crowd import player
@@ -97,9 +98,8 @@ def ordinary_load(builds: dict[str, str], out: str, extent: dict[str, int]) -> N
     with ExitStack() as stack:
         nodes = [(key, stack.enter_context(without_workers(programs, out, 1000)))
                  for key, programs in builds.items()]
-        for pair in range(extent["pairs"]):
-            for key, node in reversed(nodes) if pair % 2 else nodes:
-                ROWS[key].values.append(cpu_per_claim_us(node, extent))
+        for key, node in bench.alternate(nodes, extent["pairs"]):
+            ROWS[key].values.append(cpu_per_claim_us(node, extent))
     ROWS["cpu_ratio"].values = [ours / theirs for ours, theirs in zip(ROWS["cpu"].values, ROWS["cpu_baseline"].values)]
 
 
@@ -108,7 +108,7 @@ def main() -> int:
     parser.add_argument("--bin", required=True)
     parser.add_argument("--out", required=True, type=Path)
     parser.add_argument("--short", action="store_true")
-    parser.add_argument("--baseline")
+    parser.add_argument("--baseline", type=build_folder)
     given = parser.parse_args()
     given.out.mkdir(parents=True, exist_ok=True)
     out, extent, about = str(given.out.resolve()), SHORT if given.short else FULL, bench.machine()

@@ -1,4 +1,4 @@
-"""The parts of ./dev bench cores that need no node: paired figures, merged reports and CPU shares per thread."""
+"""The parts of ./dev bench cores that need no node: merged reports and CPU shares per thread."""
 
 import contextlib
 import os
@@ -14,8 +14,6 @@ from unittest import mock
 from bench import rivals, shares
 from bench.cluster import Spell
 from bench.cores import scaling
-from bench.cores.figures import Difference, Figure
-from bench.cores.run import Run
 from harness import Failure
 from harness.cases import main
 
@@ -36,25 +34,7 @@ print(flush=True)
 """
 
 
-class Figures(unittest.TestCase):
-    def test_the_ratio_is_taken_within_each_pair(self) -> None:
-        figure = Figure("cpu", "µs", [(10, 5), (20, 2), (40, 8)], ("<=", 0.25), 0.15)
-        self.assertEqual(figure.cells(),
-                         ["cpu", "20.0 µs", "5.0 µs", "0.2", "0.1 to 0.5", "≤ 0.25", "0.15", "holds"])
-
-    def test_the_verdict_follows_the_direction_of_the_target(self) -> None:
-        for target, aim, expected in ((("<=", 3), 2, ["meets the aim", "holds", "MISSED"]),
-                                      ((">=", 3), 4, ["MISSED", "holds", "meets the aim"]), (None, None, [""] * 3)):
-            self.assertEqual([Figure("", "", [(1, value)], target, aim).verdict() for value in (2, 3, 4)], expected)
-
-    def test_a_difference_has_a_sign_and_a_unit(self) -> None:
-        cells = Difference("p50", "ms", [(0.5, 0.75)], ("<=", 0.2), digits=2).cells()
-        self.assertEqual((cells[3], cells[5], cells[7]), ("+0.25 ms", "≤ +0.20 ms", "MISSED"))
-
-    def test_the_order_alternates(self) -> None:
-        run = Run("", Path(), short=False, pairs=3, cpus=2, shares=True, baseline=None)
-        self.assertEqual("".join(run.turns("ab")), "abbaab")
-
+class Reports(unittest.TestCase):
     def test_simultaneous_loads_add_their_counts_and_keep_the_worst_latency(self) -> None:
         one = dict(rate=10, acknowledged=20, unknown=0, refused=0, unsent=1, retries=0, p99_ms=90, late_p99_ms=1)
         merged = scaling.merge([one, {**one, "p99_ms": 30, "late_p99_ms": 5}])

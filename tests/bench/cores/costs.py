@@ -15,9 +15,9 @@ from pathlib import Path
 import bench
 from bench import versus
 from bench.cluster import SCALES, Spell
-from bench.cores.figures import Difference, Figure
-from bench.cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
+from bench.cores.run import CONNECTIONS, EPOCH_MS, Run, ThreadedNode
 from bench.node import check_report, load_command, run_json
+from bench.paired import Difference, Figure, Json
 from bench.rivals import RedisCluster, ValkeyCluster
 from bench.running import BenchCluster
 from harness import Failure
@@ -88,8 +88,8 @@ def note_batch(run: Run, where: str, pairs: Pairs) -> None:
 
 def one_node(run: Run) -> None:
     pairs = compare_single(run, [(run.bin, 0), (run.bin, 1)])
-    run.add(Figure("core-thread CPU per claim, one node", "µs", column(pairs, "core_us"), ("<=", 0.25), 0.15))
-    run.add(Figure("CPU of all threads per claim, one node", "µs", column(pairs, "all_us"), ("<=", 1.25), 1))
+    run.add(Figure("core-thread CPU per claim, one node", "µs", column(pairs, "core_us"), ("<=", 0.25)))
+    run.add(Figure("CPU of all threads per claim, one node", "µs", column(pairs, "all_us"), ("<=", 1.25)))
     note_batch(run, "on one saturated node", pairs)
 
 
@@ -100,7 +100,7 @@ def three_nodes(run: Run) -> None:
         new_nodes = [partial(ThreadedNode, workers=workers, settings={"peer.keys": key.name}) for workers in (0, 1)]
         clusters = (BenchCluster(run.bin, str(run.out), EPOCH_MS, new_node=new_node) for new_node in new_nodes)
         pairs = compare(run, [stack.enter_context(cluster).nodes for cluster in clusters])
-    run.add(Figure("core-thread CPU per claim, three nodes", "µs", column(pairs, "core_us"), ("<=", 0.6), 0.4))
+    run.add(Figure("core-thread CPU per claim, three nodes", "µs", column(pairs, "core_us"), ("<=", 0.6)))
     run.add(Figure("CPU of all threads per claim, three nodes", "µs", column(pairs, "all_us")))
     note_batch(run, "on three saturated nodes", pairs)
 
@@ -124,7 +124,7 @@ def build_jansson_release(run: Run) -> str:
 def json_batches(run: Run) -> None:
     baseline = run.baseline or build_jansson_release(run)
     pairs = compare_single(run, [(baseline, 0), (run.bin, 0)], batch=100, connections=12)
-    run.add(Figure("CPU per claim in JSON batches of 100", "µs", column(pairs, "all_us"), ("<=", 0.6), 0.4, digits=2))
+    run.add(Figure("CPU per claim in JSON batches of 100", "µs", column(pairs, "all_us"), ("<=", 0.6), digits=2))
     run.notes.append(f"The baseline of the JSON batches is {baseline}/cairnd.")
 
 
@@ -138,4 +138,4 @@ def other_clusters(run: Run) -> None:
     versus.Contest(scale, bench.say, run.note).run([cairn, *others], (0,))
     for other in others:
         rates = [(theirs.rate, ours.rate) for theirs, ours in zip(other.trials[0], cairn.trials[0])]
-        run.add(Figure(f"three nodes against {other.name}", "claims/s", rates, (">=", 2), 3, digits=0))
+        run.add(Figure(f"three nodes against {other.name}", "claims/s", rates, (">=", 2), digits=0))

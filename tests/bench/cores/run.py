@@ -1,57 +1,21 @@
-"""One run of the benchmark: its settings, its nodes and its results so far."""
+"""The settings and the nodes of a run."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
-from pathlib import Path
-from typing import Any, TypeVar
+from dataclasses import dataclass
+from typing import Any
 
-import bench
-from bench import shares
-from bench.cores.figures import Figure, Table
+from bench import paired, shares
 from bench.node import BenchNode
+from bench.paired import Json
 from harness import Failure
-
-T = TypeVar("T")
-Json = dict[str, Any]
 
 CONNECTIONS = 256  # per node
 EPOCH_MS = 1000
 
 
-@dataclass
-class Run:
-    bin: str
-    out: Path
-    short: bool
-    pairs: int
+@dataclass(kw_only=True)
+class Run(paired.Run):
     cpus: int
     shares: bool
-    baseline: str | None
-    figures: list[Figure] = field(default_factory=list)
-    tables: list[Table] = field(default_factory=list)  # printed after the figures
-    notes: list[str] = field(default_factory=list)
-    raw: list[Json] = field(default_factory=list)
-
-    @property
-    def seconds(self) -> int:
-        """Of one measurement."""
-        return self.size(1, 2)
-
-    def size(self, short: T, full: T) -> T:
-        return short if self.short else full
-
-    def add(self, figure: Figure) -> None:
-        bench.say(f"{figure.key}: {figure.text(figure.figure())}")
-        self.figures.append(figure)
-
-    def note(self, what: str, report: Json) -> Json:
-        self.raw.append({"what": what, "report": report})
-        return report
-
-    def turns(self, sides: Sequence[T]) -> Iterator[T]:
-        """Every side once per pair, in alternating order, so that a drift in speed favours none."""
-        for pair in range(self.pairs):
-            yield from reversed(sides) if pair % 2 else sides
 
 
 class ThreadedNode(BenchNode):

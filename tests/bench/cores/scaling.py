@@ -11,12 +11,12 @@ from functools import partial
 import bench
 from bench import redis_claims, scale, shares
 from bench.cluster import Background, Spell
-from bench.cores.figures import Figure, Table
-from bench.cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
+from bench.cores.run import CONNECTIONS, EPOCH_MS, Run, ThreadedNode
+from bench.paired import Figure, Json, Table
 from harness import Failure
 
 WORKERS = (0, 1, 2, 4)
-TARGETS = {2: (1.8, 2), 4: (3, 3.8)}  # by workers: the target and the aim, as ratios to none
+BOUNDS = {2: 1.8, 4: 3}  # by workers: the least ratio of throughput to that with none
 SHARE = 0.1
 MANY_CPUS = 8
 NODE_CPUS = max(WORKERS) + 2  # with the core thread and the log writer
@@ -114,8 +114,8 @@ class Results:
             return [(baseline.trial.rate, most.trial.rate)
                     for baseline, most in zip(self.cairn[0].rounds, self.cairn[workers].rounds)]
 
-        return [Figure(f"throughput with {workers} workers", "claims/s", pairs(workers), (">=", target), aim, digits=0)
-                for workers, (target, aim) in TARGETS.items()]
+        return [Figure(f"throughput with {workers} workers", "claims/s", pairs(workers), (">=", bound), digits=0)
+                for workers, bound in BOUNDS.items()]
 
     def table(self) -> Table:
         lines = [["workers", "claims/s", "requests per hand-off", "core thread busy", "busiest worker",
