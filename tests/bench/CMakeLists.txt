@@ -16,6 +16,9 @@ foreach(name IN ITEMS archive events greedy moves replay)
     cairn_python_test(integration_bench_${name} integration 240 bench/${name}.py --short
         --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_${name}" NEEDS programs)
 endforeach()
+cairn_python_test(integration_bench_disk integration 240 bench/disk.py --short --trace
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_disk" NEEDS programs)
+set_property(TEST integration_bench_disk PROPERTY SKIP_REGULAR_EXPRESSION "cannot throttle a volume")
 if(TARGET cairn-relay)
     cairn_python_test(integration_bench_relay integration 240 bench/relay.py --short
         --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_relay" NEEDS programs cairn-relay)

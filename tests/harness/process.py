@@ -37,6 +37,7 @@ class Process:
         self.environment: dict[str, str] = {}  # added to ours
         self.resources = contextlib.ExitStack()  # released by close()
         self.process: subprocess.Popen[bytes] | None = None
+        self.after_start: Callable[[], None] | None = None
         self._log_start = 0
 
     def __enter__(self) -> Self:
@@ -77,6 +78,8 @@ class Process:
             self._log_start = log.tell()
             self.process = subprocess.Popen([*self.command(), *arguments], stdin=subprocess.DEVNULL, stdout=log,
                                             stderr=log, **options)
+        if after_start := self.after_start:
+            after_start()
 
     def restart(self) -> None:
         """Kills the program if it is running, and returns when it is ready again."""
