@@ -276,6 +276,28 @@ struct action noisy_reaction(const struct played_hunt *hunt, const struct player
 
 /* --- The phase -------------------------------------------------------------------------------- */
 
+static bool preferred_leaders_serve(struct world *world)
+{
+    const struct placement *placement =
+        system_state_placement(cluster_system(world->nodes[0].core));
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        const struct placed_replica *preferred = placement_leader(placement, range);
+        const struct node *leader = world_range_leader(world, range);
+        if (leader == NULL || (preferred != NULL && preferred->node != leader->id))
+            return false;
+    }
+    return true;
+}
+
+/* Seconds after an election, the winner transfers leadership to the preferred leader. A correction
+ * that meets the transfer fails, and the clients of this phase do not retry. */
+static void await_lasting_leaders(struct world *world)
+{
+    world_await_stable(world);
+    if (!world_await(world, preferred_leaders_serve, REPLY_US_MAX))
+        world_fail(world, "liveness: a range is not led by its preferred leader");
+}
+
 void noisy_restart(struct noisy *noisy, uint32_t backlog_bytes)
 {
     struct world *world = noisy->world;
@@ -284,7 +306,7 @@ void noisy_restart(struct noisy *noisy, uint32_t backlog_bytes)
         node_crash(world, &world->nodes[i]);
         world->nodes[i].restart_us = world->now_us;
     }
-    world_await_stable(world);
+    await_lasting_leaders(world);
 }
 
 static void appoint_organiser(struct noisy *noisy, const struct played_hunt *hunt)
@@ -333,7 +355,7 @@ void noisy_run(struct world *world)
 {
     struct noisy noisy = {.world = world, .rng = &world->noisy.rng};
     noisy.tallies[GREEDY].name = "nothing yet";
-    world_await_stable(world);
+    await_lasting_leaders(world);
     if (world->report->failed)
         return;
     world->noisy.phase = &noisy;
