@@ -47,11 +47,11 @@ static bool adds_version(const struct record *record)
            record->kind == RECORD_RESUME || record->kind == RECORD_RERUN;
 }
 
-/* Returns the bytes that the record's file or whole definition adds to all logs, or 0. */
+/* Returns the bytes that the record's file or whole definition adds to the logs of the system group
+ * and of this many ranges, or 0. */
 static uint64_t logged_bytes(const struct cluster *cluster, const struct hunt *hunt,
-                             const struct record *record)
+                             const struct record *record, uint64_t ranges)
 {
-    const uint64_t ranges = cluster_settings(cluster)->ranges;
     const struct hunt_version *newest = hunt_newest_active(hunt);
     if (record->kind == RECORD_FILE)
         return record->body_bytes;
@@ -62,6 +62,15 @@ static uint64_t logged_bytes(const struct cluster *cluster, const struct hunt *h
     return copies && newest != NULL && newest->definition != NULL
                ? definition_bytes(newest->definition) * ranges
                : 0;
+}
+
+/* Returns the average number of ranges of which a node holds a replica. */
+static uint32_t ranges_per_node(const struct cluster *cluster)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    const uint32_t nodes = system_state_members(cluster->system);
+    return nodes > settings->replicas ? (settings->ranges * settings->replicas + nodes - 1) / nodes
+                                      : settings->ranges;
 }
 
 /* Such a record would be logged without effect. A pause would be free, and a publication would cost
@@ -129,6 +138,20 @@ static void note_wait(struct effect *refusal, enum organiser_limit limit, uint64
     refusal->defined.retry_after_ms = wait_ms;
 }
 
+static const struct rate pace = {ORGANISER_PACE_BURST_BYTES, ORGANISER_PACE_BYTES_PER_S};
+
+/* Links that are in debt share one rate, so a debt lasts longer for each of the others. The burst
+ * is the link's own. */
+static void charge_pace(const struct cluster *cluster, struct organiser_account *account,
+                        uint64_t bytes, uint64_t now_us)
+{
+    uint32_t debtors = 0;
+    for (uint32_t i = 0; i < HUNTS_MAX; i++)
+        debtors += rate_wait_us(&pace, cluster->rollout.accounts[i].pace_full_us, now_us) > 0;
+    rate_charge(&pace, &account->pace_full_us, bytes, now_us);
+    account->pace_full_us += debtors * rate_wait_us(&pace, account->pace_full_us, now_us);
+}
+
 static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
                             const struct record *record, struct effect *refusal)
 {
@@ -139,13 +162,16 @@ static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
         caps_or(caps->organiser_bytes, ORGANISER_BYTES_BURST(cluster_settings(cluster)->ranges)),
         ORGANISER_BYTES_PER_S};
     const uint64_t now_us = 1000 * cluster_now_ms(cluster);
-    const uint64_t cost = logged_bytes(cluster, hunt, record);
+    const uint64_t cost = logged_bytes(cluster, hunt, record, cluster_settings(cluster)->ranges);
     struct organiser_account *account = account_of(cluster, hunt);
     note_wait(refusal, ORGANISER_LIMIT_CHANGES,
               rate_wait_us(&changes, account->changes_full_us, now_us));
-    if (cost > 0)
+    if (cost > 0) {
         note_wait(refusal, ORGANISER_LIMIT_BYTES,
                   rate_wait_us(&bytes, account->bytes_full_us, now_us));
+        note_wait(refusal, ORGANISER_LIMIT_BYTES,
+                  rate_wait_us(&pace, account->pace_full_us, now_us));
+    }
     if (adds_version(record) && cluster_level(cluster) < LEVEL_VERSIONS)
         note_wait(refusal, ORGANISER_LIMIT_VERSIONS, version_wait_us(cluster, hunt));
     if (refusal->defined.limit != ORGANISER_LIMIT_NONE) {
@@ -154,6 +180,9 @@ static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
     }
     rate_charge(&changes, &account->changes_full_us, 1, now_us);
     rate_charge(&bytes, &account->bytes_full_us, cost, now_us);
+    if (cost > 0)
+        charge_pace(cluster, account, logged_bytes(cluster, hunt, record, ranges_per_node(cluster)),
+                    now_us);
     return true;
 }
 

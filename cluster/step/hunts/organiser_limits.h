@@ -2,10 +2,18 @@
  * group, on its leader. It keeps one organiser from filling the logs, the archive, or a table that
  * other hunts need.
  *
- * Each link has two balances. Every record but a pause costs one change. A file also costs its
- * bytes, and a whole definition its bytes for each log that it enters. A request needs only the
- * balances that it draws on, because the second can be in debt for a long time: resuming, closing
- * or revealing a hunt does not wait for it.
+ * Each link has three balances:
+ *
+ *   changes  Every record but a pause costs one.
+ *   bytes    A file costs its bytes, and a whole definition its bytes for each log that it enters.
+ *            This bounds the growth of the archive.
+ *   pace     The part of those bytes that one node writes. This leaves the disks to the claims.
+ *
+ * A request needs only the balances that it draws on, because the last two can be in debt for a
+ * long time: resuming, closing or revealing a hunt does not wait for them.
+ *
+ * The pace is enforced here, and not where the ranges log a definition (learning.h), because an
+ * accepted version must reach them before its epoch, or the hunt's claims fail.
  *
  * Balances are kept in memory only, so a node that has not led before starts with full ones. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_ORGANISER_LIMITS_H
@@ -19,10 +27,15 @@
 struct cluster;
 struct effect;
 
+/* A node writes each byte of its log about three times, so this rate takes a fifth of a disk of
+ * 16 MiB/s. The burst holds all of a hunt's files, and as much in definitions. */
+#define ORGANISER_PACE_BYTES_PER_S (UINT32_C(1) << 20)
+#define ORGANISER_PACE_BURST_BYTES (2 * HUNT_FILES_BYTES_MAX)
+
 struct organiser_account {
     struct name hunt;
     uint8_t token_hash[ORGANISER_HASH_BYTES];
-    uint64_t changes_full_us, bytes_full_us; /* base/rate.h */
+    uint64_t changes_full_us, bytes_full_us, pace_full_us; /* base/rate.h */
     uint64_t throttled;
 };
 

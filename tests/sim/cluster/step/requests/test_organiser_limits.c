@@ -103,6 +103,25 @@ static const struct rig_defined *publish(uint32_t number, uint16_t treasures)
     return define(hunt_new(number, treasures), number != ADMINS);
 }
 
+/* Waits and returns true if the pages and cairnctl would retry after this reply by themselves. */
+static bool waits_to_retry(const struct rig_defined *reply)
+{
+    if (reply->limit == ORGANISER_LIMIT_NONE || reply->retry_after_ms > 3000)
+        return false;
+    rig_run(rig, reply->retry_after_ms);
+    return true;
+}
+
+static const struct rig_defined *publish_with_retry(uint32_t number, uint16_t treasures)
+{
+    return waits_to_retry(publish(number, treasures)) ? publish(number, treasures) : &rig->defined;
+}
+
+static const struct rig_defined *request_with_retry(uint32_t number, struct hunt_command command)
+{
+    return waits_to_retry(request(number, command)) ? request(number, command) : &rig->defined;
+}
+
 static void assert_ok(const struct rig_defined *reply)
 {
     assert_int_equal(reply->limit, ORGANISER_LIMIT_NONE);
@@ -191,7 +210,7 @@ TEST(changes_run_out_for_one_link_and_come_back_when_the_reply_says)
 static uint64_t use_up_bytes(uint32_t number)
 {
     uint64_t count = 0;
-    while (publish(number, LARGEST)->status == STATUS_OK)
+    while (publish_with_retry(number, LARGEST)->status == STATUS_OK)
         assert_true(++count < ORGANISER_CHANGES_BURST);
     assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
     return count * definition_bytes(hunt_newest_active(hunt_of(number))->definition) *
@@ -202,8 +221,10 @@ TEST(a_debt_of_bytes_stops_only_definitions_and_pictures)
 {
     rig_init(rig, 1, 8, 1000);
     create_hunts(3);
-    const uint64_t burst = ORGANISER_BYTES_BURST(8);
-    assert_in_range(use_up_bytes(GREEDY), burst, burst + 10 * ORGANISER_HUNT_BYTES_MAX);
+    const uint64_t since_us = rig->now_us, used = use_up_bytes(GREEDY);
+    const uint64_t allowed =
+        ORGANISER_BYTES_BURST(8) + ORGANISER_BYTES_PER_S * (rig->now_us - since_us) / 1000000;
+    assert_in_range(used, allowed, allowed + 10 * ORGANISER_HUNT_BYTES_MAX);
     const uint64_t due_us = rig->now_us + UINT64_C(1000) * rig->defined.retry_after_ms;
 
     struct definition *closed = definition_copy(hunt_newest_active(hunt_of(GREEDY))->definition);
@@ -226,7 +247,8 @@ TEST(replacing_pictures_uses_up_the_bytes)
     rig_init(rig, 1, 1, 1000);
     create_hunts(1);
     uint32_t count = 0;
-    for (; request(GREEDY, picture(count, FILE_BYTES_MAX))->status == STATUS_OK; count++) {
+    for (; request_with_retry(GREEDY, picture(count, FILE_BYTES_MAX))->status == STATUS_OK;
+         count++) {
         const struct file_info info = sample_file(count, FILE_BYTES_MAX);
         assert_ok(request(GREEDY, (struct hunt_command){.kind = HUNT_DELETE_FILE, .file = info}));
     }
@@ -247,29 +269,111 @@ TEST(running_a_hunt_again_does_not_refill_its_balances)
     assert_true(use_up_changes(GREEDY) < 3);
 }
 
-/* The event has no pauses between its changes, so nothing is refilled to speak of. */
-static void hold_a_busy_event(uint32_t ranges, uint16_t treasures)
+/* The event is much shorter than the ten minutes that the manual allows it. */
+static void hold_a_busy_event(uint32_t ranges, uint16_t treasures, uint32_t interval_ms)
 {
     rig_init(rig, 1, ranges, 1000);
     create_hunts(2);
     for (uint32_t i = 0; i < 30; i++)
         assert_ok(request(HONEST, picture(i, HUNT_FILES_BYTES_MAX / 30)));
     for (uint32_t i = 0; i < 20; i++) {
-        assert_ok(publish(HONEST, treasures));
+        assert_ok(publish_with_retry(HONEST, treasures));
         assert_ok(request(HONEST, message(i)));
+        rig_run(rig, interval_ms);
     }
 }
 
 TEST(the_largest_hunt_is_published_twenty_times_with_thirty_pictures)
 {
-    hold_a_busy_event(16, LARGEST);
+    hold_a_busy_event(16, LARGEST, 0);
     assert_true(definition_bytes(hunt_newest_active(hunt_of(HONEST))->definition) >
                 ORGANISER_HUNT_BYTES_MAX / 10 * 9);
 }
 
 TEST(a_busy_event_fits_with_many_ranges)
 {
-    hold_a_busy_event(256, 60);
+    hold_a_busy_event(256, 60, 6000);
+}
+
+/* --- Pace ------------------------------------------------------------------------------------- */
+
+#define MIB (UINT64_C(1) << 20)
+
+/* A node that holds this many ranges logs just under 4 MiB for a publication of LARGEST. */
+#define PACE_RANGES 30
+
+/* Returns the bytes that the first node has written to its logs. */
+static uint64_t written_bytes(void)
+{
+    const struct disk *disk = &rig->nodes[0].disk;
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < disk->group_count; i++) {
+        for (uint32_t at = 0; at < disk->groups[i].count; at++)
+            bytes += disk->groups[i].entries[at].bytes;
+    }
+    return bytes;
+}
+
+/* The organisers of `count` hunts from `first` on publish as often as they can. Returns what the
+ * first node has written meanwhile. */
+static uint64_t publish_in_loops(uint32_t first, uint32_t count, uint32_t seconds)
+{
+    const uint64_t before = written_bytes(), until_us = rig->now_us + seconds * UINT64_C(1000000);
+    while (rig->now_us < until_us) {
+        for (uint32_t number = first; number < first + count; number++) {
+            if (publish(number, LARGEST)->status != STATUS_OK)
+                assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
+        }
+        rig_run(rig, 100);
+    }
+    return written_bytes() - before;
+}
+
+TEST(a_publishing_loop_writes_a_mebibyte_a_second_to_each_node_after_its_burst)
+{
+    /* With six nodes, each holds half of the ranges. */
+    for (uint32_t nodes = 3; nodes <= 6; nodes += 3) {
+        rig_init_empty(rig, nodes, PACE_RANGES * nodes / 3, 1000);
+        rig->settings.replicas = 3;
+        found_three_and_join(0);
+        rig_run(rig, 20000);
+        create_hunts(1);
+        assert_in_range(publish_in_loops(GREEDY, 1, 4), 16 * MIB, (16 + 4 + 4) * MIB);
+        assert_in_range(publish_in_loops(GREEDY, 1, 20), (20 - 4) * MIB, (20 + 4) * MIB);
+        end(NULL);
+    }
+}
+
+TEST(publishing_loops_share_the_pace_and_take_turns)
+{
+    enum { FIRST = ADMINS + 1, LOOPS = 3 };
+    rig_init(rig, 1, PACE_RANGES, 1000);
+    create_hunts(FIRST + LOOPS);
+    (void)publish_in_loops(FIRST, LOOPS, 10);
+    uint32_t versions[LOOPS];
+    for (uint32_t i = 0; i < LOOPS; i++)
+        versions[i] = hunt_of(FIRST + i)->newest;
+    assert_in_range(publish_in_loops(FIRST, LOOPS, 48), (48 - 8) * MIB, (48 + 8) * MIB);
+    for (uint32_t i = 0; i < LOOPS; i++)
+        assert_in_range(hunt_of(FIRST + i)->newest - versions[i], 3, 5);
+}
+
+TEST(the_pace_holds_up_only_that_links_definitions_and_pictures)
+{
+    rig_init(rig, 1, 256, 1000);
+    create_hunts(3);
+    assert_ok(publish(GREEDY, LARGEST));
+    assert_limit(publish(GREEDY, LARGEST), ORGANISER_LIMIT_BYTES);
+    const uint64_t due_us = rig->now_us + UINT64_C(1000) * rig->defined.retry_after_ms;
+    assert_limit(request(GREEDY, picture(1, 100)), ORGANISER_LIMIT_BYTES);
+    assert_ok(request(GREEDY, PAUSE));
+    assert_ok(request(GREEDY, RESUME));
+    for (uint32_t i = 0; i < HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX; i++)
+        assert_ok(request(HONEST, picture(i, FILE_BYTES_MAX)));
+    assert_ok(publish(HONEST, LARGEST));
+    assert_true(rig->now_us < due_us);
+    rig_run(rig, (uint32_t)((due_us - rig->now_us) / 1000));
+    assert_ok(publish(GREEDY, 1));
 }
 
 /* --- Repeats ---------------------------------------------------------------------------------- */
