@@ -6,6 +6,9 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
+/* Round trips until a proposed record is applied, with one to spare. */
+#define PROMPT_TRIPS 2
+
 /* Returns NULL unless this node leads the range, and has ticked it in this term. */
 static struct range_replica *led_range(const struct cluster *cluster, uint32_t range)
 {
@@ -25,7 +28,8 @@ static size_t window_left(const struct cluster *cluster)
         if (local != NULL && local->logged.learning.index != 0)
             used += local->logged.learning.bytes;
     }
-    const size_t window = caps_or(cluster->config.caps.learn_bytes, LEARN_WINDOW_BYTES);
+    const size_t window = caps_or(cluster->config.caps.learn_bytes,
+                                  (uint32_t)(LEARN_WINDOW_BYTES_MIN + cluster->learning.growth));
     return used < window ? window - used : 0;
 }
 
@@ -71,6 +75,7 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
         replicas_propose(cluster, local->replica.group, record, &learning->index) != STATUS_OK)
         return false;
     learning->bytes = record->body_bytes;
+    learning->proposed_ms = cluster_now_ms(cluster);
     learning->promise = record->kind == RECORD_LEARN
                             ? epoch_of(record->stamp, cluster_settings(cluster)->epoch_ms)
                             : PROMISE_NONE;
@@ -129,6 +134,9 @@ void learning_tick(struct cluster *cluster)
     const bool promises = cluster_level(cluster) < LEVEL_VERSIONS;
     if (promises)
         learning->wanted = promises_undecided(cluster);
+    /* Small rollouts are prompt on any disk, so the next one must not inherit the window. */
+    if (learning->wanted == 0)
+        learning->growth = 0;
     size_t window = learning->wanted != 0 ? window_left(cluster) : 0;
     /* A range blocks from its promise on, so one version at a time is better there. */
     const uint32_t first = promises ? 0 : learning->turn;
@@ -141,13 +149,27 @@ void learning_tick(struct cluster *cluster)
     }
 }
 
-void learning_applied(struct range_replica *local, uint64_t index, enum record_kind kind)
+static void resize_window(struct cluster *cluster, const struct range_learning *applied)
+{
+    const size_t growth_max = LEARN_WINDOW_BYTES_MAX - LEARN_WINDOW_BYTES_MIN;
+    size_t *growth = &cluster->learning.growth;
+    if (cluster_now_ms(cluster) - applied->proposed_ms <=
+        timeouts_extend(&cluster->timeouts, LEARN_PROMPT_MS, PROMPT_TRIPS))
+        *growth = *growth + applied->bytes < growth_max ? *growth + applied->bytes : growth_max;
+    else
+        *growth = *growth > applied->bytes / 2 ? *growth - applied->bytes / 2 : 0;
+}
+
+void learning_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                      enum record_kind kind)
 {
     /* While a replica is down, the log's cache would hold a copy of the definition per range. */
     if (kind == RECORD_LEARN || kind == RECORD_VERSION)
         group_evict_applied(local->replica.group);
-    if (local->logged.learning.index == index)
-        local->logged.learning.index = 0;
+    if (local->logged.learning.index != index)
+        return;
+    resize_window(cluster, &local->logged.learning);
+    local->logged.learning.index = 0;
 }
 
 void learning_snapshot_installed(struct range_replica *local)

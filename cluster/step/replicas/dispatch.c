@@ -291,7 +291,7 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
         purge_note(&local->replica, range_state_open_epoch(local->state));
     if (applied.kind != RECORD_ACTIONS || open_epoch != range_state_open_epoch(local->state))
         hunt_numbers_changed(cluster, local->replica.number);
-    learning_applied(local, index, applied.kind);
+    learning_applied(cluster, local, index, applied.kind);
     rank_upkeep_applied(cluster, applied.count);
     settle_applied(cluster, &applied);
     actions_applied(cluster, local, index, entry->term, &applied);

@@ -704,7 +704,8 @@ TEST(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn)
     put(2, definition);
     (void)run_until_defined(2);
     assert_int_equal(rig.defined.status, STATUS_OK);
-    assert_in_range(rig.nodes[0].disk.turn_bytes_max, LEARN_WINDOW_BYTES, 2 * LEARN_WINDOW_BYTES);
+    assert_in_range(rig.nodes[0].disk.turn_bytes_max, LEARN_WINDOW_BYTES_MAX,
+                    2 * LEARN_WINDOW_BYTES_MAX);
     while (rig_epoch(&rig) < rig.defined.active_from_epoch)
         rig_run(&rig, 100);
 

@@ -137,7 +137,7 @@ TEST(a_rollout_waits_for_the_disk_with_one_window_in_flight)
         rig_run(rig, 1);
     rig->nodes[0].stuck = true;
     rig_run(rig, 500);
-    assert_int_equal(LEARN_WINDOW_BYTES / bytes + 1, count_learning());
+    assert_int_equal(LEARN_WINDOW_BYTES_MIN / bytes + 1, count_learning());
     rig->nodes[0].stuck = false;
     rig_run(rig, 500);
     assert_int_equal(1, rig->defined_count);
@@ -146,6 +146,37 @@ TEST(a_rollout_waits_for_the_disk_with_one_window_in_flight)
 }
 
 TEST_AGAIN(a_rollout_waits_for_the_disk_with_one_window_in_flight, two_phase, newest_level);
+
+/* Runs on a disk that completes its writes every `write_ms`. Returns the most records in flight. */
+static uint32_t run_on_disk(uint32_t write_ms, uint32_t writes)
+{
+    uint32_t most = 0;
+    for (uint32_t ms = 1; ms <= writes * write_ms; ms++) {
+        rig->nodes[0].stuck = ms % write_ms != 0;
+        rig_run(rig, 1);
+        most = count_learning() > most ? count_learning() : most;
+    }
+    return most;
+}
+
+TEST(the_window_grows_on_a_fast_disk_and_shrinks_on_a_slow_one)
+{
+    begin(1, 128, 0);
+    const size_t bytes = start_rollout(0, 200);
+    const uint32_t least = (uint32_t)(LEARN_WINDOW_BYTES_MIN / bytes + 1);
+    const uint32_t most = (uint32_t)(LEARN_WINDOW_BYTES_MAX / bytes + 1);
+    RIG_AWAIT(rig, count_learning() > 0, 1000);
+    assert_int_equal(least, run_on_disk(2 * LEARN_PROMPT_MS, 4));
+    assert_int_equal(most, run_on_disk(LEARN_PROMPT_MS / 2, 5));
+    (void)run_on_disk(2 * LEARN_PROMPT_MS, 4);
+    assert_int_equal(least, run_on_disk(2 * LEARN_PROMPT_MS, 2));
+    RIG_AWAIT(rig, rig->defined_count == 1, 1000);
+
+    start_rollout(1, 200);
+    RIG_AWAIT(rig, count_learning() > 0, 1000);
+    assert_int_equal(least, count_learning());
+    play_fini(&play);
+}
 
 /* Starts a rollout to 16 ranges, one at a time, on a disk that completes a write every `write_ms`.
  * A claim arrives after `claim_ms`. Returns the time until the reply. */
