@@ -53,8 +53,8 @@ struct baseline {
     struct event *due_timer, *end_timer, *tick_timer;
     uint64_t start_us, end_us, last_answer_us, tick_us;
     uint64_t wall_offset_us;
-    uint64_t begun, planned; /* claims due so far, and in total (open loop only) */
-    uint32_t under_way, waiting;
+    uint64_t begun, planned;     /* claims due so far, and in total (open loop only) */
+    uint32_t under_way, waiting; /* claims */
 };
 
 /* --- Lanes and claims ------------------------------------------------------------------------- */
@@ -84,11 +84,12 @@ static uint64_t due_of(const struct baseline *baseline, uint64_t nth)
     return baseline->start_us + nth * UINT64_C(1000000) / baseline->options->rate;
 }
 
-static bool take_claim(struct baseline *baseline, uint32_t upstream, uint64_t due_us,
-                       struct load_claim *ret_claim)
+static bool take_claims(struct baseline *baseline, uint32_t upstream, uint64_t due_us,
+                        struct load_claim *ret_claims)
 {
     const int64_t time_ms = (int64_t)((due_us + baseline->wall_offset_us) / 1000);
-    return load_players_claim(&baseline->players, upstream, ret_claim, 1, time_ms);
+    return load_players_claim(&baseline->players, upstream, ret_claims, baseline->options->batch,
+                              time_ms);
 }
 
 /* Open loop: picks players uniformly, whichever server holds their keys. */
@@ -101,7 +102,7 @@ static void gather_due(struct baseline *baseline, uint64_t now)
         struct upstream *upstream = &baseline->upstreams[at];
         struct baseline_waiting *waiting =
             &upstream->waiting[(upstream->waiting_first + upstream->waiting_count) % WAITING_MAX];
-        if (due_us > now || !take_claim(baseline, at, due_us, &waiting->claim))
+        if (due_us > now || !take_claims(baseline, at, due_us, &waiting->claim))
             return;
         waiting->due_us = due_us;
         upstream->waiting_count++;
@@ -110,19 +111,19 @@ static void gather_due(struct baseline *baseline, uint64_t now)
     }
 }
 
-/* Assigns the upstream's next claim to `lane`. Returns false if none is ready. */
-static bool next_claim(struct baseline *baseline, uint32_t at, uint64_t now,
-                       struct baseline_lane *lane)
+/* Assigns the upstream's next request to `lane`. Returns false if none is ready. */
+static bool next_request(struct baseline *baseline, uint32_t at, uint64_t now,
+                         struct baseline_lane *lane)
 {
     struct upstream *upstream = &baseline->upstreams[at];
     if (baseline->options->rate == 0) {
         lane->due_us = now;
-        return now < baseline->end_us && take_claim(baseline, at, now, &lane->claim);
+        return now < baseline->end_us && take_claims(baseline, at, now, lane->claims);
     }
     if (upstream->waiting_count == 0)
         return false;
     const struct baseline_waiting *waiting = &upstream->waiting[upstream->waiting_first];
-    lane->claim = waiting->claim;
+    lane->claims[0] = waiting->claim;
     lane->due_us = waiting->due_us;
     upstream->waiting_first = (upstream->waiting_first + 1) % WAITING_MAX;
     upstream->waiting_count--;
@@ -130,25 +131,29 @@ static bool next_claim(struct baseline *baseline, uint32_t at, uint64_t now,
     return true;
 }
 
-static bool send_claim(struct baseline *baseline, struct baseline_lane *lane)
+static bool send_request(struct baseline *baseline, struct baseline_lane *lane)
 {
-    const struct load_claim *claim = &lane->claim;
     const struct upstream *upstream = &baseline->upstreams[lane->link->upstream];
-    const struct baseline_claim asked = {
-        .player = baseline->players.list[claim->player].id,
-        .seq = claim->seq,
-        .place = claim->place,
-        .treasure = claim->treasure,
-        .tag = upstream->tags[claim->player % TAGS],
-    };
-    if (!baseline_link_ask(lane, &asked))
+    const uint32_t count = baseline->options->batch;
+    struct baseline_claim asked[BASELINE_BATCH_MAX];
+    for (uint32_t i = 0; i < count; i++) {
+        const struct load_claim *claim = &lane->claims[i];
+        asked[i] = (struct baseline_claim){
+            .player = baseline->players.list[claim->player].id,
+            .seq = claim->seq,
+            .place = claim->place,
+            .treasure = claim->treasure,
+            .tag = upstream->tags[claim->player % TAGS],
+        };
+    }
+    if (!baseline_link_ask(lane, asked))
         return false;
     if (!lane->link->waits) {
         lane->link->waits = true;
         baseline->asked[baseline->asked_count++] = lane->link;
     }
-    baseline->under_way++;
-    baseline->report->claims++;
+    baseline->under_way += count;
+    baseline->report->claims += count;
     return true;
 }
 
@@ -156,9 +161,9 @@ static void serve_upstream(struct baseline *baseline, uint32_t at, uint64_t now)
 {
     struct upstream *upstream = &baseline->upstreams[at];
     struct baseline_lane *lane;
-    while ((lane = upstream->idle_first) != NULL && next_claim(baseline, at, now, lane)) {
+    while ((lane = upstream->idle_first) != NULL && next_request(baseline, at, now, lane)) {
         upstream->idle_first = lane->next;
-        if (!send_claim(baseline, lane)) {
+        if (!send_request(baseline, lane)) {
             end(baseline, STATUS_FULL, "a connection's send buffer or flow-control window is full");
             return;
         }
@@ -193,23 +198,34 @@ static void pump(struct baseline *baseline)
     }
 }
 
-static void on_answered(void *context, struct baseline_lane *lane, enum outcome outcome)
+/* Records the claim in its player's finds, and returns the outcome that it must have had. */
+static enum outcome judge(struct load_players *players, const struct load_claim *claim)
+{
+    if (claim->treasure == LOAD_NO_TREASURE)
+        return OUTCOME_NOTHING;
+    const uint16_t held = players->list[claim->player].held;
+    load_players_learn(players, claim, OUTCOME_FOUND, claim->treasure);
+    return players->list[claim->player].held > held ? OUTCOME_FOUND : OUTCOME_ALREADY;
+}
+
+static void on_answered(void *context, struct baseline_lane *lane)
 {
     struct baseline *baseline = context;
     struct load_report *report = baseline->report;
-    const struct load_claim *claim = &lane->claim;
+    const uint32_t count = baseline->options->batch;
     const uint64_t now = clock_monotonic_us();
-    if ((outcome == OUTCOME_NOTHING) != (claim->treasure == LOAD_NO_TREASURE)) {
-        end(baseline, STATUS_INVALID, "received an outcome that does not match the claim");
-        return;
+    for (uint32_t i = 0; i < count; i++) {
+        if (lane->outcomes[i] != judge(&baseline->players, &lane->claims[i])) {
+            end(baseline, STATUS_INVALID, "received an outcome that does not match the claim");
+            return;
+        }
+        report->outcomes[lane->outcomes[i]]++;
     }
-    load_players_learn(&baseline->players, claim, outcome, claim->treasure);
-    load_players_release(&baseline->players, claim, 1);
-    report->acknowledged++;
-    report->outcomes[outcome]++;
+    load_players_release(&baseline->players, lane->claims, count);
+    report->acknowledged += count;
     histogram_add(&report->latency, now - lane->due_us, 1);
     baseline->last_answer_us = now;
-    baseline->under_way--;
+    baseline->under_way -= count;
     lane_idle(baseline, lane);
 }
 
@@ -310,6 +326,7 @@ static enum status open_links(struct baseline *baseline)
         link->protocol = options->protocol;
         link->events = &baseline->events;
         link->driver.copies = options->copies;
+        link->driver.batch = options->batch;
         link->lanes_count = options->streams;
         link->upstream = i % baseline->upstreams_count;
         const enum status status = baseline_link_open(link, baseline->base, url);
@@ -406,6 +423,7 @@ static void finish(struct baseline *baseline)
 enum status baseline_run(const struct baseline_options *options, struct load_report *ret_report)
 {
     CHECK(options->targets_count > 0 && options->connections >= options->targets_count);
+    CHECK(options->batch == 1 || (options->protocol == &baseline_redis && options->rate == 0));
     *ret_report = (struct load_report){0};
     struct baseline *baseline = calloc(1, sizeof *baseline);
     if (baseline == NULL)

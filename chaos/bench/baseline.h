@@ -2,7 +2,8 @@
  * claims to a baseline system, Redis Cluster (judged by a server-side function) or etcd (judged by
  * transactions). Open and closed loops work as in load.h.
  *
- * It measures a healthy system only: a lost connection or an error ends the run. */
+ * It measures a healthy system only: a lost connection, an error or a wrong outcome ends the run.
+ */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_H
 #define CAIRN_CHAOS_BENCH_BASELINE_H
 
@@ -26,8 +27,9 @@ struct baseline_options {
     uint64_t rate; /* total claims per second; 0: closed loop */
     uint32_t seconds;
     uint32_t connections;
-    uint32_t streams; /* claims in flight per connection */
-    uint32_t copies;  /* Redis: replicas that must acknowledge a claim */
+    uint32_t streams; /* requests in flight per connection */
+    uint32_t batch;   /* claims per request; above 1 only for Redis, in a closed loop */
+    uint32_t copies;  /* Redis: replicas that must acknowledge a request */
     uint64_t seed;
 };
 

@@ -60,13 +60,18 @@ static bool take_news(struct baseline_link *link, const struct baseline_reply *h
         return false;
     case BASELINE_NOTHING:
         return true;
+    case BASELINE_OUTCOME:
     case BASELINE_ANSWER:
         if (lane == NULL) {
             fail(link, "received a response that matches no request");
             return false;
         }
-        lane->number = 0;
-        link->events->answered(link->events->context, lane, heard->outcome);
+        CHECK(lane->outcomes_count < link->driver.batch);
+        lane->outcomes[lane->outcomes_count++] = heard->outcome;
+        if (heard->news == BASELINE_ANSWER) {
+            lane->number = 0;
+            link->events->answered(link->events->context, lane);
+        }
         return true;
     case BASELINE_ENDED:
         if (lane != NULL)
@@ -124,6 +129,7 @@ enum status baseline_link_open(struct baseline_link *link, struct event_base *ba
                                const struct http_url *url)
 {
     CHECK(link->lanes_count > 0 && link->lanes_count <= BASELINE_STREAMS_MAX);
+    CHECK(link->driver.batch > 0 && link->driver.batch <= BASELINE_BATCH_MAX);
     link->fd = -1;
     link->out_data = malloc(BASELINE_BUFFER);
     link->in_data = malloc(BASELINE_BUFFER);
@@ -159,12 +165,15 @@ void baseline_link_close(struct baseline_link *link)
     *link = (struct baseline_link){.fd = -1};
 }
 
-bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claim)
+bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claims)
 {
     struct baseline_link *link = lane->link;
     CHECK(lane->number == 0);
-    if (!link->protocol->ask(&link->driver, claim, &link->out))
-        return false;
+    for (uint32_t i = 0; i < link->driver.batch; i++) {
+        if (!link->protocol->ask(&link->driver, &claims[i], &link->out))
+            return false;
+    }
+    lane->outcomes_count = 0;
     lane->number = link->driver.asked;
     return true;
 }

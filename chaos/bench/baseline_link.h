@@ -1,5 +1,5 @@
 /* chaos/bench/baseline_link.h -- cairn-rival's connection to Redis or etcd (baseline.h), with its
- * in-flight claims. Requests are buffered until a flush, so that they are pipelined. */
+ * in-flight requests. They are buffered until a flush, so that they are pipelined. */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_LINK_H
 #define CAIRN_CHAOS_BENCH_BASELINE_LINK_H
 
@@ -11,24 +11,27 @@
 #include "node/http/http_client.h"
 
 #define BASELINE_STREAMS_MAX 128
+#define BASELINE_BATCH_MAX   128
 #define BASELINE_BUFFER      ((size_t)128 << 10)
 
 struct event;
 struct event_base;
 struct baseline_link;
 
-/* Holds one in-flight claim. */
+/* Holds one in-flight request, of `driver.batch` claims. */
 struct baseline_lane {
     struct baseline_link *link;
     uint32_t number; /* request number on this connection; 0: idle */
     uint64_t due_us;
-    struct load_claim claim;
     struct baseline_lane *next; /* in the idle list */
+    uint32_t outcomes_count;
+    enum outcome outcomes[BASELINE_BATCH_MAX];
+    struct load_claim claims[BASELINE_BATCH_MAX];
 };
 
 /* Callbacks. They run from the event loop, never from within a call into the link. */
 struct baseline_link_events {
-    void (*answered)(void *context, struct baseline_lane *lane, enum outcome outcome);
+    void (*answered)(void *context, struct baseline_lane *lane); /* with all its outcomes */
     void (*heard)(void *context); /* all received data has been processed */
     void (*failed)(void *context, const char *why);
     void *context;
@@ -49,14 +52,16 @@ struct baseline_link {
     uint8_t *out_data, *in_data;
 };
 
-/* Connects, blocking. The caller must have set `protocol`, `events`, `driver.copies` and
- * `lanes_count`. Returns STATUS_IO if the connection fails, or STATUS_NO_MEMORY. */
+/* Connects, blocking. The caller must have set `protocol`, `events`, `driver.copies`,
+ * `driver.batch` and `lanes_count`. Returns STATUS_IO if the connection fails, or STATUS_NO_MEMORY.
+ */
 MUST_USE enum status baseline_link_open(struct baseline_link *link, struct event_base *base,
                                         const struct http_url *url);
 void baseline_link_close(struct baseline_link *link);
 
-/* Buffers a claim. Returns false if the link is full; it must then be closed. */
-MUST_USE bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claim);
+/* Buffers a request of `driver.batch` claims. Returns false if the link is full; it must then be
+ * closed. */
+MUST_USE bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claims);
 void baseline_link_flush(struct baseline_link *link);
 
 #endif

@@ -27,12 +27,13 @@ static const struct argp_option choices[] = {
     {"redis", 'R', "HOST:PORT[,...]", 0, "Redis primaries", 0},
     {"etcd", 'E', "HOST:PORT[,...]", 0, "etcd members", 0},
     {"hunt", 'H', "FILE", 0, "Hunt to play, as returned by GET /v1/hunts/{hunt}", 0},
-    {"copies", 'w', "N", 0, "Redis replicas that must acknowledge each claim (default 0)", 0},
+    {"copies", 'w', "N", 0, "Redis replicas that must acknowledge each request (default 0)", 0},
     {"players", 'p', "N", 0, "Simulated players (default 20000)", 0},
     {"rate", 'r', "CLAIMS_PER_S", 0, "Total claims per second; 0 for a closed loop (default 0)", 0},
     {"seconds", 's', "S", 0, "Duration in seconds (default 10)", 0},
     {"connections", 'c', "N", 0, "Total connections (default 48)", 0},
-    {"streams", 'm', "N", 0, "Claims in flight per connection (default 1)", 0},
+    {"streams", 'm', "N", 0, "Requests in flight per connection (default 1)", 0},
+    {"batch", 'b', "B", 0, "Claims per request: a Redis pipeline with one WAIT (default 1)", 0},
     {0},
 };
 
@@ -61,6 +62,8 @@ static void check_whole(const struct baseline_options *baseline, struct argp_sta
         argp_error(state, "--hunt is required");
     if (baseline->connections < baseline->targets_count)
         argp_error(state, "--connections must be at least the number of targets");
+    if (baseline->batch > 1 && (baseline->protocol != &baseline_redis || baseline->rate != 0))
+        argp_error(state, "--batch needs --redis and a closed loop (--rate 0)");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -95,6 +98,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 'm':
         baseline->streams = option_number32(text, 1, BASELINE_STREAMS_MAX, state);
         return 0;
+    case 'b':
+        baseline->batch = option_number32(text, 1, BASELINE_BATCH_MAX, state);
+        return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);
         return 0;
@@ -109,7 +115,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
 int main(int argc, char **argv)
 {
     static struct baseline_arguments arguments = {
-        .baseline = {.players = 20000, .seconds = 10, .connections = 48, .streams = 1}};
+        .baseline = {.players = 20000, .seconds = 10, .connections = 48, .streams = 1, .batch = 1}};
     static struct load_report report;
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     arguments.baseline.targets = arguments.targets;

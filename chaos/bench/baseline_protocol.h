@@ -23,19 +23,22 @@ struct baseline_claim {
 /* Protocol state of one connection. */
 struct baseline_driver {
     uint32_t copies; /* replicas that Redis waits for */
-    uint32_t asked;  /* number of the latest request, starting at 1 */
+    uint32_t batch;  /* claims per request; above 1 only for Redis, where it is a pipeline */
+    uint32_t asked;  /* number of the latest complete request, starting at 1 */
     uint32_t answered;
-    int64_t capacity; /* etcd: remaining HTTP/2 send window, in bytes */
-    uint64_t taken;   /* etcd: bytes received since our last WINDOW_UPDATE */
+    uint32_t claims_asked, claims_answered; /* Redis: of the requests after those two */
+    int64_t capacity;                       /* etcd: remaining HTTP/2 send window, in bytes */
+    uint64_t taken;                         /* etcd: bytes received since our last WINDOW_UPDATE */
     char fault[160];
 };
 
 enum baseline_news {
     BASELINE_PART,    /* more bytes are needed */
     BASELINE_NOTHING, /* a frame that is not a response */
-    BASELINE_ANSWER,
-    BASELINE_ENDED, /* end of this claim's stream; rejected, unless it had a response */
-    BASELINE_FAULT, /* protocol error, described in `fault` */
+    BASELINE_OUTCOME, /* of a claim whose request goes on, and so is not acknowledged yet */
+    BASELINE_ANSWER,  /* the outcome of a request's last claim, which acknowledges all of them */
+    BASELINE_ENDED,   /* end of this claim's stream; rejected, unless it had a response */
+    BASELINE_FAULT,   /* protocol error, described in `fault` */
 };
 
 struct baseline_reply {
@@ -48,7 +51,8 @@ struct baseline_reply {
 struct baseline_protocol {
     /* Writes the connection preface. */
     void (*greet)(struct baseline_driver *driver, struct writer *out);
-    /* Encodes a claim, whose request number is then `asked`. Returns false if it does not fit. */
+    /* Encodes a claim. Every `batch` claims complete a request, whose number is then `asked`.
+     * Returns false if it does not fit. */
     bool (*ask)(struct baseline_driver *driver, const struct baseline_claim *claim,
                 struct writer *out);
     /* Decodes one reply. Any frames required in response are written to `out`. */

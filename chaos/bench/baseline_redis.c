@@ -1,5 +1,5 @@
-/* Redis driver. Each claim is one FCALL of the function loaded by tests/bench/rivals.py, followed
- * by WAIT in the same packet. Redis responds in request order. */
+/* Redis driver. A request is a pipeline: one FCALL per claim, of the function loaded by
+ * tests/bench/rivals.py, followed by one WAIT. Redis responds in request order. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -34,6 +34,9 @@ static bool ask(struct baseline_driver *driver, const struct baseline_claim *cla
     if (bytes < 0 || (size_t)bytes >= sizeof text)
         return false;
     put_bytes(out, text, (size_t)bytes);
+    if (++driver->claims_asked < driver->batch)
+        return writer_ok(out);
+    driver->claims_asked = 0;
     if (driver->copies > 0) {
         const int wait_bytes = snprintf(
             text, sizeof text, "*3\r\n$4\r\nWAIT\r\n$1\r\n%u\r\n$1\r\n0\r\n", driver->copies);
@@ -107,7 +110,8 @@ static enum outcome outcome_of(const struct value *value)
     return OUTCOME_NONE;
 }
 
-/* Reads the replies to FCALL and WAIT. On STATUS_INVALID, `ret_odd` is the unexpected value. */
+/* Reads the reply to FCALL, and that to WAIT unless `copies` is 0. On STATUS_INVALID, `ret_odd` is
+ * the unexpected value. */
 static enum status read_answer(struct reader *reader, uint32_t copies, enum outcome *ret_outcome,
                                struct value *ret_odd)
 {
@@ -138,7 +142,8 @@ static struct baseline_reply hear(struct baseline_driver *driver, const uint8_t 
     enum outcome outcome = OUTCOME_NONE;
     (void)out;
     reader_init(&reader, data, bytes);
-    const enum status status = read_answer(&reader, driver->copies, &outcome, &odd);
+    const bool is_last = driver->claims_answered + 1 >= driver->batch;
+    const enum status status = read_answer(&reader, is_last ? driver->copies : 0, &outcome, &odd);
     if (status == STATUS_TRUNCATED)
         return (struct baseline_reply){.news = BASELINE_PART};
     if (status != STATUS_OK || outcome == OUTCOME_NONE) {
@@ -147,9 +152,13 @@ static struct baseline_reply hear(struct baseline_driver *driver, const uint8_t 
                        shown, shown > 0 ? odd.text : "");
         return (struct baseline_reply){.news = BASELINE_FAULT};
     }
-    return (struct baseline_reply){.news = BASELINE_ANSWER,
+    const uint32_t number = driver->answered + 1;
+    driver->claims_answered = is_last ? 0 : driver->claims_answered + 1;
+    if (is_last)
+        driver->answered = number;
+    return (struct baseline_reply){.news = is_last ? BASELINE_ANSWER : BASELINE_OUTCOME,
                                    .bytes = reader.at,
-                                   .number = ++driver->answered,
+                                   .number = number,
                                    .outcome = outcome};
 }
 

@@ -59,6 +59,8 @@ def cells(row):
     measured = f"- ({row.missing})" if row.missing else "-"
     if row.values:
         measured = f"{number(row.figure(), row.digits)} {row.unit}".strip()
+        if row.shows_range:
+            measured += f" ({number(min(row.values), row.digits)} to {number(max(row.values), row.digits)})"
     bound = ""
     if row.bound is not None:
         word, limit = row.bound

@@ -1,14 +1,16 @@
 """All figures of Cairn, measured on this machine and printed as one table.
 
-    bench --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke |
+    bench --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke | cluster-versus |
            scale | scale-smoke | soak MINUTES] [--growth-max MB]
 
 full and quick measure one node, at two lengths. smoke is as short as possible, and its figures mean nothing. The
-cluster modes do the same for three nodes, and the scale modes for more (scale.py). soak measures only memory growth;
-with --growth-max it fails if memory that no metric accounts for grows by more.
+cluster modes do the same for three nodes; cluster-versus only compares them with other systems. The scale modes run
+more nodes (scale.py). soak measures only memory growth; with --growth-max it fails if memory that no metric accounts
+for grows by more.
 
 DIR/results.json gets all values and DIR/table.md the table, both with the prefix cluster- for three nodes. Exit code 1:
-something could not be measured, or a node evicted or throttled a client."""
+a bound was missed (except in the quick and smoke modes), something could not be measured, or a node evicted or
+throttled a client."""
 
 import argparse
 import json
@@ -16,8 +18,8 @@ import os
 import sys
 import time
 
-from bench import (cluster, exit_code, in_columns, machine, markdown, measure_all, rows, say, scale, soak, table,
-                   with_bars)
+from bench import (cluster, exit_code, in_columns, machine, markdown, measure_all, misses_bound, rows, say, scale,
+                   soak, table, with_bars)
 from harness import Failure
 
 SCALES = {
@@ -40,10 +42,10 @@ def run_all(mode, bin_folder, out_folder):
     several = mode in cluster.SCALES
     extent = cluster.SCALES[mode] if several else SCALES[mode]
     kind = cluster.ClusterBench if several else rows.Bench
-    listed = cluster.ROWS if several else rows.ROWS
     name = "cluster-" if several else ""
     about = machine()
     bench = kind(bin_folder, out_folder, extent, say)
+    listed = bench.rows if several else rows.ROWS
     began = time.monotonic()
     failed = measure_all(bench.parts())
     beside = bench.beside if several else []
@@ -56,15 +58,16 @@ def run_all(mode, bin_folder, out_folder):
         file.write(markdown(listed) + "\n")
         if beside:
             file.write("\n" + with_bars(beside, ["---"] + ["--:"] * len(beside[0])) + "\n")
+    rounds = f", and of {extent['rounds']} rounds against other systems" if several else ""
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
-          f"load {about['load_before']:.1f} before; medians of {extent['runs']}\n")
+          f"load {about['load_before']:.1f} before; medians of {extent['runs']}{rounds}\n")
     print(table(listed))
     if beside:
         print("\n" + in_columns(beside, range(1, len(beside[0]))))
     if about["load_before"] > about["cpus"] / 2:
         print("\nThe machine was busy, so these figures are unreliable.")
     print(f"\nFull results: {results}")
-    return 1 if failed else 0
+    return 1 if failed or misses_bound(listed, short=mode.endswith(("quick", "smoke"))) else 0
 
 
 def run_soak(arguments, minutes, out_folder):

@@ -5,7 +5,7 @@ Each ratio is the median of nine pairs of runs, in alternating order. Protobuf c
   one    throughput of one client in a closed loop
   eight  the same with eight clients
   cpu    CPU time of all nodes per claim, with single claims at 8000/s
-  batch  throughput with 100 claims per request, for twice as long as the others
+  batch  throughput with 100 claims per request
 
 Each side of a pair is a new cluster, which is killed before the next starts, so that its flushes and compactions cannot
 slow the other. For throughput across many compactions, run `batch` with more --seconds.
@@ -42,7 +42,6 @@ SIDES = ("baseline", "measured")
 class Workload:
     title: str
     options: Json  # of cairn-load
-    length: int = 1  # in multiples of --seconds
 
 
 # In the order in which a cluster runs them: batches come last, because they leave background work behind.
@@ -51,7 +50,7 @@ ROWS = {
     "eight": Workload("eight clients, closed loop", {"connections": 8}),
     "cpu": Workload("single claims at 8 000/s", {"connections": 192, "rate": 8000}),
     "batch": Workload("100 claims per request", {"connections": 12, "batch": 100, "players": 100000,
-                                                 "format": "protobuf+lz4"}, length=2),
+                                                 "format": "protobuf+lz4"}),
 }
 # By key of a sample: its heading and its digits.
 COLUMNS = {"rate": ("claims/s", 0), "p50_ms": ("p50, ms", 2), "p99_ms": ("p99, ms", 2), "cpu_us": ("CPU, µs", 1),
@@ -71,7 +70,7 @@ def counters(nodes: Sequence[BenchNode]) -> dict[str, float]:
 def sample(run: Run, nodes: Sequence[BenchNode], workload: Workload) -> Json:
     """Returns cairn-load's report, with the costs per claim. Both sides get this build's cairn-load."""
     options = {"rate": 0, "players": 20000, "format": "protobuf", "connect-first": None,
-               "seconds": run.seconds * workload.length, **workload.options}
+               "seconds": run.seconds, **workload.options}
     if run.short:
         options["rate"] = min(options["rate"], SMOKE_RATE)
     before, spell = counters(nodes), Spell(nodes)

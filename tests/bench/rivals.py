@@ -4,12 +4,14 @@ claims in the way that suits it best."""
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
 import time
 import urllib.request
+from collections import Counter
 from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
@@ -27,6 +29,7 @@ ROW = 1 << 22
 READY_S = 60
 ASK_S = 5.0
 LOOK_S = 0.02
+STREAMS_MAX = 128  # of cairn-rival, per connection
 
 Json = dict[str, Any]
 
@@ -99,7 +102,7 @@ class Rival:
         return all(is_installed(program) for program in cls.programs)
 
     def command(self, at_once: int, options: Json) -> list[str]:
-        """The program and the arguments for so many claims under way at a time."""
+        """The program and the arguments for so many requests under way at a time."""
         words = [os.path.join(self.bin, "cairn-rival"), "--hunt",
                  os.path.join(self.folder, "hunt.json"), *self._how(at_once)]
         for key, value in options.items():
@@ -113,6 +116,9 @@ class Rival:
         """Of all servers, since they run."""
         raise NotImplementedError
 
+    def check(self, report: Json, batch: int) -> None:
+        """Fails unless the servers did what the report says. cairn-rival has already checked each outcome."""
+
     def pids(self) -> list[int]:
         return [process.pid for process in self.processes]
 
@@ -124,7 +130,13 @@ class Redis(Rival):
     appends = True
     copies = 0
 
+    def __init__(self, bin_folder: str, out_folder: str, hunt: Json) -> None:
+        super().__init__(bin_folder, out_folder, hunt)
+        self.servers: list[int] = []  # their ports
+        self.expected_calls: Counter[str] = Counter()  # by command, on all servers together
+
     def _serve(self, port: int, *more: str) -> None:
+        self.servers.append(port)
         counter = os.path.join(self.folder, "syncs")
         if not os.path.exists(counter):
             Path(counter).write_bytes(bytes(8))
@@ -140,6 +152,17 @@ class Redis(Rival):
 
     def syncs(self) -> float:
         return int.from_bytes(Path(self.folder, "syncs").read_bytes(), sys.byteorder)
+
+    def check(self, report: Json, batch: int) -> None:
+        """One function call per claim, one WAIT per request, and each find on the board of every copy."""
+        claims, finds = report["acknowledged"], report["outcomes"].get("found", 0)
+        self.expected_calls.update(fcall=claims, wait=claims // batch if self.copies else 0,
+                                   zincrby=finds * (1 + self.copies))
+        statistics = "".join(ask(port, "INFO", "commandstats") or "" for port in self.servers)
+        for name, expected in self.expected_calls.items():
+            calls = sum(map(int, re.findall(rf"cmdstat_{name}:calls=(\d+)", statistics)))
+            if calls != expected:
+                raise Failure(f"{self.programs[0]} ran {name.upper()} {calls} times, instead of {expected}")
 
     def _start(self) -> None:
         port = reserve_port(self.ports)
@@ -260,7 +283,8 @@ class Etcd(Rival):
 
     def _how(self, at_once: int) -> list[str]:
         leader = next((url for url in self.targets if leads(url)), self.targets[0])
-        return ["--etcd", leader, "--connections", "1", "--streams", str(at_once)]
+        connections = -(-at_once // STREAMS_MAX)
+        return ["--etcd", leader, "--connections", str(connections), "--streams", str(at_once // connections)]
 
     def syncs(self) -> float:
         """Of the log and of the database."""

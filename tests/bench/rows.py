@@ -20,10 +20,11 @@ class Row:
     """A figure: its values as they were measured, which of them is shown (pick), its bound, and
     what stands beside it."""
 
-    def __init__(self, key, title, unit, bound=None, digits=1, pick=statistics.median, counts_errors=False):
+    def __init__(self, key, title, unit, bound=None, digits=1, pick=statistics.median, counts_errors=False,
+                 shows_range=False):
         self.key, self.title, self.unit = key, title, unit
         self.bound = bound  # (">=" or "<=", number)
-        self.digits, self.pick = digits, pick
+        self.digits, self.pick, self.shows_range = digits, pick, shows_range
         self.counts_errors = counts_errors  # its bound applies to short runs too
         self.values, self.missing, self.redis = [], "", ""
 

@@ -1,5 +1,6 @@
-/* Fuzzes cairn-rival's reply parsers. The first byte selects Redis or etcd and the number of
- * replicas. A reply must lie within the input, and a truncated one must wait for more. */
+/* Fuzzes cairn-rival's reply parsers. The first byte selects Redis or etcd, the number of
+ * replicas and the batch size. A reply must lie within the input, and a truncated one must wait for
+ * more. */
 #include "chaos/bench/baseline_protocol.h"
 #include "tests/fuzz/fuzz.h"
 
@@ -11,7 +12,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fuzz_input input = {data, size};
     const uint8_t choice = fuzz_u8(&input);
     const struct baseline_protocol *protocol = (choice & 1) != 0 ? &baseline_etcd : &baseline_redis;
-    struct baseline_driver driver = {.copies = choice >> 1 & 1};
+    struct baseline_driver driver = {.copies = choice >> 1 & 1, .batch = 1 + (choice >> 2 & 3)};
     struct baseline_reply heard = {.news = BASELINE_NOTHING};
     struct writer out;
     writer_init(&out, capacity, sizeof capacity);

@@ -134,8 +134,9 @@ def other_clusters(run: Run) -> None:
     if not others:
         run.notes.append("No cluster was compared: neither valkey-server nor redis-server is on the PATH.")
         return
-    scale = {**SCALES[run.size("cluster-smoke", "cluster-quick")], "runs": run.pairs}
-    versus.Contest(scale, bench.say, run.note).run([cairn, *others], (0,))
+    scale = {**SCALES[run.size("cluster-smoke", "cluster-quick")], "rounds": run.pairs, "rival_s": run.seconds}
+    versus.Contest(scale, bench.say, run.note).run([cairn, *others], [versus.SINGLE])
     for other in others:
-        rates = [(theirs.rate, ours.rate) for theirs, ours in zip(other.trials[0], cairn.trials[0])]
+        rates = [(theirs.rate, ours.rate)
+                 for theirs, ours in zip(other.trials[versus.SINGLE], cairn.trials[versus.SINGLE])]
         run.add(Figure(f"three nodes against {other.name}", "claims/s", rates, (">=", 2), digits=0))

@@ -22,7 +22,7 @@ struct talk {
 
 static void begin(struct talk *talk, const struct baseline_protocol *protocol, uint32_t copies)
 {
-    *talk = (struct talk){.protocol = protocol, .driver = {.copies = copies}};
+    *talk = (struct talk){.protocol = protocol, .driver = {.copies = copies, .batch = 1}};
     writer_init(&talk->out, talk->data, sizeof talk->data);
     protocol->greet(&talk->driver, &talk->out);
     talk->out.used = 0;
@@ -65,6 +65,43 @@ TEST(an_answer_of_redis_counts_when_it_and_its_copy_are_there)
     assert_int_equal(heard.bytes, sizeof answer - 1);
     assert_int_equal(heard.number, 1);
     assert_int_equal(heard.outcome, OUTCOME_FOUND);
+}
+
+TEST(a_pipeline_ends_with_its_only_wait)
+{
+    static const char wait[] = "*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$1\r\n0\r\n";
+    struct talk talk;
+    begin(&talk, &baseline_redis, 1);
+    talk.driver.batch = 3;
+    for (uint32_t i = 1; i <= 6; i++) {
+        talk.out.used = 0;
+        assert_true(baseline_redis.ask(&talk.driver, &claim, &talk.out));
+        talk.data[talk.out.used] = '\0';
+        const char *found = strstr((const char *)talk.data, "*3\r\n$4");
+        assert_string_equal(found != NULL ? found : "", i % 3 == 0 ? wait : "");
+        assert_int_equal(talk.driver.asked, i / 3);
+    }
+}
+
+TEST(a_pipeline_is_acknowledged_only_by_its_wait)
+{
+    static const char first[] = JUDGED("$5\r\nfound\r\n");
+    static const char last[] = JUDGED("$7\r\nalready\r\n") ":1\r\n";
+    struct talk talk;
+    begin(&talk, &baseline_redis, 1);
+    talk.driver.batch = 2;
+    for (uint32_t number = 1; number <= 2; number++) {
+        struct baseline_reply heard = hear(&talk, first, sizeof first - 1);
+        assert_int_equal(heard.news, BASELINE_OUTCOME);
+        assert_int_equal(heard.number, number);
+        assert_int_equal(heard.outcome, OUTCOME_FOUND);
+        for (size_t i = 0; i < sizeof last - 1; i++)
+            assert_int_equal(hear(&talk, last, i).news, BASELINE_PART);
+        heard = hear(&talk, last, sizeof last - 1);
+        assert_int_equal(heard.news, BASELINE_ANSWER);
+        assert_int_equal(heard.number, number);
+        assert_int_equal(heard.outcome, OUTCOME_ALREADY);
+    }
 }
 
 TEST(other_redis_replies_are_faults)
