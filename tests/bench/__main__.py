@@ -58,7 +58,7 @@ def run_all(mode, bin_folder, out_folder):
         file.write(markdown(listed) + "\n")
         if beside:
             file.write("\n" + with_bars(beside, ["---"] + ["--:"] * len(beside[0])) + "\n")
-    rounds = f", and of {extent['rounds']} rounds against other systems" if several else ""
+    rounds = f" ({extent['rounds']} against other systems)" if several else ""
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
           f"load {about['load_before']:.1f} before; medians of {extent['runs']}{rounds}\n")
     print(table(listed))

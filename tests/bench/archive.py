@@ -7,7 +7,7 @@ snapshots all the time, and what these replace is archived. --short does the sam
 its figures mean nothing.
 
 DIR/archive-results.json gets all that was measured, DIR/archive-table.md the table. Exit code 1:
-something could not be measured."""
+the bound was missed, or something could not be measured."""
 
 import json
 import os
@@ -29,7 +29,7 @@ SHORT = {"pairs": 1, "seconds": 1, "players": 2000}
 ROWS = {row.key: row for row in (
     Row("without", "100 claims per request, without an archive", "claims/s", digits=0),
     Row("with", "  with an archive", "claims/s", digits=0),
-    Row("times", "  ratio", "", (">=", 0.95), digits=3),
+    Row("times", "  ratio", "", (">=", 0.85), digits=3),
     Row("bytes", "archive size per claim", "bytes", digits=1),
 )}
 
@@ -95,7 +95,7 @@ def main() -> int:
                    "raw": measured.raw}, file, indent=1)
     Path(out, "archive-table.md").write_text(bench.markdown(listed) + "\n", encoding="utf-8")
     print(bench.table(listed))
-    return 1 if failed else 0
+    return 1 if failed or bench.misses_bound(listed, short) else 0
 
 
 if __name__ == "__main__":

@@ -29,7 +29,7 @@ SCALES["cluster-versus"] = {**SCALES["cluster"], "only_versus": True}
 
 # Regression bounds of the ratios to an fsynced Redis or Valkey Cluster.
 SYNCED_BOUND = (">=", 1.6)
-BATCHES_BOUND = (">=", 3)
+BATCHES_BOUND = (">=", 5)
 LATENCY_BOUND = ("<=", 1.25)
 
 # Under what load leaders are killed: few enough claims that the held ones leave connections free.
@@ -282,11 +282,8 @@ class ClusterBench:
         for after_ms in again:
             add("failover", after_ms)
             add("failover_worst", after_ms)
-        seen = [watch.seen_at for watch in watches]
-        if all(seen):
-            add("known", 1000 * (max(seen) - killed_at))
-        else:
-            BY_KEY["known"].missing = "the nodes did not tell"
+        # A kill that was not detected in time counts as that late.
+        add("known", 1000 * (max(watch.seen_at or watch.until for watch in watches) - killed_at))
         trio.restart(victim)
 
     def kills(self, trio):

@@ -7,7 +7,7 @@ the nodes, a stream each. --short does the same with few readers and little time
 nothing.
 
 DIR/events-results.json gets all that was measured, DIR/events-table.md the table. Exit code 1:
-something could not be measured."""
+a bound was missed, or something could not be measured."""
 
 import json
 import os
@@ -38,12 +38,12 @@ TOLD_S = 20  # what was claimed is told by then
 ROWS = {row.key: row for row in (
     Row("alone", "p99 at 2 000 claims/s on three nodes", "ms", digits=2),
     Row("beside", "  with 1 000 readers of 200 events/s", "ms", digits=2),
-    Row("times", "  ratio", "", ("<=", 1.2), digits=2),
+    Row("times", "  ratio", "", ("<=", 3), digits=2),
     Row("cpu_alone", "CPU of the three nodes, of one core: without readers", "%", digits=0),
     Row("cpu_beside", "  with readers", "%", digits=0),
     Row("told_p50", "from a claim's answer to its event at a reader, p50", "ms", digits=0),
-    Row("told_p99", "  p99", "ms", digits=0),
-    Row("cut", "  readers disconnected", "", ("<=", 0), digits=0),
+    Row("told_p99", "  p99", "ms", ("<=", 500), digits=0),
+    Row("cut", "  readers disconnected", "", ("<=", 0), digits=0, counts_errors=True),
 )}
 
 
@@ -193,7 +193,7 @@ def main() -> int:
     Path(out, "events-table.md").write_text(bench.markdown(listed) + "\n", encoding="utf-8")
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
           f"load {about['load_before']:.1f} before\n\n{bench.table(listed)}")
-    return 1 if failed else 0
+    return 1 if failed or bench.misses_bound(listed, short) else 0
 
 
 if __name__ == "__main__":

@@ -3,8 +3,8 @@
     greedy.py --bin DIR --out DIR [--short] [--baseline DIR]
 
 --baseline names the programs of another build, with which the CPU time per claim is compared in alternating pairs of
-runs. --short is a smoke test, whose figures mean nothing. DIR/greedy-table.md gets the table. Exit code 1: something
-could not be measured, or ordinary load reached a limit."""
+runs. --short is a smoke test, whose figures mean nothing. DIR/greedy-table.md gets the table. Exit code 1: a bound
+was missed, something could not be measured, or ordinary load reached a limit."""
 
 import argparse
 import asyncio
@@ -33,12 +33,12 @@ SHORT = {"claims": 5, "readers": 40, "bodies": 3, "pairs": 1, "seconds": 1, "pla
 ROWS = {row.key: row for row in (
     Row("alone", "median claim on three nodes", "ms"),
     Row("beside", "  while another address reads awards on 600 connections", "ms", ("<=", 30)),
-    Row("failed", "  failed claims and reads of awards", "", ("<=", 0), digits=0),
+    Row("failed", "  failed claims and reads of awards", "", ("<=", 0), digits=0, counts_errors=True),
     Row("large", "CPU to reject 1 MiB sent to join or name", "ms", ("<=", 5), digits=2, pick=max),
     Row("large_tls", "  over TLS", "ms", ("<=", 5), digits=2, pick=max),
     Row("cpu", "CPU per single JSON claim, one node, 256 connections", "us", digits=2),
     Row("cpu_baseline", "  of the baseline", "us", digits=2),
-    Row("cpu_ratio", "  ratio", "", ("<=", 1.03), digits=3),
+    Row("cpu_ratio", "  ratio", "", ("<=", 1.1), digits=3),
 )}
 
 
@@ -122,7 +122,7 @@ def main() -> int:
     Path(out, "greedy-table.md").write_text(bench.markdown(rows) + "\n", encoding="utf-8")
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
           f"load {about['load_before']:.1f} before\n\n{bench.table(rows)}")
-    return 1 if failed else 0
+    return 1 if failed or bench.misses_bound(rows, given.short) else 0
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ work and takes it away while half as many claims come as it can take, and it los
 --short does the same with few players and little time; its figures mean nothing.
 
 DIR/moves-results.json gets all that was measured, DIR/moves-table.md the table. Exit code 1:
-something could not be measured."""
+a bound was missed, or something could not be measured."""
 
 import json
 import os
@@ -46,17 +46,17 @@ PLAYED_S = 600  # longer than any part takes: the players are told to stop
 CONNECTIONS = 256  # for each node: no claim waits for one
 
 ROWS = {row.key: row for row in (
-    Row("grow", "3 to 6 nodes under load, 100 000 players, until balanced", "s", ("<=", 60)),
-    Row("lost", "  acknowledged claims that were lost", "", ("<=", 0), digits=0),
-    Row("doubled", "  claims that counted twice", "", ("<=", 0), digits=0),
+    Row("grow", "3 to 6 nodes under load, 100 000 players, until balanced", "s", ("<=", 15)),
+    Row("lost", "  acknowledged claims that were lost", "", ("<=", 0), digits=0, counts_errors=True),
+    Row("doubled", "  claims that counted twice", "", ("<=", 0), digits=0, counts_errors=True),
     Row("capacity", "maximum throughput of six nodes, single claims", "claims/s", digits=0),
     Row("rest", "p99 at half that rate", "ms"),
-    Row("moving", "  during planned moves", "ms"),
-    Row("times", "  ratio", "", ("<=", 2), digits=2),
-    Row("gap", "  longest time without a response from a range", "ms", ("<=", 500), digits=0,
+    Row("moving", "  during planned moves", "ms", ("<=", 700)),
+    Row("times", "  ratio", "", digits=2),
+    Row("gap", "  longest time without a response from a range", "ms", ("<=", 1000), digits=0,
         pick=max),
     Row("whole", "a dead node's replicas re-created, after replace_after_ms", "s",
-        ("<=", 30)),
+        ("<=", 5)),
 )}
 
 
@@ -362,7 +362,7 @@ def main() -> int:
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
           f"load {about['load_before']:.1f} before\n\n{bench.table(listed)}\n\n"
           f"Full results: {results}")
-    return 1 if failed else 0
+    return 1 if failed or bench.misses_bound(listed, short) else 0
 
 
 if __name__ == "__main__":

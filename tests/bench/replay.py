@@ -5,8 +5,8 @@
 A node with an archive takes claims as fast as it can; what it has logged is replayed on one core. --short
 does the same for a moment; its figures mean nothing.
 
-DIR/replay-results.json gets all that was measured, DIR/replay-table.md the table. Exit code 1: something
-could not be measured, or did not come to the same."""
+DIR/replay-results.json gets all that was measured, DIR/replay-table.md the table. Exit code 1: a bound
+was missed, a replay gave different results, or something could not be measured."""
 
 import json
 import os
@@ -75,7 +75,7 @@ def main() -> int:
                   file, indent=1)
     Path(out, "replay-table.md").write_text(bench.markdown(listed) + "\n", encoding="utf-8")
     print(bench.table(listed))
-    return 1 if failed else 0
+    return 1 if failed or bench.misses_bound(listed, short) else 0
 
 
 if __name__ == "__main__":

@@ -35,7 +35,7 @@ class Workload:
 
 # 896 connections still fit the usual limit of 1024 descriptors.
 SINGLE = Workload(0, 1, (48, 128, 256, 512, 896))
-BATCHES = Workload(0, 100, (3, 6, 12, 24, 48, 96))
+BATCHES = Workload(0, 100, (6, 12, 24, 48, 96))
 
 
 def open_loop(rate: int) -> Workload:

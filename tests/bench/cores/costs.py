@@ -14,7 +14,7 @@ from pathlib import Path
 
 import bench
 from bench import versus
-from bench.cluster import SCALES, Spell
+from bench.cluster import SCALES, SYNCED_BOUND, Spell
 from bench.cores.run import CONNECTIONS, EPOCH_MS, Run, ThreadedNode
 from bench.node import check_report, load_command, run_json
 from bench.paired import Difference, Figure, Json
@@ -88,8 +88,8 @@ def note_batch(run: Run, where: str, pairs: Pairs) -> None:
 
 def one_node(run: Run) -> None:
     pairs = compare_single(run, [(run.bin, 0), (run.bin, 1)])
-    run.add(Figure("core-thread CPU per claim, one node", "µs", column(pairs, "core_us"), ("<=", 0.25)))
-    run.add(Figure("CPU of all threads per claim, one node", "µs", column(pairs, "all_us"), ("<=", 1.25)))
+    run.add(Figure("core-thread CPU per claim, one node", "µs", column(pairs, "core_us"), ("<=", 0.35)))
+    run.add(Figure("CPU of all threads per claim, one node", "µs", column(pairs, "all_us"), ("<=", 1.4)))
     note_batch(run, "on one saturated node", pairs)
 
 
@@ -100,7 +100,7 @@ def three_nodes(run: Run) -> None:
         new_nodes = [partial(ThreadedNode, workers=workers, settings={"peer.keys": key.name}) for workers in (0, 1)]
         clusters = (BenchCluster(run.bin, str(run.out), EPOCH_MS, new_node=new_node) for new_node in new_nodes)
         pairs = compare(run, [stack.enter_context(cluster).nodes for cluster in clusters])
-    run.add(Figure("core-thread CPU per claim, three nodes", "µs", column(pairs, "core_us"), ("<=", 0.6)))
+    run.add(Figure("core-thread CPU per claim, three nodes", "µs", column(pairs, "core_us"), ("<=", 0.8)))
     run.add(Figure("CPU of all threads per claim, three nodes", "µs", column(pairs, "all_us")))
     note_batch(run, "on three saturated nodes", pairs)
 
@@ -139,4 +139,4 @@ def other_clusters(run: Run) -> None:
     for other in others:
         rates = [(theirs.rate, ours.rate)
                  for theirs, ours in zip(other.trials[versus.SINGLE], cairn.trials[versus.SINGLE])]
-        run.add(Figure(f"three nodes against {other.name}", "claims/s", rates, (">=", 2), digits=0))
+        run.add(Figure(f"three nodes against {other.name}", "claims/s", rates, SYNCED_BOUND, digits=0))

@@ -4,7 +4,7 @@ Without a ROW it measures all but limits, throughput, sizing and timers. --short
 results must be right, but its figures mean nothing. OUT/envelope-table.md gets the table, OUT/envelope-results.json all
 values, and OUT/envelope-logs the logs of a cluster that failed.
 
-Exit code 1: a result was wrong, or a row could not be measured. A missed target is only reported."""
+Exit code 1: a bound was missed (except with --short), a result was wrong, or a row could not be measured."""
 
 import argparse
 import json
@@ -94,7 +94,7 @@ def main() -> int:
     (run.out / "envelope-table.md").write_text(bench.markdown(run.rows) + "\n", encoding="utf-8")
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, load {about['load_before']:.1f} before; "
           f"{seconds} s\n\n{bench.table(run.rows)}\n\nFull results: {results}")
-    return 1 if failed else 0
+    return 1 if failed or bench.misses_bound(run.rows, run.short) else 0
 
 
 if __name__ == "__main__":

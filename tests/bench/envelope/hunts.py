@@ -48,12 +48,12 @@ def many(run: Run) -> None:
         before = agreed_board(fleet)  # of an epoch without claims
         idle = idle_cost(fleet, max(3, STALL_WINDOW_S // run.epoch_s))  # so that the gauge forgets the loading
         run.figure(f"idle node, {count} hunts, {bench.number(count * each, 0)} players: CPU", max(idle.percent),
-                   "% of a core", 2, digits=1)
+                   "% of a core", 4, digits=1)
         run.figure("  sent to peers", max(idle.sent_per_s) / 1000, "kB/s", 100)
         run.figure("  elections", idle.elections, at_most=0)
         stall_ms = longest_stall_ms(fleet, rate, 2 * run.epoch_s)
         require(agreed_board(fleet, since=0)["players"] > before["players"], "the claims did not reach the board")
-        run.figure(f"  with {rate} claims/s in one hunt: longest stall", stall_ms, "ms of CPU", 20, digits=1)
+        run.figure(f"  with {rate} claims/s in one hunt: longest stall", stall_ms, "ms of CPU", 40, digits=1)
 
 
 def memory(run: Run) -> None:

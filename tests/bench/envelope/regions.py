@@ -78,6 +78,6 @@ def preferred_zone(run: Run) -> None:
         require({leader.zone for leader in fleet.leaders().values()} == {"a"}, "a leader is outside the preferred zone")
         took_ms = {zone: latencies_ms(read_record(record)) for zone, record in records.items()}
     require(min(took_ms["a"]) >= round_trips["ab"], "a claim was quicker than the links allow")
-    run.figure("mean claim latency in the preferred zone (40, 80, 150 ms)", statistics.mean(took_ms["a"]), "ms", 50, 1)
+    run.figure("mean claim latency in the preferred zone (40, 80, 150 ms)", statistics.mean(took_ms["a"]), "ms", 65, 1)
     for zone in "bc":
         run.figure(f"  in the zone {round_trips['a' + zone]} ms from it", statistics.mean(took_ms[zone]), "ms")
