@@ -9,10 +9,8 @@ function(cairn_bench_test name)
 endfunction()
 cairn_bench_test(bench smoke)
 cairn_bench_test(bench_cluster cluster-smoke)
-cairn_bench_test(bench_scale scale-smoke)
-set_property(TEST integration_bench_scale PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")
 
-foreach(name IN ITEMS archive events greedy moves replay)
+foreach(name IN ITEMS archive events greedy moves replay scale)
     cairn_python_test(integration_bench_${name} integration 240 bench/${name}.py --short
         --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_${name}" NEEDS programs)
 endforeach()

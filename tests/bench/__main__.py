@@ -1,12 +1,11 @@
 """All figures of Cairn, measured on this machine and printed as one table.
 
     bench --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke | cluster-versus |
-           scale | scale-smoke | soak MINUTES] [--growth-max MB]
+           soak MINUTES] [--growth-max MB]
 
 full and quick measure one node, at two lengths. smoke is as short as possible, and its figures mean nothing. The
-cluster modes do the same for three nodes; cluster-versus only compares them with other systems. The scale modes run
-more nodes (scale.py). soak measures only memory growth; with --growth-max it fails if memory that no metric accounts
-for grows by more.
+cluster modes do the same for three nodes; cluster-versus only compares them with other systems. soak measures only
+memory growth; with --growth-max it fails if memory that no metric accounts for grows by more.
 
 DIR/results.json gets all values and DIR/table.md the table, both with the prefix cluster- for three nodes. Exit code 1:
 a bound was missed (except in the quick and smoke modes), something could not be measured, or a node evicted or
@@ -18,8 +17,8 @@ import os
 import sys
 import time
 
-from bench import (cluster, exit_code, in_columns, machine, markdown, measure_all, misses_bound, rows, say, scale,
-                   soak, table, with_bars)
+from bench import (cluster, exit_code, in_columns, machine, markdown, measure_all, misses_bound, rows, say, soak, table,
+                   with_bars)
 from harness import Failure
 
 SCALES = {
@@ -89,7 +88,7 @@ def run_soak(arguments, minutes, out_folder):
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
     parser.add_argument("mode", nargs="?", default="full",
-                        choices=[*SCALES, *cluster.SCALES, *scale.SCALES, "soak"])
+                        choices=[*SCALES, *cluster.SCALES, "soak"])
     parser.add_argument("minutes", nargs="?", type=float)
     parser.add_argument("--bin", required=True)
     parser.add_argument("--out", required=True)
@@ -103,8 +102,6 @@ def main():
     try:
         if arguments.mode == "soak":
             return run_soak(arguments, arguments.minutes, out_folder)
-        if arguments.mode in scale.SCALES:
-            return scale.run(arguments.mode, arguments.bin, out_folder, machine(), say)
         return run_all(arguments.mode, arguments.bin, out_folder)
     except Failure as failure:
         say(str(failure))

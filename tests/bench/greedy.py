@@ -21,7 +21,6 @@ from bench.guarded import CLUB, EPOCH_MS, GuardedNode, X, Y, greedy, three_nodes
 from bench.node import HUNT, BenchNode
 from bench.paired import build_folder
 from bench.rows import Row
-from bench.scale import without_workers
 from crowd import player
 from crowd.greedy import BODY_BYTES, Queries
 from crowd.link import Client, ask_once, bearer, request
@@ -93,10 +92,16 @@ def cpu_per_claim_us(node: BenchNode, extent: dict[str, int]) -> float:
     return 1e6 * (cpu_s([node]) - before_s) / report["acknowledged"]
 
 
+def without_workers(programs: str, out: str) -> BenchNode:
+    node = BenchNode(programs, out, 1000)
+    node.settings["http.threads"] = 0
+    return node
+
+
 def ordinary_load(builds: dict[str, str], out: str, extent: dict[str, int]) -> None:
     """builds: the programs for each row. Both run without workers, which the baseline may not have."""
     with ExitStack() as stack:
-        nodes = [(key, stack.enter_context(without_workers(programs, out, 1000)))
+        nodes = [(key, stack.enter_context(without_workers(programs, out)))
                  for key, programs in builds.items()]
         for key, node in bench.alternate(nodes, extent["pairs"]):
             ROWS[key].values.append(cpu_per_claim_us(node, extent))

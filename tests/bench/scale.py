@@ -1,332 +1,281 @@
-"""What more nodes bring: each is held to the same small share of a processor, and for clusters of
-several sizes the most claims a second are sought that are answered in time.
+"""The CPU time per claim, and of an idle node, by the number of nodes in a cluster.
 
-Claims come to any node, which passes on what it does not lead, and to the leader of the player's
-range (cairn-load --route). All sizes are measured once before any is measured again: a machine may
-be slower a minute later."""
+On a busier machine, caches are colder and wake-ups are cheaper. So that only the cluster's size differs, every size
+runs the same number of nodes under the same load: eight clusters of 3 nodes are compared with one of 24. The sizes take
+turns, and the others are suspended meanwhile.
 
+OUT/scale-table.md gets the tables, OUT/scaling.svg the plot, and OUT/scale-results.json all values. Exit code 1: a
+ratio is above its bound, a claim failed, the load fell behind, or there was an election during a measurement."""
+
+import argparse
 import json
-import math
-import os
-import resource
+import signal
 import statistics
+import sys
 import time
-from collections.abc import Callable
-from dataclasses import asdict, dataclass
-from functools import partial
-from typing import Any
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from dataclasses import asdict, dataclass, replace
+from pathlib import Path
 
-from bench import shares
+import bench
+from bench import plot
 from bench.cluster import Spell
-from bench.node import BenchNode, check_report, load_command, run_json
-from bench.running import BenchCluster
+from bench.envelope.fleet import NODES_MAX, Fleet, Json
+from bench.envelope.meter import Claims
+from bench.envelope.players import line_hunt, populate
+from bench.envelope.run import Run, require
+from bench.node import SHED_METRICS, check_report
+from bench.paired import Figure, positive
 from harness import Failure
 
-# An epoch is as long as a trial, so each trial has one end of an epoch in it. A node that waits for
-# its next share answers late at any rate: a lower p99_ms would measure that, and not what it takes.
-SCALES: dict[str, dict[str, Any]] = {
-    "scale": {"sizes": (3, 6, 9), "rounds": 3, "seconds": 5, "players": 10000, "precision": 1.05,
-              "p99_ms": 100, "spread_s": 60},
-    "scale-smoke": {"sizes": (3, 4), "rounds": 1, "seconds": 1, "players": 300, "precision": 1.5,
-                    "p99_ms": 1000, "spread_s": 5},
-}
+FULL = {"sizes": [3, 6, 12, 24], "rounds": 9, "rate": 40, "seconds": 1}
+SHORT = {"sizes": [3, 6], "rounds": 1, "rate": 20, "seconds": 1}
 
-# For each node, and so many that no claim waits for one.
-CONNECTIONS = 256
+ROUTES = {"leader": "to the leader", "any": "to any node"}
+# Regression bounds on the CPU time per claim of the largest size, divided by that of the smallest. Entries replace
+# heartbeats, so more idle work can lower the first ratio; the second catches that.
+RATIO_MAX = {"above idle": 1.3, "including idle": 1.4}
 
-# The nodes together get so much of the machine, so that the players have enough as well; more than
-# a quarter of a processor for one would only make the players the bottleneck.
-NODES_PART = 0.5
-SHARE_MAX = 0.25
+# For each node.
+RANGES = 4
+PLAYERS = 400  # with finds, before the first round
+ACTIVE_PLAYERS = 50  # new in each run of cairn-load
+CONNECTIONS = 8
 
-# Who else may have been the limit of a trial? The players when they were late themselves or had no
-# time left, and the machine when it had none. That nodes used up their shares proves nothing: with
-# few claims at a time each costs more, until nothing is left.
-LATE_MS = 10
-PLAYERS_CPU = 0.8
-IDLE_LEAST = 0.05
+REPLICAS = 3
+P99_MAX_MS = 500  # beyond this, the claims that were due in a window are not those that it processed
 
-# The search goes up and down by this factor until it has a rate that holds and one that does not.
-STRIDE = 1.25
-RATE_LEAST = 10
 
-WAYS = {"any": "to any node", "leader": "to the range's leader"}
+@dataclass(frozen=True)
+class Usage:
+    """Resources that a node uses, on average: per second, or per claim."""
+
+    cpu_us: float
+    entries: float
+    messages: float
+    fsyncs: float
+
+    def per_claim(self, idle: "Usage", rate: float) -> "Usage":
+        """The usage above idle at `rate` claims/s per node."""
+        return Usage(**{key: (value - getattr(idle, key)) / rate for key, value in asdict(self).items()})
+
+
+Round = dict[str, Usage]  # per second, for "idle" and each of ROUTES
+
+
+def require_steady(report: Json, rate: int) -> None:
+    """Fails unless cairn-load had every claim acknowledged at the first attempt, and in time."""
+    check_report(report)
+    require(report["retries"] == 0, f"{report['retries']} claims were retried: {report.get('trouble', 'unavailable')}")
+    require(report["p99_ms"] <= P99_MAX_MS and report["acknowledged"] >= rate * (report["seconds"] - P99_MAX_MS / 1000),
+            f"the load fell behind: {report['rate']:.0f} of {rate} claims/s, p99 {report['p99_ms']:.0f} ms; "
+            "lower --rate")
+
+
+def total(page: dict[str, float], prefix: str | tuple[str, ...]) -> float:
+    return sum(value for series, value in page.items() if series.startswith(prefix))
+
+
+class Layout:
+    """Clusters of one size that run side by side. They end with `stack`. Layouts need different port offsets."""
+
+    def __init__(self, stack: ExitStack, run: Run, size: int, nodes: int, epoch_s: int, port_offset: int = 0) -> None:
+        self.size, self.epoch_s = size, epoch_s
+        self.fleets = [stack.enter_context(Fleet(run, settings={"http.threads": 0}, ranges=RANGES * size,
+                                                 replicas=REPLICAS, epoch_ms=1000 * epoch_s))
+                       for _ in range(nodes // size)]
+        for number, fleet in enumerate(self.fleets):
+            fleet.places = [replace(place, shift=port_offset) for place in fleet.places[number * size:]]
+        with ThreadPoolExecutor(len(self.fleets)) as starters:
+            list(starters.map(self._start, self.fleets))
+        self.nodes = [node for fleet in self.fleets for node in fleet.nodes]
+
+    def _start(self, fleet: Fleet) -> None:
+        fleet.grow(self.size)
+        populate(fleet, [line_hunt()], PLAYERS * self.size)
+
+    def suspend(self) -> None:
+        for node in self.nodes:
+            node.signal(signal.SIGSTOP)
+
+    def resume(self) -> None:
+        """Returns when the elections and the backlog of epochs that a long suspension causes are over."""
+        for node in self.nodes:
+            node.signal(signal.SIGCONT)
+        for fleet in self.fleets:
+            fleet.wait("the cluster to recover", lambda: self._has_caught_up(fleet) and fleet.is_balanced())
+
+    def _has_caught_up(self, fleet: Fleet) -> bool:
+        return all(page["cairn_epoch_lag_seconds"] < 1.5 * self.epoch_s and page["cairn_settle_lag_epochs"] <= 2
+                   and page["cairn_peer_links_up"] == page["cairn_peer_links"]
+                   for page in (node.metrics() for node in fleet.nodes))
+
+    def _scrape(self) -> list[tuple[float, dict[str, float]]]:
+        pages = [(time.monotonic(), node.metrics()) for node in self.nodes]
+        require(not any(total(page, SHED_METRICS) for _, page in pages), "a client was evicted or throttled")
+        return pages
+
+    def usage(self) -> Usage:
+        """Measures for the length of an epoch, which includes exactly one epoch's end. The CPU time excludes the
+        scrapes."""
+        before, spell = self._scrape(), Spell(self.nodes)
+        time.sleep(max(0, self.epoch_s - spell.seconds()))
+        percent, after = spell.percent(), self._scrape()
+
+        def per_second(series: str) -> float:
+            return statistics.mean((new[series] - old[series]) / (ended - began)
+                                   for (began, old), (ended, new) in zip(before, after))
+
+        return Usage(cpu_us=1e4 * statistics.mean(percent),
+                     entries=per_second("cairn_log_entries_applied_total") / REPLICAS,
+                     messages=per_second("cairn_peer_messages_sent_total"),
+                     fsyncs=per_second("cairn_log_writes_total"))
+
+    @contextmanager
+    def loaded(self, route: str, rate: int) -> Iterator[None]:
+        """Each cluster gets `rate` claims/s per node throughout the block."""
+        def answered(fleet: Fleet) -> float:
+            return total(fleet.first.metrics(), "cairn_actions_total")
+
+        options = {"players": ACTIVE_PLAYERS * self.size, "connections": CONNECTIONS * self.size,
+                   "connect-first": None, **({"route": None} if route == "leader" else {})}
+        before = [answered(fleet) for fleet in self.fleets]
+        with ExitStack() as stack:
+            loads = [stack.enter_context(Claims(fleet.nodes, rate * self.size, **options)) for fleet in self.fleets]
+            for fleet, load, count in zip(self.fleets, loads, before):
+                fleet.wait("claims", lambda: answered(fleet) > count or load.process.poll() is not None)
+            yield
+            for load in loads:
+                require_steady(load.stop(), load.rate)
+
+    def measure(self, routes: Sequence[str], rate: int) -> Round:
+        terms = [fleet.terms() for fleet in self.fleets]
+        found = {"idle": self.usage()}
+        for route in routes:
+            with self.loaded(route, rate):
+                found[route] = self.usage()
+        require(terms == [fleet.terms() for fleet in self.fleets],
+                f"a cluster of {self.size} nodes held an election during a measurement")
+        return found
 
 
 @dataclass
-class Trial:
-    """One rate, tried once."""
+class Results:
+    rate: int
+    rounds: dict[int, list[Round]]  # by size
 
-    rate: float
-    holds: bool
-    p99_ms: float
-    cpu_us: float  # of all nodes together, a claim
-    used: float  # by the nodes, of all their shares
-    busiest: float  # by the node that used most, of its own
-    late_ms: float  # the players themselves: 99 % less than this
-    players_cpu: float  # processors
-    idle: float  # of the machine
+    def per_claim(self, size: int, route: str, key: str = "cpu_us") -> list[float]:
+        return [getattr(one[route].per_claim(one["idle"], self.rate), key) for one in self.rounds[size]]
 
-    def limit(self) -> str:
-        """Who else than the nodes may have kept this rate from being more; "": nobody."""
-        if self.late_ms > LATE_MS or self.players_cpu > PLAYERS_CPU:
-            return "cairn-load"
-        return "the machine" if self.idle < IDLE_LEAST else ""
+    def idle(self, size: int, key: str = "cpu_us") -> list[float]:
+        return [getattr(one["idle"], key) for one in self.rounds[size]]
 
+    def idle_percent(self, size: int) -> list[float]:
+        return [cpu_us / 1e4 for cpu_us in self.idle(size)]
 
-@dataclass
-class Most:
-    """The highest rate that held, and who else than the nodes may have been its limit."""
+    def ratio(self, route: str, kind: str) -> Figure:
+        """Each round is a pair. `kind` is a key of RATIO_MAX."""
+        def cpu_us(size: int) -> list[float]:
+            if kind == "above idle":
+                return self.per_claim(size, route)
+            return [one[route].cpu_us for one in self.rounds[size]]
 
-    trial: Trial
-    limit: str
+        pairs = list(zip(cpu_us(min(self.rounds)), cpu_us(max(self.rounds))))
+        return Figure(f"claims sent {ROUTES[route]}, ratio {kind}", "µs", pairs, ("<=", RATIO_MAX[kind]))
 
+    def ratios(self) -> list[Figure]:
+        return [self.ratio(route, kind) for route in ROUTES for kind in RATIO_MAX]
 
-@dataclass
-class Found:
-    """The most that a cluster of one size took, each time it was sought."""
+    def tables(self) -> str:
+        """As in docs/figures.md."""
+        def spread(values: list[float]) -> str:
+            return f"{statistics.median(values):.2f} ({min(values):.2f} to {max(values):.2f})"
 
-    size: int
-    way: str
-    rounds: list[Most]
+        sizes = list(self.rounds)
+        costs = [["figure", *(f"{size} nodes" for size in sizes)]]
+        for route, title in ROUTES.items():
+            for name, key, unit, digits in ((f"CPU above idle per claim sent {title}", "cpu_us", " µs", 0),
+                                            ("its Raft entries", "entries", "", 2),
+                                            ("its peer messages", "messages", "", 2), ("its fsyncs", "fsyncs", "", 2)):
+                medians = (statistics.median(self.per_claim(size, route, key)) for size in sizes)
+                costs.append([name, *(bench.number(median, digits) + unit for median in medians)])
+        # Means, because some background work is less frequent than the windows.
+        costs.append(["CPU of an idle node, % of a core",
+                      *(f"{statistics.mean(self.idle_percent(size)):.1f}" for size in sizes)])
+        costs.append(["its peer messages per second",
+                      *(bench.number(statistics.mean(self.idle(size, "messages")), 0) for size in sizes)])
+        ratios = [[f"CPU per claim: ratio of {max(sizes)} nodes to {min(sizes)}", *RATIO_MAX],
+                  *([f"sent {title}", *(spread(self.ratio(route, kind).values) for kind in RATIO_MAX)]
+                    for route, title in ROUTES.items())]
+        return "\n\n".join(bench.with_bars(lines, ["---"] + ["--:"] * len(lines[0])) for lines in (costs, ratios))
 
-    def counted(self) -> list[Most]:
-        """Those in which the nodes were the limit; where there is none, all."""
-        return [most for most in self.rounds if not most.limit] or self.rounds
-
-    def typical(self) -> Most:
-        """The middle one of them."""
-        listed = sorted(self.counted(), key=lambda most: most.trial.rate)
-        return listed[(len(listed) - 1) // 2]
-
-
-def plan(cpus: int, sizes: tuple[int, ...]) -> tuple[float, tuple[int, ...]]:
-    """The share of a processor for each node, and the sizes that the machine carries with it."""
-    carried = tuple(size for size in sizes if cpus * NODES_PART / size >= shares.LEAST)
-    if len(carried) < 2:
-        raise Failure(f"too few processors ({cpus}) for clusters of {sizes[0]} and {sizes[1]} "
-                      f"nodes with {100 * shares.LEAST:.0f} % of one each")
-    return min(SHARE_MAX, cpus * NODES_PART / carried[-1]), carried
-
-
-def search(holds: Callable[[float], bool], rate: float, precision: float) -> float:
-    """The highest rate that holds, within the precision. A rate is given up when it failed twice:
-    a disk may have had a bad moment."""
-    low, high = 0.0, math.inf
-    while low == 0 or high / low > precision:
-        if holds(rate) or holds(rate):
-            low = rate
-        else:
-            high = rate
-        if high == math.inf:
-            rate = low * STRIDE
-        elif low == 0:
-            rate = high / STRIDE
-        else:
-            rate = math.sqrt(low * high)
-        if low == 0 and rate < RATE_LEAST:
-            raise Failure(f"not even {RATE_LEAST} claims a second are answered in time")
-    return low
+    def plot(self) -> str:
+        claims = {title: [self.per_claim(size, route) for size in self.rounds] for route, title in ROUTES.items()}
+        idle = {"": [self.idle_percent(size) for size in self.rounds]}
+        return plot.draw("CPU time by cluster size", "nodes", list(self.rounds), [
+            plot.Panel("CPU above idle per claim, µs", claims, statistics.median),
+            plot.Panel("CPU of an idle node, % of a core", idle, statistics.mean)])
 
 
-def most_of(trials: list[Trial]) -> Most:
-    """What a search has found. It ended at the lowest rate that failed, each time it was tried:
-    the nodes were the limit if they were it once."""
-    best = max((trial for trial in trials if trial.holds), key=lambda trial: trial.rate)
-    failed = [trial for trial in trials if not trial.holds and trial.rate > best.rate]
-    lowest = min(trial.rate for trial in failed)
-    limits = [trial.limit() for trial in failed if trial.rate == lowest]
-    return Most(best, limits[0] if all(limits) else "")
+def collect(run: Run, sizes: list[int], rounds: int, rate: int, seconds: int) -> Results:
+    results, layouts = Results(rate, {size: [] for size in sizes}), []
+    with ExitStack() as stack:
+        for number, size in enumerate(sizes):
+            bench.say(f"starting {max(sizes) // size} x {size} nodes")
+            layouts.append(Layout(stack, run, size, max(sizes), seconds, port_offset=number))
+            layouts[-1].suspend()
+        # The smallest and the largest size are compared, so they are measured next to each other.
+        layouts.insert(0, layouts.pop())
+        for layout in bench.alternate(layouts, rounds):
+            done = results.rounds[layout.size]
+            layout.resume()
+            done.append(layout.measure(list(ROUTES)[::-1 if len(done) % 2 else 1], rate))
+            layout.suspend()
+            bench.say(f"round {len(done)}, {layout.size} nodes: idle {results.idle_percent(layout.size)[-1]:.1f} %, "
+                      + ", ".join(f"{results.per_claim(layout.size, route)[-1]:.0f} µs {title}"
+                                  for route, title in ROUTES.items()))
+    return results
 
 
-def seek(attempt: Callable[[float], Trial], precision: float) -> Most:
-    """Searches from the throughput of a closed loop, which is attempt(0)."""
-    trials: list[Trial] = []
-
-    def holds(rate: float) -> bool:
-        trials.append(attempt(rate))
-        return trials[-1].holds
-
-    search(holds, attempt(0).rate / STRIDE, precision)
-    return most_of(trials)
-
-
-def idle_time() -> tuple[float, float]:
-    """Of the machine since it started: idle, and in all."""
-    with open("/proc/stat", encoding="ascii") as file:
-        ticks = [float(word) for word in file.readline().split()[1:9]]
-    return ticks[3] + ticks[4], sum(ticks)
-
-
-def ended_cpu() -> float:
-    """The processor time of all programs that this one has started and that have ended."""
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="./dev bench scale", description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--bin", required=True, help="the folder of the programs")
+    parser.add_argument("--out", required=True, type=Path)
+    parser.add_argument("--short", action="store_true", help="run a smoke test, without bounds")
+    parser.add_argument("--sizes", type=positive, nargs="+", metavar="NODES", help="each must divide the largest")
+    parser.add_argument("--rounds", type=positive)
+    parser.add_argument("--rate", type=positive, help="claims per second and node")
+    parser.add_argument("--seconds", type=positive, help="the length of a measurement, and of an epoch")
+    parser.set_defaults(**(SHORT if parser.parse_args().short else FULL))
+    given = parser.parse_args()
+    given.sizes = sorted(set(given.sizes))
+    if any(not REPLICAS <= size <= NODES_MAX or given.sizes[-1] % size for size in given.sizes):
+        parser.error(f"each of --sizes must be from {REPLICAS} to {NODES_MAX}, and divide the largest")
+    return given
 
 
-def run_trial(nodes: list[BenchNode], load: Callable[[], dict[str, Any]], rate: float, p99_ms: float,
-              share: float) -> tuple[Trial, dict[str, Any]]:
-    """load: offers the rate to the nodes, and returns cairn-load's report. share: of each node."""
-    spell, before, players = Spell(nodes), idle_time(), ended_cpu()
-    report = load()
-    used, seconds = spell.percent(), spell.seconds()
-    after = idle_time()
-    check_report(report, may_time_out=True)
-    return Trial(rate=rate or report["rate"], p99_ms=report["p99_ms"],
-                 holds=report["p99_ms"] <= p99_ms and report["unsent"] == 0 and report["unknown"] == 0,
-                 cpu_us=1e4 * sum(used) * seconds / report["acknowledged"],
-                 used=statistics.mean(used) / 100 / share,
-                 busiest=max(used) / 100 / share,
-                 late_ms=report["late_p99_ms"],
-                 players_cpu=(ended_cpu() - players) / seconds,
-                 idle=(after[0] - before[0]) / (after[1] - before[1])), report
+def main() -> int:
+    given = parse_arguments()
+    given.out.mkdir(parents=True, exist_ok=True)
+    run, about, began = Run(given.bin, given.out.resolve(), given.short), bench.machine(), time.monotonic()
+    plan = {key: getattr(given, key) for key in FULL}
+    try:
+        results = collect(run, **plan)
+    except (Failure, OSError) as error:
+        bench.say(f"{error}\nThe nodes' logs are in {run.logs}")
+        return 1
+    seconds = round(time.monotonic() - began)
+    files = {"scale-table.md": results.tables(), "scaling.svg": results.plot(),
+             "scale-results.json": json.dumps({"machine": about, "seconds": seconds, "plan": plan, **asdict(results)})}
+    for name, text in files.items():
+        (run.out / name).write_text(text + "\n", encoding="utf-8")
+    print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}; {given.rate} claims/s per node, "
+          f"{given.rounds} rounds, {seconds} s\n\n{results.tables()}\n\nFull results in {run.out}: {', '.join(files)}")
+    return 1 if bench.misses_bound(results.ratios(), given.short) else 0
 
 
-def without_workers(*arguments: Any, **options: Any) -> BenchNode:
-    """A node gets its share after it has started, too late for http.threads: auto to see it."""
-    node = BenchNode(*arguments, **options)
-    node.settings["http.threads"] = 0
-    return node
-
-
-class Spread(BenchCluster):
-    """Has ranges that not every node holds. Goes on with leaders as they are when they do not
-    spread in time: the table shows it."""
-
-    def __init__(self, bin_folder: str, out_folder: str, scale: dict[str, Any], size: int) -> None:
-        super().__init__(bin_folder, out_folder, 1000 * scale["seconds"], size, without_workers)
-        self.spread_s: float = scale["spread_s"]
-
-    def wait_whole(self) -> None:
-        """Until each range has three voters, and some node knows its leader."""
-        def whole() -> bool:
-            views = [node.view()["ranges"] for node in self.nodes]
-            return all(views) and all(
-                len(seen[0]["voters"]) == 3 and any("leader" in one for one in seen)
-                for seen in zip(*views))
-
-        self.nodes[0].wait("three voters and a leader in each range", whole)
-
-    def wait_spread(self) -> None:
-        until = time.monotonic() + self.spread_s
-        while time.monotonic() < until:
-            leads = self.leads()
-            if max(leads) - min(leads) <= 1 and self.is_settled():
-                return
-            time.sleep(0.2)
-
-    def leads(self) -> list[int]:
-        return [member["leads"] for member in self.nodes[0].view()["members"]]
-
-    def is_settled(self) -> bool:
-        """No replica is on its way."""
-        return all(len(one["voters"]) == 3 and not one["learners"]
-                   for one in self.nodes[0].view()["ranges"])
-
-
-class ScaleBench:
-    """One run, at a scale."""
-
-    def __init__(self, bin_folder: str, out_folder: str, scale: dict[str, Any],
-                 say: Callable[[str], None]) -> None:
-        self.bin, self.out, self.scale, self.say = bin_folder, out_folder, scale, say
-        self.share, self.sizes = plan(len(os.sched_getaffinity(0)), scale["sizes"])
-        self.found = {(size, way): Found(size, way, []) for way in WAYS for size in self.sizes}
-        self.leads: dict[int, list[int]] = {}
-        self.all_trials: list[dict[str, Any]] = []
-
-    def run(self) -> None:
-        with shares.Shares(self.share) as held:
-            for turn in range(self.scale["rounds"]):
-                for size in self.sizes:
-                    self.measure(held, size, list(WAYS) if turn % 2 == 0 else list(WAYS)[::-1])
-                    held.free()
-
-    def measure(self, held: shares.Shares, size: int, ways: list[str]) -> None:
-        self.say(f"{size} nodes")
-        with Spread(self.bin, self.out, self.scale, size) as cluster:
-            for node in cluster.nodes:
-                held.hold(node.name, node.process.pid)
-            for way in ways:
-                most = seek(partial(self.attempt, cluster, way), self.scale["precision"])
-                trial = most.trial
-                self.found[size, way].rounds.append(most)
-                self.say(f"  {WAYS[way]}: {trial.rate:.0f} claims/s, p99 {trial.p99_ms:.1f} ms "
-                         f"(cairn-load's own lateness {trial.late_ms:.1f}), "
-                         f"{trial.cpu_us:.0f} us a claim, {100 * trial.used:.0f} % of the shares"
-                         + (f"; {most.limit} may be the limit" if most.limit else ""))
-            self.leads[size] = cluster.leads()
-
-    def attempt(self, cluster: BenchCluster, way: str, rate: float) -> Trial:
-        """Rate 0: as fast as it goes."""
-        options = {"rate": round(rate), "seconds": self.scale["seconds"], "format": "protobuf",
-                   "players": self.scale["players"], "connections": CONNECTIONS * len(cluster.nodes)}
-        if way == "leader":
-            options["route"] = None
-        cluster.wait_whole()
-        load = partial(run_json, load_command(self.bin, cluster.nodes, options), options["seconds"] + 60)
-        trial, report = run_trial(cluster.nodes, load, rate, self.scale["p99_ms"], self.share)
-        self.all_trials.append({"size": len(cluster.nodes), "way": way, "asked": rate,
-                                **asdict(trial), "limit": trial.limit(), "report": report})
-        return trial
-
-    # What came of it.
-
-    def table(self) -> str:
-        """For docs/figures.md."""
-        lines = ["| nodes | leaders per node | " + " | ".join(
-            f"claims/s {title} | ratio" for title in WAYS.values())
-                 + " | CPU per claim | CPU share used |",
-                 "| --: | --: |" + " --: |" * (2 * len(WAYS) + 2)]
-        for size in self.sizes:
-            leads = self.leads[size]
-            words = [str(size), f"{min(leads)} to {max(leads)} ranges"]
-            for way in WAYS:
-                most = self.found[size, way].typical()
-                first = self.found[self.sizes[0], way].typical()
-                rate = f"{most.trial.rate:,.0f}".replace(",", " ")
-                words += [f"≥ {rate}" if most.limit else rate,
-                          f"{most.trial.rate / first.trial.rate:.2f}"]
-            trial = self.found[size, "leader"].typical().trial
-            words += [f"{trial.cpu_us:.0f} µs", f"{100 * trial.used:.0f} %"]
-            lines.append("| " + " | ".join(words) + " |")
-        return "\n".join(lines)
-
-    def warnings(self) -> list[str]:
-        said = []
-        for one in self.found.values():
-            limit = one.typical().limit
-            if limit:
-                said.append(f"{one.size} nodes, {WAYS[one.way]}: {limit} may have been the limit. "
-                            "The nodes may take more.")
-        for size, leads in self.leads.items():
-            if max(leads) - min(leads) > 1:
-                said.append(f"Of {size} nodes one leads {min(leads)} ranges and another "
-                            f"{max(leads)}: these do not share the work evenly.")
-        return said
-
-
-def run(mode: str, bin_folder: str, out_folder: str, about: dict[str, Any],
-        say: Callable[[str], None]) -> int:
-    """Measures, prints the table, and leaves it and all trials in the folder."""
-    began = time.monotonic()
-    bench = ScaleBench(bin_folder, out_folder, SCALES[mode], say)
-    bench.run()
-    texts = {"scale-table.md": bench.table() + "\n",
-             "scale-results.json": json.dumps(
-                 {"mode": mode, "machine": about, "seconds": round(time.monotonic() - began),
-                  "share": bench.share, "p99_ms": SCALES[mode]["p99_ms"], "leads": bench.leads,
-                  "found": [asdict(one) for one in bench.found.values()],
-                  "trials": bench.all_trials}, indent=1)}
-    for name, words in texts.items():
-        with open(os.path.join(out_folder, name), "w", encoding="utf-8") as file:
-            file.write(words)
-    late_ms = max(trial["late_ms"] for trial in bench.all_trials)
-    print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}; each node has "
-          f"{100 * bench.share:.1f} % of a processor; medians of {SCALES[mode]['rounds']}; "
-          f"cairn-load's own p99 delay was at most {late_ms:.1f} ms\n")
-    print(texts["scale-table.md"])
-    for warning in bench.warnings():
-        print(warning)
-    print(f"Full results in {out_folder}: {', '.join(texts)}")
-    return 0
+if __name__ == "__main__":
+    sys.exit(main())

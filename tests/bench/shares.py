@@ -1,4 +1,4 @@
-"""Processes or threads that are held to a small share of a processor each, by control groups of their own.
+"""Threads that are held to a small share of a processor each, by control groups of their own.
 
 Version 1 or 2, whichever has the machine's cpu controller. The groups lie as near to the one that
 this program is in as they can, so that what holds for it goes on holding for them."""
@@ -80,7 +80,7 @@ def threads_named(pid: int, pattern: str) -> list[int]:
 
 
 class Shares:
-    """with Shares(share) as shares: processes given to hold(), and threads given to hold_threads(), get
+    """with Shares(share) as shares: threads given to hold_threads() get
     so much of a processor each, 0.15 being 15 %. Whoever started them ends them before the block does."""
 
     def __init__(self, share: float) -> None:
@@ -115,12 +115,6 @@ class Shares:
         group = self.group / name
         group.mkdir()
         write(group, limits(self.version, self.period_us))
-        return group
-
-    def hold(self, name: str, pid: int) -> Path:
-        """The process with all its threads; its group."""
-        group = self._make(name)
-        (group / "cgroup.procs").write_text(str(pid), encoding="ascii")
         return group
 
     def hold_threads(self, name: str, pid: int, threads: Iterable[int]) -> list[Path]:

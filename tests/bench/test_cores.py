@@ -1,4 +1,4 @@
-"""The parts of ./dev bench cores that need no node: merged reports and CPU shares per thread."""
+"""The parts of ./dev bench cores that need no node: merged reports, the search and CPU shares per thread."""
 
 import contextlib
 import os
@@ -9,11 +9,12 @@ import time
 import unittest
 from pathlib import Path
 from types import SimpleNamespace
+from typing import Any
 from unittest import mock
 
 from bench import rivals, shares
 from bench.cluster import Spell
-from bench.cores import scaling
+from bench.cores import scaling, search
 from harness import Failure
 from harness.cases import main
 
@@ -49,6 +50,93 @@ class Products(unittest.TestCase):
                 Path(folder, "redis-server").symlink_to(target)
                 self.assertEqual(rivals.RedisCluster.is_there(), is_redis)
                 self.assertEqual(rivals.ValkeyCluster.is_there(), not is_redis)
+
+
+class Search(unittest.TestCase):
+    def test_finds_the_highest_rate_from_any_start(self) -> None:
+        for most in (37.0, 2900.0, 90000.0):
+            for first in (most / 30, most, most * 30):
+                found = search.search(most.__ge__, first, 1.05)
+                self.assertLessEqual(found, most)
+                self.assertGreaterEqual(found * 1.05, most)
+
+    def test_a_rate_that_fails_once_is_retried(self) -> None:
+        tried: list[float] = []
+
+        def holds(rate: float) -> bool:
+            tried.append(rate)
+            return rate <= 1000 and tried.count(rate) > 1
+
+        self.assertGreaterEqual(search.search(holds, 500, 1.05) * 1.05, 1000)
+
+    def test_gives_up_on_a_server_that_answers_nothing_in_time(self) -> None:
+        with self.assertRaises(Failure):
+            search.search(lambda rate: False, 1000, 1.05)
+
+
+def trial(rate: float, **values: Any) -> search.Trial:
+    """By default, one that held with capacity to spare."""
+    easy: dict[str, Any] = {"holds": True, "p99_ms": 9.0, "late_ms": 0.1, "players_cpu": 0.2, "idle": 0.4}
+    return search.Trial(rate=rate, **{**easy, **values})
+
+
+class Limit(unittest.TestCase):
+    def test_a_late_or_busy_load_generator_and_a_full_machine_are_named(self) -> None:
+        self.assertEqual(trial(100).limit(), "")
+        self.assertEqual(trial(100, late_ms=20.0).limit(), "cairn-load")
+        self.assertEqual(trial(100, players_cpu=0.95).limit(), "cairn-load")
+        self.assertEqual(trial(100, idle=0.01).limit(), "the machine")
+
+    def test_the_lowest_rate_that_failed_decides(self) -> None:
+        late = {"holds": False, "late_ms": 20.0}
+        trials = [trial(100), trial(200, holds=False), trial(150, **late), trial(150, **late)]
+        self.assertEqual(search.most_of(trials), search.Most(trials[0], "cairn-load"))
+        trials.append(trial(150, holds=False))
+        self.assertEqual(search.most_of(trials).limit, "")
+        # A rate that held when it was retried is no limit.
+        trials += [trial(120, **late), trial(120)]
+        self.assertEqual(search.most_of(trials), search.Most(trials[-1], ""))
+
+    def test_rounds_with_another_bottleneck_count_only_if_all_have_one(self) -> None:
+        held = [search.Most(trial(rate), "the machine") for rate in (100, 300, 200)]
+        self.assertEqual(search.typical(held), held[2])
+        unhindered = search.Most(trial(250), "")
+        self.assertEqual(search.typical([*held, unhindered]), unhindered)
+
+
+class Groups(unittest.TestCase):
+    def test_the_controller_is_found_in_version_1(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            mounts = (f"proc /proc proc rw 0 0\n"
+                      f"cgroup {folder} cgroup rw,cpu,cpuacct 0 0\n")
+            own = "2:memory:/elsewhere\n1:cpu,cpuacct:/jobs/low\n0::/\n"
+            self.assertEqual(shares.find_parent(mounts, own), (1, Path(folder)))
+            Path(folder, "jobs", "low").mkdir(parents=True)
+            self.assertEqual(shares.find_parent(mounts, own), (1, Path(folder, "jobs", "low")))
+        with self.assertRaisesRegex(Failure, "no control groups"):
+            shares.find_parent("proc /proc proc rw 0 0\n", own)
+
+    def test_in_version_2_the_nearest_group_that_gives_the_controller_is_taken(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            slice_, job = Path(folder, "slice"), Path(folder, "slice", "job")
+            job.mkdir(parents=True)
+            for group, given in ((Path(folder), "cpu io"), (slice_, "cpuset cpu"), (job, "")):
+                (group / "cgroup.subtree_control").write_text(given + "\n", encoding="ascii")
+            mounts = f"cgroup2 {folder} cgroup2 rw,relatime 0 0\n"
+            self.assertEqual(shares.find_parent(mounts, "0::/slice/job\n"), (2, slice_))
+            for group in (Path(folder), slice_):
+                (group / "cgroup.subtree_control").write_text("cpuset\n", encoding="ascii")
+            with self.assertRaisesRegex(Failure, "does not name cpu"):
+                shares.find_parent(mounts, "0::/slice/job\n")
+
+    def test_both_versions_get_the_same_quota(self) -> None:
+        self.assertEqual(shares.limits(1, 4000),
+                         {"cpu.cfs_period_us": "4000", "cpu.cfs_quota_us": "1000"})
+        self.assertEqual(shares.limits(2, 4000), {"cpu.max": "1000 4000"})
+
+    def test_no_share_needs_a_period_above_ten_milliseconds(self) -> None:
+        with self.assertRaises(ValueError):
+            shares.Shares(0.05)
 
 
 class Threads(unittest.TestCase):

@@ -1,134 +1,84 @@
-"""What ./dev bench scale is made of, without a cluster: the search for the highest rate,
-and the groups that hold processes to their share."""
+"""The parts of ./dev bench scale that need no node: its arithmetic, its checks of the load, and its plot."""
 
-import contextlib
-import subprocess
-import sys
-import tempfile
-import time
+import statistics
 import unittest
-from pathlib import Path
-from typing import Any
+from xml.etree import ElementTree
 
-from bench import scale, shares
+from bench import plot, scale
 from harness import Failure
 from harness.cases import main
 
-
-class Search(unittest.TestCase):
-    def test_finds_what_a_server_can_take_from_wherever_it_begins(self) -> None:
-        for most in (37.0, 2900.0, 90000.0):
-            for first in (most / 30, most, most * 30):
-                found = scale.search(most.__ge__, first, 1.05)
-                self.assertLessEqual(found, most)
-                self.assertGreaterEqual(found * 1.05, most)
-
-    def test_a_single_bad_moment_does_not_count(self) -> None:
-        tried: list[float] = []
-
-        def holds(rate: float) -> bool:
-            tried.append(rate)
-            return rate <= 1000 and tried.count(rate) > 1
-
-        self.assertGreaterEqual(scale.search(holds, 500, 1.05) * 1.05, 1000)
-
-    def test_gives_up_on_a_server_that_answers_nothing_in_time(self) -> None:
-        with self.assertRaises(Failure):
-            scale.search(lambda rate: False, 1000, 1.05)
-
-    def test_small_machines_carry_fewer_nodes(self) -> None:
-        self.assertEqual(scale.plan(2, (3, 6, 9))[1], (3, 6, 9))
-        self.assertEqual(scale.plan(1, (3, 4, 9))[1], (3, 4))
-        with self.assertRaisesRegex(Failure, "too few processors"):
-            scale.plan(1, (3, 6, 9))
-        self.assertLess(9 * scale.plan(2, (3, 6, 9))[0], 2)
-        self.assertEqual(scale.plan(64, (3, 6, 9))[0], scale.SHARE_MAX)
+RATE = 50
+SVG = "{http://www.w3.org/2000/svg}"
 
 
-def trial(rate: float, **values: Any) -> scale.Trial:
-    """One that its nodes, the players and the machine carried with ease."""
-    easy: dict[str, Any] = {"holds": True, "p99_ms": 9.0, "cpu_us": 50.0, "used": 0.5,
-                            "busiest": 0.6, "late_ms": 0.1, "players_cpu": 0.2, "idle": 0.4}
-    return scale.Trial(rate=rate, **{**easy, **values})
+def measured(idle_us: float, claim_us: float) -> scale.Round:
+    """A claim takes one entry, six messages and three fsyncs. Forwarding adds two messages and 100 µs."""
+    return {"idle": scale.Usage(idle_us, 4, 80, 2),
+            "leader": scale.Usage(idle_us + RATE * claim_us, 4 + RATE, 80 + RATE * 6, 2 + RATE * 3),
+            "any": scale.Usage(idle_us + RATE * (claim_us + 100), 4 + RATE, 80 + RATE * 8, 2 + RATE * 3)}
 
 
-class Limit(unittest.TestCase):
-    def test_a_late_or_busy_load_generator_and_a_full_machine_are_named(self) -> None:
-        self.assertEqual(trial(100).limit(), "")
-        self.assertEqual(trial(100, late_ms=20.0).limit(), "cairn-load")
-        self.assertEqual(trial(100, players_cpu=0.95).limit(), "cairn-load")
-        self.assertEqual(trial(100, idle=0.01).limit(), "the machine")
-        self.assertEqual(trial(100, idle=0.01, busiest=0.99).limit(), "the machine")
-
-    def test_the_lowest_rate_that_failed_tells_it(self) -> None:
-        late = {"holds": False, "late_ms": 20.0}
-        trials = [trial(100), trial(200, holds=False), trial(150, **late), trial(150, **late)]
-        self.assertEqual(scale.most_of(trials), scale.Most(trials[0], "cairn-load"))
-        trials.append(trial(150, holds=False))
-        self.assertEqual(scale.most_of(trials).limit, "")
-        # One that failed first and held then was no limit.
-        trials += [trial(120, **late), trial(120)]
-        self.assertEqual(scale.most_of(trials), scale.Most(trials[-1], ""))
-
-    def test_a_round_that_something_else_held_back_counts_only_where_all_were(self) -> None:
-        held = [scale.Most(trial(rate), "the machine") for rate in (100, 300, 200)]
-        found = scale.Found(3, "any", held)
-        self.assertEqual(found.typical(), held[2])
-        found.rounds.append(scale.Most(trial(250), ""))
-        self.assertEqual(found.counted(), [scale.Most(trial(250), "")])
+def results(*large_us: float, large_idle_us: float = 30000) -> scale.Results:
+    """Three rounds, between which the machine's speed changes."""
+    return scale.Results(RATE, {3: [measured(10000, claim_us) for claim_us in (400, 800, 500)],
+                                24: [measured(large_idle_us, claim_us) for claim_us in large_us]})
 
 
-class Groups(unittest.TestCase):
-    def test_the_controller_is_found_in_version_1(self) -> None:
-        with tempfile.TemporaryDirectory() as folder:
-            mounts = (f"proc /proc proc rw 0 0\n"
-                      f"cgroup {folder} cgroup rw,cpu,cpuacct 0 0\n")
-            own = "2:memory:/elsewhere\n1:cpu,cpuacct:/jobs/low\n0::/\n"
-            self.assertEqual(shares.find_parent(mounts, own), (1, Path(folder)))
-            Path(folder, "jobs", "low").mkdir(parents=True)
-            self.assertEqual(shares.find_parent(mounts, own), (1, Path(folder, "jobs", "low")))
-        with self.assertRaisesRegex(Failure, "no control groups"):
-            shares.find_parent("proc /proc proc rw 0 0\n", own)
+def missed(found: scale.Results) -> list[str]:
+    return [figure.key for figure in found.ratios() if not figure.holds()]
 
-    def test_in_version_2_the_nearest_group_that_gives_the_controller_is_taken(self) -> None:
-        with tempfile.TemporaryDirectory() as folder:
-            slice_, job = Path(folder, "slice"), Path(folder, "slice", "job")
-            job.mkdir(parents=True)
-            for group, given in ((Path(folder), "cpu io"), (slice_, "cpuset cpu"), (job, "")):
-                (group / "cgroup.subtree_control").write_text(given + "\n", encoding="ascii")
-            mounts = f"cgroup2 {folder} cgroup2 rw,relatime 0 0\n"
-            self.assertEqual(shares.find_parent(mounts, "0::/slice/job\n"), (2, slice_))
-            for group in (Path(folder), slice_):
-                (group / "cgroup.subtree_control").write_text("cpuset\n", encoding="ascii")
-            with self.assertRaisesRegex(Failure, "does not name cpu"):
-                shares.find_parent(mounts, "0::/slice/job\n")
 
-    def test_each_version_is_told_the_same(self) -> None:
-        self.assertEqual(shares.limits(1, 4000),
-                         {"cpu.cfs_period_us": "4000", "cpu.cfs_quota_us": "1000"})
-        self.assertEqual(shares.limits(2, 4000), {"cpu.max": "1000 4000"})
+class Figures(unittest.TestCase):
+    def test_each_size_has_its_own_idle_usage_subtracted(self) -> None:
+        tables = results(440, 800, 650).tables()
+        for line in ("| CPU above idle per claim sent to the leader | 500 µs | 650 µs |",
+                     "| CPU above idle per claim sent to any node | 600 µs | 750 µs |",
+                     "| its Raft entries | 1.00 | 1.00 |", "| its peer messages | 8.00 | 8.00 |",
+                     "| CPU of an idle node, % of a core | 1.0 | 3.0 |"):
+            self.assertIn(line, tables)
 
-    def test_no_share_needs_a_period_above_ten_milliseconds(self) -> None:
-        with self.assertRaises(ValueError):
-            shares.Shares(0.05)
+    def test_a_ratio_is_the_median_of_the_rounds_ratios(self) -> None:
+        self.assertIn("| sent to the leader | 1.10 (1.00 to 1.30) | 1.73 (1.40 to 1.79) |",
+                      results(440, 800, 650).tables())
 
-    def test_a_process_is_held_and_no_trace_is_left(self) -> None:
-        with contextlib.ExitStack() as stack:
-            try:
-                held = stack.enter_context(shares.Shares(0.2))
-            except Failure as failure:
-                self.skipTest(str(failure))
-            made = held.group
-            busy = stack.enter_context(
-                subprocess.Popen([sys.executable, "-c", "while True: pass"]))
-            try:
-                statistics = held.hold("busy", busy.pid) / "cpu.stat"
-                while "nr_throttled 0\n" in statistics.read_text(encoding="ascii"):
-                    time.sleep(0.01)
-            finally:
-                busy.kill()
-        self.assertIsNotNone(made)
-        self.assertFalse(made is not None and made.exists())
+    def test_only_the_median_is_held_to_the_bound(self) -> None:
+        self.assertEqual(missed(results(400, 800, 5000, large_idle_us=10000)), [])
+        self.assertIn("claims sent to the leader, ratio above idle", missed(results(400, 8000, 5000)))
+
+    def test_idle_work_that_grows_exceeds_a_bound(self) -> None:
+        self.assertEqual(missed(results(400, 800, 500, large_idle_us=90000)),
+                         [f"claims sent {title}, ratio including idle" for title in scale.ROUTES.values()])
+
+
+class Load(unittest.TestCase):
+    STEADY = {"acknowledged": 299, "seconds": 2.0, "rate": 149.5, "p99_ms": 9.0, "refused": 0, "unknown": 0,
+              "retries": 0}
+
+    def test_a_steady_load_passes(self) -> None:
+        scale.require_steady(self.STEADY, 150)
+
+    def test_a_failed_claim_or_a_late_load_fails(self) -> None:
+        for change in ({"refused": 1}, {"unknown": 1}, {"retries": 1}, {"acknowledged": 200}, {"p99_ms": 900.0}):
+            with self.subTest(change), self.assertRaises(Failure):
+                scale.require_steady(self.STEADY | change, 150)
+
+
+class Plot(unittest.TestCase):
+    def test_an_axis_has_round_steps_from_zero(self) -> None:
+        self.assertEqual(plot.ticks(730), [0, 200, 400, 600, 800])
+        self.assertEqual(plot.ticks(500), [0, 100, 200, 300, 400, 500])
+        self.assertEqual(plot.ticks(2.3), [0, 0.5, 1, 1.5, 2, 2.5])
+
+    def test_a_point_is_as_high_as_its_value(self) -> None:
+        panel = plot.Panel("a < b", {"line": [[0], [100, 250, 260], [500]]}, statistics.median)
+        picture = ElementTree.fromstring(plot.draw("title", "nodes", [3, 6, 12], [panel]))
+        self.assertEqual([float(point.attrib["cy"]) for point in picture.iter(SVG + "circle")],
+                         [plot.BOTTOM, (plot.BOTTOM + plot.TOP) / 2, plot.TOP])
+
+    def test_both_routes_and_idle_are_plotted(self) -> None:
+        picture = ElementTree.fromstring(results(440, 800, 650).plot())
+        self.assertEqual([len(panel.findall(SVG + "polyline")) for panel in picture.iter(SVG + "g")], [2, 1])
 
 
 if __name__ == "__main__":

@@ -9,8 +9,9 @@ from dataclasses import asdict, dataclass
 from functools import partial
 
 import bench
-from bench import redis_claims, scale, shares
+from bench import redis_claims, shares
 from bench.cluster import Background, Spell
+from bench.cores import search
 from bench.cores.run import CONNECTIONS, EPOCH_MS, Run, ThreadedNode
 from bench.paired import Figure, Json, Table
 from harness import Failure
@@ -26,7 +27,7 @@ Hold = Callable[[int, Sequence[int]], object]
 
 
 @dataclass
-class Trial(scale.Trial):
+class Trial(search.Trial):
     batch: float  # requests per hand-off to the core thread; 0 without workers
     core_used: float  # of its share, or of a CPU
     worker_used: float  # likewise, by the busiest worker
@@ -60,8 +61,7 @@ def offer(run: Run, node: ThreadedNode, rate: float) -> Json:
 def attempt(run: Run, node: ThreadedNode, rate: float) -> Trial:
     share = SHARE if run.shares else 1
     handoffs, spell = node.handoffs(), Spell([node])
-    plain, report = scale.run_trial([node], partial(offer, run, node, rate), rate, p99_limit_ms(run),
-                                    share * (1 + node.workers))
+    plain, report = search.run_trial(partial(offer, run, node, rate), rate, p99_limit_ms(run))
     (used,), available_s = spell.threads_s(), share * spell.seconds()
     plain.players_cpu /= generators(run)
     # --connect-first sends one request per connection, each on its own.
@@ -73,10 +73,10 @@ def attempt(run: Run, node: ThreadedNode, rate: float) -> Trial:
     return trial
 
 
-def cairn_most(run: Run, workers: int, hold: Hold) -> scale.Most:
+def cairn_most(run: Run, workers: int, hold: Hold) -> search.Most:
     with ThreadedNode(run.bin, str(run.out), EPOCH_MS, workers=workers) as node:
         hold(node.process.pid, [node.core_thread, *node.worker_threads()])
-        most = scale.seek(partial(attempt, run, node), run.size(1.5, 1.06))
+        most = search.seek(partial(attempt, run, node), run.size(1.5, 1.06))
     bench.say(f"http.threads {workers}: {most.trial.rate:.0f} claims/s, p99 {most.trial.p99_ms:.1f} ms"
               + (f"; {most.limit} may be the limit" if most.limit else ""))
     return most
@@ -102,7 +102,7 @@ def saturate_rival(run: Run, product: str, workers: int, hold: Hold) -> Json:
 class Results:
     """Both are by number of workers."""
 
-    cairn: dict[int, scale.Found]
+    cairn: dict[int, list[search.Most]]
     product: str | None
     rival: dict[int, list[Json]]
 
@@ -112,7 +112,7 @@ class Results:
     def figures(self) -> list[Figure]:
         def pairs(workers: int) -> list[tuple[float, float]]:
             return [(baseline.trial.rate, most.trial.rate)
-                    for baseline, most in zip(self.cairn[0].rounds, self.cairn[workers].rounds)]
+                    for baseline, most in zip(self.cairn[0], self.cairn[workers])]
 
         return [Figure(f"throughput with {workers} workers", "claims/s", pairs(workers), (">=", bound), digits=0)
                 for workers, bound in BOUNDS.items()]
@@ -120,8 +120,8 @@ class Results:
     def table(self) -> Table:
         lines = [["workers", "claims/s", "requests per hand-off", "core thread busy", "busiest worker",
                   *([f"{self.product.title()}, saturated: claims/s", "p99, ms"] if self.product else [])]]
-        for workers, found in self.cairn.items():
-            most = found.typical()
+        for workers, rounds in self.cairn.items():
+            most = search.typical(rounds)
             trial = most.trial
             assert isinstance(trial, Trial)
             lines.append([str(workers), ("≥ " if most.limit else "") + bench.number(trial.rate, 0),
@@ -134,8 +134,7 @@ class Results:
 
 def collect(run: Run) -> Results:
     product = next(filter(redis_claims.is_there, ("valkey", "redis")), None)
-    results = Results({workers: scale.Found(workers, "any", []) for workers in WORKERS}, product,
-                      {workers: [] for workers in WORKERS})
+    results = Results({workers: [] for workers in WORKERS}, product, {workers: [] for workers in WORKERS})
     with shares.Shares(SHARE) if run.shares else nullcontext() as held:
         def hold(pid: int, threads: Sequence[int]) -> None:
             if held is not None:
@@ -143,7 +142,7 @@ def collect(run: Run) -> Results:
                 held.hold_threads("server", pid, threads)
 
         for workers in run.turns(WORKERS):
-            results.cairn[workers].rounds.append(cairn_most(run, workers, hold))
+            results.cairn[workers].append(cairn_most(run, workers, hold))
             if product:
                 results.rival[workers].append(saturate_rival(run, product, workers, hold))
     return results
@@ -157,9 +156,9 @@ def measure(run: Run) -> None:
     limit = f"p99 within {p99_limit_ms(run)} ms"
     each = f"{100 * SHARE:.0f} % of a CPU per thread" if run.shares else f"{run.cpus} CPUs"
     run.notes.append(f"Throughput is the highest rate with {limit}, with {each}.")
-    for workers, found in results.cairn.items():
-        if found.typical().limit:
-            run.notes.append(f"With http.threads {workers}, {found.typical().limit} may have been the limit, "
+    for workers, rounds in results.cairn.items():
+        if bottleneck := search.typical(rounds).limit:
+            run.notes.append(f"With http.threads {workers}, {bottleneck} may have been the limit, "
                              "which would distort the ratios.")
     if results.product and run.shares:
         run.notes.append(f"{results.product.title()}'s I/O threads spin while they wait, which a CPU quota penalises.")
