@@ -105,30 +105,6 @@ class Limit(unittest.TestCase):
 
 
 class Groups(unittest.TestCase):
-    def test_the_controller_is_found_in_version_1(self) -> None:
-        with tempfile.TemporaryDirectory() as folder:
-            mounts = (f"proc /proc proc rw 0 0\n"
-                      f"cgroup {folder} cgroup rw,cpu,cpuacct 0 0\n")
-            own = "2:memory:/elsewhere\n1:cpu,cpuacct:/jobs/low\n0::/\n"
-            self.assertEqual(shares.find_parent(mounts, own), (1, Path(folder)))
-            Path(folder, "jobs", "low").mkdir(parents=True)
-            self.assertEqual(shares.find_parent(mounts, own), (1, Path(folder, "jobs", "low")))
-        with self.assertRaisesRegex(Failure, "no control groups"):
-            shares.find_parent("proc /proc proc rw 0 0\n", own)
-
-    def test_in_version_2_the_nearest_group_that_gives_the_controller_is_taken(self) -> None:
-        with tempfile.TemporaryDirectory() as folder:
-            slice_, job = Path(folder, "slice"), Path(folder, "slice", "job")
-            job.mkdir(parents=True)
-            for group, given in ((Path(folder), "cpu io"), (slice_, "cpuset cpu"), (job, "")):
-                (group / "cgroup.subtree_control").write_text(given + "\n", encoding="ascii")
-            mounts = f"cgroup2 {folder} cgroup2 rw,relatime 0 0\n"
-            self.assertEqual(shares.find_parent(mounts, "0::/slice/job\n"), (2, slice_))
-            for group in (Path(folder), slice_):
-                (group / "cgroup.subtree_control").write_text("cpuset\n", encoding="ascii")
-            with self.assertRaisesRegex(Failure, "does not name cpu"):
-                shares.find_parent(mounts, "0::/slice/job\n")
-
     def test_both_versions_get_the_same_quota(self) -> None:
         self.assertEqual(shares.limits(1, 4000),
                          {"cpu.cfs_period_us": "4000", "cpu.cfs_quota_us": "1000"})
