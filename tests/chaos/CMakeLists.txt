@@ -1,5 +1,5 @@
 foreach(name IN ITEMS availability containment fairness injector judge judge_everything judge_hand judge_routes
-        organiser rules scenario shortage versions zones)
+        organiser rules scenario shortage versions volumes zones)
     cairn_python_test(unit_chaos_${name} unit 120 chaos/test_${name}.py)
 endforeach()
 cairn_python_test(chaos_leftovers chaos 60 chaos/test_disk.py)

@@ -69,13 +69,13 @@ class Throttle:
         with self._lock:
             if self._lifted:
                 return
-            disk = whole_disk(self.directory, self.root)
-            self.disks.add(disk)
             try:
+                disk = whole_disk(self.directory, self.root)
+                self.disks.add(disk)
                 cgroups.write(self.group.path, self.limit.files(self.group.version, disk))
                 self._move_to(self.group.path)
             except OSError as error:
-                raise CannotThrottle(f"the kernel rejects a limit on device {disk}: {error}") from error
+                raise CannotThrottle(f"cannot set a limit on the disk of {self.directory}: {error}") from error
 
     def lift(self) -> None:
         with self._lock:

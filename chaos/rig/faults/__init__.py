@@ -17,6 +17,7 @@ from faults.regions import RegionDown
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
 from faults.sizes import Drain, Join, Replace
+from faults.volumes import ThrottledVolume
 
 KINDS: dict[str, type[Fault]] = {
     # processes
@@ -42,6 +43,7 @@ KINDS: dict[str, type[Fault]] = {
     "read-only": ReadOnly,
     "slow-disk": SlowDisk,
     "sync-error": SyncError,
+    "throttled-volume": ThrottledVolume,
     "write-error": WriteError,
     # links
     "deaf": Deaf,

@@ -19,6 +19,7 @@ PROMISES = {
     "isolated": "One hunt cannot harm another",
     "memory": "No node exceeds its documented memory beside a noisy neighbour",
     "contained": "An outage affects only what the availability table says",
+    "progress": "Actions are answered while volumes are throttled",
     "zone": "Leaders are in the preferred zone while it is healthy",
     "alive": "No node exits unexpectedly",
 }
@@ -43,6 +44,7 @@ BROKEN = {
     "isolated": "one hunt harmed another, or exceeded its bounds",
     "memory": "a node exceeded its documented memory",
     "contained": "a node did not serve what it should during an outage",
+    "progress": "actions stalled on throttled volumes",
     "zone": "leaders stayed outside the preferred zone",
     "alive": "a node exited unexpectedly",
 }

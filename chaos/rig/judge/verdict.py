@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from judge import answers, availability, containment, erasures, fairness, frozen, hand as by_hand, rallies, views, zones
+from judge import (answers, availability, containment, erasures, fairness, frozen, hand as by_hand, progress, rallies,
+                   views, zones)
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -118,6 +119,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     overdue = Findings()
     timed = overdue if late_worst_ms(evidence) >= LATE_MS else findings
     zones.check(evidence.run, evidence.shown("cluster"), timed)
+    progress.check(evidence, timed)
     outages = availability.check(evidence, ranges, findings, timed)
     unexercised = containment.check(evidence, findings, timed)
     hand.versions.check_deadlines(actions.values(), timed)

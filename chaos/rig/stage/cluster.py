@@ -43,6 +43,7 @@ class Cluster:
         self.settings = settings
         self.troubled: set[str] = set()  # nodes that have a fault now
         self.draining: set[str] = set()
+        self.throttled: set[str] = set()
         self.lock = threading.Lock()  # for choosing a node by those, and by `outside`
         self.damaged = False  # replicas were lost, and may not have been rebuilt yet
         self.whole_since: float | None = None
