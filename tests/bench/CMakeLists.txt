@@ -1,4 +1,4 @@
-foreach(name IN ITEMS scale versus moves envelope cores rows paired)
+foreach(name IN ITEMS scale versus moves envelope disk cores rows paired)
     cairn_python_test(unit_bench_${name} unit 60 bench/test_${name}.py)
 endforeach()
 

@@ -175,14 +175,14 @@ def watch(nodes: Sequence[ThrottledNode], load: Background, given: argparse.Name
 def measure(given: argparse.Namespace) -> tuple[dict[str, Any], list[Sample]]:
     """Returns cairn-load's report and the samples."""
     def new_node(*arguments: Any, **options: Any) -> ThrottledNode:
-        limit = Limit(round(given.mib_per_s * MIB), given.iops)
+        limit = Limit(given.mib_per_s * MIB, given.iops)
         return ThrottledNode(*arguments, limit=limit, settings=given.set, **options)
 
     seconds = given.seconds or TIME_LIMIT_S
     # The players find at most two thirds of their treasures, so the mix of outcomes stays the same to the end.
     players = max(PLAYERS_MIN, round(1.5 * FOUND_SHARE * given.rate * seconds / TREASURES))
     with BenchCluster(given.bin, str(given.out.resolve()), EPOCH_MS, new_node=new_node) as cluster:
-        bench.say(f"{given.rate} claims/s on volumes of {given.mib_per_s:g} MiB/s and {given.iops} IOPS")
+        bench.say(f"{given.rate} claims/s on volumes of {given.mib_per_s} MiB/s and {given.iops} IOPS")
         with Background(load_command(given.bin, cluster.nodes, {
                 "rate": given.rate, "batch": BATCH, "seconds": seconds, "players": players, "format": "protobuf",
                 "connections": CONNECTIONS, "connect-first": None})) as load:
@@ -192,7 +192,7 @@ def measure(given: argparse.Namespace) -> tuple[dict[str, Any], list[Sample]]:
 
 
 def row(title: str, value: float, unit: str = "", digits: int = 0, **options: Any) -> Row:
-    made = Row(title.strip(), title, unit, digits=digits, **options)
+    made = Row(title, title, unit, digits=digits, **options)
     made.values.append(value)
     return made
 
@@ -216,15 +216,15 @@ def rows_of(report: dict[str, Any], samples: Sequence[Sample], rate: int) -> lis
         row("claims retried", report["retries"]),
         row("device writes per claim, all nodes", device_bytes / report["acknowledged"], "bytes"),
         row("device writes per node", device_bytes / MIB / node_seconds, "MiB/s", digits=1),
-        row("  requests", sum(one.requests for one in written) / node_seconds, "IOPS"),
+        row("device write requests per node", sum(one.requests for one in written) / node_seconds, "IOPS"),
         row("compactions on each node, at least", min(compactions(samples))),
         row("snapshots on each node, at least", min(whole.growth("cairn_snapshots_stored_total")))]
     budgets = [node.metrics[BUDGET] / MIB for sample in samples for node in sample.nodes if BUDGET in node.metrics]
     if budgets:
         rows += [
             row("background writes per node", sum(whole.growth(BACKGROUND)) / MIB / node_seconds, "MiB/s", digits=1),
-            row("  lowest budget", min(budgets), "MiB/s", digits=1),
-            row("  highest budget", max(budgets), "MiB/s", digits=1)]
+            row("lowest background budget", min(budgets), "MiB/s", digits=1),
+            row("highest background budget", max(budgets), "MiB/s", digits=1)]
     return rows
 
 

@@ -52,13 +52,13 @@ def test_device_writes_exclude_those_before_the_load():
     node = [reading(written=Written(disk.MIB, 50)), reading(written=Written(21 * disk.MIB, 1050))]
     found = rows(node, node)
     assert found["device writes per claim, all nodes"].figure() == 40 * disk.MIB / 10000
-    assert (found["device writes per node"].figure(), found["requests"].figure()) == (2, 100)
+    assert (found["device writes per node"].figure(), found["device write requests per node"].figure()) == (2, 100)
 
 
 def test_the_budget_is_shown_only_if_the_nodes_have_one():
-    assert "lowest budget" not in rows([reading(), reading()])
+    assert "lowest background budget" not in rows([reading(), reading()])
     found = rows([reading(budget=8), reading(budget=3), reading(budget=5)])
-    assert (found["lowest budget"].figure(), found["highest budget"].figure()) == (3, 8)
+    assert (found["lowest background budget"].figure(), found["highest background budget"].figure()) == (3, 8)
 
 
 def test_a_slow_or_lossy_run_misses_a_bound():
