@@ -5,6 +5,7 @@ The last case uses the real controller if this machine has one. It does not skip
 import os
 import sys
 import time
+from contextlib import ExitStack
 from pathlib import Path
 from unittest import TestCase
 from unittest.mock import patch
@@ -26,12 +27,12 @@ while True:
 raises = TestCase().assertRaisesRegex
 
 
-def put(path, text=""):
+def put(path: Path, text: str = "") -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text, encoding="ascii")
 
 
-def put_disk(root, number):
+def put_disk(root: Path, number: str) -> None:
     """Makes `root` appear to be on the first partition of that disk."""
     device = root.stat().st_dev
     link = root / f"sys/dev/block/{os.major(device)}:{os.minor(device)}"
@@ -44,9 +45,9 @@ def put_disk(root, number):
 
 
 @unshared_fixture
-def root(stack, folder):
+def root(stack: ExitStack, folder: str) -> Path:
     """A v2 hierarchy, in which this program is in slice/job. A group's files vanish with it, as real ones do."""
-    def remove(group):
+    def remove(group: Path) -> None:
         for file in group.iterdir():
             file.unlink()
         group.rmdir()
@@ -62,45 +63,50 @@ def root(stack, folder):
 
 
 @unshared_fixture
-def sleeper(stack, folder):
+def sleeper(stack: ExitStack, folder: str) -> Process:
     return stack.enter_context(Process("sleeper", Path(folder, "log"), SLEEPER))
 
 
-def use_v1(root):
+def pid_of(process: Process) -> str:
+    assert process.process is not None
+    return str(process.process.pid)
+
+
+def use_v1(root: Path) -> None:
     put(root / "proc/self/cgroup", "2:cpu,cpuacct:/host/path\n1:blkio:/jobs\n0::/slice/job\n")
     put(root / "proc/mounts", f"cgroup {root}/cpu cgroup rw,cpu,cpuacct 0 0\ncgroup {root}/v1 cgroup rw,blkio 0 0\n")
     (root / "v1/jobs").mkdir(parents=True)
 
 
-def test_v2_uses_the_nearest_group_that_enables_the_controller(root):
+def test_v2_uses_the_nearest_group_that_enables_the_controller(root: Path) -> None:
     assert cgroups.find_parent("io", root) == (2, root / "v2/slice", root / "v2/slice/job")
     assert cgroups.find_parent("cpu", root) == (2, root / "v2", root / "v2/slice/job")
 
 
-def test_v1_uses_our_own_group_or_the_root_of_a_container(root):
+def test_v1_uses_our_own_group_or_the_root_of_a_container(root: Path) -> None:
     use_v1(root)
     assert cgroups.find_parent("io", root) == (1, root / "v1/jobs", root / "v1/jobs")
     assert cgroups.find_parent("cpu", root) == (1, root / "cpu", root / "cpu")
 
 
-def test_a_partition_resolves_to_its_disk_and_a_disk_to_itself(root):
+def test_a_partition_resolves_to_its_disk_and_a_disk_to_itself(root: Path) -> None:
     assert whole_disk(root / "not/created/yet", root) == "8:0"
     (root / "sys/devices/sda/sda1/partition").unlink()
     assert whole_disk(root, root) == "8:1"
 
 
-def test_v2_gets_the_limit_and_reports_the_writes_to_that_disk(root, sleeper):
+def test_v2_gets_the_limit_and_reports_the_writes_to_that_disk(root: Path, sleeper: Process) -> None:
     with throttled(sleeper, root, LIMIT, root) as throttle:
         group = throttle.group.path
         assert cgroups.read(group, "io.max") == "8:0 rbps=1048576 wbps=1048576 riops=50 wiops=50"
-        assert cgroups.read(group, "cgroup.procs") == str(sleeper.process.pid)
+        assert cgroups.read(group, "cgroup.procs") == pid_of(sleeper)
         put(group / "io.stat", "7:0 rbytes=1 wbytes=2 rios=3 wios=4\n8:0 rbytes=5 wbytes=8192 rios=6 wios=2\n")
         assert throttle.written() == Written(8192, 2)
-    assert cgroups.read(root / "v2/slice/job", "cgroup.procs") == str(sleeper.process.pid)
+    assert cgroups.read(root / "v2/slice/job", "cgroup.procs") == pid_of(sleeper)
     assert not group.exists()
 
 
-def test_v1_gets_the_limit_and_reports_the_writes_to_that_disk(root, sleeper):
+def test_v1_gets_the_limit_and_reports_the_writes_to_that_disk(root: Path, sleeper: Process) -> None:
     use_v1(root)
     with throttled(sleeper, root, LIMIT, root) as throttle:
         group = throttle.group.path
@@ -112,18 +118,18 @@ def test_v1_gets_the_limit_and_reports_the_writes_to_that_disk(root, sleeper):
         assert throttle.written() == Written(8192, 2)
 
 
-def test_a_restart_is_throttled_on_the_current_disk_until_the_block_ends(root, sleeper):
+def test_a_restart_is_throttled_on_the_current_disk_until_the_block_ends(root: Path, sleeper: Process) -> None:
     with throttled(sleeper, root, LIMIT, root) as throttle:
         put_disk(root, "8:16")
         sleeper.restart()
-        assert cgroups.read(throttle.group.path, "cgroup.procs") == str(sleeper.process.pid)
+        assert cgroups.read(throttle.group.path, "cgroup.procs") == pid_of(sleeper)
         assert cgroups.read(throttle.group.path, "io.max").startswith("8:16 ")
     sleeper.restart()
     assert not list(root.glob(f"v2/slice/{cgroups.PREFIX}*"))
 
 
-def test_each_missing_prerequisite_is_named(root, sleeper):
-    def fails(message):
+def test_each_missing_prerequisite_is_named(root: Path, sleeper: Process) -> None:
+    def fails(message: str) -> None:
         with raises(CannotThrottle, "^cannot throttle a volume: .*" + message), throttled(sleeper, root, LIMIT, root):
             pass
         assert sleeper.after_start is None and not list(root.glob(f"v2/**/{cgroups.PREFIX}*"))
@@ -141,7 +147,7 @@ def test_each_missing_prerequisite_is_named(root, sleeper):
     fails("no cgroup hierarchy with the io controller")
 
 
-def test_only_old_groups_without_an_owner_are_removed_as_leftovers(root):
+def test_only_old_groups_without_an_owner_are_removed_as_leftovers(root: Path) -> None:
     abandoned, new, foreign = (root / "v2/slice" / name for name in (cgroups.PREFIX + "a", cgroups.PREFIX + "b", "c"))
     with cgroups.Cgroup("io", root) as owned:
         for group in (abandoned, new, foreign):
@@ -152,7 +158,7 @@ def test_only_old_groups_without_an_owner_are_removed_as_leftovers(root):
             assert [group.exists() for group in (abandoned, new, foreign, owned.path)] == [False, True, True, True]
 
 
-def test_a_real_writer_keeps_to_the_limit_across_a_restart(stack, folder):
+def test_a_real_writer_keeps_to_the_limit_across_a_restart(stack: ExitStack, folder: str) -> None:
     writer = Process("writer", Path(folder, "log"), [*WRITER, folder + "/file"])
     stack.callback(writer.close)
     began = time.monotonic()
