@@ -1,32 +1,94 @@
 #include "node/base/loop.h"
 
-#include <limits.h>
+#include <pthread.h>
 #include <stdlib.h>
+#include <sys/queue.h>
+#include <sys/timerfd.h>
+#include <unistd.h>
 
 #include <event2/event.h>
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
 
-/* Time slice for requests between polls for urgent events. */
-#define PORTION_US 1000
-#define PRIORITIES 2
+/* Time slice for requests between polls for urgent events. libevent's clock advances only with the
+ * kernel's tick, so the number of callbacks is limited too. */
+#define PORTION_US        1000
+#define PORTION_CALLBACKS 64
+#define PRIORITIES        2
 
 struct loop_event {
     struct event *event;
     loop_fn *fn;
     void *context;
+    struct loop *loop; /* NULL unless it is a timer */
+    uint64_t at_us;    /* 0: not armed */
+    LIST_ENTRY(loop_event) armed;
 };
 
-struct event_base *loop_new(void)
+/* A loop's timers share one timerfd, which is set only when the earliest deadline changes.
+ * libevent's precise timers would set theirs before every poll. */
+struct loop {
+    struct event_base *base;
+    struct loop_event *expiry;
+    int fd;
+    uint64_t set_us;               /* 0: not set */
+    LIST_HEAD(, loop_event) armed; /* the earliest first */
+    LIST_ENTRY(loop) all;
+};
+
+/* An event_base has no place for our data. */
+static LIST_HEAD(, loop) loops = LIST_HEAD_INITIALIZER(loops);
+static pthread_mutex_t loops_mutex = PTHREAD_MUTEX_INITIALIZER;
+
+static struct loop *loop_of(const struct event_base *base)
+{
+    (void)pthread_mutex_lock(&loops_mutex);
+    struct loop *loop = LIST_FIRST(&loops);
+    while (loop != NULL && loop->base != base)
+        loop = LIST_NEXT(loop, all);
+    (void)pthread_mutex_unlock(&loops_mutex);
+    CHECK(loop != NULL);
+    return loop;
+}
+
+static void set_expiry(struct loop *loop)
+{
+    loop->set_us = LIST_EMPTY(&loop->armed) ? 0 : LIST_FIRST(&loop->armed)->at_us;
+    const struct itimerspec at = {.it_value = {.tv_sec = (time_t)(loop->set_us / 1000000),
+                                               .tv_nsec = (long)(loop->set_us % 1000000 * 1000)}};
+    const int failed = timerfd_settime(loop->fd, TFD_TIMER_ABSTIME, &at, NULL);
+    CHECK(failed == 0);
+}
+
+static void disarm(struct loop_event *timer)
+{
+    if (timer->at_us != 0)
+        LIST_REMOVE(timer, armed);
+    timer->at_us = 0;
+}
+
+static void on_expiry(void *context)
+{
+    struct loop *loop = context;
+    const uint64_t now_us = clock_monotonic_us();
+    struct loop_event *timer;
+    while ((timer = LIST_FIRST(&loop->armed)) != NULL && timer->at_us <= now_us) {
+        disarm(timer);
+        loop_timer_now(timer);
+    }
+    set_expiry(loop); /* which also clears the descriptor */
+}
+
+static struct event_base *base_new(void)
 {
     const struct timeval portion = {.tv_usec = PORTION_US};
     struct event_config *config = event_config_new();
     if (config == NULL)
         return NULL;
     struct event_base *base = NULL;
-    if (event_config_set_flag(config, EVENT_BASE_FLAG_PRECISE_TIMER) == 0 &&
-        event_config_set_max_dispatch_interval(config, &portion, INT_MAX, LOOP_REQUESTS) == 0)
+    if (event_config_set_max_dispatch_interval(config, &portion, PORTION_CALLBACKS,
+                                               LOOP_REQUESTS) == 0)
         base = event_base_new_with_config(config);
     event_config_free(config);
     if (base != NULL && event_base_priority_init(base, PRIORITIES) != 0) {
@@ -36,10 +98,44 @@ struct event_base *loop_new(void)
     return base;
 }
 
+static void destroy(struct loop *loop)
+{
+    loop_event_free(loop->expiry);
+    if (loop->fd >= 0)
+        (void)close(loop->fd);
+    if (loop->base != NULL)
+        event_base_free(loop->base);
+    free(loop);
+}
+
+struct event_base *loop_new(void)
+{
+    struct loop *loop = calloc(1, sizeof *loop);
+    if (loop == NULL)
+        return NULL;
+    loop->base = base_new();
+    loop->fd = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+    if (loop->base != NULL && loop->fd >= 0)
+        loop->expiry = loop_reader_new(loop->base, loop->fd, LOOP_URGENT, on_expiry, loop);
+    if (loop->expiry == NULL) {
+        destroy(loop);
+        return NULL;
+    }
+    (void)pthread_mutex_lock(&loops_mutex);
+    LIST_INSERT_HEAD(&loops, loop, all);
+    (void)pthread_mutex_unlock(&loops_mutex);
+    return loop->base;
+}
+
 void loop_free(struct event_base *base)
 {
-    if (base != NULL)
-        event_base_free(base);
+    if (base == NULL)
+        return;
+    struct loop *loop = loop_of(base);
+    (void)pthread_mutex_lock(&loops_mutex);
+    LIST_REMOVE(loop, all);
+    (void)pthread_mutex_unlock(&loops_mutex);
+    destroy(loop);
 }
 
 void loop_run(struct event_base *base)
@@ -55,9 +151,10 @@ void loop_stop(struct event_base *base)
 
 static void on_event(evutil_socket_t fd, short what, void *argument)
 {
-    const struct loop_event *event = argument;
+    struct loop_event *event = argument;
     (void)fd;
     (void)what;
+    disarm(event);
     event->fn(event->context);
 }
 
@@ -100,6 +197,8 @@ struct loop_event *loop_timer_new(struct event_base *base, int priority, loop_fn
         loop_event_free(event);
         return NULL;
     }
+    if (event != NULL)
+        event->loop = loop_of(base);
     return event;
 }
 
@@ -126,12 +225,14 @@ void loop_event_free(struct loop_event *event)
 {
     if (event == NULL)
         return;
+    disarm(event);
     event_free(event->event);
     free(event);
 }
 
 void loop_event_pause(struct loop_event *reader)
 {
+    disarm(reader);
     (void)event_del(reader->event);
 }
 
@@ -149,16 +250,24 @@ struct timeval loop_timeval(uint64_t us)
 
 void loop_timer_after(struct loop_event *timer, uint64_t delay_us)
 {
-    const struct timeval delay = loop_timeval(delay_us);
-    (void)event_add(timer->event, &delay); /* can fail only for a descriptor */
+    loop_timer_at(timer, clock_monotonic_us() + delay_us);
 }
 
 void loop_timer_at(struct loop_event *timer, uint64_t at_us)
 {
-    /* libevent counts from its cached time. Refresh that after reading our clock. */
-    const uint64_t now_us = clock_monotonic_us();
-    (void)event_base_update_cache_time(event_get_base(timer->event));
-    loop_timer_after(timer, at_us > now_us ? at_us - now_us : 0);
+    struct loop *loop = timer->loop;
+    loop_event_pause(timer);
+    timer->at_us = at_us > 0 ? at_us : 1;
+    struct loop_event *before = NULL;
+    for (struct loop_event *other = LIST_FIRST(&loop->armed);
+         other != NULL && other->at_us <= at_us; other = LIST_NEXT(other, armed))
+        before = other;
+    if (before != NULL)
+        LIST_INSERT_AFTER(before, timer, armed);
+    else
+        LIST_INSERT_HEAD(&loop->armed, timer, armed);
+    if (LIST_FIRST(&loop->armed)->at_us != loop->set_us)
+        set_expiry(loop);
 }
 
 void loop_timer_aligned(struct loop_event *timer, uint64_t period_us)

@@ -2,7 +2,8 @@
  *
  * Timers, disk completions and signals are urgent. Client requests, including bodies parsed on
  * another thread, run in time slices with a poll for urgent events in between, so load never delays
- * a heartbeat. Timers are monotonic. libevent's `struct event` is hidden, because the core has a
+ * a heartbeat. The timers here are monotonic and precise, and need a loop from loop_new();
+ * libevent's own may be off by a kernel tick. Its `struct event` is hidden, because the core has a
  * type of that name. */
 #ifndef CAIRN_NODE_BASE_LOOP_H
 #define CAIRN_NODE_BASE_LOOP_H

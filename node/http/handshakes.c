@@ -315,7 +315,7 @@ static void dismantle(struct handshakes *all)
     if (all->reports != NULL)
         event_free(all->reports);
     if (all->base != NULL)
-        event_base_free(all->base);
+        loop_free(all->base);
     if (all->called >= 0)
         (void)close(all->called);
     if (all->news >= 0)

@@ -108,8 +108,7 @@ static void on_work(void *context)
     loop_timer_after(moment->other, HEARTBEAT_US / 2);
 }
 
-/* libevent starts a timer at its cached time, from before the work, and checks again when another
- * event wakes it. */
+/* Another timer wakes the loop first. */
 TEST(a_moment_is_never_before_its_time)
 {
     struct moment moment = {.base = loop_new()};
@@ -126,4 +125,49 @@ TEST(a_moment_is_never_before_its_time)
     loop_event_free(work);
     loop_event_free(moment.timer);
     loop_free(moment.base);
+}
+
+/* Timers that append their letters to one text. The last letter stops the loop. */
+static struct {
+    struct event_base *base;
+    char text[8];
+    size_t used;
+} fired;
+
+static void on_letter(void *context)
+{
+    fired.text[fired.used++] = *(const char *)context;
+    if (*(const char *)context == 'z')
+        loop_stop(fired.base);
+}
+
+TEST(timers_fire_once_in_order_unless_they_are_cancelled)
+{
+    static char letters[] = "abcdefz";
+    struct loop_event *timers[7];
+    const uint64_t now_us = clock_monotonic_us();
+    fired.base = loop_new();
+    for (size_t i = 0; i < 7; i++) {
+        timers[i] = loop_timer_new(fired.base, LOOP_URGENT, on_letter, &letters[i]);
+        loop_timer_at(timers[i], now_us + 1000 * (i + 1));
+    }
+    loop_timer_at(timers[0], now_us + 6500); /* postponed */
+    loop_event_pause(timers[1]);
+    loop_event_free(timers[2]);
+    timers[2] = NULL;
+    loop_timer_now(timers[3]);
+    loop_timer_at(timers[3], now_us + 6600); /* replaces "now" */
+    loop_timer_at(timers[5], 0);             /* overdue */
+    loop_run(fired.base);
+    assert_string_equal(fired.text, "feadz");
+
+    fired.used = 0;
+    loop_timer_after(timers[0], 50000);
+    loop_timer_now(timers[0]); /* replaces the delay */
+    loop_timer_after(timers[6], 60000);
+    loop_run(fired.base);
+    assert_memory_equal(fired.text, "az", 2);
+    for (size_t i = 0; i < 7; i++)
+        loop_event_free(timers[i]);
+    loop_free(fired.base);
 }

@@ -133,12 +133,11 @@ static inline int set_up(void **state)
 {
     struct world *world = calloc(1, sizeof *world);
     assert_non_null(world);
-    world->base = event_base_new();
+    world->base = loop_new();
     assert_non_null(world->base);
-    assert_int_equal(event_base_priority_init(world->base, 2), 0);
     http_settings_init(&world->settings);
     world->settings.listen = "127.0.0.1:0";
-    world->settings.priority = 1;
+    world->settings.priority = LOOP_REQUESTS;
     world->settings.certificate = trust != NULL ? &certificate : NULL;
     world->settings.threads = threads;
     world->client.fd = -1;
@@ -301,7 +300,7 @@ static inline int tear_down(void **state)
     http_server_close(world->server);
     /* libevent frees a TLS stream only once its deferred callbacks have run. */
     (void)event_base_loop(world->base, EVLOOP_NONBLOCK);
-    event_base_free(world->base);
+    loop_free(world->base);
     free(world->big);
     free(world);
     return 0;

@@ -247,21 +247,11 @@ TEST(a_long_run_of_pipelined_requests_is_answered)
     }
 }
 
-/* Unlike a plain loop, a node's loop polls its sockets between time slices. */
-static void use_node_loop(struct world *world)
-{
-    event_base_free(world->base);
-    world->base = loop_new();
-    assert_non_null(world->base);
-    world->settings.priority = LOOP_REQUESTS;
-}
-
 /* Admission control takes the time since the arrival for the queueing delay. */
 TEST(a_request_on_a_busy_connection_has_its_own_arrival_time)
 {
     static const char slow[] = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";
     struct world *world = *state;
-    use_node_loop(world);
     struct client *client = start_and_connect(world);
     char burst[BURST * sizeof slow];
     for (size_t i = 0; i < BURST; i++)
@@ -1098,7 +1088,6 @@ TEST(a_burst_of_requests_does_not_delay_urgent_events)
 {
     struct world *world = *state;
     struct client clients[BURST];
-    use_node_loop(world);
     world->beat = loop_timer_new(world->base, LOOP_URGENT, on_beat, world);
     assert_non_null(world->beat);
     start(world);

@@ -1231,12 +1231,8 @@ TEST(a_turn_holds_many_cheap_requests)
     assert_string_equal(order + strlen(senders) - 2, "xx");
 }
 
-/* Gives the server an event loop like a node's, which polls between time slices. */
-static void serve_in_slices(struct world *world)
+static void serve_beside_rival(struct world *world)
 {
-    event_base_free(world->base);
-    world->base = loop_new();
-    assert_non_null(world->base);
     (void)serve_with_buffers(world, BIG_BYTES);
     rival = arrive(world, Y);
 }
@@ -1245,7 +1241,7 @@ static void serve_in_slices(struct world *world)
 static void expect_rival_in_turn(struct world *world, const char *requests, bool then_eof)
 {
     enum { MANY = 100 };
-    serve_in_slices(world);
+    serve_beside_rival(world);
     for (int i = 0; i < MANY; i++)
         (void)arrive(world, X);
     slow_count_at_rival = 0;
