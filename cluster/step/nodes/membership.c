@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/little_endian.h"
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/links.h"
@@ -449,6 +450,21 @@ uint64_t membership_hint(const struct cluster *cluster, uint32_t group)
             return view.id;
     }
     return 0;
+}
+
+void membership_hinted(const struct cluster *cluster,
+                       bool (*trusts)(const struct cluster *cluster, uint64_t node),
+                       struct range_set *ret_ranges)
+{
+    const struct members *members = cluster->membership.members;
+    *ret_ranges = (struct range_set){0};
+    for (uint32_t i = 1; i < members_count(members); i++) {
+        const struct members_view view = members_at(members, i);
+        if (!view.routable || !view.listed || !trusts(cluster, view.id))
+            continue;
+        for (size_t word = 0; word < RANGE_SET_WORDS; word++)
+            ret_ranges->words[word] |= load_u64(&view.hints->leads[8 * word]);
+    }
 }
 
 static uint32_t count_leads(const struct member_hints *hints)

@@ -68,6 +68,11 @@ bool membership_suspected(const struct cluster *cluster, uint64_t node);
 bool membership_silent(const struct cluster *cluster, uint64_t node);
 /* Returns a node that claims in gossip to lead the group, or 0. It may be stale. */
 uint64_t membership_hint(const struct cluster *cluster, uint32_t group);
+/* Finds the ranges for which there is such a node among those that `trusts` accepts. */
+struct range_set;
+void membership_hinted(const struct cluster *cluster,
+                       bool (*trusts)(const struct cluster *cluster, uint64_t node),
+                       struct range_set *ret_ranges);
 /* Returns true while this node's departure is still being announced. */
 bool membership_leaving(const struct cluster *cluster);
 

@@ -84,7 +84,7 @@ void stale_reads_tick(struct cluster *cluster)
     watch_system(cluster);
     stale_reads->oldest_ms = now_ms;
     for (uint32_t range = 0; range < settings->ranges; range++) {
-        if (!lost_ranges_has_leader(cluster, range)) {
+        if (!range_set_has(&cluster->lost_ranges.led, range)) {
             stale_reads->oldest_ms =
                 stale_reads_earlier(stale_reads->oldest_ms, seen_ms(stale_reads, range));
             continue;

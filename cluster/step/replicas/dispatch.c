@@ -132,8 +132,8 @@ static void tick_node(struct cluster *cluster)
 {
     forward_tick(cluster);
     if (cluster->dispatch.full_tick) {
-        stale_reads_tick(cluster);
         lost_ranges_tick(cluster);
+        stale_reads_tick(cluster);
         hunt_numbers_tick(cluster);
         erased_starts_tick(cluster);
     }

@@ -12,18 +12,23 @@ static bool responds(const struct cluster *cluster, uint64_t node)
     return !membership_suspected(cluster, node) && !membership_silent(cluster, node);
 }
 
-/* A local replica hears its leader directly, which outweighs any rumour. */
-bool lost_ranges_has_leader(const struct cluster *cluster, uint32_t range)
+/* A local replica hears its leader directly, which outweighs any rumour. The rumours are collected
+ * by member, since a search for each range would grow with the square of the cluster's size. */
+static void find_led(struct cluster *cluster, uint32_t ranges)
 {
-    const struct group *group = replicas_group(cluster, range);
-    const uint64_t leader = cluster_range_live_leader(cluster, range);
-    return leader != 0 &&
-           ((group != NULL && group_leader_node(group) == leader) || responds(cluster, leader));
+    struct range_set *led = &cluster->lost_ranges.led;
+    membership_hinted(cluster, responds, led);
+    for (uint32_t range = 0; range < ranges; range++) {
+        const struct group *group = replicas_group(cluster, range);
+        const uint64_t leader = group != NULL ? group_leader_node(group) : 0;
+        if (leader != 0 && !range_set_has(led, range) && !membership_gone(cluster, leader))
+            range_set_add(led, range);
+    }
 }
 
 static bool is_reachable(const struct cluster *cluster, uint32_t range)
 {
-    if (lost_ranges_has_leader(cluster, range))
+    if (range_set_has(&cluster->lost_ranges.led, range))
         return true;
     uint64_t voters[REPLICA_SET_MAX];
     const uint32_t count = health_voters(cluster, range, voters);
@@ -36,7 +41,10 @@ static bool is_reachable(const struct cluster *cluster, uint32_t range)
 void lost_ranges_tick(struct cluster *cluster)
 {
     const struct settings *settings = cluster_settings(cluster);
-    for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++) {
+    if (settings == NULL)
+        return;
+    find_led(cluster, settings->ranges);
+    for (uint32_t range = 0; range < settings->ranges; range++) {
         uint64_t *since_ms = &cluster->lost_ranges.unreachable_ms[range];
         if (is_reachable(cluster, range))
             *since_ms = 0;

@@ -11,17 +11,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cluster/base/bounds.h"
+#include "cluster/base/range_set.h"
 
 struct cluster;
 
 struct lost_ranges {
     uint64_t unreachable_ms[RANGES_MAX]; /* since when; monotonic; 0: it is reachable */
+    struct range_set led; /* at the last tick: this node knew a leader that seemed to respond */
 };
 
 void lost_ranges_tick(struct cluster *cluster);
-
-/* Returns true if this node knows a leader of the range that seems to respond. */
-bool lost_ranges_has_leader(const struct cluster *cluster, uint32_t range);
 
 #endif
