@@ -7,7 +7,7 @@ set(CAIRN_VERSION 0.4.0-dev CACHE INTERNAL "")
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
-# C++ is only for node/base/json_scan.cpp, the interface to simdjson.
+# C++ is only for two interfaces: node/base/json_scan.cpp to simdjson, and node/store/store_env.cpp to RocksDB.
 set(CMAKE_CXX_STANDARD 17)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

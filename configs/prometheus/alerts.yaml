@@ -226,6 +226,15 @@ groups:
           description: Every claim waits for an fsync of the log on two nodes.
           runbook: docs/troubleshoot.md#claims-are-slow-or-rejected
 
+      - alert: CairnDiskTooSlow
+        expr: cairn_warning{cause="disk_slow"} == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The disk of {{ $labels.instance }} is too slow for the load
+          description: Log writes of over 50 ms take a third of the time. Raise the volume's throughput and IOPS.
+          runbook: docs/sizing.md#disks
+
       - alert: CairnSnapshotsFail
         expr: increase(cairn_snapshots_failed_total[30m]) > 0
         labels: { severity: warning }

@@ -73,6 +73,8 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(limits, waiting_actions, "50000", 1, 1000000),
     NUMBER(disk, snapshot_bytes, "16777216", 4096, 1 << 30),
     NUMBER(disk, reserve_bytes, "671088640", 0, UINT32_MAX),
+    {"disk", "background_bytes_per_s", CONFIG_NUMBER_OR_AUTO,
+     offsetof(struct config, disk.background_bytes_per_s), "auto", 1 << 20, 1 << 30},
     TEXT(archive, directory, ""),
     NUMBER(archive, keep_days, "30", 1, 3650),
     {"log", "level", CONFIG_LEVEL, offsetof(struct config, log.level), "info", 0, 0},

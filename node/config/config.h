@@ -80,6 +80,7 @@ struct config {
     } limits;
     struct {
         uint32_t snapshot_bytes, reserve_bytes;
+        uint32_t background_bytes_per_s; /* or CONFIG_AUTO */
     } disk;
     struct {
         char *directory; /* "" disables the archive */

@@ -30,7 +30,7 @@ struct config_field {
     uint32_t min, max;         /* of a number */
 };
 
-#define CONFIG_FIELDS 44
+#define CONFIG_FIELDS 45
 extern const struct config_field config_fields[CONFIG_FIELDS];
 
 /* Returns the key's index, or CONFIG_FIELDS if it is unknown. */

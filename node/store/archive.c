@@ -249,6 +249,7 @@ enum status archive_open(struct archive **ret_archive, const struct archive_sett
     archive->directory = strdup(settings->directory);
     archive->snapshots = strdup(settings->snapshots);
     archive->store = settings->store;
+    archive->budget = settings->budget;
     archive->node = settings->node;
     archive->keep_days = settings->keep_days;
     archive->patience_ms = settings->patience_ms != 0 ? settings->patience_ms : ARCHIVE_PATIENCE_MS;
@@ -278,10 +279,10 @@ void archive_stop(struct archive *archive)
 }
 
 /* A thread stuck in disk I/O is detached and its memory leaked; the process is about to exit. */
-void archive_close(struct archive *archive)
+bool archive_close(struct archive *archive)
 {
     if (archive == NULL)
-        return;
+        return true;
     archive_stop(archive);
     worker_lock(&archive->worker);
     wait_until(archive, is_over, CLOSE_MS);
@@ -289,8 +290,9 @@ void archive_close(struct archive *archive)
     worker_unlock(&archive->worker);
     if (!over) {
         worker_abandon(&archive->worker);
-        return;
+        return false;
     }
     worker_stop(&archive->worker);
     free_all(archive);
+    return true;
 }

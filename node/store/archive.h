@@ -41,9 +41,10 @@ struct archive_settings {
     const char *directory; /* must exist; both paths are copied */
     const char *snapshots; /* the node's snapshot directory */
     struct store *store;
-    uint64_t node;        /* this node's id */
-    uint32_t keep_days;   /* above 0 */
-    uint32_t patience_ms; /* 0: ARCHIVE_PATIENCE_MS */
+    struct write_budget *budget; /* may be NULL */
+    uint64_t node;               /* this node's id */
+    uint32_t keep_days;          /* above 0 */
+    uint32_t patience_ms;        /* 0: ARCHIVE_PATIENCE_MS */
     uint64_t newest_us; /* newest stamp in the node's logs; if 0, nothing expires until a stamp has
                            been archived */
 };
@@ -62,8 +63,9 @@ void archive_reserve(struct archive *archive, uint64_t free_bytes);
 
 /* Releases waiters and stops reading the store. Accepts NULL. */
 void archive_stop(struct archive *archive);
-/* Call after archive_stop(), once no thread calls archive_add(). Accepts NULL. */
-void archive_close(struct archive *archive);
+/* Call after archive_stop(), once no thread calls archive_add(). Accepts NULL. Returns false if the
+ * thread hangs on its disk, and so may yet use the budget. */
+bool archive_close(struct archive *archive);
 
 /* The part of a log that a snapshot replaces. */
 struct archive_segment {

@@ -14,6 +14,7 @@
 struct archive {
     char *directory, *snapshots;
     struct store *store;
+    struct write_budget *budget;
     uint64_t node;
     uint32_t keep_days, patience_ms;
     uint64_t boot_us; /* archive_now_us() minus uptime; 0: unknown. Archive thread only */

@@ -210,7 +210,7 @@ static enum status begin(struct archive_segment_writing *writing, const struct a
 static enum status copy_all(const struct archive_segment_writing *writing, int from, int to)
 {
     uint8_t buffer[1 << 16];
-    struct paced paced = {.fd = to};
+    struct paced paced = {.fd = to, .budget = writing->archive->budget};
     uint64_t bytes = 0;
     enum status status = STATUS_OK;
     ssize_t got = 0;
@@ -283,7 +283,7 @@ static enum status put_base(struct archive_segment_writing *writing)
 static enum status write_entries(struct archive_segment_writing *writing, int fd)
 {
     struct archive_writer writer;
-    struct paced paced = {.fd = fd};
+    struct paced paced = {.fd = fd, .budget = writing->archive->budget};
     enum status status = archive_writer_init(&writer, fd, &writing->head);
     size_t i = 0;
     while (status == STATUS_OK && writing->next <= writing->head.last) {
@@ -308,6 +308,8 @@ static enum status write_entries(struct archive_segment_writing *writing, int fd
     }
     if (status == STATUS_OK)
         status = archive_writer_end(&writer, &writing->outcome->bytes);
+    if (status == STATUS_OK)
+        status = paced_write_out(&paced, writing->outcome->bytes);
     if (status == STATUS_OK && fdatasync(fd) != 0)
         status = file_write_status();
     if (status != STATUS_OK)

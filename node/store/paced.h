@@ -1,19 +1,18 @@
-/* node/store/paced.h -- Throttled writeback of snapshot and archive files, to protect the log's
- * fsync latency. (The log's own writes are paced by store_pace.h.)
- *
- * On a journalling file system, an fsync of one file waits for other files' new data, so flushing a
- * large file all at once would stall the log. Instead it is written back in chunks of 1 MiB or
- * more, with at most two chunks in flight. After waiting for a chunk, the writer sleeps for as long
- * again (up to 20 ms), which leaves the disk idle for the log. */
+/* node/store/paced.h -- Writeback of snapshot and archive files within the node's budget
+ * (write_budget.h). Flushing a large file at once would stall the log behind it, so it is written
+ * back in portions, with at most two in flight. */
 #ifndef CAIRN_NODE_STORE_PACED_H
 #define CAIRN_NODE_STORE_PACED_H
 
 #include <stdint.h>
 
 #include "cluster/base/status.h"
+#include "node/store/write_budget.h"
 
 struct paced {
     int fd;
+    struct write_budget *budget;
+    uint64_t paid;    /* bytes taken from the budget */
     uint64_t started; /* bytes whose writeback has been requested */
 };
 

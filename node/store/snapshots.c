@@ -92,6 +92,11 @@ enum status snapshots_open(struct snapshots **ret_snapshots, const char *path,
     return STATUS_OK;
 }
 
+void snapshots_set_budget(struct snapshots *snapshots, struct write_budget *budget)
+{
+    snapshots->budget = budget;
+}
+
 void snapshots_close(struct snapshots *snapshots)
 {
     if (snapshots == NULL)

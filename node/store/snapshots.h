@@ -62,6 +62,10 @@ MUST_USE enum status snapshots_open(struct snapshots **ret_snapshots, const char
                                     snapshot_report_fn *report, void *context,
                                     struct snapshots_error *error);
 
+/* Limits the rate of writing. Call before the first snapshot; `budget` must outlive the worker. */
+struct write_budget;
+void snapshots_set_budget(struct snapshots *snapshots, struct write_budget *budget);
+
 /* Finishes a committed snapshot and discards an uncommitted one. Accepts NULL. */
 void snapshots_close(struct snapshots *snapshots);
 

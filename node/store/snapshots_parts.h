@@ -46,6 +46,7 @@ struct snapshots {
     char *path;
     snapshot_report_fn *report;
     void *context;
+    struct write_budget *budget;
 
     /* Caller's thread: the most recently started snapshot. */
     uint64_t number;

@@ -78,7 +78,7 @@ static void begin(struct snapshots *snapshots, const struct snapshot_command *co
         fail(snapshots, status_of_opening());
         return;
     }
-    snapshots->paced = (struct paced){.fd = snapshots->fd};
+    snapshots->paced = (struct paced){.fd = snapshots->fd, .budget = snapshots->budget};
     const enum status status =
         snapshot_file_writer_init(&snapshots->writer, snapshots->fd, &command->id);
     if (status != STATUS_OK)

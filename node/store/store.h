@@ -27,6 +27,7 @@
 #include "cluster/base/status.h"
 
 struct store;
+struct write_budget;
 
 #define STORE_BACKLOG_BYTES  (UINT32_C(32) << 20) /* default limit on queued bytes */
 #define STORE_MEMTABLE_BYTES (UINT32_C(8) << 20)
@@ -37,10 +38,11 @@ struct store;
 #define STORE_BOOT_NAME      "boot" /* metadata key of the boot number (turn/identity.h) */
 
 struct store_settings {
-    const char *path;         /* directory, created if missing (but not its parent); copied */
-    size_t backlog_bytes_max; /* limit for one turn, and for all queued; 0: the default */
-    size_t memtable_bytes;    /* 0: the default */
-    uint32_t level;           /* the highest level that this program supports; 0: RULES_FIRST */
+    const char *path;            /* directory, created if missing (but not its parent); copied */
+    size_t backlog_bytes_max;    /* limit for one turn, and for all queued; 0: the default */
+    size_t memtable_bytes;       /* 0: the default */
+    uint32_t level;              /* the highest level that this program supports; 0: RULES_FIRST */
+    struct write_budget *budget; /* for flushes and compactions, told of each write; may be NULL */
     void (*completed)(void *context, uint64_t ticket, enum status status);
     void *context;
 };
@@ -111,6 +113,10 @@ void store_put_meta(struct store *store, const char *name, const void *value, si
  *   dead from here on.
  * - STATUS_IO: the store is dead. */
 MUST_USE enum status store_submit(struct store *store, uint64_t ticket);
+
+/* Keeps the next write from starting before this monotonic time, which must be near, because more
+ * turns are expected that can share its fsync. */
+void store_delay(struct store *store, uint64_t until_us);
 
 /* Returns the bytes submitted but not durable. Apply backpressure before they reach the limit. */
 size_t store_backlog(struct store *store);
@@ -219,7 +225,7 @@ struct store_measures {
     uint64_t writes;             /* synced writes that carried them */
     uint64_t bytes;              /* of those writes, before RocksDB's framing */
     uint64_t memtable_bytes;     /* memory used by memtables */
-    uint64_t memtables;          /* awaiting flush; writes slow down at 2 (of 3) */
+    uint64_t memtables;          /* awaiting flush; writes slow down at 5 (of 6) */
     uint64_t level0_files;       /* in RocksDB's level 0; too many slow writes down */
     uint64_t table_bytes;        /* size of all table files */
     uint64_t disk_free_bytes;    /* available to this user */

@@ -1,10 +1,12 @@
-/* Statistics of the log store, for the metrics. */
+/* Statistics of the log store, for the metrics and the write budget. */
 #include "node/store/store_parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
+
+#include "node/store/write_rate.h"
 
 static uint64_t property(struct store *store, const char *name)
 {
@@ -18,6 +20,23 @@ static uint64_t level0_files(struct store *store)
     const uint64_t files = text != NULL ? strtoull(text, NULL, 10) : 0;
     rocksdb_free(text);
     return files;
+}
+
+uint32_t store_backlog_step(uint64_t memtables, uint64_t level0_files)
+{
+    /* Tables accumulate during a compaction, so the first of these steps is no backlog yet. */
+    const uint64_t step_files =
+        (STORE_LEVEL0_SLOW - STORE_LEVEL0_COMPACT) / (WRITE_RATE_BACKLOG_MAX + 1);
+    const uint64_t excess =
+        level0_files > STORE_LEVEL0_COMPACT ? level0_files - STORE_LEVEL0_COMPACT : 0;
+    const uint64_t step = excess / step_files + (memtables > 1 ? memtables - 1 : 0);
+    return step < WRITE_RATE_BACKLOG_MAX ? (uint32_t)step : WRITE_RATE_BACKLOG_MAX;
+}
+
+uint32_t store_table_backlog(struct store *store)
+{
+    return store_backlog_step(property(store, "rocksdb.num-immutable-mem-table"),
+                              level0_files(store));
 }
 
 bool store_stall_us(const char *statistics, uint64_t *ret_us)

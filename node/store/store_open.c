@@ -17,17 +17,9 @@
 #include "node/store/store_recovery.h"
 
 #define CACHE_BYTES      (UINT32_C(4) << 20) /* only lagging followers and restarts read */
-#define MEMTABLES_MAX    3
+#define MEMTABLES_MAX    6 /* they absorb a burst while the budget rises */
 #define JOBS_MAX         2
-#define LEVEL0_COMPACT   16 /* level 0 tables overlap: each holds all groups */
-#define LEVEL0_SLOW      64
-#define LEVEL0_STOP      96
-#define TABLE_SYNC_BYTES (UINT64_C(1) << 20) /* more would delay the log's fsyncs */
-/* Rate limit for writing tables. A higher rate would delay the log's fsyncs. */
-#define TABLE_BYTES_S    (INT64_C(64) << 20)
-#define TABLE_PORTION_US 10000
-#define TABLE_FAIRNESS   10 /* RocksDB's default share of compactions against flushes */
-#define LEVEL1_MEMTABLES 16
+#define LEVEL1_MEMTABLES 32
 #define INFO_LOG_BYTES   (UINT32_C(1) << 20)
 #define INFO_LOGS_MAX    2
 #define INFO_LOG_HEADER  5 /* rocksdb::InfoLogLevel::HEADER_LEVEL */
@@ -107,17 +99,12 @@ static enum status probe_disk_space(const struct store *store, struct store_erro
 static void set_table_options(rocksdb_options_t *options, size_t memtable_bytes)
 {
     rocksdb_options_set_compression(options, rocksdb_no_compression);
-    rocksdb_options_set_level0_file_num_compaction_trigger(options, LEVEL0_COMPACT);
-    rocksdb_options_set_level0_slowdown_writes_trigger(options, LEVEL0_SLOW);
-    rocksdb_options_set_level0_stop_writes_trigger(options, LEVEL0_STOP);
+    rocksdb_options_set_level0_file_num_compaction_trigger(options, STORE_LEVEL0_COMPACT);
+    rocksdb_options_set_level0_slowdown_writes_trigger(options, STORE_LEVEL0_SLOW);
+    rocksdb_options_set_level0_stop_writes_trigger(options, STORE_LEVEL0_STOP);
     rocksdb_options_set_max_bytes_for_level_base(options,
                                                  LEVEL1_MEMTABLES * (uint64_t)memtable_bytes);
     rocksdb_options_set_target_file_size_base(options, 2 * (uint64_t)memtable_bytes);
-    rocksdb_options_set_bytes_per_sync(options, TABLE_SYNC_BYTES);
-    rocksdb_ratelimiter_t *limiter =
-        rocksdb_ratelimiter_create(TABLE_BYTES_S, TABLE_PORTION_US, TABLE_FAIRNESS);
-    rocksdb_options_set_ratelimiter(options, limiter);
-    rocksdb_ratelimiter_destroy(limiter); /* the options hold a reference */
 }
 
 /* Uses one column family, so that a single log orders all writes. */
@@ -127,9 +114,9 @@ static void set_options(struct store *store, size_t memtable_bytes)
     store->options = options;
     /* Claims take priority, so compaction only gets spare CPU time. If it falls far behind, RocksDB
      * slows writes down until it catches up. */
-    store->env = rocksdb_create_default_env();
-    rocksdb_env_lower_thread_pool_cpu_priority(store->env);
-    rocksdb_options_set_env(options, store->env);
+    rocksdb_env_t *threads = rocksdb_create_default_env();
+    rocksdb_env_lower_thread_pool_cpu_priority(threads);
+    rocksdb_env_destroy(threads); /* only the handle */
     rocksdb_options_set_create_if_missing(options, 1);
     rocksdb_options_set_paranoid_checks(options, 1);
     /* store_recovery.c has verified the logs, so every remaining byte must be recovered. */
@@ -165,6 +152,28 @@ static void set_options(struct store *store, size_t memtable_bytes)
     store->get_options = rocksdb_readoptions_create();
     store->write_options = rocksdb_writeoptions_create();
     rocksdb_writeoptions_set_sync(store->write_options, 1);
+}
+
+/* A group's keys ascend, so each insert into the memtable can start from the group's last one
+ * instead of searching. RocksDB ignores that hint if it expects concurrent writers. Version 7.8
+ * also applies it to range deletions, which corrupts the memtable; 9.9 is known to be sound. */
+#if ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR >= 909
+#define INSERT_HINT "memtable_insert_with_hint_prefix_extractor=rocksdb.CappedPrefix.5;"
+#else
+#define INSERT_HINT ""
+#endif
+_Static_assert(STORE_GROUP_KEY_BYTES == 5, "the prefix names the group");
+
+/* Sets the options for which the C API has no function. */
+static enum status set_named_options(struct store *store, struct store_error *error)
+{
+    char *message = NULL;
+    rocksdb_get_options_from_string(store->options,
+                                    INSERT_HINT "allow_concurrent_memtable_write=false",
+                                    store->options, &message);
+    if (message == NULL)
+        store->env = store_env_new(store->options, store->budget, &message);
+    return store_rocksdb_status(message, "configuring the log store", error);
 }
 
 /* Reads the number of the newest write in the database; 0 if none. */
@@ -231,6 +240,9 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
     if (status != STATUS_OK)
         return status;
     set_options(store, memtable_bytes != 0 ? memtable_bytes : STORE_MEMTABLE_BYTES);
+    status = set_named_options(store, error);
+    if (status != STATUS_OK)
+        return status;
     char *message = NULL;
     store->db = rocksdb_open(store->options, store->path, &message);
     status = store_rocksdb_status(message, "opening the log store", error);
@@ -267,6 +279,7 @@ static struct store *store_new(const struct store_settings *settings)
     const size_t capacity =
         settings->backlog_bytes_max != 0 ? settings->backlog_bytes_max : STORE_BACKLOG_BYTES;
     store->lock_fd = -1;
+    store->budget = settings->budget;
     store->completed = settings->completed;
     store->context = settings->context;
     worker_init(&store->worker);
@@ -325,8 +338,7 @@ static void close_database(struct store *store)
         rocksdb_readoptions_destroy(store->get_options);
     if (store->options != NULL)
         rocksdb_options_destroy(store->options);
-    if (store->env != NULL)
-        rocksdb_env_destroy(store->env);
+    store_env_free(store->env);
     if (store->table_options != NULL)
         rocksdb_block_based_options_destroy(store->table_options);
     if (store->cache != NULL)

@@ -21,7 +21,8 @@ struct store_pace {
     uint64_t took_us;
 };
 
-/* Returns how long to delay the next write; 0 for no delay. */
-uint64_t store_pace_wait_us(const struct store_pace *last, uint64_t now_us);
+/* Returns how long to delay the next write; 0 for no delay. If `not_before_us` (store_delay()) is
+ * after the start of the last write, it decides alone. */
+uint64_t store_pace_wait_us(const struct store_pace *last, uint64_t not_before_us, uint64_t now_us);
 
 #endif

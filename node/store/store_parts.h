@@ -7,8 +7,16 @@
 
 #include "node/base/worker.h"
 #include "node/store/store.h"
+#include "node/store/store_env.h"
 #include "node/store/store_fill.h"
 #include "node/store/store_pace.h"
+
+/* Level 0 tables overlap, as each holds all groups, so a compaction rewrites every live entry. It
+ * is put off until snapshots have replaced most of them. It then needs room for levels 0 and 1,
+ * which the default disk.reserve_bytes leaves. */
+#define STORE_LEVEL0_COMPACT 48
+#define STORE_LEVEL0_SLOW    128
+#define STORE_LEVEL0_STOP    160
 
 /* One or more turns' operations, in order. Allocated once; untouched pages use no memory. */
 struct store_buffer {
@@ -25,7 +33,8 @@ struct store {
     char *path;
     int lock_fd; /* holds the directory lock; -1: none */
     rocksdb_t *db;
-    rocksdb_env_t *env;
+    struct store_env *env;
+    struct write_budget *budget;
     rocksdb_options_t *options;
     rocksdb_cache_t *cache;
     rocksdb_block_based_table_options_t *table_options;
@@ -39,7 +48,10 @@ struct store {
     rocksdb_writebatch_t *batch;        /* log thread only */
     struct store_pace pace;             /* log thread only */
     struct store_fill fill;             /* log thread only */
+    uint64_t version;                   /* of RocksDB's set of files; log thread only */
+    uint32_t backlog;                   /* store_table_backlog() then; log thread only */
     atomic_uint_fast64_t durable_write; /* the watermark; incremented by the log thread */
+    atomic_uint_fast64_t not_before_us; /* store_delay() */
     atomic_uint_fast32_t level;         /* the directory's durable level */
     atomic_bool lacked_descriptors;     /* the cause of the failed write */
     uint8_t next_level; /* the level including pending turns; event-loop thread only */
@@ -63,6 +75,11 @@ MUST_USE enum status store_read_level(struct store *store, uint32_t known,
 /* The log thread's main function; the database must be open. Writes all submitted turns before it
  * returns. */
 void store_log_run(void *context);
+
+/* Returns how far flushes and compactions are behind, from 0 to WRITE_RATE_BACKLOG_MAX, given the
+ * memtables that await a flush and the tables in level 0. */
+uint32_t store_backlog_step(uint64_t memtables, uint64_t level0_files);
+uint32_t store_table_backlog(struct store *store);
 
 /* Parses the total write stall time from "rocksdb.dbstats". Returns false, leaving *ret_us
  * unchanged, if it is not there. */

@@ -15,6 +15,7 @@
 #include "node/base/clock.h"
 #include "node/store/store_format.h"
 #include "node/store/store_parts.h"
+#include "node/store/write_budget.h"
 
 #define OPERATION_PUT        1
 #define OPERATION_DROP       2
@@ -224,6 +225,11 @@ enum status store_submit(struct store *store, uint64_t ticket)
     return status;
 }
 
+void store_delay(struct store *store, uint64_t until_us)
+{
+    atomic_store(&store->not_before_us, until_us);
+}
+
 size_t store_backlog(struct store *store)
 {
     worker_lock(&store->worker);
@@ -284,6 +290,7 @@ static enum status write_buffer(struct store *store)
     rocksdb_writebatch_put(store->batch, (const char *)key.bytes, key.size, (const char *)marker,
                            sizeof marker);
     char *message = NULL;
+    write_budget_log_began(store->budget, store->pace.began_us);
     rocksdb_write(store->db, store->write_options, store->batch, &message);
     if (message != NULL) {
         atomic_store(&store->lacked_descriptors, strstr(message, strerror(EMFILE)) != NULL);
@@ -314,7 +321,8 @@ uint32_t store_level(const struct store *store)
 /* Sleeps for the pacing delay, which cannot be interrupted. Releases the mutex meanwhile. */
 static void keep_pace(struct store *store)
 {
-    const uint64_t wait_us = store_pace_wait_us(&store->pace, clock_monotonic_us());
+    const uint64_t wait_us =
+        store_pace_wait_us(&store->pace, atomic_load(&store->not_before_us), clock_monotonic_us());
     if (wait_us == 0)
         return;
     worker_unlock(&store->worker);
@@ -349,17 +357,27 @@ static void note_written(struct store *store, enum status status)
     store->writing_bytes = 0;
 }
 
-/* Preallocates log space after the last write. */
-static void fill_ahead(struct store *store)
+/* After a write, reports it to the budget and preallocates log space. */
+static void prepare_next(struct store *store)
 {
     size_t bytes = 0;
     uint64_t version = 0;
-    if (store_level(store) < LEVEL_WAL_PREALLOCATION)
-        return;
     (void)rocksdb_writebatch_data(store->batch, &bytes);
-    /* Each new memtable, and so each new log file, installs a new super version. */
+    /* Each new memtable, and so each new log file, installs a new super version. So does the end of
+     * a flush or a compaction. */
     (void)rocksdb_property_int(store->db, "rocksdb.current-super-version-number", &version);
-    store_fill_wrote(&store->fill, store->path, version, bytes);
+    if (version != store->version)
+        store->backlog = store_table_backlog(store);
+    store->version = version;
+    const struct log_written written = {
+        .began_us = store->pace.began_us,
+        .ended_us = store->pace.began_us + store->pace.took_us,
+        .bytes = bytes,
+        .backlog = store->backlog,
+    };
+    write_budget_log_ended(store->budget, &written);
+    if (store_level(store) >= LEVEL_WAL_PREALLOCATION)
+        store_fill_wrote(&store->fill, store->path, version, bytes);
 }
 
 void store_log_run(void *context)
@@ -380,7 +398,7 @@ void store_log_run(void *context)
 
         store->completed(store->context, store->writing.ticket, status);
         if (status == STATUS_OK && store->writing.used > 0)
-            fill_ahead(store);
+            prepare_next(store);
         buffer_clear(&store->writing);
         worker_lock(&store->worker);
         store->busy = false;

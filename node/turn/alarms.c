@@ -31,6 +31,7 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_CAPACITY_FULL] = "capacity_full",
         [ALARM_FEW_RANGES] = "few_ranges",
         [ALARM_MEMORY] = "memory_limit",
+        [ALARM_DISK_SLOW] = "disk_slow",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];

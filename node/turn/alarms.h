@@ -29,6 +29,7 @@ enum alarm_kind {
     ALARM_CAPACITY_FULL,  /* a range is full */
     ALARM_FEW_RANGES,     /* nodes outnumber ranges */
     ALARM_MEMORY,         /* this node's share of players_max does not fit its memory */
+    ALARM_DISK_SLOW,      /* the disk is too slow for the load */
     ALARM_COUNT,
 };
 

@@ -134,6 +134,7 @@ static void on_work(void *context)
 static void on_batch_timer(void *context)
 {
     struct node *node = context;
+    node->batch_at_us = 0;
     node->flush_due = true;
     turn_run(node);
     after_turns(node);
@@ -161,7 +162,10 @@ static enum status make(struct node *node)
     node->refused = calloc(ACTIONS_PER_REQUEST_MAX, sizeof *node->refused);
     const uint32_t spare = node->config->limits.connections + REQUESTS_SPARE;
     node->requests = requests_new(spare);
-    if (node->effects == NULL || node->refused == NULL || node->requests == NULL)
+    const uint32_t fixed_bytes_s = node->config->disk.background_bytes_per_s;
+    node->budget = write_budget_new(fixed_bytes_s == CONFIG_AUTO ? 0 : fixed_bytes_s);
+    if (node->effects == NULL || node->refused == NULL || node->requests == NULL ||
+        node->budget == NULL)
         return STATUS_NO_MEMORY;
     return STATUS_OK;
 }
@@ -201,6 +205,7 @@ enum status node_start(struct node **ret_node, const struct node_settings *setti
         node_close(node);
         return status;
     }
+    write_budget_enforce(node->budget, true);
     node_watch_disk_space(node);
     turn_schedule(node);
     arm_ticks(node);
@@ -221,13 +226,16 @@ void node_close(struct node *node)
 {
     if (node == NULL)
         return;
+    write_budget_enforce(node->budget, false);
     node_peers_close(node);
     node_purge_close(node);
     disk_space_stop(node->disk_space);
     archive_stop(node->archive);      /* first, or snapshots_close() would wait for it */
     snapshots_close(node->snapshots); /* its thread reports to the inbox, and uses the store */
-    archive_close(node->archive);
+    const bool archive_ended = archive_close(node->archive);
     store_close(node->store); /* ends the log thread, which reports to the inbox */
+    if (archive_ended)
+        write_budget_free(node->budget);
     loop_event_free(node->ticks);
     loop_event_free(node->work);
     loop_event_free(node->batch_timer);
@@ -494,6 +502,11 @@ struct metrics *node_metrics(struct node *node)
 void node_measure_store(const struct node *node, struct store_measures *ret_measures)
 {
     store_measure(node->store, ret_measures);
+}
+
+struct write_budget_measures node_measure_budget(const struct node *node)
+{
+    return write_budget_measure(node->budget, clock_monotonic_us());
 }
 
 void node_measure_peers(const struct node *node, struct peers_measures *ret_measures)

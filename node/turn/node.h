@@ -18,6 +18,7 @@
 #include "node/store/archive.h"
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
+#include "node/store/write_budget.h"
 #include "node/turn/admission.h"
 #include "node/turn/alarms.h"
 #include "node/turn/rejoin.h"
@@ -143,6 +144,7 @@ uint64_t node_monotonic_us(const struct node *node);
 struct metrics *node_metrics(struct node *node);
 
 void node_measure_store(const struct node *node, struct store_measures *ret_measures);
+struct write_budget_measures node_measure_budget(const struct node *node);
 
 /* Reads the archive's statistics (archive.h). Returns false if there is no archive. */
 bool node_measure_archive(const struct node *node, struct archive_measures *ret_measures);

@@ -169,6 +169,13 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
     if (node->disk_full)
         alarm_add(ret_alarms->text[ALARM_DISK],
                   "the disk is nearly full: claims and hunts are refused");
+    if (node_measure_budget(node).too_slow)
+        alarm_add(ret_alarms->text[ALARM_DISK_SLOW],
+                  "the disk is too slow for the load, so claims wait for it: give the volume more "
+                  "throughput and IOPS, or add nodes%s",
+                  node->config->disk.background_bytes_per_s == CONFIG_AUTO
+                      ? ""
+                      : ", or set disk.background_bytes_per_s to auto");
     check_clock(node, ret_alarms);
     check_certificate(node, ret_alarms->text[ALARM_CERTIFICATE]);
     check_other_cluster(node, ret_alarms->text[ALARM_OTHER_CLUSTER]);

@@ -49,6 +49,7 @@ static enum status open_store(struct node *node, int *ret_exit_code)
         .path = path,
         .memtable_bytes = memtable_bytes(node->config->node.name),
         .level = RULES_NEWEST,
+        .budget = node->budget,
         .completed = on_written,
         .context = &node->inbox,
     };
@@ -74,8 +75,10 @@ static enum status open_snapshots(struct node *node, int *ret_exit_code)
     (void)snprintf(path, sizeof path, "%s/snapshots", node->config->node.data);
     enum status status =
         snapshots_open(&node->snapshots, path, node_snapshots_report, node, &error);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
+        snapshots_set_budget(node->snapshots, node->budget);
         status = disk_space_start(&node->disk_space, node->config->node.data, node->store);
+    }
     if (status == STATUS_OK)
         return STATUS_OK;
     log_write(LOG_LEVEL_ERROR, "cannot open the snapshots",
@@ -309,6 +312,7 @@ static enum status open_archive(struct node *node, int *ret_exit_code)
         .directory = config->archive.directory,
         .snapshots = path,
         .store = node->store,
+        .budget = node->budget,
         .node = node->identity.node,
         .keep_days = config->archive.keep_days,
         .newest_us = hlc_us(cluster_restored_stamp(node->cluster)),

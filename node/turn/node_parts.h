@@ -23,12 +23,14 @@
 #include "node/store/disk_space.h"
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
+#include "node/store/write_budget.h"
 #include "node/turn/contacts.h"
 #include "node/turn/identity.h"
 #include "node/turn/inbox.h"
 #include "node/turn/metrics.h"
 #include "node/turn/node.h"
 #include "node/turn/node_requests.h"
+#include "node/turn/pace.h"
 
 struct loop_event;
 
@@ -102,6 +104,7 @@ struct node {
     struct loop_event *news;        /* the inbox has updates */
     struct loop_event *work;        /* runs after a round: the requests of one loop iteration */
     struct loop_event *batch_timer; /* flushes a batch that has waited long enough */
+    struct write_budget *budget;
     struct store *store;
     struct snapshots *snapshots;
     struct archive *archive; /* NULL: archiving is off */
@@ -133,10 +136,10 @@ struct node {
     uint64_t submitted, durable; /* the newest ticket in each state */
     uint64_t submitted_us;       /* start of the write in progress */
     uint64_t batching_since_us;
-    uint64_t flushed_us; /* when the last batch was proposed */
-    uint32_t flushed;    /* actions in that batch */
-    uint64_t queue_us;   /* time that the last request waited for the event loop */
-    uint64_t tick_at_us; /* when `ticks` is due */
+    struct pace pace;
+    uint64_t batch_at_us; /* when `batch_timer` is due */
+    uint64_t queue_us;    /* time that the last request waited for the event loop */
+    uint64_t tick_at_us;  /* when `ticks` is due */
     uint64_t alarms_due_us;
     uint64_t oversized_due_us; /* earliest time to log another oversized message */
     uint64_t certificate_end_s;

@@ -15,7 +15,6 @@
 #include "node/base/loop.h"
 #include "node/base/vitals.h"
 #include "node/turn/node_parts.h"
-#include "node/turn/pace.h"
 
 /* Time slice for stepping, after which the event loop's other work gets to run. */
 #define RUN_US UINT64_C(5000)
@@ -276,8 +275,11 @@ void turn_step(struct node *node, const struct cluster_event *event)
     if (event->kind == EVENT_PERSISTED || event->kind == EVENT_CONTINUE)
         histogram_add(&node->metrics.apply, clock_monotonic_us() - now.monotonic_us, 1);
     node_peers_follow(node);
-    for (uint32_t i = 0; i < node->effects->count; i++)
+    for (uint32_t i = 0; i < node->effects->count; i++) {
         execute(node, &node->effects->list[i]);
+        if (event->kind == EVENT_MESSAGE && node->effects->list[i].kind == EFFECT_APPEND)
+            pace_appended(&node->pace, now.monotonic_us);
+    }
     node->more = node->effects->more;
     if (node->seeds != NULL)
         watch_joining(node);
@@ -357,41 +359,53 @@ static void step_reading(struct node *node)
     store_entries_free(&read);
 }
 
-/* Returns false if the batch must wait. A timer or the next write completion then retries. */
-static bool may_flush(struct node *node, uint64_t now_us)
+static struct pace_plan plan_batch(const struct node *node, uint64_t now_us)
 {
-    const struct pace pace = {
+    const struct pace_load load = {
         .alone = system_state_members(cluster_system(node->cluster)) <= 1,
         .disk_idle = disk_idle(node),
         .in_flight = cluster_in_flight(node->cluster),
-        .last = node->flushed,
-        .since_us = now_us - node->flushed_us,
     };
-    const uint64_t wait_us = pace_wait_us(&pace);
-    if (wait_us > 0 && wait_us != PACE_DISK)
-        loop_timer_after(node->batch_timer, wait_us);
-    return wait_us == 0;
+    return pace_plan(&node->pace, &load, now_us);
+}
+
+/* A timer that is due earlier is left alone, since each request postpones the plan. */
+static void flush_later(struct node *node, uint64_t at_us, uint64_t now_us)
+{
+    if (at_us == PACE_DISK || (node->batch_at_us > now_us && node->batch_at_us <= at_us))
+        return;
+    node->batch_at_us = at_us;
+    loop_timer_at(node->batch_timer, at_us);
 }
 
 /* Forwards actions for other leaders, then proposes the local batch and submits it at once, so that
- * the disk works while the previous write is applied and answered. */
+ * the disk works while the previous write is applied and answered. If they must wait, a timer or
+ * the next write completion retries. */
 static bool step_flush(struct node *node)
 {
     if (!node->flush_due)
         return false;
-    if (cluster_must_forward(node->cluster)) {
+    const uint64_t now_us = clock_monotonic_us();
+    const struct pace_plan plan = plan_batch(node, now_us);
+    const bool forwards = cluster_must_forward(node->cluster);
+    if (forwards && plan.forward_us <= now_us) {
+        pace_forwarded(&node->pace, now_us);
         turn_step(node, &(struct cluster_event){.kind = EVENT_FORWARD});
         return true;
     }
     node->flush_due = false;
     node->gathers = false;
-    const uint64_t now_us = clock_monotonic_us();
-    if (!cluster_gathered(node->cluster) || !may_flush(node, now_us))
+    if (!cluster_gathered(node->cluster))
         return false;
+    if (plan.propose_us > now_us) {
+        flush_later(node, forwards ? plan.forward_us : plan.propose_us, now_us);
+        return false;
+    }
     const uint32_t before = cluster_in_flight(node->cluster);
-    node->flushed_us = now_us;
     turn_step(node, &(struct cluster_event){.kind = EVENT_FLUSH});
-    node->flushed = cluster_in_flight(node->cluster) - before;
+    pace_proposed(&node->pace, cluster_in_flight(node->cluster) - before, now_us);
+    if (plan.share_us > 0)
+        store_delay(node->store, now_us + plan.share_us);
     end_turn(node);
     return true;
 }
@@ -430,6 +444,7 @@ static bool step_due(struct node *node)
 
 void turn_gather(struct node *node, uint64_t now_us)
 {
+    pace_request(&node->pace, requests_count(node->requests), now_us);
     turn_schedule(node);
     if (!node->gathers) {
         node->gathers = true;

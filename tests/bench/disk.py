@@ -45,10 +45,10 @@ LEVEL0 = "cairn_store_level0_files"
 # Earlier releases lack these three.
 BUDGET = "cairn_disk_budget_bytes_per_second"
 BACKGROUND = "cairn_disk_background_bytes_total"
-BEHIND = "cairn_disk_behind"
+TOO_SLOW = 'cairn_warning{cause="disk_slow"}'
 
 TRACE_HEADING = ("   s claims/s p99 ms terms | each node: mean fsync ms, device MiB/s, IOPS, level 0 files, "
-                 "waiting memtables, snapshots, budget MiB/s (! if behind)")
+                 "waiting memtables, snapshots, budget MiB/s (! if too slow)")
 
 
 @dataclass(frozen=True)
@@ -130,7 +130,7 @@ def trace_line(span: Span, whole: Span) -> str:
                  f"{written.requests / span.seconds:4.0f} {metrics[LEVEL0]:2.0f} "
                  f"{metrics['cairn_store_memtables_waiting']:1.0f} {snapshots:2.0f}")
         if BUDGET in metrics:
-            line += f" {metrics[BUDGET] / MIB:5.1f}{'!' if metrics.get(BEHIND) else ' '}"
+            line += f" {metrics[BUDGET] / MIB:5.1f}{'!' if metrics.get(TOO_SLOW) else ' '}"
     return line
 
 

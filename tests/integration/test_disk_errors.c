@@ -27,6 +27,7 @@
 #define STORE_LARGE "--store-large"
 #define WRITE_LOG   "--write-log"
 #define OPEN_LOG    "--open-log"
+#define WRITE_TABLE "--write-table"
 #define FAILURES    5
 #define SYNCS_MIN   8 /* not counting those at startup */
 #define SYNCS_MAX   80
@@ -194,8 +195,8 @@ TEST(a_snapshot_on_a_full_disk_leaves_nothing)
     assert_stores("fdatasync:error=ENOSPC:when=1", STATUS_FULL, 0);
 }
 
-/* A writeback error is reported only once, so the final fsync would succeed. The first call starts
- * a portion; after that, calls alternate between starting and waiting. */
+/* A writeback error is reported only once, so the final fsync would succeed. Each call waits for
+ * one portion and starts the next. */
 TEST(a_portion_that_was_not_written_out_fails_the_snapshot)
 {
     for (int call = 1; call <= 5; call++) {
@@ -214,6 +215,37 @@ TEST(a_file_system_that_writes_out_no_portions_is_no_failure)
     assert_stores_large("sync_file_range:error=EINVAL", STATUS_OK, 1);
     assert_stores_large("sync_file_range:error=EOPNOTSUPP", STATUS_OK, 1);
     assert_stores_large("sync_file_range:error=ESPIPE", STATUS_OK, 1);
+}
+
+/* Logs a large entry, moves it into a table, and exits with the status. */
+static _Noreturn void write_table(const char *path)
+{
+    static const char data[4 << 20];
+    struct store *store = NULL;
+    const struct store_settings settings = scratch_settings(path);
+    if (store_open(&store, &settings, NULL) != STATUS_OK)
+        _exit(100);
+    store_append(store, 1, 1, &(struct store_entry){1, 1, data, sizeof data}, 1);
+    if (store_submit(store, 1) != STATUS_OK || store_drain(store) != STATUS_OK)
+        _exit(101);
+    _exit((int)store_purge(store));
+}
+
+/* The first few calls are RocksDB's probes for support. */
+TEST(a_portion_that_was_not_written_out_fails_the_flush_and_keeps_the_log)
+{
+    struct scratch scratch;
+    struct store_entries read;
+    scratch_init(&scratch, "table");
+    assert_int_equal(
+        run_failing("sync_file_range:error=EIO:when=20", NULL, WRITE_TABLE, scratch.path),
+        STATUS_IO);
+    scratch_open(&scratch);
+    assert_int_equal(store_read(scratch.store, &(struct store_span){1, 1, 1}, &read, NULL),
+                     STATUS_OK);
+    assert_int_equal(read.entries[0].bytes, 4 << 20);
+    store_entries_free(&read);
+    assert_int_equal(scratch_fini(&scratch), 0);
 }
 
 /* --- A log with a torn end -------------------------------------------------------------------- */
@@ -412,6 +444,8 @@ static _Noreturn void be_child(const char *what, const char *path)
         write_log(path, 20);
     if (strcmp(what, OPEN_LOG) == 0)
         write_log(path, 0);
+    if (strcmp(what, WRITE_TABLE) == 0)
+        write_table(path);
     store_one(path, strcmp(what, STORE_LARGE) == 0);
 }
 

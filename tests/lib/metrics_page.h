@@ -14,7 +14,7 @@
 #include "tests/lib/test.h"
 
 #define PAGE_NAME_BYTES   128
-#define PAGE_FAMILIES_MAX 160
+#define PAGE_FAMILIES_MAX 200
 
 struct page_reader {
     char families[PAGE_FAMILIES_MAX][PAGE_NAME_BYTES];

@@ -351,3 +351,14 @@ tests:
         exp_samples:
           - { labels: '{alertname="CairnMemoryHigh", instance="n1"}', value: 1 }
           - { labels: '{alertname="CairnMemoryTooSmall", instance="n2"}', value: 1 }
+
+  - name: a disk that stays too slow fires, and one that recovers does not
+    interval: 1m
+    input_series:
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="disk_slow"}', values: "0 1 1 1 1" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="disk_slow"}', values: "0 1 1 0 1" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="CairnDiskTooSlow", instance="n1"}', value: 1 }

@@ -101,6 +101,18 @@ static void write_store(const struct metrics_page *page)
           "Space available to this user on the data directory's file system.");
 }
 
+static void write_budget(const struct metrics_page *page)
+{
+    const struct write_budget_measures budget = node_measure_budget(page->node);
+    gauge(page, "cairn_disk_budget_bytes_per_second", budget.bytes_s,
+          "Rate allowed to flushes, compactions, purges, snapshots and the archive together.");
+    counter(page, "cairn_disk_background_bytes_total", budget.bytes,
+            "Bytes written within that budget.");
+    metrics_text_family(page->text, "cairn_disk_background_waited_seconds_total", METRICS_COUNTER,
+                        "Time for which background writers have waited for the budget.");
+    metrics_text_seconds(page->text, NULL, budget.waited_us);
+}
+
 static void write_disk(const struct metrics_page *page)
 {
     const struct metrics *metrics = page->metrics;
@@ -199,6 +211,7 @@ static void write_page(const struct metrics_page *page)
     metrics_page_cluster(page);
     metrics_page_hunts(page);
     write_store(page);
+    write_budget(page);
     write_disk(page);
     write_archive(page);
     write_process(page);

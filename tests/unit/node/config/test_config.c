@@ -107,6 +107,7 @@ TEST(omitted_keys_have_their_defaults)
     assert_int_equal(config.limits.waiting_actions, 50000);
     assert_int_equal(config.disk.snapshot_bytes, 16777216);
     assert_int_equal(config.disk.reserve_bytes, 671088640);
+    assert_int_equal(config.disk.background_bytes_per_s, CONFIG_AUTO);
     assert_string_equal(config.archive.directory, "");
     assert_int_equal(config.archive.keep_days, 30);
     assert_int_equal(config.log.level, LOG_LEVEL_INFO);
@@ -382,6 +383,7 @@ TEST(numbers_are_refused_just_outside_their_range)
         {"limits.header_bytes", 256, 65000},
         {"disk.snapshot_bytes", 4096, 1073741824},
         {"disk.reserve_bytes", 0, UINT32_MAX},
+        {"disk.background_bytes_per_s", 1 << 20, 1 << 30},
         {"archive.keep_days", 1, 3650},
     };
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {

@@ -459,6 +459,12 @@ void node_measure_peers(const struct node *node, struct peers_measures *ret_meas
 }
 
 /* There is no disk. Each field gets a distinct value. */
+struct write_budget_measures node_measure_budget(const struct node *node)
+{
+    (void)node;
+    return (struct write_budget_measures){.bytes_s = 121, .bytes = 122, .waited_us = 123000001};
+}
+
 void node_measure_store(const struct node *node, struct store_measures *ret_measures)
 {
     (void)node;

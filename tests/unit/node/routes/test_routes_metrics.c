@@ -172,6 +172,9 @@ TEST(what_the_store_measures_is_on_the_page)
     page_assert(page, "cairn_store_stalled", 1);
     page_assert(page, "cairn_store_table_memory_bytes", 110);
     page_assert(page, "cairn_store_stalled_seconds_total", 111.000001);
+    page_assert(page, "cairn_disk_budget_bytes_per_second", 121);
+    page_assert(page, "cairn_disk_background_bytes_total", 122);
+    page_assert(page, "cairn_disk_background_waited_seconds_total", 123.000001);
 }
 
 TEST(links_to_other_nodes_are_on_the_page)

@@ -13,9 +13,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/base/rng.h"
+#include "node/base/clock.h"
 #include "node/store/store.h"
 #include "node/store/store_framing.h"
 #include "node/store/store_parts.h"
+#include "node/store/write_budget.h"
+#include "node/store/write_rate.h"
 #include "tests/lib/folder.h"
 #include "tests/lib/test.h"
 
@@ -293,6 +297,39 @@ TEST(a_truncation_leaves_other_groups_alone)
                           "3: term 1 vote 1 replica 11 after 0: 1:1=a\n");
 }
 
+/* RocksDB 7.8 fails this if it is given an insert hint (store_open.c). */
+TEST(appends_and_deletions_of_many_groups_share_a_memtable)
+{
+    enum { GROUPS = 8 };
+    struct fixture *fixture = *state;
+    uint64_t last[GROUPS] = {0}, compacted[GROUPS] = {0};
+    struct rng rng;
+    rng_init(&rng, 1);
+    for (int i = 0; i < 5000; i++) {
+        const uint32_t group = (uint32_t)rng_below(&rng, GROUPS);
+        const uint64_t kind = last[group] > compacted[group] + 3 ? rng_below(&rng, 20) : 2;
+        if (kind == 0)
+            compact(fixture->store, group, compacted[group] += 2);
+        else if (kind == 1)
+            store_truncate(fixture->store, group, (last[group] -= 2) + 1);
+        else
+            append_text(fixture->store, group, ++last[group], 1, "entry");
+    }
+    submit_and_wait(fixture, 1);
+    for (uint32_t pass = 0; pass < 2 * GROUPS; pass++) {
+        const uint32_t group = pass % GROUPS;
+        struct store_span span = {group, compacted[group], SIZE_MAX};
+        struct store_entries read;
+        if (pass == GROUPS)
+            fixture_reopen(fixture);
+        assert_int_equal(store_read(fixture->store, &span, &read, NULL), STATUS_NOT_FOUND);
+        span.first_index++;
+        assert_int_equal(store_read(fixture->store, &span, &read, NULL), STATUS_OK);
+        assert_int_equal(read.count, last[group] - compacted[group]);
+        store_entries_free(&read);
+    }
+}
+
 TEST(a_compaction_drops_what_is_before_it)
 {
     struct fixture *fixture = *state;
@@ -485,6 +522,37 @@ TEST(a_purge_removes_deleted_entries_from_every_file)
     fixture_reopen(fixture);
     assert_holds(fixture, "0: term 1 vote 1 replica 11 after 0: 1:1=untouched\n"
                           "1: term 1 vote 1 replica 11 after 3: 4:1=kept\n");
+}
+
+TEST(flushes_and_compactions_are_written_within_the_budget)
+{
+    enum { BYTES = 600000, BYTES_S = 4000000 };
+    static const char data[BYTES];
+    struct fixture *fixture = *state;
+    struct write_budget *budget = fixture->settings.budget = write_budget_new(BYTES_S);
+    fixture_reopen(fixture);
+    write_budget_enforce(budget, true);
+    store_append(fixture->store, 1, 1, &(struct store_entry){1, 1, data, BYTES}, 1);
+    submit_and_wait(fixture, 1);
+    assert_int_equal(write_budget_measure(budget, 0).bytes, 0); /* the log is not charged */
+
+    const uint64_t began_us = clock_monotonic_us();
+    purge(fixture);
+    const uint64_t bytes = write_budget_measure(budget, 0).bytes;
+    assert_true(bytes >= UINT64_C(2) * (BYTES - WRITE_BUDGET_PORTION_BYTES));
+    assert_true(clock_monotonic_us() - began_us >= bytes * 900000 / BYTES_S);
+    fixture_close(fixture);
+    write_budget_free(budget);
+}
+
+TEST(the_backlog_is_at_its_highest_before_rocksdb_slows_writes_down)
+{
+    assert_int_equal(store_backlog_step(1, STORE_LEVEL0_COMPACT + 10), 0);
+    assert_int_equal(store_backlog_step(2, 0), 1);
+    assert_int_equal(store_backlog_step(4, 0), 3);
+    assert_int_equal(store_backlog_step(2, STORE_LEVEL0_COMPACT + 20), 2);
+    assert_int_equal(store_backlog_step(0, STORE_LEVEL0_SLOW - 10), WRITE_RATE_BACKLOG_MAX);
+    assert_int_equal(store_backlog_step(2, STORE_LEVEL0_STOP), WRITE_RATE_BACKLOG_MAX);
 }
 
 TEST(a_purge_is_not_done_while_a_reader_keeps_an_old_table)

@@ -7,12 +7,12 @@
 static uint64_t wait_us(uint64_t turns, uint64_t took_us, uint64_t since_us)
 {
     const struct store_pace last = {.turns = turns, .began_us = BEGAN_US, .took_us = took_us};
-    return store_pace_wait_us(&last, BEGAN_US + since_us);
+    return store_pace_wait_us(&last, 0, BEGAN_US + since_us);
 }
 
 TEST(turns_that_come_one_by_one_never_wait)
 {
-    assert_int_equal(0, store_pace_wait_us(&(struct store_pace){0}, BEGAN_US));
+    assert_int_equal(0, store_pace_wait_us(&(struct store_pace){0}, 0, BEGAN_US));
     assert_int_equal(0, wait_us(1, 400, 400));
     assert_int_equal(0, wait_us(1, 1, 0));
 }
@@ -32,4 +32,13 @@ TEST(no_write_waits_for_long)
     assert_int_equal(0, wait_us(2, STORE_PACE_MAX_US, STORE_PACE_MAX_US));
     assert_int_equal(0, wait_us(2, UINT64_MAX / 2, UINT64_MAX / 2));
     assert_int_equal(STORE_PACE_MAX_US, wait_us(2, UINT64_MAX / 2, 0));
+}
+
+TEST(a_requested_delay_replaces_that_wait_for_one_write)
+{
+    const struct store_pace last = {.turns = 2, .began_us = BEGAN_US, .took_us = 900};
+    assert_int_equal(100, store_pace_wait_us(&last, BEGAN_US + 1100, BEGAN_US + 1000));
+    assert_int_equal(0, store_pace_wait_us(&last, BEGAN_US + 900, BEGAN_US + 1000));
+    assert_int_equal(STORE_PACE_MAX_US - 1000,
+                     store_pace_wait_us(&last, BEGAN_US, BEGAN_US + 1000));
 }
