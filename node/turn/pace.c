@@ -64,15 +64,16 @@ struct pace_plan pace_plan(const struct pace *pace, const struct pace_load *load
 {
     if (load->alone)
         return plan_alone(pace, load->disk_idle);
-    const uint64_t end_us = pace->appended ? 0 : pace->proposed_us + PACE_INTERVAL_US;
     const bool loaded = load->in_flight >= PACE_IN_FLIGHT;
+    const uint64_t end_us = pace->appended ? 0 : pace->proposed_us + PACE_INTERVAL_US;
+    const uint64_t loaded_us = loaded ? earlier(end_us, pace->proposed_us + PACE_LOADED_US) : 0;
     if (now_us >= pace->crowded_until_us || pace->gap_us > PACE_GAP_US)
-        return (struct pace_plan){.propose_us = loaded ? end_us : 0};
+        return (struct pace_plan){.propose_us = loaded_us};
     const uint64_t gathered_us =
         pace->silences == PACE_SILENCES ? earlier(end_us, silent_us(pace)) : end_us;
     return (struct pace_plan){
         .forward_us = plan_forward(pace, gathered_us),
-        .propose_us = loaded ? end_us : gathered_us,
+        .propose_us = loaded_us > gathered_us ? loaded_us : gathered_us,
         .share_us = PACE_SHARE_US,
     };
 }

@@ -22,16 +22,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define PACE_INTERVAL_US UINT64_C(4000)
+/* A node is loaded with this many actions in flight, and then has this interval. */
+#define PACE_IN_FLIGHT UINT32_C(16)
+#define PACE_LOADED_US UINT64_C(4000)
 
-/* A node is busy with this many actions in flight. */
-#define PACE_IN_FLIGHT 16
-
-/* It is also busy if this many requests have waited at a time within the last PACE_CROWDED_US, and
- * they arrive at most PACE_GAP_US apart on average. */
-#define PACE_CROWD      12
-#define PACE_CROWDED_US UINT64_C(1000000)
-#define PACE_GAP_US     UINT64_C(700)
+/* It is crowded if this many requests have waited at a time within the last PACE_CROWDED_US, and
+ * they arrive at most PACE_GAP_US apart on average. It then has this interval. */
+#define PACE_CROWD       12
+#define PACE_CROWDED_US  UINT64_C(1000000)
+#define PACE_GAP_US      UINT64_C(700)
+#define PACE_INTERVAL_US UINT64_C(5000)
 
 /* A silence is this many average gaps without a request. It ends the interval once it has preceded
  * PACE_SILENCES batches in a row, which independent arrivals seldom do. */
@@ -41,10 +41,10 @@
 /* Time before the end of the interval at which actions are forwarded, unless this many requests
  * have arrived earlier. */
 #define PACE_FORWARD_US       UINT64_C(1000)
-#define PACE_FORWARD_REQUESTS 8
+#define PACE_FORWARD_REQUESTS 10
 
-/* Time for which a busy node's write waits for the other leaders' entries. */
-#define PACE_SHARE_US UINT64_C(500)
+/* Time for which a crowded node's write waits for the other leaders' entries. */
+#define PACE_SHARE_US UINT64_C(800)
 
 /* The interval on a single node, after a batch of several actions. */
 #define PACE_ALONE_US UINT64_C(600)

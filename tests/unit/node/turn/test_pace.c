@@ -40,7 +40,7 @@ TEST(many_actions_in_flight_delay_the_batch_but_no_forward)
 {
     const struct pace pace = after_requests(10000, 1);
     const struct pace_plan plan = pace_plan(&pace, &loaded, NOW_US);
-    assert_int_equal(plan.propose_us, END_US);
+    assert_int_equal(plan.propose_us, NOW_US + PACE_LOADED_US);
     assert_int_equal(plan.forward_us, 0);
 }
 
@@ -111,7 +111,7 @@ TEST(independent_arrivals_fill_the_interval)
             batches++;
         }
     }
-    assert_in_range(batches / SECONDS, 245, 265);
+    assert_in_range(batches / SECONDS, 195, 215);
 }
 
 TEST(only_a_node_that_is_alone_waits_for_its_disk)
