@@ -275,7 +275,7 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
         .actions = {.token = token, .list = actions, .count = count},
     };
     turn_step(node, &event);
-    turn_gather(node, now_us);
+    turn_gather(node, count, now_us);
 }
 
 /* Returns the request's token, or 0 after failing it through `fn`. */

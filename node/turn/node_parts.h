@@ -213,7 +213,7 @@ void turn_run(struct node *node);
 
 /* Call after stepping actions. The batch is proposed at the end of this round of requests, or
  * earlier if the round is long, subject to pacing (pace.h). */
-void turn_gather(struct node *node, uint64_t now_us);
+void turn_gather(struct node *node, uint32_t actions, uint64_t now_us);
 
 /* Schedules turn_run(), with a flush, for the end of this round of requests. */
 void turn_schedule(struct node *node);

@@ -442,9 +442,9 @@ static bool step_due(struct node *node)
     return true;
 }
 
-void turn_gather(struct node *node, uint64_t now_us)
+void turn_gather(struct node *node, uint32_t actions, uint64_t now_us)
 {
-    pace_request(&node->pace, requests_count(node->requests), now_us);
+    pace_request(&node->pace, actions, requests_count(node->requests), now_us);
     turn_schedule(node);
     if (!node->gathers) {
         node->gathers = true;

@@ -13,13 +13,13 @@ static uint64_t silent_us(const struct pace *pace)
     return pace->request_us + PACE_SILENT_GAPS * pace->gap_us;
 }
 
-void pace_request(struct pace *pace, uint32_t waiting, uint64_t now_us)
+void pace_request(struct pace *pace, uint32_t actions, uint32_t waiting, uint64_t now_us)
 {
     const uint64_t gap_us = earlier(now_us - pace->request_us, PACE_INTERVAL_US);
     pace->gap_us =
         (pace->gap_us * (GAPS_AVERAGED - 1) + gap_us + GAPS_AVERAGED / 2) / GAPS_AVERAGED;
     pace->request_us = now_us;
-    pace->unforwarded += pace->unforwarded < PACE_FORWARD_REQUESTS;
+    pace->unforwarded += pace->unforwarded < PACE_FORWARD_ACTIONS ? actions : 0;
     if (waiting >= PACE_CROWD)
         pace->crowded_until_us = now_us + PACE_CROWDED_US;
 }
@@ -55,7 +55,7 @@ static struct pace_plan plan_alone(const struct pace *pace, bool disk_idle)
 static uint64_t plan_forward(const struct pace *pace, uint64_t end_us)
 {
     const uint64_t ahead_us = pace->proposed_us + PACE_INTERVAL_US - PACE_FORWARD_US;
-    if (pace->unforwarded == PACE_FORWARD_REQUESTS)
+    if (pace->unforwarded >= PACE_FORWARD_ACTIONS)
         return 0;
     return pace->forwarded_us < ahead_us ? earlier(ahead_us, end_us) : end_us;
 }
@@ -64,16 +64,16 @@ struct pace_plan pace_plan(const struct pace *pace, const struct pace_load *load
 {
     if (load->alone)
         return plan_alone(pace, load->disk_idle);
-    const bool loaded = load->in_flight >= PACE_IN_FLIGHT;
-    const uint64_t end_us = pace->appended ? 0 : pace->proposed_us + PACE_INTERVAL_US;
-    const uint64_t loaded_us = loaded ? earlier(end_us, pace->proposed_us + PACE_LOADED_US) : 0;
+    if (load->in_flight >= PACE_IN_FLIGHT)
+        return (struct pace_plan){.propose_us = pace->proposed_us + PACE_LOADED_US};
     if (now_us >= pace->crowded_until_us || pace->gap_us > PACE_GAP_US)
-        return (struct pace_plan){.propose_us = loaded_us};
-    const uint64_t gathered_us =
-        pace->silences == PACE_SILENCES ? earlier(end_us, silent_us(pace)) : end_us;
+        return (struct pace_plan){0};
+    uint64_t end_us = pace->appended ? 0 : pace->proposed_us + PACE_INTERVAL_US;
+    if (pace->silences == PACE_SILENCES)
+        end_us = earlier(end_us, silent_us(pace));
     return (struct pace_plan){
-        .forward_us = plan_forward(pace, gathered_us),
-        .propose_us = loaded_us > gathered_us ? loaded_us : gathered_us,
+        .forward_us = plan_forward(pace, end_us),
+        .propose_us = end_us,
         .share_us = PACE_SHARE_US,
     };
 }

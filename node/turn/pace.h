@@ -3,12 +3,13 @@
  * Each batch costs a round trip to every replica and an fsync there. Under light load claims are
  * proposed at once, and only each node's log writer batches them (store/store_pace.h). On a busy
  * node less work per claim lowers latency, so batches are proposed at an interval. A node is busy
- * while it has many actions in flight, or while requests arrive often and many wait at a time,
- * because of its CPU or its disk.
+ * while it has many actions in flight (loaded), or while requests arrive often and many wait at a
+ * time, because of its CPU or its disk (crowded).
  *
- * The interval is shared. A node that receives another leader's entries in the second half of its
- * interval proposes at once, so the leaders fall into step without a common clock, and one fsync
- * covers the entries of all. Actions for other leaders are forwarded together, shortly before.
+ * Crowded nodes share their interval. One that receives another leader's entries in the second half
+ * of its interval proposes at once, so the leaders fall into step without a common clock, and one
+ * fsync covers the entries of all. Actions for other leaders are forwarded together, shortly
+ * before.
  *
  * Clients that send one request at a time would only be slowed down once all of them are waiting.
  * So the interval also ends when requests stop arriving.
@@ -38,10 +39,10 @@
 #define PACE_SILENT_GAPS 4
 #define PACE_SILENCES    3
 
-/* Time before the end of the interval at which actions are forwarded, unless this many requests
+/* Time before the end of the interval at which actions are forwarded, unless this many
  * have arrived earlier. */
-#define PACE_FORWARD_US       UINT64_C(1000)
-#define PACE_FORWARD_REQUESTS 10
+#define PACE_FORWARD_US      UINT64_C(1000)
+#define PACE_FORWARD_ACTIONS 10
 
 /* Time for which a crowded node's write waits for the other leaders' entries. */
 #define PACE_SHARE_US UINT64_C(800)
@@ -59,7 +60,7 @@ struct pace {
     bool appended;                      /* another leader's entries have ended the interval */
     uint64_t request_us, gap_us;        /* the last request, and the average time between two */
     uint64_t crowded_until_us;
-    uint32_t unforwarded; /* requests since forwarded_us */
+    uint32_t unforwarded; /* actions since forwarded_us */
     uint32_t silences;    /* batches in a row that a silence preceded */
 };
 
@@ -69,8 +70,8 @@ struct pace_load {
     uint32_t in_flight; /* actions proposed by this node and not yet answered */
 };
 
-/* Records a client's request with actions. `waiting` counts those that are unanswered. */
-void pace_request(struct pace *pace, uint32_t waiting, uint64_t now_us);
+/* Records a client's request. `waiting` counts the requests that are unanswered. */
+void pace_request(struct pace *pace, uint32_t actions, uint32_t waiting, uint64_t now_us);
 /* Records that another leader's entries were appended. */
 void pace_appended(struct pace *pace, uint64_t now_us);
 void pace_forwarded(struct pace *pace, uint64_t now_us);

@@ -15,7 +15,7 @@ static struct pace after_requests(uint64_t gap_us, uint32_t waiting)
 {
     struct pace pace = {0};
     for (uint64_t left = 1000; left-- > 0;)
-        pace_request(&pace, waiting, NOW_US - left * gap_us);
+        pace_request(&pace, 1, waiting, NOW_US - left * gap_us);
     pace_forwarded(&pace, NOW_US);
     pace_proposed(&pace, 1, NOW_US);
     return pace;
@@ -38,7 +38,7 @@ TEST(few_or_rare_requests_never_wait)
 
 TEST(many_actions_in_flight_delay_the_batch_but_no_forward)
 {
-    const struct pace pace = after_requests(10000, 1);
+    const struct pace pace = after_requests(300, PACE_CROWD);
     const struct pace_plan plan = pace_plan(&pace, &loaded, NOW_US);
     assert_int_equal(plan.propose_us, NOW_US + PACE_LOADED_US);
     assert_int_equal(plan.forward_us, 0);
@@ -55,14 +55,17 @@ TEST(a_busy_node_forwards_shortly_before_it_proposes_and_then_with_the_batch)
     assert_int_equal(pace_plan(&pace, &light, plan.forward_us).forward_us, END_US);
 }
 
-TEST(enough_requests_are_forwarded_at_once)
+TEST(enough_actions_are_forwarded_at_once)
 {
     struct pace pace = after_requests(50, PACE_CROWD);
-    for (uint32_t i = 0; i < 2 * PACE_FORWARD_REQUESTS; i++) {
+    for (uint32_t i = 0; i < 2 * PACE_FORWARD_ACTIONS; i++) {
         assert_int_equal(pace_plan(&pace, &light, NOW_US).forward_us == 0,
-                         i >= PACE_FORWARD_REQUESTS);
-        pace_request(&pace, PACE_CROWD, NOW_US);
+                         i >= PACE_FORWARD_ACTIONS);
+        pace_request(&pace, 1, PACE_CROWD, NOW_US);
     }
+    pace_forwarded(&pace, NOW_US);
+    pace_request(&pace, PACE_FORWARD_ACTIONS, PACE_CROWD, NOW_US);
+    assert_int_equal(pace_plan(&pace, &light, NOW_US).forward_us, 0);
 }
 
 TEST(another_leader_ends_the_interval_in_its_second_half)
@@ -70,12 +73,12 @@ TEST(another_leader_ends_the_interval_in_its_second_half)
     struct pace pace = after_requests(300, PACE_CROWD);
     const uint64_t half_us = NOW_US + PACE_INTERVAL_US / 2;
     pace_appended(&pace, half_us - 1);
-    assert_int_equal(pace_plan(&pace, &loaded, half_us).propose_us, END_US);
+    assert_int_equal(pace_plan(&pace, &light, half_us).propose_us, END_US);
     pace_appended(&pace, half_us);
-    assert_int_equal(pace_plan(&pace, &loaded, half_us).propose_us, 0);
+    assert_int_equal(pace_plan(&pace, &loaded, half_us).propose_us, NOW_US + PACE_LOADED_US);
     assert_int_equal(pace_plan(&pace, &light, half_us).propose_us, 0);
     pace_proposed(&pace, 1, half_us);
-    assert_int_equal(pace_plan(&pace, &loaded, half_us).propose_us, half_us + PACE_INTERVAL_US);
+    assert_int_equal(pace_plan(&pace, &light, half_us).propose_us, half_us + PACE_INTERVAL_US);
 }
 
 /* A closed loop on fast machines: a batch takes 300 us, and its clients then return 10 us apart. */
@@ -86,7 +89,7 @@ TEST(clients_that_all_wait_do_not_wait_for_the_whole_interval)
     uint64_t now_us = NOW_US;
     for (int batch = 0; batch < BATCHES; batch++) {
         for (uint32_t client = 1; client <= CLIENTS; client++)
-            pace_request(&pace, client, now_us += 10);
+            pace_request(&pace, 1, client, now_us += 10);
         const uint64_t at_us = pace_plan(&pace, &light, now_us).propose_us;
         now_us = at_us > now_us ? at_us : now_us;
         pace_proposed(&pace, CLIENTS, now_us);
@@ -104,7 +107,7 @@ TEST(independent_arrivals_fill_the_interval)
     rng_init(&rng, 1);
     for (uint64_t now_us = NOW_US; now_us < NOW_US + SECONDS * UINT64_C(1000000); now_us += 5) {
         if (rng_below(&rng, GAP_US / 5) == 0)
-            pace_request(&pace, PACE_CROWD, now_us);
+            pace_request(&pace, 1, PACE_CROWD, now_us);
         if (pace.request_us > pace.proposed_us &&
             pace_plan(&pace, &light, now_us).propose_us <= now_us) {
             pace_proposed(&pace, 1, now_us);
