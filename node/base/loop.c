@@ -52,12 +52,18 @@ static struct loop *loop_of(const struct event_base *base)
     return loop;
 }
 
+/* The time is relative, because libfaketime, which tests use, shifts absolute ones. */
 static void set_expiry(struct loop *loop)
 {
+    struct itimerspec after = {0};
     loop->set_us = LIST_EMPTY(&loop->armed) ? 0 : LIST_FIRST(&loop->armed)->at_us;
-    const struct itimerspec at = {.it_value = {.tv_sec = (time_t)(loop->set_us / 1000000),
-                                               .tv_nsec = (long)(loop->set_us % 1000000 * 1000)}};
-    const int failed = timerfd_settime(loop->fd, TFD_TIMER_ABSTIME, &at, NULL);
+    if (loop->set_us != 0) {
+        const uint64_t now_us = clock_monotonic_us();
+        const uint64_t us = loop->set_us > now_us ? loop->set_us - now_us : 1;
+        after.it_value.tv_sec = (time_t)(us / 1000000);
+        after.it_value.tv_nsec = (long)(us % 1000000 * 1000);
+    }
+    const int failed = timerfd_settime(loop->fd, 0, &after, NULL);
     CHECK(failed == 0);
 }
 
