@@ -17,7 +17,7 @@
 #include "node/store/store_recovery.h"
 
 #define CACHE_BYTES      (UINT32_C(4) << 20) /* only lagging followers and restarts read */
-#define MEMTABLES_MAX    6 /* they absorb a burst while the budget rises */
+#define MEMTABLES_MAX    6                   /* they absorb a burst while the budget rises */
 #define JOBS_MAX         2
 #define LEVEL1_MEMTABLES 32
 #define INFO_LOG_BYTES   (UINT32_C(1) << 20)

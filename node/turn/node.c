@@ -216,6 +216,7 @@ enum status node_start(struct node **ret_node, const struct node_settings *setti
 void node_stop(struct node *node, void (*fn)(void *context), void *context)
 {
     CHECK(fn != NULL);
+    write_budget_enforce(node->budget, false);
     node->stopped = fn;
     node->stopped_context = context;
     node->stop_due = node->running;

@@ -9,10 +9,10 @@
  * Crowded nodes share their interval. One that receives another leader's entries in the second half
  * of its interval proposes at once, so the leaders fall into step without a common clock, and one
  * fsync covers the entries of all. Actions for other leaders are forwarded together, shortly
- * before.
+ * before. A loaded node does neither: its batches are large anyway, and both would cost throughput.
  *
  * Clients that send one request at a time would only be slowed down once all of them are waiting.
- * So the interval also ends when requests stop arriving.
+ * So the shared interval also ends when requests stop arriving.
  *
  * A single node waits only for its disk: whatever arrives during one write goes into the next, so
  * the batch size follows the load. After a batch of several claims more are likely, so the next
