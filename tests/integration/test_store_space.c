@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "cluster/base/rng.h"
-#include "node/store/store.h"
+#include "node/store/store_parts.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/test.h"
 
@@ -18,9 +18,8 @@
 #define WRITTEN_BYTES  (UINT64_C(300) << 20)
 #define ENTRY_BYTES    8192
 
-/* A merge temporarily doubles the space of its input, and the write-ahead logs take four
- * memtables. */
-#define BOUND_BYTES (3 * GROUPS * KEPT_BYTES + 16 * (uint64_t)MEMTABLE_BYTES)
+/* A merge temporarily doubles the space of its input, and level 0 grows meanwhile. */
+#define BOUND_BYTES (3 * GROUPS * KEPT_BYTES + STORE_LEVEL0_SLOW * (uint64_t)MEMTABLE_BYTES)
 
 struct group {
     uint64_t index, behind; /* bytes since its compaction */
