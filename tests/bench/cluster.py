@@ -29,7 +29,7 @@ SCALES["cluster-versus"] = {**SCALES["cluster"], "only_versus": True}
 
 # Regression bounds of the ratios to an fsynced Redis or Valkey Cluster.
 SYNCED_BOUND = (">=", 1.6)
-BATCHES_BOUND = (">=", 5)
+BATCHES_BOUND = (">=", 7)
 LATENCY_BOUND = ("<=", 1.25)
 
 # Under what load leaders are killed: few enough claims that the held ones leave connections free.
