@@ -154,10 +154,12 @@ struct write_budget_measures write_budget_measure(const struct write_budget *bud
 {
     if (budget == NULL)
         return (struct write_budget_measures){0};
+    const uint64_t began_us = budget->log_began_us;
+    const bool stuck = began_us != 0 && now_us >= began_us + WRITE_BUDGET_VERDICT_US / 3;
     return (struct write_budget_measures){
         .bytes_s = budget->bytes_s,
         .bytes = budget->bytes,
         .waited_us = budget->waited_us,
-        .too_slow = now_us < budget->too_slow_until_us,
+        .too_slow = stuck || now_us < budget->too_slow_until_us,
     };
 }

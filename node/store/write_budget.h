@@ -15,7 +15,7 @@
 #define WRITE_BUDGET_PORTION_BYTES (UINT32_C(128) << 10)
 
 /* The disk is too slow if log writes of more than WRITE_BUDGET_SLOW_US have taken a third of the
- * last complete WRITE_BUDGET_VERDICT_US. */
+ * last complete WRITE_BUDGET_VERDICT_US, or if the write in progress has. */
 #define WRITE_BUDGET_SLOW_US    UINT64_C(50000)
 #define WRITE_BUDGET_VERDICT_US UINT64_C(30000000)
 

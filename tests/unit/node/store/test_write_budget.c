@@ -117,3 +117,12 @@ TEST(a_disk_is_too_slow_while_slow_writes_take_a_third_of_the_time)
     write_log(*state, &now_us, 1000, 10000, 0);
     assert_false(write_budget_measure(*state, now_us).too_slow);
 }
+
+TEST(a_disk_is_too_slow_while_a_write_hangs)
+{
+    const uint64_t began_us = clock_monotonic_us();
+    const uint64_t stuck_us = began_us + WRITE_BUDGET_VERDICT_US / 3;
+    write_budget_log_began(*state, began_us);
+    assert_false(write_budget_measure(*state, stuck_us - 1).too_slow);
+    assert_true(write_budget_measure(*state, stuck_us).too_slow);
+}
