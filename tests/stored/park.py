@@ -99,7 +99,8 @@ def ban_bots(node):
     bots = [Member(node, "park", name) for name in BOTS]
     for bot in bots:
         bot.finds("found", **GATE)
-    assert ask(node, join("park", "Emil")) == [422, "full"]
+    refusal = wait_until("a verdict", lambda: (answer := ask(node, join("park", "Emil")))[0] != 503 and answer)
+    assert refusal == [422, "full"], refusal
     wait_for_boards(node)
     times = [one["joined_ms"] for one in succeed(node, "GET", BASE + "/players")["players"]
              if one["name"] in BOTS]
