@@ -1,5 +1,5 @@
 /* Results: u32 count, each: u64 number, u8 flags (1 judged, 2 final, 4 replayed; from level 3 on,
- *  8 voided, and `why` in the higher bits), then
+ *  8 voided, and 16 times `why`; from level 12 on, 64 times `how`), then
  *    judged: 16 bytes player, u32 seq, u8 outcome, u16 treasure, u32 points, i64 score, u64 epoch,
  *            u64 hlc, u32 range, u64 log index, u32 version, u64 final epoch
  *    not judged: u64 leader's node, u64 its term
@@ -17,6 +17,8 @@
 #define FLAG_REPLAYED 4
 #define FLAG_VOIDED   8
 #define WHY_SHIFT     4
+#define HOW_SHIFT     6
+_Static_assert(WHY_COUNT == 4 && HOW_COUNT == 4, "each fills two bits");
 
 static void write_result(const struct result *result, struct writer *writer)
 {
@@ -47,7 +49,7 @@ static void write_one(const struct forwarded_result *forwarded, struct writer *w
     put_u8(writer,
            (uint8_t)(FLAG_JUDGED | (result->final ? FLAG_FINAL : 0) |
                      (result->replayed ? FLAG_REPLAYED : 0) | (result->voided ? FLAG_VOIDED : 0) |
-                     (unsigned)result->why << WHY_SHIFT));
+                     (unsigned)result->why << WHY_SHIFT | (unsigned)result->how << HOW_SHIFT));
     write_result(result, writer);
 }
 
@@ -64,7 +66,8 @@ static bool read_result(struct result *result, uint8_t flags, struct reader *rea
     *result = (struct result){.final = (flags & FLAG_FINAL) != 0,
                               .replayed = (flags & FLAG_REPLAYED) != 0,
                               .voided = (flags & FLAG_VOIDED) != 0,
-                              .why = (enum why)(flags >> WHY_SHIFT)};
+                              .why = (enum why)(flags >> WHY_SHIFT & 3),
+                              .how = (uint8_t)(flags >> HOW_SHIFT)};
     const uint8_t *player = take_bytes(reader, sizeof result->player.bytes);
     if (player == NULL)
         return false;
@@ -81,6 +84,7 @@ static bool read_result(struct result *result, uint8_t flags, struct reader *rea
     result->definition_version = take_u32(reader);
     result->final_epoch = take_u64(reader);
     if (outcome == OUTCOME_NONE || outcome >= OUTCOME_COUNT ||
+        (result->how != HOW_CLAIMED && outcome != OUTCOME_FOUND) ||
         (result->treasure >= TREASURE_NUMBERS_MAX && result->treasure != TREASURE_NONE))
         return false;
     result->outcome = (enum outcome)outcome;
@@ -97,8 +101,7 @@ static bool read_one(struct forwarded_result *forwarded, struct reader *reader)
         return true;
     }
     forwarded->judged = true;
-    return (flags & FLAG_JUDGED) != 0 && flags >> WHY_SHIFT < WHY_COUNT &&
-           read_result(&forwarded->result, flags, reader);
+    return (flags & FLAG_JUDGED) != 0 && read_result(&forwarded->result, flags, reader);
 }
 
 bool peer_results_read(struct results_message *message, struct arena *arena, struct reader *reader)

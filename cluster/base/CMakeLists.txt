@@ -10,4 +10,5 @@ cairn_sources(cairn_cluster
     intern.c
     rng.c
     status.c
-    table.c)
+    table.c
+    utf8.c)

@@ -44,6 +44,14 @@
 #define HUNT_DISPLAY_BYTES_MAX     16384
 #define ANSWERS_MAX                8 /* per treasure */
 #define ANSWER_BYTES_MAX           200
+#define ANSWER_TEXT_BYTES_MAX      64 /* of an answer in the log */
+#define CHOICES_MIN                2
+#define CHOICES_MAX                6
+#define CHOICE_DISTINCT_BYTES      60 /* choices differ within them, and so in the log */
+#define TRIES_MAX                  8  /* also the wrong answers stored per player and treasure */
+#define TIPS_MAX                   3
+#define TIP_BYTES_MAX              500
+#define AFTER_BYTES_MAX            500
 #define ONE_OF_MIN                 2 /* treasures in a group */
 #define ONE_OF_MAX                 16
 #define STATIONS_MIN               2

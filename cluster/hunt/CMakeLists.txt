@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     amendment.c
+    attempts.c
     awards.c
     board.c
     claims.c
@@ -20,6 +21,7 @@ cairn_sources(cairn_cluster
     engine_erase.c
     engine_events.c
     engine_frozen.c
+    engine_grant.c
     engine_names.c
     engine_past.c
     engine_rank.c
@@ -43,6 +45,7 @@ cairn_sources(cairn_cluster
     phase.c
     places.c
     players.c
+    question.c
     rank_index.c
     receipts.c
     received.c

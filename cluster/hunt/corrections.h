@@ -34,7 +34,7 @@
 struct corrected {
     uint64_t hlc;
     uint32_t player; /* slot in the player array */
-    uint32_t of;     /* VOID: reference to the receipt; WITHDRAW: to the ADJUST; else 0 */
+    uint32_t of;     /* VOID, GRANT: reference to the receipt; WITHDRAW: to the ADJUST; else 0 */
     int32_t points;  /* ADJUST */
     uint32_t undone; /* ADJUST: reference to the WITHDRAW; 0: in effect */
     uint32_t text;   /* offset of its texts */

@@ -14,6 +14,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
+#include "cluster/base/utf8.h"
 #include "cluster/values/action.h"
 #include "cluster/values/code.h"
 #include "cluster/hunt/fault.h"
@@ -31,6 +32,9 @@
 #define LONGITUDE_MAX          1800000000
 #define MOMENT_MS_MAX          INT64_C(253402300799999) /* 9999-12-31T23:59:59.999Z; from 0 on */
 
+/* In millionths, like the numbers that answer_match.h compares, which have 12 whole digits. */
+#define TOLERANCE_MAX INT64_C(999999999999999999)
+
 enum plane {
     PLANE_FLAT = 0, /* integer units */
     PLANE_GEO = 1,  /* 1e-7 degrees; distances in metres */
@@ -41,7 +45,21 @@ enum ties {
     TIES_SHARED = 1, /* equal scores share a rank */
 };
 
-/* An accepted answer to a treasure's question. The core compares only codes. */
+/* How a typed answer is compared (answer_match.h). The values are stored. */
+enum answer_match {
+    MATCH_TEXT = 0, /* by its code */
+    MATCH_AUTO = 1,
+    MATCH_TYPOS = 2,
+    MATCH_EXACT = 3,
+};
+
+/* A hint that a player can ask for. */
+struct treasure_tip {
+    const char *text;
+    uint32_t cost; /* lowers the treasure's value to that player */
+};
+
+/* An accepted answer to a treasure's question. */
 struct treasure_answer {
     const char *text; /* as the organiser wrote it */
     struct code code; /* derived from the text and the treasure's id (proto/answer_code.h) */
@@ -76,6 +94,18 @@ struct treasure {
     const char *one_of;  /* the name of a group, of which each player is assigned one treasure */
     struct treasure_answer *answers; /* instead of `code`; two may have the same code */
     uint16_t answer_count;
+
+    /* From LEVEL_QUESTIONS (question.h). Unlike `display`, the texts are not for everybody. */
+    uint16_t choice_count, tip_count;
+    bool skip;    /* the player may give it up, for no points */
+    bool voucher; /* its winners get a code to show at the desk */
+    enum answer_match match;
+    uint32_t tries;      /* 0: as question_tries() says */
+    uint32_t wrong_cost; /* of each different wrong answer */
+    int64_t tolerance;   /* the largest accepted difference, in millionths */
+    const char **choices;
+    struct treasure_tip *tips;
+    const char *after; /* shown once the player holds it */
 };
 
 /* Returns true if only a claim with a code, printed or derived from an answer, matches. */
@@ -114,6 +144,7 @@ struct entrance {
     uint32_t max;     /* maximum number of players; 0: unlimited */
     bool reuse;       /* banned and erased players do not count towards `max` */
     bool closed;      /* no new player may join */
+    bool open;        /* the code is public */
     bool fixed_names; /* `rename: false`: players cannot rename themselves */
 };
 
@@ -137,6 +168,8 @@ struct definition {
     struct entrance join;
     bool public_finds; /* `public: [finds]`: anyone may see who found what */
     bool unlisted;     /* `listed: false`: only trusted callers see the hunt in lists */
+    bool keep_answers; /* wrong answers are stored for the organiser */
+    bool lobby;        /* it is not open until a version without this starts it */
     uint16_t emoji_count;
     struct emoji emoji[EMOJI_MAX];
     uint16_t treasure_count;
@@ -199,12 +232,9 @@ void definition_free(struct definition *definition);
  * definition_free; NULL if out of memory. The caller must reject texts with an embedded zero. */
 const char *definition_text(struct definition *definition, const char *text, size_t length);
 
-/* Returns a zeroed array for answers, stations or starts. It is valid until definition_free; NULL
- * if out of memory. */
+/* Returns a zeroed array for a list, such as answers or stations. It is valid until
+ * definition_free; NULL if out of memory. */
 void *definition_array(struct definition *definition, uint16_t count, size_t item_bytes);
-
-/* Returns the length of the longest prefix that is valid UTF-8 (RFC 3629). */
-size_t utf8_prefix(const char *text, size_t length);
 
 struct definition_faults {
     struct hunt_fault *list; /* owned by the caller */

@@ -7,7 +7,8 @@
  *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze; from level 8:
  *             64 instance, 128 further flags follow
  *   u8 further flags, only with that flag and never 0: 1 unlisted; from level 10: 2 display,
- *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens
+ *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens, 64 play
+ * flags follow u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
@@ -23,9 +24,13 @@
  *     u32 taps_count, taps_within_ms, unlock_reactions, decay_per_ms, decay_points, decay_floor
  *     i64 decay_delay_ms                        only with its flag
  *     code (code_encode)                        only with its flag
- *     u8 game flags, only with flag 32 and never 0: 1 title, 2 display, 4 one_of, 8 answers
+ *     u8 game flags, only with flag 32 and never 0: 1 title, 2 display, 4 one_of, 8 answers;
+ *               from level 12: 16 question
  *     text title, display, one_of               each only with its flag
  *     u8 answer_count, each: text, code         only with its flag
+ *     question, only with its flag and never all zeros: u8 match, u8 skip, u8 voucher, u32 tries,
+ *               u32 wrong_cost, i64 tolerance, text after, u8 choice_count, each: text,
+ *               u8 tip_count, each: text, u32 cost
  *
  * A name is a u8 length and its bytes; a text is a u16 length (0 for none) and its bytes. Every
  * field has exactly one encoding, so decoding and encoding again gives the same bytes. */
@@ -35,6 +40,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/question.h"
 #include "cluster/hunt/route_codec.h"
 
 #define DEFINITION_FORMAT 1
@@ -61,6 +67,10 @@
 #define FLAG_LATE      8u
 #define FLAG_FIXED     16u
 #define FLAG_BINDS     32u
+#define FLAG_PLAY      64u
+#define FLAG_KEEP      1u
+#define FLAG_LOBBY     2u
+#define FLAG_OPEN      4u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
@@ -71,10 +81,12 @@
 #define FLAG_DISPLAY   2u
 #define FLAG_ONE_OF    4u
 #define FLAG_ANSWERS   8u
+#define FLAG_QUESTION  16u
 
 /* Sizes without the variable-length texts, names and lists. */
 #define DEFINITION_FIXED_BYTES (4 + 1 + 2 + 5 * 4 + 1 + 2)
 #define TREASURE_FIXED_BYTES   (1 + 1 + 2 + 2 * 4 + 3 * 4 + 2 + 1 + 6 * 4)
+#define QUESTION_FIXED_BYTES   (3 + 2 * 4 + 8 + 2 + 1 + 1)
 
 static size_t text_length(const char *text)
 {
@@ -87,12 +99,29 @@ static size_t flagged_text_bytes(const char *text)
     return text != NULL ? 2 + strlen(text) : 0;
 }
 
+static bool has_question(const struct treasure *treasure)
+{
+    return question_needs_name(treasure) || treasure->tolerance != 0 || treasure->tip_count > 0 ||
+           treasure->skip || treasure->voucher || treasure->after != NULL;
+}
+
+static size_t question_bytes(const struct treasure *treasure)
+{
+    size_t size = QUESTION_FIXED_BYTES + text_length(treasure->after);
+    for (uint16_t i = 0; i < treasure->choice_count; i++)
+        size += 2 + text_length(treasure->choices[i]);
+    for (uint16_t i = 0; i < treasure->tip_count; i++)
+        size += 2 + text_length(treasure->tips[i].text) + 4;
+    return size;
+}
+
 static uint8_t game_flags(const struct treasure *treasure)
 {
     return (uint8_t)((treasure->title != NULL ? FLAG_TITLE : 0u) |
                      (treasure->display != NULL ? FLAG_DISPLAY : 0u) |
                      (treasure->one_of != NULL ? FLAG_ONE_OF : 0u) |
-                     (treasure->answer_count > 0 ? FLAG_ANSWERS : 0u));
+                     (treasure->answer_count > 0 ? FLAG_ANSWERS : 0u) |
+                     (has_question(treasure) ? FLAG_QUESTION : 0u));
 }
 
 static size_t game_bytes(const struct treasure *treasure)
@@ -103,7 +132,7 @@ static size_t game_bytes(const struct treasure *treasure)
                   flagged_text_bytes(treasure->one_of) + (treasure->answer_count > 0 ? 1 : 0);
     for (uint16_t i = 0; i < treasure->answer_count; i++)
         size += 2 + text_length(treasure->answers[i].text) + code_bytes(&treasure->answers[i].code);
-    return size;
+    return size + (has_question(treasure) ? question_bytes(treasure) : 0);
 }
 
 static size_t treasure_bytes(const struct treasure *treasure)
@@ -114,6 +143,13 @@ static size_t treasure_bytes(const struct treasure *treasure)
            (code_given(&treasure->code) ? code_bytes(&treasure->code) : 0) + game_bytes(treasure);
 }
 
+static uint8_t play_flags(const struct definition *definition)
+{
+    return (uint8_t)((definition->keep_answers ? FLAG_KEEP : 0u) |
+                     (definition->lobby ? FLAG_LOBBY : 0u) |
+                     (definition->join.open ? FLAG_OPEN : 0u));
+}
+
 static uint8_t further_flags(const struct definition *definition)
 {
     return (uint8_t)((definition->unlisted ? FLAG_UNLISTED : 0u) |
@@ -121,7 +157,8 @@ static uint8_t further_flags(const struct definition *definition)
                      (definition->route.order != ROUTE_ORDER_NONE ? FLAG_ROUTE : 0u) |
                      (definition->late_ms != 0 ? FLAG_LATE : 0u) |
                      (definition->join.fixed_names ? FLAG_FIXED : 0u) |
-                     (definition->binds_tokens ? FLAG_BINDS : 0u));
+                     (definition->binds_tokens ? FLAG_BINDS : 0u) |
+                     (play_flags(definition) != 0 ? FLAG_PLAY : 0u));
 }
 
 static uint8_t more_flags(const struct definition *definition)
@@ -146,7 +183,7 @@ size_t definition_bytes(const struct definition *definition)
                   (definition->resumes != 0 ? 4 : 0) + (definition->paused_at_ms != 0 ? 8 : 0) +
                   (more_flags(definition) != 0 ? 1 : 0) + (further_flags(definition) != 0 ? 1 : 0) +
                   (definition->instance != 0 ? 8 : 0) + flagged_text_bytes(definition->display) +
-                  (definition->late_ms != 0 ? 4 : 0);
+                  (definition->late_ms != 0 ? 4 : 0) + (play_flags(definition) != 0 ? 1 : 0);
     if (definition->route.order != ROUTE_ORDER_NONE)
         size += route_codec_bytes(&definition->route);
     if (code_given(&definition->join.code))
@@ -172,6 +209,26 @@ static void put_flagged_text(struct writer *writer, const char *text)
         put_text(writer, text);
 }
 
+static void put_question(struct writer *writer, const struct treasure *treasure)
+{
+    CHECK(treasure->choice_count <= UINT8_MAX && treasure->tip_count <= UINT8_MAX);
+    put_u8(writer, (uint8_t)treasure->match);
+    put_u8(writer, treasure->skip);
+    put_u8(writer, treasure->voucher);
+    put_u32(writer, treasure->tries);
+    put_u32(writer, treasure->wrong_cost);
+    put_i64(writer, treasure->tolerance);
+    put_text(writer, treasure->after);
+    put_u8(writer, (uint8_t)treasure->choice_count);
+    for (uint16_t i = 0; i < treasure->choice_count; i++)
+        put_text(writer, treasure->choices[i]);
+    put_u8(writer, (uint8_t)treasure->tip_count);
+    for (uint16_t i = 0; i < treasure->tip_count; i++) {
+        put_text(writer, treasure->tips[i].text);
+        put_u32(writer, treasure->tips[i].cost);
+    }
+}
+
 static void put_game(struct writer *writer, const struct treasure *treasure)
 {
     CHECK(treasure->answer_count <= UINT8_MAX);
@@ -185,6 +242,8 @@ static void put_game(struct writer *writer, const struct treasure *treasure)
         put_text(writer, treasure->answers[i].text);
         code_encode(&treasure->answers[i].code, writer);
     }
+    if (has_question(treasure))
+        put_question(writer, treasure);
 }
 
 static void put_treasure(struct writer *writer, const struct treasure *treasure)
@@ -248,6 +307,8 @@ static void put_flags(struct writer *writer, const struct definition *definition
         put_u8(writer, more_flags(definition));
     if (further_flags(definition) != 0)
         put_u8(writer, further_flags(definition));
+    if (play_flags(definition) != 0)
+        put_u8(writer, play_flags(definition));
 }
 
 static void put_optional(struct writer *writer, const struct definition *definition)
@@ -372,11 +433,65 @@ static enum status take_answers(struct reader *reader, struct definition *defini
     return STATUS_OK;
 }
 
+static enum status take_choices(struct reader *reader, struct definition *definition,
+                                struct treasure *treasure)
+{
+    const uint8_t count = take_u8(reader);
+    if (count == 0 || count > CHOICES_MAX)
+        return count == 0 ? STATUS_OK : STATUS_INVALID;
+    treasure->choices = (const char **)definition_array(definition, count, sizeof(const char *));
+    if (treasure->choices == NULL)
+        return STATUS_NO_MEMORY;
+    treasure->choice_count = count;
+    enum status status = STATUS_OK;
+    for (uint16_t i = 0; i < count && status == STATUS_OK; i++)
+        status = take_flagged_text(reader, definition, true, &treasure->choices[i]);
+    return status;
+}
+
+static enum status take_tips(struct reader *reader, struct definition *definition,
+                             struct treasure *treasure)
+{
+    const uint8_t count = take_u8(reader);
+    if (count == 0 || count > TIPS_MAX)
+        return count == 0 ? STATUS_OK : STATUS_INVALID;
+    treasure->tips = definition_array(definition, count, sizeof treasure->tips[0]);
+    if (treasure->tips == NULL)
+        return STATUS_NO_MEMORY;
+    treasure->tip_count = count;
+    enum status status = STATUS_OK;
+    for (uint16_t i = 0; i < count && status == STATUS_OK; i++) {
+        status = take_flagged_text(reader, definition, true, &treasure->tips[i].text);
+        treasure->tips[i].cost = take_u32(reader);
+    }
+    return status;
+}
+
+static enum status take_question(struct reader *reader, struct definition *definition,
+                                 struct treasure *treasure)
+{
+    const uint8_t match = take_u8(reader);
+    if (match > MATCH_EXACT)
+        return STATUS_INVALID;
+    treasure->match = (enum answer_match)match;
+    treasure->skip = take_flags(reader, 1) != 0;
+    treasure->voucher = take_flags(reader, 1) != 0;
+    treasure->tries = take_u32(reader);
+    treasure->wrong_cost = take_u32(reader);
+    treasure->tolerance = take_i64(reader);
+    enum status status = take_text(reader, definition, &treasure->after);
+    if (status == STATUS_OK)
+        status = take_choices(reader, definition, treasure);
+    if (status == STATUS_OK)
+        status = take_tips(reader, definition, treasure);
+    return status == STATUS_OK && !has_question(treasure) ? STATUS_INVALID : status;
+}
+
 static enum status take_game(struct reader *reader, struct definition *definition,
                              struct treasure *treasure)
 {
     const uint8_t flags =
-        take_flags(reader, FLAG_TITLE | FLAG_DISPLAY | FLAG_ONE_OF | FLAG_ANSWERS);
+        take_flags(reader, FLAG_TITLE | FLAG_DISPLAY | FLAG_ONE_OF | FLAG_ANSWERS | FLAG_QUESTION);
     if (flags == 0 || !reader_ok(reader))
         return STATUS_INVALID;
     enum status status =
@@ -389,6 +504,8 @@ static enum status take_game(struct reader *reader, struct definition *definitio
             take_flagged_text(reader, definition, (flags & FLAG_ONE_OF) != 0, &treasure->one_of);
     if (status == STATUS_OK && (flags & FLAG_ANSWERS) != 0)
         status = take_answers(reader, definition, treasure);
+    if (status == STATUS_OK && (flags & FLAG_QUESTION) != 0)
+        status = take_question(reader, definition, treasure);
     return status;
 }
 
@@ -489,17 +606,28 @@ static void take_optional(struct reader *reader, struct definition *definition, 
         definition->paused_at_ms = take_nonzero(reader);
 }
 
+static void take_play_flags(struct reader *reader, struct definition *definition)
+{
+    const uint8_t flags = take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN);
+    reader->failed |= flags == 0;
+    definition->keep_answers = (flags & FLAG_KEEP) != 0;
+    definition->lobby = (flags & FLAG_LOBBY) != 0;
+    definition->join.open = (flags & FLAG_OPEN) != 0;
+}
+
 static uint8_t take_further_flags(struct reader *reader, struct definition *definition,
                                   uint8_t more)
 {
     if ((more & FLAG_FURTHER) == 0)
         return 0;
     const uint8_t further = take_flags(reader, FLAG_UNLISTED | FLAG_LOOK | FLAG_ROUTE | FLAG_LATE |
-                                                   FLAG_FIXED | FLAG_BINDS);
+                                                   FLAG_FIXED | FLAG_BINDS | FLAG_PLAY);
     reader->failed |= further == 0;
     definition->unlisted = (further & FLAG_UNLISTED) != 0;
     definition->join.fixed_names = (further & FLAG_FIXED) != 0;
     definition->binds_tokens = (further & FLAG_BINDS) != 0;
+    if ((further & FLAG_PLAY) != 0)
+        take_play_flags(reader, definition);
     return further;
 }
 

@@ -19,6 +19,7 @@ static enum status make_lists(struct engine *engine)
     received_init(&engine->received, players_max * RECEIVED_PER_PLAYER);
     decisions_init(&engine->decisions);
     if (corrections_init(&engine->corrections, players_max) != STATUS_OK ||
+        attempts_init(&engine->attempts, players_max) != STATUS_OK ||
         players_init(&engine->players, players_max, engine->config.index_secret) != STATUS_OK)
         return STATUS_NO_MEMORY;
     return given_init(&engine->given);
@@ -42,6 +43,7 @@ struct engine *engine_new(const struct engine_config *config)
 
 void engine_strip(struct engine *engine)
 {
+    attempts_fini(&engine->attempts);
     decisions_fini(&engine->decisions);
     corrections_fini(&engine->corrections);
     given_fini(&engine->given);
@@ -139,6 +141,7 @@ static void replay_receipt(const struct engine *engine, const struct hunt_state 
     const bool settled = receipt->outcome == OUTCOME_WON || receipt->outcome == OUTCOME_LOST;
     fill_treasure(hunt, receipt->treasure, result);
     result->outcome = (enum outcome)receipt->outcome;
+    result->how = (uint8_t)receipt_how(receipt);
     result->voided = receipt->voided != 0;
     result->points = result->voided ? 0 : receipt->points;
     result->hlc = receipt->hlc;
@@ -240,7 +243,8 @@ static bool answer_known_seq(const struct engine *engine, const struct player *p
         return true;
     }
     const uint32_t content = kept.receipt != NULL ? kept.receipt->content : kept.entry->content;
-    if (content != window_content(action))
+    if (content != window_content(action) ||
+        (kept.receipt != NULL && receipt_by_grant(kept.receipt)))
         refuse_content(engine, player, &kept, rules, result);
     else
         fill_replay(engine, player, &kept, result);
@@ -252,6 +256,7 @@ struct judgement {
     const struct moment *moment;
     struct verdict verdict;
     uint32_t content;
+    bool by_grant;
 };
 
 void engine_gain(struct engine *engine, struct player *player, const struct gain *gain)
@@ -292,6 +297,7 @@ static uint32_t add_receipt(struct engine *engine, struct player *player,
         .content = judgement->content,
         .points = judgement->verdict.points,
         .version = engine_hunt(engine, player->hunt)->version,
+        .final_after = judgement->verdict.how | (judgement->by_grant ? RECEIPT_BY_GRANT : 0),
         .treasure = judgement->verdict.treasure->number,
         .outcome = (uint8_t)judgement->verdict.outcome,
     };
@@ -340,6 +346,40 @@ static void accept_claim(struct engine *engine, struct player *player,
         engine_gain(engine, player, &gain);
 }
 
+static void add_attempt(struct engine *engine, struct player *player,
+                        const struct judgement *judgement)
+{
+    const struct verdict *verdict = &judgement->verdict;
+    if (!attempts_admit(&engine->attempts, player->hunt, verdict->needs_row))
+        return;
+    struct attempt attempt = {
+        .hlc = judgement->moment->hlc,
+        .player = players_slot(&engine->players, player),
+        .cost = verdict->cost,
+        .treasure = verdict->tried,
+        .kind = verdict->attempt,
+    };
+    if (attempt.kind == ATTEMPT_WRONG)
+        attempt.answer = judgement->action->answer;
+    attempts_add(&engine->attempts, &attempt, player->hunt);
+    player->attempted = true;
+}
+
+static void use_seq(struct player *player, const struct judgement *judgement)
+{
+    const struct verdict *verdict = &judgement->verdict;
+    const struct window_judged judged = {
+        .seq = judgement->action->seq,
+        .content = judgement->content,
+        .hlc = judgement->moment->hlc,
+        .treasure = verdict->treasure != NULL ? verdict->treasure->number : TREASURE_NONE,
+        .outcome = verdict->outcome,
+    };
+    if (window_wraps(&player->window, judgement->moment->rules, judged.seq))
+        window_wrap(&player->window);
+    window_enter(&player->window, &judged);
+}
+
 static void record_action(struct engine *engine, struct player *player,
                           const struct judgement *judgement)
 {
@@ -358,19 +398,42 @@ static void record_action(struct engine *engine, struct player *player,
                       hlc_us(judgement->moment->hlc));
     } else if (verdict->outcome == OUTCOME_REACTED) {
         given_add(&engine->given, judgement->action);
-    } else if (verdict->outcome == OUTCOME_NOTHING && judgement->moment->rules >= LEVEL_FAIR_PLAY) {
+    } else if (verdict->outcome == OUTCOME_NOTHING && judgement->moment->rules >= LEVEL_FAIR_PLAY &&
+               !action_asks_for_help(judgement->action)) {
         players_miss(&engine->players, player, code_given(&judgement->action->code));
     }
-    const struct window_judged judged = {
-        .seq = judgement->action->seq,
-        .content = judgement->content,
-        .hlc = judgement->moment->hlc,
-        .treasure = verdict->treasure != NULL ? verdict->treasure->number : TREASURE_NONE,
-        .outcome = verdict->outcome,
+    if (verdict->attempt != ATTEMPT_NONE)
+        add_attempt(engine, player, judgement);
+    use_seq(player, judgement);
+}
+
+uint32_t engine_unused_seq(const struct engine *engine, const struct player *player)
+{
+    const uint32_t last = window_last(&player->window, engine->rules);
+    for (uint32_t seq = last + 1; seq - last <= SEQ_STEP_MAX && seq > last; seq++) {
+        const struct engine_kept kept = find_kept(engine, player, seq);
+        if (kept.receipt == NULL && kept.entry == NULL)
+            return seq;
+    }
+    return 0;
+}
+
+void engine_add_granted(struct engine *engine, struct player *player,
+                        const struct granted_find *find, const struct moment *moment)
+{
+    const struct action action = {.seq = find->seq};
+    const struct judgement judgement = {
+        .action = &action,
+        .moment = moment,
+        .verdict = {.outcome = OUTCOME_FOUND,
+                    .treasure = find->treasure,
+                    .points = find->points,
+                    .how = (uint8_t)find->how},
+        .by_grant = true,
     };
-    if (window_wraps(&player->window, judgement->moment->rules, judged.seq))
-        window_wrap(&player->window);
-    window_enter(&player->window, &judged);
+    players_touch(&engine->players, player);
+    accept_claim(engine, player, &judgement);
+    use_seq(player, &judgement);
 }
 
 /* Returns the outcome if there is no capacity to record the action, else OUTCOME_NONE. */
@@ -381,6 +444,9 @@ static enum outcome find_shortage(const struct engine *engine, const struct play
     if (player == NULL && players_full(&engine->players))
         return OUTCOME_FULL;
     if (outcome_accepted(outcome) && receipts_full(&engine->receipts))
+        return OUTCOME_FULL;
+    if (judgement->verdict.needs_row &&
+        !attempts_admit(&engine->attempts, judgement->action->hunt, true))
         return OUTCOME_FULL;
     if (outcome == OUTCOME_REACTED && !given_fits(&engine->given, judgement->action))
         return OUTCOME_UNAVAILABLE;
@@ -417,6 +483,8 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         .player = player != NULL ? player : &newcomer,
         .taps = players_taps(&engine->players, player != NULL ? player : &newcomer),
         .receipts = &engine->receipts,
+        .attempts = &engine->attempts,
+        .slot = player != NULL && player->attempted ? players_slot(&engine->players, player) : 0,
         .action = action,
         .t_us = hlc_us(moment->hlc),
         .epoch_ms = engine->config.epoch_ms,
@@ -442,6 +510,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         fill_treasure(hunt, verdict->treasure->number, result);
     result->outcome = verdict->outcome;
     result->final = is_final(engine, result);
+    result->how = verdict->how;
     result->points = verdict->points;
     result->score = player->score;
 }

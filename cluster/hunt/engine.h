@@ -96,9 +96,9 @@ static inline bool moment_pauses(const struct moment *moment, uint16_t hunt)
 
 /* Judges the actions of one log entry in order (docs/hunts.md#how-an-action-is-judged), updates the
  * state, and fills `results` completely. The n-th action is stamped moment->hlc + n, all in the
- * same epoch; hlc must increase between calls. If the range has no capacity for another player or
- * receipt, the outcome is `full`. If a reaction does not fit into the open epoch's ledger, it is
- * `unavailable`. Neither changes any state.
+ * same epoch; hlc must increase between calls. If the range has no capacity for another player,
+ * receipt or attempt, the outcome is `full`. If a reaction does not fit into the open epoch's
+ * ledger, it is `unavailable`. Neither changes any state.
  *
  * Cases that the manual does not cover: when a version changes the rate, a player keeps their
  * bucket's units, up to the new maximum; taps in the same microsecond are ordered by hlc; and a
@@ -122,18 +122,29 @@ MUST_USE enum status engine_receipt(const struct engine *engine, uint16_t hunt,
 
 /* ---- Corrections (LEVEL_CORRECTIONS). */
 
+/* Why a grant is INVALID. */
+enum grant_refusal {
+    GRANT_ALLOWED,
+    GRANT_NO_JOIN,          /* a back end owns its players' seqs, and can claim for them */
+    GRANT_UNKNOWN_TREASURE, /* in the active version */
+    GRANT_LIMITED,          /* prizes go only to claims */
+    GRANT_NOT_ASSIGNED,     /* the player has, or was assigned, another member of its group */
+};
+
 struct engine_corrected {
     /* OK: the correction is in effect, possibly from an earlier request. NOT_FOUND: the player is
      * unknown in the hunt, or never used the seq. TRUNCATED: the action was not accepted, and its
      * result has been evicted. CONFLICT: the key has different points, or the claim gained nothing
-     * that could be voided. FULL: the range is full, or the player has ADJUSTMENTS_MAX. TOO_LARGE:
-     * an unban needs a place, and the quota is used up. Nothing changes on failure. */
+     * that could be voided, or a find is granted for a skipped or failed treasure. FULL: the range
+     * is full, or the player has ADJUSTMENTS_MAX. TOO_LARGE: an unban needs a place, and the quota
+     * is used up. Nothing changes on failure. */
     enum status status;
     bool known;            /* the player exists */
     bool range_full;       /* FULL: the range's limit, rather than the player's */
     uint64_t since;        /* BAN: the stamp at which the ban began */
     int64_t score;         /* the current score */
-    struct result receipt; /* VOID: the claim's current result; outcome NONE: there is none */
+    struct result receipt; /* VOID, GRANT: the find's current result; outcome NONE: there is none */
+    enum grant_refusal refusal;
 };
 
 /* Applies a correction logged at `moment`. */
@@ -142,6 +153,10 @@ void engine_correct(struct engine *engine, const struct correction *correction,
 
 /* Returns true if the correction is in effect already, so that applying it would store nothing. */
 bool engine_correction_in_effect(const struct engine *engine, const struct correction *correction);
+
+/* Returns the stamp of the player's adjustment with this key, or 0 if none is in effect. */
+uint64_t engine_adjusted_at(const struct engine *engine, uint16_t hunt,
+                            const struct player_id *player, const struct name *key);
 
 /* Bans up to BAN_JOINED_BATCH players, with consecutive stamps from the moment's. It visits a
  * bounded number of records, so the caller repeats it from `next`. */
@@ -365,10 +380,11 @@ uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
 
 /* ---- Erasure. */
 
-/* Anonymises a player: replaces their id with `other` and removes their name. Their history stays,
- * so no other rank, receipt or award changes. The old id then counts as a new player. `other` is
- * random, so if it already exists, this is a retry and succeeds. STATUS_NOT_FOUND: no such player.
- * STATUS_CONFLICT: the player has a pending claim, which the ledgers list under the old id.
+/* Anonymises a player: replaces their id with `other` and removes their name and the texts of
+ * their answers. Their history stays, so no other rank, receipt or award changes. The old id then
+ * counts as a new player. `other` is random, so if it already exists, this is a retry and succeeds.
+ * STATUS_NOT_FOUND: no such player. STATUS_CONFLICT: the player has a pending claim, which the
+ * ledgers list under the old id.
  *
  * From LEVEL_ERASURE_EVENTS it is recorded as an event, with the first 16 bytes of the SHA-256 of
  * the old id's text, in hex. Those who know that id can then find their own copies, and the id
@@ -414,18 +430,27 @@ struct player_page {
     /* Indexes into the active definition, not treasure numbers. A locked treasure would be open,
      * but needs unlock_reactions - reactions more reactions. */
     uint16_t open[TREASURES_MAX], locked[TREASURES_MAX];
+    uint8_t how[TREASURE_NUMBERS_MAX]; /* by the number of a found treasure: enum how */
 };
 
-/* Fills the page (36 KB) as of `moment`. While the hunt is open, a treasure is open if its
+/* Fills the page (40 KB) as of `moment`. While the hunt is open, a treasure is open if its
  * `requires` and `unlock` are met, the player neither holds it nor has a pending claim on it, and
  * its window, if any, is open. An unknown player gets an empty page with the treasures open to a
  * newcomer. */
 void engine_player(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                    const struct moment *moment, struct player_page *ret_page);
 
-/* Returns the points, at the stamp `hlc`, of the treasure at index `place` in the active
- * definition; 0 if there is none. */
-uint32_t engine_points(const struct engine *engine, uint16_t hunt, uint16_t place, uint64_t hlc);
+/* What a treasure offers one player. */
+struct engine_offer {
+    uint32_t points;     /* after decay and the costs of their attempts */
+    uint32_t tips;       /* taken; an edit may have removed some of them */
+    uint32_t tries_left; /* 0: unlimited */
+};
+
+/* Returns the offer, at the stamp `hlc`, of the treasure at index `place` in the active definition;
+ * all zeros if there is none. */
+struct engine_offer engine_offer(const struct engine *engine, uint16_t hunt,
+                                 const struct player_id *player, uint16_t place, uint64_t hlc);
 
 /* engine_reactions lists how many of each emoji a player has received, sorted by emoji, and returns
  * the number of kinds. Two cases count only in the player's total: emoji beyond RECEIVED_KINDS_MAX

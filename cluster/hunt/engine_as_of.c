@@ -27,8 +27,10 @@ static void list_claims(const struct engine *engine, const struct player *player
         const enum outcome outcome = outcome_before(engine, receipt, before);
         uint8_t *known = &outcomes[receipt->treasure];
         if (outcome != OUTCOME_NONE && !engine_voided_before(engine, receipt, before) &&
-            (*known == OUTCOME_NONE || *known == OUTCOME_LOST))
+            (*known == OUTCOME_NONE || *known == OUTCOME_LOST)) {
             *known = (uint8_t)outcome;
+            page->how[receipt->treasure] = (uint8_t)receipt_how(receipt);
+        }
     }
     engine_page_outcomes(page, outcomes);
 }

@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Each correction is also a decision, which records its log index. */
+/* Each correction but a grant is also a decision, which records its log index. */
 static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
 {
     uint32_t low = 0, high = decisions->count;
@@ -59,12 +59,17 @@ static void fill(const struct engine *engine, uint32_t reference, struct engine_
     corrections_texts(corrections, corrected, &ret_done->key, &ret_done->reason);
     if (corrected->kind == CORRECTION_WITHDRAW)
         ret_done->points = -(int64_t)corrections_at(corrections, corrected->of)->points;
-    if (corrected->kind != CORRECTION_VOID)
+    if (corrected->kind != CORRECTION_VOID && corrected->kind != CORRECTION_GRANT)
         return;
     const struct receipt *receipt = receipts_at(&engine->receipts, corrected->of);
     ret_done->seq = receipt->seq;
     ret_done->treasure = receipt->treasure;
     ret_done->points = -(int64_t)receipt->points;
+    if (corrected->kind == CORRECTION_GRANT) {
+        ret_done->points = receipt->points;
+        ret_done->log_index = receipt->log_index;
+        ret_done->skipped = receipt_how(receipt) == HOW_SKIPPED;
+    }
 }
 
 uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct player_id *player,

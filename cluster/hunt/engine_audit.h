@@ -15,8 +15,9 @@ struct engine_audit {
     uint64_t hlc, log_index;
     struct name key;   /* ADJUST, WITHDRAW */
     int64_t points;    /* the change in the player's total; WITHDRAW: the negated adjustment */
-    uint32_t seq;      /* VOID: of the claim */
-    uint16_t treasure; /* VOID */
+    uint32_t seq;      /* VOID, GRANT: of the find */
+    uint16_t treasure; /* VOID, GRANT */
+    bool skipped;      /* GRANT */
     bool undone;       /* ADJUST: withdrawn since */
     struct reason reason;
 };

@@ -12,6 +12,7 @@ void engine_raise_capacity(struct engine *engine, uint32_t players_max, uint32_t
     engine->config.receipts_max = receipts_max;
     players_raise_capacity(&engine->players, players_max);
     corrections_raise_capacity(&engine->corrections, players_max);
+    attempts_raise_capacity(&engine->attempts, players_max);
     engine->receipts.capacity = receipts_max;
     engine->received.capacity = players_max * RECEIVED_PER_PLAYER;
 }
@@ -22,6 +23,7 @@ const char *resource_name(enum resource resource)
         [RESOURCE_PLAYERS] = "players",
         [RESOURCE_FINDS] = "finds",
         [RESOURCE_CORRECTIONS] = "corrections",
+        [RESOURCE_ATTEMPTS] = "attempts",
     };
     CHECK(resource < RESOURCE_COUNT);
     return names[resource];
@@ -37,6 +39,8 @@ struct usage engine_usage(const struct engine *engine, enum resource resource)
     case RESOURCE_CORRECTIONS:
         return (struct usage){corrections_used(&engine->corrections, engine->rules),
                               corrections_adjustments_max(&engine->corrections)};
+    case RESOURCE_ATTEMPTS:
+        return (struct usage){engine->attempts.count, engine->attempts.capacity};
     case RESOURCE_COUNT:
         break;
     }
@@ -49,6 +53,7 @@ uint32_t engine_hunt_usage(const struct engine *engine, uint16_t hunt, enum reso
         [RESOURCE_PLAYERS] = &engine->players.by_hunt,
         [RESOURCE_FINDS] = &engine->receipts.by_hunt,
         [RESOURCE_CORRECTIONS] = &engine->corrections.by_hunt,
+        [RESOURCE_ATTEMPTS] = &engine->attempts.by_hunt,
     };
     CHECK(resource < RESOURCE_COUNT);
     return share_held(tallies[resource], hunt);

@@ -16,10 +16,11 @@ enum resource {
     RESOURCE_PLAYERS = 0,
     RESOURCE_FINDS = 1, /* receipts */
     RESOURCE_CORRECTIONS = 2,
+    RESOURCE_ATTEMPTS = 3, /* tips taken and wrong answers */
     RESOURCE_COUNT,
 };
 
-/* Returns "players", "finds" or "corrections". */
+/* Returns "players", "finds", "corrections" or "attempts". */
 const char *resource_name(enum resource resource);
 
 /* Requests are rejected once `used` has reached `capacity`. Only corrections can exceed it: it is

@@ -122,7 +122,8 @@ uint32_t engine_add_correction(struct engine *engine, struct player *player,
         .of = reference,
         .kind = DECISION_CORRECTED,
     };
-    decisions_add(&engine->decisions, &decision);
+    if (entered.kind != CORRECTION_GRANT)
+        decisions_add(&engine->decisions, &decision);
     players_touch(&engine->players, player);
     player->corrected = true;
     return reference;
@@ -272,6 +273,7 @@ static enum status apply_correction(const struct engine_correct_work *work)
         return withdraw(work);
     case CORRECTION_VOID:
         return void_claim(work);
+    case CORRECTION_GRANT:
     case CORRECTION_KINDS:
         break;
     }
@@ -295,7 +297,10 @@ void engine_correct(struct engine *engine, const struct correction *correction,
          engine_hunt(engine, correction->hunt)->definition == NULL))
         return;
     ret_corrected->known = true;
-    ret_corrected->status = apply_correction(&work);
+    if (correction->kind == CORRECTION_GRANT)
+        engine_grant(engine, work.player, correction, moment, ret_corrected);
+    else
+        ret_corrected->status = apply_correction(&work);
     ret_corrected->range_full = ret_corrected->status == STATUS_FULL && !has_all_adjustments(&work);
     ret_corrected->score = work.player->score;
     if (work.player->banned)
@@ -316,6 +321,8 @@ bool engine_correction_in_effect(const struct engine *engine, const struct corre
         return false;
     if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
         return player->banned == (correction->kind == CORRECTION_BAN);
+    if (correction->kind == CORRECTION_GRANT)
+        return engine_holds_granted(engine, player, correction);
     if (correction->kind == CORRECTION_VOID) {
         const struct receipt *receipt =
             receipts_find(&engine->receipts, player->receipts, correction->seq);
@@ -327,6 +334,18 @@ bool engine_correction_in_effect(const struct engine *engine, const struct corre
     if (correction->kind == CORRECTION_WITHDRAW)
         return adjustment == NULL;
     return adjustment != NULL && adjustment->points == correction->points;
+}
+
+uint64_t engine_adjusted_at(const struct engine *engine, uint16_t hunt,
+                            const struct player_id *player, const struct name *key)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    if (known == NULL)
+        return 0;
+    uint32_t count;
+    const struct corrected *adjustment =
+        corrections_at(&engine->corrections, find_adjustment(engine, known, key, &count));
+    return adjustment != NULL ? adjustment->hlc : 0;
 }
 
 /* The records that one batch visits, which takes about a millisecond. */

@@ -9,8 +9,8 @@
 #include "cluster/hunt/engine_snapshot.h"
 
 /* A new list must be copied here too. */
-_Static_assert(ENGINE_LISTS == 9, "players, receipts, claims, awards, received, given, decisions, "
-                                  "corrections, texts");
+_Static_assert(ENGINE_LISTS == 10, "players, receipts, claims, awards, received, given, decisions, "
+                                   "corrections, texts, attempts");
 
 /* Maps old slots and references to new ones; 0: not copied. */
 struct remap {
@@ -121,7 +121,7 @@ static void take_corrections(struct engine *to, const struct engine *from, struc
         struct correction texts = {0};
         corrections_texts(&from->corrections, &corrected, &texts.key, &texts.reason);
         corrected.player = remap->slots[corrected.player] - 1;
-        if (corrected.kind == CORRECTION_VOID)
+        if (corrected.kind == CORRECTION_VOID || corrected.kind == CORRECTION_GRANT)
             corrected.of = remap->receipts[corrected.of];
         else if (corrected.kind == CORRECTION_WITHDRAW)
             corrected.of = remap->corrections[corrected.of];
@@ -130,6 +130,17 @@ static void take_corrections(struct engine *to, const struct engine *from, struc
                                                  to->players.records[corrected.player].hunt);
         if (corrected.kind == CORRECTION_WITHDRAW)
             corrections_undo(&to->corrections, corrected.of, remap->corrections[at]);
+    }
+}
+
+static void take_attempts(struct engine *to, const struct engine *from, const struct remap *remap)
+{
+    for (uint32_t i = 0; i < from->attempts.count; i++) {
+        struct attempt attempt = from->attempts.list[i];
+        if (remap->slots[attempt.player] == 0)
+            continue;
+        attempt.player = remap->slots[attempt.player] - 1;
+        attempts_add(&to->attempts, &attempt, to->players.records[attempt.player].hunt);
     }
 }
 
@@ -212,6 +223,7 @@ static bool take_all(struct engine *to, struct engine *from, struct remap *remap
     take_claims(to, from, remap);
     take_awards(to, from, remap);
     take_corrections(to, from, remap);
+    take_attempts(to, from, remap);
     take_decisions(to, from, remap);
     take_hunts(to, from, remap);
     return take_boards(to);

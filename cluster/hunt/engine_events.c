@@ -54,6 +54,7 @@ static enum hunt_event_type correction_type(const struct corrected *corrected)
         return HUNT_EVENT_ADJUSTED;
     case CORRECTION_VOID:
         return HUNT_EVENT_VOIDED;
+    case CORRECTION_GRANT: /* its receipt is the event */
     case CORRECTION_KINDS:
         break;
     }
@@ -195,6 +196,7 @@ static void fill_judged(const struct receipt *receipt, struct hunt_event *event)
     event->type = judged_type(receipt);
     event->log_index = receipt->log_index;
     event->version = receipt->version;
+    event->how = receipt_how(receipt);
     event->points = event->type == HUNT_EVENT_FOUND ? (int32_t)receipt->points : 0;
     fill_claim(receipt, event);
 }

@@ -2,6 +2,7 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 
+#include "cluster/hunt/attempts.h"
 #include "cluster/hunt/awards.h"
 #include "cluster/hunt/claims.h"
 #include "cluster/hunt/corrections.h"
@@ -33,6 +34,7 @@ struct engine {
     struct given given; /* in the open epoch */
     struct decisions decisions;
     struct corrections corrections;
+    struct attempts attempts;
     uint32_t rules;                      /* of the log so far */
     struct hunt_state *hunts[HUNTS_MAX]; /* NULL: not learned */
     uint64_t settled_next;               /* the first unsettled epoch */
@@ -64,6 +66,30 @@ struct gain {
     uint64_t from;
 };
 void engine_gain(struct engine *engine, struct player *player, const struct gain *gain);
+
+/* Returns the seq that a grant can take, or 0 if there is none. */
+uint32_t engine_unused_seq(const struct engine *engine, const struct player *player);
+
+/* Records a find that the organiser grants, as the last receipt, for which there must be space. */
+struct granted_find {
+    const struct treasure *treasure;
+    uint32_t seq, points;
+    enum how how;
+};
+void engine_add_granted(struct engine *engine, struct player *player,
+                        const struct granted_find *find, const struct moment *moment);
+
+/* Applies a CORRECTION_GRANT to a known player, and sets the status, `refusal` and `receipt`. */
+void engine_grant(struct engine *engine, struct player *player, const struct correction *grant,
+                  const struct moment *moment, struct engine_corrected *corrected);
+
+/* Returns true if the grant would store nothing, because the player holds the treasure. */
+bool engine_holds_granted(const struct engine *engine, const struct player *player,
+                          const struct correction *grant);
+
+/* Returns the sum of a player's attempts at a treasure. NULL is a newcomer. */
+struct attempts_made engine_attempts_made(const struct engine *engine, const struct player *player,
+                                          uint16_t treasure);
 
 /* Returns the player's current board entry. */
 struct board_entry engine_place_of(const struct engine *engine, const struct player *player);
@@ -97,8 +123,8 @@ struct engine_total engine_total_before(const struct engine *engine, const struc
 /* Adds each treasure number to the page's list for its outcome: found, pending, won or lost. */
 void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX]);
 
-/* Records a correction of the player, or their erasure, and its decision. It must fit. Returns its
- * reference. */
+/* Records a correction of the player, or their erasure, and its decision; a grant has a receipt
+ * instead. It must fit. Returns its reference. */
 uint32_t engine_add_correction(struct engine *engine, struct player *player,
                                const struct corrected *corrected, const struct correction *texts,
                                const struct moment *moment);

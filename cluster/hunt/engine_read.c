@@ -7,6 +7,7 @@
 #include "cluster/hunt/itinerary.h"
 #include "cluster/hunt/nearest.h"
 #include "cluster/hunt/phase.h"
+#include "cluster/hunt/question.h"
 #include "cluster/hunt/rules.h"
 
 static const struct player newcomer;
@@ -43,6 +44,8 @@ static void list_claims(const struct engine *engine, const struct player *player
         if (receipt->voided == 0)
             *outcome =
                 (uint8_t)better_outcome((enum outcome) * outcome, (enum outcome)receipt->outcome);
+        if (receipt_counts(receipt))
+            page->how[receipt->treasure] = (uint8_t)receipt_how(receipt);
         receipt = receipts_at(&engine->receipts, receipt->next);
     }
     engine_page_outcomes(page, outcomes);
@@ -107,13 +110,29 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
     list_remaining(played, &itinerary, t_us, playing, ret_page);
 }
 
-uint32_t engine_points(const struct engine *engine, uint16_t hunt, uint16_t place, uint64_t hlc)
+struct attempts_made engine_attempts_made(const struct engine *engine, const struct player *player,
+                                          uint16_t treasure)
+{
+    if (player == NULL || !player->attempted)
+        return (struct attempts_made){0};
+    return attempts_made(&engine->attempts, players_slot(&engine->players, player), treasure, NULL);
+}
+
+struct engine_offer engine_offer(const struct engine *engine, uint16_t hunt,
+                                 const struct player_id *player, uint16_t place, uint64_t hlc)
 {
     const struct hunt_state *played = engine_hunt(engine, hunt);
     if (played == NULL || played->definition == NULL || place >= played->definition->treasure_count)
-        return 0;
-    return rules_points(played, &played->definition->treasures[place], engine->config.epoch_ms,
-                        hlc_us(hlc));
+        return (struct engine_offer){0};
+    const struct treasure *treasure = &played->definition->treasures[place];
+    const struct attempts_made made = engine_attempts_made(
+        engine, players_find(&engine->players, hunt, player), treasure->number);
+    return (struct engine_offer){
+        .points = rules_value(played, treasure, engine->config.epoch_ms, hlc_us(hlc),
+                              made.tip_costs + made.wrong_costs),
+        .tips = made.tips,
+        .tries_left = question_tries_left(treasure, made.wrong),
+    };
 }
 
 static void add_kind(struct engine_received *list, uint32_t count,

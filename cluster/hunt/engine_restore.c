@@ -27,6 +27,9 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     engine->rules = restore->rules;
     for (unsigned list = 0; list < engine_lists(restore->rules); list++)
         restore->expected[list] = take_u32(reader);
+    /* Attempts have only an upper bound. */
+    restore->expected[ENGINE_ATTEMPTS] =
+        restore->rules >= LEVEL_QUESTIONS ? engine->attempts.capacity : 0;
     const uint32_t *expected = restore->expected;
     /* 0 means that nothing has been settled yet. */
     if (engine->settled_next == 0 ? engine->settled_digest != 0
@@ -264,7 +267,8 @@ static bool take_receipt(struct engine_restore *restore, struct reader *reader)
     return reader_ok(reader) && receipt->hlc <= restore->last_hlc &&
            receipt->log_index <= restore->last_index && receipt->seq >= SEQ_MIN &&
            receipt->points <= POINTS_MAX && receipt->treasure < TREASURE_NUMBERS_MAX &&
-           receipt->outcome < OUTCOME_COUNT && outcome_accepted((enum outcome)receipt->outcome);
+           receipt->outcome < OUTCOME_COUNT && outcome_accepted((enum outcome)receipt->outcome) &&
+           receipt_how(receipt) < (restore->rules >= LEVEL_QUESTIONS ? HOW_COUNT : 1);
 }
 
 static bool take_claim(struct claims *claims, struct reader *reader)
@@ -344,13 +348,46 @@ static bool take_correction(struct engine *engine, struct reader *reader)
         return false;
     if (corrected.kind == CORRECTED_ERASURE)
         return reader_ok(reader) && engine->rules >= LEVEL_ERASURE_EVENTS;
-    return reader_ok(reader) && corrected.kind > 0 && corrected.kind < CORRECTION_KINDS;
+    return reader_ok(reader) && corrected.kind > 0 &&
+           corrected.kind < (engine->rules >= LEVEL_GRANTS ? CORRECTION_KINDS : CORRECTION_GRANT);
 }
 
 static bool take_text(struct corrections *corrections, struct reader *reader)
 {
     *corrections_extend_texts(corrections, 1) = take_u8(reader);
     return reader_ok(reader);
+}
+
+/* Returns true if the player can have made the attempt after those restored so far. */
+static bool may_attempt(const struct engine *engine, const struct player *player,
+                        const struct attempt *attempt)
+{
+    const struct attempts_made made = engine_attempts_made(engine, player, attempt->treasure);
+    if (hunt_state_treasure_id(engine_hunt(engine, player->hunt), attempt->treasure) == NULL)
+        return false;
+    return attempt->kind == ATTEMPT_TIP ? made.tips < TIPS_MAX
+                                        : attempt->kind == ATTEMPT_WRONG && made.wrong < TRIES_MAX;
+}
+
+static bool take_attempt(struct engine_restore *restore, struct reader *reader)
+{
+    struct engine *engine = restore->engine;
+    struct attempts *attempts = &engine->attempts;
+    struct attempt attempt = {.hlc = take_u64(reader)};
+    attempt.player = take_u32(reader);
+    attempt.cost = take_u32(reader);
+    attempt.treasure = take_u16(reader);
+    attempt.kind = take_u8(reader);
+    const uint64_t last = attempts->count > 0 ? attempts->list[attempts->count - 1].hlc : 0;
+    if (!answer_text_decode(&attempt.answer, reader) || attempt.player >= engine->players.count ||
+        attempt.hlc <= last || attempt.hlc > restore->last_hlc || attempt.cost > POINTS_MAX)
+        return false;
+    struct player *player = &engine->players.records[attempt.player];
+    if (!may_attempt(engine, player, &attempt))
+        return false;
+    attempts_add(attempts, &attempt, player->hunt);
+    player->attempted = true;
+    return true;
 }
 
 static bool take_element(struct engine_restore *restore, enum engine_list list,
@@ -376,6 +413,8 @@ static bool take_element(struct engine_restore *restore, enum engine_list list,
         return take_correction(engine, reader);
     case ENGINE_TEXTS:
         return take_text(&engine->corrections, reader);
+    case ENGINE_ATTEMPTS:
+        return take_attempt(restore, reader);
     case ENGINE_LISTS:
         break;
     }

@@ -43,6 +43,9 @@ static bool takes_effect(struct engine *engine, const struct corrected *correcte
             return false;
         receipts_modify(&engine->receipts, corrected->of)->voided = 1;
         return true;
+    case CORRECTION_GRANT:
+        return corrected->of > 0 && corrected->of <= engine->receipts.count &&
+               receipt_by_grant(receipts_at(&engine->receipts, corrected->of));
     case CORRECTION_KINDS:
         break;
     }
@@ -80,7 +83,8 @@ static bool has_valid_target(const struct engine *engine, const struct decision 
                receipts_at(&engine->receipts, decision->of)->outcome == OUTCOME_LOST;
     case DECISION_CORRECTED:
         return decision->of <= corrections->count &&
-               corrections_at(corrections, decision->of)->hlc == decision->hlc;
+               corrections_at(corrections, decision->of)->hlc == decision->hlc &&
+               corrections_at(corrections, decision->of)->kind != CORRECTION_GRANT;
     default:
         return false;
     }
@@ -106,7 +110,7 @@ static bool check_decisions(const struct engine *engine)
     }
     for (uint32_t i = 0; i < engine->corrections.count; i++) {
         const struct corrected *corrected = &engine->corrections.list[i];
-        if (corrected->kind == CORRECTION_VOID &&
+        if ((corrected->kind == CORRECTION_VOID || corrected->kind == CORRECTION_GRANT) &&
             receipts_at(&engine->receipts, corrected->of)->player != corrected->player)
             return false;
     }

@@ -121,6 +121,30 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
         scan->through = list[at - 1].hlc;
 }
 
+void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt,
+                               const struct player_id *player, struct engine_scan *scan)
+{
+    const struct attempts *attempts = &engine->attempts;
+    const struct attempt *list = attempts->list;
+    const struct player *only =
+        player != NULL ? players_find(&engine->players, hunt, player) : NULL;
+    begin(scan);
+    if (share_held(&attempts->by_hunt, hunt) == 0 ||
+        (player != NULL && (only == NULL || !only->attempted)))
+        return;
+    uint32_t at = engine_seek(&list->hlc, sizeof list[0], attempts->count, scan->from);
+    for (; at < attempts->count && may_continue(scan); at++, scan->looks--) {
+        const struct player *owner = &engine->players.records[list[at].player];
+        if (list[at].hlc >= scan->before)
+            return;
+        if (list[at].kind == ATTEMPT_WRONG && owner->hunt == hunt && !owner->banned &&
+            !owner->erased && (only == NULL || owner == only))
+            enter(scan, list[at].hlc, at);
+    }
+    if (at < attempts->count)
+        scan->through = list[at - 1].hlc;
+}
+
 /* A set of treasure numbers. */
 struct marked {
     uint64_t words[TREASURE_NUMBERS_MAX / 64];
@@ -163,6 +187,7 @@ void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t befor
     }
     ret_holder->player = player->id;
     ret_holder->banned = player->banned;
+    ret_holder->erased = player->erased;
     ret_holder->joined = player->joined;
     ret_holder->misses = engine->players.misses[at].places;
     ret_holder->wrong_codes = engine->players.misses[at].codes;
@@ -182,10 +207,24 @@ void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_
         .seq = receipt->seq,
         .points = receipt->voided != 0 ? 0 : receipt->points,
         .outcome = (enum outcome)receipt->outcome,
+        .how = receipt_how(receipt),
         .voided = receipt->voided != 0,
         .log_index = receipt->log_index,
     };
     (void)engine_name_at(engine, receipt->player, &ret_finder->name);
+}
+
+void engine_read_wrong_answer(const struct engine *engine, uint32_t at,
+                              struct engine_wrong_answer *ret_wrong)
+{
+    CHECK(at < engine->attempts.count);
+    const struct attempt *attempt = &engine->attempts.list[at];
+    *ret_wrong = (struct engine_wrong_answer){
+        .player = engine->players.records[attempt->player].id,
+        .treasure = attempt->treasure,
+        .answer = attempt->answer,
+    };
+    (void)engine_name_at(engine, attempt->player, &ret_wrong->name);
 }
 
 bool engine_is_over(const struct engine *engine, uint16_t hunt, uint64_t before)

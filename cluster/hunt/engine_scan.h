@@ -1,5 +1,5 @@
 /* cluster/hunt/engine_scan.h -- Paginated scans of a range, in log order from any stamp: a hunt's
- * players, and a treasure's claims.
+ * players, a treasure's claims, and a hunt's wrong answers.
  *
  * The records are stored in that order, so a scan resumes by binary search, and new records appear
  * at the end. Each call visits a bounded number of records, whatever their total: it may stop
@@ -36,6 +36,11 @@ void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_co
 void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
                         struct engine_scan *scan);
 
+/* The stored wrong answers of players who are neither banned nor erased, or of `player` alone
+ * unless that is NULL. */
+void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt,
+                               const struct player_id *player, struct engine_scan *scan);
+
 /* A player as the boards counted them before `before`, the first stamp of an epoch. `treasures`
  * lists those found and then those won, each in ascending order. */
 struct engine_holder {
@@ -45,7 +50,7 @@ struct engine_holder {
     int64_t score;
     uint64_t joined;              /* the stamp of the first action */
     uint32_t misses, wrong_codes; /* the current counts */
-    bool banned;                  /* currently */
+    bool banned, erased;          /* currently */
     uint16_t found, won;          /* counts */
     uint16_t treasures[TREASURE_NUMBERS_MAX];
 };
@@ -59,10 +64,20 @@ struct engine_finder {
     uint32_t seq;
     uint32_t points; /* scored, or to be scored if it wins */
     enum outcome outcome;
+    enum how how;
     bool voided;
     uint64_t log_index;
 };
 void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_finder *ret_finder);
+
+struct engine_wrong_answer {
+    struct player_id player;
+    struct player_name name;
+    uint16_t treasure;
+    struct answer_text answer;
+};
+void engine_read_wrong_answer(const struct engine *engine, uint32_t at,
+                              struct engine_wrong_answer *ret_wrong);
 
 /* Returns true if the hunt's results here are final before `before`, the first stamp of an epoch
  * this range has reached: the hunt has closed and its `late_ms` has passed, no claim is pending,

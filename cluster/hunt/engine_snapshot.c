@@ -16,11 +16,12 @@ static const uint32_t block_elements[ENGINE_LISTS] = {
     [ENGINE_DECISIONS] = 8192,   /* 21 */
     [ENGINE_CORRECTIONS] = 8192, /* 29 */
     [ENGINE_TEXTS] = 131072,     /* 1 */
+    [ENGINE_ATTEMPTS] = 2048,    /* 84 */
 };
 
 unsigned engine_lists(uint32_t rules)
 {
-    return rules >= LEVEL_CORRECTIONS ? ENGINE_LISTS : ENGINE_DECISIONS;
+    return rules >= LEVEL_CORRECTIONS ? ENGINE_ATTEMPTS : ENGINE_DECISIONS;
 }
 
 static const struct cut *cut_of(const struct engine *engine, enum engine_list list)
@@ -44,6 +45,8 @@ static const struct cut *cut_of(const struct engine *engine, enum engine_list li
         return &engine->corrections.cut;
     case ENGINE_TEXTS:
         return &engine->corrections.text_cut;
+    case ENGINE_ATTEMPTS:
+        return &engine->attempts.cut;
     case ENGINE_LISTS:
         break;
     }
@@ -96,7 +99,11 @@ static enum status cut_corrections(struct engine *engine)
 
 enum status engine_cut(struct engine *engine)
 {
+    struct attempts *attempts = &engine->attempts;
     enum status status = cut_lists(engine);
+    if (status == STATUS_OK)
+        status =
+            cut_begin(&attempts->cut, attempts->list, sizeof attempts->list[0], 0, attempts->count);
     if (status == STATUS_OK)
         status = cut_corrections(engine);
     if (status != STATUS_OK)
@@ -322,6 +329,17 @@ static void put_correction(struct writer *writer, const void *element)
     put_u8(writer, (uint8_t)(corrected->kind | corrected->role << CORRECTED_ROLE_SHIFT));
 }
 
+static void put_attempt(struct writer *writer, const void *element)
+{
+    const struct attempt *attempt = element;
+    put_u64(writer, attempt->hlc);
+    put_u32(writer, attempt->player);
+    put_u32(writer, attempt->cost);
+    put_u16(writer, attempt->treasure);
+    put_u8(writer, attempt->kind);
+    answer_text_encode(&attempt->answer, writer);
+}
+
 static void put_element(const struct engine *engine, enum engine_list list, struct writer *writer,
                         uint32_t number)
 {
@@ -353,6 +371,9 @@ static void put_element(const struct engine *engine, enum engine_list list, stru
         return;
     case ENGINE_TEXTS:
         put_u8(writer, *(const uint8_t *)element);
+        return;
+    case ENGINE_ATTEMPTS:
+        put_attempt(writer, element);
         return;
     case ENGINE_LISTS:
         break;

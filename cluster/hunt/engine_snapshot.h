@@ -39,6 +39,11 @@
  *               LEVEL_ROLES, plus 16 times the author's role)
  *   text        one byte of the corrections' texts
  *
+ * From level 12, and without a length in the head, so that a range without any has no trace of
+ * them:
+ *
+ *   attempt     u64 hlc, u32 player, u32 cost, u16 treasure, u8 kind, text (answer_text_encode)
+ *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H
@@ -61,10 +66,11 @@ enum engine_list {
     ENGINE_DECISIONS, /* this and the following lists exist from LEVEL_CORRECTIONS */
     ENGINE_CORRECTIONS,
     ENGINE_TEXTS,
+    ENGINE_ATTEMPTS,
     ENGINE_LISTS,
 };
 
-/* Returns the number of lists in a snapshot at this level. */
+/* Returns the number of lists whose lengths a head of this level has. */
 unsigned engine_lists(uint32_t rules);
 
 /* ---- Writing. */
@@ -77,7 +83,7 @@ void engine_cut_end(struct engine *engine);
 /* Returns true if a copy ran out of memory, which invalidates all further output. */
 bool engine_cut_failed(const struct engine *engine);
 
-#define ENGINE_HEAD_BYTES (2 * 8 + ENGINE_LISTS * 4)
+#define ENGINE_HEAD_BYTES (2 * 8 + ENGINE_ATTEMPTS * 4)
 void engine_put_head(const struct engine *engine, struct writer *writer);
 
 /* These encode a hunt's current state. The size is 0 if the hunt is unknown. */

@@ -11,7 +11,8 @@ enum hunt_phase hunt_phase(const struct definition *definition, int64_t paused_a
     const int64_t end_ms = hunt_end_ms(definition);
     if (paused_at_ms < end_ms)
         return PHASE_PAUSED;
-    if (definition->has_opens_at && now_ms < definition->opens_at_ms)
+    if ((definition->lobby && now_ms < end_ms) ||
+        (definition->has_opens_at && now_ms < definition->opens_at_ms))
         return PHASE_SCHEDULED;
     if (!definition->has_closes_at || now_ms < definition->closes_at_ms)
         return PHASE_OPEN;

@@ -2,6 +2,8 @@
  *
  *   scheduled --opens_at--> open --closes_at--> late --late_ms--> ended
  *
+ * A hunt in its lobby is scheduled until it ends.
+ *
  * A pause that began before the end holds the hunt until it is resumed, whatever the time, because
  * the resume may extend it. A pause that began later has no effect.
  *

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/question.h"
 #include "cluster/hunt/treasure_codes.h"
 
 struct places_site {
@@ -23,7 +24,8 @@ struct places {
     int64_t widest;               /* the largest reach */
     int64_t *firsts;              /* the sites' first coordinates, packed for the search */
     uint32_t coded;               /* additional sites, one for each code */
-    uint64_t *codes;              /* the hashes of those codes */
+    uint32_t named;               /* and after those, one for each name */
+    uint64_t *hashes;             /* of those codes and names */
     struct places_site sites[];
 };
 
@@ -53,11 +55,30 @@ static void fill_buckets(struct places *places)
     CHECK(places->starts[BUCKETS] == count);
 }
 
+static uint16_t indexed_codes(const struct treasure *treasure)
+{
+    return question_needs_name(treasure) ? 0 : treasure_code_count(treasure);
+}
+
+static bool is_named(const struct definition *definition, const struct treasure *treasure)
+{
+    return question_needs_name(treasure) || treasure->tip_count > 0 || treasure->skip ||
+           (definition->keep_answers && treasure->answer_count > 0);
+}
+
+static uint32_t count_named(const struct definition *definition)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < definition->treasure_count; i++)
+        count += is_named(definition, &definition->treasures[i]);
+    return count;
+}
+
 static uint32_t count_coded(const struct definition *definition)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < definition->treasure_count; i++)
-        count += treasure_code_count(&definition->treasures[i]);
+        count += indexed_codes(&definition->treasures[i]);
     return count;
 }
 
@@ -72,7 +93,7 @@ static uint32_t count_uncoded(const struct definition *definition)
 /* Treasures without a code come first. */
 static void fill_sites(struct places *places, const struct definition *definition)
 {
-    uint32_t open = 0, coded = 0;
+    uint32_t open = 0, coded = 0, named = places->coded;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         const struct places_site site = {
@@ -80,9 +101,13 @@ static void fill_sites(struct places *places, const struct definition *definitio
             .reach = geo_reach(definition->plane, treasure->radius),
             .place = (uint16_t)i,
         };
-        for (uint16_t k = 0; k < treasure_code_count(treasure); k++) {
+        for (uint16_t k = 0; k < indexed_codes(treasure); k++) {
             places->sites[places->count + coded] = site;
-            places->codes[coded++] = code_hash(treasure_code(treasure, k));
+            places->hashes[coded++] = code_hash(treasure_code(treasure, k));
+        }
+        if (is_named(definition, treasure)) {
+            places->sites[places->count + named] = site;
+            places->hashes[named++] = action_name_hash(&treasure->id);
         }
         if (treasure_needs_code(treasure))
             continue;
@@ -96,14 +121,17 @@ struct places *places_new(const struct definition *definition)
 {
     CHECK(definition->treasure_count <= TREASURES_MAX);
     const uint32_t count = count_uncoded(definition), coded = count_coded(definition);
-    struct places *places = calloc(1, sizeof *places + (count + coded) * sizeof places->sites[0]);
+    const uint32_t named = count_named(definition);
+    struct places *places =
+        calloc(1, sizeof *places + (count + coded + named) * sizeof places->sites[0]);
     if (places == NULL)
         return NULL;
     places->coded = coded;
+    places->named = named;
     places->count = count;
     places->firsts = calloc(places->count + 1, sizeof places->firsts[0]);
-    places->codes = calloc(places->coded + 1, sizeof places->codes[0]);
-    if (places->firsts == NULL || places->codes == NULL) {
+    places->hashes = calloc(coded + named + 1, sizeof places->hashes[0]);
+    if (places->firsts == NULL || places->hashes == NULL) {
         places_free(places);
         return NULL;
     }
@@ -121,18 +149,21 @@ void places_free(struct places *places)
     if (places == NULL)
         return;
     free(places->firsts);
-    free(places->codes);
+    free(places->hashes);
     free(places);
 }
 
 /* Everything about one site that the index depends on. It has no padding. */
 struct places_key {
-    uint64_t code; /* its hash */
+    uint64_t code; /* its hash, or that of the name */
     int32_t x, y;
     uint32_t radius;
     uint16_t plane;
     uint16_t code_number; /* among the treasure's codes, from 1; 0: it has none */
 };
+
+/* A name's `code_number` is this plus its treasure's place. */
+#define KEY_NAMED 0x8000
 
 static void free_shared(void *places)
 {
@@ -141,7 +172,8 @@ static void free_shared(void *places)
 
 static const void *intern_key(struct intern_pool *pool, const struct definition *definition)
 {
-    const size_t all = (size_t)count_uncoded(definition) + count_coded(definition);
+    const size_t all =
+        (size_t)count_uncoded(definition) + count_coded(definition) + count_named(definition);
     struct places_key *keys = calloc(all + 1, sizeof *keys);
     if (keys == NULL)
         return NULL;
@@ -156,8 +188,13 @@ static const void *intern_key(struct intern_pool *pool, const struct definition 
         };
         if (!treasure_needs_code(treasure))
             keys[count++] = key;
-        while (key.code_number < treasure_code_count(treasure)) {
+        while (key.code_number < indexed_codes(treasure)) {
             key.code = code_hash(treasure_code(treasure, key.code_number++));
+            keys[count++] = key;
+        }
+        if (is_named(definition, treasure)) {
+            key.code = action_name_hash(&treasure->id);
+            key.code_number = (uint16_t)(KEY_NAMED + i);
             keys[count++] = key;
         }
     }
@@ -233,18 +270,35 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit)
     return false;
 }
 
-/* Always compares all hashes. A reach of 0 marks a treasure without a position. */
-bool places_coded(const struct places *places, const struct code *code, const struct spot *spot,
-                  struct places_hit *ret_hit)
+/* Returns NULL if none of `count` sites has the hash. Always compares all of them. */
+static const struct places_site *find_site(const struct places *places, uint32_t first,
+                                           uint32_t count, uint64_t hash)
 {
-    const uint64_t hash = code_hash(code);
-    uint32_t at = places->coded;
-    for (uint32_t i = 0; i < places->coded; i++)
-        at = places->codes[i] == hash ? i : at;
-    if (at == places->coded)
-        return false;
-    const struct places_site *site = &places->sites[places->count + at];
+    uint32_t at = count;
+    for (uint32_t i = 0; i < count; i++)
+        at = places->hashes[first + i] == hash ? i : at;
+    return at < count ? &places->sites[places->count + first + at] : NULL;
+}
+
+/* A reach of 0 marks a treasure without a position. */
+static bool hits(const struct places_site *site, const struct spot *spot,
+                 struct places_hit *ret_hit)
+{
     *ret_hit = (struct places_hit){.place = site->place};
     return site->reach == 0 ||
            (spot != NULL && geo_within(spot, &site->spot, site->reach, &ret_hit->square));
+}
+
+bool places_coded(const struct places *places, const struct code *code, const struct spot *spot,
+                  struct places_hit *ret_hit)
+{
+    const struct places_site *site = find_site(places, 0, places->coded, code_hash(code));
+    return site != NULL && hits(site, spot, ret_hit);
+}
+
+bool places_named(const struct places *places, uint64_t name, const struct spot *spot,
+                  bool anywhere, struct places_hit *ret_hit)
+{
+    const struct places_site *site = find_site(places, places->coded, places->named, name);
+    return site != NULL && (hits(site, spot, ret_hit) || anywhere);
 }

@@ -4,7 +4,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/list.h"
-#include "cluster/values/action.h"
 
 _Static_assert(sizeof(struct receipt) == 48, "a receipt is small and has no hidden padding");
 

@@ -13,6 +13,7 @@
 
 #include "cluster/base/cut.h"
 #include "cluster/base/share.h"
+#include "cluster/values/action.h"
 
 struct receipt {
     uint64_t hlc;
@@ -21,13 +22,28 @@ struct receipt {
     uint32_t content; /* hash of the action, to recognise a retry (window_content) */
     uint32_t points;
     uint32_t version;
-    uint32_t final_after; /* won, lost: epochs from the claim's to the one that settled it */
+    uint32_t final_after; /* won, lost: epochs from the claim's to the one that settled it;
+                           * found: enum how, plus RECEIPT_BY_GRANT */
     uint32_t next;        /* reference to the next lower seq; 0: none */
     uint16_t treasure;
     uint8_t outcome; /* enum outcome: found, pending, won or lost */
     uint8_t voided;  /* found, won: voided by a correction */
     uint32_t player; /* the owner's slot */
 };
+
+/* Marks the receipt of a grant, to which no action of the player belongs. */
+#define RECEIPT_BY_GRANT UINT32_C(4)
+
+static inline enum how receipt_how(const struct receipt *receipt)
+{
+    return receipt->outcome == OUTCOME_FOUND ? (enum how)(receipt->final_after & ~RECEIPT_BY_GRANT)
+                                             : HOW_CLAIMED;
+}
+
+static inline bool receipt_by_grant(const struct receipt *receipt)
+{
+    return receipt->outcome == OUTCOME_FOUND && (receipt->final_after & RECEIPT_BY_GRANT) != 0;
+}
 
 /* Receipts per block, and bits in a block's filter. */
 #define RECEIPTS_BLOCK UINT32_C(512)

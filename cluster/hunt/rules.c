@@ -6,6 +6,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/itinerary.h"
 #include "cluster/hunt/phase.h"
+#include "cluster/hunt/question.h"
 #include "cluster/values/levels.h"
 
 /* Client times and the times in a hunt file can overflow when converted to microseconds, so the
@@ -241,20 +242,37 @@ static struct rules_candidate candidate_of(const struct trial *trial, const stru
     };
 }
 
-/* `spot` is NULL for a claim without a position. */
+static struct itinerary itinerary_of(const struct trial *trial, struct holdings *ret_holdings)
+{
+    holdings_init(ret_holdings, trial->player, trial->receipts);
+    return (struct itinerary){
+        .definition = trial->hunt->definition,
+        .stations = trial->hunt->stations,
+        .player = &trial->action->player,
+        .holdings = ret_holdings,
+    };
+}
+
+/* Here and below, `spot` is NULL for a claim without a position. */
+static struct rules_candidate named_candidate(const struct trial *trial, const struct spot *spot)
+{
+    const struct action *claim = trial->action;
+    struct places_hit hit;
+    if (!places_named(trial->hunt->places, claim->treasure, spot, action_asks_for_help(claim),
+                      &hit))
+        return (struct rules_candidate){.class = CLASS_NONE};
+    struct holdings holdings;
+    struct itinerary itinerary = itinerary_of(trial, &holdings);
+    return candidate_of(trial, &hit, &itinerary);
+}
+
 static struct rules_candidate best_candidate(const struct trial *trial, const struct spot *spot)
 {
     const struct places *places = trial->hunt->places;
     const struct code *code = &trial->action->code;
     struct rules_candidate best = {.class = CLASS_NONE};
     struct holdings holdings;
-    holdings_init(&holdings, trial->player, trial->receipts);
-    struct itinerary itinerary = {
-        .definition = trial->hunt->definition,
-        .stations = trial->hunt->stations,
-        .player = &trial->action->player,
-        .holdings = &holdings,
-    };
+    struct itinerary itinerary = itinerary_of(trial, &holdings);
     struct places_hit hit;
     if (code_given(code))
         return places_coded(places, code, spot, &hit) ? candidate_of(trial, &hit, &itinerary)
@@ -277,10 +295,16 @@ static bool has_supply_left(const struct hunt_state *hunt, const struct places_h
 bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim)
 {
     const struct spot spot = geo_spot(hunt->definition->plane, claim->x, claim->y);
+    const struct spot *here = claim->placeless ? NULL : &spot;
     struct places_hit hit;
+    if (action_asks_for_help(claim))
+        return false;
+    if (claim->request == REQUEST_ANSWER &&
+        places_named(hunt->places, claim->treasure, here, false, &hit) &&
+        question_needs_name(&hunt->definition->treasures[hit.place]))
+        return has_supply_left(hunt, &hit);
     if (code_given(&claim->code))
-        return places_coded(hunt->places, &claim->code, claim->placeless ? NULL : &spot, &hit) &&
-               has_supply_left(hunt, &hit);
+        return places_coded(hunt->places, &claim->code, here, &hit) && has_supply_left(hunt, &hit);
     struct places_scan scan = places_around(hunt->places, &spot);
     while (places_next(&scan, &hit)) {
         if (has_supply_left(hunt, &hit))
@@ -319,8 +343,8 @@ static int64_t decay_start_us(const struct hunt_state *hunt, const struct treasu
     return decay_base_us(hunt, treasure, epoch_ms) + us_from_ms(treasure->decay_delay_ms);
 }
 
-uint32_t rules_points(const struct hunt_state *hunt, const struct treasure *treasure,
-                      uint32_t epoch_ms, uint64_t t_us)
+static uint32_t decayed_points(const struct hunt_state *hunt, const struct treasure *treasure,
+                               uint32_t epoch_ms, uint64_t t_us)
 {
     if (treasure->decay_per_ms == 0 || treasure->points <= treasure->decay_floor)
         return treasure->points;
@@ -335,6 +359,136 @@ uint32_t rules_points(const struct hunt_state *hunt, const struct treasure *trea
     return treasure->decay_floor;
 }
 
+uint32_t rules_value(const struct hunt_state *hunt, const struct treasure *treasure,
+                     uint32_t epoch_ms, uint64_t t_us, uint32_t costs)
+{
+    const uint32_t points = decayed_points(hunt, treasure, epoch_ms, t_us);
+    return points > costs ? points - costs : 0;
+}
+
+static struct attempts_made attempts_of(const struct trial *trial, const struct treasure *treasure,
+                                        const struct answer_text *answer)
+{
+    return trial->player->attempted
+               ? attempts_made(trial->attempts, trial->slot, treasure->number, answer)
+               : (struct attempts_made){0};
+}
+
+/* The rest of rule 7, and rules 8 and 9. */
+static void judge_candidate(const struct trial *trial, const struct rules_candidate *best,
+                            struct verdict *verdict)
+{
+    if (best->class == CLASS_NONE) {
+        verdict->outcome = OUTCOME_NOTHING;
+        return;
+    }
+    const struct treasure *treasure = &trial->hunt->definition->treasures[best->place];
+    verdict->treasure = treasure;
+    if (best->class == CLASS_ALREADY)
+        verdict->outcome = OUTCOME_ALREADY;
+    else if (best->class == CLASS_CLOSED)
+        verdict->outcome = OUTCOME_CLOSED;
+    else if (best->class == CLASS_SOLD_OUT)
+        verdict->outcome = OUTCOME_SOLD_OUT;
+    else if (is_tap(trial, treasure))
+        verdict->outcome = OUTCOME_TAP;
+    else {
+        const struct attempts_made made = attempts_of(trial, treasure, NULL);
+        verdict->outcome = treasure->supply > 0 ? OUTCOME_PENDING : OUTCOME_FOUND;
+        verdict->moves = !trial->action->placeless;
+        verdict->points = rules_value(trial->hunt, treasure, trial->epoch_ms, trial->t_us,
+                                      made.tip_costs + made.wrong_costs);
+    }
+}
+
+static void judge_tip(const struct trial *trial, const struct treasure *treasure,
+                      struct verdict *verdict)
+{
+    const uint32_t tip = trial->action->tip, taken = attempts_of(trial, treasure, NULL).tips;
+    if (tip > taken + 1 || tip > treasure->tip_count)
+        return;
+    verdict->treasure = treasure;
+    verdict->outcome = tip <= taken ? OUTCOME_ALREADY : OUTCOME_REVEALED;
+    if (tip <= taken)
+        return;
+    verdict->needs_row = true;
+    verdict->attempt = ATTEMPT_TIP;
+    verdict->tried = treasure->number;
+    verdict->cost = treasure->tips[taken].cost;
+}
+
+/* Rule 7 for a tip or a skip. */
+static void judge_help(const struct trial *trial, const struct rules_candidate *named,
+                       struct verdict *verdict)
+{
+    const struct treasure *treasure = &trial->hunt->definition->treasures[named->place];
+    const bool skips = trial->action->request == REQUEST_SKIP;
+    if (skips ? !treasure->skip : treasure->tip_count == 0)
+        return;
+    if (named->class != CLASS_FREE) {
+        judge_candidate(trial, named, verdict);
+    } else if (skips) {
+        verdict->outcome = OUTCOME_FOUND;
+        verdict->how = HOW_SKIPPED;
+        verdict->treasure = treasure;
+    } else {
+        judge_tip(trial, treasure, verdict);
+    }
+}
+
+/* Rule 7 for an answer to a question that the player can solve here and now. */
+static void judge_answer(const struct trial *trial, const struct rules_candidate *named,
+                         struct verdict *verdict)
+{
+    const struct definition *definition = trial->hunt->definition;
+    const struct treasure *treasure = &definition->treasures[named->place];
+    const struct answer_text *answer = &trial->action->answer;
+    const struct attempts_made made = attempts_of(trial, treasure, answer);
+    const uint32_t tries = question_tries(treasure);
+    const bool counts = tries > 0 || treasure->wrong_cost > 0;
+    const bool has_row = made.wrong < (tries > 0 ? tries : TRIES_MAX);
+    verdict->needs_row = counts && has_row;
+
+    const enum question_verdict judged = question_judge(treasure, trial->action);
+    if (judged == ANSWER_RIGHT)
+        judge_candidate(trial, named, verdict);
+    /* Different guesses can be cut to the same text, but different choices cannot. */
+    if (judged != ANSWER_WRONG || (made.repeated && (!answer->cut || treasure->choice_count > 0)))
+        return;
+    if (has_row && (counts || definition->keep_answers)) {
+        verdict->attempt = ATTEMPT_WRONG;
+        verdict->tried = treasure->number;
+        verdict->cost = treasure->wrong_cost;
+    }
+    if (verdict->needs_row || tries > 0)
+        verdict->treasure = treasure;
+    if (question_tries_left(treasure, made.wrong) == 1) {
+        verdict->outcome = OUTCOME_FOUND;
+        verdict->how = HOW_FAILED;
+        verdict->moves = !trial->action->placeless;
+    }
+}
+
+/* Returns false if the claim is an answer that its code decides, as if it had no name. */
+static bool judge_named(const struct trial *trial, const struct spot *spot, struct verdict *verdict)
+{
+    const struct rules_candidate named = named_candidate(trial, spot);
+    const bool asks = action_asks_for_help(trial->action);
+    verdict->outcome = OUTCOME_NOTHING;
+    if (named.class == CLASS_NONE)
+        return asks;
+    const struct treasure *treasure = &trial->hunt->definition->treasures[named.place];
+    if (asks)
+        judge_help(trial, &named, verdict);
+    else if (named.class == CLASS_FREE && treasure->answer_count > 0)
+        judge_answer(trial, &named, verdict);
+    else if (question_needs_name(treasure))
+        judge_candidate(trial, &named, verdict);
+    else
+        return false;
+    return true;
+}
+
 /* Rules 6 to 9. */
 static void judge_claim(const struct trial *trial, struct verdict *verdict)
 {
@@ -346,26 +500,10 @@ static void judge_claim(const struct trial *trial, struct verdict *verdict)
         return;
     }
     verdict->moves = here != NULL && definition->max_speed_misses;
-    const struct rules_candidate best = best_candidate(trial, here);
-    if (best.class == CLASS_NONE) {
-        verdict->outcome = OUTCOME_NOTHING;
+    if (trial->action->request != REQUEST_NONE && judge_named(trial, here, verdict))
         return;
-    }
-    const struct treasure *treasure = &definition->treasures[best.place];
-    verdict->treasure = treasure;
-    if (best.class == CLASS_ALREADY)
-        verdict->outcome = OUTCOME_ALREADY;
-    else if (best.class == CLASS_CLOSED)
-        verdict->outcome = OUTCOME_CLOSED;
-    else if (best.class == CLASS_SOLD_OUT)
-        verdict->outcome = OUTCOME_SOLD_OUT;
-    else if (is_tap(trial, treasure))
-        verdict->outcome = OUTCOME_TAP;
-    else {
-        verdict->outcome = treasure->supply > 0 ? OUTCOME_PENDING : OUTCOME_FOUND;
-        verdict->moves = here != NULL;
-        verdict->points = rules_points(trial->hunt, treasure, trial->epoch_ms, trial->t_us);
-    }
+    const struct rules_candidate best = best_candidate(trial, here);
+    judge_candidate(trial, &best, verdict);
 }
 
 void rules_judge(const struct trial *trial, struct verdict *ret_verdict)

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/hunt/attempts.h"
 #include "cluster/hunt/hunts.h"
 #include "cluster/hunt/players.h"
 #include "cluster/hunt/receipts.h"
@@ -18,6 +19,8 @@ struct trial {
     const struct player *player;   /* all zeros for a newcomer */
     const struct tap_set *taps;    /* the player's; all zeros for a newcomer */
     const struct receipts *receipts;
+    const struct attempts *attempts;
+    uint32_t slot; /* the player's, if they have attempts */
     const struct action *action;
     uint64_t t_us; /* the time of the action's hlc */
     uint32_t epoch_ms;
@@ -26,12 +29,19 @@ struct trial {
 
 struct verdict {
     enum outcome outcome;
-    const struct treasure *treasure; /* found, pending, tap, already, sold_out, closed; or NULL */
+    const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
     bool moves;                      /* the next speed check starts from this claim */
     bool took_token;                 /* a rate-limit token was taken */
     struct bucket bucket;            /* if `took_token`: the updated bucket */
     uint64_t pace_us;                /* the time used for the speed and rate checks */
+    uint8_t how;                     /* found: enum how */
+    /* Whether it needs space for an attempt. That does not depend on the answer, or a full list
+     * would make guesses free. Otherwise the attempt is stored only if there is space. */
+    bool needs_row;
+    uint8_t attempt; /* enum attempt_kind of the row to add */
+    uint16_t tried;  /* with `attempt`: the treasure's number */
+    uint32_t cost;   /* with `attempt` */
 };
 
 void rules_judge(const struct trial *trial, struct verdict *ret_verdict);
@@ -52,8 +62,9 @@ bool rules_in_window(const struct treasure *treasure, uint64_t t_us);
 /* Returns true if the treasure has a window that has ended by `t_us`. */
 bool rules_window_ended(const struct treasure *treasure, uint64_t t_us);
 
-/* Returns the points of a treasure of the active version at `t_us`. */
-uint32_t rules_points(const struct hunt_state *hunt, const struct treasure *treasure,
-                      uint32_t epoch_ms, uint64_t t_us);
+/* Returns the points of a treasure of the active version at `t_us`, less the costs of a player's
+ * attempts, and at least 0. */
+uint32_t rules_value(const struct hunt_state *hunt, const struct treasure *treasure,
+                     uint32_t epoch_ms, uint64_t t_us, uint32_t costs);
 
 #endif

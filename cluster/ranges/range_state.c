@@ -152,15 +152,16 @@ uint64_t range_state_stamp(const struct range_state *state, uint64_t stamp, uint
     return base;
 }
 
-/* Decodes a record's actions and returns their count, or 0 if they are malformed. Codes are invalid
- * below LEVEL_CODES, where older programs cannot decode them. */
+/* Decodes a record's actions and returns their count, or 0 if they are malformed. Codes and named
+ * claims are invalid below their levels, where older programs cannot decode them. */
 static uint32_t decode_actions(const struct record *record, uint32_t rules, struct action *actions)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     for (uint32_t i = 0; i < record->count; i++) {
         if (!action_decode(&actions[i], &reader) ||
-            (rules < LEVEL_CODES && code_given(&actions[i].code)))
+            (rules < LEVEL_CODES && code_given(&actions[i].code)) ||
+            (rules < LEVEL_QUESTIONS && actions[i].request != REQUEST_NONE))
             return 0;
     }
     return reader_done(&reader) ? record->count : 0;
@@ -459,6 +460,7 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_BAN:
     case RECORD_ADJUST:
     case RECORD_VOID:
+    case RECORD_GRANT:
         return apply_correction(state, position, record, applied);
     case RECORD_BARRIER:
         return STATUS_OK;

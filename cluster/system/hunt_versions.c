@@ -53,7 +53,7 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
 {
     for (uint32_t i = 0; i < hunt->version_count; i++) {
         const struct definition *definition = current(hunt, i, epoch);
-        if (definition != NULL && definition->has_opens_at && definition->opens_at_ms > now_ms)
+        if (definition != NULL && hunt_phase(definition, NOT_PAUSED, now_ms) == PHASE_SCHEDULED)
             return false;
     }
     return hunt_newest_active(hunt) != NULL;

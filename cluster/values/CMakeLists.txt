@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     action.c
+    answer_text.c
     code.c
     correction.c
     effects.c

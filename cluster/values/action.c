@@ -17,8 +17,11 @@
  *            form 2, reaction: to, 16 bytes; u8 length of the emoji; its bytes
  *            form 3, claim with a code: i32 x, i32 y, the code (code_encode)
  *            form 4, claim with a code and no position: the code
+ *            form 5, named claim: u64 treasure, u8 request; for a tip: u8 which; for an answer: u8
+ *                    placeless, else i32 x and i32 y, the code, the text (answer_text_encode)
  *
- * Forms 3 and 4 are valid from LEVEL_CODES, and are never written before.
+ * Forms 3 and 4 are valid from LEVEL_CODES and form 5 from LEVEL_QUESTIONS, and are never written
+ * before.
  *
  * Every replica decodes every action, so the fixed-size parts are taken from the reader in one call
  * rather than field by field. */
@@ -26,6 +29,11 @@
 #define CLAIM_BYTES    8
 #define FORM_CODE      3
 #define FORM_CODE_ONLY 4
+#define FORM_NAMED     5
+_Static_assert(HEADER_BYTES + 8 + 1 + 1 + CLAIM_BYTES + 1 + CODE_LENGTH_MAX + 1 +
+                       ANSWER_TEXT_BYTES_MAX <=
+                   ACTION_BYTES_MAX,
+               "an answer fits");
 _Static_assert(HEADER_BYTES + 16 + 1 + EMOJI_BYTES_MAX <= ACTION_BYTES_MAX, "a reaction fits");
 
 bool emoji_equal(const struct emoji *a, const struct emoji *b)
@@ -80,8 +88,25 @@ static uint64_t code_content(const struct action *action)
     return hash_chain(ACTION_CLAIM, bytes, sizeof bytes);
 }
 
+uint64_t action_name_hash(const struct name *treasure)
+{
+    return hash_bytes(treasure->text, strlen(treasure->text));
+}
+
+static uint64_t help_content(const struct action *action)
+{
+    uint8_t bytes[18];
+    store_u64(bytes, action->treasure);
+    store_u64(bytes + 8, (uint64_t)action->time_ms);
+    bytes[16] = action->request;
+    bytes[17] = action->tip;
+    return hash_chain(ACTION_CLAIM, bytes, sizeof bytes);
+}
+
 uint64_t action_content(const struct action *action)
 {
+    if (action_asks_for_help(action))
+        return help_content(action);
     if (action->kind == ACTION_CLAIM && code_given(&action->code))
         return code_content(action);
     if (action->kind == ACTION_CLAIM) {
@@ -102,15 +127,34 @@ uint64_t action_content(const struct action *action)
 
 static uint8_t form_of(const struct action *action)
 {
+    if (action->request != REQUEST_NONE)
+        return FORM_NAMED;
     if (action->kind != ACTION_CLAIM || !code_given(&action->code))
         return (uint8_t)action->kind;
     return action->placeless ? FORM_CODE_ONLY : FORM_CODE;
 }
 
+static void encode_named(const struct action *action, struct writer *writer)
+{
+    CHECK(action->kind == ACTION_CLAIM);
+    put_u64(writer, action->treasure);
+    put_u8(writer, action->request);
+    if (action->request == REQUEST_TIP)
+        put_u8(writer, action->tip);
+    if (action->request != REQUEST_ANSWER)
+        return;
+    put_u8(writer, action->placeless);
+    if (!action->placeless) {
+        put_i32(writer, action->x);
+        put_i32(writer, action->y);
+    }
+    code_encode(&action->code, writer);
+    answer_text_encode(&action->answer, writer);
+}
+
 void action_encode(const struct action *action, struct writer *writer)
 {
     CHECK(action->kind == ACTION_CLAIM || action->kind == ACTION_REACTION);
-    CHECK(action->emoji.length <= EMOJI_BYTES_MAX);
     const uint8_t form = form_of(action);
     uint8_t bytes[HEADER_BYTES + CLAIM_BYTES];
     bytes[0] = form;
@@ -118,7 +162,7 @@ void action_encode(const struct action *action, struct writer *writer)
     store_u32(bytes + 3, action->seq);
     memcpy(bytes + 7, action->player.bytes, 16);
     store_u64(bytes + 23, (uint64_t)action->time_ms);
-    if (action->kind == ACTION_CLAIM) {
+    if (action->kind == ACTION_CLAIM && form != FORM_NAMED) {
         store_u32(bytes + HEADER_BYTES, (uint32_t)action->x);
         store_u32(bytes + HEADER_BYTES + 4, (uint32_t)action->y);
         put_bytes(writer, bytes, HEADER_BYTES + (form != FORM_CODE_ONLY ? CLAIM_BYTES : 0));
@@ -127,6 +171,11 @@ void action_encode(const struct action *action, struct writer *writer)
         return;
     }
     put_bytes(writer, bytes, HEADER_BYTES);
+    if (form == FORM_NAMED) {
+        encode_named(action, writer);
+        return;
+    }
+    CHECK(action->emoji.length <= EMOJI_BYTES_MAX);
     put_bytes(writer, action->to.bytes, sizeof action->to.bytes);
     put_counted(writer, action->emoji.text, action->emoji.length);
 }
@@ -167,6 +216,31 @@ static bool decode_reaction(struct action *action, struct reader *reader)
     return emoji_decode(&action->emoji, reader);
 }
 
+static bool decode_answer(struct action *action, struct reader *reader)
+{
+    const uint8_t placeless = take_u8(reader);
+    action->placeless = placeless != 0;
+    if (!action->placeless) {
+        action->x = take_i32(reader);
+        action->y = take_i32(reader);
+    }
+    return placeless <= 1 && action->x >= -COORDINATE_MAX && action->y >= -COORDINATE_MAX &&
+           code_decode(&action->code, reader) && answer_text_decode(&action->answer, reader);
+}
+
+static bool decode_named(struct action *action, struct reader *reader)
+{
+    action->treasure = take_u64(reader);
+    action->request = take_u8(reader);
+    if (action->request == REQUEST_ANSWER)
+        return decode_answer(action, reader);
+    action->placeless = true;
+    if (action->request != REQUEST_TIP)
+        return action->request == REQUEST_SKIP;
+    action->tip = take_u8(reader);
+    return action->tip >= 1 && action->tip <= TIPS_MAX;
+}
+
 /* The forms that end with a text can fail half-way, so they are decoded into a copy. */
 static bool decode_with_text(struct action *action, const uint8_t *header, struct reader *reader)
 {
@@ -177,6 +251,8 @@ static bool decode_with_text(struct action *action, const uint8_t *header, struc
         valid = decode_claim(&decoded, header, reader) && code_decode(&decoded.code, reader);
     else if (header[0] == FORM_CODE_ONLY)
         valid = code_decode(&decoded.code, reader);
+    else if (header[0] == FORM_NAMED)
+        valid = decode_named(&decoded, reader);
     else if (header[0] == ACTION_REACTION)
         valid = decode_reaction(&decoded, reader);
     if (valid)
@@ -220,9 +296,18 @@ const char *outcome_name(enum outcome outcome)
         [OUTCOME_CONFLICT] = "conflict",
         [OUTCOME_FULL] = "full",
         [OUTCOME_UNAVAILABLE] = "unavailable",
+        [OUTCOME_REVEALED] = "revealed",
     };
     CHECK(outcome < OUTCOME_COUNT);
     return names[outcome];
+}
+
+const char *how_name(enum how how)
+{
+    static const char *const names[HOW_COUNT] = {
+        [HOW_SKIPPED] = "skipped", [HOW_FAILED] = "failed", [HOW_GRANTED] = "granted"};
+    CHECK(how < HOW_COUNT);
+    return names[how];
 }
 
 bool outcome_accepted(enum outcome outcome)

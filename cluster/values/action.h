@@ -9,6 +9,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/ids.h"
+#include "cluster/values/answer_text.h"
 #include "cluster/values/code.h"
 
 enum action_kind {
@@ -32,6 +33,14 @@ int emoji_compare(const struct emoji *a, const struct emoji *b);
 /* Reads a u8 length and the bytes. Returns false if they are empty, too long or contain a zero. */
 bool emoji_decode(struct emoji *emoji, struct reader *reader);
 
+/* What a claim asks of the treasure that it names. The values are stored and are never reused. */
+enum claim_request {
+    REQUEST_NONE = 0,   /* it names none */
+    REQUEST_ANSWER = 1, /* with the answer's code and text, and perhaps a position */
+    REQUEST_SKIP = 2,   /* this and a tip are `placeless`, and have no code */
+    REQUEST_TIP = 3,
+};
+
 struct action {
     enum action_kind kind;
     uint16_t hunt;       /* the hunt's number in this cluster */
@@ -44,15 +53,34 @@ struct action {
     /* Claims. Flat hunts: units; geo hunts: longitude, latitude in 1e-7 degrees. */
     int32_t x, y;
     struct code code; /* the submitted code; requires LEVEL_CODES */
-    bool placeless;   /* a code without a position; x and y are 0 */
+    bool placeless;   /* it has no position; x and y are 0 */
+    uint8_t request;  /* enum claim_request; requires LEVEL_QUESTIONS */
+    uint8_t tip;      /* REQUEST_TIP: from 1 to TIPS_MAX */
 
-    /* Reactions. */
-    struct player_id to;
-    struct emoji emoji;
+    union {
+        struct {                       /* claims with a request */
+            uint64_t treasure;         /* action_name_hash() of its id */
+            struct answer_text answer; /* REQUEST_ANSWER */
+        };
+        struct { /* reactions */
+            struct player_id to;
+            struct emoji emoji;
+        };
+    };
 };
 
+/* Returns the hash by which a claim names a treasure. It must never change. */
+uint64_t action_name_hash(const struct name *treasure);
+
+/* Returns true for a tip or a skip. */
+static inline bool action_asks_for_help(const struct action *action)
+{
+    return action->request > REQUEST_ANSWER;
+}
+
 /* Hashes the fields that distinguish a retry from a conflicting use of the same (player, seq):
- * kind, client time, and either position and code or recipient and emoji. */
+ * kind, client time, and either position and code, treasure and request, or recipient and emoji. An
+ * answer counts by its code alone, so its retry is recognised across the rise in level. */
 uint64_t action_content(const struct action *action);
 
 /* Writes the canonical encoding used in log records, which includes the hunt. */
@@ -61,7 +89,7 @@ void action_encode(const struct action *action, struct writer *writer);
 /* Returns false and fails the reader if the action is invalid. */
 bool action_decode(struct action *action, struct reader *reader);
 
-#define ACTION_BYTES_MAX 80
+#define ACTION_BYTES_MAX 144
 
 /* The values match the public schema and are never reused. */
 enum outcome {
@@ -87,8 +115,21 @@ enum outcome {
     OUTCOME_CONFLICT = 19,
     OUTCOME_FULL = 20,
     OUTCOME_UNAVAILABLE = 21,
+    OUTCOME_REVEALED = 22,
     OUTCOME_COUNT,
 };
+
+/* How a player came to hold a treasure that is `found`. The values match the public schema. */
+enum how {
+    HOW_CLAIMED = 0,
+    HOW_SKIPPED = 1, /* this and a failure are worth no points */
+    HOW_FAILED = 2,  /* the last try was wrong */
+    HOW_GRANTED = 3, /* by the organiser */
+    HOW_COUNT,
+};
+
+/* Returns "skipped", ...; NULL for HOW_CLAIMED. */
+const char *how_name(enum how how);
 
 /* Returns the name used in JSON: "found", "sold_out", ... */
 const char *outcome_name(enum outcome outcome);

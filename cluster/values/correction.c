@@ -50,6 +50,8 @@ static enum record_kind record_kind_of(enum correction_kind kind)
         return RECORD_ADJUST;
     case CORRECTION_VOID:
         return RECORD_VOID;
+    case CORRECTION_GRANT:
+        return RECORD_GRANT;
     case CORRECTION_KINDS:
         break;
     }
@@ -63,8 +65,8 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     const bool undone = kind == CORRECTION_UNBAN || kind == CORRECTION_WITHDRAW;
     struct writer writer;
     writer_init(&writer, body, CORRECTION_BODY_BYTES_MAX);
-    put_flag(&writer, undone, &correction->reason);
-    if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW)
+    put_flag(&writer, kind == CORRECTION_GRANT ? correction->skip : undone, &correction->reason);
+    if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW || kind == CORRECTION_GRANT)
         put_string(&writer, correction->key.text);
     if (kind == CORRECTION_ADJUST)
         put_i32(&writer, correction->points);
@@ -110,6 +112,10 @@ static bool take_change(struct reader *reader, enum record_kind kind, struct cor
         correction->kind = CORRECTION_VOID;
         correction->seq = take_u32(reader);
         return !undone && correction->seq >= SEQ_MIN;
+    case RECORD_GRANT:
+        correction->kind = CORRECTION_GRANT;
+        correction->skip = undone;
+        return name_decode(&correction->key, reader);
     default:
         return false;
     }

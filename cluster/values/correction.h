@@ -1,12 +1,13 @@
 /* cluster/values/correction.h -- Manual corrections: the organiser bans a player, adjusts their
- * score or voids one of their claims. Each is a record in the player's range, and requires
- * LEVEL_CORRECTIONS.
+ * score, voids one of their claims or grants them a treasure. Each is a record in the player's
+ * range, and requires LEVEL_CORRECTIONS; a grant requires LEVEL_GRANTS.
  *
  * The body of the record (little-endian):
  *
- *   u8 undo flag, 0 or 1; from LEVEL_ROLES, plus twice the author's role
+ *   u8 undo flag (GRANT: skip), 0 or 1; from LEVEL_ROLES, plus twice the author's role
  *   ADJUST: u8 length, key; then i32 points, unless the undo flag is set
  *   VOID: u32 seq
+ *   GRANT: u8 length, the treasure's id
  *   u8 length, reason, u8 length, by
  *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 places */
 #ifndef CAIRN_CLUSTER_VALUES_CORRECTION_H
@@ -30,6 +31,7 @@ enum correction_kind {
     CORRECTION_ADJUST = 3,
     CORRECTION_WITHDRAW = 4, /* undoes an ADJUST */
     CORRECTION_VOID = 5,
+    CORRECTION_GRANT = 6,
     CORRECTION_KINDS,
 };
 
@@ -65,7 +67,8 @@ struct correction {
     struct player_id player;
     uint32_t seq;    /* VOID: of the claim */
     int32_t points;  /* ADJUST: -ADJUSTMENT_MAX to ADJUSTMENT_MAX */
-    struct name key; /* ADJUST, WITHDRAW */
+    struct name key; /* ADJUST, WITHDRAW; GRANT: the treasure's id */
+    bool skip;       /* GRANT: as skipped, for no points */
     struct reason reason;
     bool limited;    /* UNBAN: the player needs a place; set by the range's leader */
     uint32_t places; /* with `limited`: the range's join quota */

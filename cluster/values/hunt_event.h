@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "cluster/base/ids.h"
+#include "cluster/values/action.h"
 #include "cluster/values/correction.h"
 
 /* The values are sent between nodes and are never reused. */
@@ -59,6 +60,7 @@ struct hunt_event {
     uint32_t seq;
     uint16_t treasure;
     uint32_t version; /* FOUND, PENDING: of the definition */
+    enum how how;     /* FOUND */
     /* WON. */
     uint32_t place; /* from 1 */
     uint32_t uncertainty_us;

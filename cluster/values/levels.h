@@ -87,5 +87,8 @@
 #define LEVEL_USAGE           12 /* ranges report what each hunt uses */
 #define LEVEL_LATE_JOINS      12 /* a player's claims cannot predate their join */
 #define LEVEL_OWN_NAMES       12 /* ranges record which names the players chose themselves */
+#define LEVEL_QUESTIONS       12 /* named claims; kinds of question, tips, skips, wrong answers */
+#define LEVEL_GRANTS          12 /* the organiser counts a treasure as found, or skips it */
+#define LEVEL_OPEN_JOIN       12 /* `join.open`, `lobby`, `voucher` */
 
 #endif

@@ -61,6 +61,7 @@ enum record_kind {
     RECORD_DROP = 45,      /* hunt, its tombstone's version; no range judges it from `epoch` on */
     RECORD_RETURN = 49,    /* LEVEL_RETURNED_PLACES; hunt; body: u32 for engine_return_places() */
     RECORD_OWN_ENTER = 53, /* LEVEL_OWN_NAMES; an ENTER that the player requested */
+    RECORD_GRANT = 51,     /* LEVEL_GRANTS; a correction that gives the player a treasure */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */

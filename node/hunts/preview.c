@@ -214,7 +214,9 @@ static void describe(const struct preview *preview, const uint16_t *places, uint
         const struct treasure *treasure = &preview->unlimited.treasures[places[i]];
         const uint32_t needed = treasure->unlock_reactions;
         list[i] = (struct open_treasure){
-            .points = engine_points(preview->engine, HUNT, places[i], preview->moment.hlc),
+            .points = engine_offer(preview->engine, HUNT, &preview->player, places[i],
+                                   preview->moment.hlc)
+                          .points,
             .supply_left = engine_left(preview->engine, HUNT, treasure->number),
             .reactions_missing = needed > received ? needed - received : 0,
         };

@@ -115,6 +115,7 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
 /* Describes those treasures, in the turn's arena. */
 static struct open_treasure *describe_open(struct cluster *cluster,
                                            const struct range_replica *local,
+                                           const struct player_id *player,
                                            const struct open_places *places)
 {
     const struct engine *engine = range_state_engine(local->state);
@@ -125,7 +126,7 @@ static struct open_treasure *describe_open(struct cluster *cluster,
         const struct treasure *treasure = &places->definition->treasures[place];
         const uint32_t needed = treasure->unlock_reactions;
         list[i] = (struct open_treasure){
-            .points = engine_points(engine, places->hunt, place, places->hlc),
+            .points = engine_offer(engine, places->hunt, player, place, places->hlc).points,
             .supply_left = engine_left(engine, places->hunt, treasure->number),
             .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
         };
@@ -161,10 +162,10 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
                                  .reactions = page->reactions,
                                  .list = page->open,
                                  .count = page->open_count};
-    player->open = describe_open(cluster, local, &places);
+    player->open = describe_open(cluster, local, &query->player, &places);
     places.list = page->locked;
     places.count = page->locked_count;
-    player->locked = describe_open(cluster, local, &places);
+    player->locked = describe_open(cluster, local, &query->player, &places);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);

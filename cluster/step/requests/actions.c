@@ -177,13 +177,29 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
     return true;
 }
 
+/* Returns true if the action may be neither proposed nor forwarded at the cluster's level. */
+static bool is_too_new(const struct cluster *cluster, const struct action *action)
+{
+    if (action_asks_for_help(action))
+        return cluster_level(cluster) < LEVEL_QUESTIONS;
+    return code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES;
+}
+
+/* Below LEVEL_QUESTIONS, an answer is only its code. */
+static struct action at_level(const struct cluster *cluster, const struct action *action)
+{
+    struct action copy = *action;
+    if (copy.request == REQUEST_ANSWER && cluster_level(cluster) < LEVEL_QUESTIONS)
+        copy.request = REQUEST_NONE;
+    return copy;
+}
+
 enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
                                     struct origin origin, struct result *ret_refusal)
 {
     if (cluster_settings(cluster) == NULL)
         return TAKEN_ELSEWHERE;
-    /* Below that level a code may be neither proposed nor forwarded. */
-    if (code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES) {
+    if (is_too_new(cluster, action)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
     }
@@ -218,7 +234,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
     }
-    struct action logged = *action;
+    struct action logged = at_level(cluster, action);
     spell_emoji(local, &logged);
     if (batch->count == 0) {
         batch->term = group_term(local->replica.group);
@@ -243,9 +259,11 @@ static void take(struct cluster *cluster, const struct action *action, struct or
     if (taken == TAKEN)
         return;
     if (taken == TAKEN_ELSEWHERE) {
-        if (may_forward(cluster) &&
-            forward_take(cluster, range_of(cluster, action), action, origin))
-            return;
+        if (may_forward(cluster)) {
+            const struct action sent = at_level(cluster, action);
+            if (forward_take(cluster, range_of(cluster, action), &sent, origin))
+                return;
+        }
         refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
     }
     actions_reply(cluster, origin, &refusal);

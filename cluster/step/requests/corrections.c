@@ -133,7 +133,8 @@ static enum status admit(const struct cluster *cluster, const struct range_repli
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = led_replica(cluster, event->correct.correction);
-    if (cluster_level(cluster) < LEVEL_CORRECTIONS || local == NULL) {
+    const bool grants = event->correct.correction->kind == CORRECTION_GRANT;
+    if (cluster_level(cluster) < (grants ? LEVEL_GRANTS : LEVEL_CORRECTIONS) || local == NULL) {
         query_reject(cluster, event->correct.token,
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;

@@ -1,0 +1,66 @@
+/* cluster/hunt/attempts.h -- The tips that a range's players have taken, and their wrong answers.
+ *
+ * A growing array (list.h) in log order, with an index by player and treasure. A player's record
+ * holds only a flag, so a hunt without attempts costs nothing. Rows last as long as their hunt. */
+#ifndef CAIRN_CLUSTER_HUNT_ATTEMPTS_H
+#define CAIRN_CLUSTER_HUNT_ATTEMPTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/cut.h"
+#include "cluster/base/share.h"
+#include "cluster/base/status.h"
+#include "cluster/base/table.h"
+#include "cluster/values/answer_text.h"
+
+/* The values are stored in snapshots and are never reused. */
+enum attempt_kind {
+    ATTEMPT_NONE = 0,
+    ATTEMPT_TIP = 1,   /* at most TIPS_MAX per player and treasure */
+    ATTEMPT_WRONG = 2, /* at most TRIES_MAX */
+};
+
+struct attempt {
+    uint64_t hlc;
+    uint32_t player; /* slot in the player array */
+    uint32_t cost;   /* in points, as of the version that was active */
+    uint16_t treasure;
+    uint8_t kind;              /* enum attempt_kind */
+    struct answer_text answer; /* WRONG; empty after an erasure */
+};
+
+struct attempts {
+    struct attempt *list;
+    uint32_t count, capacity, allocated;
+    struct share_tally by_hunt;
+    struct table index;
+    struct cut cut; /* while a snapshot is being taken */
+};
+
+/* `players` is the range's player capacity. May return STATUS_NO_MEMORY. */
+MUST_USE enum status attempts_init(struct attempts *attempts, uint32_t players);
+void attempts_fini(struct attempts *attempts);
+
+void attempts_raise_capacity(struct attempts *attempts, uint32_t players);
+
+/* Returns true if the share rule (base/share.h) gives the hunt another row. Rows that no rule
+ * `needs` may fill only half of the capacity. */
+bool attempts_admit(const struct attempts *attempts, uint16_t hunt, bool needs);
+
+/* Adds a copy. The array must not be full. */
+void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint16_t hunt);
+
+/* The sum of a player's rows for one treasure. */
+struct attempts_made {
+    uint32_t tips, wrong;
+    uint32_t tip_costs, wrong_costs;
+    bool repeated; /* one of the wrong answers equals `answer`, which may be NULL */
+};
+struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,
+                                   uint16_t treasure, const struct answer_text *answer);
+
+/* Empties the texts of a player's rows for one treasure. Their costs stay. */
+void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure);
+
+#endif

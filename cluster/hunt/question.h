@@ -1,0 +1,44 @@
+/* cluster/hunt/question.h -- A treasure's question: the verdict on a typed answer or a choice, and
+ * the tries that a player has. */
+#ifndef CAIRN_CLUSTER_HUNT_QUESTION_H
+#define CAIRN_CLUSTER_HUNT_QUESTION_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/hunt/definition.h"
+#include "cluster/values/action.h"
+
+/* Returns true if only a named claim can answer the question. A code must not, because a client
+ * could compute the code of each guess, and try them all for free. */
+static inline bool question_needs_name(const struct treasure *treasure)
+{
+    return treasure->match != MATCH_TEXT || treasure->choice_count > 0 || treasure->tries > 0 ||
+           treasure->wrong_cost > 0;
+}
+
+/* Returns the number of tries; 0: unlimited. */
+static inline uint32_t question_tries(const struct treasure *treasure)
+{
+    const bool single = treasure->choice_count > 0 && treasure->wrong_cost == 0;
+    return treasure->tries > 0 ? treasure->tries : single;
+}
+
+/* The same, after `wrong` wrong answers. An open question always has one left, also after a void or
+ * an edit. */
+static inline uint32_t question_tries_left(const struct treasure *treasure, uint32_t wrong)
+{
+    const uint32_t tries = question_tries(treasure);
+    return wrong < tries ? tries - wrong : tries > 0;
+}
+
+enum question_verdict {
+    ANSWER_RIGHT,
+    ANSWER_WRONG,
+    ANSWER_NO_CHOICE, /* from an old page, or queued before an edit: it costs nothing */
+};
+
+/* The claim must be a REQUEST_ANSWER that names the treasure. */
+enum question_verdict question_judge(const struct treasure *treasure, const struct action *claim);
+
+#endif
