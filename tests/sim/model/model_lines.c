@@ -8,7 +8,7 @@
 
 static bool choose(struct chooser *chooser, bool computed, bool close)
 {
-    if (!close || chooser->used == CHOICES_MAX)
+    if (!close || chooser->used == BORDERLINE_MAX)
         return computed;
     return computed != ((chooser->bits >> chooser->used++ & 1) != 0);
 }

@@ -7,7 +7,7 @@
 #include "tests/sim/model/model_state.h"
 
 /* Most borderline decisions per action. Further ones are taken as computed. */
-#define CHOICES_MAX 8
+#define BORDERLINE_MAX 8
 
 /* Inverts the n-th borderline decision if bit n is set. */
 struct chooser {
