@@ -1,27 +1,16 @@
 /** The first screen of a new hunt, and importing places in the editor. */
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
 import { inviteOrganiser, join, scoreIs, sendCode, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { zip } from "./harness/workbook.js";
 
 const RANDOM_ID = /^[a-z0-9]{8}$/;
 const PLACE = { at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10 };
 const KML = `<kml><Placemark><name>oak</name><description>By the gate</description>
 <Point><coordinates>13.41,52.51</coordinates></Point></Placemark></kml>`;
-
-/** Packs the files, which are pairs of a name and a Buffer or text, with another program than the page. */
-function zip(files) {
-  const script = `import io, json, sys, zipfile
-out = io.BytesIO()
-with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-    for name, content in json.load(sys.stdin): archive.writestr(name, bytes.fromhex(content))
-sys.stdout.buffer.write(out.getvalue())`;
-  const input = JSON.stringify(files.map(([name, content]) => [name, Buffer.from(content).toString("hex")]));
-  return execFileSync("python3", ["-c", script], { input, maxBuffer: 1 << 24 });
-}
 
 function draftOf(page, condition = () => true) {
   const read = () =>
