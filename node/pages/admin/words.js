@@ -1,7 +1,7 @@
 /** The texts of /admin, and its formats for numbers, times and treasures. */
 import { organiserOf } from "./session.js";
-import { titleOf } from "../shared/names.js";
-import { count, language, wordsOf } from "../shared/words.js";
+import { stationTitle } from "../shared/names.js";
+import { count, formatTime, language, timeOf, wordsOf } from "../shared/words.js";
 
 /** @type {typeof import("./words/admin-en.js").default} */
 export const w = wordsOf("admin");
@@ -9,18 +9,10 @@ export const w = wordsOf("admin");
 export const number = (/** @type {number | string} */ value) => count(Number(value));
 
 /** To the second: two phones are told apart by it. */
-export const clock = (/** @type {number} */ time) => new Date(time).toLocaleTimeString(language, { hourCycle: "h23" });
+export const clock = (/** @type {number} */ time) => formatTime(time, { timeStyle: "medium" });
 
 /** A time of today needs no date. */
-export function moment(/** @type {number | string} */ time) {
-  const date = new Date(time);
-  const today = date.toDateString() === new Date().toDateString();
-  return date.toLocaleString(language, {
-    dateStyle: today ? undefined : "medium",
-    timeStyle: "short",
-    hourCycle: "h23",
-  });
-}
+export const moment = (/** @type {number | string} */ time) => timeOf(time);
 
 /** How long ago that was, in the largest unit that fits. */
 export function age(/** @type {number} */ time) {
@@ -36,8 +28,10 @@ export function age(/** @type {number} */ time) {
  * Players know a treasure by its title; the hunt file and cairnctl know it by its id, which an organiser never sees.
  * @param {string} id
  * @param {string} [title]
+ * @param {Parameters<typeof stationTitle>[2]} [definition]
  */
-export const treasureName = (id, title) => (title ? (organiserOf() ? title : `${title} (${id})`) : titleOf(id));
+export const treasureName = (id, title, definition) =>
+  title && !organiserOf() ? `${title} (${id})` : stationTitle(id, title, definition);
 
 /** @param {{ type: string, treasure?: string, title?: string, reason?: string }} event */
 export const whatHappened = ({ type, treasure, title, reason }) =>

@@ -5,7 +5,7 @@ import { ask } from "../shared/cluster.js";
 import { Languages } from "../shared/languages.js";
 import { titleOf } from "../shared/names.js";
 import { phaseOf } from "../shared/hunt-model.js";
-import { language, loadWords, wordsOf } from "../shared/words.js";
+import { formatTime, loadWords, wordsOf } from "../shared/words.js";
 
 /** @typedef {import("../shared/hunt-model.js").Hunt} Hunt */
 
@@ -15,12 +15,8 @@ const w = wordsOf("index");
 /** @param {Hunt} hunt */
 function stateOf(hunt) {
   const phase = phaseOf(hunt, Date.now());
-  const opens = new Date(hunt.opens_at_ms ?? 0).toLocaleString(language, {
-    dateStyle: "full",
-    timeStyle: "short",
-    hourCycle: "h23",
-  });
-  return phase === "early" ? w.opens(opens) : w.phases[phase];
+  if (phase !== "early") return w.phases[phase];
+  return hunt.opens_at_ms ? w.opens(formatTime(hunt.opens_at_ms, { dateStyle: "full", timeStyle: "short" })) : w.lobby;
 }
 
 /** @param {{ hunt: Hunt }} props */

@@ -12,6 +12,8 @@
  * @property {string} [first_epoch] Of this run. Not in the list.
  * @property {true} [join] Players let themselves in.
  * @property {true} [join_closed]
+ * @property {string} [join_code] Present if anyone may join.
+ * @property {true} [lobby] It waits for the organiser to start it, and has no `opens_at_ms`.
  * @property {false} [listed]
  * @property {number} [paused_since_ms]
  * @property {string} [message]
@@ -87,6 +89,7 @@ const endOf = (/** @type {Hunt} */ { closes_at_ms = Infinity, late_ms = 0 }) => 
  */
 export function phaseOf(hunt, now) {
   if (hunt.play === "paused" && (hunt.paused_since_ms ?? 0) < endOf(hunt)) return "paused";
+  if (hunt.lobby && now < endOf(hunt)) return "early";
   if (now >= (hunt.closes_at_ms ?? Infinity)) return "over";
   return hunt.opens_at_ms && now < hunt.opens_at_ms ? "early" : "open";
 }

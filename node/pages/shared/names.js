@@ -1,4 +1,9 @@
 /** What players and treasures are called, where others read it. */
+import { language } from "./words.js";
+
+/** An id that the editor has generated (admin/tree.js). It means nothing to a reader. */
+const GENERATED_ID = /^[cdfghjkmnprtwxz34679]{8}$/;
+const STATION = { en: "Station", de: "Station", fr: "Étape", es: "Estación" };
 
 /**
  * Of all that stand on one page. Names are not unique: equal ones get the first digits of their players' ids.
@@ -25,4 +30,20 @@ export function namesOf(players) {
 export function titleOf(id) {
   const text = id.replaceAll("-", " ");
   return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/**
+ * A station's name: its title, also if it was removed from the hunt, else "Station 3", or a readable id in words.
+ *
+ * @param {string} id
+ * @param {string} [title] if a response has one
+ * @param {{ treasures?: { id: string, title?: string }[], retired?: { id: string, title?: string }[] }} [definition]
+ *   without it, a station has no number
+ */
+export function stationTitle(id, title, { treasures = [], retired = [] } = {}) {
+  const at = treasures.findIndex((one) => one.id === id);
+  const given = title || (treasures[at] ?? retired.find((one) => one.id === id))?.title;
+  if (given) return given;
+  if (!GENERATED_ID.test(id)) return titleOf(id);
+  return at < 0 ? STATION[language] : `${STATION[language]} ${at + 1}`;
 }

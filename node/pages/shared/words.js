@@ -138,6 +138,28 @@ export function count(number) {
 }
 
 /**
+ * A date or a time. A date has words, which must be in the page's language; its order follows the reader's region.
+ *
+ * @param {number | string} time
+ * @param {Intl.DateTimeFormatOptions} options
+ */
+export function formatTime(time, options) {
+  const tag = locale.startsWith(language) ? locale : language;
+  return new Date(time).toLocaleString(tag === "en" ? "en-GB" : tag, options);
+}
+
+/**
+ * A time of day, with its date unless that is the date of `today`.
+ *
+ * @param {number | string} time
+ * @param {number} [today]
+ */
+export function timeOf(time, today = Date.now()) {
+  const isToday = new Date(time).toDateString() === new Date(today).toDateString();
+  return formatTime(time, { timeStyle: "short", dateStyle: isToday ? undefined : "medium" });
+}
+
+/**
  * The form that goes with a number. In French, 0 takes the singular.
  *
  * @param {number} number

@@ -24,6 +24,7 @@ for (const row of table.match(/^[^#\n].*/gm)) {
   const cells = row.split(/ +/);
   const [opens_at_ms, closes_at_ms, late_ms, paused_since_ms] = cells.map((cell) => Number(cell) || undefined);
   const hunt = { opens_at_ms, closes_at_ms, late_ms, paused_since_ms, play: paused_since_ms ? "paused" : "open" };
+  if (cells[0] === "L") hunt.lobby = true;
   const letters = { early: "s", open: "o", paused: "p", over: "e" };
   const letter = (now) => (state.isLate(hunt, now) ? "l" : letters[state.phaseOf(hunt, now)]);
   assert.equal([9, 10, 19, 20, 24, 25, 99].map(letter).join(""), cells[4], row);

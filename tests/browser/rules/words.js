@@ -7,7 +7,9 @@ const PAGES = new URL("../../../node/pages/", import.meta.url);
 
 Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
 globalThis.document = { documentElement: {} };
-const { chooseLanguage, counted, LANGUAGES } = await import(new URL("shared/words.js", PAGES));
+const { chooseLanguage, counted, LANGUAGES, timeOf } = await import(new URL("shared/words.js", PAGES));
+const { stationTitle } = await import(new URL("shared/names.js", PAGES));
+const { randomId } = await import(new URL("admin/tree.js", PAGES));
 
 const files = readdirSync(PAGES, { recursive: true }).filter((file) => file.includes("/words/"));
 const names = [...new Set(files.map((file) => file.replace(/-[a-z]{2}\.js$/, "")))];
@@ -53,4 +55,26 @@ test("numbers and plurals follow the language", async () => {
       expected[language],
     );
   }
+});
+
+test("a date follows the reader's region, in the page's language, and today needs none", async () => {
+  const time = new Date(2031, 1, 3, 16, 5).getTime();
+  const dates = { "en-GB": /^3 Feb 2031.* 16:05$/, "en-US": /^Feb 3, 2031.* 4:05\sPM$/, it: /^3 Feb 2031/ };
+  for (const [tag, date] of Object.entries(dates)) {
+    navigator.languages = [tag];
+    await chooseLanguage("en");
+    assert.match(timeOf(time, 0), date);
+    assert.doesNotMatch(timeOf(time, time + 1000), /2031/);
+  }
+});
+
+test("a station is never called by a generated id, and keeps its title after its removal", async () => {
+  await chooseLanguage("en");
+  for (let round = 0; round < 200; round++) {
+    const id = randomId();
+    assert.equal(stationTitle(id, undefined, { treasures: [{ id: "mill" }, { id }] }), "Station 2");
+    assert.equal(stationTitle(id, undefined, { retired: [{ id, title: "Statue" }] }), "Statue");
+    assert.equal(stationTitle(id), "Station");
+  }
+  assert.deepEqual([stationTitle("old-mill"), stationTitle("old-mill", "Mühle")], ["Old mill", "Mühle"]);
 });

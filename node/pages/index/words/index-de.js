@@ -9,6 +9,7 @@ export default {
   screen: "Leinwand",
   admin: "Für Veranstalter",
   api: "API",
+  lobby: "Beginnt bald",
   phases: { early: "Noch nicht offen", open: "Offen", paused: "Pause", over: "Vorbei" },
   opens: (time) => `Beginnt ${time}`,
 };

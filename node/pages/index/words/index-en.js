@@ -8,6 +8,7 @@ export default {
   screen: "Big screen",
   admin: "For organisers",
   api: "API",
+  lobby: "Starts soon",
   phases: { early: "Not open yet", open: "Open", paused: "Paused", over: "Ended" },
   opens: (/** @type {string} */ time) => `Opens ${time}`,
 };

@@ -9,6 +9,7 @@ export default {
   screen: "Pantalla grande",
   admin: "Para la organización",
   api: "API",
+  lobby: "Empieza pronto",
   phases: { early: "Aún no ha empezado", open: "Abierta", paused: "En pausa", over: "Terminada" },
   opens: (time) => `Empieza el ${time}`,
 };

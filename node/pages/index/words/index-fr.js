@@ -9,6 +9,7 @@ export default {
   screen: "Grand écran",
   admin: "Espace organisateurs",
   api: "API",
+  lobby: "Commence bientôt",
   phases: { early: "Pas encore ouverte", open: "Ouverte", paused: "En pause", over: "Terminée" },
   opens: (time) => `Ouvre le ${time}`,
 };

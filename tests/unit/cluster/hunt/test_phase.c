@@ -42,8 +42,10 @@ TEST(phases_are_those_of_the_table)
         assert_int_equal(
             sscanf(line, "%7s %7s %7s %7s %7s", cells[0], cells[1], cells[2], cells[3], cells[4]),
             5);
-        const struct definition hunt =
-            hunt_with(cell(cells[0], NONE), cell(cells[1], NONE), cell(cells[2], NONE));
+        const bool lobby = cells[0][0] == 'L';
+        struct definition hunt = hunt_with(lobby ? NONE : cell(cells[0], NONE),
+                                           cell(cells[1], NONE), cell(cells[2], NONE));
+        hunt.lobby = lobby;
         char phases[8] = "";
         for (size_t i = 0; i < sizeof times / sizeof times[0]; i++)
             phases[i] = letters[hunt_phase(&hunt, cell(cells[3], NOT_PAUSED), times[i])];
