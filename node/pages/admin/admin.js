@@ -36,7 +36,7 @@ function Page({ doer, again }) {
     addEventListener("hashchange", turn);
     return () => removeEventListener("hashchange", turn);
   }, []);
-  const [part, id = "", last = ""] = route;
+  const [part, id = "", last = "", code = ""] = route;
   const [player, section] = isPlayerId(last) ? [last, ""] : ["", last];
   useEffect(() => {
     const heading = () => main.current?.querySelector("h1")?.textContent ?? "";
@@ -61,7 +61,7 @@ function Page({ doer, again }) {
     hunt: () =>
       player
         ? html`<${PlayerPage} key=${player} hunt=${id} id=${player} doer=${doer} />`
-        : html`<${Run} key=${id} ...${{ id, section, doer }} />`,
+        : html`<${Run} key=${id} ...${{ id, section, code, doer }} />`,
     new: () => html`<${Editor} key="" id="" section=${id} doer=${doer} />`,
   };
   const page = Object.hasOwn(pages, part)

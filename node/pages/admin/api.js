@@ -72,7 +72,10 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
 /** @type {(method: string, path: string, file?: string, headers?: Record<string, string>) => ReturnType<send>} */
 export const changeHunt = (method, path, file, headers) => send(method, path, file, headers, CHANGE_PATIENCE_MS);
 
-export const canAllowMissing = async () => (await send("GET", "/v1/cluster/level")).value.level >= LEVEL_ALLOW_MISSING;
+/** @returns {Promise<number>} */
+export const readLevel = async () => (await send("GET", "/v1/cluster/level")).value.level;
+
+export const canAllowMissing = async () => (await readLevel()) >= LEVEL_ALLOW_MISSING;
 
 /**
  * A correction, signed, with its reason where there is one.

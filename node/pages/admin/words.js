@@ -33,9 +33,12 @@ export function age(/** @type {number} */ time) {
 export const treasureName = (id, title, definition) =>
   title && !organiserOf() ? `${title} (${id})` : stationTitle(id, title, definition);
 
-/** @param {{ type: string, treasure?: string, title?: string, reason?: string }} event */
-export const whatHappened = ({ type, treasure, title, reason }) =>
-  [w.happened[type] ?? type, treasure && treasureName(treasure, title), reason && `(${reason})`]
+/**
+ * @param {{ type: string, how?: string, treasure?: string, title?: string, reason?: string }} event
+ * @param {Parameters<typeof stationTitle>[2]} [definition]
+ */
+export const whatHappened = ({ type, how = type, treasure, title, reason }, definition) =>
+  [w.happened[how] ?? type, treasure && treasureName(treasure, title, definition), reason && `(${reason})`]
     .filter(Boolean)
     .join(" ");
 

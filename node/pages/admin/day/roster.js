@@ -10,6 +10,7 @@ import { useFollowing } from "./day.js";
  * @property {string} score
  * @property {number} [rank]
  * @property {true} [banned]
+ * @property {true} [erased]
  * @property {string[]} [found] Not in a leaderboard's entry.
  * @property {string[]} [won]
  * @property {number} [joined_ms]
@@ -17,6 +18,7 @@ import { useFollowing } from "./day.js";
  * @property {number} [wrong_codes]
  * @property {string} [hlc] Of the last find that earned points.
  * @property {{ id: string, title?: string }[]} [open] Only on the player's page.
+ * @property {Record<string, string>} [how] Likewise: the finds that were skipped, failed or granted.
  * @property {number} [remaining]
  *
  * @typedef {object} Roster
@@ -108,12 +110,14 @@ export const search = (hunt, text, cursor) => scan(hunt, cursor, matching(text),
  * The pages of the players in view, which say what is open to them. One is read again when its stamp changes. There is
  * one request at a time, and at most one per player and tick.
  *
+ * @template [Page=Person]
  * @param {string} hunt
  * @param {Map<string, string>} stamps By player id.
- * @returns {Map<string, Person>}
+ * @param {(id: string) => string} [pathOf] For the pages of something else than players, below the hunt's path.
+ * @returns {Map<string, Page>}
  */
-export function usePages(hunt, stamps) {
-  const [pages, setPages] = useState(/** @type {Map<string, Person>} */ (new Map()));
+export function usePages(hunt, stamps, pathOf = (id) => `players/${id}`) {
+  const [pages, setPages] = useState(/** @type {Map<string, Page>} */ (new Map()));
   const wanted = useRef(stamps);
   wanted.current = stamps;
   const reads = useRef(/** @type {Map<string, { stamp: string, at: number }>} */ (new Map()));
@@ -126,7 +130,7 @@ export function usePages(hunt, stamps) {
       const last = reads.current.get(id);
       const age = Date.now() - (last?.at ?? 0);
       if (!wanted.current.has(id) || age < (last?.stamp === stamp ? PAGE_MS : TICK_MS)) continue;
-      const page = await send("GET", `/v1/hunts/${hunt}/players/${id}`).catch(() => undefined);
+      const page = await send("GET", `/v1/hunts/${hunt}/${pathOf(id)}`).catch(() => undefined);
       reads.current.set(id, { stamp: page ? stamp : "", at: Date.now() });
       if (!page) continue;
       setPages((before) => new Map([...before].filter(([one]) => wanted.current.has(one))).set(id, page.value));
