@@ -26,7 +26,6 @@ cairn_library(cairn_proto
         answer_code.c
         base64.c
         envelope.c
-        fold.c
         frame_lz4.c
         gossip.c
         gossip_scan.c

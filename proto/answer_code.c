@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "proto/fold.h"
+#include "cluster/hunt/fold.h"
 
 #define BASE32_BITS 5
 #define CODE_DIGITS 24

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "cluster/base/check.h"
-#include "proto/fold.h"
+#include "cluster/hunt/fold.h"
 
 PRINTF_LIKE(2, 3)
 static enum status reject(struct code_fault *fault, const char *format, ...)

@@ -1,5 +1,5 @@
 /* chaos/load/load_spelling.h -- The ways in which simulated players type an answer. All of them
- * fold to the same text (proto/fold.h). */
+ * fold to the same text (cluster/hunt/fold.h). */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_SPELLING_H
 #define CAIRN_CHAOS_LOAD_LOAD_SPELLING_H
 

@@ -1,5 +1,9 @@
 cairn_sources(cairn_cluster
     amendment.c
+    answer_match.c
+    answer_normal.c
+    answer_number.c
+    answer_words.c
     attempts.c
     awards.c
     board.c
@@ -33,6 +37,7 @@ cairn_sources(cairn_cluster
     engine_snapshot.c
     engine_tokens.c
     fault.c
+    fold.c
     geo.c
     given.c
     graveyard.c

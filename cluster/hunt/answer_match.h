@@ -1,5 +1,5 @@
 /* cluster/hunt/answer_match.h -- The comparison of a typed answer with an accepted one, its key
- * (docs/hunts.md#typed-answers). It decides what the log means, so it must never change once it has
+ * (docs/answers.md). It decides what the log means, so it must never change once it has
  * been released. */
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_MATCH_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_MATCH_H

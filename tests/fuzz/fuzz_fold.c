@@ -1,7 +1,7 @@
 /* Fuzz target for text folding and typed codes. Folding accepts exactly UTF-8, is idempotent, and
  * keeps within its bounds. A text and its folded form are the same code. */
 #include "cluster/hunt/definition.h"
-#include "proto/fold.h"
+#include "cluster/hunt/fold.h"
 #include "proto/typed_code.h"
 #include "tests/fuzz/fuzz.h"
 

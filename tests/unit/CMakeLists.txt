@@ -17,6 +17,7 @@ cairn_unit_tests(cluster/hunt board definition definition_game fault names neare
 cairn_unit_tests(cluster/hunt corrections definition_share engine engine_delete_hunt engine_events engine_fair_play
     engine_game engine_rank engine_scan settling LINKS cairn_engine_checks)
 cairn_unit_tests(cluster/hunt geo LINKS cairn_cluster m)
+cairn_unit_tests(cluster/hunt fold LINKS cairn_proto PkgConfig::UTF8PROC)
 cairn_unit_tests(cluster/epochs ledger ledgers merge settle summary summary_codec LINKS cairn_cluster)
 cairn_unit_tests(cluster/raft flow replica_set tail terms LINKS cairn_cluster)
 cairn_unit_tests(cluster/system hunt_files hunt_organiser placement plan reshape system_state LINKS cairn_engine_checks)
@@ -29,7 +30,6 @@ cairn_unit_tests(cluster/replay what_if LINKS cairn_engine_checks)
 cairn_unit_tests(proto answer_code envelope frame_lz4 gossip peer_message peer_query player_token proof
     LINKS cairn_proto)
 cairn_unit_tests(proto actions LINKS cairn_node)
-cairn_unit_tests(proto fold LINKS cairn_proto PkgConfig::UTF8PROC)
 cairn_unit_tests(node/base clock cpus histogram log loop peak suggest unfinished LINKS cairn_node)
 cairn_unit_tests(node/base certificate LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/base supervisor LINKS cairn_scratch)

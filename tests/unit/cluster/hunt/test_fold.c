@@ -1,11 +1,11 @@
-/* tests/unit/proto/test_fold.c -- Text folding, and that it never changes. */
+/* tests/unit/cluster/hunt/test_fold.c -- Text folding, and that it never changes. */
 #include <stdio.h>
 #include <string.h>
 
 #include <sodium.h>
 #include <utf8proc.h>
 
-#include "proto/fold.h"
+#include "cluster/hunt/fold.h"
 #include "tests/lib/test.h"
 
 struct folded_text {

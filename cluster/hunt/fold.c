@@ -1,11 +1,11 @@
-#include "proto/fold.h"
+#include "cluster/hunt/fold.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/definition.h"
-#include "proto/fold_table.h"
+#include "cluster/base/utf8.h"
+#include "cluster/hunt/fold_table.h"
 
 /* Hangul syllable decomposition: section 3.12 of the Unicode standard. */
 #define SYLLABLE_FIRST 0xac00u

@@ -1,12 +1,12 @@
-/* proto/fold.h -- Text folding, which makes typed text comparable across keyboards. It ignores
- * case, width, accents, spaces and punctuation, and unifies the digits of all scripts and the two
- * Japanese syllabaries. fold_table.py has the exact rules.
+/* cluster/hunt/fold.h -- Text folding, which makes typed text comparable across keyboards. It
+ * ignores case, width, accents, spaces and punctuation, and unifies the digits of all scripts and
+ * the two Japanese syllabaries. fold_table.py has the exact rules.
  *
  * The mapping is frozen at Unicode 14.0 and must never change: a request that is retried at another
  * node, of any release, has to fold to the same bytes. That is why it does not use utf8proc, whose
  * Unicode version depends on the machine. Characters above U+FFFF are unchanged. Any thread. */
-#ifndef CAIRN_PROTO_FOLD_H
-#define CAIRN_PROTO_FOLD_H
+#ifndef CAIRN_CLUSTER_HUNT_FOLD_H
+#define CAIRN_CLUSTER_HUNT_FOLD_H
 
 #include <stddef.h>
 #include <stdint.h>

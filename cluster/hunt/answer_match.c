@@ -1,0 +1,146 @@
+#include "cluster/hunt/answer_match.h"
+
+#include <string.h>
+
+#include "cluster/hunt/answer_normal.h"
+#include "cluster/hunt/answer_number.h"
+#include "cluster/hunt/answer_words.h"
+#include "cluster/values/answer_text.h"
+
+#define LETTERS "abcdefghijklmnopqrstuvwxyz"
+
+/* Runs of digits that single punctuation characters join, such as 9:05 or 14.7.1789. */
+struct digit_chain {
+    size_t bytes;
+    size_t runs;
+    bool date;
+};
+
+/* The text begins with a digit. */
+static struct digit_chain read_chain(const char *text)
+{
+    struct digit_chain chain = {.bytes = strspn(text, NORMAL_DIGITS), .runs = 1, .date = true};
+    while (normal_is_in(text[chain.bytes], NORMAL_PUNCTUATION) &&
+           normal_is_in(text[chain.bytes + 1], NORMAL_DIGITS)) {
+        const size_t digits = strspn(text + chain.bytes + 1, NORMAL_DIGITS);
+        chain.runs++;
+        if (!normal_is_in(text[chain.bytes], ".,/-") || (chain.runs == 2 && digits > 2))
+            chain.date = false;
+        chain.bytes += 1 + digits;
+    }
+    chain.date = chain.date && chain.runs == 3;
+    return chain;
+}
+
+/* Returns true if the punctuation of the text has a meaning, which words would lose. */
+static bool needs_exact(const char *text)
+{
+    for (size_t at = 0; text[at] != '\0';) {
+        if (normal_is_in(text[at], NORMAL_DIGITS)) {
+            const struct digit_chain chain = read_chain(text + at);
+            if (chain.runs > 1 && !answer_number_is_grouped(text + at, chain.bytes))
+                return true;
+            at += chain.bytes;
+            continue;
+        }
+        const bool begins_word = at == 0 || normal_is_in(text[at - 1], " (=");
+        const char character = text[at++];
+        if ((normal_is_in(character, LETTERS) && text[at] == '#') ||
+            (normal_is_in(character, "-*") && text[at] == '\0') ||
+            (normal_is_in(character, "-.") && begins_word && normal_is_in(text[at], NORMAL_DIGITS)))
+            return true;
+    }
+    return false;
+}
+
+/* Writes a chain with uniform separators and without leading zeros. Returns the end of the copy,
+ * which is never longer. */
+static char *copy_chain(char *out, const char *text, struct digit_chain chain)
+{
+    bool in_padding = chain.runs > 1;
+    for (size_t at = 0; at < chain.bytes; at++) {
+        if (!normal_is_in(text[at], NORMAL_DIGITS)) {
+            const bool point = normal_is_in(text[at], ".,");
+            *out++ = (char)(point || chain.date ? '.' : text[at]);
+            in_padding = chain.date || !point; /* decimals keep their zeros */
+        } else if (!in_padding || text[at] != '0' || !normal_is_in(text[at + 1], NORMAL_DIGITS)) {
+            *out++ = text[at];
+            in_padding = false;
+        }
+    }
+    return out;
+}
+
+static void make_exact_form(char ret_form[NORMAL_BYTES_MAX + 1], const char *text)
+{
+    char joined[NORMAL_BYTES_MAX + 1];
+    normal_copy_without(joined, text, " ");
+    for (const char *at = joined; *at != '\0';) {
+        if (normal_is_in(*at, NORMAL_DIGITS)) {
+            const struct digit_chain chain = read_chain(at);
+            ret_form = copy_chain(ret_form, at, chain);
+            at += chain.bytes;
+        } else {
+            *ret_form++ = *at++;
+        }
+    }
+    *ret_form = '\0';
+}
+
+static bool matches_exactly(const char *key, const char *typed)
+{
+    char of_key[NORMAL_BYTES_MAX + 1], of_typed[NORMAL_BYTES_MAX + 1];
+    make_exact_form(of_key, key);
+    make_exact_form(of_typed, typed);
+    return strcmp(of_key, of_typed) == 0;
+}
+
+/* Emoji at the end count only if both texts have some. */
+static void drop_decoration(struct normal_answer *a, struct normal_answer *b)
+{
+    if (a->plain_bytes < a->bytes && b->plain_bytes < b->bytes)
+        return;
+    a->text[a->bytes = a->plain_bytes] = '\0';
+    b->text[b->bytes = b->plain_bytes] = '\0';
+}
+
+bool answer_matches(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    struct normal_answer of_key, of_typed;
+    answer_normalise(&of_key, key);
+    answer_normalise(&of_typed, typed);
+    struct number_key number;
+    const bool numeric = rule->match != MATCH_EXACT && answer_number_read_key(&number, of_key.text);
+    drop_decoration(&of_key, &of_typed);
+    if (numeric)
+        return answer_number_matches(&number, rule->tolerance, of_typed.text);
+    if (rule->match == MATCH_EXACT || needs_exact(of_key.text) || needs_exact(of_typed.text))
+        return matches_exactly(of_key.text, of_typed.text);
+    return answer_words_match(of_key.text, of_typed.text, rule->match == MATCH_TYPOS);
+}
+
+bool answer_code_decides(const struct answer_rule *rule, const char *key)
+{
+    struct answer_text logged;
+    answer_text_set(&logged, key, strlen(key));
+    if (logged.cut)
+        return true;
+    struct normal_answer normal;
+    struct number_key number;
+    answer_normalise(&normal, key);
+    return rule->match != MATCH_EXACT && !answer_number_read_key(&number, normal.text) &&
+           !needs_exact(normal.text);
+}
+
+struct answer_key answer_read_key(const char *key)
+{
+    struct normal_answer normal;
+    struct number_key number;
+    answer_normalise(&normal, key);
+    if (!answer_number_read_key(&number, normal.text))
+        return (struct answer_key){0};
+    return (struct answer_key){.number = true,
+                               .millionths = number.millionths,
+                               .has_unit = number.unit[0] != '\0',
+                               .ambiguous = number.ambiguous};
+}

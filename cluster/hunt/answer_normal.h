@@ -1,0 +1,34 @@
+/* cluster/hunt/answer_normal.h -- The normal form of an answer (docs/answers.md#normalising). It is
+ * folded (fold.h), but keeps its spaces and punctuation, which numbers need. Frozen, like
+ * answer_match.h. */
+#ifndef CAIRN_CLUSTER_HUNT_ANSWER_NORMAL_H
+#define CAIRN_CLUSTER_HUNT_ANSWER_NORMAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cluster/base/bounds.h"
+#include "cluster/hunt/fold.h"
+
+#define NORMAL_BYTES_MAX (ANSWER_BYTES_MAX * FOLD_GROWTH_MAX)
+
+#define NORMAL_DIGITS "0123456789"
+/* The printable ASCII characters that folding drops. The others, $+<=>|~, count as letters. */
+#define NORMAL_PUNCTUATION "!\"#%&'()*,-./:;?@[\\]^_`{}"
+
+struct normal_answer {
+    size_t bytes;
+    size_t plain_bytes; /* without the emoji at its end */
+    char text[NORMAL_BYTES_MAX + 1];
+};
+
+/* Takes valid UTF-8 of at most ANSWER_BYTES_MAX bytes. */
+void answer_normalise(struct normal_answer *ret_normal, const char *text);
+
+/* Returns true if the character is in the set, which the end of a text never is. */
+bool normal_is_in(char character, const char *set);
+
+/* Copies a normal text, or a part of one, without the ASCII characters of `dropped`. */
+void normal_copy_without(char *ret_text, const char *text, const char *dropped);
+
+#endif

@@ -1,0 +1,221 @@
+#include "cluster/hunt/answer_number.h"
+
+#include <string.h>
+
+#include "cluster/hunt/answer_normal.h"
+
+#define DECIMALS_MAX 6
+#define MILLION      INT64_C(1000000)
+#define WHOLE_LIMIT  (MILLION * MILLION) /* so twice a value in millionths fits 63 bits */
+
+static const char *const currencies[] = {"€", "$", "£", "¥", "₹"};
+static const char *const units[] = {"",    "mm",  "cm",  "m",  "km",   "mm2", "cm2", "m2",
+                                    "km2", "mm3", "cm3", "m3", "km3",  "g",   "kg",  "ml",
+                                    "l",   "s",   "min", "h",  "km/h", "°",   "°c",  "%"};
+
+/* A text, split around its number. */
+struct number_parts {
+    bool negative;
+    char body[NORMAL_BYTES_MAX + 1]; /* from after the sign to the last digit */
+    char unit[NORMAL_BYTES_MAX + 1]; /* the currency sign before, and all after, without spaces */
+};
+
+struct number_reading {
+    bool valid;
+    bool unfit_for_key; /* it has a leading zero, or too many decimals */
+    int64_t millionths; /* without the sign */
+};
+
+/* Returns the entry that begins the text or, if `whole`, equals it; else NULL. */
+static const char *find(const char *const *entries, size_t count, const char *text, bool whole)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (strncmp(text, entries[i], strlen(entries[i]) + whole) == 0)
+            return entries[i];
+    }
+    return NULL;
+}
+
+static const char *find_currency(const char *text, bool whole)
+{
+    return find(currencies, sizeof currencies / sizeof currencies[0], text, whole);
+}
+
+/* Returns the length of the text up to its last digit, which is not the exponent of m2 or m3. */
+static size_t count_body_bytes(const char *text)
+{
+    size_t bytes = strlen(text);
+    if (bytes >= 2 && text[bytes - 2] == 'm' && normal_is_in(text[bytes - 1], "23"))
+        bytes--;
+    while (bytes > 0 && !normal_is_in(text[bytes - 1], NORMAL_DIGITS))
+        bytes--;
+    return bytes;
+}
+
+static void split(struct number_parts *ret_parts, const char *text)
+{
+    size_t currency_bytes = 0;
+    char sign = '\0';
+    for (;; text += strspn(text, " ")) {
+        const char *currency = currency_bytes == 0 ? find_currency(text, false) : NULL;
+        if (currency != NULL) {
+            currency_bytes = strlen(currency);
+            memcpy(ret_parts->unit, text, currency_bytes);
+            text += currency_bytes;
+        } else if (sign == '\0' && normal_is_in(*text, "+-")) {
+            sign = *text++;
+        } else {
+            break;
+        }
+    }
+    const size_t bytes = count_body_bytes(text);
+    ret_parts->negative = sign == '-';
+    memcpy(ret_parts->body, text, bytes);
+    ret_parts->body[bytes] = '\0';
+    normal_copy_without(ret_parts->unit + currency_bytes, text + bytes, " ");
+}
+
+/* Returns the value of the digits among the bytes, or WHOLE_LIMIT if it is not below that. */
+static int64_t whole_value(const char *text, size_t bytes)
+{
+    int64_t value = 0;
+    for (size_t i = 0; i < bytes && value < WHOLE_LIMIT; i++) {
+        if (normal_is_in(text[i], NORMAL_DIGITS))
+            value = value * 10 + (text[i] - '0');
+    }
+    return value < WHOLE_LIMIT ? value : WHOLE_LIMIT;
+}
+
+static bool has_leading_zero(const char *text)
+{
+    return text[0] == '0' && normal_is_in(text[1], NORMAL_DIGITS);
+}
+
+/* The last group has three digits, the first up to `width`, and all between exactly `width`. */
+static bool has_groups(const char *text, size_t bytes, char separator, size_t width)
+{
+    if (bytes < 5 || (bytes - 4) % (width + 1) == 0)
+        return false;
+    for (size_t at = 0; at < bytes; at++) {
+        const size_t left = bytes - at;
+        const bool separates = left >= 4 && (left - 4) % (width + 1) == 0;
+        if (separates ? text[at] != separator : !normal_is_in(text[at], NORMAL_DIGITS))
+            return false;
+    }
+    return true;
+}
+
+bool answer_number_is_grouped(const char *text, size_t bytes)
+{
+    const char separator = text[strspn(text, NORMAL_DIGITS)];
+    if (text[0] == '0' || !normal_is_in(separator, ",.' "))
+        return false;
+    return has_groups(text, bytes, separator, 3) || has_groups(text, bytes, ',', 2);
+}
+
+static struct number_reading make_reading(int64_t millionths, bool unfit_for_key)
+{
+    return (struct number_reading){.valid = millionths < WHOLE_LIMIT * MILLION,
+                                   .unfit_for_key = unfit_for_key,
+                                   .millionths = millionths};
+}
+
+static struct number_reading read_decimal(const char *body, const char *mark)
+{
+    const size_t whole = strcspn(body, mark);
+    const char *decimals = body + whole + (body[whole] != '\0');
+    const size_t count = strspn(decimals, NORMAL_DIGITS);
+    if (body[0] == '\0' || decimals[count] != '\0' ||
+        (strspn(body, NORMAL_DIGITS) != whole && !answer_number_is_grouped(body, whole)))
+        return (struct number_reading){0};
+    int64_t value = whole_value(body, whole);
+    for (size_t i = 0; i < DECIMALS_MAX; i++)
+        value = value * 10 + (i < count ? decimals[i] - '0' : 0);
+    const bool rounded = count > DECIMALS_MAX;
+    return make_reading(value + (rounded && decimals[DECIMALS_MAX] >= '5'),
+                        rounded || has_leading_zero(body));
+}
+
+/* Takes digits and the space after them. Returns false if there are none, or too many. */
+static bool take_term(const char **text, int64_t *ret_value, bool *padded)
+{
+    const size_t digits = strspn(*text, NORMAL_DIGITS);
+    *ret_value = whole_value(*text, digits);
+    *padded = *padded || has_leading_zero(*text);
+    *text += digits;
+    *text += strspn(*text, " ");
+    return digits > 0 && *ret_value < WHOLE_LIMIT;
+}
+
+static struct number_reading read_fraction(const char *body)
+{
+    const struct number_reading none = {0};
+    int64_t whole = 0, numerator = 0, denominator = 0;
+    bool padded = false;
+    if (!take_term(&body, &numerator, &padded))
+        return none;
+    if (*body != '/') {
+        whole = numerator;
+        if (!take_term(&body, &numerator, &padded) || *body != '/')
+            return none;
+    }
+    body += 1 + strspn(body + 1, " ");
+    if (!take_term(&body, &denominator, &padded) || *body != '\0' || denominator == 0)
+        return none;
+    const int64_t part = (2 * numerator * MILLION + denominator) / (2 * denominator);
+    return make_reading(whole * MILLION + part, padded);
+}
+
+/* The first reading is the one that a key prefers. */
+static void read_body(struct number_reading ret_readings[2], const char *body)
+{
+    ret_readings[0] = strchr(body, '/') != NULL ? read_fraction(body) : read_decimal(body, ".");
+    ret_readings[1] = read_decimal(body, ",");
+}
+
+bool answer_number_read_key(struct number_key *ret_key, const char *key)
+{
+    struct number_parts parts;
+    struct number_reading readings[2];
+    split(&parts, key);
+    read_body(readings, parts.body);
+    const struct number_reading *reading = &readings[readings[0].valid ? 0 : 1];
+    const char *unit = find(units, sizeof units / sizeof units[0], parts.unit, true);
+    if (unit == NULL)
+        unit = find_currency(parts.unit, true);
+    if (!reading->valid || reading->unfit_for_key || unit == NULL)
+        return false;
+    *ret_key = (struct number_key){
+        .millionths = parts.negative ? -reading->millionths : reading->millionths,
+        .unit = unit,
+        .ambiguous = readings[1].valid && readings[1].millionths != reading->millionths};
+    return true;
+}
+
+static bool accepts_unit(const char *unit, const char *typed)
+{
+    char bare[NORMAL_BYTES_MAX + 1];
+    normal_copy_without(bare, typed, ".,-!?\"')");
+    if (unit[0] == '\0' || bare[0] == '\0' || strcmp(bare, unit) == 0)
+        return true;
+    return strcmp(unit, "°c") == 0 && (strcmp(bare, "°") == 0 || strcmp(bare, "c") == 0);
+}
+
+bool answer_number_matches(const struct number_key *key, int64_t tolerance, const char *typed)
+{
+    struct number_parts parts;
+    struct number_reading readings[2];
+    split(&parts, typed + strspn(typed, "\"'(= "));
+    if (typed[strspn(typed, NORMAL_DIGITS " ")] == '\0')
+        normal_copy_without(parts.body, typed, " ");
+    if (!accepts_unit(key->unit, parts.unit))
+        return false;
+    read_body(readings, parts.body);
+    for (size_t i = 0; i < 2; i++) {
+        const int64_t value = parts.negative ? -readings[i].millionths : readings[i].millionths;
+        if (readings[i].valid && value >= key->millionths - tolerance &&
+            value <= key->millionths + tolerance)
+            return true;
+    }
+    return false;
+}
