@@ -265,6 +265,25 @@ static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
     return digest;
 }
 
+static uint64_t digest_attempts(const struct engine *engine, uint64_t seed)
+{
+    uint64_t digest = seed;
+    for (uint32_t i = 0; i < engine->attempts.count; i++) {
+        const struct attempt *attempt = &engine->attempts.list[i];
+        struct chunk chunk;
+        chunk_init(&chunk);
+        put_u64(&chunk.writer, attempt->hlc);
+        put_u32(&chunk.writer, attempt->player);
+        put_u32(&chunk.writer, attempt->cost);
+        put_u16(&chunk.writer, attempt->treasure);
+        put_u8(&chunk.writer, attempt->kind);
+        put_u8(&chunk.writer, engine->players.records[attempt->player].attempted);
+        answer_text_encode(&attempt->answer, &chunk.writer);
+        digest = chunk_digest(digest, &chunk);
+    }
+    return digest;
+}
+
 static int compare_players(const void *a, const void *b)
 {
     const struct player *one = *(const struct player *const *)a;
@@ -303,5 +322,5 @@ uint64_t engine_digest(const struct engine *engine)
     for (uint32_t i = 0; i < count; i++)
         digest = digest_player(engine, digest, order[i]);
     free(order);
-    return digest_decisions(engine, digest_waiting(engine, digest));
+    return digest_attempts(engine, digest_decisions(engine, digest_waiting(engine, digest)));
 }

@@ -253,10 +253,10 @@ TEST(contents_do_not_change_from_one_build_to_the_next)
 TEST(each_outcome_has_its_name)
 {
     static const char *const words[] = {
-        "none",     "found",        "pending",    "won",        "lost",     "tap",
-        "nothing",  "already",      "sold_out",   "closed",     "not_open", "ended",
-        "too_fast", "rate_limited", "clock_skew", "expired",    "reacted",  "invalid",
-        "stale",    "conflict",     "full",       "unavailable"};
+        "none",     "found",        "pending",    "won",         "lost",     "tap",
+        "nothing",  "already",      "sold_out",   "closed",      "not_open", "ended",
+        "too_fast", "rate_limited", "clock_skew", "expired",     "reacted",  "invalid",
+        "stale",    "conflict",     "full",       "unavailable", "revealed"};
     assert_int_equal(sizeof words / sizeof words[0], OUTCOME_COUNT);
     for (unsigned i = 0; i < OUTCOME_COUNT; i++)
         assert_string_equal(outcome_name((enum outcome)i), words[i]);
@@ -297,4 +297,54 @@ TEST(a_variation_selector_makes_no_other_emoji)
     assert_alike("\u2693", "\u2693\uFE0E", false); /* the text presentation selector */
     assert_alike("\u2693", "\u2693\u2693", false);
     assert_alike("\u2693\uFE0F", "\u2693\uFE0F\u2693", false);
+}
+
+static void assert_logged_as(const char *typed, const char *logged, bool cut)
+{
+    struct answer_text answer;
+    answer_text_set(&answer, typed, strlen(typed));
+    assert_string_equal(answer.text, logged);
+    assert_int_equal(answer.length, strlen(logged));
+    assert_int_equal(answer.cut, cut);
+}
+
+#define SIXTY "123456789 123456789 123456789 123456789 123456789 123456789."
+
+TEST(an_answer_is_trimmed_and_cut_between_characters)
+{
+    assert_logged_as(" \t oak\ntree\xc2\x85!\x7f\r\n", "oak tree !", false);
+    assert_logged_as("  " SIXTY "abcd   ", SIXTY "abcd", false);
+    assert_logged_as(SIXTY "abcd e", SIXTY "abcd", true);
+    assert_logged_as(SIXTY "ab€", SIXTY "ab", true);
+    assert_logged_as(SIXTY "a€", SIXTY "a€", false);
+}
+
+TEST(named_claims_are_decoded_as_they_were_encoded_and_validated)
+{
+    struct action named = {.kind = ACTION_CLAIM, .seq = 1, .x = -7, .y = 9};
+    named.request = REQUEST_ANSWER;
+    named.treasure = action_name_hash(&(struct name){"oak"});
+    assert_int_equal(code_set(&named.code, "ABCDEFGHIJKLMNOPQRSTUVWX", CODE_LENGTH_MAX), STATUS_OK);
+    answer_text_set(&named.answer, SIXTY SIXTY, 120);
+    uint8_t bytes[ACTION_BYTES_MAX];
+    size_t size = encode(&named, bytes);
+    struct action decoded;
+    assert_true(decodes(bytes, size, &decoded));
+    assert_true(decoded.treasure == named.treasure && decoded.x == -7 && !decoded.placeless);
+    assert_true(answer_text_equal(&decoded.answer, &named.answer));
+    for (size_t cut = 0; cut < size; cut++)
+        assert_false(decodes(bytes, cut, &decoded));
+    for (const char *bad = "\n\x7f\xff\xc3"; *bad != '\0'; bad++) {
+        bytes[size - 1] = (uint8_t)*bad;
+        assert_false(decodes(bytes, size, &decoded));
+    }
+
+    named.request = REQUEST_TIP;
+    for (named.tip = 0; named.tip <= TIPS_MAX + 1; named.tip++) {
+        size = encode(&named, bytes);
+        assert_int_equal(decodes(bytes, size, &decoded), named.tip >= 1 && named.tip <= TIPS_MAX);
+    }
+    assert_true(decoded.tip == TIPS_MAX && decoded.placeless && !code_given(&decoded.code));
+    named.request = REQUEST_TIP + 1;
+    assert_false(decodes(bytes, encode(&named, bytes), &decoded));
 }
