@@ -12,7 +12,7 @@
 enum request_kind {
     REQUEST_FREE,
     REQUEST_RESULTS,
-    REQUEST_ANSWER,
+    REQUEST_QUERY,
     REQUEST_DEFINED,
 };
 
@@ -109,7 +109,7 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
     requests->free = request->next;
     *request = (struct request){
         .token = request->token + INDEX_MASK + 1,
-        .kind = REQUEST_ANSWER,
+        .kind = REQUEST_QUERY,
         .since_us = now_us,
         .previous = requests->newest,
     };
@@ -223,7 +223,7 @@ void requests_call_answer(struct requests *requests, uint64_t token, node_answer
 {
     struct request *request = find(requests, token);
     CHECK(request != NULL);
-    request->kind = REQUEST_ANSWER;
+    request->kind = REQUEST_QUERY;
     request->answer_fn = fn;
     request->context = context;
 }
@@ -263,7 +263,7 @@ void requests_answer(struct requests *requests, uint64_t token, const struct que
     struct request *request = find(requests, token);
     if (request == NULL)
         return;
-    CHECK(request->kind == REQUEST_ANSWER);
+    CHECK(request->kind == REQUEST_QUERY);
     request->reply = reply;
     answer(requests, request);
 }
@@ -308,7 +308,7 @@ static void call(const struct request *request)
     case REQUEST_RESULTS:
         request->results_fn(request->context, request->results, request->count);
         return;
-    case REQUEST_ANSWER:
+    case REQUEST_QUERY:
         request->answer_fn(request->context, request->reply);
         return;
     case REQUEST_DEFINED:
