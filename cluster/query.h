@@ -24,12 +24,13 @@ enum query_kind {
     QUERY_AUDIT,      /* the corrections made to a player (audit trail), likewise */
     QUERY_RANGES,     /* the local replicas, the system group last */
     /* Scatter queries, sent to the leaders of all ranges. */
-    QUERY_AWARDS,  /* the winners of limited treasures */
-    QUERY_AROUND,  /* a player's neighbours on the board */
-    QUERY_PLAYERS, /* the players, in order of first action */
-    QUERY_FINDERS, /* the claims on a treasure, in the published order */
-    QUERY_EVENTS,  /* a hunt's events after a cursor */
-    QUERY_USAGE,   /* what each hunt uses; `hunt` is HUNTS_MAX and `limit` is 1 */
+    QUERY_AWARDS,        /* the winners of limited treasures */
+    QUERY_AROUND,        /* a player's neighbours on the board */
+    QUERY_PLAYERS,       /* the players, in order of first action */
+    QUERY_FINDERS,       /* the claims on a treasure, in the published order */
+    QUERY_WRONG_ANSWERS, /* the stored wrong answers, likewise; from LEVEL_QUESTIONS */
+    QUERY_EVENTS,        /* a hunt's events after a cursor */
+    QUERY_USAGE,         /* what each hunt uses; `hunt` is HUNTS_MAX and `limit` is 1 */
 };
 
 #define QUERY_LIMIT_MAX 1000
@@ -75,11 +76,12 @@ struct query {
     bool pinned;
     uint64_t epoch;
 
-    /* PLAYERS, FINDERS: continue after this position; {0, 0} is the start. A pinned PLAYERS query
+    /* The lists: continue after this position; {0, 0} is the start. A pinned PLAYERS query
      * uses the board of `epoch` while it is retained, and otherwise the newest. */
     struct list_place beyond;
     uint16_t treasure;        /* FINDERS */
     enum players_order order; /* PLAYERS */
+    bool one_player;          /* WRONG_ANSWERS: only those of `player` */
 
     /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
      * current state. EVENTS: return only earlier events. AWARDS, from LEVEL_FROZEN_FIXED on: report
@@ -97,7 +99,8 @@ struct query {
 
 /* The current state of a treasure that is open or locked for a player. */
 struct open_treasure {
-    uint32_t points;            /* its current value */
+    uint32_t points;            /* its current value to the player */
+    uint32_t tips, tries_left;  /* as in struct engine_offer */
     uint32_t supply_left;       /* if limited; SUPPLY_HIDDEN: frozen, and not known */
     uint32_t reactions_missing; /* 0: unlocked */
 };
@@ -106,7 +109,9 @@ struct player_answer {
     struct player_page page;
     const struct open_treasure *open;   /* parallel to page.open */
     const struct open_treasure *locked; /* parallel to page.locked */
-    uint32_t received_count;            /* distinct emoji received */
+    const uint64_t *handed;  /* parallel to page.won: the stamp of a voucher's handover, or 0. NULL:
+                                all are 0 */
+    uint32_t received_count; /* distinct emoji received */
     struct engine_received received[RECEIVED_KINDS_MAX];
     const struct definition *definition; /* the active version's; NULL: none */
     uint32_t version;                    /* its number, or 0 */
@@ -169,7 +174,7 @@ struct around_answer {
     uint32_t count;
 };
 
-/* One row of a list: a player as of a board, or the current state of a claim. */
+/* One row of a list: a player as of a board, the current state of a claim, or a wrong answer. */
 struct list_line {
     struct list_place place; /* of the player's first action, or of the claim */
     struct player_id player;
@@ -178,6 +183,7 @@ struct list_line {
     int64_t score;
     uint64_t rank;
     bool banned;               /* since the board was made */
+    bool erased;               /* from LEVEL_GRANTS */
     bool own_name;             /* the player chose the name */
     uint16_t found, won;       /* numbers of treasures */
     const uint16_t *treasures; /* those found, then those won */
@@ -188,8 +194,12 @@ struct list_line {
     uint32_t seq;
     uint32_t points; /* awarded or potential */
     enum outcome outcome;
+    uint8_t how; /* enum how */
     bool voided;
     uint64_t log_index;
+    /* WRONG_ANSWERS. */
+    uint16_t treasure;
+    struct answer_text answer;
 };
 
 /* One page. Work per page is bounded, so it may be short or empty even though more follows. */

@@ -18,15 +18,22 @@
 #define ASK_LIMIT_MAX (QUERY_LIMIT_MAX + 1)
 
 enum ask_kind {
-    ASK_SETTLED = 1, /* the ranges' settlement progress */
-    ASK_AWARDS = 2,  /* the winners up to that point */
-    ASK_PLACE = 3,   /* a player's current board entry */
-    ASK_AROUND = 4,  /* the neighbours of that entry */
-    ASK_PLAYERS = 5, /* the list of players */
-    ASK_FINDERS = 6, /* the claims on a treasure */
-    ASK_EVENTS = 7,  /* what has happened since; from LEVEL_EVENTS on */
-    ASK_USAGE = 8,   /* what each hunt uses; from LEVEL_USAGE on */
+    ASK_SETTLED = 1,       /* the ranges' settlement progress */
+    ASK_AWARDS = 2,        /* the winners up to that point */
+    ASK_PLACE = 3,         /* a player's current board entry */
+    ASK_AROUND = 4,        /* the neighbours of that entry */
+    ASK_PLAYERS = 5,       /* the list of players */
+    ASK_FINDERS = 6,       /* the claims on a treasure */
+    ASK_EVENTS = 7,        /* what has happened since; from LEVEL_EVENTS on */
+    ASK_USAGE = 8,         /* what each hunt uses; from LEVEL_USAGE on */
+    ASK_WRONG_ANSWERS = 9, /* from LEVEL_QUESTIONS on */
 };
+
+/* Returns true if the response is a list of rows in stamp order. */
+static inline bool ask_is_list(enum ask_kind kind)
+{
+    return kind == ASK_PLAYERS || kind == ASK_FINDERS || kind == ASK_WRONG_ANSWERS;
+}
 
 /* The most neighbours in a response, on both sides together: a page, and a few to spare. */
 #define NEIGHBOURS_MAX (ASK_LIMIT_MAX + 2)
@@ -44,12 +51,13 @@ struct query_message {
     /* AWARDS: winners after this position, from epochs before `settled_next`. */
     struct engine_award_position after;
     uint64_t settled_next;
-    struct player_id player;  /* PLACE */
+    struct player_id player;  /* PLACE; WRONG_ANSWERS with `one_player` */
     struct board_entry place; /* AROUND */
     uint64_t before;          /* the first stamp not included in the sender's board */
-    struct list_place beyond; /* PLAYERS, FINDERS: continue after this position */
+    struct list_place beyond; /* the lists: continue after this position */
     uint16_t treasure;        /* FINDERS */
     enum players_order order; /* PLAYERS */
+    bool one_player;          /* WRONG_ANSWERS */
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;
@@ -88,7 +96,7 @@ struct query_reply_message {
     /* AROUND: the neighbours on each side, nearest first. */
     uint32_t above_count, below_count;
     const struct neighbour *above, *below;
-    /* PLAYERS, FINDERS: in position order, complete up to `through`. */
+    /* The lists: in position order, complete up to `through`. */
     uint32_t line_count;
     const struct list_line *lines;
     struct list_place through; /* LIST_END: the list is complete */

@@ -72,19 +72,29 @@ static bool read_degrees(const struct request_reading *reading, const char *memb
     return (value >= -limit && value <= limit) || request_refuse_degrees(reading, member, limit);
 }
 
-static bool has_answer(const Cairn__V1__Claim *claim)
+static bool has_position(const Cairn__V1__Claim *claim)
 {
-    return claim->treasure[0] != '\0' || claim->answer[0] != '\0';
+    return claim->placed || claim->x != 0 || claim->y != 0;
 }
 
-static bool read_answer(const struct request_reading *reading, const Cairn__V1__Claim *claim,
-                        struct code *code)
+static bool is_named(const Cairn__V1__Claim *claim)
 {
-    const struct request_answer answer = {
+    return claim->treasure[0] != '\0' || claim->answer[0] != '\0' || claim->tip != 0 || claim->skip;
+}
+
+static bool read_named(const struct request_reading *reading, const Cairn__V1__Claim *claim,
+                       struct action *action)
+{
+    const char *position = claim->x != 0 ? "x" : claim->y != 0 ? "y" : "placed";
+    const struct request_named named = {
         .treasure = claim->treasure[0] != '\0' ? claim->treasure : NULL,
-        .text = claim->answer[0] != '\0' ? claim->answer : NULL,
+        .answer = claim->answer[0] != '\0' ? claim->answer : NULL,
+        .has_tip = claim->tip != 0,
+        .tip = claim->tip,
+        .skip = claim->skip != 0,
+        .position = has_position(claim) ? position : NULL,
     };
-    return request_check_answer(reading, &answer, code);
+    return request_check_named(reading, &named, action);
 }
 
 static bool read_claim(const struct request_reading *reading, const Cairn__V1__Claim *claim,
@@ -101,10 +111,10 @@ static bool read_claim(const struct request_reading *reading, const Cairn__V1__C
     if (claim->code[0] != '\0' &&
         !request_check_code(reading, claim->code, strlen(claim->code), &action->code))
         return false;
-    if (has_answer(claim) && !read_answer(reading, claim, &action->code))
+    if (is_named(claim) && !read_named(reading, claim, action))
         return false;
     action->placeless =
-        code_given(&action->code) && !claim->placed && claim->x == 0 && claim->y == 0;
+        (code_given(&action->code) || action->request != REQUEST_NONE) && !has_position(claim);
     if (reading->plane == PLANE_GEO)
         return read_degrees(reading, "y", claim->y, LATITUDE_MAX) &&
                read_degrees(reading, "x", claim->x, LONGITUDE_MAX);
@@ -131,8 +141,6 @@ static bool read_all(struct request_reading *reading, const Cairn__V1__HuntReque
         reading->at = i;
         if (!read_claim(reading, message->claims[i], &actions->list[actions->count++]))
             return false;
-        if (has_answer(message->claims[i]))
-            request_note_answer(actions);
     }
     reading->list = "reactions";
     for (size_t i = 0; i < message->n_reactions; i++) {
@@ -206,6 +214,7 @@ static void fill_result(struct arena *arena, Cairn__V1__Result *message,
     message->seq = result->seq;
     message->outcome = (Cairn__V1__Outcome)result->outcome;
     message->why = (Cairn__V1__Why)result->why;
+    message->how = (Cairn__V1__How)result->how;
     message->points = result->points;
     message->final = fields.final;
     message->replayed = result->replayed;
@@ -345,6 +354,7 @@ static bool read_result(const Cairn__V1__Result *message, struct result *result)
         .seq = (uint32_t)message->seq,
         .outcome = outcome_of(message->outcome),
         .why = why_of(message->why),
+        .how = (unsigned)message->how < HOW_COUNT ? (uint8_t)message->how : HOW_CLAIMED,
         .treasure = TREASURE_NONE,
         .final = message->final != 0,
         .replayed = message->replayed != 0,

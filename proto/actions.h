@@ -52,7 +52,9 @@ struct actions_bytes actions_reply_write(struct arena *arena, const struct resul
 
 /* For clients. */
 
-/* Encodes a request in the arena. List the claims first. `hunt` may be "" if the path names it. */
+/* Encodes a request in the arena. List the claims first. `hunt` may be "" if the path names it.
+ * An action has only the hash of its treasure, so an answer is written as its code, and there must
+ * be no tip or skip. */
 struct actions_bytes actions_request_write(struct arena *arena, const char *hunt,
                                            const struct request_actions *actions);
 

@@ -13,6 +13,9 @@
 
 /* Added to an event's type. Only a query with HUNT_EVENTS_MARK_BANNED gets it. */
 #define TYPE_BANNED 128
+/* The next two bits are `how`, which is 0 below LEVEL_QUESTIONS. */
+#define HOW_SHIFT 5
+_Static_assert(HUNT_EVENT_TYPES <= 1 << HOW_SHIFT && HOW_COUNT == 4, "they share a byte");
 
 _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
@@ -79,7 +82,8 @@ static bool names_claim(enum hunt_event_type type)
 
 static void write_event(const struct hunt_event *event, struct writer *writer)
 {
-    put_u8(writer, (uint8_t)(event->type | (event->banned ? TYPE_BANNED : 0)));
+    put_u8(writer,
+           (uint8_t)(event->type | event->how << HOW_SHIFT | (event->banned ? TYPE_BANNED : 0)));
     put_u32(writer, event->range);
     put_u64(writer, event->hlc);
     put_u64(writer, event->log_index);
@@ -118,14 +122,17 @@ static bool read_texts(struct hunt_event *event, struct arena *arena, struct rea
 static bool read_event(struct hunt_event *event, struct arena *arena, struct reader *reader)
 {
     const uint8_t first = take_u8(reader);
-    const uint8_t type = first & (TYPE_BANNED - 1);
-    *event = (struct hunt_event){.type = (enum hunt_event_type)type, .banned = first != type};
+    const uint8_t type = first % (1 << HOW_SHIFT);
+    *event = (struct hunt_event){.type = (enum hunt_event_type)type,
+                                 .how = (enum how)(first >> HOW_SHIFT & 3),
+                                 .banned = (first & TYPE_BANNED) != 0};
     event->range = take_u32(reader);
     event->hlc = take_u64(reader);
     event->log_index = take_u64(reader);
     event->epoch = take_u64(reader);
     peer_player_read(&event->player, reader);
-    if (!peer_name_read(&event->name, reader) || type == 0 || type >= HUNT_EVENT_TYPES)
+    if (!peer_name_read(&event->name, reader) || type == 0 || type >= HUNT_EVENT_TYPES ||
+        (event->how != HOW_CLAIMED && type != HUNT_EVENT_FOUND))
         return false;
     event->points = take_i32(reader);
     if (is_of_claim(event->type)) {

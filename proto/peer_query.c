@@ -7,8 +7,9 @@
  *            optionally the cutoff for voids, above 0
  *    PLACE:  16 bytes player, the cutoff
  *    AROUND: the place, the cutoff
- *    PLAYERS, FINDERS: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
- *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0
+ *    the lists: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
+ *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
+ *            WRONG_ANSWERS: optionally 16 bytes player
  *    EVENTS: the cutoff, then see peer_events.h
  *
  *  Reply: u64 number, u8 kind, the ranges that it covers, u64 behind since, then
@@ -19,11 +20,13 @@
  *             2 banned, 4 from LEVEL_PROOFS: a tag), u8 length and name, 16 bytes tag, if any
  *    PLACE:   u8 known, the player as a neighbour
  *    AROUND:  u32 before, u32 after, the neighbours
- *    PLAYERS, FINDERS: u64 stamp and u32 range up to which the list is complete, u8 final,
+ *    the lists: u64 stamp and u32 range up to which the list is complete, u8 final,
  *             u32 rows, each: u64 stamp, u32 range, 16 bytes player, u8 length and name, then
- *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order), u16 found, u16 won,
- *               u16 for each of those; with flag 2: u64 joined, u32 misses, u32 wrong codes
- *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided, u64 log index
+ *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
+ *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
+ *               u64 joined, u32 misses, u32 wrong codes
+ *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index
+ *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
  *    EVENTS:  see peer_events.h
  *    USAGE:   u8 1 if the sender leads the system group, u32 hunts, each: u64 players, u64 finds,
  *             u64 corrections, u64 throttled changes */
@@ -42,8 +45,8 @@
 #define WINNER_BYTES       76 /* at most, without the name */
 #define WINNER_BYTES_MIN   60
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
-#define LINE_BYTES         58                       /* at most, without treasures and the name */
-#define LINE_BYTES_MIN     42
+#define LINE_BYTES         58                       /* at most, without treasures and texts */
+#define LINE_BYTES_MIN     32                       /* a wrong answer, without its texts */
 #define USAGE_BYTES        32
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
@@ -57,10 +60,21 @@ _Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * (LINE_BYTES + PLAYER_NAME_BYTES_MAX)
                        2 * LIST_TREASURES_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "a list reply must fit into one frame");
+_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX *
+                                (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX + ANSWER_TEXT_BYTES_MAX) <
+                   SNAPSHOT_CHUNK_BYTES_MAX,
+               "so must one of wrong answers");
 
 static uint32_t treasures_of(const struct list_line *line)
 {
     return line->found + (uint32_t)line->won;
+}
+
+static size_t line_bytes(enum ask_kind kind, const struct list_line *line)
+{
+    const size_t name = strlen(line->name.text);
+    return kind == ASK_WRONG_ANSWERS ? LINE_BYTES_MIN + name + line->answer.length
+                                     : LINE_BYTES + name + 2 * (size_t)treasures_of(line);
 }
 
 static size_t neighbours_bytes(const struct neighbour *list, uint32_t count)
@@ -87,8 +101,7 @@ size_t peer_query_reply_bytes(const struct query_reply_message *reply)
                    neighbours_bytes(reply->above, reply->above_count) +
                    neighbours_bytes(reply->below, reply->below_count);
     for (uint32_t i = 0; i < reply->line_count; i++)
-        bytes += LINE_BYTES + 2 * (size_t)treasures_of(&reply->lines[i]) +
-                 strlen(reply->lines[i].name.text);
+        bytes += line_bytes(reply->kind, &reply->lines[i]);
     for (uint32_t i = 0; i < reply->winner_count; i++)
         bytes += strlen(reply->winners[i].name.text);
     return bytes;
@@ -157,7 +170,7 @@ static void read_list_place(struct list_place *place, struct reader *reader)
 
 static bool is_kind(uint8_t kind)
 {
-    return kind >= ASK_SETTLED && kind <= ASK_USAGE;
+    return kind >= ASK_SETTLED && kind <= ASK_WRONG_ANSWERS;
 }
 
 /* --- Queries ---------------------------------------------------------------------------------- */
@@ -181,12 +194,14 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
     } else if (query->kind == ASK_AROUND) {
         write_place(&query->place, writer);
         put_u64(writer, query->before);
-    } else if (query->kind == ASK_PLAYERS || query->kind == ASK_FINDERS) {
+    } else if (ask_is_list(query->kind)) {
         write_list_place(&query->beyond, writer);
         put_u64(writer, query->before);
         put_u16(writer, query->treasure);
         if (query->kind == ASK_PLAYERS && query->order != PLAYERS_PLAIN)
             put_u8(writer, (uint8_t)query->order);
+        if (query->kind == ASK_WRONG_ANSWERS && query->one_player)
+            peer_player_write(&query->player, writer);
     } else if (query->kind == ASK_EVENTS) {
         put_u64(writer, query->before);
         peer_events_query_write(query, writer);
@@ -215,7 +230,7 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
     } else if (kind == ASK_AROUND) {
         read_place(&query->place, reader);
         query->before = take_u64(reader);
-    } else if (kind == ASK_PLAYERS || kind == ASK_FINDERS) {
+    } else if (ask_is_list(query->kind)) {
         read_list_place(&query->beyond, reader);
         query->before = take_u64(reader);
         query->treasure = take_u16(reader);
@@ -224,6 +239,9 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
             reader->failed |= order == PLAYERS_PLAIN || order > PLAYERS_WRONG_CODES;
             query->order = (enum players_order)order;
         }
+        query->one_player = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 0;
+        if (query->one_player)
+            peer_player_read(&query->player, reader);
     } else if (kind == ASK_EVENTS) {
         query->before = take_u64(reader);
         if (!peer_events_query_read(query, arena, reader))
@@ -386,7 +404,8 @@ static bool read_self(struct query_reply_message *reply, struct reader *reader)
 static void write_player_line(const struct list_line *line, struct writer *writer)
 {
     put_i64(writer, line->score);
-    put_u8(writer, (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2));
+    put_u8(writer,
+           (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2 | line->erased << 3));
     put_u16(writer, line->found);
     put_u16(writer, line->won);
     for (uint32_t i = 0; i < treasures_of(line); i++)
@@ -407,10 +426,11 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
     line->banned = (flags & 1) != 0;
     line->counted = (flags & 2) != 0;
     line->own_name = (flags & 4) != 0;
+    line->erased = (flags & 8) != 0;
     line->found = take_u16(reader);
     line->won = take_u16(reader);
     line->treasures = treasures + *used;
-    if (flags > 7 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
+    if (flags > 15 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
         treasures_of(line) > LIST_TREASURES_MAX - *used)
         return false;
     for (uint32_t i = 0; i < treasures_of(line); i++) {
@@ -432,7 +452,7 @@ static void write_finder_line(const struct list_line *line, struct writer *write
     put_u32(writer, line->seq);
     put_u32(writer, line->points);
     put_u8(writer, (uint8_t)line->outcome);
-    put_u8(writer, line->voided);
+    put_u8(writer, (uint8_t)(line->voided | line->how << 1));
     put_u64(writer, line->log_index);
 }
 
@@ -442,10 +462,24 @@ static bool read_finder_line(struct list_line *line, struct reader *reader)
     line->points = take_u32(reader);
     const uint8_t outcome = take_u8(reader);
     line->outcome = (enum outcome)outcome;
-    const uint8_t voided = take_u8(reader);
-    line->voided = voided == 1;
+    const uint8_t flags = take_u8(reader);
+    line->voided = (flags & 1) != 0;
+    line->how = flags >> 1;
     line->log_index = take_u64(reader);
-    return voided <= 1 && outcome < OUTCOME_COUNT && outcome_accepted(line->outcome);
+    return line->how < (outcome == OUTCOME_FOUND ? HOW_COUNT : 1) && outcome < OUTCOME_COUNT &&
+           outcome_accepted(line->outcome);
+}
+
+static void write_wrong_line(const struct list_line *line, struct writer *writer)
+{
+    put_u16(writer, line->treasure);
+    answer_text_encode(&line->answer, writer);
+}
+
+static bool read_wrong_line(struct list_line *line, struct reader *reader)
+{
+    line->treasure = take_u16(reader);
+    return line->treasure < TREASURE_NUMBERS_MAX && answer_text_decode(&line->answer, reader);
 }
 
 static void write_lines(const struct query_reply_message *reply, struct writer *writer)
@@ -461,8 +495,10 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
         put_string(writer, line->name.text);
         if (reply->kind == ASK_PLAYERS)
             write_player_line(line, writer);
-        else
+        else if (reply->kind == ASK_FINDERS)
             write_finder_line(line, writer);
+        else
+            write_wrong_line(line, writer);
     }
 }
 
@@ -486,8 +522,9 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
         peer_player_read(&list[i].player, reader);
         if (!peer_name_read(&list[i].name, reader) ||
             (i > 0 && !list_place_before(&list[i - 1].place, &list[i].place)) ||
-            !(players ? read_player_line(&list[i], treasures, &used, reader)
-                      : read_finder_line(&list[i], reader)))
+            !(players                      ? read_player_line(&list[i], treasures, &used, reader)
+              : reply->kind == ASK_FINDERS ? read_finder_line(&list[i], reader)
+                                           : read_wrong_line(&list[i], reader)))
             return false;
     }
     reply->final = final == 1;
@@ -555,6 +592,7 @@ void peer_query_reply_write(const struct query_reply_message *reply, struct writ
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
+    case ASK_WRONG_ANSWERS:
         write_lines(reply, writer);
         return;
     case ASK_EVENTS:
@@ -589,6 +627,7 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
         return read_around(reply, arena, reader);
     case ASK_PLAYERS:
     case ASK_FINDERS:
+    case ASK_WRONG_ANSWERS:
         return read_lines(reply, arena, reader);
     case ASK_EVENTS:
         return peer_events_read(reply, arena, reader);

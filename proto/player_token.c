@@ -12,6 +12,10 @@
 
 #define HEAD_BYTES (16 + 2 + 2) /* covered by the MAC, with the hunt's name */
 
+/* The longest data under a MAC: a voucher's instance, player and treasure. */
+#define DATA_BYTES_MAX (8 + 16 + NAME_LENGTH_MAX)
+_Static_assert(PLAYER_KEY_MAX <= DATA_BYTES_MAX, "a device's key fits");
+
 _Static_assert(SECRET_BYTES == crypto_kdf_KEYBYTES, "libsodium's");
 _Static_assert(sizeof CONTEXT - 1 == crypto_kdf_CONTEXTBYTES, "libsodium's");
 _Static_assert(sizeof PLAYER_TOKEN_PREFIX - 1 + (HEAD_BYTES + 16) * 4 / 3 + 1 == PLAYER_TOKEN_BYTES,
@@ -22,13 +26,15 @@ void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRE
     (void)crypto_kdf_derive_from_key(ret_keys->ids, sizeof ret_keys->ids, 1, CONTEXT, secret);
     (void)crypto_kdf_derive_from_key(ret_keys->tokens, sizeof ret_keys->tokens, 2, CONTEXT, secret);
     (void)crypto_kdf_derive_from_key(ret_keys->masks, sizeof ret_keys->masks, 3, CONTEXT, secret);
+    (void)crypto_kdf_derive_from_key(ret_keys->vouchers, sizeof ret_keys->vouchers, 4, CONTEXT,
+                                     secret);
 }
 
 /* Computes the MAC of the hunt's name, a newline (which no name contains) and the data. */
 static void make_mac(uint8_t mac[16], const uint8_t key[32], const struct name *hunt,
                      const void *data, size_t bytes)
 {
-    uint8_t text[NAME_LENGTH_MAX + 1 + PLAYER_KEY_MAX];
+    uint8_t text[NAME_LENGTH_MAX + 1 + DATA_BYTES_MAX];
     struct writer writer;
     writer_init(&writer, text, sizeof text);
     put_bytes(&writer, hunt->text, strlen(hunt->text));
@@ -140,4 +146,20 @@ bool player_token_verify(const struct player_keys *keys, const struct name *hunt
     token->instance = 0;
     encode(unbound, keys, hunt, token);
     return sodium_memcmp(unbound + HEAD_BYTES, token->mac, sizeof token->mac) == 0;
+}
+
+void voucher_code(char text[VOUCHER_CODE_BYTES], const struct player_keys *keys,
+                  const struct voucher *voucher)
+{
+    static const char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    uint8_t data[DATA_BYTES_MAX], mac[16];
+    struct writer writer;
+    writer_init(&writer, data, sizeof data);
+    put_u64(&writer, voucher->instance);
+    put_bytes(&writer, voucher->player->bytes, sizeof voucher->player->bytes);
+    put_bytes(&writer, voucher->treasure->text, strlen(voucher->treasure->text));
+    make_mac(mac, keys->vouchers, voucher->hunt, data, writer.used);
+    for (size_t i = 0; i + 1 < VOUCHER_CODE_BYTES; i++)
+        text[i] = alphabet[mac[i] % 32];
+    text[VOUCHER_CODE_BYTES - 1] = '\0';
 }

@@ -1,4 +1,4 @@
-/* proto/player_token.h -- Ids and tokens of players who join by themselves.
+/* proto/player_token.h -- Ids, tokens and vouchers of players who join by themselves.
  *
  * The player's device generates a random key, and the id is a MAC of it. So the same key gives the
  * same player on any node, and nobody can choose their id. A token names the player, and its MAC
@@ -16,7 +16,7 @@
  * guess all 16.
  *
  * Keys are derived from the cluster secret (crypto_kdf, "CairnPly": 1 for ids, 2 for tokens, 3 for
- * masks). */
+ * masks, 4 for vouchers). */
 #ifndef CAIRN_PROTO_PLAYER_TOKEN_H
 #define CAIRN_PROTO_PLAYER_TOKEN_H
 
@@ -35,7 +35,7 @@
 #define PLAYER_KEY_MAX 64
 
 struct player_keys {
-    uint8_t ids[32], tokens[32], masks[32];
+    uint8_t ids[32], tokens[32], masks[32], vouchers[32];
 };
 void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRET_BYTES]);
 
@@ -63,5 +63,20 @@ MUST_USE enum status player_token_read(struct player_token *ret_token, const cha
  * nothing about a token that is rejected. */
 MUST_USE bool player_token_verify(const struct player_keys *keys, const struct name *hunt,
                                   struct player_token *token);
+
+#define VOUCHER_CODE_BYTES 9 /* including the zero */
+
+/* The win for which a voucher stands. */
+struct voucher {
+    const struct name *hunt;
+    uint64_t instance;
+    const struct player_id *player;
+    const struct name *treasure;
+};
+
+/* Writes the voucher's code: 40 bits of a MAC, in Crockford's base32. Nothing stores it, so it must
+ * never change. */
+void voucher_code(char text[VOUCHER_CODE_BYTES], const struct player_keys *keys,
+                  const struct voucher *voucher);
 
 #endif

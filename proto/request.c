@@ -107,28 +107,56 @@ bool request_check_code(const struct request_reading *reading, const char *text,
     return true;
 }
 
-bool request_check_answer(const struct request_reading *reading,
-                          const struct request_answer *answer, struct code *code)
+static bool check_answer(const struct request_reading *reading, const struct name *treasure,
+                         const char *text, struct action *claim)
 {
-    struct name treasure;
-    if (answer->text == NULL)
-        return request_refuse(reading, 400, "missing_field", "answer",
-                              "answer is missing; a claim names a treasure only with an answer");
-    if (code_given(code))
-        return request_refuse(reading, 400, "malformed", "answer",
-                              "a claim has either a code or an answer, not both");
-    if (answer->treasure == NULL)
-        return request_refuse(reading, 400, "missing_field", "treasure",
-                              "treasure is missing; an answer needs the id of its treasure");
-    if (!check_name(reading, "treasure", answer->treasure, strlen(answer->treasure), &treasure))
-        return false;
-    const enum status status = answer_code(code, &treasure, answer->text, strlen(answer->text));
+    const enum status status = answer_code(&claim->code, treasure, text, strlen(text));
     if (status == STATUS_TRUNCATED)
         return request_refuse(reading, 422, "out_of_range", "answer",
                               "must have more than spaces and punctuation");
-    return status == STATUS_OK ||
-           request_refuse(reading, 422, "out_of_range", "answer",
-                          "must be at most %d bytes of UTF-8", ANSWER_BYTES_MAX);
+    if (status != STATUS_OK)
+        return request_refuse(reading, 422, "out_of_range", "answer",
+                              "must be at most %d bytes of UTF-8", ANSWER_BYTES_MAX);
+    claim->request = REQUEST_ANSWER;
+    answer_text_set(&claim->answer, text, strlen(text));
+    return true;
+}
+
+static bool check_help(const struct request_reading *reading, const struct request_named *named,
+                       struct action *claim)
+{
+    if (named->position != NULL)
+        return request_refuse(reading, 400, "malformed", named->position,
+                              "a tip or a skip has no position");
+    if (named->has_tip && (named->tip < 1 || named->tip > TIPS_MAX))
+        return request_refuse(reading, 422, "out_of_range", "tip", "must be 1 to %d", TIPS_MAX);
+    claim->request = named->skip ? REQUEST_SKIP : REQUEST_TIP;
+    claim->tip = (uint8_t)named->tip;
+    return true;
+}
+
+bool request_check_named(const struct request_reading *reading, const struct request_named *named,
+                         struct action *claim)
+{
+    const int requests = (named->answer != NULL) + named->has_tip + named->skip;
+    const char *member = named->skip ? "skip" : named->has_tip ? "tip" : "answer";
+    struct name treasure;
+    if (requests == 0)
+        return named->treasure == NULL ||
+               request_refuse(reading, 400, "missing_field", "answer",
+                              "answer is missing; `treasure` needs an answer, a tip or a skip");
+    if (requests > 1 || code_given(&claim->code))
+        return request_refuse(reading, 400, "malformed", member,
+                              "a claim has at most one of code, answer, tip and skip");
+    if (named->treasure == NULL)
+        return request_refuse(reading, 400, "missing_field", "treasure",
+                              "treasure is missing; `%s` needs the id of its treasure", member);
+    if (!check_name(reading, "treasure", named->treasure, strlen(named->treasure), &treasure) ||
+        !(named->answer != NULL ? check_answer(reading, &treasure, named->answer, claim)
+                                : check_help(reading, named, claim)))
+        return false;
+    claim->treasure = action_name_hash(&treasure);
+    return true;
 }
 
 bool request_check_emoji(const struct request_reading *reading, const char *text, size_t bytes,

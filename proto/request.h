@@ -28,20 +28,14 @@ struct request_fault {
 struct request_actions {
     struct action *list;
     uint32_t count;
-    /* The index of the first claim whose code was an answer, plus 1; 0: none. */
-    uint32_t answered_plus_1;
 };
 
-/* Notes that the last action in the list had an answer. */
-static inline void request_note_answer(struct request_actions *actions)
-{
-    if (actions->answered_plus_1 == 0)
-        actions->answered_plus_1 = actions->count;
-}
-
-/* The members `treasure` and `answer` of a claim, as UTF-8. NULL: absent. */
-struct request_answer {
-    const char *treasure, *text;
+/* The members by which a claim names a treasure, and asks something of it. */
+struct request_named {
+    const char *treasure, *answer; /* UTF-8; NULL: absent */
+    bool has_tip, skip;
+    int64_t tip;
+    const char *position; /* a member of the claim's position; NULL: it has none */
 };
 
 /* The current position in the request, for the fault's field. */
@@ -75,10 +69,10 @@ bool request_check_coordinate(const struct request_reading *reading, const char 
 /* Accepts a code as people type it (typed_code.h). */
 bool request_check_code(const struct request_reading *reading, const char *text, size_t bytes,
                         struct code *ret_code);
-/* Converts an answer into a code (answer_code.h). At least one member must be present. *code is
- * the claim's own code, which must be empty. */
-bool request_check_answer(const struct request_reading *reading,
-                          const struct request_answer *answer, struct code *code);
+/* Sets the request of a claim whose own code has been read. An answer also gets its code
+ * (answer_code.h). If `named` has no member, the claim stays as it is. */
+bool request_check_named(const struct request_reading *reading, const struct request_named *named,
+                         struct action *claim);
 /* The text must already be valid UTF-8. */
 bool request_check_emoji(const struct request_reading *reading, const char *text, size_t bytes,
                          struct emoji *ret_emoji);

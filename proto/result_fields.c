@@ -13,6 +13,8 @@ static bool includes_treasure(enum outcome outcome)
     case OUTCOME_ALREADY:
     case OUTCOME_SOLD_OUT:
     case OUTCOME_CLOSED:
+    case OUTCOME_REVEALED:
+    case OUTCOME_NOTHING: /* it has one only if a wrong answer was counted */
         return true;
     default:
         return false;

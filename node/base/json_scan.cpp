@@ -72,6 +72,9 @@ bool add_value(scanner &scan, const char *key, dom::element element, unsigned de
         value.real = element.get_double().value_unsafe();
         return true;
     case dom::element_type::BOOL:
+        value.kind = JSON_KIND_BOOL;
+        value.flag = element.get_bool().value_unsafe();
+        return true;
     case dom::element_type::NULL_VALUE:
         return true;
     default: /* an integer above INT64_MAX, which jansson rejects */

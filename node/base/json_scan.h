@@ -23,7 +23,8 @@ extern "C" {
 #define JSON_SCAN_DEPTH_MAX  3 /* nested objects and arrays */
 
 enum json_kind {
-    JSON_KIND_OTHER, /* true, false or null */
+    JSON_KIND_OTHER, /* null */
+    JSON_KIND_BOOL,
     JSON_KIND_INTEGER,
     JSON_KIND_REAL, /* written with a fraction or an exponent */
     JSON_KIND_STRING,
@@ -38,6 +39,7 @@ struct json_value {
     uint32_t size; /* a string's bytes; an array's or object's children */
     union {
         int64_t integer;
+        bool flag;
         double real;
         const char *text;
         const struct json_value *end; /* of an array or object: just past its last descendant */

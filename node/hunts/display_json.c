@@ -26,12 +26,20 @@ const struct treasure *display_treasure(const struct definition *definition, uin
     return NULL;
 }
 
-void display_write_title(struct json_text *text, const struct definition *definition,
-                         uint16_t number)
+const char *display_title(const struct definition *definition, const struct definition_names *names,
+                          uint16_t number)
 {
     const struct treasure *treasure = display_treasure(definition, number);
-    if (treasure != NULL && treasure->title != NULL)
-        json_text_add_string(text, "title", treasure->title);
+    (void)names;
+    return treasure != NULL ? treasure->title : NULL;
+}
+
+void display_write_title(struct json_text *text, const struct definition *definition,
+                         const struct definition_names *names, uint16_t number)
+{
+    const char *title = display_title(definition, names, number);
+    if (title != NULL)
+        json_text_add_string(text, "title", title);
 }
 
 void display_write(struct json_text *text, const char *display)

@@ -16,9 +16,14 @@ const struct definition *display_definition(const struct hunt *hunt);
 /* Returns NULL if `definition` is NULL or has no treasure with this number. */
 const struct treasure *display_treasure(const struct definition *definition, uint16_t number);
 
-/* Writes the member `title` if display_treasure() finds the treasure and it has one. */
+/* Returns the treasure's title, or the one that `retired` keeps for it; NULL if it has none.
+ * `definition` may be NULL. */
+const char *display_title(const struct definition *definition, const struct definition_names *names,
+                          uint16_t number);
+
+/* Writes the member `title` if display_title() finds one. */
 void display_write_title(struct json_text *text, const struct definition *definition,
-                         uint16_t number);
+                         const struct definition_names *names, uint16_t number);
 
 /* Writes the member `display` verbatim. The core does not parse it, so it is omitted unless it is a
  * JSON object; NULL is omitted too. Invalidates this thread's json_scan() values. */

@@ -51,7 +51,9 @@ static void write_treasure(struct json_text *text, const struct event_labels *la
     if (event->type > HUNT_EVENT_VOIDED)
         return;
     write_text(text, "treasure", labels->names->names[event->treasure].text);
-    display_write_title(text, labels->definition, event->treasure);
+    display_write_title(text, labels->definition, labels->names, event->treasure);
+    if (event->how != HOW_CLAIMED)
+        write_text(text, "how", how_name(event->how));
 }
 
 static void write_won(struct json_text *text, const struct hunt_event *event)

@@ -77,6 +77,7 @@ static void publish(struct preview *preview, struct definition *definition)
     struct hunt *hunt = &preview->hunt;
     const enum status numbered = definition_number(definition, &hunt->names);
     CHECK(numbered == STATUS_OK); /* one version cannot use up the numbers */
+    definition->lobby = false;
     hunt->number = HUNT;
     hunt->name = definition->hunt;
     hunt->newest = VERSION;
@@ -213,10 +214,12 @@ static void describe(const struct preview *preview, const uint16_t *places, uint
     for (uint16_t i = 0; i < count; i++) {
         const struct treasure *treasure = &preview->unlimited.treasures[places[i]];
         const uint32_t needed = treasure->unlock_reactions;
+        const struct engine_offer offer =
+            engine_offer(preview->engine, HUNT, &preview->player, places[i], preview->moment.hlc);
         list[i] = (struct open_treasure){
-            .points = engine_offer(preview->engine, HUNT, &preview->player, places[i],
-                                   preview->moment.hlc)
-                          .points,
+            .points = offer.points,
+            .tips = offer.tips,
+            .tries_left = offer.tries_left,
             .supply_left = engine_left(preview->engine, HUNT, treasure->number),
             .reactions_missing = needed > received ? needed - received : 0,
         };

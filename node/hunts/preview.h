@@ -31,8 +31,8 @@ int64_t preview_next_ms(const struct definition *definition, int64_t now_ms);
 
 struct preview;
 
-/* Numbers the treasures of a valid definition, which must outlive the preview. The player joins at
- * `start_ms`. Returns NULL if out of memory. */
+/* Numbers the treasures of a valid definition, which must outlive the preview, and removes its
+ * `lobby`. The player joins at `start_ms`. Returns NULL if out of memory. */
 struct preview *preview_new(struct definition *definition, const struct player_id *player,
                             const struct preview_clock *clock);
 /* Accepts NULL. */

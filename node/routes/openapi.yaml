@@ -205,9 +205,10 @@ paths:
       tags: [players]
       summary: Erase a player's identity permanently
       description: |
-        Replaces the player's ID with another and deletes their name. No other player's rank, receipt or award changes.
-        A later request with the old ID counts as a new player. Leaderboards of closed epochs show the player until they
-        expire, after 16 epochs. An unknown player counts as already erased, and erasing the new ID changes nothing.
+        Replaces the player's ID with another and deletes their name and the texts of their answers. No other player's
+        rank, receipt or award changes. A later request with the old ID counts as a new player. Leaderboards of closed
+        epochs show the player until they expire, after 16 epochs. An unknown player counts as already erased, and
+        erasing the new ID changes nothing.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -325,7 +326,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: The action neither found nor claimed a treasure (`nothing_to_prove`).
+          description: The action neither found nor claimed a treasure, or it skipped or failed one (`nothing_to_prove`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -846,6 +847,76 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/players/{player}/finds/{treasure}:
+    put:
+      operationId: grantFind
+      tags: [players]
+      summary: Count a treasure as found by a player, or skip it for them
+      description: |
+        Adds a find under the player's next unused `seq`, whatever the route, `requires`, the place, the times and a
+        pause say. It earns what the treasure is worth now, less the tips that the player took but not their wrong
+        answers; with `skip`, nothing. A client that meets that `seq` gets `conflict`, and renumbers. A void undoes it.
+        Idempotent: if the player holds the treasure, the response is that find, with `replayed`. Requires level 12.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/player" }
+        - { $ref: "#/components/parameters/treasure" }
+      requestBody:
+        required: false
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/Grant" } }
+      responses:
+        "200":
+          description: The receipt of the find.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Result" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403":
+          description: |
+            The hunt has no `join`, so its back end numbers the actions, and can claim for the player (`no_join`). The
+            codes of `Forbidden` can also occur.
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "404":
+          description: |
+            The hunt does not exist (`unknown_hunt`), does not know the player (`unknown_player`), or has no such
+            treasure in its active version (`unknown_treasure`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "409":
+          description: |
+            A find is wanted for a treasure that the player has skipped or failed (`conflict`): void `seq`, and repeat.
+            Or the range or the organiser has no capacity for more finds or corrections (`full`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/CorrectionProblem" } }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: |
+            The treasure has a `supply`, and can be won only by a claim (`limited`); the player has, or was assigned,
+            another treasure of its group (`not_assigned`); or a text is too long (`out_of_range`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/leaderboard:
     get:
       operationId: getLeaderboard
@@ -945,7 +1016,7 @@ paths:
       description: |
         Covers the epochs that all ranges have settled, so no `place` is skipped. With `epoch`, returns the awards as they
         were when that epoch was settled. `limit` counts winners. Callers without a token get an empty list before the
-        hunt's `opens_at`.
+        hunt's `opens_at`, and while it waits in its `lobby`.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -1122,7 +1193,7 @@ paths:
       security: [{ backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
-        - { name: treasure, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
+        - { $ref: "#/components/parameters/treasure" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -1155,6 +1226,56 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: The cluster's level is below 3 (`not_supported`). It rises once all nodes run this version.
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "503": { $ref: "#/components/responses/RangesSilent" }
+  /v1/hunts/{hunt}/wrong-answers:
+    get:
+      operationId: getWrongAnswers
+      tags: [players]
+      summary: List the wrong answers that players have typed, earliest first
+      description: |
+        A wrong answer is stored if the hunt has `keep_answers`, or its treasure has `choices`, `tries` or `wrong_cost`:
+        up to 8 different ones per player and treasure. Those of banned and erased players are left out. A page may hold
+        fewer than `limit` answers, or none: continue while there is a `next_cursor`. Requires level 12.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/limit" }
+        - { $ref: "#/components/parameters/cursor" }
+        - { name: player, in: query, description: Only this player's answers. It needs no range but theirs., schema: { $ref: "#/components/schemas/PlayerId" } }
+        - { $ref: "#/components/parameters/accept_encoding" }
+        - { $ref: "#/components/parameters/if_none_match" }
+      responses:
+        "200":
+          description: A page of wrong answers.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/cache_control" }
+            Vary: { $ref: "#/components/headers/vary" }
+            Content-Encoding: { $ref: "#/components/headers/gzip" }
+            ETag: { $ref: "#/components/headers/etag" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/WrongAnswers" }
+        "304": { $ref: "#/components/responses/NotModified" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422": { $ref: "#/components/responses/Unprocessable" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501":
+          description: The cluster's level is below 12 (`not_supported`). It rises once all nodes run this version.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1801,7 +1922,7 @@ paths:
 
         - The request sets the clock. Each action is judged at its `time_ms`, but not before `start_ms`, before the
           previous action or after `now_ms`. Claims and reactions each keep their order, and are merged by `time_ms`.
-        - `rate` and `max_speed` do not apply.
+        - `rate`, `max_speed` and `lobby` do not apply, and no desk accepts a voucher's code.
         - An epoch lasts a millisecond and is settled at once. A claim of a limited treasure is `pending` in `results`,
           and the treasure is `won` before the next action.
         - `player` has joined at `start_ms`, and nobody else has to. There are no names, ranks or frozen boards.
@@ -2770,6 +2891,7 @@ components:
   parameters:
     hunt: { name: hunt, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
     player: { name: player, in: path, required: true, schema: { $ref: "#/components/schemas/PlayerId" } }
+    treasure: { name: treasure, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
     file: { name: file, in: path, required: true, description: The SHA-256 of the file's content., schema: { type: string, pattern: "^[0-9a-fA-F]{64}$" } }
     seq: { name: seq, in: path, required: true, schema: { type: integer, minimum: 1, maximum: 4294967295 } }
     key: { name: key, in: path, required: true, description: "An idempotency key chosen by the organiser, such as `found-the-dog`.", schema: { $ref: "#/components/schemas/Id" } }
@@ -3015,6 +3137,7 @@ components:
         - invalid_name
         - join_closed
         - length_required
+        - limited
         - list_too_long
         - loopback_only
         - malformed
@@ -3033,6 +3156,7 @@ components:
         - no_memory
         - no_organiser
         - node_alive
+        - not_assigned
         - not_judged
         - not_ready
         - not_settled
@@ -3137,6 +3261,7 @@ components:
         why:
           description: With `full`, the limit is that of the organiser's token. The admin token is not subject to it.
           enum: [organiser_limit]
+        seq: { $ref: "#/components/schemas/Quoted", description: "With the `conflict` of a grant: the action that skipped or failed the treasure." }
       unevaluatedProperties: false
     HuntProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -3186,22 +3311,29 @@ components:
         lat: { $ref: "#/components/schemas/Latitude" }
         lon: { $ref: "#/components/schemas/Longitude" }
         code: { $ref: "#/components/schemas/TreasureCode", description: Restricts the claim to the treasure with this code. A claim with a code may omit the position. }
-        treasure: { $ref: "#/components/schemas/Id", description: "With `answer`: the treasure whose question it answers." }
+        treasure: { $ref: "#/components/schemas/Id", description: "With exactly one of `answer`, `tip` and `skip`: the treasure that it is for." }
         answer:
           type: [string, integer]
           minLength: 1
           maxLength: 200
           description: |
-            The answer as the player typed it, of at most 200 bytes, instead of `code`. Case, width, accents, spaces and
-            punctuation are ignored. A claim with an answer may omit the position. Needs level 10.
+            The answer as the player typed it, of at most 200 bytes, instead of `code`. It is compared as the
+            treasure's `match` says. For a treasure with `choices`, send one of them unchanged. A claim with an answer
+            may omit the position. Needs level 10.
+        tip: { type: integer, minimum: 1, maximum: 3, description: "Asks for this tip, whose text then appears on the player's page. The claim has no position. Needs level 12." }
+        skip: { type: boolean, description: "Gives the treasure up, for no points. The claim has no position. `false` counts as absent. Needs level 12." }
         time_ms: { type: integer, description: The time on the client's clock. }
-      dependentRequired: { treasure: [answer], answer: [treasure] }
-      dependentSchemas: { answer: { properties: { code: false } } }
+      dependentRequired: { answer: [treasure], tip: [treasure] }
+      dependentSchemas:
+        treasure:
+          properties: { code: false }
+          oneOf: [{ required: [answer] }, { required: [tip] }, { required: [skip], properties: { skip: { const: true } } }]
+        skip: { if: { properties: { skip: { const: true } } }, then: { required: [treasure] } }
       oneOf:
-        - { required: [x, y], properties: { lat: false, lon: false } }
-        - { required: [lat, lon], properties: { x: false, y: false } }
+        - { required: [x, y], properties: { lat: false, lon: false, tip: false, skip: { const: false } } }
+        - { required: [lat, lon], properties: { x: false, y: false, tip: false, skip: { const: false } } }
         - { required: [code], properties: { x: false, y: false, lat: false, lon: false } }
-        - { required: [answer], properties: { x: false, y: false, lat: false, lon: false } }
+        - { required: [treasure], properties: { x: false, y: false, lat: false, lon: false } }
     TreasureCode:
       type: string
       description: 1 to 24 letters (A-Z) and digits. Case, width, accents, spaces and punctuation are ignored, and the digits of other scripts count as 0-9.
@@ -3271,12 +3403,13 @@ components:
         results: { type: array, minItems: 1, maxItems: 1000, items: { $ref: "#/components/schemas/Result" } }
     Outcome:
       description: |
-        - `found`: the player found a treasure.
+        - `found`: the player found a treasure, or holds it for the reason in `how`.
         - `pending`: a claim on a limited treasure, settled when the epoch is complete.
         - `won`, `lost`: the result of a pending claim.
         - `tap`: the position is right, but the treasure's `taps` requires more claims.
-        - `nothing`: no treasure that is open to the player is here.
-        - `already`: the player already has the treasure, or a pending claim on it.
+        - `nothing`: no treasure that is open to the player is here, the answer is wrong, or there is no such tip or skip.
+        - `revealed`: the player has taken the tip.
+        - `already`: the player already has the treasure, a pending claim on it, or the tip.
         - `sold_out`: the treasure's supply is exhausted.
         - `closed`: outside the treasure's time window, or a late claim on a limited treasure.
         - `not_open`, `ended`: the hunt has not started or is paused; it is over or the player is banned.
@@ -3288,10 +3421,15 @@ components:
           receipt. Or it jumps more than 65536 ahead into the last 2^20 possible numbers, which are reserved so that a
           faulty client cannot use up the player's numbers. Resume from `last_seq` + 1.
         - `conflict`: the `seq` was already used with different content.
-        - `full`: the player's range has no room for another player, or for another accepted claim.
+        - `full`: the player's range has no room for another player, accepted claim, tip or counted answer.
         - `unavailable`: the action may or may not have been judged. Retry it.
       enum: [found, pending, won, lost, tap, nothing, already, sold_out, closed, not_open, ended, too_fast, rate_limited,
-             clock_skew, expired, reacted, invalid, stale, conflict, full, unavailable]
+             clock_skew, expired, reacted, invalid, stale, conflict, full, unavailable, revealed]
+    How:
+      description: |
+        How a player came to hold a treasure that is `found`, if not by finding it. `skipped`: they or the organiser gave
+        it up. `failed`: their last try was wrong. Both earn no points. `granted`: the organiser counted it as found.
+      enum: [skipped, failed, granted]
     Result:
       description: The result of one action; also its receipt.
       type: object
@@ -3307,7 +3445,8 @@ components:
           description: |
             `paused` (with `not_open`): the hunt is paused, and the same `seq` can be retried once it resumes. `banned`
             (with `ended`): the player is banned.
-        treasure: { $ref: "#/components/schemas/Id" }
+        how: { $ref: "#/components/schemas/How" }
+        treasure: { $ref: "#/components/schemas/Id", description: "With `nothing`: present if the wrong answer used a try or lowered the treasure's value." }
         points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
         score: { $ref: "#/components/schemas/Score", description: "The player's score after this action. In a retry or a receipt, their current score." }
         state: { enum: [final, pending], description: "`pending` until a claim on a limited treasure is settled, or a reaction is delivered." }
@@ -3330,9 +3469,11 @@ components:
         first: { $ref: "#/components/schemas/Stored", description: "With `conflict`: the earlier action that used this `seq`." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
       allOf:
-        - if: { properties: { outcome: { enum: [found, pending, won, lost, tap, already, sold_out, closed] } } }
+        - if: { properties: { outcome: { enum: [found, pending, won, lost, tap, already, sold_out, closed, revealed] } } }
           then: { required: [treasure] }
-          else: { properties: { treasure: false } }
+          else: { dependentSchemas: { treasure: { properties: { outcome: { const: nothing } } } } }
+        - if: { required: [how] }
+          then: { properties: { outcome: { const: found } } }
         - if: { properties: { outcome: { enum: [full, unavailable] } } }
           then: { properties: { score: false, epoch: false, hlc: false, range: false, log_index: false, definition_version: false } }
           else: { required: [score, epoch, hlc, range] }
@@ -3441,6 +3582,9 @@ components:
         lost: [last_seq]
         titles: [last_seq]
         places: [last_seq]
+        how: [last_seq]
+        after: [last_seq]
+        vouchers: [last_seq]
         open: [last_seq]
         remaining: [last_seq]
         reactions: [last_seq]
@@ -3467,6 +3611,23 @@ components:
           minProperties: 1
           propertyNames: { $ref: "#/components/schemas/Id" }
           additionalProperties: { $ref: "#/components/schemas/DisplayPoint" }
+        how:
+          type: object
+          description: The treasures in `found` that were skipped, failed or granted, by ID. Absent if there are none.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties: { $ref: "#/components/schemas/How" }
+        after:
+          type: object
+          description: The `after` texts of the treasures in `found` and `won`, by ID. During a freeze, callers without a token do not get it.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties: { type: string, minLength: 1, maxLength: 500 }
+        vouchers:
+          type: array
+          description: One for each treasure in `won` that has `voucher`. Only the player's own token and trusted callers get it.
+          minItems: 1
+          items: { $ref: "#/components/schemas/Voucher" }
         remaining:
           $ref: "#/components/schemas/Count"
           description: |
@@ -3484,6 +3645,22 @@ components:
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         info: { $ref: "#/components/schemas/HuntInfo", description: On request. Absent while the hunt's first version is being published. }
         neighbours: { $ref: "#/components/schemas/Around", description: "On request: a part of the newest complete leaderboard that the caller may see, with its scores and names. `entries` is empty unless the player has points and is in its top 1000. Absent if the node has no such leaderboard." }
+    VoucherCode: { type: string, pattern: "^[0-9A-HJKMNP-TV-Z]{8}$", description: "A winner's proof at the desk, in Crockford's base32. It changes if they are erased." }
+    Voucher:
+      type: object
+      additionalProperties: false
+      required: [treasure, code]
+      properties:
+        treasure: { $ref: "#/components/schemas/Id" }
+        code: { $ref: "#/components/schemas/VoucherCode" }
+        collected_ms: { type: integer, minimum: 1, description: "When the prize was handed over: the time of the player's adjustment with the key `handed-` and the treasure's ID, unless it is withdrawn." }
+    Grant:
+      type: object
+      additionalProperties: false
+      properties:
+        skip: { type: boolean, default: false, description: "Count the treasure as skipped, for no points." }
+        reason: { type: string, description: At most 200 bytes of UTF-8., maxLength: 200 }
+        by: { type: string, description: Who makes the correction., maxLength: 40 }
     Reason:
       description: The reason for a correction, and its author.
       type: object
@@ -3552,7 +3729,8 @@ components:
       additionalProperties: false
       required: [type, range, hlc, log_index, epoch, time_ms]
       properties:
-        type: { enum: [banned, unbanned, adjusted, voided] }
+        type: { enum: [banned, unbanned, adjusted, voided, granted] }
+        how: { enum: [granted, skipped], description: With the type `granted`. }
         key: { $ref: "#/components/schemas/Id" }
         points: { type: integer, description: "The change in the player's points: negated for the withdrawal of an adjustment, and negative for a voided claim.", minimum: -1000000, maximum: 1000000 }
         withdrawn: { const: true, description: The adjustment has since been withdrawn. }
@@ -3568,9 +3746,10 @@ components:
         epoch: { $ref: "#/components/schemas/Quoted", description: The first epoch whose leaderboard includes it. }
         time_ms: { type: integer, description: "When the correction was made, in milliseconds since 1970.", minimum: 1 }
       oneOf:
-        - { properties: { type: { enum: [banned, unbanned] }, key: false, points: false, withdrawn: false, seq: false, treasure: false } }
-        - { properties: { type: { const: adjusted }, seq: false, treasure: false }, required: [key, points] }
-        - { properties: { type: { const: voided }, key: false, withdrawn: false }, required: [seq, treasure, points] }
+        - { properties: { type: { enum: [banned, unbanned] }, key: false, points: false, withdrawn: false, seq: false, treasure: false, how: false } }
+        - { properties: { type: { const: adjusted }, seq: false, treasure: false, how: false }, required: [key, points] }
+        - { properties: { type: { const: voided }, key: false, withdrawn: false, how: false }, required: [seq, treasure, points] }
+        - { properties: { type: { const: granted }, key: false, withdrawn: false }, required: [seq, treasure, points, how] }
     BehindSince:
       type: integer
       minimum: 1
@@ -3583,7 +3762,7 @@ components:
         The last public epoch, present for every caller while the hunt's leaderboards are frozen. Without a token, the
         response is as of that epoch.
     Treasures: { type: array, items: { $ref: "#/components/schemas/Id" }, description: A list of treasure IDs. }
-    TreasureTitle: { type: string, minLength: 1, maxLength: 200, description: "The treasure's title in the hunt's current version, if it has one." }
+    TreasureTitle: { type: string, minLength: 1, maxLength: 200, description: "The treasure's title in the hunt's current version, or the one that `retired` keeps for it, if it has one." }
     DisplayPoint:
       type: object
       description: A position on the hunt's plane.
@@ -3658,12 +3837,28 @@ components:
         title: { $ref: "#/components/schemas/TreasureTitle" }
         hint: { type: string, minLength: 1 }
         display: { $ref: "#/components/schemas/TreasureDisplay" }
-        points: { $ref: "#/components/schemas/Count" }
+        points: { $ref: "#/components/schemas/Count", description: "What it is worth now, less the costs of the player's tips and wrong answers." }
         supply_left: { $ref: "#/components/schemas/Count", description: "While leaderboards are frozen, a player sees the count at the freeze, or none if the node does not know it." }
         reactions_missing: { type: integer, minimum: 1 }
         by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
         by_answer: { const: true, description: The treasure is claimed with `treasure` and `answer`. }
         placeless: { const: true, description: "With `by_code` or `by_answer`: that alone suffices, so the claim needs no position." }
+        choices: { type: array, minItems: 2, maxItems: 6, items: { type: string, minLength: 1, maxLength: 200 }, description: The texts of which one is sent as `answer`. }
+        tries_left: { type: integer, minimum: 1, maximum: 8, description: "A wrong answer with the last one closes the treasure, for no points. Absent if there is no limit." }
+        wrong_cost: { type: integer, minimum: 1, description: What each different wrong answer takes off `points`. }
+        tips:
+          type: array
+          description: Hints that the player can ask for with `tip`, in order.
+          minItems: 1
+          maxItems: 3
+          items:
+            type: object
+            additionalProperties: false
+            required: [cost]
+            properties:
+              cost: { $ref: "#/components/schemas/Count", description: What it takes off `points`. }
+              text: { type: string, minLength: 1, maxLength: 500, description: Present once the player has taken it. }
+        skip: { const: true, description: The player may give the treasure up. }
         x: { $ref: "#/components/schemas/X" }
         y: { $ref: "#/components/schemas/X" }
         lat: { $ref: "#/components/schemas/Latitude" }
@@ -3765,6 +3960,7 @@ components:
         epoch: { $ref: "#/components/schemas/Quoted" }
         voided: { const: true, description: "An organiser has voided the win. Another claim has won since, or can win, with a new `place`." }
         banned: { const: true, description: The player is banned. }
+        voucher: { $ref: "#/components/schemas/VoucherCode", description: "For trusted callers only, if the treasure has `voucher` and the win is not voided." }
     Players:
       type: object
       additionalProperties: false
@@ -3789,6 +3985,7 @@ components:
               found: { $ref: "#/components/schemas/Treasures" }
               won: { $ref: "#/components/schemas/Treasures" }
               banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
+              erased: { const: true, description: "The player was erased, and `player` is the replacement ID. Reported from level 12." }
               own_name: { const: true, description: "The player chose `name`, by joining with the code or with their own token. Recorded from level 12." }
               joined_ms: { $ref: "#/components/schemas/Count", description: "When the player joined, first acted or was first named." }
               misses: { $ref: "#/components/schemas/Count", description: "Claims without a code whose outcome was `nothing`, until now. Counted from level 7." }
@@ -3814,12 +4011,34 @@ components:
               name: { $ref: "#/components/schemas/PlayerName" }
               seq: { $ref: "#/components/schemas/Quoted" }
               outcome: { enum: [found, pending, won, lost] }
+              how: { $ref: "#/components/schemas/How" }
               voided: { const: true, description: "An organiser has voided the claim, so it earns no points." }
               points: { type: integer, description: "The points that the claim earns or, if pending, would earn.", minimum: 0, maximum: 1000000 }
               time_ms: { $ref: "#/components/schemas/Count", description: "The time of `hlc`, not of the player's clock." }
               hlc: { $ref: "#/components/schemas/Quoted" }
               range: { $ref: "#/components/schemas/Count" }
               log_index: { $ref: "#/components/schemas/Quoted" }
+        next_cursor: { type: string, minLength: 1 }
+    WrongAnswers:
+      type: object
+      additionalProperties: false
+      required: [wrong_answers]
+      properties:
+        behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+        wrong_answers:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            additionalProperties: false
+            required: [player, treasure, answer, time_ms]
+            properties:
+              player: { $ref: "#/components/schemas/Player16" }
+              name: { $ref: "#/components/schemas/PlayerName" }
+              treasure: { $ref: "#/components/schemas/Id" }
+              answer: { type: string, maxLength: 64, description: "As typed, but trimmed, with spaces for control characters, and cut to 64 bytes. Show it as plain text." }
+              cut: { const: true, description: The answer was longer. }
+              time_ms: { $ref: "#/components/schemas/Count", description: "When it was judged." }
         next_cursor: { type: string, minLength: 1 }
     EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$", maxLength: 6143, description: A position in a hunt's event feed. }
     Events:
@@ -3860,12 +4079,14 @@ components:
         name: { $ref: "#/components/schemas/PlayerName" }
         treasure: { $ref: "#/components/schemas/Id" }
         title: { $ref: "#/components/schemas/TreasureTitle" }
+        how: { $ref: "#/components/schemas/How" }
         points: { type: integer, minimum: 0, maximum: 1000000 }
     Event:
       type: object
       description: |
         A claim (`found`, or `pending` followed by `won` or `lost`) or an organiser's correction (`voided`, `adjusted`,
-        `banned`, `unbanned`), or an erasure (`erased`). The withdrawal of an adjustment has its `points` negated.
+        `banned`, `unbanned`), or an erasure (`erased`). The withdrawal of an adjustment has its `points` negated. A
+        treasure that is skipped, failed or granted is `found` too, with `how`.
       additionalProperties: false
       required: [id, type, range, hlc, log_index, epoch, time_ms, player]
       properties:
@@ -3881,6 +4102,7 @@ components:
         seq: { $ref: "#/components/schemas/Quoted", description: The claim's `seq`. }
         treasure: { $ref: "#/components/schemas/Id" }
         title: { $ref: "#/components/schemas/TreasureTitle" }
+        how: { $ref: "#/components/schemas/How" }
         key: { $ref: "#/components/schemas/Id", description: The adjustment's key. }
         was_hash: { type: string, description: "With `erased`: the first 16 bytes of the SHA-256 of the old ID's 36 lower-case characters.", pattern: "^[0-9a-f]{32}$" }
         points: { type: integer, description: "The points added, or deducted if negative.", minimum: -1000000, maximum: 1000000 }
@@ -3891,6 +4113,8 @@ components:
         reason: { type: string, minLength: 1, maxLength: 200 }
         by: { type: string, minLength: 1, maxLength: 40 }
       allOf:
+        - if: { required: [how] }
+          then: { properties: { type: { const: found } } }
         - if: { properties: { type: { enum: [found, pending, won, lost, voided] } } }
           then: { required: [seq, treasure], properties: { key: false } }
           else: { properties: { seq: false, treasure: false, title: false } }
@@ -4401,6 +4625,8 @@ components:
       required: [hunt, plane, version, active_from_epoch, treasures, play]
       properties:
         plane: { enum: [flat, geo] }
+        placeless: { const: true, description: "No treasure has a place, so no claim needs a position." }
+        lobby: { const: true, description: "The hunt is not open until the organiser starts it, and has no `opens_at_ms`." }
         opens_at_ms: { type: integer, description: Milliseconds since 1970. }
         closes_at_ms: { type: integer }
         late_ms: { type: integer, description: How long after `closes_at_ms` a claim with an earlier `time_ms` still counts., minimum: 1, maximum: 86400000 }
@@ -4415,6 +4641,7 @@ components:
         treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         join: { const: true, description: Players can join by themselves. }
         join_closed: { const: true, description: No new player can join. }
+        join_code: { $ref: "#/components/schemas/TreasureCode", description: "The code to join with, if the hunt has `join.open`." }
         frozen_epoch: { $ref: "#/components/schemas/Quoted", description: "The last public epoch, while the leaderboards are frozen." }
         listed: { const: false, description: The hunt is left out of public lists. }
     Hunts:
@@ -4468,6 +4695,7 @@ components:
         timing: { const: player, description: "`max_speed` and `rate` use each claim's `time_ms`." }
         max_speed: { type: integer, description: In units or metres per second., minimum: 1, maximum: 1000000 }
         join_rename: { const: false, description: Players cannot rename themselves. }
+        keep_answers: { const: true, description: The organiser can see all wrong answers. }
         display: { $ref: "#/components/schemas/HuntDisplay" }
         tiles: { $ref: "#/components/schemas/Tiles", description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`. }
         first_epoch:
@@ -4756,8 +4984,10 @@ x-protobuf: |
     int64 time_ms = 5;     // the client's clock, ms since 1970 UTC
     string code = 6;       // the code posted at the treasure; "" if the claim has none
     bool placed = 7;       // with a code or an answer: x = y = 0 is a real position, not an omitted one
-    string treasure = 8;   // with an answer: the id of the treasure whose question it answers
+    string treasure = 8;   // with one of the next three: the id of the treasure
     string answer = 9;     // instead of a code: the answer as the player typed it
+    uint32 tip = 10;       // asks for this tip, from 1; without a position
+    bool skip = 11;        // gives the treasure up, for no points; without a position
   }
 
   // An emoji that one player sends in reaction to another player's score.
@@ -4796,6 +5026,15 @@ x-protobuf: |
     CONFLICT = 19;
     FULL = 20;
     UNAVAILABLE = 21;
+    REVEALED = 22;
+  }
+
+  // How a player came to hold a treasure, if not by finding it.
+  enum How {
+    HOW_UNSPECIFIED = 0;
+    SKIPPED = 1;
+    FAILED = 2;      // the last try was wrong
+    GRANTED = 3;     // by the organiser
   }
 
   // The reason why an existing hunt rejects an action.
@@ -4832,4 +5071,5 @@ x-protobuf: |
     bool voided = 16;               // FOUND, WON: voided by an organiser; earns no points
     uint64 last_seq = 17;           // STALE, CONFLICT: resume from last_seq + 1
     Stored first = 18;              // CONFLICT: the action that already has this seq
+    How how = 19;                   // FOUND
   }

@@ -20,8 +20,12 @@ static inline void check_same_action(const struct action *a, const struct action
     CHECK(a->y == b->y);
     CHECK(strcmp(a->code.text, b->code.text) == 0);
     CHECK(a->placeless == b->placeless);
-    CHECK(player_id_equal(&a->to, &b->to));
-    CHECK(emoji_equal(&a->emoji, &b->emoji));
+    CHECK(a->request == b->request);
+    CHECK(a->tip == b->tip);
+    if (a->kind == ACTION_REACTION)
+        CHECK(player_id_equal(&a->to, &b->to) && emoji_equal(&a->emoji, &b->emoji));
+    else if (a->request != REQUEST_NONE)
+        CHECK(a->treasure == b->treasure && answer_text_equal(&a->answer, &b->answer));
 }
 
 static inline void check_limits(const struct action *action, enum plane plane)
@@ -36,7 +40,10 @@ static inline void check_limits(const struct action *action, enum plane plane)
         return;
     }
     CHECK(action->kind == ACTION_CLAIM);
-    CHECK(code_given(&action->code) || !action->placeless);
+    if (action_asks_for_help(action))
+        CHECK(action->placeless && !code_given(&action->code));
+    else
+        CHECK(code_given(&action->code) || (!action->placeless && action->request == REQUEST_NONE));
     const int32_t x_max = plane == PLANE_GEO ? LONGITUDE_MAX : COORDINATE_MAX;
     const int32_t y_max = plane == PLANE_GEO ? LATITUDE_MAX : COORDINATE_MAX;
     CHECK(action->x >= -x_max && action->x <= x_max);
@@ -64,7 +71,8 @@ static inline void check_log_form(const struct action *action)
     CHECK(memcmp(bytes, again, used) == 0);
 }
 
-/* Checks that the actions round-trip through protobuf, and re-encode to the same bytes. */
+/* Checks that the actions round-trip through protobuf, answers as their codes, and re-encode to the
+ * same bytes. */
 static inline void check_protobuf_form(const struct request_actions *actions, enum plane plane)
 {
     struct arena arena;
@@ -77,8 +85,11 @@ static inline void check_protobuf_form(const struct request_actions *actions, en
     CHECK(strcmp(request.hunt.text, "h") == 0);
     CHECK(actions_read(&again, &request, FUZZ_HUNT, plane, &fault) == STATUS_OK);
     CHECK(again.count == actions->count);
-    for (uint32_t i = 0; i < again.count; i++)
-        check_same_action(&actions->list[i], &again.list[i]);
+    for (uint32_t i = 0; i < again.count; i++) {
+        struct action unnamed = actions->list[i];
+        unnamed.request = REQUEST_NONE;
+        check_same_action(&unnamed, &again.list[i]);
+    }
     const struct actions_bytes second = actions_request_write(&arena, "h", &again);
     CHECK(second.bytes == bytes.bytes);
     CHECK(memcmp(second.data, bytes.data, bytes.bytes) == 0);
@@ -90,18 +101,18 @@ static inline void check_actions(const struct request_actions *actions, enum pla
 {
     CHECK(actions->count >= 1);
     CHECK(actions->count <= ACTIONS_PER_REQUEST_MAX);
-    CHECK(actions->answered_plus_1 <= actions->count);
-    CHECK(actions->answered_plus_1 == 0 ||
-          code_given(&actions->list[actions->answered_plus_1 - 1].code));
+    bool asks_for_help = false;
     for (uint32_t i = 0; i < actions->count; i++) {
         uint32_t same = 0;
         check_limits(&actions->list[i], plane);
         check_log_form(&actions->list[i]);
+        asks_for_help |= action_asks_for_help(&actions->list[i]);
         for (uint32_t k = 0; k <= i; k++)
             same += player_id_equal(&actions->list[i].player, &actions->list[k].player) ? 1 : 0;
         CHECK(same <= ACTIONS_PER_PLAYER_MAX);
     }
-    check_protobuf_form(actions, plane);
+    if (!asks_for_help)
+        check_protobuf_form(actions, plane);
 }
 
 static inline void check_fault(const struct request_fault *fault)

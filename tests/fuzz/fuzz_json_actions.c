@@ -26,7 +26,6 @@ static void check_same(const struct decoded *a, const struct decoded *b)
 {
     CHECK(a->status == b->status);
     CHECK(a->actions.count == b->actions.count);
-    CHECK(a->actions.answered_plus_1 == b->actions.answered_plus_1);
     for (uint32_t i = 0; i < a->actions.count; i++)
         check_same_action(&a->actions.list[i], &b->actions.list[i]);
     if (a->status == STATUS_OK)

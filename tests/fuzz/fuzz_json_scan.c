@@ -24,7 +24,10 @@ static void check_same(const struct json_value *value, const json_t *expected)
 {
     switch (value->kind) {
     case JSON_KIND_OTHER:
-        CHECK(json_is_boolean(expected) || json_is_null(expected));
+        CHECK(json_is_null(expected));
+        break;
+    case JSON_KIND_BOOL:
+        CHECK(json_is_boolean(expected) && value->flag == json_is_true(expected));
         break;
     case JSON_KIND_INTEGER:
         CHECK(json_is_integer(expected) && value->integer == json_integer_value(expected));

@@ -9,7 +9,8 @@
 
 static bool is_list(const struct query *query)
 {
-    return query->kind == QUERY_PLAYERS || query->kind == QUERY_FINDERS;
+    return query->kind == QUERY_PLAYERS || query->kind == QUERY_FINDERS ||
+           query->kind == QUERY_WRONG_ANSWERS;
 }
 
 bool gather_init(struct scatter *scatter)
@@ -80,6 +81,7 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
+    case ASK_WRONG_ANSWERS:
         lines_take(&scatter->lines, response);
         return;
     case ASK_EVENTS:

@@ -22,7 +22,7 @@ struct scatter {
     struct query query;
     uint64_t deadline_ms;
     uint64_t not_before_ms;   /* the earliest retry */
-    struct board_view view;   /* AROUND, PLAYERS; FINDERS if a board exists */
+    struct board_view view;   /* AROUND, PLAYERS; the other lists if a board exists */
     struct query_message ask; /* the current request; `ranges`: not yet sent */
     uint32_t asked_count;
     struct asked asked[NODES_MAX];

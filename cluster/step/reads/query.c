@@ -125,14 +125,37 @@ static struct open_treasure *describe_open(struct cluster *cluster,
         CHECK(place < places->definition->treasure_count);
         const struct treasure *treasure = &places->definition->treasures[place];
         const uint32_t needed = treasure->unlock_reactions;
+        const struct engine_offer offer =
+            engine_offer(engine, places->hunt, player, place, places->hlc);
         list[i] = (struct open_treasure){
-            .points = engine_offer(engine, places->hunt, player, place, places->hlc).points,
+            .points = offer.points,
+            .tips = offer.tips,
+            .tries_left = offer.tries_left,
             .supply_left = engine_left(engine, places->hunt, treasure->number),
             .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
         };
     }
     if (places->hidden != 0)
         query_freeze_supplies(cluster, places, list);
+    return list;
+}
+
+/* The desk records a handover as the adjustment `handed-ID`. */
+static const uint64_t *find_handovers(struct cluster *cluster, const struct engine *engine,
+                                      const struct query *query, const struct player_page *page)
+{
+    static const char prefix[] = "handed-";
+    uint64_t *list = arena_take(&cluster->arena, page->won_count * sizeof *list);
+    for (uint16_t i = 0; i < page->won_count; i++) {
+        const char *id = engine_treasure_id(engine, query->hunt, page->won[i]);
+        struct name key = {0};
+        list[i] = 0;
+        if (id == NULL || strlen(prefix) + strlen(id) > NAME_LENGTH_MAX)
+            continue;
+        memcpy(key.text, prefix, sizeof prefix);
+        memcpy(key.text + strlen(prefix), id, strlen(id) + 1);
+        list[i] = engine_adjusted_at(engine, query->hunt, &query->player, &key);
+    }
     return list;
 }
 
@@ -166,6 +189,8 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     places.list = page->locked;
     places.count = page->locked_count;
     player->locked = describe_open(cluster, local, &query->player, &places);
+    if (page->won_count > 0)
+        player->handed = find_handovers(cluster, engine, query, page);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);

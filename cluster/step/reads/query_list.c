@@ -120,8 +120,10 @@ static void scan_range(const struct cluster *cluster, const struct query_message
         engine_scan_misses(engine, ask->hunt, ask->order == PLAYERS_WRONG_CODES, scan);
     else if (ask->kind == ASK_PLAYERS)
         engine_scan_players(engine, ask->hunt, scan);
-    else
+    else if (ask->kind == ASK_FINDERS)
         engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
+    else
+        engine_scan_wrong_answers(engine, ask->hunt, ask->one_player ? &ask->player : NULL, scan);
 }
 
 static uint32_t count_ranges(const struct cluster *cluster, const struct range_set *ranges)
@@ -183,6 +185,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
                          struct lines *lines)
 {
     struct engine_holder *holder = arena_take(&cluster->arena, sizeof *holder);
+    const bool marks_erased = cluster_level(cluster) >= LEVEL_GRANTS; /* older peers reject it */
     uint32_t used = 0;
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
@@ -193,6 +196,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .name = holder->name,
             .score = holder->score,
             .banned = holder->banned,
+            .erased = marks_erased && holder->erased,
             .own_name = holder->own_name,
             .found = holder->found,
             .won = holder->won,
@@ -220,8 +224,23 @@ static void read_finders(const struct cluster *cluster, struct lines *lines)
         line->seq = finder.seq;
         line->points = finder.points;
         line->outcome = finder.outcome;
+        line->how = (uint8_t)finder.how;
         line->voided = finder.voided;
         line->log_index = finder.log_index;
+    }
+}
+
+static void read_wrong_answers(const struct cluster *cluster, struct lines *lines)
+{
+    for (uint32_t i = 0; i < lines->count; i++) {
+        struct list_line *line = &lines->list[i];
+        struct engine_wrong_answer wrong;
+        engine_read_wrong_answer(engine_of(cluster, line->place.range), line->seq, &wrong);
+        *line = (struct list_line){.place = line->place,
+                                   .player = wrong.player,
+                                   .name = wrong.name,
+                                   .treasure = wrong.treasure,
+                                   .answer = wrong.answer};
     }
 }
 
@@ -253,8 +272,10 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
     find_lines(cluster, ask, &response->ranges, &lines);
     if (ask->kind == ASK_PLAYERS)
         read_players(cluster, ask, &lines);
-    else
+    else if (ask->kind == ASK_FINDERS)
         read_finders(cluster, &lines);
+    else
+        read_wrong_answers(cluster, &lines);
     response->lines = lines.list;
     response->line_count = lines.count;
     response->through = lines.through;

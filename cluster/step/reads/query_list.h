@@ -1,5 +1,5 @@
-/* cluster/step/reads/query_list.h -- The lists of players and finders, in stamp order: reading
- * local ranges and merging the nodes' responses. */
+/* cluster/step/reads/query_list.h -- The lists of players, finders and wrong answers, in stamp
+ * order: reading local ranges and merging the nodes' responses. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_LIST_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_LIST_H
 

@@ -255,6 +255,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
     case ASK_AROUND:
     case ASK_PLAYERS:
     case ASK_FINDERS:
+    case ASK_WRONG_ANSWERS:
     case ASK_EVENTS:
         return cluster_level(cluster) < LEVEL_SCATTER ||
                cluster_behind_since_ms(cluster, range) != 0 ||
@@ -312,6 +313,7 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
+    case ASK_WRONG_ANSWERS:
         query_list_read(cluster, ask, ret_response);
         return;
     case ASK_EVENTS:

@@ -237,7 +237,7 @@ static void drop_asked(struct scatter *scatter, struct asked *asked)
 static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kind kind)
 {
     scatter->ask.kind = kind;
-    if (kind == ASK_PLACE) {
+    if (kind == ASK_PLACE || scatter->ask.one_player) {
         const uint32_t ranges = cluster_settings(cluster)->ranges;
         range_set_add(&scatter->ask.ranges, hash_range(hash_player(&scatter->ask.player), ranges));
         return;
@@ -285,6 +285,7 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
         return false;
     case ASK_PLAYERS:
     case ASK_FINDERS:
+    case ASK_WRONG_ANSWERS:
         end_scatter(cluster, scatter, gather_list(cluster, scatter));
         return false;
     case ASK_EVENTS:
@@ -325,7 +326,7 @@ static bool open_view(const struct cluster *cluster, const struct query *query,
         query_board_view_open_at(cluster, query->epoch, ret_view))
         return true;
     return query_board_view_open(cluster, ret_view) || query->kind == QUERY_FINDERS ||
-           query->kind == QUERY_EVENTS;
+           query->kind == QUERY_WRONG_ANSWERS || query->kind == QUERY_EVENTS;
 }
 
 static bool has_space(const struct cluster *cluster, uint16_t hunt)
@@ -358,6 +359,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .beyond = query->beyond,
                                               .treasure = query->treasure,
                                               .order = query->order,
+                                              .one_player = query->one_player,
                                               .types = query->types,
                                               .newest = query->newest,
                                               .until = query->before};
@@ -399,6 +401,8 @@ static enum ask_kind first_kind(enum query_kind kind)
         return ASK_PLAYERS;
     case QUERY_FINDERS:
         return ASK_FINDERS;
+    case QUERY_WRONG_ANSWERS:
+        return ASK_WRONG_ANSWERS;
     case QUERY_EVENTS:
         return ASK_EVENTS;
     case QUERY_USAGE:
@@ -415,6 +419,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     CHECK(query->limit <= QUERY_LIMIT_MAX);
     struct scatter *scatter = NULL;
     if ((query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) ||
+        (query->kind == QUERY_WRONG_ANSWERS && cluster_level(cluster) < LEVEL_QUESTIONS) ||
         (query->kind == QUERY_USAGE && cluster_level(cluster) < LEVEL_USAGE)) {
         query_reject(cluster, query->token, STATUS_UNSUPPORTED);
         return;

@@ -5,6 +5,7 @@
  *   AWARDS            ASK_SETTLED (take the minimum)   then ASK_AWARDS up to that epoch
  *   AROUND            ASK_PLACE (the player's range)   then ASK_AROUND that entry
  *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
+ *   WRONG_ANSWERS     ASK_WRONG_ANSWERS (for one player, only their range)
  *   EVENTS            ASK_EVENTS
  *   USAGE             ASK_USAGE
  *

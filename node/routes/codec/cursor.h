@@ -42,12 +42,13 @@ MUST_USE enum status award_cursor_parse(struct award_cursor *ret_cursor, const c
 /* A cursor into a list that is sorted by stamp. */
 struct list_cursor {
     uint16_t hunt;
-    uint16_t treasure;       /* whose finders are listed, or LIST_CURSOR_PLAYERS */
+    uint16_t treasure;       /* whose finders are listed, or one of the values below */
     uint64_t epoch;          /* of the board that players' scores and ranks come from */
     struct list_place place; /* position in the list: stamp and range */
 };
 
-#define LIST_CURSOR_PLAYERS UINT16_MAX
+#define LIST_CURSOR_PLAYERS       UINT16_MAX
+#define LIST_CURSOR_WRONG_ANSWERS (UINT16_MAX - 1)
 
 /* The encoded struct and a NUL. */
 #define LIST_CURSOR_BYTES 33

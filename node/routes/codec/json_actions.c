@@ -35,6 +35,8 @@ static struct json_value scalar_of(const json_t *value)
 {
     if (json_is_integer(value))
         return (struct json_value){.kind = JSON_KIND_INTEGER, .integer = json_integer_value(value)};
+    if (json_is_boolean(value))
+        return (struct json_value){.kind = JSON_KIND_BOOL, .flag = json_is_true(value)};
     if (json_is_real(value))
         return (struct json_value){.kind = JSON_KIND_REAL, .real = json_real_value(value)};
     if (json_is_string(value))
@@ -59,8 +61,6 @@ static bool take_action(const struct request_reading *reading, const json_t *obj
     }
     struct action *action = &actions->list[actions->count++];
     *action = (struct action){0};
-    if (json_members_have_answer(&members))
-        request_note_answer(actions);
     return schema->read(reading, &members, action);
 }
 

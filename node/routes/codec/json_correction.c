@@ -64,6 +64,14 @@ static bool take_points(const struct request_reading *reading, const json_t *roo
     return taken;
 }
 
+static bool take_skip(const struct request_reading *reading, const json_t *root, bool *ret_skip)
+{
+    const json_t *value = json_object_get(root, "skip");
+    *ret_skip = json_is_true(value);
+    return value == NULL || json_is_boolean(value) ||
+           request_refuse_type(reading, "skip", "true or false");
+}
+
 static bool take_period(const struct request_reading *reading, const json_t *root,
                         struct joined_period *ret_period)
 {
@@ -82,13 +90,19 @@ static bool read_root(const struct request_reading *reading, json_t *root,
     static const char *const plain[] = {"reason", "by"};
     static const char *const adjustment[] = {"points", "reason", "by"};
     static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by"};
-    const bool points = correction->kind == CORRECTION_ADJUST;
-    const bool known = ret_period != NULL ? json_object_check(reading, root, period, 4)
-                       : points           ? json_object_check(reading, root, adjustment, 3)
-                                          : json_object_check(reading, root, plain, 2);
-    return known && take_reason(reading, root, &correction->reason) &&
-           (!points || take_points(reading, root, &correction->points)) &&
-           (ret_period == NULL || take_period(reading, root, ret_period));
+    static const char *const grant[] = {"skip", "reason", "by"};
+    struct reason *reason = &correction->reason;
+    if (ret_period != NULL)
+        return json_object_check(reading, root, period, 4) && take_reason(reading, root, reason) &&
+               take_period(reading, root, ret_period);
+    if (correction->kind == CORRECTION_ADJUST)
+        return json_object_check(reading, root, adjustment, 3) &&
+               take_reason(reading, root, reason) &&
+               take_points(reading, root, &correction->points);
+    if (correction->kind == CORRECTION_GRANT)
+        return json_object_check(reading, root, grant, 3) && take_reason(reading, root, reason) &&
+               take_skip(reading, root, &correction->skip);
+    return json_object_check(reading, root, plain, 2) && take_reason(reading, root, reason);
 }
 
 enum status json_correction_read(struct correction *correction, struct joined_period *ret_period,

@@ -56,10 +56,7 @@ static bool take_list(struct json_fast *fast, struct request_reading *reading,
         *action = (struct action){0};
         if (!schema->read(reading, &members, action))
             return false;
-        if (json_members_have_answer(&members))
-            request_note_answer(actions);
     }
-    fast->answered_plus_1 = actions->answered_plus_1;
     return true;
 }
 
@@ -138,7 +135,6 @@ enum status json_fast_actions(struct request_actions *ret_actions, const struct 
         list[i] = decoded[i];
         list[i].hunt = reading->hunt;
     }
-    *ret_actions = (struct request_actions){
-        .list = list, .count = fast->count, .answered_plus_1 = fast->answered_plus_1};
+    *ret_actions = (struct request_actions){.list = list, .count = fast->count};
     return STATUS_OK;
 }

@@ -23,7 +23,6 @@ struct json_fast {
     bool placed;         /* some claim has a position */
     enum plane plane;    /* that of all positions */
     uint32_t first_placed;
-    uint32_t answered_plus_1; /* as in struct request_actions */
 };
 
 /* `ret_hunt` is NULL if the body must not name a hunt. Returns false if the request needs jansson;

@@ -8,7 +8,7 @@
 /* Indexes into the schemas' names. The first three are common to both. */
 enum { MEMBER_PLAYER, MEMBER_SEQ, MEMBER_TIME };
 enum { CLAIM_X = MEMBER_TIME + 1, CLAIM_Y, CLAIM_LAT, CLAIM_LON, CLAIM_CODE };
-enum { CLAIM_TREASURE = CLAIM_CODE + 1, CLAIM_ANSWER, CLAIM_MEMBERS };
+enum { CLAIM_TREASURE = CLAIM_CODE + 1, CLAIM_ANSWER, CLAIM_TIP, CLAIM_SKIP, CLAIM_MEMBERS };
 enum { REACTION_TO = MEMBER_TIME + 1, REACTION_EMOJI, REACTION_MEMBERS };
 
 /* Parses an optional minus sign and digits without leading zeros. Saturates at the limits of int64,
@@ -127,33 +127,6 @@ static bool take_code(const struct request_reading *reading, const struct json_v
     return request_check_code(reading, value->text, value->size, ret_code);
 }
 
-/* An integer is taken as its digits. Other numbers are rejected, because the
- * parser has lost their spelling: 3.10 and 3.1 are different answers. */
-static bool take_answer(const struct request_reading *reading, const struct json_value *treasure,
-                        const struct json_value *value, struct code *code)
-{
-    char digits[sizeof "-9223372036854775808"];
-    struct request_answer answer = {0};
-    if (treasure != NULL && treasure->kind != JSON_KIND_STRING)
-        return request_refuse_type(reading, "treasure", "a string");
-    if (treasure != NULL)
-        answer.treasure = treasure->text;
-    if (value != NULL && value->kind == JSON_KIND_INTEGER) {
-        (void)snprintf(digits, sizeof digits, "%" PRId64, value->integer);
-        answer.text = digits;
-    } else if (value != NULL && value->kind == JSON_KIND_STRING) {
-        answer.text = value->text;
-    } else if (value != NULL) {
-        return request_refuse_type(reading, "answer", "a string, or an integer,");
-    }
-    return request_check_answer(reading, &answer, code);
-}
-
-bool json_members_have_answer(const struct json_members *members)
-{
-    return members->values[CLAIM_ANSWER] != NULL;
-}
-
 /* Reads the members that claims and reactions share. */
 static bool take_common(const struct request_reading *reading, const struct json_members *members,
                         struct action *action)
@@ -205,6 +178,48 @@ static bool check_plane(const struct request_reading *reading, const struct json
     return true;
 }
 
+#define DIGITS_BYTES (sizeof "-9223372036854775808")
+
+/* An integer is taken as its digits. Other numbers are rejected, because the
+ * parser has lost their spelling: 3.10 and 3.1 are different answers. */
+static bool take_answer(const struct request_reading *reading, const struct json_value *value,
+                        char digits[DIGITS_BYTES], const char **ret_text)
+{
+    if (value->kind != JSON_KIND_INTEGER && value->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "answer", "a string, or an integer,");
+    if (value->kind == JSON_KIND_INTEGER)
+        (void)snprintf(digits, DIGITS_BYTES, "%" PRId64, value->integer);
+    *ret_text = value->kind == JSON_KIND_INTEGER ? digits : value->text;
+    return true;
+}
+
+static bool is_named(const struct json_value *const *values)
+{
+    return values[CLAIM_TREASURE] != NULL || values[CLAIM_ANSWER] != NULL ||
+           values[CLAIM_TIP] != NULL || values[CLAIM_SKIP] != NULL;
+}
+
+/* `skip: false` counts as absent. */
+static bool take_named(const struct request_reading *reading,
+                       const struct json_value *const *values, struct action *action)
+{
+    const struct json_value *treasure = values[CLAIM_TREASURE], *answer = values[CLAIM_ANSWER];
+    const struct json_value *tip = values[CLAIM_TIP], *skip = values[CLAIM_SKIP];
+    if (treasure != NULL && treasure->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "treasure", "a string");
+    if (skip != NULL && skip->kind != JSON_KIND_BOOL)
+        return request_refuse_type(reading, "skip", "true or false");
+    char digits[DIGITS_BYTES];
+    struct request_named named = {.treasure = treasure != NULL ? treasure->text : NULL,
+                                  .has_tip = tip != NULL,
+                                  .skip = skip != NULL && skip->flag};
+    for (size_t member = CLAIM_X; member <= CLAIM_LON && named.position == NULL; member++)
+        named.position = values[member] != NULL ? json_claim_schema.names[member] : NULL;
+    return (answer == NULL || take_answer(reading, answer, digits, &named.answer)) &&
+           (tip == NULL || take_whole(reading, tip, "tip", &named.tip)) &&
+           request_check_named(reading, &named, action);
+}
+
 static bool take_claim(const struct request_reading *reading, const struct json_members *members,
                        struct action *action)
 {
@@ -213,11 +228,10 @@ static bool take_claim(const struct request_reading *reading, const struct json_
     if (!take_common(reading, members, action) ||
         !take_code(reading, values[CLAIM_CODE], &action->code) || !check_plane(reading, members))
         return false;
-    if ((values[CLAIM_TREASURE] != NULL || values[CLAIM_ANSWER] != NULL) &&
-        !take_answer(reading, values[CLAIM_TREASURE], values[CLAIM_ANSWER], &action->code))
+    if (is_named(values) && !take_named(reading, values, action))
         return false;
-    action->placeless =
-        code_given(&action->code) && !json_members_use_plane(members, reading->plane);
+    action->placeless = (code_given(&action->code) || action->request != REQUEST_NONE) &&
+                        !json_members_use_plane(members, reading->plane);
     if (action->placeless)
         return true;
     if (reading->plane == PLANE_GEO)
@@ -238,7 +252,8 @@ static bool take_reaction(const struct request_reading *reading, const struct js
 
 const struct json_schema json_claim_schema = {
     .list = "claims",
-    .names = {"player", "seq", "time_ms", "x", "y", "lat", "lon", "code", "treasure", "answer"},
+    .names = {"player", "seq", "time_ms", "x", "y", "lat", "lon", "code", "treasure", "answer",
+              "tip", "skip"},
     .count = CLAIM_MEMBERS,
     .read = take_claim,
 };

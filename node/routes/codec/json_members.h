@@ -10,7 +10,7 @@
 #include "node/base/json_scan.h"
 #include "proto/request.h"
 
-#define JSON_MEMBERS_MAX 10
+#define JSON_MEMBERS_MAX 12
 
 /* An object's members, in the order of its schema's `names`. NULL: absent. */
 struct json_members {
@@ -32,9 +32,6 @@ extern const struct json_schema json_reaction_schema;
 
 /* Returns whether the claim has a coordinate of this plane. */
 bool json_members_use_plane(const struct json_members *claim, enum plane plane);
-
-/* Returns whether the action is a claim with `answer`. */
-bool json_members_have_answer(const struct json_members *members);
 
 /* Records the fault of a claim that has both coordinates of the other plane, and returns false. */
 bool json_members_refuse_plane(const struct request_reading *reading);

@@ -70,6 +70,8 @@ void json_result_members(struct json_text *text, const struct result *result)
         json_text_key(text, "why");
         json_text_string(text, why_name(result->why));
     }
+    if (result->how != HOW_CLAIMED)
+        json_text_add_string(text, "how", how_name((enum how)result->how));
     write_points(text, result->points);
     if (fields.score) {
         json_text_key(text, "score");

@@ -93,33 +93,40 @@ static const struct definition *any_definition(const struct hunt *hunt)
     return version != NULL ? version->definition : NULL;
 }
 
-/* Replies 501 and returns true if a claim has a code that the cluster's level does not support. */
-static bool refuses_codes(const struct call *call, const struct request_actions *actions)
+/* The member of a claim that needs the highest level. Older nodes could apply an answer's code, but
+ * no hunt can have answers below its level. */
+struct claim_feature {
+    uint32_t level;
+    const char *member;
+};
+
+static struct claim_feature feature_of(const struct action *action)
 {
-    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_CODES)
-        return false;
-    for (uint32_t i = 0; i < actions->count; i++) {
-        if (!code_given(&actions->list[i].code))
-            continue;
-        char field[32];
-        (void)snprintf(field, sizeof field, "claims[%u].code", (unsigned)i);
-        routes_refuse_level(call, field, "`code`", LEVEL_CODES);
-        return true;
-    }
-    return false;
+    if (action_asks_for_help(action))
+        return (struct claim_feature){LEVEL_QUESTIONS,
+                                      action->request == REQUEST_TIP ? "tip" : "skip"};
+    if (action->request == REQUEST_ANSWER)
+        return (struct claim_feature){LEVEL_ANSWERS, "answer"};
+    return (struct claim_feature){code_given(&action->code) ? LEVEL_CODES : 0, "code"};
 }
 
-/* The same for an answer. Older nodes could apply its code, but no hunt can have answers yet. */
-static bool refuses_answers(const struct call *call, const struct request_actions *actions)
+/* Replies 501 and returns false unless the cluster's level supports every claim. */
+static bool admit_features(const struct call *call, const struct request_actions *actions)
 {
-    if (actions->answered_plus_1 == 0 ||
-        cluster_level(node_cluster(call->routes->node)) >= LEVEL_ANSWERS)
-        return false;
-    char field[32];
-    (void)snprintf(field, sizeof field, "claims[%u].answer",
-                   (unsigned)(actions->answered_plus_1 - 1));
-    routes_refuse_level(call, field, "`answer`", LEVEL_ANSWERS);
-    return true;
+    struct claim_feature newest = {.level = cluster_level(node_cluster(call->routes->node))};
+    char field[32], what[16];
+    for (uint32_t i = 0; i < actions->count && newest.level < LEVEL_QUESTIONS; i++) {
+        const struct claim_feature feature = feature_of(&actions->list[i]);
+        if (feature.level <= newest.level)
+            continue;
+        newest = feature;
+        (void)snprintf(field, sizeof field, "claims[%u].%s", (unsigned)i, feature.member);
+    }
+    if (newest.member == NULL)
+        return true;
+    (void)snprintf(what, sizeof what, "`%s`", newest.member);
+    routes_refuse_level(call, field, what, newest.level);
+    return false;
 }
 
 /* Finds the hunt that the body names, or the path for NULL, and its plane. Returns NULL once the
@@ -156,8 +163,8 @@ static bool admit_writes(const struct call *call, const struct request_actions *
 static bool admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions)
 {
-    return !refuses_answers(call, actions) && !refuses_codes(call, actions) &&
-           routes_admit_actions(call, hunt, actions) && admit_writes(call, actions);
+    return admit_features(call, actions) && routes_admit_actions(call, hunt, actions) &&
+           admit_writes(call, actions);
 }
 
 /* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from

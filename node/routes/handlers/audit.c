@@ -10,11 +10,11 @@ struct audit_read {
     uint64_t retry_until_ms;
 };
 
-/* The same names as the event types. */
+/* The same names as the event types, except that a grant's event is `found`. */
 static const char *const types[CORRECTION_KINDS] = {
     [CORRECTION_BAN] = "banned",      [CORRECTION_UNBAN] = "unbanned",
     [CORRECTION_ADJUST] = "adjusted", [CORRECTION_WITHDRAW] = "adjusted",
-    [CORRECTION_VOID] = "voided",
+    [CORRECTION_VOID] = "voided",     [CORRECTION_GRANT] = "granted",
 };
 
 /* Writes the correction's position in the log, and the time from which it applies. */
@@ -33,14 +33,17 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
 {
     CHECK(types[done->kind] != NULL);
     json_text_add_string(text, "type", types[done->kind]);
-    if (done->kind == CORRECTION_VOID) {
+    if (done->kind == CORRECTION_VOID || done->kind == CORRECTION_GRANT) {
         json_text_add_quoted(text, "seq", done->seq);
         /* The range can be ahead of this node's view of the system group. */
         if (done->treasure < hunt->names.count)
             routes_write_text(text, "treasure", hunt->names.names[done->treasure].text);
-        display_write_title(text, display_definition(hunt), done->treasure);
+        display_write_title(text, display_definition(hunt), &hunt->names, done->treasure);
+    } else {
+        routes_write_text(text, "key", done->key.text);
     }
-    routes_write_text(text, "key", done->key.text);
+    if (done->kind == CORRECTION_GRANT)
+        json_text_add_string(text, "how", how_name(done->skipped ? HOW_SKIPPED : HOW_GRANTED));
     if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN)
         json_text_add_signed(text, "points", done->points);
     routes_write_flag(text, "withdrawn", done->undone);

@@ -5,6 +5,7 @@
 #include "node/routes/codec/cursor.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
+#include "proto/player_token.h"
 
 _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 
@@ -14,8 +15,30 @@ struct awards_read {
     bool hides_voids, hides_treasures;
 };
 
-static void write_winner(struct json_text *text, const struct award_winner *winner,
-                         bool hides_voids)
+/* What the caller sees of a hunt's winners. */
+struct awards_view {
+    const struct hunt *hunt;
+    const struct definition *definition;
+    const struct player_keys *keys; /* NULL: no vouchers */
+    bool hides_voids;
+};
+
+static void write_voucher(struct json_text *text, const struct awards_view *view,
+                          const struct engine_award *award)
+{
+    const struct treasure *treasure =
+        view->keys != NULL ? display_treasure(view->definition, award->treasure) : NULL;
+    if (treasure == NULL || !treasure->voucher || award->voided)
+        return;
+    char code[VOUCHER_CODE_BYTES];
+    voucher_code(code, view->keys,
+                 &(struct voucher){&view->hunt->name, view->definition->instance, &award->player,
+                                   &treasure->id});
+    json_text_add_string(text, "voucher", code);
+}
+
+static void write_winner(struct json_text *text, const struct awards_view *view,
+                         const struct award_winner *winner)
 {
     const struct engine_award *award = &winner->award;
     json_text_object(text);
@@ -27,21 +50,22 @@ static void write_winner(struct json_text *text, const struct award_winner *winn
     json_text_add_quoted(text, "log_index", award->log_index);
     json_text_add_number(text, "uncertainty_us", award->uncertainty_us);
     json_text_add_quoted(text, "epoch", award->epoch);
-    routes_write_flag(text, "voided", award->voided && !hides_voids);
+    routes_write_flag(text, "voided", award->voided && !view->hides_voids);
     routes_write_flag(text, "banned", award->banned);
+    write_voucher(text, view, award);
     json_text_object_end(text);
 }
 
-static void write_treasure(struct json_text *text, const struct hunt *hunt,
-                           const struct awards_answer *awards, const struct treasure_awards *won,
-                           bool hides_voids)
+static void write_treasure(struct json_text *text, const struct awards_view *view,
+                           const struct awards_answer *awards, const struct treasure_awards *won)
 {
+    const struct definition_names *names = &view->hunt->names;
     json_text_object(text);
-    json_text_add_string(text, "treasure", hunt->names.names[won->treasure].text);
+    json_text_add_string(text, "treasure", names->names[won->treasure].text);
     /* The title of a treasure that nobody has won can give its place away. */
-    const struct treasure *treasure = display_treasure(display_definition(hunt), won->treasure);
+    const struct treasure *treasure = display_treasure(view->definition, won->treasure);
     if (won->winners > 0)
-        display_write_title(text, display_definition(hunt), won->treasure);
+        display_write_title(text, view->definition, names, won->treasure);
     else
         routes_write_flag(text, "title_hidden", treasure != NULL && treasure->title != NULL);
     if (won->supply > 0)
@@ -49,7 +73,7 @@ static void write_treasure(struct json_text *text, const struct hunt *hunt,
     json_text_add_number(text, "awarded", won->awarded);
     json_text_add_array(text, "winners");
     for (uint32_t i = 0; i < won->winners; i++)
-        write_winner(text, &awards->winners[won->first + i], hides_voids);
+        write_winner(text, view, &awards->winners[won->first + i]);
     json_text_array_end(text);
     json_text_object_end(text);
 }
@@ -66,11 +90,26 @@ static void write_next(struct json_text *text, uint16_t hunt, const struct award
     json_text_add_string(text, "next_cursor", next);
 }
 
+static bool has_vouchers(const struct definition *definition)
+{
+    for (uint16_t i = 0; definition != NULL && i < definition->treasure_count; i++) {
+        if (definition->treasures[i].voucher)
+            return true;
+    }
+    return false;
+}
+
 static void reply_awards(const struct call *call, const struct awards_read *read,
                          const struct query_reply *reply)
 {
     const struct awards_answer *awards = &reply->awards;
     const struct hunt *hunt = routes_hunt(call, read->hunt);
+    const struct definition *definition = display_definition(hunt);
+    const bool shows_vouchers = has_vouchers(definition) && routes_sees_hunt(call);
+    const struct awards_view view = {.hunt = hunt,
+                                     .definition = definition,
+                                     .keys = shows_vouchers ? routes_player_keys(call) : NULL,
+                                     .hides_voids = read->hides_voids};
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
@@ -81,13 +120,14 @@ static void reply_awards(const struct call *call, const struct awards_read *read
     for (uint32_t i = 0; i < awards->treasure_count && !read->hides_treasures; i++) {
         /* The ranges can be ahead of this node's view of the system group. */
         if (awards->treasures[i].treasure < hunt->names.count)
-            write_treasure(&text, hunt, awards, &awards->treasures[i], read->hides_voids);
+            write_treasure(&text, &view, awards, &awards->treasures[i]);
     }
     json_text_array_end(&text);
     if (awards->more && !read->hides_treasures)
         write_next(&text, read->hunt, awards);
     json_text_object_end(&text);
-    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
+    routes_reply_cached(call->request, &text,
+                        shows_vouchers ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED);
 }
 
 static void on_awards(const struct call *call, void *state, const struct query_reply *reply)

@@ -1,4 +1,4 @@
-/* Corrections: bans, score adjustments and voids. The leader of the player's range decides
+/* Corrections: bans, score adjustments, voids and grants. The leader of the player's range decides
  * (cluster/step/requests/corrections.c), and other nodes forward to it. */
 #include <inttypes.h>
 #include <stdio.h>
@@ -28,6 +28,45 @@ static void refuse_void(struct http_request *request, const struct result *recei
     routes_refuse(request, 409, "nothing_to_void", "seq", detail);
 }
 
+/* The player holds the treasure for no points. */
+static void refuse_held(struct http_request *request, const struct result *held)
+{
+    char seq[sizeof "4294967295"], detail[96];
+    (void)snprintf(seq, sizeof seq, "%" PRIu32, held->seq);
+    (void)snprintf(detail, sizeof detail,
+                   "the player has %s this treasure; void action %s first, then repeat",
+                   how_name((enum how)held->how), seq);
+    routes_refuse_problem(request,
+                          &(struct http_problem){409, "conflict", detail, .field = "treasure",
+                                                 .members = json_pack("{s:s}", "seq", seq)});
+}
+
+static void refuse_grant(struct http_request *request, const struct engine_corrected *corrected)
+{
+    static const struct http_problem refusals[] = {
+        [GRANT_NO_JOIN] = {403, "no_join",
+                           .detail =
+                               "this hunt has no `join`, so its back end numbers the actions; "
+                               "send a claim for the player instead"},
+        [GRANT_UNKNOWN_TREASURE] = {404, "unknown_treasure",
+                                    "the hunt's active version does not have this treasure",
+                                    .field = "treasure"},
+        [GRANT_LIMITED] = {422, "limited", "a treasure with a supply can be won only by a claim",
+                           .field = "treasure"},
+        [GRANT_NOT_ASSIGNED] = {422, "not_assigned",
+                                "the player has, or was assigned, another treasure of this group",
+                                .field = "treasure"},
+    };
+    if (corrected->refusal != GRANT_ALLOWED)
+        routes_refuse_problem(request, &refusals[corrected->refusal]);
+    else if (corrected->status == STATUS_CONFLICT)
+        refuse_held(request, &corrected->receipt);
+    else
+        routes_refuse(request, 409, "full", NULL,
+                      "the player's range has no capacity for another find or "
+                      "correction; " ROUTES_CAPACITY_REMEDY);
+}
+
 static void refuse(struct http_request *request, const struct correction *correction,
                    const struct engine_corrected *corrected)
 {
@@ -35,6 +74,8 @@ static void refuse(struct http_request *request, const struct correction *correc
     if (!corrected->known)
         routes_refuse(request, 404, "unknown_player", "player",
                       "this player has no judged actions in the hunt");
+    else if (correction->kind == CORRECTION_GRANT)
+        refuse_grant(request, corrected);
     else if (corrected->status == STATUS_NOT_FOUND)
         routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
     else if (corrected->status == STATUS_TOO_LARGE)
@@ -84,7 +125,7 @@ static void reply(struct http_request *request, const struct correction *correct
 {
     struct json_text text = {0};
     json_text_object(&text);
-    if (correction->kind == CORRECTION_VOID) {
+    if (correction->kind == CORRECTION_VOID || correction->kind == CORRECTION_GRANT) {
         json_result_members(&text, &corrected->receipt);
     } else {
         json_text_add_player(&text, "player", &correction->player);
@@ -103,14 +144,14 @@ static void log_correction(const struct call *call, const struct correction *cor
     static const char *const kinds[CORRECTION_KINDS] = {
         [CORRECTION_BAN] = "ban",       [CORRECTION_UNBAN] = "unban",
         [CORRECTION_ADJUST] = "adjust", [CORRECTION_WITHDRAW] = "withdraw",
-        [CORRECTION_VOID] = "void",
+        [CORRECTION_VOID] = "void",     [CORRECTION_GRANT] = "grant",
     };
     const struct system_state *system = routes_system_state(call->routes);
     const struct hunt *hunt = system_state_hunt(system, correction->hunt);
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &correction->player);
     log_write(LOG_LEVEL_INFO, "correction applied",
-              LOG_FIELDS(log_text("what", kinds[correction->kind]),
+              LOG_FIELDS(log_text("what", correction->skip ? "skip" : kinds[correction->kind]),
                          log_text("hunt", hunt != NULL ? hunt->name.text : ""),
                          log_text("player", player), log_text("key", correction->key.text),
                          log_number("seq", correction->seq),
@@ -199,4 +240,11 @@ void routes_void_claim(const struct call *call)
         return;
     correction.seq = (uint32_t)seq;
     command(call, &correction);
+}
+
+void routes_grant_find(const struct call *call)
+{
+    struct correction correction = {.kind = CORRECTION_GRANT};
+    if (routes_path_treasure(call, 6, &correction.key))
+        command(call, &correction);
 }

@@ -1,4 +1,5 @@
-/* Paginated lists for organisers and back ends: a hunt's players, and a treasure's finders. */
+/* Paginated lists for organisers and back ends: a hunt's players, a treasure's finders, and the
+ * wrong answers. */
 #include <string.h>
 
 #include "cluster/base/hlc.h"
@@ -8,7 +9,7 @@
 
 struct list_read {
     uint16_t hunt;
-    uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */
+    uint16_t treasure; /* as in struct list_cursor */
     bool one_page;     /* the list has no cursor */
 };
 
@@ -24,6 +25,7 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     routes_write_treasures(text, "found", hunt, line->treasures, line->found);
     routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
     routes_write_flag(text, "banned", line->banned);
+    routes_write_flag(text, "erased", line->erased);
     json_text_add_number(text, "joined_ms",
                          hlc_us(line->counted ? line->joined : line->place.hlc) / 1000);
     if (line->counted) {
@@ -40,12 +42,29 @@ static void write_finder(struct json_text *text, const struct list_line *line)
     routes_write_text(text, "name", line->name.text);
     json_text_add_quoted(text, "seq", line->seq);
     json_text_add_string(text, "outcome", outcome_name(line->outcome));
+    routes_write_text(text, "how", how_name((enum how)line->how));
     routes_write_flag(text, "voided", line->voided);
     json_text_add_number(text, "points", line->points);
     json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
     json_text_add_quoted(text, "hlc", line->place.hlc);
     json_text_add_number(text, "range", line->place.range);
     json_text_add_quoted(text, "log_index", line->log_index);
+    json_text_object_end(text);
+}
+
+static void write_wrong_answer(struct json_text *text, const struct hunt *hunt,
+                               const struct list_line *line)
+{
+    /* The ranges can be ahead of this node's view of the system group. */
+    if (line->treasure >= hunt->names.count)
+        return;
+    json_text_object(text);
+    json_text_add_player(text, "player", &line->player);
+    routes_write_text(text, "name", line->name.text);
+    json_text_add_string(text, "treasure", hunt->names.names[line->treasure].text);
+    json_text_add_string(text, "answer", line->answer.text);
+    routes_write_flag(text, "cut", line->answer.cut);
+    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
     json_text_object_end(text);
 }
 
@@ -62,50 +81,62 @@ static void write_next(struct json_text *text, const struct list_read *read,
     json_text_add_string(text, "next_cursor", next);
 }
 
-static void reply_players(const struct call *call, const struct list_read *read,
+static void write_players(struct json_text *text, const struct hunt *hunt,
                           const struct query_reply *reply)
 {
     const struct list_answer *list = &reply->list;
+    json_text_add_string(text, "hunt", hunt->name.text);
+    json_text_add_quoted(text, "epoch", list->epoch);
+    json_text_add_bool(text, "final", list->final);
+    routes_write_behind(text, reply->behind_since_ms);
+    json_text_add_array(text, "players");
+    for (uint32_t i = 0; i < list->count; i++)
+        write_player(text, hunt, &list->lines[i]);
+    json_text_array_end(text);
+}
+
+static void write_finders(struct json_text *text, const struct hunt *hunt, uint16_t treasure,
+                          const struct query_reply *reply)
+{
+    display_write_title(text, display_definition(hunt), &hunt->names, treasure);
+    routes_write_behind(text, reply->behind_since_ms);
+    json_text_add_array(text, "finders");
+    for (uint32_t i = 0; i < reply->list.count; i++)
+        write_finder(text, &reply->list.lines[i]);
+    json_text_array_end(text);
+}
+
+static void write_wrong_answers(struct json_text *text, const struct hunt *hunt,
+                                const struct query_reply *reply)
+{
+    routes_write_behind(text, reply->behind_since_ms);
+    json_text_add_array(text, "wrong_answers");
+    for (uint32_t i = 0; i < reply->list.count; i++)
+        write_wrong_answer(text, hunt, &reply->list.lines[i]);
+    json_text_array_end(text);
+}
+
+static void reply_list(const struct call *call, const struct list_read *read,
+                       const struct query_reply *reply)
+{
     const struct hunt *hunt = routes_hunt(call, read->hunt);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_add_string(&text, "hunt", hunt->name.text);
-    json_text_add_quoted(&text, "epoch", list->epoch);
-    json_text_add_bool(&text, "final", list->final);
-    routes_write_behind(&text, reply->behind_since_ms);
-    json_text_add_array(&text, "players");
-    for (uint32_t i = 0; i < list->count; i++)
-        write_player(&text, hunt, &list->lines[i]);
-    json_text_array_end(&text);
-    write_next(&text, read, list);
-    json_text_object_end(&text);
-    routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
-}
-
-static void reply_finders(const struct call *call, const struct list_read *read,
-                          const struct query_reply *reply)
-{
-    const struct list_answer *list = &reply->list;
-    struct json_text text = {0};
-    json_text_object(&text);
-    display_write_title(&text, display_definition(routes_hunt(call, read->hunt)), read->treasure);
-    routes_write_behind(&text, reply->behind_since_ms);
-    json_text_add_array(&text, "finders");
-    for (uint32_t i = 0; i < list->count; i++)
-        write_finder(&text, &list->lines[i]);
-    json_text_array_end(&text);
-    write_next(&text, read, list);
+    if (read->treasure == LIST_CURSOR_PLAYERS)
+        write_players(&text, hunt, reply);
+    else if (read->treasure == LIST_CURSOR_WRONG_ANSWERS)
+        write_wrong_answers(&text, hunt, reply);
+    else
+        write_finders(&text, hunt, read->treasure, reply);
+    write_next(&text, read, &reply->list);
     json_text_object_end(&text);
     routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
 }
 
 static void on_list(const struct call *call, void *state, const struct query_reply *reply)
 {
-    const struct list_read *read = state;
-    if (reply->status == STATUS_OK && read->treasure == LIST_CURSOR_PLAYERS)
-        reply_players(call, read, reply);
-    else if (reply->status == STATUS_OK)
-        reply_finders(call, read, reply);
+    if (reply->status == STATUS_OK)
+        reply_list(call, state, reply);
     else if (reply->status == STATUS_NOT_FOUND)
         routes_refuse_boardless(call->request);
     else
@@ -182,13 +213,9 @@ void routes_get_players(const struct call *call)
 /* Looks up the path's treasure. Replies and returns false if no version of the hunt has it. */
 static bool find_treasure(const struct call *call, const struct hunt *hunt, uint16_t *ret_number)
 {
-    const char *text = call->path->segments[4];
     struct name name;
-    if (name_set(&name, text, strlen(text)) != STATUS_OK) {
-        routes_refuse(call->request, 400, "malformed", "treasure",
-                      "a treasure id must be 1 to 63 characters of a-z 0-9 -");
+    if (!routes_path_treasure(call, 4, &name))
         return false;
-    }
     for (uint16_t number = 0; number < hunt->names.count; number++) {
         if (strcmp(hunt->names.names[number].text, name.text) == 0) {
             *ret_number = number;
@@ -208,4 +235,26 @@ void routes_get_finders(const struct call *call)
         return;
     query.hunt = hunt->number;
     ask(call, &query, query.treasure);
+}
+
+/* Parses the optional `player`. */
+static bool take_player(const struct call *call, struct query *query)
+{
+    char text[HTTP_PARAMETER_VALUE_BYTES];
+    query->one_player = routes_text_parameter(call, "player", text);
+    if (!query->one_player || player_id_parse(&query->player, text, strlen(text)) == STATUS_OK)
+        return true;
+    routes_refuse(call->request, 400, "malformed", "player",
+                  "must be a UUID in the form 8-4-4-4-12");
+    return false;
+}
+
+void routes_get_wrong_answers(const struct call *call)
+{
+    struct query query = {.kind = QUERY_WRONG_ANSWERS};
+    const struct hunt *hunt = take_request(call, &query);
+    if (hunt == NULL || !take_player(call, &query))
+        return;
+    query.hunt = hunt->number;
+    ask(call, &query, LIST_CURSOR_WRONG_ANSWERS);
 }

@@ -34,7 +34,8 @@ static bool take_extras(const struct call *call, struct page_extras *ret_extras)
 
 /* Adds the extras to the open object in `text`, closes it and replies. */
 static void finish_page(const struct call *call, const struct hunt *hunt,
-                        const struct player_id *player, struct json_text *text)
+                        const struct player_id *player, struct json_text *text,
+                        const char *cache_control)
 {
     struct page_extras extras;
     const bool valid = take_extras(call, &extras);
@@ -49,7 +50,7 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
         (void)routes_write_neighbours(text, "neighbours", call, hunt, player,
                                       (uint32_t)extras.neighbours);
     json_text_object_end(text);
-    routes_reply_cached(call->request, text, ROUTES_CACHE_CHECKED);
+    routes_reply_cached(call->request, text, cache_control);
 }
 
 /* --- The page --------------------------------------------------------------------------------- */
@@ -57,7 +58,8 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
 struct page_read {
     uint16_t hunt;
     struct player_id player;
-    bool brief; /* the caller sees no more than the board shows */
+    bool trusted; /* the caller is the player, or sees the whole hunt */
+    bool brief;   /* the caller sees no more than the board shows */
     uint64_t retry_until_ms;
 };
 
@@ -79,7 +81,11 @@ static void reply_page(const struct call *call, const struct page_read *read,
         player_page_write_brief(&text, &read->player, reply);
     else
         player_page_write(&text, hunt, &read->player, reply, hides_open(call, &reply->player));
-    finish_page(call, hunt, &read->player, &text);
+    const struct player_keys *keys = read->trusted ? routes_player_keys(call) : NULL;
+    const bool has_vouchers =
+        keys != NULL && player_page_write_vouchers(&text, keys, &read->player, &reply->player);
+    finish_page(call, hunt, &read->player, &text,
+                has_vouchers ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED);
 }
 
 static void on_page(const struct call *call, void *state, const struct query_reply *reply)
@@ -101,10 +107,11 @@ static void get_page(const struct call *call, struct query query)
         return;
     query.hunt = hunt->number;
     query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
+    const bool trusted = query.generation != 0 || routes_sees_hunt(call);
     const struct page_read read = {.hunt = hunt->number,
                                    .player = query.player,
-                                   .brief = query.generation == 0 && hunt_requires_tokens(hunt) &&
-                                            !routes_sees_hunt(call),
+                                   .trusted = trusted,
+                                   .brief = !trusted && hunt_requires_tokens(hunt),
                                    .retry_until_ms = routes_retry_deadline_ms(call)};
     routes_query(call, &query, on_page, &read, sizeof read);
 }
@@ -148,7 +155,7 @@ static void amend_page(struct http_request *request, const struct http_answer *a
     if (open != NULL)
         json_text_json(&text, open);
     free(open);
-    finish_page(&call, hunt, &player, &text);
+    finish_page(&call, hunt, &player, &text, ROUTES_CACHE_CHECKED);
 }
 
 static struct http_amendment make_amendment(const struct call *call, bool consistent)

@@ -18,7 +18,7 @@ static bool is_provable(const struct result *result, enum proof_word *ret_word)
     switch (result->outcome) {
     case OUTCOME_FOUND:
         *ret_word = PROOF_FOUND;
-        return true;
+        return result->how != HOW_SKIPPED && result->how != HOW_FAILED;
     case OUTCOME_PENDING:
         *ret_word = PROOF_PENDING;
         return true;
@@ -89,7 +89,8 @@ static void on_receipt(const struct call *call, void *state, const struct query_
         reply_receipt(call->request, reply);
     else if (!reply_signed(call, read->hunt, &reply->receipt))
         routes_refuse(call->request, 409, "nothing_to_prove", "seq",
-                      "only finds and claims of limited treasures have proofs");
+                      "only finds and claims of limited treasures have proofs; a skipped or failed "
+                      "treasure has none");
 }
 
 static void get_receipt(const struct call *call, bool is_signed)

@@ -59,6 +59,16 @@ bool routes_path_player(const struct call *call, size_t at, struct player_id *re
     return false;
 }
 
+bool routes_path_treasure(const struct call *call, size_t at, struct name *ret_id)
+{
+    const char *text = call->path->segments[at];
+    if (name_set(ret_id, text, strlen(text)) == STATUS_OK)
+        return true;
+    routes_refuse(call->request, 400, "malformed", "treasure",
+                  "a treasure id must be 1 to 63 characters of a-z 0-9 -");
+    return false;
+}
+
 bool routes_path_file(const struct call *call, struct file_hash *ret_hash)
 {
     if (file_hash_parse(ret_hash, call->path->segments[4]))

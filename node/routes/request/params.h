@@ -24,6 +24,8 @@ const struct hunt *routes_find_hunt(const struct call *call, const struct name *
 const struct hunt *routes_path_hunt(const struct call *call);
 /* Parses the player id in the path's segment `at`. */
 bool routes_path_player(const struct call *call, size_t at, struct player_id *ret_player);
+/* Parses the treasure id in the path's segment `at`. */
+bool routes_path_treasure(const struct call *call, size_t at, struct name *ret_id);
 /* Parses the hash in the path's fifth segment. */
 bool routes_path_file(const struct call *call, struct file_hash *ret_hash);
 bool routes_number(const struct call *call, const struct number_rule *rule, const char *text,

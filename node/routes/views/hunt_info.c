@@ -50,10 +50,21 @@ static void write_play(struct json_text *text, const struct hunt *hunt, bool pau
         json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
 }
 
+static bool needs_position(const struct definition *definition)
+{
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        if (!definition->treasures[i].placeless)
+            return true;
+    }
+    return false;
+}
+
 /* Writes what the player's page needs before it can make other requests. */
 static void write_frame(struct json_text *text, const struct definition *definition)
 {
     json_text_add_string(text, "plane", definition->plane == PLANE_GEO ? "geo" : "flat");
+    routes_write_flag(text, "placeless", !needs_position(definition));
+    routes_write_flag(text, "lobby", definition->lobby);
     if (definition->has_opens_at)
         json_text_add_signed(text, "opens_at_ms", definition->opens_at_ms);
     if (definition->has_closes_at)
@@ -62,6 +73,16 @@ static void write_frame(struct json_text *text, const struct definition *definit
         json_text_add_number(text, "late_ms", definition->late_ms);
     if (definition->has_frozen_at)
         json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
+}
+
+static void write_entrance(struct json_text *text, const struct entrance *entrance)
+{
+    if (entrance == NULL)
+        return;
+    json_text_add_bool(text, "join", true);
+    routes_write_flag(text, "join_closed", entrance->closed);
+    if (entrance->open)
+        json_text_add_string(text, "join_code", entrance->code.text);
 }
 
 static void write_entry(struct json_text *text, const struct hunt *hunt, struct hunt_status status)
@@ -75,9 +96,7 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
     json_text_add_number(text, "version", version->version);
     json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
     json_text_add_number(text, "treasures", version->definition->treasure_count);
-    routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
-    routes_write_flag(text, "join_closed",
-                      hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
+    write_entrance(text, hunt_entrance(hunt));
     write_play(text, hunt, status.paused);
     routes_write_text(text, "message", hunt->message);
     if (version->definition->unlisted)
@@ -127,6 +146,7 @@ static void write_rules(struct json_text *text, const struct definition *definit
         json_text_add_number(text, "max_speed", definition->max_speed);
     if (definition->join.fixed_names)
         json_text_add_bool(text, "join_rename", false);
+    routes_write_flag(text, "keep_answers", definition->keep_answers);
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 

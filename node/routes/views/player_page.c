@@ -1,6 +1,7 @@
 #include "node/routes/views/player_page.h"
 
 #include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/request/reply.h"
 
@@ -14,6 +15,36 @@ static void write_position(struct json_text *text, enum plane plane,
         json_text_add_signed(text, "x", treasure->x);
         json_text_add_signed(text, "y", treasure->y);
     }
+}
+
+static void write_question(struct json_text *text, const struct treasure *treasure,
+                           const struct open_treasure *open)
+{
+    if (treasure->choice_count > 0) {
+        json_text_add_array(text, "choices");
+        for (uint16_t i = 0; i < treasure->choice_count; i++)
+            json_text_string(text, treasure->choices[i]);
+        json_text_array_end(text);
+    }
+    if (open->tries_left > 0)
+        json_text_add_number(text, "tries_left", open->tries_left);
+    if (treasure->wrong_cost > 0)
+        json_text_add_number(text, "wrong_cost", treasure->wrong_cost);
+}
+
+static void write_tips(struct json_text *text, const struct treasure *treasure, uint32_t taken)
+{
+    if (treasure->tip_count == 0)
+        return;
+    json_text_add_array(text, "tips");
+    for (uint16_t i = 0; i < treasure->tip_count; i++) {
+        json_text_object(text);
+        json_text_add_number(text, "cost", treasure->tips[i].cost);
+        if (i < taken)
+            json_text_add_string(text, "text", treasure->tips[i].text);
+        json_text_object_end(text);
+    }
+    json_text_array_end(text);
 }
 
 /* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
@@ -35,6 +66,9 @@ static void write_open_one(struct json_text *text, enum plane plane,
     routes_write_flag(text, "by_code", code_given(&treasure->code));
     routes_write_flag(text, "by_answer", treasure->answer_count > 0);
     routes_write_flag(text, "placeless", treasure->placeless);
+    write_question(text, treasure, open);
+    write_tips(text, treasure, open->tips);
+    routes_write_flag(text, "skip", treasure->skip);
     if (treasure->shown && open->reactions_missing == 0) {
         write_position(text, plane, treasure);
         json_text_add_number(text, "radius", treasure->radius);
@@ -68,32 +102,46 @@ static void write_open(struct json_text *text, const struct player_answer *answe
 struct claimed_map {
     struct json_text *text;
     const struct definition *definition;
+    const struct definition_names *names;
     const char *key;
     bool begun;
 };
 
-static void map_key(struct claimed_map *map, const struct treasure *treasure)
+static void map_key(struct claimed_map *map, const struct name *id)
 {
     if (!map->begun)
         json_text_add_object(map->text, map->key);
     map->begun = true;
-    json_text_key(map->text, treasure->id.text);
+    json_text_key(map->text, id->text);
 }
 
-static void map_end(const struct claimed_map *map)
+static void map_end(struct claimed_map *map)
 {
     if (map->begun)
         json_text_object_end(map->text);
+    map->begun = false;
+}
+
+/* Like routes_write_treasures(), it skips a number that this node does not know yet. */
+static void add_text(struct claimed_map *map, uint16_t number, const char *value)
+{
+    if (value == NULL || number >= map->names->count)
+        return;
+    map_key(map, &map->names->names[number]);
+    json_text_string(map->text, value);
 }
 
 static void add_titles(struct claimed_map *map, const uint16_t *numbers, uint16_t count)
 {
+    for (uint16_t i = 0; i < count; i++)
+        add_text(map, numbers[i], display_title(map->definition, map->names, numbers[i]));
+}
+
+static void add_afters(struct claimed_map *map, const uint16_t *numbers, uint16_t count)
+{
     for (uint16_t i = 0; i < count; i++) {
         const struct treasure *treasure = display_treasure(map->definition, numbers[i]);
-        if (treasure == NULL || treasure->title == NULL)
-            continue;
-        map_key(map, treasure);
-        json_text_string(map->text, treasure->title);
+        add_text(map, numbers[i], treasure != NULL ? treasure->after : NULL);
     }
 }
 
@@ -104,39 +152,55 @@ static void add_places(struct claimed_map *map, const uint16_t *numbers, uint16_
         const struct treasure *treasure = display_treasure(map->definition, numbers[i]);
         if (treasure == NULL || !treasure->shown)
             continue;
-        map_key(map, treasure);
+        map_key(map, &treasure->id);
         json_text_object(map->text);
         write_position(map->text, map->definition->plane, treasure);
         json_text_object_end(map->text);
     }
 }
 
-static void write_claimed(struct json_text *text, const struct definition *definition,
-                          const struct player_page *page)
+static void write_claimed(struct json_text *text, const struct hunt *hunt,
+                          const struct player_answer *answer)
 {
-    struct claimed_map titles = {.text = text, .definition = definition, .key = "titles"};
-    add_titles(&titles, page->found, page->found_count);
-    add_titles(&titles, page->pending, page->pending_count);
-    add_titles(&titles, page->won, page->won_count);
-    add_titles(&titles, page->lost, page->lost_count);
-    map_end(&titles);
-    struct claimed_map places = {.text = text, .definition = definition, .key = "places"};
-    add_places(&places, page->found, page->found_count);
-    add_places(&places, page->won, page->won_count);
-    map_end(&places);
+    const struct player_page *page = &answer->page;
+    struct claimed_map map = {
+        .text = text,
+        .definition = answer->definition != NULL ? answer->definition : display_definition(hunt),
+        .names = &hunt->names,
+        .key = "titles",
+    };
+    add_titles(&map, page->found, page->found_count);
+    add_titles(&map, page->pending, page->pending_count);
+    add_titles(&map, page->won, page->won_count);
+    add_titles(&map, page->lost, page->lost_count);
+    map_end(&map);
+    map.key = "places";
+    add_places(&map, page->found, page->found_count);
+    add_places(&map, page->won, page->won_count);
+    map_end(&map);
+    map.key = "how";
+    for (uint16_t i = 0; i < page->found_count; i++)
+        add_text(&map, page->found[i], how_name((enum how)page->how[page->found[i]]));
+    map_end(&map);
+    if (answer->definition == NULL)
+        return;
+    map.key = "after";
+    add_afters(&map, page->found, page->found_count);
+    add_afters(&map, page->won, page->won_count);
+    map_end(&map);
 }
 
 static void write_treasures(struct json_text *text, const struct hunt *hunt,
                             const struct player_answer *answer, bool hide_open)
 {
     const struct player_page *page = &answer->page;
-    /* A page as of a freeze has no definition, no open treasures and no count of the others. */
+    /* A page as of a freeze has no definition, open treasures, count of the others or `after`. */
     const bool current = answer->definition != NULL;
     routes_write_treasures(text, "found", hunt, page->found, page->found_count);
     routes_write_treasures(text, "pending", hunt, page->pending, page->pending_count);
     routes_write_treasures(text, "won", hunt, page->won, page->won_count);
     routes_write_treasures(text, "lost", hunt, page->lost, page->lost_count);
-    write_claimed(text, current ? answer->definition : display_definition(hunt), page);
+    write_claimed(text, hunt, answer);
     write_open(text, answer, hide_open);
     if (current)
         json_text_add_number(text, "remaining", page->remaining);
@@ -185,4 +249,32 @@ void player_page_write(struct json_text *text, const struct hunt *hunt,
     json_text_add_quoted(text, "epoch", answer->epoch);
     routes_write_settled(text, answer->settled, answer->settled_through);
     routes_write_behind(text, reply->behind_since_ms);
+}
+
+bool player_page_write_vouchers(struct json_text *text, const struct player_keys *keys,
+                                const struct player_id *player, const struct player_answer *answer)
+{
+    const struct definition *definition = answer->definition;
+    bool begun = false;
+    for (uint16_t i = 0; definition != NULL && i < answer->page.won_count; i++) {
+        const struct treasure *treasure = display_treasure(definition, answer->page.won[i]);
+        if (treasure == NULL || !treasure->voucher)
+            continue;
+        char code[VOUCHER_CODE_BYTES];
+        voucher_code(
+            code, keys,
+            &(struct voucher){&definition->hunt, definition->instance, player, &treasure->id});
+        if (!begun)
+            json_text_add_array(text, "vouchers");
+        begun = true;
+        json_text_object(text);
+        json_text_add_string(text, "treasure", treasure->id.text);
+        json_text_add_string(text, "code", code);
+        if (answer->handed != NULL && answer->handed[i] != 0)
+            json_text_add_number(text, "collected_ms", hlc_us(answer->handed[i]) / 1000);
+        json_text_object_end(text);
+    }
+    if (begun)
+        json_text_array_end(text);
+    return begun;
 }

@@ -6,11 +6,16 @@
 #include "cluster/query.h"
 #include "cluster/system/system_state.h"
 #include "node/base/json_text.h"
+#include "proto/player_token.h"
 
 /* Only for callers who may see the player's hints. `hide_open` leaves `open` empty. */
 void player_page_write(struct json_text *text, const struct hunt *hunt,
                        const struct player_id *player, const struct query_reply *reply,
                        bool hide_open);
+/* Only for the player and trusted callers. Returns false if there is none, and nothing is written.
+ */
+bool player_page_write_vouchers(struct json_text *text, const struct player_keys *keys,
+                                const struct player_id *player, const struct player_answer *answer);
 /* Writes no more than the board shows. */
 void player_page_write_brief(struct json_text *text, const struct player_id *player,
                              const struct query_reply *reply);

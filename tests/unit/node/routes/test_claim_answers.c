@@ -1,5 +1,5 @@
-/* tests/unit/node/routes/test_claim_answers.c -- Claims with `treasure` and `answer`, in both JSON
- * parsers and in protobuf. */
+/* tests/unit/node/routes/test_claim_answers.c -- Claims with `treasure` and an answer, a tip or a
+ * skip, in both JSON parsers and in protobuf. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +17,6 @@
 struct decoded_claim {
     enum status status;
     struct action action;
-    uint32_t answered_plus_1;
     struct request_fault fault;
 };
 
@@ -26,7 +25,6 @@ static void keep_last(struct decoded_claim *decoded, struct request_actions *act
     if (decoded->status != STATUS_OK)
         return;
     decoded->action = actions->list[actions->count - 1];
-    decoded->answered_plus_1 = actions->answered_plus_1;
     free(actions->list);
 }
 
@@ -53,7 +51,10 @@ static struct decoded_claim from_json(const char *members)
                    members);
     const struct decoded_claim fast = decode_json(body, true), slow = decode_json(body, false);
     assert_int_equal(fast.status, slow.status);
-    assert_int_equal(fast.answered_plus_1, slow.answered_plus_1);
+    assert_int_equal(fast.action.request, slow.action.request);
+    assert_int_equal(fast.action.tip, slow.action.tip);
+    assert_int_equal(fast.action.treasure, slow.action.treasure);
+    assert_true(answer_text_equal(&fast.action.answer, &slow.action.answer));
     assert_string_equal(fast.action.code.text, slow.action.code.text);
     assert_int_equal(fast.action.placeless, slow.action.placeless);
     assert_string_equal(fast.fault.detail, slow.fault.detail);
@@ -105,7 +106,8 @@ static void assert_elephant(struct decoded_claim decoded, bool placeless)
     assert_int_equal(decoded.status, STATUS_OK);
     assert_string_equal(decoded.action.code.text, ELEPHANT);
     assert_int_equal(decoded.action.placeless, placeless);
-    assert_int_equal(decoded.answered_plus_1, 2);
+    assert_int_equal(decoded.action.request, REQUEST_ANSWER);
+    assert_int_equal(decoded.action.treasure, action_name_hash(&(struct name){"zoo"}));
 }
 
 static void assert_rejected(struct decoded_claim decoded, int status, const char *code,
@@ -137,7 +139,7 @@ TEST(an_answer_may_have_a_position)
                     "missing_field", "y");
 }
 
-TEST(a_code_is_not_noted_as_an_answer)
+TEST(a_code_is_not_an_answer)
 {
     Cairn__V1__Claim claim = claim_with("", "");
     claim.code = writable(ELEPHANT);
@@ -145,7 +147,7 @@ TEST(a_code_is_not_noted_as_an_answer)
                                          from_json("\"code\":\"" ELEPHANT "\"")};
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(both[i].status, STATUS_OK);
-        assert_int_equal(both[i].answered_plus_1, 0);
+        assert_int_equal(both[i].action.request, REQUEST_NONE);
     }
 }
 
@@ -218,5 +220,82 @@ TEST(the_largest_request_of_placed_answers_takes_the_fast_path)
                          i + 1 < ACTIONS_PER_REQUEST_MAX ? "," : "]}");
     const struct decoded_claim decoded = decode_json(body, true);
     assert_string_equal(decoded.action.code.text, ELEPHANT);
-    assert_int_equal(decoded.answered_plus_1, 1);
+    assert_int_equal(decoded.action.request, REQUEST_ANSWER);
+}
+
+TEST(an_answer_keeps_its_text_trimmed_and_cut_between_characters)
+{
+    const struct decoded_claim number = from_json("\"treasure\":\"a\",\"answer\":-5");
+    const struct decoded_claim spaced = from_protobuf(claim_with("a", " 5,0\t€ "));
+    assert_string_equal(number.action.answer.text, "-5");
+    assert_string_equal(spaced.action.answer.text, "5,0 €");
+    assert_false(spaced.action.answer.cut);
+
+    char text[ANSWER_TEXT_BYTES_MAX + sizeof "é"] = "";
+    memset(text, 'a', ANSWER_TEXT_BYTES_MAX - 1);
+    memcpy(text + ANSWER_TEXT_BYTES_MAX - 1, "é", sizeof "é");
+    const struct decoded_claim cut = from_protobuf(claim_with("a", text));
+    assert_true(cut.action.answer.cut);
+    assert_int_equal(cut.action.answer.length, ANSWER_TEXT_BYTES_MAX - 1);
+}
+
+static Cairn__V1__Claim help_with(const char *treasure, uint32_t tip, bool skip)
+{
+    Cairn__V1__Claim claim = claim_with(treasure, "");
+    claim.tip = tip;
+    claim.skip = skip;
+    return claim;
+}
+
+static void assert_help(struct decoded_claim decoded, enum claim_request request, uint8_t tip)
+{
+    assert_int_equal(decoded.status, STATUS_OK);
+    assert_int_equal(decoded.action.request, request);
+    assert_int_equal(decoded.action.tip, tip);
+    assert_int_equal(decoded.action.treasure, action_name_hash(&(struct name){"zoo"}));
+    assert_true(decoded.action.placeless);
+    assert_false(code_given(&decoded.action.code));
+}
+
+TEST(a_tip_and_a_skip_are_the_same_in_every_encoding)
+{
+    assert_help(from_json("\"treasure\":\"zoo\",\"tip\":3"), REQUEST_TIP, 3);
+    assert_help(from_protobuf(help_with("zoo", 3, false)), REQUEST_TIP, 3);
+    assert_help(from_json("\"treasure\":\"zoo\",\"skip\":true"), REQUEST_SKIP, 0);
+    assert_help(from_protobuf(help_with("zoo", 0, true)), REQUEST_SKIP, 0);
+}
+
+TEST(skip_false_counts_as_absent)
+{
+    assert_help(from_json("\"treasure\":\"zoo\",\"tip\":1.0,\"skip\":false"), REQUEST_TIP, 1);
+    const struct decoded_claim plain = from_json("\"x\":3,\"y\":4,\"skip\":false");
+    assert_int_equal(plain.status, STATUS_OK);
+    assert_int_equal(plain.action.request, REQUEST_NONE);
+    assert_int_equal(plain.action.x, 3);
+    assert_rejected(from_json("\"treasure\":\"a\",\"skip\":false"), 400, "missing_field", "answer");
+}
+
+TEST(a_tip_or_a_skip_needs_its_treasure_and_nothing_else)
+{
+    assert_rejected(from_json("\"tip\":1"), 400, "missing_field", "treasure");
+    assert_rejected(from_protobuf(help_with("", 0, true)), 400, "missing_field", "treasure");
+    assert_rejected(from_protobuf(help_with("a", 1, true)), 400, "malformed", "skip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"tip\":1,\"answer\":\"a\""), 400, "malformed",
+                    "tip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"skip\":true,\"code\":\"A\""), 400, "malformed",
+                    "skip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"tip\":1,\"y\":0"), 400, "malformed", "y");
+    Cairn__V1__Claim placed = help_with("a", 0, true);
+    placed.placed = true;
+    assert_rejected(from_protobuf(placed), 400, "malformed", "placed");
+}
+
+TEST(a_tip_is_an_integer_from_1_to_3_and_a_skip_is_a_boolean)
+{
+    assert_rejected(from_json("\"treasure\":\"a\",\"tip\":0"), 422, "out_of_range", "tip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"tip\":4"), 422, "out_of_range", "tip");
+    assert_rejected(from_protobuf(help_with("a", 257, false)), 422, "out_of_range", "tip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"tip\":true"), 400, "wrong_type", "tip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"skip\":1"), 400, "wrong_type", "skip");
+    assert_rejected(from_json("\"treasure\":\"a\",\"skip\":null"), 400, "wrong_type", "skip");
 }
