@@ -52,7 +52,9 @@
 #define TIPS_MAX                   3
 #define TIP_BYTES_MAX              500
 #define AFTER_BYTES_MAX            500
-#define ONE_OF_MIN                 2 /* treasures in a group */
+#define VOUCHER_ID_LENGTH_MAX      55  /* leaves room for the prefix of its handover's key */
+#define RETIRED_MAX                256 /* removed treasures that keep their titles */
+#define ONE_OF_MIN                 2   /* treasures in a group */
 #define ONE_OF_MAX                 16
 #define STATIONS_MIN               2
 #define STATIONS_MAX               64

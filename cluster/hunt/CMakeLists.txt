@@ -12,6 +12,9 @@ cairn_sources(cairn_cluster
     decisions.c
     definition.c
     definition_check.c
+    definition_check_cycles.c
+    definition_check_question.c
+    definition_check_values.c
     definition_codec.c
     definition_index.c
     definition_order.c

@@ -114,6 +114,12 @@ static inline bool treasure_needs_code(const struct treasure *treasure)
     return code_given(&treasure->code) || treasure->answer_count > 0;
 }
 
+/* A treasure of an earlier version, which pages still name among the finds. */
+struct retired_treasure {
+    struct name id;
+    const char *title;
+};
+
 enum route_order {
     ROUTE_ORDER_NONE = 0, /* the hunt has no route */
     ROUTE_ORDER_ROTATE = 1,
@@ -174,6 +180,8 @@ struct definition {
     struct emoji emoji[EMOJI_MAX];
     uint16_t treasure_count;
     struct treasure *treasures;
+    uint16_t retired_count;
+    struct retired_treasure *retired;
     const char *display; /* JSON for the pages (`language`, `look`, `map`); NULL: none */
     struct hunt_route route;
     uint32_t late_ms; /* how long after `closes_at` earlier claims still count; 0: not at all */
@@ -211,6 +219,10 @@ bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, u
 
 /* Returns a deep copy, or NULL if out of memory. */
 struct definition *definition_copy(const struct definition *definition);
+
+/* Returns true if the treasure decays, and neither a window nor the hunt's opening starts that. */
+bool definition_decays_from_activation(const struct definition *definition,
+                                       const struct treasure *treasure);
 
 /* Gives back the time of a pause from `paused_at_ms` to `resumed_ms`, by the phase in which it
  * began (phase.h). Scheduled or open: all times shift equally, and none beyond MOMENT_MS_MAX. Late:

@@ -1,4 +1,4 @@
-#include "cluster/hunt/definition.h"
+#include "cluster/hunt/definition_check.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,75 +6,9 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
-#include "cluster/hunt/hunt_key.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt/treasure_codes.h"
 #include "cluster/hunt/fault_table.h"
-
-/* Detects control characters other than line feed and tab. Texts end up on operators' terminals,
- * which would interpret them. */
-static bool has_control(const char *text)
-{
-    for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++) {
-        if ((*at < 0x20 && *at != '\n' && *at != '\t') || *at == 0x7f)
-            return true;
-        /* U+0080 to U+009F. */
-        if (*at == 0xc2 && at[1] >= 0x80 && at[1] < 0xa0)
-            return true;
-    }
-    return false;
-}
-
-/* The context of a check: a treasure's faults are reported under its own field. */
-struct definition_position {
-    struct definition_faults *faults;
-    const char *prefix; /* "treasures[3]." or "" */
-};
-
-static void fault_at(const struct definition_position *place, const char *field,
-                     struct hunt_fault fault)
-{
-    definition_fault(place->faults, fault_field("%s%s", place->prefix, field).text, fault);
-}
-
-static void check_text(const struct definition_position *place, const char *field, const char *text,
-                       size_t bytes_max)
-{
-    if (text == NULL)
-        return;
-    const size_t length = strlen(text);
-    if (length == 0)
-        fault_at(place, field, fault_missing__empty());
-    else if (utf8_prefix(text, length) != length)
-        fault_at(place, field, fault_invalid_character__encoding());
-    else if (has_control(text))
-        fault_at(place, field, fault_invalid_character());
-    else if (length > bytes_max)
-        fault_at(place, field, fault_too_long((int64_t)length, (int64_t)bytes_max));
-}
-
-static void check_name(const struct definition_position *place, const char *field,
-                       const struct name *name)
-{
-    struct name same;
-    const char *end = memchr(name->text, 0, sizeof name->text);
-    if (end == NULL || name_set(&same, name->text, (size_t)(end - name->text)) != STATUS_OK)
-        fault_at(place, field, fault_invalid_id(NAME_LENGTH_MAX));
-}
-
-static void check_range(const struct definition_position *place, const char *field, int64_t value,
-                        int64_t low, int64_t high)
-{
-    if (value < low || value > high)
-        fault_at(place, field, fault_out_of_range(low, high));
-}
-
-static void check_moment(const struct definition_position *place, const char *field,
-                         int64_t moment_ms)
-{
-    if (moment_ms < 0 || moment_ms > MOMENT_MS_MAX)
-        fault_at(place, field, fault_invalid_time__year());
-}
 
 static bool emoji_is_well_formed(const struct emoji *emoji)
 {
@@ -107,52 +41,16 @@ static void check_emoji(const struct definition *definition, struct definition_f
     }
 }
 
-static bool code_is_well_formed(const struct code *code)
+static void check_retired(const struct definition_position *place,
+                          const struct definition *definition)
 {
-    struct code same;
-    const char *end = memchr(code->text, 0, sizeof code->text);
-    return end != NULL && code_set(&same, code->text, (size_t)(end - code->text)) == STATUS_OK &&
-           memcmp(&same, code, sizeof same) == 0;
-}
-
-static void check_key(const struct definition_position *place, const struct hunt_key *key,
-                      const void *owner)
-{
-    const struct code *code = (const void *)((const char *)owner + key->field.offset);
-    if (key->type == KEY_NUMBER) {
-        if (strcmp(key->path, "decay.floor") != 0) /* the treasure's points are its bound */
-            check_range(place, key->path, hunt_key_load(key->field, owner), key->min, key->max);
-    } else if (key->type == KEY_TIME) {
-        check_moment(place, key->path, hunt_key_load(key->field, owner));
-    } else if (key->type == KEY_WORD) {
-        const int64_t which = hunt_key_load(key->field, owner) - key->min;
-        if (which != 0 && which != 1)
-            fault_at(place, key->path, fault_invalid_choice(key->words[0], key->words[1]));
-    } else if (key->type == KEY_TEXT) {
-        check_text(place, key->path, hunt_key_text(key, owner), (size_t)key->max);
-    } else if (key->type == KEY_CODE && !code_is_well_formed(code)) {
-        fault_at(place, key->path,
-                 code_given(code) ? fault_invalid_code__form(CODE_LENGTH_MAX) : fault_missing());
-    }
-}
-
-static bool any_set(const struct hunt_key *key, const void *owner)
-{
-    while (key != NULL && !hunt_key_is_set(key, owner))
-        key = hunt_key_next(key);
-    return key != NULL;
-}
-
-/* Checks each key by itself, and the members of those groups that have any. */
-static void check_keys(const struct definition_position *place, const struct hunt_key *first,
-                       const void *owner)
-{
-    for (const struct hunt_key *key = first; key != NULL; key = hunt_key_next(key)) {
-        if (key->type == KEY_GROUP && any_set(key + 1, owner))
-            check_keys(place, key + 1, owner);
-        else if (key->field.size > 0 &&
-                 (key->required || key->fallback != 0 || hunt_key_is_set(key, owner)))
-            check_key(place, key, owner);
+    if (!check_count(place, "retired", definition->retired_count, RETIRED_MAX))
+        return;
+    for (unsigned i = 0; i < definition->retired_count; i++) {
+        const struct retired_treasure *retired = &definition->retired[i];
+        check_name(place, fault_field("retired[%u].id", i).text, &retired->id);
+        (void)check_required_text(place, fault_field("retired[%u].title", i).text, retired->title,
+                                  TITLE_BYTES_MAX);
     }
 }
 
@@ -174,7 +72,12 @@ static void check_head(const struct definition *definition, struct definition_fa
         definition_fault(faults, "timing", fault_timing_needs_ttl());
     if (definition->max_speed_misses && definition->max_speed == 0)
         fault_at(&place, "max_speed_misses", fault_needs_key("max_speed"));
+    if (definition->lobby && definition->has_opens_at)
+        fault_at(&place, "lobby", fault_conflicting_key("opens_at"));
+    if (definition->join.open && definition->join.max == 0)
+        fault_at(&place, "join.max", fault_open_needs_max());
     check_emoji(definition, faults);
+    check_retired(&place, definition);
 }
 
 static void check_place(const struct definition_position *place, const struct treasure *treasure,
@@ -189,25 +92,6 @@ static void check_place(const struct definition_position *place, const struct tr
         fault_at(place, "at.lat", fault_invalid_degrees(-90, 90));
     if (treasure->x < -LONGITUDE_MAX || treasure->x > LONGITUDE_MAX)
         fault_at(place, "at.lon", fault_invalid_degrees(-180, 180));
-}
-
-static void check_answers(const struct definition_position *place, const struct treasure *treasure)
-{
-    if (treasure->answer_count > 0 && code_given(&treasure->code))
-        fault_at(place, "answers", fault_answers_and_code());
-    if (treasure->answer_count > ANSWERS_MAX) {
-        fault_at(place, "answers", fault_too_many_items(treasure->answer_count, ANSWERS_MAX));
-        return;
-    }
-    for (uint16_t i = 0; i < treasure->answer_count; i++) {
-        const struct treasure_answer *answer = &treasure->answers[i];
-        const uint32_t before = place->faults->count;
-        char field[24];
-        (void)snprintf(field, sizeof field, "answers[%u]", (unsigned)i);
-        check_text(place, field, answer->text != NULL ? answer->text : "", ANSWER_BYTES_MAX);
-        if (place->faults->count == before && !code_is_well_formed(&answer->code))
-            fault_at(place, field, fault_inconsistent__answer());
-    }
 }
 
 /* Checks the treasure's position and radius, or that its code alone suffices. */
@@ -253,6 +137,17 @@ static void check_requires(const struct definition_position *place,
     }
 }
 
+static void check_voucher(const struct definition_position *place,
+                          const struct definition *definition, const struct treasure *treasure)
+{
+    if (treasure->supply == 0)
+        fault_at(place, "voucher", fault_voucher_needs_prize());
+    else if (!code_given(&definition->join.code))
+        fault_at(place, "voucher", fault_voucher_needs_join());
+    else if (memchr(treasure->id.text, 0, VOUCHER_ID_LENGTH_MAX + 1) == NULL)
+        fault_at(place, "voucher", fault_voucher_id_too_long(VOUCHER_ID_LENGTH_MAX));
+}
+
 static void check_treasure(const struct definition *definition, uint16_t at,
                            struct definition_faults *faults)
 {
@@ -265,7 +160,9 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     check_site(&place, treasure, definition->plane);
     check_keys(&place, treasure_keys, treasure);
     check_text(&place, "question", treasure->display, TREASURE_DISPLAY_BYTES_MAX);
-    check_answers(&place, treasure);
+    check_question(&place, treasure);
+    if (treasure->voucher)
+        check_voucher(&place, definition, treasure);
     check_requires(&place, definition, at);
     if (treasure->has_window && treasure->window_from_ms >= treasure->window_to_ms)
         fault_at(&place, "window.to", fault_ends_too_early("from"));
@@ -361,83 +258,36 @@ static size_t text_bytes(const char *text)
     return text != NULL ? strlen(text) : 0;
 }
 
+static size_t treasure_text_bytes(const struct treasure *treasure)
+{
+    size_t bytes = text_bytes(treasure->hint) + text_bytes(treasure->title) +
+                   text_bytes(treasure->display) + text_bytes(treasure->after);
+    for (uint16_t i = 0; i < treasure->answer_count; i++)
+        bytes += text_bytes(treasure->answers[i].text);
+    for (uint16_t i = 0; i < treasure->choice_count; i++)
+        bytes += text_bytes(treasure->choices[i]);
+    for (uint16_t i = 0; i < treasure->tip_count; i++)
+        bytes += text_bytes(treasure->tips[i].text);
+    return bytes;
+}
+
+/* Upper bounds of the encoding of a treasure without its texts, and of all before the treasures. */
+#define TREASURE_REST_BYTES (512 + ANSWERS_MAX * 32 + (CHOICES_MAX + TIPS_MAX) * 8)
+#define HEAD_BYTES          (65536 + RETIRED_MAX * (NAME_LENGTH_MAX + TITLE_BYTES_MAX + 8))
+
 /* A definition must fit into one log entry. The limit is on the texts rather than on the encoding,
  * which hunt commands lengthen. */
 static void check_size(const struct definition *definition, struct definition_faults *faults)
 {
-    _Static_assert(HUNT_FILE_BYTES_MAX + TREASURES_MAX * (512 + ANSWERS_MAX * 32) < ENTRY_BYTES_MAX,
+    _Static_assert(HEAD_BYTES + HUNT_FILE_BYTES_MAX + TREASURES_MAX * TREASURE_REST_BYTES <
+                       ENTRY_BYTES_MAX,
                    "the texts leave enough space for everything else");
     size_t bytes = 0;
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        bytes += text_bytes(treasure->hint) + text_bytes(treasure->title) +
-                 text_bytes(treasure->display);
-        for (uint16_t k = 0; k < treasure->answer_count; k++)
-            bytes += text_bytes(treasure->answers[k].text);
-    }
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        bytes += treasure_text_bytes(&definition->treasures[i]);
     if (bytes > HUNT_FILE_BYTES_MAX)
         definition_fault(faults, "treasures",
                          fault_hunt_too_large((int64_t)bytes, HUNT_FILE_BYTES_MAX));
-}
-
-enum colour {
-    COLOUR_NEW = 0,
-    COLOUR_OPEN, /* on the current path */
-    COLOUR_DONE,
-};
-
-struct definition_check_walk {
-    const struct definition *definition;
-    struct definition_faults *faults;
-    uint8_t colour[TREASURES_MAX];
-    uint8_t next[TREASURES_MAX]; /* the next requirement to follow */
-    uint16_t path[TREASURES_MAX];
-    uint16_t depth;
-};
-
-static void walk_enter(struct definition_check_walk *walk, uint16_t at)
-{
-    CHECK(walk->depth < TREASURES_MAX);
-    walk->colour[at] = COLOUR_OPEN;
-    walk->path[walk->depth++] = at;
-}
-
-/* Follows one requirement of the last treasure on the path, or backtracks if none is left. A
- * requirement that leads back onto the path closes a cycle. */
-static void walk_step(struct definition_check_walk *walk)
-{
-    CHECK(walk->depth > 0);
-    const uint16_t at = walk->path[walk->depth - 1];
-    const struct treasure *treasure = &walk->definition->treasures[at];
-    if (walk->next[at] >= treasure->requires_count || walk->next[at] >= REQUIRES_MAX) {
-        walk->colour[at] = COLOUR_DONE;
-        walk->depth--;
-        return;
-    }
-    const uint8_t which = walk->next[at]++;
-    const uint16_t to = treasure->requires[which];
-    if (to >= walk->definition->treasure_count || to == at)
-        return;
-    if (walk->colour[to] == COLOUR_NEW) {
-        walk_enter(walk, to);
-    } else if (walk->colour[to] == COLOUR_OPEN) {
-        definition_fault(walk->faults, fault_field("treasures[%u].requires[%u]", at, which).text,
-                         fault_cycle(walk->definition->treasures[to].id.text, treasure->id.text));
-    }
-}
-
-/* Treasures that require each other could never be found. Iterative depth-first search. */
-static void check_cycles(const struct definition *definition, struct definition_faults *faults)
-{
-    CHECK(definition->treasure_count <= TREASURES_MAX);
-    struct definition_check_walk walk = {.definition = definition, .faults = faults};
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        if (walk.colour[i] != COLOUR_NEW)
-            continue;
-        walk_enter(&walk, i);
-        while (walk.depth > 0)
-            walk_step(&walk);
-    }
 }
 
 void definition_check(const struct definition *definition, struct definition_faults *faults)

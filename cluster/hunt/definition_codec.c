@@ -7,14 +7,16 @@
  *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze; from level 8:
  *             64 instance, 128 further flags follow
  *   u8 further flags, only with that flag and never 0: 1 unlisted; from level 10: 2 display,
- *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens, 64 play
- * flags follow u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open
+ *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens,
+ *             64 play flags follow, 128 retired
+ *   u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
  *   u32 claim_ttl_ms, clock_tolerance_ms, max_speed, rate_claims, rate_per_ms
  *   u8 emoji_count, then each as a name
  *   text display   u32 late_ms   route (route_codec.h)    each only with its flag
+ *   u16 retired_count, then each: name id, text title     only with its flag
  *   u16 treasure_count, then each:
  *     u8 flags: 1 shown, 2 window; from level 3: 4 decay_delay; from level 4: 8 code, 16 placeless;
  *               from level 10: 32 game flags follow
@@ -68,6 +70,7 @@
 #define FLAG_FIXED     16u
 #define FLAG_BINDS     32u
 #define FLAG_PLAY      64u
+#define FLAG_RETIRED   128u
 #define FLAG_KEEP      1u
 #define FLAG_LOBBY     2u
 #define FLAG_OPEN      4u
@@ -158,7 +161,8 @@ static uint8_t further_flags(const struct definition *definition)
                      (definition->late_ms != 0 ? FLAG_LATE : 0u) |
                      (definition->join.fixed_names ? FLAG_FIXED : 0u) |
                      (definition->binds_tokens ? FLAG_BINDS : 0u) |
-                     (play_flags(definition) != 0 ? FLAG_PLAY : 0u));
+                     (play_flags(definition) != 0 ? FLAG_PLAY : 0u) |
+                     (definition->retired_count > 0 ? FLAG_RETIRED : 0u));
 }
 
 static uint8_t more_flags(const struct definition *definition)
@@ -171,6 +175,16 @@ static uint8_t more_flags(const struct definition *definition)
                      (definition->keeps_freeze ? FLAG_KEEPS : 0u) |
                      (definition->instance != 0 ? FLAG_INSTANCE : 0u) |
                      (further_flags(definition) != 0 ? FLAG_FURTHER : 0u));
+}
+
+static size_t retired_bytes(const struct definition *definition)
+{
+    size_t size = definition->retired_count > 0 ? 2 : 0;
+    for (uint16_t i = 0; i < definition->retired_count; i++) {
+        const struct retired_treasure *retired = &definition->retired[i];
+        size += 1 + strlen(retired->id.text) + 2 + text_length(retired->title);
+    }
+    return size;
 }
 
 size_t definition_bytes(const struct definition *definition)
@@ -192,7 +206,7 @@ size_t definition_bytes(const struct definition *definition)
         size += 1 + (size_t)definition->emoji[i].length;
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         size += treasure_bytes(&definition->treasures[i]);
-    return size;
+    return size + retired_bytes(definition);
 }
 
 static void put_text(struct writer *writer, const char *text)
@@ -293,6 +307,16 @@ static void put_further(struct writer *writer, const struct definition *definiti
         route_codec_encode(&definition->route, writer);
 }
 
+static void put_retired(struct writer *writer, const struct definition *definition)
+{
+    if (definition->retired_count > 0)
+        put_u16(writer, definition->retired_count);
+    for (uint16_t i = 0; i < definition->retired_count; i++) {
+        put_string(writer, definition->retired[i].id.text);
+        put_text(writer, definition->retired[i].title);
+    }
+}
+
 static void put_flags(struct writer *writer, const struct definition *definition)
 {
     put_u8(writer, (uint8_t)((definition->has_opens_at ? FLAG_OPENS : 0u) |
@@ -352,6 +376,7 @@ void definition_encode(const struct definition *definition, struct writer *write
         put_counted(writer, definition->emoji[i].text, definition->emoji[i].length);
     }
     put_further(writer, definition);
+    put_retired(writer, definition);
     put_u16(writer, definition->treasure_count);
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         put_treasure(writer, &definition->treasures[i]);
@@ -620,8 +645,9 @@ static uint8_t take_further_flags(struct reader *reader, struct definition *defi
 {
     if ((more & FLAG_FURTHER) == 0)
         return 0;
-    const uint8_t further = take_flags(reader, FLAG_UNLISTED | FLAG_LOOK | FLAG_ROUTE | FLAG_LATE |
-                                                   FLAG_FIXED | FLAG_BINDS | FLAG_PLAY);
+    const uint8_t further =
+        take_flags(reader, FLAG_UNLISTED | FLAG_LOOK | FLAG_ROUTE | FLAG_LATE | FLAG_FIXED |
+                               FLAG_BINDS | FLAG_PLAY | FLAG_RETIRED);
     reader->failed |= further == 0;
     definition->unlisted = (further & FLAG_UNLISTED) != 0;
     definition->join.fixed_names = (further & FLAG_FIXED) != 0;
@@ -631,10 +657,27 @@ static uint8_t take_further_flags(struct reader *reader, struct definition *defi
     return further;
 }
 
+static enum status take_retired(struct reader *reader, struct definition *definition)
+{
+    const uint16_t count = take_u16(reader);
+    if (count == 0 || count > RETIRED_MAX)
+        return STATUS_INVALID;
+    definition->retired = definition_array(definition, count, sizeof definition->retired[0]);
+    if (definition->retired == NULL)
+        return STATUS_NO_MEMORY;
+    definition->retired_count = count;
+    enum status status = STATUS_OK;
+    for (uint16_t i = 0; i < count && status == STATUS_OK; i++) {
+        take_name(reader, &definition->retired[i].id);
+        status = take_flagged_text(reader, definition, true, &definition->retired[i].title);
+    }
+    return status;
+}
+
 static enum status take_further(struct reader *reader, struct definition *definition,
                                 uint8_t further)
 {
-    const enum status status =
+    enum status status =
         take_flagged_text(reader, definition, (further & FLAG_LOOK) != 0, &definition->display);
     if (status != STATUS_OK)
         return status;
@@ -644,7 +687,11 @@ static enum status take_further(struct reader *reader, struct definition *defini
     }
     if (!reader_ok(reader))
         return STATUS_INVALID;
-    return (further & FLAG_ROUTE) != 0 ? route_codec_decode(definition, reader) : STATUS_OK;
+    if ((further & FLAG_ROUTE) != 0)
+        status = route_codec_decode(definition, reader);
+    if (status == STATUS_OK && (further & FLAG_RETIRED) != 0)
+        status = take_retired(reader, definition);
+    return status;
 }
 
 static uint8_t take_more(struct reader *reader, struct definition *definition, uint8_t flags)

@@ -32,11 +32,12 @@ struct definition *definition_copy(const struct definition *definition)
 
 /* Decay starts at the treasure's window, or else at the hunt's opening, and both are shifted.
  * Otherwise it starts at the treasure's first activation, which cannot be shifted, so the decay is
- * delayed instead. */
-static bool decays_from_activation(const struct definition *definition,
-                                   const struct treasure *treasure)
+ * delayed instead. A hunt in its lobby gets its opening when it is started. */
+bool definition_decays_from_activation(const struct definition *definition,
+                                       const struct treasure *treasure)
 {
-    return treasure->decay_per_ms != 0 && !treasure->has_window && !definition->has_opens_at;
+    return treasure->decay_per_ms != 0 && !treasure->has_window && !definition->has_opens_at &&
+           !definition->lobby;
 }
 
 static int64_t later(int64_t a, int64_t b)
@@ -71,7 +72,8 @@ static void move_times(struct definition *definition, int64_t by_ms, bool moves_
         struct treasure *treasure = &definition->treasures[i];
         treasure->window_from_ms += treasure->has_window ? by_ms : 0;
         treasure->window_to_ms += treasure->has_window ? by_ms : 0;
-        treasure->decay_delay_ms += decays_from_activation(definition, treasure) ? by_ms : 0;
+        treasure->decay_delay_ms +=
+            definition_decays_from_activation(definition, treasure) ? by_ms : 0;
     }
 }
 

@@ -1,8 +1,10 @@
 #include "cluster/hunt/hunt_key.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/fault_table.h"
 
 const char *hunt_key_name(const struct hunt_key *key)
 {
@@ -67,8 +69,29 @@ const char *hunt_key_text(const struct hunt_key *key, const void *owner)
     if (key->field.size == 0)
         return NULL;
     if (key->type == KEY_WORD)
-        return key->words[hunt_key_load(key->field, owner) != key->min];
+        return key->words[hunt_key_load(key->field, owner) - key->min];
     if (key->type == KEY_TEXT)
         return *(const char *const *)value;
     return key->type == KEY_NAME || key->type == KEY_CODE ? value : NULL;
+}
+
+unsigned hunt_key_word_count(const struct hunt_key *key)
+{
+    unsigned count = 0;
+    while (count < HUNT_KEY_WORDS_MAX && key->words[count] != NULL)
+        count++;
+    return count;
+}
+
+struct hunt_fault hunt_key_word_fault(const struct hunt_key *key)
+{
+    const unsigned count = hunt_key_word_count(key);
+    CHECK(count >= 2);
+    char others[64] = "";
+    for (unsigned i = 0; i < count - 1; i++) {
+        const size_t used = strlen(others);
+        (void)snprintf(others + used, sizeof others - used, "%s%s", i > 0 ? ", " : "",
+                       key->words[i]);
+    }
+    return fault_invalid_choice(others, key->words[count - 1]);
 }

@@ -10,23 +10,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define HUNT_KEYS_MAX       96 /* rows of one owner, including the last */
-#define HUNT_KEY_PASSES     4
-#define PICTURE_HASH_LENGTH 64 /* a file's SHA-256, in lower-case hex */
-#define COLOUR_LENGTH       7  /* #rrggbb */
+#include "cluster/hunt/fault.h"
+
+#define HUNT_KEYS_MAX         96 /* rows of one owner, including the last */
+#define HUNT_KEY_PASSES       4
+#define HUNT_KEY_WORDS_MAX    4
+#define HUNT_KEY_DECIMAL_UNIT 1000000
+#define PICTURE_HASH_LENGTH   64 /* a file's SHA-256, in lower-case hex */
+#define COLOUR_LENGTH         7  /* #rrggbb */
 
 enum hunt_key_type {
-    KEY_FLAG,   /* a bool, which is true if the key differs from `fallback` */
-    KEY_NUMBER, /* a uint32_t or an int64_t, from `min` to `max` */
-    KEY_TIME,   /* an int64_t, valid if the bool `marker` is true */
-    KEY_WORD,   /* one of two `words`: an enum or a bool, which is `min` for the first */
-    KEY_NAME,   /* a struct name */
-    KEY_CODE,   /* a struct code */
-    KEY_TEXT,   /* a pointer to at most `max` bytes, or NULL */
-    KEY_GROUP,  /* a mapping, whose members are the following rows */
-    KEY_LIST,   /* `min` to `max` items, which `marker` counts */
-    KEY_OTHER,  /* a position, or a mapping with free keys */
-    KEY_STATE,  /* a member that GET adds; a file may have it, so that it can be published again */
+    KEY_FLAG,    /* a bool, which is true if the key differs from `fallback` */
+    KEY_NUMBER,  /* a uint32_t or an int64_t, from `min` to `max` */
+    KEY_DECIMAL, /* an int64_t in millionths, from 0 to `max`, which is a whole number of units */
+    KEY_TIME,    /* an int64_t, valid if the bool `marker` is true */
+    KEY_WORD,    /* one of `words`: an enum or a bool, which is `min` for the first */
+    KEY_NAME,    /* a struct name */
+    KEY_CODE,    /* a struct code */
+    KEY_TEXT,    /* a pointer to at most `max` bytes, or NULL */
+    KEY_GROUP,   /* a mapping, whose members are the following rows */
+    KEY_LIST,    /* `min` to `max` items, which `marker` counts; members as for a group */
+    KEY_OTHER,   /* a position, or a mapping with free keys */
+    KEY_STATE,   /* a member that GET adds; a file may have it, so that it can be published again */
 };
 
 struct hunt_key_field {
@@ -40,7 +45,7 @@ struct hunt_key {
     struct hunt_key_field marker; /* not zero if the key is set; without one, `field` tells */
     int64_t min, max;
     int64_t fallback; /* the default of a flag, or of a number in a group; others default to zero */
-    const char *words[2];
+    const char *words[HUNT_KEY_WORDS_MAX];
     bool required; /* in a file, or in its group if the file has that */
     bool always;   /* printed even if it has its default */
     bool
@@ -74,5 +79,9 @@ void hunt_key_store(struct hunt_key_field field, void *owner, int64_t value);
 /* Returns the field's word, name, code or text, borrowed. NULL if it is absent or of another type.
  */
 const char *hunt_key_text(const struct hunt_key *key, const void *owner);
+
+/* For a KEY_WORD: the number of its words, and the fault that lists them. */
+unsigned hunt_key_word_count(const struct hunt_key *key);
+struct hunt_fault hunt_key_word_fault(const struct hunt_key *key);
 
 #endif

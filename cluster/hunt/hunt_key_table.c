@@ -7,6 +7,10 @@
 #define MARKER(name)    .marker = {offsetof(OWNER, name), sizeof((OWNER *)0)->name}
 #define RANGE(from, to) .min = (from), .max = (to)
 
+/* With six decimals, it has the 15 digits that a JSON number holds exactly. */
+#define TOLERANCE_KEY_MAX (INT64_C(1000000000) * HUNT_KEY_DECIMAL_UNIT)
+_Static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
+
 /* The row with MARKER(display) stands for all of its owner's display keys in level errors. */
 #define OWNER struct definition
 const struct hunt_key hunt_keys[] = {
@@ -17,6 +21,10 @@ const struct hunt_key hunt_keys[] = {
      .help = "`flat`: integers in your own map's units. `geo`: degrees and metres."},
     {"opens_at", KEY_TIME, FIELD(opens_at_ms), MARKER(has_opens_at), .summary = "opens     {}",
      .help = "The hunt is open from this time (inclusive), or else from the start."},
+    {"lobby", KEY_FLAG, FIELD(lobby), .level = LEVEL_OPEN_JOIN,
+     .summary = "lobby     players wait until the hunt is started",
+     .help = "Players can join, and [wait](#the-lobby) until a version without this key starts the "
+             "hunt. Not with `opens_at`."},
     {"closes_at", KEY_TIME, FIELD(closes_at_ms), MARKER(has_closes_at), .summary = "closes    {}",
      .help = "The hunt is open until this time (exclusive), which must be after `opens_at`."},
     {"late_ms", KEY_NUMBER, FIELD(late_ms), RANGE(1, LATE_MS_MAX), .level = LEVEL_LATE_CLAIMS,
@@ -68,11 +76,16 @@ const struct hunt_key hunt_keys[] = {
      .help = "Banned and erased players do not count towards `max`."},
     {"join.closed", KEY_FLAG, FIELD(join.closed), .level = LEVEL_JOIN_CONTROL, .rank = 1,
      .help = "No new player can join. Tokens stay valid and required."},
+    {"join.open", KEY_FLAG, FIELD(join.open), .level = LEVEL_OPEN_JOIN,
+     .help = "Makes the code public, so that [anyone can join](#open-joining). It requires `max`."},
     {"join.rename", KEY_FLAG, FIELD(join.fixed_names), .fallback = true, .level = LEVEL_FIXED_NAMES,
      .help = "`false` lets only the organiser change names."},
     {"public", KEY_LIST, MARKER(public_finds), .words = {"finds"}, .level = LEVEL_EVENTS, .pass = 2,
      .help = "What is public besides boards and awards. `finds`: who found which treasure, and for "
              "how many points."},
+    {"keep_answers", KEY_FLAG, FIELD(keep_answers), .level = LEVEL_QUESTIONS, .pass = 2,
+     .summary = "answers   wrong answers are kept for the organiser",
+     .help = "Keeps [wrong answers](#wrong-answers) for the organiser, and says so to players."},
     {"reactions", KEY_LIST, MARKER(emoji_count), .max = EMOJI_MAX, .schema = "Emoji",
      .always = true, .pass = 2,
      .help = "The emoji that players may send each other. U+FE0F is ignored in comparisons."},
@@ -110,6 +123,12 @@ const struct hunt_key hunt_keys[] = {
              "first 20 hex digits of the SHA-256 of the lower-case player ID."},
     {"treasures", KEY_LIST, MARKER(treasure_count), RANGE(1, TREASURES_MAX), .schema = "Treasure",
      .required = true, .help = "Each has the [treasure keys](#treasure-keys)."},
+    {"retired", KEY_LIST, MARKER(retired_count), .max = RETIRED_MAX, .schema = "RetiredTreasure",
+     .level = LEVEL_QUESTIONS,
+     .help = "The titles of [removed treasures](#updating-a-running-hunt), which pages still show "
+             "among the finds."},
+    {"retired.id", KEY_NAME, .required = true},
+    {"retired.title", KEY_TEXT, RANGE(1, TITLE_BYTES_MAX), .required = true},
     {"version", .type = KEY_STATE, .always = true},
     {"active_from_epoch", .type = KEY_STATE, .always = true},
     {"play", .type = KEY_STATE, .always = true},
@@ -149,19 +168,54 @@ const struct hunt_key treasure_keys[] = {
              "treasure's `at`."},
     {"area.at", KEY_OTHER, .schema = "DisplayPoint", .required = true},
     {"area.radius", KEY_NUMBER, RANGE(RADIUS_MIN, RADIUS_MAX), .required = true},
+    {"choices", KEY_LIST, MARKER(choice_count), RANGE(CHOICES_MIN, CHOICES_MAX), .schema = "Answer",
+     .level = LEVEL_QUESTIONS,
+     .help = "Makes the question [multiple choice](#multiple-choice-and-tries). Each of `answers` "
+             "must be one of them. Not with `match` or `supply`."},
     {"answers", KEY_LIST, MARKER(answer_count), RANGE(1, ANSWERS_MAX), .schema = "Answer",
      .level = LEVEL_ANSWERS, .rank = 2,
      .help = "The claim must carry one of [these](#typed-answers). Not with `code`."},
+    {"match", KEY_WORD, FIELD(match), .words = {"text", "auto", "typos", "exact"},
+     .level = LEVEL_QUESTIONS, .feature = "`match`",
+     .help =
+         "How [typed answers](#typed-answers) are compared. `text`: by their letters and digits "
+         "only. `auto`: as numbers, symbols or words, whichever the answer is. `typos`: "
+         "likewise, and forgives one typing error. `exact`: with punctuation and articles."},
+    {"tolerance", KEY_DECIMAL, FIELD(tolerance), .max = TOLERANCE_KEY_MAX, .level = LEVEL_QUESTIONS,
+     .help = "The largest accepted difference from an answer that is a number. It requires `match` "
+             "to be `auto` or `typos`."},
+    {"tries", KEY_NUMBER, FIELD(tries), RANGE(1, TRIES_MAX), .level = LEVEL_QUESTIONS,
+     .help = "After this many different wrong answers, the question is "
+             "[failed](#multiple-choice-and-tries), for 0 points. `choices` without `wrong_cost` "
+             "implies 1. Not with `supply`."},
+    {"wrong_cost", KEY_NUMBER, FIELD(wrong_cost), RANGE(1, POINTS_MAX), .level = LEVEL_QUESTIONS,
+     .help = "Each different wrong answer, up to 8, lowers its value to that player by this much."},
     {"points", KEY_NUMBER, FIELD(points), .max = POINTS_MAX, .required = true, .pass = 1,
      .help = "Points for finding it."},
     {"hint", KEY_TEXT, FIELD(hint), .max = HINT_BYTES_MAX, .pass = 3,
      .help = "A clue, shown to a player who has everything in its `requires`, once their route "
              "reaches it."},
+    {"tips", KEY_LIST, MARKER(tip_count), RANGE(1, TIPS_MAX), .schema = "TreasureTip",
+     .level = LEVEL_QUESTIONS,
+     .help = "Further hints, which a player [asks for](#tips-skipping-and-texts-after-a-find) in "
+             "this order."},
+    {"tips.text", KEY_TEXT, RANGE(1, TIP_BYTES_MAX), .required = true},
+    {"tips.cost", KEY_NUMBER, .max = POINTS_MAX,
+     .help = "Lowers the treasure's value to that player. At most the treasure's `points`."},
+    {"skip", KEY_FLAG, FIELD(skip), .level = LEVEL_QUESTIONS, .pass = 2,
+     .help =
+         "The player may [give it up](#tips-skipping-and-texts-after-a-find), for 0 points. Not "
+         "with `supply`."},
+    {"after", KEY_TEXT, FIELD(after), .max = AFTER_BYTES_MAX, .level = LEVEL_QUESTIONS, .pass = 3,
+     .help = "A text that is shown once the player holds the treasure, however they got it."},
     {"shown", KEY_FLAG, FIELD(shown), .always = true, .pass = 2,
      .help = "Shows its position with the hint, once the player meets its `unlock`."},
     {"supply", KEY_NUMBER, FIELD(supply), RANGE(SUPPLY_MIN, SUPPLY_MAX), .pass = 1,
      .help = "Makes the treasure [limited](#limited-treasures): only this many claims win, the "
              "earliest across the cluster."},
+    {"voucher", KEY_FLAG, FIELD(voucher), .level = LEVEL_OPEN_JOIN, .pass = 2,
+     .help = "Each winner gets a [code to show at the desk](#vouchers). It requires `supply`, "
+             "`join`, and an id of at most 55 characters."},
     {"requires", KEY_LIST, MARKER(requires_count), .max = REQUIRES_MAX, .schema = "Id",
      .always = true, .help = "Treasures that the player must have first, without cycles."},
     {"window", KEY_GROUP, MARKER(has_window), .pass = 2,

@@ -39,6 +39,7 @@ static struct definition *next_definition(const struct definition *previous)
     view.keeps_freeze = false;
     view.route.start_count = 0;
     view.route.hashed = false;
+    view.retired_count = 0;
     struct definition *definition = definition_copy(&view);
     /* A replica that cannot apply the log must stop. It retries after a restart. */
     CHECK(definition != NULL);

@@ -1,4 +1,5 @@
 cairn_sources(cairn_node
+    answer_doubts.c
     display_json.c
     event_cursor.c
     event_cursor_packed.c
@@ -12,6 +13,8 @@ cairn_sources(cairn_node
     hunt_file_keys.c
     hunt_file_notes.c
     hunt_file_play_notes.c
+    hunt_file_question.c
+    hunt_file_question_notes.c
     hunt_file_route.c
     hunt_file_scalar.c
     hunt_file_section.c

@@ -66,6 +66,29 @@ static enum status read_public(struct section *section)
     return STATUS_OK;
 }
 
+static enum status read_retired(struct section *top)
+{
+    struct definition *definition = top->definition;
+    const struct tree_node *list = section_get_list(top, "retired");
+    const uint16_t count = section_count(top, list, RETIRED_MAX);
+    if (count == 0)
+        return STATUS_OK;
+    definition->retired = definition_array(definition, count, sizeof *definition->retired);
+    if (definition->retired == NULL)
+        return STATUS_NO_MEMORY;
+    definition->retired_count = count;
+    enum status status = STATUS_OK;
+    const struct tree_node *item = list->first;
+    for (uint16_t i = 0; i < count && status == STATUS_OK; i++, item = item->next) {
+        struct section entry;
+        if (!section_enter_entry(top, list, item, i, &entry))
+            continue;
+        (void)section_get_name(&entry, "id", &definition->retired[i].id);
+        status = section_copy_text(&entry, "title", TITLE_BYTES_MAX, &definition->retired[i].title);
+    }
+    return status;
+}
+
 static enum status read_plane(struct section *top)
 {
     top->plane_known = section_read_key(top, "plane") == GOT_VALUE;
@@ -135,8 +158,13 @@ static enum status check_definition(const struct tree *tree, const struct defini
 static enum status read_hunt(struct section *top, const struct tree *tree, const struct name *hunt)
 {
     static const struct key_reader readers[] = {
-        {"plane", read_plane},     {"join", read_join}, {"public", read_public},
-        {"reactions", read_emoji}, {"route", NULL},     {0},
+        {"plane", read_plane},
+        {"join", read_join},
+        {"public", read_public},
+        {"reactions", read_emoji},
+        {"route", NULL},
+        {"retired", read_retired},
+        {0},
     };
     top->owner = top->definition;
     top->keys = hunt_keys;
@@ -259,7 +287,7 @@ void hunt_file_note(const struct hunt_file *file, const struct definition *defin
         hunt_note_comments(tree, notes);
         hunt_note_places(tree, definition, notes);
         hunt_note_codes(tree, definition, notes);
-        hunt_note_answers(tree, definition, notes);
+        hunt_note_questions(tree, definition, notes);
         hunt_note_display(tree, definition, notes);
         hunt_note_join(tree, definition, notes);
     }

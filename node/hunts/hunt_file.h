@@ -9,7 +9,8 @@
  * - Whole numbers are decimal, quoted or not. 12.0 is accepted, but not 1.000, which may mean a
  *   thousand.
  * - Degrees are decimal, with an optional exponent. They are parsed digit by digit, never through
- *   floating point, and rounded to 1e-7 degrees, halves away from zero.
+ *   floating point, and rounded to 1e-7 degrees, halves away from zero. A tolerance is rounded
+ *   likewise, to millionths.
  * - Times are RFC 3339, quoted or not, with T or a space, and Z or an offset. Digits beyond
  *   milliseconds must be zeros. Years are 1970 to 9999, without leap seconds.
  * - Booleans are true, yes, on, false, no or off, in any case. */

@@ -31,6 +31,20 @@ bool section_enter_group(const struct section *outer, const char *name, struct s
     return true;
 }
 
+bool section_enter_entry(const struct section *outer, const struct tree_node *list,
+                         const struct tree_node *item, uint16_t at, struct section *ret_inner)
+{
+    if (!section_enter_item(outer, list, item, at, ret_inner))
+        return false;
+    ret_inner->keys = find_key(outer, list->key) + 1;
+    section_check_keys(ret_inner);
+    for (const struct hunt_key *key = ret_inner->keys; key != NULL; key = hunt_key_next(key)) {
+        if (key->required)
+            section_require(ret_inner, hunt_key_name(key));
+    }
+    return true;
+}
+
 void section_clear_keys(const struct section *section)
 {
     for (const struct hunt_key *key = section->keys; key != NULL; key = hunt_key_next(key)) {
@@ -51,8 +65,10 @@ static enum got read_integer(const struct section *section, const struct hunt_ke
         value = flag != key->fallback;
     } else if (key->type == KEY_WORD) {
         unsigned which = 0;
-        got = section_get_word(section, name, key->words, &which);
+        got = section_get_word(section, key, &which);
         value = key->min + which;
+    } else if (key->type == KEY_DECIMAL) {
+        got = section_get_decimal(section, name, key->max, &value);
     } else if (key->type == KEY_TIME) {
         got = section_get_time(section, name, &value);
         hunt_key_store(key->marker, section->owner, got == GOT_VALUE);

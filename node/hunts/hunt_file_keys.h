@@ -17,6 +17,11 @@ void section_check_keys(const struct section *section);
 /* Enters a group as section_enter() does, and checks its keys. */
 bool section_enter_group(const struct section *outer, const char *name, struct section *ret_inner);
 
+/* Enters an item of a list whose row has members, as section_enter_item() does, and reports its
+ * unknown and missing keys. */
+bool section_enter_entry(const struct section *outer, const struct tree_node *list,
+                         const struct tree_node *item, uint16_t at, struct section *ret_inner);
+
 /* Reads every key that has a reader or a field, and the groups of such keys. */
 MUST_USE enum status section_read_keys(struct section *section);
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "cluster/hunt/definition_index.h"
 #include "node/hunts/hunt_extent.h"
 
 static void note_remark(const struct tree_node *map, const char *key, const char *path,
@@ -25,6 +26,11 @@ void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
         note_remark(item, "title", path.text, notes);
         note_remark(item, "hint", path.text, notes);
         note_remark(item, "question", path.text, notes);
+        note_remark(item, "after", path.text, notes);
+        const struct tree_node *tips = tree_member(item, "tips");
+        const struct tree_node *tip = tips != NULL ? tips->first : NULL;
+        for (unsigned i = 0; tip != NULL; i++, tip = tip->next)
+            note_remark(tip, "text", fault_field("%stips[%u].", path.text, i).text, notes);
     }
 }
 
@@ -100,8 +106,8 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
         if (code_given(code) && is_short(code))
             hunt_fault_in(notes, tree, TREASURE_FIELD(i, "code"), fault_short_code());
     }
-    /* With answers, hunt_note_answers asks for `rate`. */
-    if (codes > 0 && definition->rate_claims == 0 && !hunt_has_answers(definition))
+    /* With unlimited tries, hunt_note_questions asks for `rate`. */
+    if (codes > 0 && definition->rate_claims == 0 && !hunt_has_unlimited_tries(definition))
         hunt_fault_in(notes, tree, "rate", rate_warning(definition));
 }
 
@@ -185,16 +191,52 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
         hunt_fault_in(notes, tree, "rate", fault_rate_per_player());
 }
 
+/* --- Changes ---------------------------------------------------------------------------------- */
+
+static void note_join_change(const struct entrance *before, const struct entrance *after,
+                             struct hunt_faults *notes)
+{
+    if (!code_given(&before->code))
+        return;
+    if (!code_given(&after->code))
+        hunt_fault(notes, 0, "join", fault_join_removed());
+    else if (before->closed && !after->closed)
+        hunt_fault(notes, 0, "join.closed", fault_join_reopened());
+    if (before->open && !after->open && strcmp(before->code.text, after->code.text) == 0)
+        hunt_fault(notes, 0, "join.code", fault_join_code_known());
+}
+
+static void note_start(const struct definition *before, const struct definition *after,
+                       struct hunt_faults *notes)
+{
+    bool decays = false;
+    for (uint16_t i = 0; i < after->treasure_count; i++)
+        decays = decays || definition_decays_from_activation(after, &after->treasures[i]);
+    if (before->lobby && decays)
+        hunt_fault(notes, 0, "lobby", fault_decays_in_lobby());
+}
+
+static void note_points(const struct definition *before, const struct definition *after,
+                        struct hunt_faults *notes)
+{
+    struct name_index ids;
+    name_index_treasures(&ids, before);
+    for (uint16_t i = 0; i < after->treasure_count; i++) {
+        const uint16_t place = name_index_find(&ids, &after->treasures[i].id);
+        const uint32_t points = after->treasures[i].points;
+        if (place != NAME_INDEX_NONE && before->treasures[place].points != points)
+            hunt_fault(notes, 0, TREASURE_FIELD(i, "points"),
+                       fault_points_changed(before->treasures[place].points, points));
+    }
+}
+
 void hunt_note_change(const struct definition *before, const struct definition *after,
                       struct hunt_faults *notes)
 {
     if (before == NULL)
         return;
     hunt_note_route_change(before, after, notes);
-    if (!code_given(&before->join.code))
-        return;
-    if (!code_given(&after->join.code))
-        hunt_fault(notes, 0, "join", fault_join_removed());
-    else if (before->join.closed && !after->join.closed)
-        hunt_fault(notes, 0, "join.closed", fault_join_reopened());
+    note_join_change(&before->join, &after->join, notes);
+    note_start(before, after, notes);
+    note_points(before, after, notes);
 }

@@ -9,6 +9,13 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
 
+/* The fields with the same fault. One note covers them all, so that it does not bury the others. */
+struct noted_findings {
+    unsigned count;
+    struct fault_field first;
+};
+void noted_findings_add(struct noted_findings *findings, const char *field);
+
 /* Warns about an unquoted text that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 
@@ -36,16 +43,26 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
 uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles_intended,
                                 uint16_t *ret_first);
 
-/* Warns if `after` removes `join`, reopens joining, or changes players' routes. `before` is NULL
- * for a new hunt. These notes have no line. */
+/* Warns if `after` removes `join`, reopens joining, keeps a join code that was public, changes
+ * points or players' routes, or leaves the lobby without a start. `before` is NULL for a new hunt.
+ * These notes have no line. */
 void hunt_note_change(const struct definition *before, const struct definition *after,
                       struct hunt_faults *notes);
 
 bool hunt_has_answers(const struct definition *definition);
 
-/* Warns about answers that are easy to guess, or that are not compared as they seem to be. */
-void hunt_note_answers(const struct tree *tree, const struct definition *definition,
-                       struct hunt_faults *notes);
+/* Returns true if players may answer some question as often as they like. */
+bool hunt_has_unlimited_tries(const struct definition *definition);
+
+/* Warns about answers that are missing, easy to guess or not compared as they seem to be, about
+ * prizes that are easy to win, and about tips that anyone can read. */
+void hunt_note_questions(const struct tree *tree, const struct definition *definition,
+                         struct hunt_faults *notes);
+
+/* Recommends `match: auto` where `text` would misjudge an answer. It is not part of
+ * hunt_file_note(), because the advice needs LEVEL_QUESTIONS. One note covers all treasures. */
+void hunt_note_matching(const struct tree *tree, const struct definition *definition,
+                        struct hunt_faults *notes);
 
 /* Warns about teams with a speed limit, areas that give their place away, and treasures outside
  * the map. */

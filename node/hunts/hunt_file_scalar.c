@@ -110,13 +110,14 @@ static bool split_decimal(const char *text, struct decimal *ret_decimal)
     return true;
 }
 
-enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
+/* Parses a number into units of 10^-decimals. The limit must be below 10^17. */
+static enum status parse_fixed(const char *text, int decimals, int64_t limit, int64_t *ret_value)
 {
     struct decimal decimal;
     if (!split_decimal(text, &decimal))
         return STATUS_INVALID;
 
-    int64_t value = 0; /* 1e-7 degrees, truncated */
+    int64_t value = 0; /* truncated */
     bool up = false;   /* the remainder is at least half a unit */
     bool rest = false; /* the remainder is not zero */
     const size_t count = decimal.whole_count + decimal.fraction_count;
@@ -124,10 +125,11 @@ enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
         const char digit =
             i < decimal.whole_count ? decimal.whole[i] : decimal.fraction[i - decimal.whole_count];
         /* The digit's value is digit x 10^power units. */
-        const int64_t power = (int64_t)decimal.whole_count - 1 - (int64_t)i + decimal.exponent + 7;
+        const int64_t power =
+            (int64_t)decimal.whole_count - 1 - (int64_t)i + decimal.exponent + decimals;
         if (digit == '0')
             continue;
-        if (power > 9)
+        if (power > 16)
             return STATUS_TOO_LARGE;
         int64_t part = digit - '0';
         for (int64_t j = 0; j < power; j++)
@@ -139,8 +141,22 @@ enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
     if (value > limit || (value == limit && rest))
         return STATUS_TOO_LARGE;
     value += up;
-    *ret_value = (int32_t)(decimal.negative ? -value : value);
+    *ret_value = decimal.negative ? -value : value;
     return STATUS_OK;
+}
+
+enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
+{
+    int64_t value = 0;
+    const enum status status = parse_fixed(text, 7, limit, &value);
+    if (status == STATUS_OK)
+        *ret_value = (int32_t)value;
+    return status;
+}
+
+enum status scalar_millionths(const char *text, int64_t limit, int64_t *ret_value)
+{
+    return parse_fixed(text, 6, limit, ret_value);
 }
 
 /* Converts between days since 1970-01-01 and the proleptic Gregorian calendar. From H. Hinnant,

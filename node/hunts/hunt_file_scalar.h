@@ -14,6 +14,9 @@ MUST_USE enum status scalar_whole(const char *text, int64_t *ret_value);
  * exceeds `limit` (in the same units) before rounding. */
 MUST_USE enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value);
 
+/* Likewise for a decimal number, in millionths. The limit must be below 10^17. */
+MUST_USE enum status scalar_millionths(const char *text, int64_t limit, int64_t *ret_value);
+
 /* Parses an RFC 3339 time into Unix milliseconds. Also accepts a space for the T, omitted seconds,
  * and offsets such as +0200 or +02. Returns STATUS_INVALID if it is malformed or finer than
  * milliseconds, STATUS_TRUNCATED if the zone is missing, or STATUS_TOO_LARGE outside the years 1970

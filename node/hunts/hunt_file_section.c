@@ -44,7 +44,8 @@ static bool is_unquoted(const struct tree_node *node)
 
 static bool is_prose_key(const char *key)
 {
-    static const char *const keys[] = {"title", "hint", "question", "welcome", "farewell"};
+    static const char *const keys[] = {"title",    "hint",  "question", "welcome",
+                                       "farewell", "after", "text"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (strcmp(key, keys[i]) == 0)
             return true;
@@ -94,7 +95,8 @@ static void reject_cut_value(const struct section *section, const struct tree_no
         return;
     }
     rest[strspn(rest, DIGITS)] = '\0';
-    if (strcmp(node->key, "lat") == 0 || strcmp(node->key, "lon") == 0)
+    if (strcmp(node->key, "lat") == 0 || strcmp(node->key, "lon") == 0 ||
+        strcmp(node->key, "tolerance") == 0)
         section_fault(section, node->line, node->key, fault_decimal_comma__cut(head, rest));
     else
         section_fault(section, node->line, node->key, fault_comma_in_number(head, rest));
@@ -249,6 +251,23 @@ enum got section_get_number(const struct section *section, const char *key, stru
     return section_reject(section, node, key, fault_out_of_range__whole(limits.low, limits.high));
 }
 
+enum got section_get_decimal(const struct section *section, const char *key, int64_t max,
+                             int64_t *ret_value)
+{
+    const struct tree_node *node = section_find(section, key);
+    if (node == NULL)
+        return GOT_NOTHING;
+    const char *text = node->kind == TREE_SCALAR ? node->word : "";
+    int64_t value = 0;
+    if (has_decimal_comma(text))
+        return section_reject(section, node, key, fault_decimal_comma());
+    if (scalar_millionths(text, max, &value) != STATUS_OK || value < 0)
+        return section_reject(section, node, key,
+                              fault_invalid_decimal(max / HUNT_KEY_DECIMAL_UNIT));
+    *ret_value = value;
+    return GOT_VALUE;
+}
+
 static void get_coordinate(const struct section *section, const char *key, int32_t *ret_value)
 {
     int64_t value = 0;
@@ -319,19 +338,19 @@ enum got section_get_flag(const struct section *section, const char *key, bool *
     return section_reject(section, node, key, fault_not_boolean());
 }
 
-enum got section_get_word(const struct section *section, const char *key,
-                          const char *const words[2], unsigned *ret_which)
+enum got section_get_word(const struct section *section, const struct hunt_key *key,
+                          unsigned *ret_which)
 {
-    const struct tree_node *node = section_find(section, key);
+    const struct tree_node *node = section_find(section, hunt_key_name(key));
     if (node == NULL)
         return GOT_NOTHING;
-    for (unsigned i = 0; is_text(section, node) && i < 2; i++) {
-        if (strcmp(node->word, words[i]) == 0) {
+    for (unsigned i = 0; is_text(section, node) && i < hunt_key_word_count(key); i++) {
+        if (strcmp(node->word, key->words[i]) == 0) {
             *ret_which = i;
             return GOT_VALUE;
         }
     }
-    return section_reject(section, node, key, fault_invalid_choice(words[0], words[1]));
+    return section_reject(section, node, hunt_key_name(key), hunt_key_word_fault(key));
 }
 
 bool section_parse_name(const struct section *section, const struct tree_node *node,
@@ -426,6 +445,18 @@ void section_get_text(const struct section *section, const char *key, char *ret_
         section_fault(section, node->line, key,
                       fault_too_long((int64_t)bytes, (int64_t)(capacity - 1)));
     ret_text[control || bytes >= capacity ? 0 : bytes] = '\0';
+}
+
+enum status section_copy_text(const struct section *section, const char *key, size_t bytes_max,
+                              const char **ret_text)
+{
+    char text[GREETING_BYTES_MAX + 1] = "";
+    CHECK(bytes_max < sizeof text);
+    section_get_text(section, key, text, bytes_max + 1);
+    if (text[0] == '\0')
+        return STATUS_OK;
+    *ret_text = definition_text(section->definition, text, strlen(text));
+    return *ret_text != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
 static struct section descend(const struct section *outer, const struct tree_node *node,

@@ -76,9 +76,13 @@ enum got section_get_number(const struct section *section, const char *key, stru
                             int64_t *ret_value);
 enum got section_get_time(const struct section *section, const char *key, int64_t *ret_time_ms);
 
-/* Reads one of two words, as 0 or 1. */
-enum got section_get_word(const struct section *section, const char *key,
-                          const char *const words[2], unsigned *ret_which);
+/* Reads a decimal number from 0 to `max`. Both are in millionths. */
+enum got section_get_decimal(const struct section *section, const char *key, int64_t max,
+                             int64_t *ret_value);
+
+/* Reads one of the key's words, as its index. */
+enum got section_get_word(const struct section *section, const struct hunt_key *key,
+                          unsigned *ret_which);
 
 enum got section_get_flag(const struct section *section, const char *key, bool *ret_flag);
 
@@ -103,6 +107,11 @@ MUST_USE enum status section_get_prose(const struct section *section, const char
  * `ret_text` must be empty, and stays so if the text is absent or invalid. */
 void section_get_text(const struct section *section, const char *key, char *ret_text,
                       size_t capacity);
+
+/* Likewise into the definition. *ret_text is written only if the text is valid. STATUS_NO_MEMORY.
+ */
+MUST_USE enum status section_copy_text(const struct section *section, const char *key,
+                                       size_t bytes_max, const char **ret_text);
 
 /* Enters the mapping under `key`. Returns false if absent or of another type (an error). */
 bool section_enter(const struct section *outer, const char *key, struct section *ret_inner);

@@ -3,73 +3,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
 #include "node/hunts/hunt_file_display.h"
 #include "node/hunts/hunt_file_keys.h"
-#include "proto/answer_code.h"
-
-/* Any scalar is taken as it is written, even in JSON: 1789, 007 and no are all answers. Returns the
- * text, or NULL after reporting an error. */
-static const char *read_answer(const struct section *section, const struct tree_node *item,
-                               const char *key, const struct name *id, struct code *ret_code)
-{
-    if (item->kind != TREE_SCALAR || tree_is_null(item) || (tree_is_empty(item) && item->remark)) {
-        section_fault(section, item->line, key, fault_not_string__prose());
-        return NULL;
-    }
-    const size_t bytes = strlen(item->word);
-    const enum status status = answer_code(ret_code, id, item->word, bytes);
-    if (status == STATUS_TOO_LARGE)
-        section_fault(section, item->line, key, fault_too_long((int64_t)bytes, ANSWER_BYTES_MAX));
-    else if (status != STATUS_OK)
-        section_fault(section, item->line, key, fault_empty_answer());
-    return status == STATUS_OK ? item->word : NULL;
-}
-
-/* Replaces an invalid answer, so that the indexes in definition_check's errors match the file, and
- * it reports nothing twice. */
-static struct treasure_answer placeholder(const struct name *id)
-{
-    struct treasure_answer answer = {.text = "x"};
-    const enum status status = answer_code(&answer.code, id, answer.text, 1);
-    CHECK(status == STATUS_OK);
-    return answer;
-}
-
-/* A single answer needs no list. */
-static enum status read_answers(const struct section *section, struct treasure *treasure)
-{
-    const struct tree_node *node = section_find(section, "answers");
-    if (node == NULL)
-        return STATUS_OK;
-    const bool listed = node->kind == TREE_LIST;
-    const struct tree_node *item = listed ? node->first : node;
-    const uint16_t count = listed && item != NULL ? section_count(section, node, ANSWERS_MAX) : 1;
-    treasure->answers = definition_array(section->definition, count, sizeof *treasure->answers);
-    if (treasure->answers == NULL)
-        return STATUS_NO_MEMORY;
-    treasure->answer_count = count;
-    if (item == NULL || tree_is_empty(node)) {
-        section_fault(section, node->line, "answers",
-                      node->remark ? fault_no_answers__comment() : fault_no_answers());
-        treasure->answers[0] = placeholder(&treasure->id);
-        return STATUS_OK;
-    }
-    for (uint16_t i = 0; i < count; i++, item = item->next) {
-        struct treasure_answer *answer = &treasure->answers[i];
-        char key[24];
-        (void)snprintf(key, sizeof key, "answers[%u]", (unsigned)i);
-        const char *text = read_answer(section, item, key, &treasure->id, &answer->code);
-        if (text == NULL)
-            *answer = placeholder(&treasure->id);
-        else
-            answer->text = definition_text(section->definition, text, strlen(text));
-        if (answer->text == NULL)
-            return STATUS_NO_MEMORY;
-    }
-    return STATUS_OK;
-}
+#include "node/hunts/hunt_file_question.h"
 
 static enum status read_group(const struct section *section, struct treasure *treasure)
 {
@@ -87,15 +24,10 @@ static enum status read_group(const struct section *section, struct treasure *tr
     return treasure->one_of != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* Unlike a hunt's title, it loses the white space around it. */
-static enum status read_title(const struct section *section, struct treasure *treasure)
+static enum status read_after(struct section *section)
 {
-    char title[TITLE_BYTES_MAX + 1] = "";
-    section_get_text(section, "title", title, sizeof title);
-    if (title[0] == '\0')
-        return STATUS_OK;
-    treasure->title = definition_text(section->definition, title, strlen(title));
-    return treasure->title != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    struct treasure *treasure = section->owner;
+    return section_copy_text(section, "after", AFTER_BYTES_MAX, &treasure->after);
 }
 
 /* A treasure with a code or answers needs no place, and without a place it has no radius. */
@@ -103,7 +35,8 @@ static enum status read_place(struct section *section)
 {
     struct treasure *treasure = section->owner;
     struct section at;
-    treasure->placeless = (section_has(section, "code") || section_has(section, "answers")) &&
+    treasure->placeless = (section_has(section, "code") || section_has(section, "answers") ||
+                           section_has(section, "choices")) &&
                           !section_has(section, "at");
     if (!treasure->placeless) {
         section_require(section, "at");
@@ -139,19 +72,20 @@ static enum status read_decay(struct section *outer)
 /* Reads everything except `requires`, which needs the ids of all treasures. */
 static enum status read_treasure(struct section *section, struct treasure *treasure)
 {
-    static const struct key_reader readers[] = {
-        {"title", NULL}, {"at", read_place}, {"points", read_points}, {"decay", read_decay}, {0}};
+    static const struct key_reader readers[] = {{"title", NULL},         {"at", read_place},
+                                                {"points", read_points}, {"decay", read_decay},
+                                                {"after", read_after},   {0}};
     section->owner = treasure;
     section->keys = treasure_keys;
     section->readers = readers;
     section_check_keys(section);
     enum status status = section_read_keys(section);
     if (status == STATUS_OK)
-        status = read_answers(section, treasure);
+        status = hunt_file_read_question(section, treasure);
     if (status == STATUS_OK)
         status = read_group(section, treasure);
     if (status == STATUS_OK)
-        status = read_title(section, treasure);
+        status = section_copy_text(section, "title", TITLE_BYTES_MAX, &treasure->title);
     if (status == STATUS_OK)
         status = hunt_file_read_display(section, &treasure->display);
     return status;

@@ -46,6 +46,17 @@ static bool print_group(struct printing to, const struct hunt_key *group)
     return set(outer, group->path, to.object) && print_keys(to, group + 1);
 }
 
+static json_t *tip_json(const struct treasure_tip *tip)
+{
+    json_t *object = json_pack("{s:s}", "text", tip->text);
+    return kept_if(tip->cost == 0 || set(object, "cost", json_integer(tip->cost)), object);
+}
+
+static json_t *retired_json(const struct retired_treasure *retired)
+{
+    return json_pack("{s:s, s:s}", "id", retired->id.text, "title", retired->title);
+}
+
 static bool append_item(json_t *list, struct printing to, const struct hunt_key *key, uint16_t at)
 {
     const struct definition *definition = to.definition;
@@ -55,6 +66,10 @@ static bool append_item(json_t *list, struct printing to, const struct hunt_key 
         return json_array_append_new(list, to.object) == 0 &&
                print_owner(to, treasure_keys, definition->treasures[at].display);
     }
+    if (strcmp(key->path, "tips") == 0)
+        return json_array_append_new(list, tip_json(&treasure->tips[at])) == 0;
+    if (strcmp(key->path, "retired") == 0)
+        return json_array_append_new(list, retired_json(&definition->retired[at])) == 0;
     const char *text = key->words[0];
     if (strcmp(key->path, "reactions") == 0)
         text = definition->emoji[at].text;
@@ -62,6 +77,8 @@ static bool append_item(json_t *list, struct printing to, const struct hunt_key 
         text = definition->route.stations[at].text;
     else if (strcmp(key->path, "answers") == 0)
         text = treasure->answers[at].text;
+    else if (strcmp(key->path, "choices") == 0)
+        text = treasure->choices[at];
     else if (strcmp(key->path, "requires") == 0)
         text = definition->treasures[treasure->requires[at]].id.text;
     return json_array_append_new(list, json_string(text)) == 0;
@@ -108,6 +125,13 @@ static bool print_by_hand(struct printing to, const struct hunt_key *key)
     return key->type != KEY_LIST || print_list(to, key);
 }
 
+static json_t *decimal_json(int64_t millionths)
+{
+    return millionths % HUNT_KEY_DECIMAL_UNIT == 0
+               ? json_integer(millionths / HUNT_KEY_DECIMAL_UNIT)
+               : json_real((double)millionths / HUNT_KEY_DECIMAL_UNIT);
+}
+
 static json_t *value_json(const struct hunt_key *key, const void *owner)
 {
     char time[SCALAR_TIME_BYTES];
@@ -116,6 +140,8 @@ static json_t *value_json(const struct hunt_key *key, const void *owner)
         return json_boolean(hunt_key_load(key->field, owner) != key->fallback);
     case KEY_NUMBER:
         return json_integer(hunt_key_load(key->field, owner));
+    case KEY_DECIMAL:
+        return decimal_json(hunt_key_load(key->field, owner));
     case KEY_TIME:
         scalar_format_time(time, hunt_key_load(key->field, owner));
         return json_string(time);

@@ -117,11 +117,16 @@ static bool same_value(const struct hunt_key *key, const struct treasure *a,
                         : hunt_key_load(key->field, a) == hunt_key_load(key->field, b);
 }
 
-static bool same_answers(const struct treasure *a, const struct treasure *b)
+static bool same_lists(const struct treasure *a, const struct treasure *b)
 {
-    bool same = a->answer_count == b->answer_count;
+    bool same = a->answer_count == b->answer_count && a->choice_count == b->choice_count &&
+                a->tip_count == b->tip_count;
     for (uint16_t i = 0; same && i < a->answer_count; i++)
         same = same_text(a->answers[i].text, b->answers[i].text);
+    for (uint16_t i = 0; same && i < a->choice_count; i++)
+        same = same_text(a->choices[i], b->choices[i]);
+    for (uint16_t i = 0; same && i < a->tip_count; i++)
+        same = same_text(a->tips[i].text, b->tips[i].text) && a->tips[i].cost == b->tips[i].cost;
     return same;
 }
 
@@ -133,7 +138,7 @@ static bool same_treasure(const struct definition *before, const struct treasure
             return false;
     }
     return a->x == b->x && a->y == b->y && same_text(a->display, b->display) &&
-           same_text(a->one_of, b->one_of) && same_answers(a, b) &&
+           same_text(a->one_of, b->one_of) && same_lists(a, b) &&
            same_requires(before, a, after, b);
 }
 

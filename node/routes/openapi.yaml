@@ -3812,6 +3812,14 @@ components:
         picture: { $ref: "#/components/schemas/DisplayPicture" }
         bounds: { description: "The south-west and north-east corners.", type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/DisplayPoint" } }
         tiles: { description: "Shows map tiles, if the node has a source.", type: boolean, default: false }
+    RetiredTreasure:
+      description: "The titles of removed treasures, which pages still show among the finds."
+      type: object
+      additionalProperties: false
+      required: [id, title]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        title: { description: "At most 200 bytes.", type: string, minLength: 1, maxLength: 200 }
     Area:
       description: "A search area, shown with the hint: a circle that must contain the treasure's `at`."
       type: object
@@ -3820,6 +3828,14 @@ components:
       properties:
         at: { $ref: "#/components/schemas/DisplayPoint" }
         radius: { type: integer, minimum: 1 }
+    TreasureTip:
+      description: "Further hints, which a player asks for in this order."
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        text: { description: "At most 500 bytes.", type: string, minLength: 1, maxLength: 500 }
+        cost: { description: "Lowers the treasure's value to that player. At most the treasure's `points`.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
     # End of generated lines.
     OpenTreasure:
       type: object
@@ -4147,6 +4163,7 @@ components:
         title: { description: "The name that pages show. At most 200 bytes.", type: string, maxLength: 200 }
         plane: { description: "`flat`: integers in your own map's units. `geo`: degrees and metres.", enum: [flat, geo] }
         opens_at: { description: "The hunt is open from this time (inclusive), or else from the start.", $ref: "#/components/schemas/Moment" }
+        lobby: { description: "Players can join, and wait until a version without this key starts the hunt. Not with `opens_at`. Requires level 12.", type: boolean, default: false }
         closes_at: { description: "The hunt is open until this time (exclusive), which must be after `opens_at`.", $ref: "#/components/schemas/Moment" }
         late_ms: { description: "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` still counts. Requires level 10.", type: integer, minimum: 1, maximum: 86400000 }
         frozen_at: { description: "From then on, only organisers see new boards. Requires level 3.", $ref: "#/components/schemas/Moment" }
@@ -4175,8 +4192,10 @@ components:
             max: { description: "The maximum number of players who can join.", type: integer, minimum: 1, maximum: 100000000 }
             reuse: { description: "Banned and erased players do not count towards `max`. Requires level 7.", type: boolean, default: false }
             closed: { description: "No new player can join. Tokens stay valid and required. Requires level 7.", type: boolean, default: false }
+            open: { description: "Makes the code public, so that anyone can join. It requires `max`. Requires level 12.", type: boolean, default: false }
             rename: { description: "`false` lets only the organiser change names. Requires level 10.", type: boolean, default: true }
         public: { description: "What is public besides boards and awards. `finds`: who found which treasure, and for how many points. Requires level 4.", type: array, items: { enum: [finds] } }
+        keep_answers: { description: "Keeps wrong answers for the organiser, and says so to players. Requires level 12.", type: boolean, default: false }
         reactions: { description: "The emoji that players may send each other. U+FE0F is ignored in comparisons.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" } }
         language: { description: "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`. At most 35 bytes. Requires level 10.", type: string, minLength: 1, maxLength: 35 }
         look: { description: "The pages' colour, logo and greetings, all public. Requires level 10.", $ref: "#/components/schemas/Look" }
@@ -4193,6 +4212,7 @@ components:
             last: { description: "A treasure that opens after all stations.", $ref: "#/components/schemas/Id" }
             starts: { description: "With `rotate`: the first station, by player ID. From level 12 on, a key may be a hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID.", type: object, maxProperties: 256, propertyNames: { $ref: "#/components/schemas/PlayerId" }, additionalProperties: { $ref: "#/components/schemas/Id" } }
         treasures: { description: "Each has the treasure keys.", type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
+        retired: { description: "The titles of removed treasures, which pages still show among the finds. Requires level 12.", type: array, maxItems: 256, items: { $ref: "#/components/schemas/RetiredTreasure" } }
       # End of generated lines.
       if: { properties: { plane: { const: flat } } }
       then: { properties: { treasures: { items: { properties: { at: { required: [x, y] } } } } } }
@@ -4243,11 +4263,20 @@ components:
         question: { description: "Shown with the hint. At most 1000 bytes. Requires level 10.", type: string, maxLength: 1000 }
         picture: { description: "One of the hunt's files, shown with the hint. Requires level 10.", $ref: "#/components/schemas/DisplayPicture" }
         area: { description: "A search area, shown with the hint: a circle that must contain the treasure's `at`. Requires level 10.", $ref: "#/components/schemas/Area" }
+        choices: { description: "Makes the question multiple choice. Each of `answers` must be one of them. Not with `match` or `supply`. Requires level 12.", type: array, minItems: 2, maxItems: 6, items: { $ref: "#/components/schemas/Answer" } }
         answers: { description: "The claim must carry one of these. Not with `code`. Requires level 10.", type: array, minItems: 1, maxItems: 8, items: { $ref: "#/components/schemas/Answer" } }
+        match: { description: "How typed answers are compared. `text`: by their letters and digits only. `auto`: as numbers, symbols or words, whichever the answer is. `typos`: likewise, and forgives one typing error. `exact`: with punctuation and articles. Requires level 12.", enum: [text, auto, typos, exact], default: text }
+        tolerance: { description: "The largest accepted difference from an answer that is a number. It requires `match` to be `auto` or `typos`. Requires level 12.", type: number, minimum: 0, maximum: 1000000000, default: 0 }
+        tries: { description: "After this many different wrong answers, the question is failed, for 0 points. `choices` without `wrong_cost` implies 1. Not with `supply`. Requires level 12.", type: integer, minimum: 1, maximum: 8 }
+        wrong_cost: { description: "Each different wrong answer, up to 8, lowers its value to that player by this much. Requires level 12.", type: integer, minimum: 1, maximum: 1000000 }
         points: { description: "Points for finding it.", type: integer, minimum: 0, maximum: 1000000 }
         hint: { description: "A clue, shown to a player who has everything in its `requires`, once their route reaches it. At most 500 bytes.", type: string, maxLength: 500 }
+        tips: { description: "Further hints, which a player asks for in this order. Requires level 12.", type: array, minItems: 1, maxItems: 3, items: { $ref: "#/components/schemas/TreasureTip" } }
+        skip: { description: "The player may give it up, for 0 points. Not with `supply`. Requires level 12.", type: boolean, default: false }
+        after: { description: "A text that is shown once the player holds the treasure, however they got it. At most 500 bytes. Requires level 12.", type: string, maxLength: 500 }
         shown: { description: "Shows its position with the hint, once the player meets its `unlock`.", type: boolean, default: false }
         supply: { description: "Makes the treasure limited: only this many claims win, the earliest across the cluster.", type: integer, minimum: 1, maximum: 1000000 }
+        voucher: { description: "Each winner gets a code to show at the desk. It requires `supply`, `join`, and an id of at most 55 characters. Requires level 12.", type: boolean, default: false }
         requires: { description: "Treasures that the player must have first, without cycles.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Id" } }
         window:
           description: "It can be claimed only from `from` (inclusive) to `to` (exclusive)."
@@ -4309,64 +4338,71 @@ components:
     FaultCode:
       description: A stable identifier for programs. Later releases add codes, so show `detail` for one that you do not know.
       enum:
-        [address, answer_dropped, answer_not_split, answer_split, answers_and_code, area_centred, area_misses_place,
-        backdated_answers, cancelled_hunt, choice_missing, code_required, colour_unquoted, columns_missing,
-        comma_in_number, comma_in_text, corners_missing, corners_reversed, cut_by_comment, cycle, damaged, database,
-        decimal_comma, doubtful_degrees, doubtful_number, duplicate_answer, duplicate_code, duplicate_id, duplicate_key,
-        duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points, group_changed,
-        group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored, hint_dropped, hunt_reopened,
-        hunt_too_large, id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code,
-        invalid_colour, invalid_degrees, invalid_id, invalid_language, invalid_last, invalid_link, invalid_picture,
-        invalid_player, invalid_plus_code, invalid_point, invalid_points, invalid_position, invalid_radius,
-        invalid_reaction, invalid_row, invalid_supply, invalid_time, join_removed, join_reopened, link_without_position,
-        listed_twice, map_empty, missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped,
-        needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_places, no_position,
-        no_rate, no_treasures, not_boolean, not_for_organisers, not_list, not_mapping, not_string, only_lines,
-        only_network_link, out_of_range, outlier, outside_map, over_quota, picture_missing, plane_changed,
-        position_column, position_from_link, position_ignored, projected, punctuation_ignored, rate_delays_finds,
-        rate_per_player, repeated_code, reveals_answer, route_changed, route_too_short, row_of_totals, several_files,
-        several_positions, short_code, short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet,
-        starts_need_rotate, station_blocks_route, stays_unlisted, swapped, syntax, team_speed, text_too_long,
-        tiles_need_geo, time_zone_missing, timing_needs_ttl, too_long, too_many_answers, too_many_hunts, too_many_ids,
+        [address, ambiguous_number, answer_dropped, answer_has_unit, answer_not_split, answer_split, answers_and_code,
+        area_centred, area_misses_place, backdated_answers, cancelled_hunt, choice_missing, code_required,
+        colour_unquoted, columns_missing, comma_in_number, comma_in_text, conflicting_key, corners_missing,
+        corners_reversed, cost_above_points, cut_by_comment, cycle, damaged, database, decays_in_lobby, decimal_comma,
+        doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice, duplicate_code, duplicate_id,
+        duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points,
+        group_changed, group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored, hint_dropped,
+        hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice,
+        invalid_code, invalid_colour, invalid_decimal, invalid_degrees, invalid_id, invalid_language, invalid_last,
+        invalid_link, invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points,
+        invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time, join_code_known,
+        join_removed, join_reopened, link_without_position, listed_twice, map_empty, match_recommended, missing,
+        missing_value, must_stay_limited, must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position,
+        needs_unpacking, no_answers, no_join_max, no_places, no_position, no_rate, no_treasures, not_a_choice,
+        not_boolean, not_for_organisers, not_for_prizes, not_list, not_mapping, not_string, only_lines,
+        only_network_link, open_needs_max, open_prize_without_code, out_of_range, outlier, outside_map, over_quota,
+        picture_missing, plane_changed, points_changed, position_column, position_from_link, position_ignored,
+        prize_behind_skip, projected, public_without_join, punctuation_ignored, question_without_answers,
+        rate_delays_finds, rate_per_player, repeated_code, reveals_answer, route_changed, route_too_short,
+        row_of_totals, several_files, several_positions, short_code, short_join_code, short_plus_code, short_ttl,
+        speed_delays_finds, spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted, swapped, syntax,
+        team_speed, text_too_long, tiles_need_geo, time_zone_missing, timing_needs_ttl, tolerance_needs_match,
+        tolerance_needs_number, too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids,
         too_many_items, too_many_places, unclear_heading, unclear_hemisphere, unclear_order, unclear_radius,
-        unknown_format, unknown_key, unknown_treasure, unlock_impossible, unreachable, view_centre, whole_degrees,
-        wrong_encoding, wrong_hunt, x_and_y]
+        unknown_format, unknown_key, unknown_treasure, unlock_impossible, unreachable, view_centre, voucher_id_too_long,
+        voucher_needs_join, voucher_needs_prize, whole_degrees, wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
       patternProperties:
-        "^(bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|min|more|needed|ttl_ms|value)$": { type: integer }
-        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|reason|rest|second|source|suggestion)$": { type: string }
+        "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|min|more|needed|ttl_ms|value)$": { type: integer }
+        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|number|reason|rest|second|source|suggestion)$": { type: string }
       description: |
         The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
         are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.
 
-        Integers: `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`, `line`, `low`,
-        `max_kib`, `max`, `min`, `more`, `needed`, `ttl_ms`, `value`.
+        Integers: `after`, `before`, `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`,
+        `line`, `low`, `max_kib`, `max`, `min`, `more`, `needed`, `ttl_ms`, `value`.
 
-        By code: `address(got)`, `cancelled_hunt(id)`, `choice_missing(first, second)`, `code_required(source)`,
-        `columns_missing(column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`,
-        `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`, `decimal_comma(head?, rest?)`,
-        `doubtful_degrees(first?, second?)`, `doubtful_number(key, got, value)`, `duplicate_answer(index, key)`,
-        `duplicate_code(index, key)`, `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`,
-        `empty_answer(got?)`, `ends_too_early(key)`, `file_too_large(max?, reason?)`, `group_changed(id?)`,
-        `group_member(group?)`, `group_size(low, high, group, count)`, `hemisphere_column(column)`,
-        `hemisphere_ignored(column)`, `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`,
-        `id_retired(id)`, `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
-        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_degrees(low, high)`,
-        `invalid_id(max)`, `invalid_link(max?)`, `invalid_plus_code(got?)`, `invalid_points(low, high, got)`,
-        `invalid_position(got?, axis?)`, `invalid_radius(low, high, got)`, `invalid_reaction(max)`,
-        `invalid_row(count?, max?)`, `invalid_supply(low, high, got)`, `missing_value(got)`, `name_dropped(more?, id)`,
-        `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`, `out_of_range(low, high)`,
-        `outlier(km)`, `outside_map(more?)`, `over_quota(max)`, `picture_missing(more?)`, `position_column(column)`,
-        `projected(got?, column?)`, `rate_delays_finds(ttl_ms)`, `repeated_code(first_line, line, got)`,
-        `route_too_short(min)`, `several_files(count)`, `several_positions(first?, second?)`, `short_join_code(min)`,
-        `short_plus_code(got)`, `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `syntax(reason?)`,
-        `text_too_long(key?, max, got?)`, `too_long(bytes, max)`, `too_many_answers(max)`,
-        `too_many_hunts(max, epochs)`, `too_many_ids(count, max)`, `too_many_items(count, max)`,
-        `too_many_places(count, max)`, `unclear_heading(column)`, `unclear_hemisphere(axis?, reason?, got?, column?)`,
-        `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_treasure(id?)`,
-        `unreachable(more?)`, `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
+        By code: `address(got)`, `ambiguous_number(number)`, `cancelled_hunt(id)`, `choice_missing(first, second)`,
+        `code_required(source)`, `columns_missing(column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`,
+        `conflicting_key(key)`, `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`,
+        `decimal_comma(head?, rest?)`, `doubtful_degrees(first?, second?)`, `doubtful_number(key, got, value)`,
+        `duplicate_answer(index, key)`, `duplicate_choice(index, bytes)`, `duplicate_code(index, key)`,
+        `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`, `empty_answer(got?)`,
+        `ends_too_early(key)`, `file_too_large(max?, reason?)`, `group_changed(id?)`, `group_member(group?)`,
+        `group_size(low, high, group, count)`, `hemisphere_column(column)`, `hemisphere_ignored(column)`,
+        `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`, `id_retired(id)`,
+        `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
+        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_decimal(max)`,
+        `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`, `invalid_plus_code(got?)`,
+        `invalid_points(low, high, got)`, `invalid_position(got?, axis?)`, `invalid_radius(low, high, got)`,
+        `invalid_reaction(max)`, `invalid_row(count?, max?)`, `invalid_supply(low, high, got)`,
+        `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`, `needs_key(key)`,
+        `needs_level(feature, needed, level)`, `no_position(axis?)`, `out_of_range(low, high)`, `outlier(km)`,
+        `outside_map(more?)`, `over_quota(max)`, `picture_missing(more?)`, `points_changed(before, after)`,
+        `position_column(column)`, `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`,
+        `rate_delays_finds(ttl_ms)`, `repeated_code(first_line, line, got)`, `route_too_short(min)`,
+        `several_files(count)`, `several_positions(first?, second?)`, `short_join_code(min)`, `short_plus_code(got)`,
+        `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
+        `too_few_choices(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
+        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`,
+        `unclear_heading(column)`, `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_order(got)`,
+        `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_treasure(id?)`, `unreachable(more?)`,
+        `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
     ImportFaults:
       description: At most 1000, in the order of their lines.
       type: array
@@ -4552,6 +4588,7 @@ components:
         # Generated from hunt_key_table.c: summary.
         title: { type: string, maxLength: 200, minLength: 1 }
         opens_at: { $ref: "#/components/schemas/Moment" }
+        lobby: { const: true }
         closes_at: { $ref: "#/components/schemas/Moment" }
         late_ms: { type: integer, minimum: 1, maximum: 86400000 }
         frozen_at: { $ref: "#/components/schemas/Moment" }
@@ -4565,7 +4602,9 @@ components:
             max: { type: integer, minimum: 1, maximum: 100000000 }
             reuse: { const: true }
             closed: { const: true }
+            open: { const: true }
             rename: { const: false }
+        keep_answers: { const: true }
         route:
           description: "Present if the hunt has `route`. Omits `starts`."
           type: object

@@ -70,6 +70,7 @@ static void check_notes(const struct hunt_file *file, const struct definition *d
 {
     struct hunt_faults notes = {0};
     hunt_file_note(file, definition, &notes);
+    hunt_note_matching(*file->kept, definition, &notes);
     hunt_note_change(definition, definition, &notes);
     for (uint32_t i = 0; i < notes.listed; i++)
         CHECK(strlen(notes.list[i].detail) ==
@@ -121,7 +122,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct name hunt;
     CHECK(name_set(&hunt, "h", 1) == STATUS_OK);
     const uint8_t flags = fuzz_u8(&input);
-    struct hunt_file file = {.format = (flags & 1) != 0 ? HUNT_FILE_JSON : HUNT_FILE_YAML,
+    struct tree *tree = NULL;
+    struct hunt_file file = {.kept = &tree,
+                             .format = (flags & 1) != 0 ? HUNT_FILE_JSON : HUNT_FILE_YAML,
                              .hunt = (flags & 2) != 0 ? &hunt : NULL};
     uint8_t *text = fuzz_bytes(&input, SIZE_MAX, &file.size);
     file.text = (const char *)text;
@@ -142,6 +145,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (file.size > 0)
         check_display(file.text, file.size);
     hunt_faults_fini(&faults);
+    tree_free(tree);
     free(text);
     return 0;
 }

@@ -28,10 +28,11 @@ PRINTER = r"""
 int main(void) {
     for (int i = 0; i < 2; i++, puts(""))
         for (const struct hunt_key *k = i == 0 ? hunt_keys : treasure_keys; k->path != NULL; k++)
-            printf("%s\t%d\t%s %s\t%s\t%s\t%lld %lld %lld %u %d %d %d %d\n", k->path, k->type, TEXT(k->words[0]),
-                   TEXT(k->words[1]), TEXT(k->schema), TEXT(k->help), (long long)k->min, (long long)k->max,
-                   (long long)k->fallback, k->level, k->required, k->always, k->summary != NULL,
-                   k->field.size + k->marker.size > 0);
+            printf("%s\t%d\t%s %s %s %s\t%s\t%s\t%lld %lld %lld %u %d %d %d %d\n", k->path, k->type,
+                   TEXT(k->words[0]), TEXT(k->words[1]), TEXT(k->words[2]), TEXT(k->words[3]), TEXT(k->schema),
+                   TEXT(k->help), (long long)k->min,
+                   (long long)k->max / (k->type == KEY_DECIMAL ? HUNT_KEY_DECIMAL_UNIT : 1), (long long)k->fallback,
+                   k->level, k->required, k->always, k->summary != NULL, k->field.size + k->marker.size > 0);
 }
 """
 IMPLIED_SCHEMAS = {"time": "Moment", "name": "Id", "code": "TreasureCode"}
@@ -73,7 +74,7 @@ class Key:
         """None if the key has none."""
         if self.required:
             return None
-        if self.type == "number":
+        if self.type in ("number", "decimal"):
             return self.fallback if self.fallback >= self.min else None
         return bool(self.fallback) if self.type == "flag" else self.words[0] if self.type == "word" else None
 
@@ -139,6 +140,7 @@ def value_schema(key: Key) -> Node:
     return {
         "flag": {"type": "boolean"},
         "number": {"type": "integer", "minimum": key.min, "maximum": key.max},
+        "decimal": {"type": "number", "minimum": key.min, "maximum": key.max},
         "word": {"enum": key.words},
         "text": present({"type": "string", "minLength": key.min or None, "maxLength": key.max}),
         "other": {"type": "object", "maxProperties": key.max, "propertyNames": reference("PlayerId"),
@@ -222,12 +224,14 @@ def valid_values(key: Key) -> str:
 
     count = f"up to {key.max}" if not key.min else str(key.max) if key.min == key.max else f"{key.min} to {key.max}"
     if key.members:
-        return "; ".join(map(member_values, key.members))
+        entries = f"{count} entries, each with " if key.type == "list" else ""
+        return entries + "; ".join(map(member_values, key.members))
     if key.type == "list":
         return f"{count} {ITEMS[key.schema]}" if key.schema else code(flow(key.words))
     if key.schema:
         return VALUES[key.schema]
     return {"flag": "a boolean", "number": f"{key.min} to {key.max}", "word": ", ".join(map(code, key.words)),
+            "decimal": f"{key.min} to {key.max}, rounded to six decimals",
             "text": f"{count} bytes", "other": f"{count} player ids, each with a station"}[key.type]
 
 
@@ -254,10 +258,13 @@ def editor_defaults(keys: list[Key], nested: bool = False) -> Iterator[str]:
 
 
 def sample(key: Key) -> str:
+    required = (f"{member.name}: {sample(member)}" for member in key.members if member.required)
     if key.members:
-        return "{" + ", ".join(f"{member.name}: {sample(member)}" for member in key.members if member.required) + "}"
-    value = SAMPLES.get(key.schema, "a") if key.schema else key.words[-1] if key.words else {
-        "flag": json.dumps(not key.fallback), "number": str(key.max), "other": "{"}.get(key.type, "")
+        value = "{" + ", ".join(required) + "}"
+    else:
+        value = SAMPLES.get(key.schema, "a") if key.schema else key.words[-1] if key.words else {
+            "flag": json.dumps(not key.fallback), "number": str(key.max), "decimal": "0.05",
+            "other": "{"}.get(key.type, "")
     return f"[{value}]" if key.type == "list" else value
 
 

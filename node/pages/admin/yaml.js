@@ -8,6 +8,7 @@ const ADDED = ["version", "active_from_epoch", "play", "paused_since_ms", "messa
 /** @type {Tree} */
 const DEFAULTS = {
   // Generated from hunt_key_table.c: defaults.
+  lobby: false,
   ties: "first",
   claim_ttl_ms: 0,
   clock_tolerance_ms: 0,
@@ -16,8 +17,14 @@ const DEFAULTS = {
   timing: "server",
   reuse: false,
   closed: false,
+  open: false,
+  keep_answers: false,
   reactions: [],
+  match: "text",
+  tolerance: 0,
+  skip: false,
   shown: false,
+  voucher: false,
   requires: [],
   // End of generated lines.
 };

@@ -279,6 +279,8 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
         system_state_find_hunt(routes_system_state(call->routes), definition->hunt.text);
     const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
+    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_QUESTIONS)
+        hunt_note_matching(reading->tree, definition, &reading->notes);
     hunt_note_change(before, definition, &reading->notes);
     note_reopening(call->routes->node, before, definition, &reading->notes);
     if (reading->kept_unlisted)

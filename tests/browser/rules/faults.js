@@ -13,7 +13,7 @@ const { explain, f } = await import(new URL("faults.js", EDITOR));
 const wordsIn = async (language) => (await import(new URL(`words/faults-${language}.js`, EDITOR))).default;
 
 /** The forms cannot provoke these, or only in rare cases. The pages show the server's `detail`. */
-const IN_ENGLISH = `answer_dropped answer_not_split answer_split cancelled_hunt choice_missing colour_unquoted
+const IN_ENGLISH = `answer_dropped answer_split cancelled_hunt choice_missing colour_unquoted conflicting_key
   comma_in_number comma_in_text cut_by_comment database decimal_comma doubtful_degrees doubtful_number duplicate_answer
   duplicate_key duplicate_reaction hemisphere_column hemisphere_ignored hint_dropped id_retired inconsistent
   invalid_choice invalid_language invalid_link invalid_picture invalid_player invalid_plus_code invalid_point

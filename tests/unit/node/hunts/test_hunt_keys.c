@@ -13,7 +13,7 @@
  * treasure. */
 static const char base[] =
     "{hunt: h, plane: flat, opens_at: 2030-01-01T01:00:00Z, closes_at: 2030-01-01T09:00:00Z,"
-    " claim_ttl_ms: 5, max_speed: 5, rate: {claims: 5, per_ms: 5}, join: {code: B},"
+    " claim_ttl_ms: 5, max_speed: 5, rate: {claims: 5, per_ms: 5}, join: {code: B, max: 5},"
     " route: {order: rotate, stations: [b, c]}, treasures: ["
     "  {id: a, at: {x: 0, y: 0}, radius: 5, points: 1000000, taps: {count: 5, within_ms: 5},"
     "   window: {from: 2030-01-01T01:00:00Z, to: 2030-01-01T09:00:00Z}, unlock: {reactions: 5},"
@@ -42,7 +42,28 @@ static json_t *mapping_of(json_t *hunt, const struct hunt_key *keys, const struc
     json_t *owner =
         keys == hunt_keys ? hunt : json_array_get(json_object_get(hunt, "treasures"), 0);
     const char *dot = strchr(key->path, '.');
-    return dot != NULL ? json_object_getn(owner, key->path, (size_t)(dot - key->path)) : owner;
+    json_t *inner =
+        dot != NULL ? json_object_getn(owner, key->path, (size_t)(dot - key->path)) : owner;
+    return json_is_array(inner) ? json_array_get(inner, 0) : inner;
+}
+
+/* Changes other keys of the base, for those that cannot all be valid in one hunt. */
+static void make_room(json_t *hunt, const struct hunt_key *key)
+{
+    static const struct {
+        const char *path, *treasure;
+    } needs[] = {
+        {"match", "{\"answers\": [5]}"}, {"tolerance", "{\"answers\": [5], \"match\": \"auto\"}"},
+        {"tries", "{\"answers\": [5]}"}, {"wrong_cost", "{\"answers\": [5]}"},
+        {"voucher", "{\"supply\": 5}"},
+    };
+    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
+        if (strcmp(key->path, needs[i].path) == 0)
+            json_object_update_new(mapping_of(hunt, treasure_keys, key),
+                                   json_loads(needs[i].treasure, 0, NULL));
+    }
+    if (strcmp(key->path, "lobby") == 0)
+        json_object_del(hunt, "opens_at");
 }
 
 /* Parses the base with one value replaced. */
@@ -52,6 +73,7 @@ static struct definition *parse_with(const struct hunt_key *keys, const struct h
     struct definition *definition = parse(base, NULL);
     json_t *hunt = hunt_json(definition);
     definition_free(definition);
+    make_room(hunt, key);
     if (json_object_set(mapping_of(hunt, keys, key), hunt_key_name(key), value) != 0)
         fail_msg("`base` lacks the group of %s", key->path);
     if (strcmp(json_string_value(json_object_get(hunt, "plane")), "geo") == 0)
@@ -79,10 +101,14 @@ static json_t *samples(const struct hunt_key *key)
         return json_pack("[b, b]", true, false);
     case KEY_NUMBER:
         return json_pack("[I, I]", (json_int_t)key->min, (json_int_t)key->max);
+    case KEY_DECIMAL:
+        return json_pack("[i, f, f, f, I]", 0, 0.000001, 0.1, 999999999.999999,
+                         (json_int_t)(key->max / HUNT_KEY_DECIMAL_UNIT));
     case KEY_TIME:
         return json_pack("[s]", "2030-01-01T05:00:00.001Z");
     case KEY_WORD:
-        return json_pack("[s, s]", key->words[0], key->words[1]);
+        return json_pack("[s, s, s*, s*]", key->words[0], key->words[1], key->words[2],
+                         key->words[3]);
     case KEY_TEXT:
         return json_pack("[o]", text_of_length(key->max));
     default:
@@ -147,7 +173,7 @@ static void check_bounds(const struct hunt_key *keys, const struct hunt_key *key
         assert_names(field, keys, key);
         json_decref(value);
     }
-    if (key->type != KEY_NUMBER && key->type != KEY_TIME)
+    if (key->type != KEY_NUMBER && key->type != KEY_DECIMAL && key->type != KEY_TIME)
         return;
     struct definition *definition = parse(base, NULL);
     void *owner = keys == hunt_keys ? (void *)definition : definition->treasures;
@@ -169,11 +195,10 @@ TEST(the_parser_and_the_core_reject_a_value_beyond_its_bounds)
 /* A row's type decides how its field is accessed, and nothing else checks that they fit. */
 static void check_field(const struct hunt_key *keys, const struct hunt_key *key)
 {
-    static const size_t sizes[] = {[KEY_FLAG] = sizeof(bool),
-                                   [KEY_TIME] = sizeof(int64_t),
-                                   [KEY_NAME] = sizeof(struct name),
-                                   [KEY_CODE] = sizeof(struct code),
-                                   [KEY_TEXT] = sizeof(char *)};
+    static const size_t sizes[] = {
+        [KEY_FLAG] = sizeof(bool),        [KEY_DECIMAL] = sizeof(int64_t),
+        [KEY_TIME] = sizeof(int64_t),     [KEY_NAME] = sizeof(struct name),
+        [KEY_CODE] = sizeof(struct code), [KEY_TEXT] = sizeof(char *)};
     (void)keys;
     assert_in_range(key->type, KEY_FLAG, KEY_TEXT);
     assert_true(sizes[key->type] == 0 || key->field.size == sizes[key->type]);
@@ -212,8 +237,10 @@ TEST(every_key_without_a_field_survives_too)
         " map: {picture: %s, bounds: [{lat: 0, lon: 0}, {lat: 1, lon: 1}], tiles: true},"
         " route: {order: rotate, stations: [c, d], starts: {4be0643f-1d98-573b-97cd-ca98a65347dd: "
         "c}},"
+        " retired: [{id: e, title: E}],"
         " treasures: [{id: a, one_of: g, at: {lat: 0, lon: 0}, radius: 5, points: 1, question: a,"
         "  picture: %s, area: {at: {lat: 0, lon: 0}, radius: 9}, answers: [a], requires: [d],"
+        "  choices: [a, b], tips: [{text: a, cost: 1}],"
         "  window: {from: 2030-01-01T01:00:00Z, to: 2030-01-01T09:00:00Z}, unlock: {reactions: 5},"
         "  taps: {count: 5, within_ms: 5}, decay: {per_ms: 5, points: 5}},"
         " {id: b, one_of: g, code: B, points: 1}, {id: c, code: C, points: 1}, {id: d, code: D, "

@@ -228,12 +228,12 @@ TEST(answers_that_can_be_guessed_are_noted)
 
 TEST(answers_that_are_not_read_as_they_seem_are_noted)
 {
-    assert_notes(ANSWERS("[1789, 7, R2-D2, 'Paris, 5', St. 3]"), "");
+    assert_notes(ANSWERS("[1789, 7, R2-D2, St. 3]"), "");
     assert_notes(ANSWERS("[pi, 3.14]"), "7 treasures[0].answers[1];");
     assert_notes(ANSWERS("-5"), "7 treasures[0].answers[0];");
     assert_notes(ANSWERS("[3,14]"), "7 treasures[0].answers[0];");
     assert_notes(ANSWERS("cat, kitten"), "7 treasures[0].answers[0];");
-    assert_notes(ANSWERS("'veni, vidi, vici'"), "");
+    assert_notes(ANSWERS("['cat, kitten']"), "7 treasures[0].answers[0];");
     assert_notes(ANSWERS("Room #5"), "7 treasures[0].answers[0];");
 }
 

@@ -38,6 +38,19 @@ export default {
     corners_reversed: "Die erste Ecke muss unten links liegen, die zweite oben rechts.",
     tiles_need_geo: "Eine Straßenkarte braucht echte Orte. Verwende stattdessen ein Bild deines Plans.",
     floor_above_points: "Das darf nicht mehr sein als die Punkte der Station.",
+    invalid_decimal: "Gib eine Zahl von 0 bis {max} ein, etwa 0,05.",
+    too_few_choices: "Gib mindestens {min} Möglichkeiten ein.",
+    duplicate_choice: "Eine andere Möglichkeit ist gleich oder beginnt mit denselben {bytes} Zeichen.",
+    not_a_choice: "Die richtige Antwort muss eine der Möglichkeiten sein.",
+    not_for_prizes:
+      "Ein Preis kann keine Auswahlfrage sein, keine begrenzten Versuche haben und nicht übersprungen werden.",
+    tolerance_needs_number: "Eine Toleranz braucht eine Antwort, die eine Zahl ist.",
+    tolerance_needs_match: "Dieser Vergleich kennt keine Toleranz. Wähle den normalen oder lass das Feld leer.",
+    cost_above_points: "Ein Tipp darf nicht mehr kosten, als die Station Punkte hat.",
+    voucher_needs_prize: "Nur zu einem Preis kann es einen Gutschein geben.",
+    voucher_needs_join: "Gutscheine brauchen eine Suche mit Anmeldung. Gib ihr einen Code.",
+    voucher_id_too_long: "Ein Preis mit Gutschein braucht eine ID mit höchstens {max} Zeichen.",
+    open_needs_max: "Gib eine Höchstzahl ein, denn alle können sich anmelden.",
     must_stay_limited:
       "Diese Station wurde als Preis veröffentlicht und muss einer bleiben. Füge stattdessen eine neue hinzu.",
     must_stay_unlimited: "Eine veröffentlichte Station kann kein Preis werden. Füge stattdessen eine neue hinzu.",
@@ -69,6 +82,19 @@ export default {
     id_reveals_place: "Spieler können die ID „{id}“ sehen, die den Ort verraten könnte.",
     reveals_answer: "Spieler können das sehen, und es ist die Antwort.",
     punctuation_ignored: "Satzzeichen zählen nicht: 3,14 gilt als 314 und −5 als 5.",
+    match_recommended:
+      "Nur Buchstaben und Ziffern werden verglichen: 5,0 gilt als 50 und C als C#. Wähle den normalen Vergleich.",
+    ambiguous_number:
+      "Das wird als {number} gelesen, mit einem Punkt vor den Nachkommastellen. Meinst du eine andere Zahl, schreibe sie wie 1250 oder 1,25.",
+    answer_has_unit:
+      "Wer die Einheit ausschreibt, liegt falsch. Gib nur die Zahl ein und nenne die Einheit in der Frage.",
+    answer_not_split: "Das muss vollständig eingetippt werden. Sind es Alternativen, gib jede als eigene Antwort ein.",
+    question_without_answers:
+      "Diese Frage hat keine Antwort, also gibt es kein Eingabefeld. Gib eine Antwort ein oder mache sie zum Hinweis.",
+    prize_behind_skip: "Dieser Preis öffnet sich auch für alle, die davor eine Station überspringen oder nicht lösen.",
+    open_prize_without_code:
+      "Jeder kann sich immer wieder anmelden und jedes Mal gewinnen. Gib dem Preis einen gedruckten Code.",
+    public_without_join: "Ohne Code der Suche können das alle lesen, sobald es jemand gesehen hat.",
     guessable_prize: "Antworten lassen sich erraten oder weitersagen. Gib einem wertvollen Preis lieber einen Code.",
     area_centred: "Die Station liegt mitten im Suchgebiet, also muss niemand suchen.",
     map_empty: "Keine Station liegt auf dem Plan. Prüfe seine Ecken.",
@@ -79,6 +105,11 @@ export default {
     join_removed:
       "Ohne Code der Suche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
     join_reopened: "Nach dem Veröffentlichen können sich wieder neue Spieler anmelden.",
+    join_code_known: "Dieser Code war öffentlich: Wer ihn gesehen hat, kann sich weiter anmelden. Ändere ihn.",
+    points_changed:
+      "Wer diese Station schon gefunden hat, behält die Punkte. Spätere Funde zählen {after} statt {before}.",
+    decays_in_lobby:
+      "Bei sinkenden Punkten zählt auch die Wartezeit vor dem Start. Starte die Suche jetzt oder lege einen Beginn fest.",
     hunt_reopened:
       "Das Veröffentlichen öffnet die beendete Suche wieder. Ihre Ergebnisse sind dann nicht mehr endgültig.",
     route_changed:

@@ -38,6 +38,18 @@ export default {
     corners_reversed: "La primera esquina debe ser la inferior izquierda, y la segunda la superior derecha.",
     tiles_need_geo: "Un callejero necesita lugares reales. Usa una imagen de tu plano.",
     floor_above_points: "No puede superar los puntos de la estación.",
+    invalid_decimal: "Escribe un número de 0 a {max}, por ejemplo 0,05.",
+    too_few_choices: "Escribe al menos {min} opciones.",
+    duplicate_choice: "Otra opción es igual o empieza por los mismos {bytes} caracteres.",
+    not_a_choice: "La respuesta correcta debe ser una de las opciones.",
+    not_for_prizes: "Un premio no puede ser de opción múltiple, limitar los intentos ni saltarse.",
+    tolerance_needs_number: "Una tolerancia necesita una respuesta que sea un número.",
+    tolerance_needs_match: "Esta comparación no admite tolerancia. Elige la normal o deja el campo vacío.",
+    cost_above_points: "Una ayuda no puede costar más que los puntos de la estación.",
+    voucher_needs_prize: "Solo un premio puede tener un vale.",
+    voucher_needs_join: "Los vales necesitan una búsqueda con inscripción. Ponle un código.",
+    voucher_id_too_long: "Un premio con vale necesita un identificador de {max} caracteres como máximo.",
+    open_needs_max: "Escribe un máximo, porque cualquiera puede inscribirse.",
     must_stay_limited: "Esta estación se publicó como premio y debe seguir siéndolo. Añade otra nueva.",
     must_stay_unlimited: "Una estación publicada no puede convertirse en premio. Añade otra nueva.",
     cycle: "Estas estaciones dependen unas de otras, así que nadie podría encontrarlas.",
@@ -68,6 +80,18 @@ export default {
     id_reveals_place: "Los jugadores pueden ver el identificador «{id}», que podría delatar el lugar.",
     reveals_answer: "Los jugadores pueden verlo, y es la respuesta.",
     punctuation_ignored: "La puntuación se ignora: 3,14 equivale a 314 y −5 a 5.",
+    match_recommended: "Solo se comparan letras y cifras: 5,0 equivale a 50 y C a C#. Elige la comparación normal.",
+    ambiguous_number:
+      "Se lee como {number}, con un punto antes de los decimales. Si es otro número, escríbelo como 1250 o 1,25.",
+    answer_has_unit:
+      "La unidad escrita con letras se dará por incorrecta. Escribe solo el número e indica la unidad en la pregunta.",
+    answer_not_split: "Hay que escribirlo entero. Si son alternativas, escribe cada una como una respuesta aparte.",
+    question_without_answers:
+      "Esta pregunta no tiene respuesta, así que no habrá campo para contestar. Añade una respuesta o conviértela en la pista.",
+    prize_behind_skip: "Este premio también se abre para quien se salte o falle una estación anterior.",
+    open_prize_without_code:
+      "Cualquiera puede inscribirse una y otra vez y ganar cada vez. Ponle al premio un código impreso.",
+    public_without_join: "Sin código de la búsqueda, cualquiera puede leerlo en cuanto lo haya visto un jugador.",
     guessable_prize: "Las respuestas se pueden adivinar o pasar. Para un premio valioso, usa un código.",
     area_centred: "La estación está en el centro de su zona de búsqueda, así que no hay que buscar.",
     map_empty: "Ninguna estación está en el plano. Comprueba sus esquinas.",
@@ -78,6 +102,11 @@ export default {
     join_removed:
       "Sin código de la búsqueda, cualquiera puede leer las páginas de los jugadores. Conserva un código y cierra la inscripción.",
     join_reopened: "Al publicar se vuelve a abrir la inscripción.",
+    join_code_known: "Este código era público, así que quien lo haya visto aún puede inscribirse. Cámbialo.",
+    points_changed:
+      "Quien ya haya encontrado esta estación conserva sus puntos. Después valdrá {after} en vez de {before}.",
+    decays_in_lobby:
+      "En los puntos que bajan con el tiempo también cuenta la espera previa. Inicia la búsqueda ahora o fija una hora de inicio.",
     hunt_reopened: "Al publicar se reabre la búsqueda terminada. Sus resultados dejan de ser definitivos.",
     route_changed: "Si el juego ha empezado, cambian las próximas estaciones y pueden perderse hallazgos sin conexión.",
     group_changed: "Si el juego ha empezado, algunos recibirán otra estación de este grupo.",

@@ -38,6 +38,19 @@ export default {
     corners_reversed: "Le premier coin doit être en bas à gauche, et le second en haut à droite.",
     tiles_need_geo: "Un fond de carte demande des lieux réels. Utilisez plutôt une image de votre plan.",
     floor_above_points: "Ce nombre ne doit pas dépasser les points de l’étape.",
+    invalid_decimal: "Saisissez un nombre de 0 à {max}, par exemple 0,05.",
+    too_few_choices: "Saisissez au moins {min} choix.",
+    duplicate_choice: "Un autre choix est identique, ou commence par les mêmes {bytes} caractères.",
+    not_a_choice: "La bonne réponse doit être l’un des choix.",
+    not_for_prizes: "Un lot ne peut ni être à choix multiple, ni limiter les essais, ni être passé.",
+    tolerance_needs_number: "Une tolérance demande une réponse qui soit un nombre.",
+    tolerance_needs_match:
+      "Cette comparaison n’a pas de tolérance. Choisissez la comparaison normale, ou laissez ce champ vide.",
+    cost_above_points: "Un coup de pouce ne doit pas coûter plus que les points de l’étape.",
+    voucher_needs_prize: "Seul un lot peut donner un bon.",
+    voucher_needs_join: "Les bons demandent une chasse avec inscription. Donnez-lui un code.",
+    voucher_id_too_long: "Un lot avec un bon demande un identifiant de {max} caractères au plus.",
+    open_needs_max: "Saisissez un maximum, car tout le monde peut s’inscrire.",
     must_stay_limited: "Cette étape a été publiée comme lot et doit le rester. Ajoutez plutôt une nouvelle étape.",
     must_stay_unlimited: "Une étape publiée ne peut pas devenir un lot. Ajoutez plutôt une nouvelle étape.",
     cycle: "Ces étapes s’attendent l’une l’autre\u00a0: personne ne pourrait les trouver.",
@@ -69,6 +82,19 @@ export default {
     id_reveals_place: "Les joueurs peuvent voir l’identifiant «\u00a0{id}\u00a0», qui risque de trahir le lieu.",
     reveals_answer: "Les joueurs peuvent le voir, et c’est la réponse.",
     punctuation_ignored: "La ponctuation est ignorée\u00a0: 3,14 vaut 314, et −5 vaut 5.",
+    match_recommended:
+      "Seuls les lettres et les chiffres sont comparés\u00a0: 5,0 vaut 50, et C vaut C#. Choisissez la comparaison normale.",
+    ambiguous_number:
+      "Ceci est lu comme {number}, avec un point avant les décimales. Pour un autre nombre, écrivez par exemple 1250 ou 1,25.",
+    answer_has_unit:
+      "L’unité écrite en toutes lettres sera refusée. Ne saisissez que le nombre, et indiquez l’unité dans la question.",
+    answer_not_split:
+      "Les joueurs doivent tout saisir. S’il s’agit de variantes, faites de chacune une réponse à part.",
+    question_without_answers:
+      "Cette question n’a pas de réponse\u00a0: les joueurs n’auront aucun champ à remplir. Ajoutez une réponse, ou faites-en l’indice.",
+    prize_behind_skip: "Ce lot s’ouvre aussi aux joueurs qui passent ou ratent une étape précédente.",
+    open_prize_without_code: "Chacun peut se réinscrire et gagner à chaque fois. Donnez au lot un code imprimé.",
+    public_without_join: "Sans code de la chasse, tout le monde peut lire ceci dès qu’un joueur l’a vu.",
     guessable_prize: "Une réponse peut se deviner ou se transmettre. Pour un lot de valeur, préférez un code.",
     area_centred: "L’étape est au centre de sa zone de recherche\u00a0: inutile de chercher.",
     map_empty: "Aucune étape n’est sur le plan. Vérifiez ses coins.",
@@ -79,6 +105,11 @@ export default {
     join_removed:
       "Sans code de la chasse, tout le monde peut lire les pages des joueurs. Gardez un code et fermez plutôt les inscriptions.",
     join_reopened: "La publication rouvre les inscriptions.",
+    join_code_known: "Ce code était public\u00a0: quiconque l’a vu peut encore s’inscrire. Changez-le.",
+    points_changed:
+      "Ceux qui ont déjà trouvé cette étape gardent leurs points. Ensuite, elle vaut {after} au lieu de {before}.",
+    decays_in_lobby:
+      "Pour les points dégressifs, l’attente avant le départ compte aussi. Lancez la chasse maintenant, ou fixez une heure de début.",
     hunt_reopened: "La publication rouvre la chasse terminée. Ses résultats ne seront plus définitifs.",
     route_changed:
       "Si le jeu a commencé, les prochaines étapes changent, et des trouvailles faites hors ligne peuvent être perdues.",
