@@ -30,8 +30,15 @@ const char *display_title(const struct definition *definition, const struct defi
                           uint16_t number)
 {
     const struct treasure *treasure = display_treasure(definition, number);
-    (void)names;
-    return treasure != NULL ? treasure->title : NULL;
+    if (treasure != NULL)
+        return treasure->title;
+    const uint16_t count =
+        definition != NULL && number < names->count ? definition->retired_count : 0;
+    for (uint16_t i = 0; i < count; i++) {
+        if (name_equal(&definition->retired[i].id, &names->names[number]))
+            return definition->retired[i].title;
+    }
+    return NULL;
 }
 
 void display_write_title(struct json_text *text, const struct definition *definition,

@@ -53,8 +53,8 @@ cairn_unit_tests(node/feed feeds LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/routes body_reader claim_answers file_cache json_actions json_fast routes routes_codes
     routes_codings routes_corrections routes_cors routes_description routes_events routes_fair_play routes_files
     routes_formats routes_forward routes_frozen routes_join routes_limits routes_pages routes_pause routes_prefix
-    routes_preview routes_proof routes_remote routes_rules routes_site routes_starts routes_stream routes_versions
-    routes_workers LINKS cairn_node)
+    routes_preview routes_proof routes_questions routes_remote routes_rules routes_site routes_starts routes_stream
+    routes_versions routes_workers LINKS cairn_node)
 cairn_unit_tests(node/routes routes_large routes_metrics LINKS cairn_node m)
 cairn_unit_tests(node/ctl csv_file typed_time watch LINKS cairn_ctl)
 cairn_unit_tests(node/replay against joined LINKS cairn_engine_checks cairn_replay)

@@ -27,6 +27,8 @@ static struct list_line lines[ASK_LIMIT_MAX];
 static struct query_reply_message players = {.kind = ASK_PLAYERS, .lines = lines};
 static const struct query_reply_message finders = {
     .kind = ASK_FINDERS, .lines = lines, .line_count = ASK_LIMIT_MAX};
+static const struct query_reply_message wrong_answers = {
+    .kind = ASK_WRONG_ANSWERS, .lines = lines, .line_count = ASK_LIMIT_MAX};
 
 static struct hunt_event events[QUERY_LIMIT_MAX];
 static const struct event_positions positions;
@@ -40,8 +42,10 @@ static int fill_lines(void **state)
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
         lines[i] = (struct list_line){
             .place = {.hlc = i}, .outcome = OUTCOME_WON, .treasures = numbers, .counted = true};
-    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
+    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
         memset(lines[i].name.text, 'n', PLAYER_NAME_BYTES_MAX);
+        answer_text_set(&lines[i].answer, lines[i].name.text, PLAYER_NAME_BYTES_MAX);
+    }
     for (uint32_t i = 0; i < LIST_TREASURES_MAX / TREASURE_NUMBERS_MAX; i++)
         lines[i].won = TREASURE_NUMBERS_MAX;
     players.line_count = ASK_LIMIT_MAX;
@@ -56,8 +60,8 @@ static int fill_lines(void **state)
 
 TEST_GROUP_FIXTURE(fill_lines, NULL);
 
-static const struct query_reply_message *const longest_of[] = {&awards, &around, &players, &finders,
-                                                               &happened};
+static const struct query_reply_message *const longest_of[] = {&awards,  &around,        &players,
+                                                               &finders, &wrong_answers, &happened};
 #define KINDS (sizeof longest_of / sizeof longest_of[0])
 
 /* The caller owns the bytes. */
@@ -113,7 +117,7 @@ TEST(the_longest_answers_are_shorter_than_a_chunk)
 TEST(a_count_beyond_the_bounds_is_refused)
 {
     for (uint32_t i = 0; i < KINDS; i++) {
-        const size_t at = i < 2 ? COUNT_AT : i < 4 ? LINES_COUNT_AT : EVENTS_COUNT_AT;
+        const size_t at = i < 2 ? COUNT_AT : i < 5 ? LINES_COUNT_AT : EVENTS_COUNT_AT;
         struct writer written = write_answer(longest_of[i]);
         struct query_reply_message read;
         struct arena arena;
@@ -185,10 +189,11 @@ TEST(the_order_of_players_is_optional)
 
 TEST(a_player_has_counts_only_if_they_were_requested)
 {
-    for (unsigned flags = 0; flags < 8; flags++) {
+    for (unsigned flags = 0; flags < 16; flags++) {
         const struct list_line line = {.banned = flags % 2 == 1,
                                        .counted = flags % 4 >= 2,
-                                       .own_name = flags >= 4,
+                                       .own_name = flags % 8 >= 4,
+                                       .erased = flags >= 8,
                                        .joined = UINT64_MAX,
                                        .misses = 2,
                                        .wrong_codes = UINT32_MAX};
@@ -200,6 +205,7 @@ TEST(a_player_has_counts_only_if_they_were_requested)
         assert_int_equal(reply.lines->banned, line.banned);
         assert_int_equal(reply.lines->counted, line.counted);
         assert_int_equal(reply.lines->own_name, line.own_name);
+        assert_int_equal(reply.lines->erased, line.erased);
         assert_int_equal(reply.lines->joined, line.counted ? line.joined : 0);
         assert_int_equal(reply.lines->misses, line.counted ? line.misses : 0);
         assert_int_equal(reply.lines->wrong_codes, line.counted ? line.wrong_codes : 0);
@@ -208,11 +214,30 @@ TEST(a_player_has_counts_only_if_they_were_requested)
     }
 }
 
+TEST(only_a_find_has_a_how)
+{
+    for (unsigned i = 0; i < 4 * HOW_COUNT; i++) {
+        const struct list_line line = {.how = (uint8_t)(i / 4),
+                                       .voided = i % 2 == 1,
+                                       .outcome = i % 4 < 2 ? OUTCOME_FOUND : OUTCOME_WON};
+        struct query_reply_message reply = {.kind = ASK_FINDERS, .lines = &line, .line_count = 1};
+        struct writer written = write_answer(&reply);
+        struct arena arena;
+        arena_init(&arena);
+        const bool valid = line.outcome == OUTCOME_FOUND || line.how == HOW_CLAIMED;
+        assert_int_equal(read_answer(&written, &reply, &arena), valid);
+        assert_true(!valid || (reply.lines->how == line.how && reply.lines->voided == line.voided));
+        arena_fini(&arena);
+        free(written.data);
+    }
+}
+
 TEST(events_keep_their_options_marks_and_hashes)
 {
     static const struct hunt_event_texts hash = {.key = {"0123456789abcdef0123456789abcdef"}};
-    static const struct hunt_event sent[] = {{.type = HUNT_EVENT_FOUND, .hlc = 1, .banned = true},
-                                             {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
+    static const struct hunt_event sent[] = {
+        {.type = HUNT_EVENT_FOUND, .hlc = 1, .how = HOW_GRANTED, .banned = true},
+        {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
     const uint32_t types = HUNT_EVENTS_ALL | HUNT_EVENTS_SKIP_BANNED | HUNT_EVENTS_MARK_BANNED;
     struct query_message ask = {
         .kind = ASK_EVENTS, .limit = 1, .types = types, .until = 1, .cursor = &positions};
@@ -230,6 +255,7 @@ TEST(events_keep_their_options_marks_and_hashes)
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(reply.events[i].type, sent[i].type);
         assert_int_equal(reply.events[i].banned, sent[i].banned);
+        assert_int_equal(reply.events[i].how, sent[i].how);
     }
     assert_string_equal(reply.events[1].texts->key.text, hash.key.text);
     arena_fini(&arena);

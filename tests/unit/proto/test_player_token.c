@@ -130,3 +130,27 @@ int main(void)
 {
     return sodium_init() < 0 ? 1 : test_run();
 }
+
+/* Winners hold these codes across upgrades. The value was computed with Python's hashlib. */
+TEST(a_voucher_code_is_fixed_and_depends_on_every_part_of_the_win)
+{
+    const struct player_keys keys = keys_of(0), other_keys = keys_of(1);
+    const struct player_id anna = {{1}}, ben = {{2}};
+    const struct name cup = {"cup"};
+    struct name longest = {0};
+    memset(longest.text, 'a', NAME_LENGTH_MAX);
+    const struct voucher won = {&PARK, 7, &anna, &cup};
+    const struct voucher others[] = {{&PARKS, 7, &anna, &cup},
+                                     {&PARK, 8, &anna, &cup},
+                                     {&PARK, 7, &ben, &cup},
+                                     {&PARK, 7, &anna, &longest}};
+    char code[VOUCHER_CODE_BYTES], other[VOUCHER_CODE_BYTES];
+    voucher_code(code, &keys, &won);
+    assert_string_equal(code, "M6GGWP60");
+    voucher_code(other, &other_keys, &won);
+    assert_string_not_equal(other, code);
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        voucher_code(other, &keys, &others[i]);
+        assert_string_not_equal(other, code);
+    }
+}
