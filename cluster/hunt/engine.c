@@ -256,7 +256,6 @@ struct judgement {
     const struct moment *moment;
     struct verdict verdict;
     uint32_t content;
-    bool by_grant;
 };
 
 void engine_gain(struct engine *engine, struct player *player, const struct gain *gain)
@@ -297,7 +296,7 @@ static uint32_t add_receipt(struct engine *engine, struct player *player,
         .content = judgement->content,
         .points = judgement->verdict.points,
         .version = engine_hunt(engine, player->hunt)->version,
-        .final_after = judgement->verdict.how | (judgement->by_grant ? RECEIPT_BY_GRANT : 0),
+        .final_after = judgement->verdict.how,
         .treasure = judgement->verdict.treasure->number,
         .outcome = (uint8_t)judgement->verdict.outcome,
     };
@@ -365,21 +364,6 @@ static void add_attempt(struct engine *engine, struct player *player,
     player->attempted = true;
 }
 
-static void use_seq(struct player *player, const struct judgement *judgement)
-{
-    const struct verdict *verdict = &judgement->verdict;
-    const struct window_judged judged = {
-        .seq = judgement->action->seq,
-        .content = judgement->content,
-        .hlc = judgement->moment->hlc,
-        .treasure = verdict->treasure != NULL ? verdict->treasure->number : TREASURE_NONE,
-        .outcome = verdict->outcome,
-    };
-    if (window_wraps(&player->window, judgement->moment->rules, judged.seq))
-        window_wrap(&player->window);
-    window_enter(&player->window, &judged);
-}
-
 static void record_action(struct engine *engine, struct player *player,
                           const struct judgement *judgement)
 {
@@ -404,7 +388,16 @@ static void record_action(struct engine *engine, struct player *player,
     }
     if (verdict->attempt != ATTEMPT_NONE)
         add_attempt(engine, player, judgement);
-    use_seq(player, judgement);
+    const struct window_judged judged = {
+        .seq = judgement->action->seq,
+        .content = judgement->content,
+        .hlc = judgement->moment->hlc,
+        .treasure = verdict->treasure != NULL ? verdict->treasure->number : TREASURE_NONE,
+        .outcome = verdict->outcome,
+    };
+    if (window_wraps(&player->window, judgement->moment->rules, judged.seq))
+        window_wrap(&player->window);
+    window_enter(&player->window, &judged);
 }
 
 uint32_t engine_unused_seq(const struct engine *engine, const struct player *player)
@@ -429,11 +422,9 @@ void engine_add_granted(struct engine *engine, struct player *player,
                     .treasure = find->treasure,
                     .points = find->points,
                     .how = (uint8_t)find->how},
-        .by_grant = true,
     };
-    players_touch(&engine->players, player);
-    accept_claim(engine, player, &judgement);
-    use_seq(player, &judgement);
+    record_action(engine, player, &judgement);
+    receipts_modify(&engine->receipts, engine->receipts.count)->final_after |= RECEIPT_BY_GRANT;
 }
 
 /* Returns the outcome if there is no capacity to record the action, else OUTCOME_NONE. */
@@ -484,17 +475,16 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         .taps = players_taps(&engine->players, player != NULL ? player : &newcomer),
         .receipts = &engine->receipts,
         .attempts = &engine->attempts,
-        .slot = player != NULL && player->attempted ? players_slot(&engine->players, player) : 0,
+        .players = &engine->players,
         .action = action,
         .t_us = hlc_us(moment->hlc),
         .epoch_ms = engine->config.epoch_ms,
         .rules = moment->rules,
     };
-    struct judgement judgement = {
-        .action = action,
-        .moment = moment,
-        .content = window_content(action),
-    };
+    struct judgement judgement; /* rules_judge() fills the verdict */
+    judgement.action = action;
+    judgement.moment = moment;
+    judgement.content = window_content(action);
     const struct verdict *verdict = &judgement.verdict;
     rules_judge(&trial, &judgement.verdict);
 

@@ -369,14 +369,16 @@ uint32_t rules_value(const struct hunt_state *hunt, const struct treasure *treas
 static struct attempts_made attempts_of(const struct trial *trial, const struct treasure *treasure,
                                         const struct answer_text *answer)
 {
-    return trial->player->attempted
-               ? attempts_made(trial->attempts, trial->slot, treasure->number, answer)
-               : (struct attempts_made){0};
+    if (!trial->player->attempted)
+        return (struct attempts_made){0};
+    return attempts_made(trial->attempts, players_slot(trial->players, trial->player),
+                         treasure->number, answer);
 }
 
-/* The rest of rule 7, and rules 8 and 9. */
-static void judge_candidate(const struct trial *trial, const struct rules_candidate *best,
-                            struct verdict *verdict)
+/* The rest of rule 7, and rules 8 and 9. Inlined by force, since every claim takes this path. */
+__attribute__((always_inline)) static inline void
+judge_candidate(const struct trial *trial, const struct rules_candidate *best,
+                struct verdict *verdict)
 {
     if (best->class == CLASS_NONE) {
         verdict->outcome = OUTCOME_NOTHING;
@@ -469,8 +471,10 @@ static void judge_answer(const struct trial *trial, const struct rules_candidate
     }
 }
 
-/* Returns false if the claim is an answer that its code decides, as if it had no name. */
-static bool judge_named(const struct trial *trial, const struct spot *spot, struct verdict *verdict)
+/* Returns false if the claim is an answer that its code decides, as if it had no name. Not inlined,
+ * which would slow down all other claims. */
+__attribute__((noinline)) static bool judge_named(const struct trial *trial,
+                                                  const struct spot *spot, struct verdict *verdict)
 {
     const struct rules_candidate named = named_candidate(trial, spot);
     const bool asks = action_asks_for_help(trial->action);

@@ -20,7 +20,7 @@ struct trial {
     const struct tap_set *taps;    /* the player's; all zeros for a newcomer */
     const struct receipts *receipts;
     const struct attempts *attempts;
-    uint32_t slot; /* the player's, if they have attempts */
+    const struct players *players;
     const struct action *action;
     uint64_t t_us; /* the time of the action's hlc */
     uint32_t epoch_ms;

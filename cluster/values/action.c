@@ -93,7 +93,7 @@ uint64_t action_name_hash(const struct name *treasure)
     return hash_bytes(treasure->text, strlen(treasure->text));
 }
 
-static uint64_t help_content(const struct action *action)
+__attribute__((noinline)) static uint64_t help_content(const struct action *action)
 {
     uint8_t bytes[18];
     store_u64(bytes, action->treasure);
