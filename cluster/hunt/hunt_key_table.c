@@ -125,7 +125,7 @@ const struct hunt_key hunt_keys[] = {
      .required = true, .help = "Each has the [treasure keys](#treasure-keys)."},
     {"retired", KEY_LIST, MARKER(retired_count), .max = RETIRED_MAX, .schema = "RetiredTreasure",
      .level = LEVEL_QUESTIONS,
-     .help = "The titles of [removed treasures](#updating-a-running-hunt), which pages still show "
+     .help = "The titles of [removed treasures](#changes-during-play), which pages still show "
              "among the finds."},
     {"retired.id", KEY_NAME, .required = true},
     {"retired.title", KEY_TEXT, RANGE(1, TITLE_BYTES_MAX), .required = true},

@@ -13,8 +13,8 @@
 
 #include "cluster/base/status.h"
 
-/* The largest hunt needs 58 tree nodes per treasure, just under 60 thousand in all, and five levels
- * of nesting. The limits guard against hostile input. */
+/* Enough for a hunt with the most treasures and 58 tree nodes for each, and for its five levels of
+ * nesting. The limits guard against hostile input. */
 #define TREE_NODES_MAX 60000
 #define TREE_DEPTH_MAX 8
 

@@ -199,6 +199,8 @@ static void show_join(const json_t *object)
     (void)printf("join      %s", json_is_true(json_object_get(join, "closed")) ? "closed" : "open");
     if (json_object_get(join, "max") != NULL)
         (void)printf(", at most %lld players", print_integer(join, "max"));
+    if (json_is_true(json_object_get(join, "open")))
+        (void)fputs("; the code is public", stdout);
     if (json_is_false(json_object_get(join, "rename")))
         (void)fputs("; the organiser sets names", stdout);
     (void)puts(json_is_true(json_object_get(join, "reuse")) ? "; bans and erasures free places"

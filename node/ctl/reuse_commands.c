@@ -96,6 +96,7 @@ static bool make_duplicate(json_t *hunt, const char *id)
     code_generate(code + DRAWN_CODE_LENGTH);
     code[JOIN_CODE_SAFE_LENGTH] = '\0';
     (void)json_object_del(json_object_get(hunt, "route"), "starts");
+    (void)json_object_del(hunt, "retired");
     return json_object_set_new(hunt, "hunt", json_string(id)) == 0 &&
            (join == NULL || json_object_set_new(join, "code", json_string(code)) == 0);
 }

@@ -1,10 +1,21 @@
 #include "node/hunts/hunt_file_question.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_file_keys.h"
 #include "proto/answer_code.h"
+
+bool hunt_file_is_split_number(const struct tree_node *item)
+{
+    const struct tree_node *next = item->next;
+    if (item->kind != TREE_SCALAR || next == NULL || next->kind != TREE_SCALAR)
+        return false;
+    const size_t digits = strspn(item->word, "-0123456789");
+    return item->plain && item->word[digits] == '\0' && next->plain && next->line == item->line &&
+           next->column == item->column + digits + 1 && isdigit((unsigned char)next->word[0]);
+}
 
 /* Any scalar is taken as it is written, even in JSON: 1789, 007 and no are all answers. Returns the
  * text, or NULL after reporting an error. */
@@ -85,8 +96,11 @@ static enum status read_answers(const struct section *section, struct treasure *
     }
     for (unsigned i = 0; i < count; i++, item = item->next) {
         struct treasure_answer *answer = &treasure->answers[i];
-        const char *text = read_answer(section, item, fault_field("answers[%u]", i).text,
-                                       &treasure->id, &answer->code);
+        const struct fault_field key = fault_field("answers[%u]", i);
+        const char *text = read_answer(section, item, key.text, &treasure->id, &answer->code);
+        /* `[1,000]` would accept 1 and 0. Files without `match` stay valid, and get a warning. */
+        if (listed && treasure->match != MATCH_TEXT && hunt_file_is_split_number(item))
+            section_fault(section, item->line, key.text, fault_answer_split());
         if (text == NULL)
             *answer = placeholder(treasure);
         else

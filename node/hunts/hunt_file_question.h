@@ -4,9 +4,12 @@
 
 #include "node/hunts/hunt_file_section.h"
 
-/* The treasure's id and points must have been read. Errors go to the section's faults; only
- * STATUS_NO_MEMORY is returned. */
+/* The treasure's id, points and `match` must have been read. Errors go to the section's faults;
+ * only STATUS_NO_MEMORY is returned. */
 MUST_USE enum status hunt_file_read_question(const struct section *section,
                                              struct treasure *treasure);
+
+/* Returns true for the 3 of `[3,14]`, which YAML reads as two items. */
+bool hunt_file_is_split_number(const struct tree_node *item);
 
 #endif

@@ -8,6 +8,7 @@
 #include "cluster/hunt/hunt_key.h"
 #include "cluster/hunt/question.h"
 #include "node/hunts/answer_doubts.h"
+#include "node/hunts/hunt_file_question.h"
 
 #define DIGITS "0123456789"
 
@@ -54,16 +55,7 @@ bool hunt_has_unlimited_tries(const struct definition *definition)
     return any_treasure(definition, has_unlimited_tries);
 }
 
-/* --- What YAML made of an answer -------------------------------------------------------------- */
-
-/* Matches the 3 of `[3,14]`, which YAML reads as two items. */
-static bool is_split_number(const struct tree_node *item)
-{
-    const struct tree_node *next = item->next;
-    const size_t digits = strspn(item->word, "-" DIGITS);
-    return item->plain && item->word[digits] == '\0' && next != NULL && next->line == item->line &&
-           next->column == item->column + digits + 1 && isdigit((unsigned char)next->word[0]);
-}
+/* --- Choices ---------------------------------------------------------------------------------- */
 
 /* One comma is reported, because `[1,2,3,4]` is most likely meant as it is read. */
 static void note_choices(const struct noted_treasure *noted)
@@ -74,9 +66,9 @@ static void note_choices(const struct noted_treasure *noted)
         const struct fault_field key = fault_field("choices[%u]", i);
         if (item->remark)
             note(noted, key.text, fault_cut_by_comment());
-        else if (!split && is_split_number(item))
+        else if (!split && hunt_file_is_split_number(item))
             note(noted, key.text, fault_answer_split());
-        split = split || is_split_number(item);
+        split = split || hunt_file_is_split_number(item);
     }
 }
 
@@ -94,7 +86,6 @@ static bool has_punctuated_number(const char *text)
     return false;
 }
 
-/* An ambiguous number has three decimals at most. */
 static struct hunt_fault ambiguity(int64_t millionths)
 {
     char number[32];
@@ -132,7 +123,7 @@ static void note_answer(const struct noted_treasure *noted, const char *key,
         note(noted, key, fault_cut_by_comment());
     else if (treasure->match == MATCH_TEXT && has_punctuated_number(item->word))
         note(noted, key, fault_punctuation_ignored());
-    else if (listed && is_split_number(item))
+    else if (listed && hunt_file_is_split_number(item))
         note(noted, key, fault_answer_split());
     else if (read.number && read.ambiguous)
         note(noted, key, ambiguity(read.millionths));

@@ -54,7 +54,8 @@ const coded = (id, more) => ({ id, code: `K7QXM2PL${id}`, points: 1, ...more });
 /** Between them, these provoke every fault of a hunt that has a translation. The first is published. */
 const FAULTY = [
   {
-    join: { code: "K7QXM2PLRA44", max: 5, closed: true },
+    join: { code: "K7QXM2PLRA44", max: 5, closed: true, open: true },
+    lobby: true,
     treasures: [
       station("a", { supply: 1 }),
       station("b"),
@@ -99,6 +100,24 @@ const FAULTY = [
   { timing: "player", claim_ttl_ms: 1, treasures: [station("q", { answers: ["x"] })] },
   { map: { bounds: [0, 1].map((lat) => ({ lat, lon: lat })) }, treasures: [station("y"), station("z")] },
   { hunt: "faulty-flat", plane: "flat", join: { code: "A" }, treasures: [station("z", { at: { x: 0, y: 0 } })] },
+  {
+    treasures: [
+      station("q", { choices: ["x"], answers: ["y"], supply: 1, voucher: true }),
+      station("r", { choices: ["x", "x"], answers: ["x"], tolerance: 1, voucher: true }),
+      station("s", { answers: ["5"], tolerance: 1, tips: [{ text: "Up", cost: 2 }] }),
+      station("t", { tolerance: -1 }),
+    ],
+  },
+  { join: { code: "A", open: true }, treasures: [station("x".repeat(56), { supply: 1, voucher: true })] },
+  { treasures: [station("q", { answers: ["1,000", "5 km", "8, eight"], match: "auto", after: "Bravo" })] },
+  {
+    join: { code: "A", max: 5, open: true },
+    treasures: [station("a", { supply: 1, requires: ["q"] }), station("q", { question: "Why?", skip: true })],
+  },
+  {
+    join: { code: "K7QXM2PLRA44", max: 5 },
+    treasures: [station("b", { points: 2, decay: { per_ms: 1, points: 1 } })],
+  },
 ].map((more) => ({ hunt: "faulty", plane: "geo", treasures: [station("z")], ...more }));
 
 export const tests = {

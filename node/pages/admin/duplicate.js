@@ -17,7 +17,8 @@ const TITLE_LENGTH_MAX = 60;
  * @param {{ hunt: string, title: string, code: string }} own
  */
 function duplicateOf(original, { hunt, title, code }) {
-  const copy = { ...original, hunt, title, ...(original.join && { join: { ...original.join, code } }) };
+  const joining = original.join && { join: { ...original.join, code } };
+  const copy = setAt({ ...original, hunt, title, ...joining }, ["retired"], undefined);
   return original.route ? setAt(copy, ["route", "starts"], undefined) : copy;
 }
 

@@ -1,5 +1,5 @@
-/* tests/unit/cluster/hunt/test_definition_game.c -- Validation and encoding of titles, answers,
- * routes, groups and late claims, at and beyond their limits. */
+/* tests/unit/cluster/hunt/test_definition_game.c -- Validation and encoding of titles, questions,
+ * tips, routes, groups and late claims, at and beyond their limits. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,6 +60,34 @@ static void give_answers(uint16_t place, uint16_t count)
         treasure->answers[i].text = "éléphant";
         (void)snprintf(treasure->answers[i].code.text, sizeof(struct code), "A%011uB%011u",
                        (unsigned)place, (unsigned)i);
+    }
+}
+
+/* The first choice is the text of give_answers(). */
+static void give_choices(uint16_t place, uint16_t count)
+{
+    static const char *choices[CHOICES_MAX + 1] = {"éléphant", "b", "c", "d", "e", "f", "g"};
+    treasures[place].choices = (const char **)definition_array(hunt, count, sizeof choices[0]);
+    treasures[place].choice_count = count;
+    for (uint16_t i = 0; i < count; i++)
+        treasures[place].choices[i] = choices[i];
+}
+
+static void give_tips(uint16_t place, uint16_t count)
+{
+    treasures[place].tips = definition_array(hunt, count, sizeof(struct treasure_tip));
+    treasures[place].tip_count = count;
+    for (uint16_t i = 0; i < count; i++)
+        treasures[place].tips[i].text = "Up";
+}
+
+static void give_retired(uint16_t count, const char *title)
+{
+    hunt->retired = definition_array(hunt, count, sizeof hunt->retired[0]);
+    hunt->retired_count = count;
+    for (uint16_t i = 0; i < count; i++) {
+        (void)snprintf(hunt->retired[i].id.text, sizeof(struct name), "r%062u", (unsigned)i);
+        hunt->retired[i].title = title;
     }
 }
 
@@ -149,13 +177,21 @@ TEST(each_new_key_alone_requires_level_10)
 
 TEST(texts_are_limited)
 {
-    begin(1);
+    begin(2);
     give_answers(0, 1);
+    give_answers(1, 1);
+    give_choices(1, 2);
+    give_tips(1, 1);
+    give_retired(1, "Statue");
     const struct {
         const char **text;
         size_t bytes_max;
         const char *field;
     } cases[] = {
+        {&treasures[1].choices[1], ANSWER_BYTES_MAX, "treasures[1].choices[1]"},
+        {&treasures[1].tips[0].text, TIP_BYTES_MAX, "treasures[1].tips[0].text"},
+        {&treasures[1].after, AFTER_BYTES_MAX, "treasures[1].after"},
+        {&hunt->retired[0].title, TITLE_BYTES_MAX, "retired[0].title"},
         {&treasures[0].title, TITLE_BYTES_MAX, "treasures[0].title"},
         {&treasures[0].display, TREASURE_DISPLAY_BYTES_MAX, "treasures[0].question"},
         {&treasures[0].answers[0].text, ANSWER_BYTES_MAX, "treasures[0].answers[0]"},
@@ -310,15 +346,20 @@ TEST(a_group_has_2_to_16_unlimited_members_that_nothing_requires)
 TEST(the_largest_definition_fits_into_a_log_entry)
 {
     begin(TREASURES_MAX);
-    const size_t answers_bytes = ANSWERS_MAX * strlen("éléphant");
+    const size_t lists_bytes =
+        (ANSWERS_MAX + 1) * strlen("éléphant") + CHOICES_MAX - 1 + TIPS_MAX * strlen("Up");
     for (uint16_t i = 0; i < TREASURES_MAX; i++) {
         (void)snprintf(treasures[i].id.text, sizeof treasures[i].id.text, "%063u", (unsigned)i);
         give_answers(i, ANSWERS_MAX);
-        treasures[i].display = filler(HUNT_FILE_BYTES_MAX / TREASURES_MAX - answers_bytes);
+        give_choices(i, CHOICES_MAX);
+        give_tips(i, TIPS_MAX);
+        treasures[i].after = "x";
+        treasures[i].display = filler(HUNT_FILE_BYTES_MAX / TREASURES_MAX - lists_bytes - 1);
     }
     give_route(STATIONS_MAX, STARTS_MAX);
+    give_retired(RETIRED_MAX, filler(TITLE_BYTES_MAX));
     hunt->display = filler(HUNT_DISPLAY_BYTES_MAX);
-    assert_in_range(assert_valid(), HUNT_FILE_BYTES_MAX, ENTRY_BYTES_MAX * 3 / 4);
+    assert_in_range(assert_valid(), HUNT_FILE_BYTES_MAX, ENTRY_BYTES_MAX * 4 / 5);
     treasures[0].title = "x";
     assert_fault("treasures", "1048577 bytes in all");
 }
@@ -334,7 +375,21 @@ static void begin_with_every_key(void)
     hunt->route.last = name_of("t2");
     hunt->has_closes_at = true;
     hunt->late_ms = 9;
-    hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
+    hunt->join = (struct entrance){.code = {"K7"}, .max = 5, .fixed_names = true, .open = true};
+    hunt->lobby = hunt->keep_answers = true;
+    give_retired(1, "Statue");
+    give_choices(0, 2);
+    give_tips(0, 2);
+    treasures[0].tries = 2;
+    treasures[0].skip = true;
+    treasures[0].points = treasures[0].wrong_cost = treasures[0].tips[1].cost = 3;
+    give_answers(2, 1);
+    treasures[2].answers[0].text = "3.14";
+    treasures[2].match = MATCH_TYPOS;
+    treasures[2].tolerance = 10000;
+    treasures[2].supply = 1;
+    treasures[2].voucher = true;
+    treasures[2].after = "At the desk";
 }
 
 TEST(decoding_restores_every_key)
@@ -354,6 +409,15 @@ TEST(decoding_restores_every_key)
     assert_string_equal(copy->treasures[0].answers[1].code.text, treasures[0].answers[1].code.text);
     assert_string_equal(copy->treasures[1].display, "{}");
     assert_string_equal(copy->treasures[4].one_of, "trees");
+    assert_true(copy->lobby && copy->keep_answers && copy->join.open);
+    assert_string_equal(copy->retired[0].id.text, hunt->retired[0].id.text);
+    assert_string_equal(copy->retired[0].title, "Statue");
+    const struct treasure *quiz = &copy->treasures[0], *prize = &copy->treasures[2];
+    assert_string_equal(quiz->choices[1], "b");
+    assert_string_equal(quiz->tips[1].text, "Up");
+    assert_true(quiz->tips[1].cost == 3 && quiz->wrong_cost == 3 && quiz->tries == 2 && quiz->skip);
+    assert_true(prize->match == MATCH_TYPOS && prize->tolerance == 10000 && prize->voucher);
+    assert_string_equal(prize->after, "At the desk");
     definition_free(copy);
 }
 
@@ -416,4 +480,55 @@ TEST(a_damaged_encoding_is_rejected_or_canonical)
     }
     assert_in_range(accepted, bytes, 8 * bytes);
     free(data);
+}
+
+/* Nodes of level 11 must decode it. */
+TEST(a_hunt_without_the_keys_of_level_12_keeps_its_bytes)
+{
+    static const char expected[] =
+        "\1\0\0\200\201\20"
+        "\7harbour"
+        "\0\0"
+        "\2K7"
+        "\0\0\0\0" /* flags, names and `join` */
+        "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"
+        "\1\0" /* limits, emoji, one treasure */
+        "\40"
+        "\2t0"
+        "\0\0\0\0\0\0\0\0\0\0"
+        "\12\0\0\0"                                        /* up to its radius */
+        "\0\0\0\0\0\0\0\0\0\0\0"                           /* up to `requires` */
+        "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0" /* taps, unlock, decay */
+        "\10\1"
+        "\1\0x"
+        "\1A"; /* one answer */
+    begin(1);
+    hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
+    give_answers(0, 1);
+    treasures[0].answers[0] = (struct treasure_answer){"x", {"A"}};
+    size_t bytes;
+    uint8_t *data = definition_encoded(hunt, &bytes);
+    assert_int_equal(bytes, sizeof expected - 1);
+    assert_memory_equal(data, expected, bytes);
+    free(data);
+}
+
+/* The parser stops these earlier, but a replica must not rely on it. */
+TEST(the_lists_of_level_12_are_bounded)
+{
+    begin(1);
+    give_answers(0, 1);
+    give_choices(0, CHOICES_MAX + 1);
+    assert_fault("treasures[0].choices", "7 items; at most 6");
+    give_choices(0, CHOICES_MAX);
+    give_tips(0, TIPS_MAX + 1);
+    assert_fault("treasures[0].tips", "4 items; at most 3");
+    give_tips(0, TIPS_MAX);
+    give_retired(RETIRED_MAX + 1, "Statue");
+    assert_fault("retired", "257 items; at most 256");
+    give_retired(RETIRED_MAX, "Statue");
+    assert_valid();
+    give_choices(0, 0);
+    treasures[0].match = (enum answer_match)(MATCH_EXACT + 1);
+    assert_fault("treasures[0].match", "must be text, auto, typos or exact");
 }

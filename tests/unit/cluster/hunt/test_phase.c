@@ -119,6 +119,21 @@ TEST(an_extended_hunt_continues_where_it_was_paused_and_keeps_a_past_close)
     check_all(check_extension);
 }
 
+/* Decay counts from the `opens_at` that the start sets, so no time has been lost. */
+TEST(a_pause_in_the_lobby_moves_the_end_but_does_not_delay_decay)
+{
+    for (int lobby = 0; lobby <= 1; lobby++) {
+        struct treasure treasure = {.decay_per_ms = 1};
+        struct definition hunt = hunt_with(NONE, 20, NONE);
+        hunt.lobby = lobby;
+        hunt.treasures = &treasure;
+        hunt.treasure_count = 1;
+        definition_extend(&hunt, 5, 12, LEVEL_EXTEND_PHASE);
+        assert_int_equal(hunt.closes_at_ms, 27);
+        assert_int_equal(treasure.decay_delay_ms, lobby ? 0 : 7);
+    }
+}
+
 TEST(late_ms_grows_only_to_its_limit)
 {
     struct definition hunt = hunt_with(NONE, 20, 5);

@@ -4,9 +4,7 @@
 #include <string.h>
 
 #include "cluster/values/levels.h"
-#include "node/hunts/hunt_file.h"
-#include "node/hunts/hunt_json.h"
-#include "tests/lib/test.h"
+#include "tests/unit/node/hunts/hunt_text.h"
 
 #define SHA    "9cd2e24daa7ef44fcf22a55bcb1ff1276aa016443a26e7bd32aae1d87281406f"
 #define UPPER  "9CD2E24DAA7EF44FCF22A55BCB1FF1276AA016443A26E7BD32AAE1D87281406F"
@@ -22,61 +20,6 @@
 #define CARD     TREASURE "  code: A\n"
 #define PLACE    TREASURE "  at: {lat: 45, lon: 4}\n  radius: 30\n"
 
-/* Returns the errors, each as "LINE FIELD: message\n". */
-static const char *parse(struct definition **ret_definition, const char *text)
-{
-    static char all[1024];
-    const struct hunt_file file = {.text = text,
-                                   .size = strlen(text),
-                                   .format = text[0] == '{' ? HUNT_FILE_JSON : HUNT_FILE_YAML};
-    struct hunt_faults faults = {0};
-    const enum status status = hunt_file_read(ret_definition, &file, &faults);
-    assert_int_equal(status, faults.count > 0 ? STATUS_INVALID : STATUS_OK);
-    all[0] = '\0';
-    for (uint32_t i = 0; i < faults.listed; i++)
-        (void)snprintf(all + strlen(all), sizeof all - strlen(all), "%u %s: %s\n",
-                       (unsigned)faults.list[i].line, faults.list[i].field, faults.list[i].detail);
-    hunt_faults_fini(&faults);
-    return all;
-}
-
-static char *print(const struct definition *definition)
-{
-    json_t *json = hunt_json(definition);
-    char *text = json_dumps(json, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
-    assert_non_null(text);
-    json_decref(json);
-    return text;
-}
-
-/* Also checks that the hunt's JSON gives the same bytes again. */
-static struct definition *read_good(const char *text)
-{
-    struct definition *definition = NULL, *again = NULL;
-    size_t bytes, again_bytes;
-    assert_string_equal(parse(&definition, text), "");
-    char *json = print(definition);
-    assert_string_equal(parse(&again, json), "");
-    uint8_t *data = definition_encoded(definition, &bytes);
-    uint8_t *again_data = definition_encoded(again, &again_bytes);
-    assert_int_equal(bytes, again_bytes);
-    assert_memory_equal(data, again_data, bytes);
-    free(data);
-    free(again_data);
-    free(json);
-    definition_free(again);
-    return definition;
-}
-
-/* There must be exactly one error, which begins as expected. */
-static void assert_bad(const char *text, const char *expected)
-{
-    struct definition *definition = NULL;
-    const char *all = parse(&definition, text);
-    if (strncmp(all, expected, strlen(expected)) != 0 || strchr(all, '\n')[1] != '\0')
-        fail_msg("%.300s\ngives\n%snot\n%s", text, all, expected);
-}
-
 /* Compares the hunt's `display`, or else that of its first treasure. */
 static void assert_display(const char *text, const char *expected)
 {
@@ -85,23 +28,6 @@ static void assert_display(const char *text, const char *expected)
         definition->display != NULL ? definition->display : definition->treasures[0].display;
     assert_string_equal(display != NULL ? display : "", expected);
     definition_free(definition);
-}
-
-/* Returns `before`, `count` times `part` with each @ as a number of twelve digits, and `after`. */
-static const char *repeated(const char *before, const char *part, unsigned count, const char *after)
-{
-    static char text[HUNT_FILE_BYTES_MAX];
-    char *end = stpcpy(text, before);
-    for (unsigned i = 0; i < count; i++) {
-        for (const char *at = part; *at != '\0'; at++) {
-            if (*at == '@')
-                end += snprintf(end, 13, "%012u", i);
-            else
-                *end++ = *at;
-        }
-    }
-    memcpy(end, after, strlen(after) + 1);
-    return text;
 }
 
 TEST(every_key_is_read_and_printed)

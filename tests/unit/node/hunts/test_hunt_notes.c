@@ -1,7 +1,8 @@
-/* The dry run's warnings about hunts that players join by themselves. */
+/* The dry run's warnings. */
 #include <stdio.h>
 #include <string.h>
 
+#include "node/hunts/answer_doubts.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "tests/lib/test.h"
@@ -235,6 +236,179 @@ TEST(answers_that_are_not_read_as_they_seem_are_noted)
     assert_notes(ANSWERS("cat, kitten"), "7 treasures[0].answers[0];");
     assert_notes(ANSWERS("['cat, kitten']"), "7 treasures[0].answers[0];");
     assert_notes(ANSWERS("Room #5"), "7 treasures[0].answers[0];");
+}
+
+#define AUTO(text) ANSWERS(text) "  match: auto\n"
+#define FIRST      "7 treasures[0].answers[0];"
+
+TEST(numbers_under_auto_are_noted_only_if_ambiguous_or_with_a_unit)
+{
+    assert_notes(AUTO("[3.14, -5, '2,5', 1/2, 9:05, 1000, '0,125', '1,000,000']"), "");
+    assert_notes(AUTO("1,250"), FIRST);
+    assert_detail("is read as 1250,");
+    assert_notes(AUTO("1.250"), FIRST);
+    assert_detail("is read as 1.25,");
+    assert_notes(AUTO("5 km"), FIRST);
+    assert_detail("has a unit");
+    assert_notes(AUTO("[5 km, 5]"), "");
+    assert_notes(ANSWERS("['1,250', 5 km]") "  match: exact\n", "");
+}
+
+static void assert_matching(const char *text, const char *expected)
+{
+    struct tree *tree = NULL;
+    const struct hunt_file file = {.text = text, .size = strlen(text), .kept = &tree};
+    struct hunt_faults notes = {0};
+    struct definition *definition = NULL;
+    assert_int_equal(hunt_file_read(&definition, &file, &notes), STATUS_OK);
+    hunt_note_matching(tree, definition, &notes);
+    assert_fields(&notes, expected);
+    definition_free(definition);
+    tree_free(tree);
+}
+
+TEST(auto_is_recommended_for_digits_and_symbols)
+{
+    assert_matching(ANSWERS("50"), "5 treasures[0].match;");
+    assert_matching(ANSWERS("[do, C#]"), "5 treasures[0].match;");
+    assert_matching(ANSWERS("F♯"), "5 treasures[0].match;");
+    assert_matching(ANSWERS("A-") "- {id: b, answers: 7, points: 1}\n", "5 treasures[0].match;");
+    assert_detail("(and 1 more)");
+    assert_matching(ANSWERS("cat"), "");
+    assert_matching(AUTO("50"), "");
+    assert_matching(ANSWERS("50") "  choices: [50, 5.0]\n", "");
+}
+
+TEST(alternatives_in_one_answer_are_recognised)
+{
+    static const char *const several[] = {
+        "8, eight",        "8,eight",       "Kafka, Franz Kafka", "oak / oak tree", "oak/elm",
+        "8/eight",         "oak or elm",    "12 (twelve)",        "a; b",           "a|b",
+        "Eiche oder Ulme", "chêne ou orme", "roble o olmo"};
+    static const char *const single[] = {"",
+                                         "/",
+                                         "a",
+                                         "1,000",
+                                         "3,14",
+                                         "1/2",
+                                         "1 / 2",
+                                         "14/07/1789",
+                                         "AC/DC",
+                                         "50 km/h",
+                                         "July 14, 1789",
+                                         "f(x)",
+                                         "To be or not to be",
+                                         "Dior",
+                                         "yes,"};
+    for (size_t i = 0; i < sizeof several / sizeof several[0]; i++) {
+        if (!answer_has_alternatives(several[i]))
+            fail_msg("%s", several[i]);
+    }
+    for (size_t i = 0; i < sizeof single / sizeof single[0]; i++) {
+        if (answer_has_alternatives(single[i]))
+            fail_msg("%s", single[i]);
+    }
+}
+
+TEST(alternatives_are_noted_unless_a_part_is_accepted_or_they_are_a_choice)
+{
+    assert_notes(AUTO("['8, eight']"), FIRST);
+    assert_detail("players must type all of it");
+    assert_notes(AUTO("[oak / oak tree]"), FIRST);
+    assert_notes(AUTO("['Washington, D.C.', Washington]"), "");
+    assert_notes(ANSWERS("red or 3.5") "  choices: [red or 3.5, blue]\n", "");
+}
+
+TEST(choices_that_yaml_cuts_are_noted)
+{
+    assert_notes(ANSWERS("7") "  choices: [7, 1,250,000]\n", "8 treasures[0].choices[1];");
+    assert_notes(ANSWERS("x") "  choices:\n  - x\n  - Room #5\n", "10 treasures[0].choices[1];");
+}
+
+TEST(a_title_gives_the_answer_away_if_it_would_be_accepted)
+{
+    assert_notes(AUTO("fridge") "  title: The fridge\n", "9 treasures[0].title;");
+    assert_notes(AUTO("50") "  title: '5.0'\n", "");
+    assert_notes(ANSWERS("Oak") "  choices: [Oak, Elm]\n  title: oak\n", "9 treasures[0].title;");
+}
+
+TEST(a_question_without_answers_or_a_code_is_noted)
+{
+    assert_notes(HEAD LIST AT("a", ", question: Why"), "4 treasures[0].question;");
+    assert_notes(HEAD LIST AT("a", ", question: ' '") AT("b", ", question: ~"), "");
+    assert_notes(HEAD RATE_ALONE LIST AT("a", ", question: Why, code: K7QXM2PLRA"), "");
+    assert_notes(HEAD RATE_ALONE LIST AT("a", ", question: Why, answers: x"), "");
+}
+
+TEST(limited_tries_need_no_rate)
+{
+    assert_notes(HEAD TIMING LIST ASK("x", ", tries: 3"), "");
+    assert_notes(HEAD LIST ASK("x", ", choices: [x, y]"), "");
+    assert_notes(HEAD LIST ASK("x", ", choices: [x, y], wrong_cost: 1"), "1 rate;");
+    assert_notes(HEAD LIST ASK("x", ", tries: 3") CARD("b", "K7QXM2PLRA"), "1 rate;");
+}
+
+TEST(tips_and_texts_after_a_find_are_public_without_join)
+{
+    assert_notes(HEAD LIST AT("a", ", tips: [{text: Up}]") AT("b", ", after: Bravo"),
+                 "4 treasures[0].tips;");
+    assert_detail("(and 1 more)");
+    assert_notes(HEAD JOIN("") LIST AT("a", ", tips: [{text: Up}], after: Bravo"), "");
+    assert_notes(HEAD JOIN("") RATE_ALONE LIST
+                 "- id: a\n  points: 1\n  answers: x\n  after: No #1\n  tips:\n  - text: No #2\n",
+                 "9 treasures[0].after;11 treasures[0].tips[0].text;");
+}
+
+#define PRIZE(more) AT("p", ", supply: 1" more)
+#define FINISH      "route: {order: rotate, stations: [a, g], last: p}\n"
+#define GROUP(more) AT("b", ", one_of: g") AT("c", ", one_of: g" more)
+
+TEST(a_prize_behind_a_station_that_can_be_given_up_is_noted)
+{
+    assert_notes(HEAD LIST PRIZE(", requires: [a]") AT("a", ", skip: true"),
+                 "4 treasures[0].supply;");
+    assert_notes(HEAD LIST PRIZE(", requires: [a]") ASK("x", ", choices: [x, y]"),
+                 "4 treasures[0].supply;");
+    assert_notes(HEAD LIST PRIZE("") AT("a", "") GROUP(", skip: true") FINISH,
+                 "4 treasures[0].supply;");
+    assert_detail("skip or fail `c`");
+    assert_notes(HEAD LIST PRIZE("") AT("a", "") GROUP("") AT("d", ", skip: true") FINISH, "");
+    assert_notes(HEAD LIST PRIZE("") AT("a", ", skip: true"), "");
+}
+
+TEST(a_prize_without_a_code_is_noted_if_anyone_can_join)
+{
+    assert_notes(HEAD JOIN(", open: true") LIST PRIZE(""), "5 treasures[0].supply;");
+    assert_notes(HEAD JOIN(", open: true") RATE LIST PRIZE(", code: K7QXM2PLRA"), "");
+    assert_notes(HEAD JOIN("") LIST PRIZE(""), "");
+}
+
+TEST(a_join_code_that_was_public_is_noted)
+{
+    const char *open = HEAD JOIN(", open: true") ONE;
+    assert_change(open, HEAD JOIN("") ONE, "0 join.code;");
+    assert_change(open, HEAD "join: {code: ANOTHER1CODE, max: 500}\n" ONE, "");
+    assert_change(open, open, "");
+}
+
+#define WORTH(id, points) "- {id: " id ", code: " id ", points: " points "}\n"
+
+TEST(each_change_of_points_is_noted)
+{
+    assert_change(HEAD LIST WORTH("a", "1") WORTH("b", "100") WORTH("c", "3"),
+                  HEAD LIST WORTH("d", "9") WORTH("c", "3") WORTH("a", "2") WORTH("b", "10"),
+                  "0 treasures[2].points;0 treasures[3].points;");
+    assert_detail("changes from 100 to 10,");
+}
+
+TEST(leaving_the_lobby_without_an_opening_time_is_noted_if_points_decay)
+{
+#define DECAYING LIST AT("a", ", decay: {per_ms: 1, points: 1}")
+    const char *lobby = HEAD "lobby: true\n" DECAYING;
+    assert_change(lobby, HEAD DECAYING, "0 lobby;");
+    assert_change(lobby, HEAD HOUR DECAYING, "");
+    assert_change(lobby, lobby, "");
+    assert_change(lobby, HEAD ONE, "");
 }
 
 TEST(display_texts_that_end_at_a_comment_are_noted)

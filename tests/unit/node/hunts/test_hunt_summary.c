@@ -206,3 +206,16 @@ TEST(changed_answers_texts_and_groups_are_listed)
     assert_change(GAME("", "x", "", ""), GAME("", "[x]", ", one_of: g", ", one_of: g"),
                   "{\"added\":[],\"changed\":[\"b\",\"c\"],\"removed\":[]}");
 }
+
+#define QUIZ(choice, tip)                                                                          \
+    FLAT "- {id: a, points: 5, answers: x, choices: [x, " choice "], tips: [{" tip "}]}\n"
+
+TEST(changed_choices_and_tips_are_listed)
+{
+    static const char changed[] = "{\"added\":[],\"changed\":[\"a\"],\"removed\":[]}";
+    assert_change(QUIZ("y", "text: Up"), QUIZ("z", "text: Up"), changed);
+    assert_change(QUIZ("y", "text: Up"), QUIZ("y", "text: Down"), changed);
+    assert_change(QUIZ("y", "text: Up"), QUIZ("y", "text: Up, cost: 1"), changed);
+    assert_change(QUIZ("y", "text: Up") "lobby: true", QUIZ("y", "text: Up, cost: 0"),
+                  "{\"added\":[],\"changed\":[],\"removed\":[],\"changed_keys\":[\"lobby\"]}");
+}

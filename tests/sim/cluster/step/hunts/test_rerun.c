@@ -197,6 +197,20 @@ TEST(the_new_run_keeps_the_route_but_not_the_players_starts)
     assert_int_equal(0, definition_of(harbour())->route.start_count);
 }
 
+TEST(the_new_run_keeps_the_lobby_but_not_the_titles_of_removed_treasures)
+{
+    struct definition *definition = play_hunt(1);
+    struct retired_treasure retired = {{"gone"}, "Statue"};
+    definition->lobby = true;
+    definition->retired = &retired;
+    definition->retired_count = 1;
+    play_init_with(&play, 1, RANGES, EPOCH_MS, definition);
+    assert_int_equal(1, definition_of(harbour())->retired_count);
+    run_again();
+    assert_true(definition_of(harbour())->lobby);
+    assert_int_equal(0, definition_of(harbour())->retired_count);
+}
+
 /* The first three nodes hold the system group, and the fourth a copy. */
 TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser)
 {
