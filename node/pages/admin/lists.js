@@ -5,17 +5,20 @@ import { Silence, sleep } from "../shared/cluster.js";
 /** A node that responds with 503 has usually waited seconds for a leader already, so the delay is short. */
 const TRIES = 5;
 const RETRY_MS = 300;
+/** The number of a hunt's versions whose definitions the cluster keeps. */
+const VERSIONS_KEPT = 16;
 
 /**
- * A GET that outlasts an election or a moment of overload.
+ * Repeats idempotent requests, to outlast an election or a moment of overload.
  *
- * @param {string} path
- * @returns {Promise<any>}
+ * @template T
+ * @param {() => Promise<T>} step
+ * @returns {Promise<T>}
  */
-export async function getWithRetries(path) {
+export async function withRetries(step) {
   for (let tries = 1; ; tries++) {
     try {
-      return (await send("GET", path)).value;
+      return await step();
     } catch (error) {
       if (!(error instanceof Silence && error.busy) || tries === TRIES) throw error;
       await sleep(RETRY_MS * tries);
@@ -23,19 +26,42 @@ export async function getWithRetries(path) {
   }
 }
 
+/** @type {(path: string) => Promise<any>} */
+export const getWithRetries = async (path) => (await withRetries(() => send("GET", path))).value;
+
 /**
  * The pages of a list, one request at a time.
  *
- * @param {string} path Without a query.
+ * @param {string} path
  * @param {AbortSignal} [signal] Ends the reading, with an error, before the next request.
  * @returns {AsyncGenerator<any>}
  */
 export async function* pagesOf(path, signal) {
+  const first = `${path}${path.includes("?") ? "&" : "?"}limit=1000`;
   let cursor = "";
   do {
     signal?.throwIfAborted();
-    const page = await getWithRetries(`${path}?limit=1000${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
+    const page = await getWithRetries(`${first}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
     yield page;
     cursor = page.next_cursor ?? "";
   } while (cursor);
+}
+
+/**
+ * The retained versions of a hunt, the newest first.
+ *
+ * @param {string} id
+ * @returns {AsyncGenerator<Tree>}
+ */
+export async function* versionsOf(id) {
+  const newest = await getWithRetries(`/v1/hunts/${id}`);
+  yield newest;
+  for (let back = 1; back < Math.min(VERSIONS_KEPT, newest.version); back++) {
+    try {
+      yield await getWithRetries(`/v1/hunts/${id}?version=${newest.version - back}`);
+    } catch (error) {
+      const { code } = /** @type {Refusal} */ (error);
+      if (code !== "version_gone" && code !== "unknown_version") throw error;
+    }
+  }
 }

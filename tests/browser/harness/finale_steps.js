@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 
 import { programOf, waitUntil } from "./nodes.js";
 import { visitOrganiser } from "./steps.js";
+import { readWorkbook } from "./workbook.js";
 
 const BATCH = 500;
 const DOWNLOADS = { players: "Download ranking", finds: "Download finds", awards: "Download prize winners" };
@@ -84,6 +85,15 @@ export async function phoneAt(stage, link, route, { node, ...options } = {}) {
 
 export const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
+/** Downloads the prepared workbook. Resolves to its sheets' rows, by name. */
+export async function downloadWorkbook(page, hunt) {
+  const link = page.getByRole("link", { name: "Download workbook" });
+  const [download] = await Promise.all([page.waitForEvent("download"), link.click()]);
+  assert.equal(download.suggestedFilename(), `${hunt}.xlsx`);
+  if (process.env.CAIRN_SHOTS) await download.saveAs(join(process.env.CAIRN_SHOTS, `${hunt}.xlsx`));
+  return readWorkbook(readFileSync(await download.path()));
+}
+
 /** Downloads the prepared files, and compares them with those of `cairnctl export`. Resolves to their texts. */
 export async function assertSameExport({ cluster }, page, hunt, separator = ",") {
   const folder = mkdtempSync(join(cluster.folder, "export-"));
@@ -93,6 +103,7 @@ export async function assertSameExport({ cluster }, page, hunt, separator = ",")
     `--token-file=${join(cluster.folder, "token")}`,
     ...["export", hunt, `--out=${folder}`, `--separator=${separator}`],
   ]);
+  if ((await page.locator(".export details[open]").count()) === 0) await page.locator(".export summary").tap();
   const texts = {};
   for (const [table, name] of Object.entries(DOWNLOADS)) {
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name }).tap()]);

@@ -1,5 +1,6 @@
-/** Zip archives and Excel workbooks to import, written by another program than the pages. */
+/** Zip archives and Excel workbooks, written and read by another program than the pages. */
 import { execFileSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
 
 const MAIN = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 const LINKS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -40,4 +41,10 @@ export function xlsx(rows, others = []) {
     ["xl/sharedStrings.xml", `<sst xmlns="${MAIN}">${shared.join("")}</sst>`],
     ...others,
   ]);
+}
+
+/** The rows of each sheet of an .xlsx file, by its name. An empty cell is null, and a date is `{ date: ISO text }`. */
+export function readWorkbook(input) {
+  const reader = fileURLToPath(new URL("read_workbook.py", import.meta.url));
+  return JSON.parse(execFileSync("python3", [reader], { input, maxBuffer: 1 << 26 }));
 }

@@ -3,16 +3,16 @@
  * (node/ctl/export_command.c, csv_file.c), and a browser test compares the two.
  */
 import { finalityOf } from "./finality.js";
-import { getWithRetries, pagesOf } from "../lists.js";
+import { pagesOf, versionsOf } from "../lists.js";
+import { WORKBOOK_ROWS_MAX } from "./workbook.js";
 
 /**
  * @typedef {string | number | bigint} Cell Text is quoted; numbers are not.
  * @typedef {{ name: "players" | "finds" | "awards", head: string[], rows: Cell[][] }} Table
- * @typedef {{ tables: Table[], final: boolean }} Results
+ * @typedef {import("./workbook.js").Lists} Lists
+ * @typedef {{ tables: Table[], final: boolean, lists?: Lists }} Results Without `lists` if no workbook could hold them.
  */
 
-/** The number of a hunt's versions whose definitions the cluster keeps. */
-const VERSIONS_KEPT = 16;
 const HLC_COUNTER_BITS = 12n;
 
 const HEADS = {
@@ -47,7 +47,7 @@ const findRow = (/** @type {string} */ treasure, /** @type {any} */ one) => [
   treasure,
   one.player,
   one.name ?? "",
-  one.outcome,
+  one.how ?? one.outcome,
   one.voided ? "voided" : "",
   one.points,
   stampText(one.hlc),
@@ -72,25 +72,9 @@ const awardRow = (/** @type {string} */ treasure, /** @type {any} */ one) => [
   one.hlc,
 ];
 
-/**
- * The treasures of every retained version. The player list misses a treasure whose finders were all banned or voided.
- *
- * @param {string} path The hunt's.
- * @returns {Promise<{ id: string, title?: string }[]>}
- */
-async function readTreasures(path) {
-  const newest = await getWithRetries(path);
-  const lists = [newest.treasures];
-  for (let back = 1; back < Math.min(VERSIONS_KEPT, newest.version); back++) {
-    try {
-      lists.push((await getWithRetries(`${path}?version=${newest.version - back}`)).treasures);
-    } catch (error) {
-      const { code } = /** @type {Refusal} */ (error);
-      if (code !== "version_gone" && code !== "unknown_version") throw error;
-    }
-  }
-  return lists.flat();
-}
+/** Adds an item, unless the list is too long for a workbook already. */
+const collect = (/** @type {unknown[]} */ list, /** @type {unknown} */ item) =>
+  list.length <= WORKBOOK_ROWS_MAX && list.push(item);
 
 /**
  * Players are in rank order, and within a rank in the order of joining. Finds and awards are grouped by treasure.
@@ -104,6 +88,8 @@ export async function readResults(id, signal, progress) {
   const path = `/v1/hunts/${id}`;
   /** @type {Record<Table["name"], Cell[][]>} */
   const rows = { players: [], finds: [], awards: [] };
+  /** @type {Lists} */
+  const lists = { players: [], finds: [], wins: [], treasures: [] };
   /** @type {Set<string>} */
   const treasures = new Set();
   const isFinal = await finalityOf(id);
@@ -112,28 +98,36 @@ export async function readResults(id, signal, progress) {
     final &&= await isFinal(page);
     for (const player of page.players) {
       rows.players.push(playerRow(player));
+      collect(lists.players, player);
       for (const treasure of [...player.found, ...player.won]) treasures.add(treasure);
     }
   }
   rows.players.sort(([a], [b]) => Number(a) - Number(b));
 
-  const defined = await readTreasures(path);
-  for (const treasure of defined) treasures.add(treasure.id);
-  const hasTitles = defined.some(({ title }) => title !== undefined);
+  // The player list misses a treasure whose finders were all banned or voided.
+  for await (const version of versionsOf(id)) lists.treasures.push(...version.treasures);
+  for (const treasure of lists.treasures) treasures.add(treasure.id);
+  const hasTitles = lists.treasures.some(({ title }) => title !== undefined);
   const titleCell = (/** @type {{ title?: string }} */ { title = "" }) => (hasTitles ? [title] : []);
 
   for await (const page of pagesOf(`${path}/awards`, signal)) {
     final &&= page.behind_since_ms === undefined;
     for (const award of page.awards) {
       treasures.add(award.treasure);
-      for (const winner of award.winners) rows.awards.push([...awardRow(award.treasure, winner), ...titleCell(award)]);
+      for (const winner of award.winners) {
+        rows.awards.push([...awardRow(award.treasure, winner), ...titleCell(award)]);
+        collect(lists.wins, { ...winner, treasure: award.treasure });
+      }
     }
   }
   for (const [done, treasure] of [...treasures].sort().entries()) {
     progress(done / treasures.size);
     for await (const page of pagesOf(`${path}/treasures/${treasure}/finders`, signal)) {
       final &&= page.behind_since_ms === undefined;
-      for (const finder of page.finders) rows.finds.push([...findRow(treasure, finder), ...titleCell(page)]);
+      for (const finder of page.finders) {
+        rows.finds.push([...findRow(treasure, finder), ...titleCell(page)]);
+        collect(lists.finds, { ...finder, treasure });
+      }
     }
   }
   const tables = /** @type {const} */ (["players", "finds", "awards"]).map((name) => ({
@@ -141,7 +135,8 @@ export async function readResults(id, signal, progress) {
     head: hasTitles && name !== "players" ? [...HEADS[name], "title"] : HEADS[name],
     rows: rows[name],
   }));
-  return { tables, final };
+  const fits = tables.every((table) => table.rows.length <= WORKBOOK_ROWS_MAX);
+  return { tables, final, lists: fits ? lists : undefined };
 }
 
 /** Players choose some of the text, so text that a spreadsheet would take for a formula gets an apostrophe. */

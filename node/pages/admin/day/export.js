@@ -1,17 +1,45 @@
-/** The Export card: the hunt's results as CSV files, built in the browser. */
+/** The Export card: the hunt's results as a workbook and as CSV files, built in the browser. */
 import { html, useEffect, useMemo, useRef, useState } from "../../vendor/preact.js";
 import { csvFile, readResults } from "./csv.js";
+import { readWrongAnswers } from "./grants.js";
+import { Handovers } from "./handovers.js";
 import { Trouble } from "../parts.js";
 import { clock } from "../words.js";
+import { WORKBOOK_ROWS_MAX, sheetsOf } from "./workbook.js";
+import { xlsxFile } from "./xlsx.js";
 import { count, wordsOf } from "../../shared/words.js";
 
-/** @typedef {import("./csv.js").Results & { time: number }} Results */
+/** @typedef {{ tables: import("./csv.js").Table[], final: boolean, workbook?: Blob, time: number }} Results */
 
 /** @type {typeof import("./words/finale-en.js").default} */
 const w = wordsOf("finale");
 
 /** Spreadsheets that write a decimal comma expect semicolons between cells. */
 const usualSeparator = () => (count(0.5).includes(",") ? ";" : ",");
+
+/**
+ * @param {Pick<Day, "hunt" | "file">} day
+ * @param {AbortSignal} signal
+ * @param {(share: number) => void} progress
+ * @returns {Promise<Results>}
+ */
+async function prepareFiles({ hunt: { hunt: id }, file }, signal, progress) {
+  const time = Date.now();
+  const { tables, final, lists } = await readResults(id, signal, progress);
+  if (!lists) return { tables, final, time };
+  const handovers = new Handovers(id);
+  if (lists.wins.length > 0) await handovers.catchUp(signal);
+  const wrong = await readWrongAnswers(id, { max: WORKBOOK_ROWS_MAX, signal });
+  const workbook = xlsxFile(sheetsOf(lists, { file, wrong, handoverOf: (win) => handovers.of(win) }));
+  return { tables, final, time, workbook };
+}
+
+/** @param {{ id: string, workbook: Blob }} props */
+function Workbook({ id, workbook }) {
+  const url = useMemo(() => URL.createObjectURL(workbook), [workbook]);
+  useEffect(() => () => URL.revokeObjectURL(url), [url]);
+  return html`<a class="button main" href=${url} download=${`${id}.xlsx`}>${w.downloadWorkbook}</a>`;
+}
 
 /** @param {{ id: string, results: Results }} props */
 function Files({ id, results }) {
@@ -41,8 +69,9 @@ function Files({ id, results }) {
     <p class="quiet">${w.separatorHelp}</p>`;
 }
 
-/** @param {{ hunt: import("../../shared/hunt-model.js").Hunt }} props */
-export function Export({ hunt }) {
+/** @param {Day} day */
+export function Export(day) {
+  const id = day.hunt.hunt;
   const [state, set] = useState(/** @type {{ share?: number, results?: Results, trouble?: Error }} */ ({}));
   const { share, results, trouble } = state;
   const busy = share !== undefined;
@@ -52,9 +81,7 @@ export function Export({ hunt }) {
     if (busy) return;
     set({ share: 0 });
     try {
-      const time = Date.now();
-      const read = await readResults(hunt.hunt, reading.current.signal, (done) => set({ share: done }));
-      set({ results: { ...read, time } });
+      set({ results: await prepareFiles(day, reading.current.signal, (done) => set({ share: done })) });
     } catch (error) {
       set({ trouble: /** @type {Error} */ (error) });
     }
@@ -63,17 +90,26 @@ export function Export({ hunt }) {
     <h2 id="export-title">${w.export}</h2>
     <p>${w.exportHelp}</p>
     <p class="buttons">
-      <button class=${results ? "" : "main"} aria-disabled=${busy} onClick=${prepare}>
+      ${results?.workbook && html`<${Workbook} id=${id} workbook=${results.workbook} />`}
+      <button key="prepare" class=${results ? "" : "main"} aria-disabled=${busy} onClick=${prepare}>
         ${results ? w.prepareAgain : w.prepare}
       </button>
     </p>
     <div role="status">
       ${busy && html`<p>${w.preparing}</p>`}
       ${results?.final && html`<p class="advice">${w.filesFinal(clock(results.time))}</p>`}
+      ${results && !results.workbook && html`<p class="advice">${w.noWorkbook(WORKBOOK_ROWS_MAX)}</p>`}
       ${results?.final === false && html`<p class="caution">${w.filesNotFinal(clock(results.time))}</p>`}
     </div>
     ${busy && html`<progress value=${share} aria-label=${w.preparing}></progress>`}
     <${Trouble} trouble=${trouble} />
-    ${results && html`<${Files} id=${hunt.hunt} results=${results} />`}
+    ${
+      results &&
+      html`<details open=${!results.workbook}>
+        <summary>${w.forAudits}</summary>
+        <p>${w.forAuditsHelp}</p>
+        <${Files} id=${id} results=${results} />
+      </details>`
+    }
   </section>`;
 }

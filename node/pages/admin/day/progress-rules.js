@@ -13,6 +13,8 @@ const FINDS = ["found", "pending", "won", "lost"];
 /** The time of a stamp, which is 52 bits of microseconds and a 12-bit counter. */
 const timeOf = (/** @type {string} */ hlc) => Number(BigInt(hlc) >> 12n) / 1000;
 
+export const hasPrizes = (/** @type {Tree} */ file) => file.treasures.some((/** @type {Tree} */ one) => one.supply);
+
 /**
  * Counts stations, of which a `one_of` group is one. A treasure that has been removed does not count.
  *
@@ -39,14 +41,16 @@ function searchingIn(file) {
 }
 
 /**
+ * A removed team, which is banned and erased, has no row.
  * Teams are often created days before the hunt, so a first search begins no earlier than the earliest known find.
  *
  * @param {Tree} file
- * @param {Person[]} people
+ * @param {Person[]} listed
  * @param {import("../../shared/event-feed.js").HuntEvent[]} events Newest first.
  * @returns {Row[]}
  */
-export function rowsOf(file, people, events) {
+export function rowsOf(file, listed, events) {
+  const people = listed.filter((one) => !(one.banned && one.erased));
   const finds = events.filter((one) => FINDS.includes(one.type));
   const recent = new Map([...finds].reverse().map((one) => [one.player, one.time_ms]));
   const times = people.map((one) => Math.max(one.hlc ? timeOf(one.hlc) : 0, recent.get(one.player) ?? 0) || undefined);

@@ -1,0 +1,106 @@
+/** The requests that rescue a game: reading wrong answers, accepting one, and granting stations. All are idempotent. */
+import { correct } from "../api.js";
+import { amend } from "./ending.js";
+import { pagesOf, withRetries } from "../lists.js";
+import { ANSWERS_MAX, obstacleTo } from "./rescue-rules.js";
+import { rescueWords as w } from "./rescue-words.js";
+
+/** @typedef {import("./rescue-rules.js").WrongAnswer} WrongAnswer */
+
+/** The most wrong answers that a section reads at each leaderboard. */
+export const WRONG_ANSWERS_MAX = 5000;
+/** Grants in progress at a time. */
+const LANES = 4;
+
+/**
+ * The earliest wrong answers. Resolves to undefined if the cluster's level is too low for them, and so for grants.
+ *
+ * @param {string} hunt
+ * @param {{ player?: string, max?: number, signal?: AbortSignal }} options
+ * @returns {Promise<{ list: WrongAnswer[], complete: boolean } | undefined>}
+ */
+export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, signal } = {}) {
+  /** @type {WrongAnswer[]} */
+  const list = [];
+  try {
+    for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${player ? `?player=${player}` : ""}`, signal)) {
+      list.push(...page.wrong_answers);
+      if (list.length > max) return { list: list.slice(0, max), complete: false };
+    }
+  } catch (error) {
+    const { code } = /** @type {Refusal} */ (error);
+    if (code === "not_supported" || code === "unknown_path") return undefined;
+    throw error;
+  }
+  return { list, complete: true };
+}
+
+/**
+ * Counts a station as found, or skips it. A find replaces a skip or a failure, which is voided first.
+ *
+ * @param {string} hunt
+ * @param {string} player
+ * @param {string} station
+ * @param {{ skip?: true, reason?: unknown }} body
+ * @returns {Promise<{ points: number, how?: string }>} The receipt, which may be an earlier one.
+ */
+export function grant(hunt, player, station, body) {
+  const path = `/v1/hunts/${hunt}/players/${player}`;
+  const put = async () => (await correct("PUT", `${path}/finds/${station}`, body)).value;
+  return withRetries(() =>
+    put().catch(async (/** @type {Refusal} */ refusal) => {
+      if (refusal.code !== "conflict" || refusal.told?.seq === undefined) throw refusal;
+      await correct("PUT", `${path}/actions/${refusal.told.seq}/void`, { reason: body.reason });
+      return put();
+    }),
+  );
+}
+
+/**
+ * Grants a station to each player, except those who have been erased or now have another member of its group. The
+ * reason never quotes their answer, because corrections outlive an erasure.
+ *
+ * @param {string} hunt
+ * @param {string[]} players
+ * @param {string} station
+ * @param {(player: string) => void} settled Called for each player who needs no further request.
+ * @returns {Promise<number>} How many have the station now.
+ */
+export async function grantAll(hunt, players, station, settled) {
+  const waiting = [...players];
+  let granted = 0;
+  const work = async () => {
+    for (let player; (player = waiting.shift());) {
+      try {
+        await grant(hunt, player, station, { reason: w.acceptedReason });
+        granted++;
+      } catch (error) {
+        const { code } = /** @type {Refusal} */ (error);
+        if (code !== "unknown_player" && code !== "not_assigned") {
+          waiting.length = 0;
+          throw error;
+        }
+      }
+      settled(player);
+    }
+  };
+  await Promise.all(Array.from({ length: LANES }, work));
+  return granted;
+}
+
+/**
+ * Publishes the hunt with one more answer at a station. Another organiser may have changed the station meanwhile.
+ *
+ * @param {string} hunt
+ * @param {string} id The station's.
+ * @param {import("./rescue-rules.js").Group} group
+ */
+export const addAnswer = (hunt, id, group) =>
+  amend(hunt, ({ treasures }) => {
+    const station = treasures.find((/** @type {Tree} */ one) => one.id === id) ?? {};
+    const obstacle = obstacleTo(station, group);
+    if (obstacle === "accepted") return {};
+    if (obstacle) throw new Error(w.obstacles[obstacle](ANSWERS_MAX));
+    const changed = { ...station, answers: [...station.answers, group.answer] };
+    return { treasures: treasures.map((/** @type {Tree} */ one) => (one === station ? changed : one)) };
+  });

@@ -1,0 +1,98 @@
+/** A station's wrong answers and finds, and what accepting one of those answers changes. No I/O. */
+
+/**
+ * @typedef {{ player: string, name?: string, treasure: string, answer: string, cut?: boolean, time_ms: number }} WrongAnswer
+ * @typedef {{ player: string, outcome: string, how?: string, voided?: true }} Finder
+ *
+ * @typedef {object} Group Those who gave one wrong answer at one station.
+ * @property {string} key
+ * @property {string} answer As the first of them typed it, or the whole choice.
+ * @property {boolean} cut The log has only the beginning of `answer`.
+ * @property {{ player: string, name?: string }[]} players
+ *
+ * @typedef {"accepted" | "noQuestion" | "noChoice" | "cut" | "full"} Obstacle
+ */
+
+/** The most answers that a station can have. */
+export const ANSWERS_MAX = 8;
+
+/** Every comparison of typed answers ignores these differences. Choices are compared as they are. */
+const keyOf = (/** @type {Tree} */ station, /** @type {string} */ text) =>
+  station.choices ? text : text.normalize().toLowerCase().replace(/\s+/g, " ").trim();
+
+/**
+ * The log has a choice without control characters and outer spaces, and only the beginning of a long one.
+ *
+ * @param {Tree} station
+ * @param {WrongAnswer} wrong
+ * @returns {string | undefined}
+ */
+const choiceOf = (station, { answer, cut }) =>
+  station.choices?.find((/** @type {string} */ choice) => {
+    const logged = choice.replace(/\p{Cc}/gu, " ").replace(/^ +| +$/g, "");
+    return cut ? logged.startsWith(answer) : logged === answer;
+  });
+
+/**
+ * A station's wrong answers, the commonest first.
+ *
+ * @param {Tree} station
+ * @param {WrongAnswer[]} wrongAnswers Of all stations.
+ * @returns {Group[]}
+ */
+export function groupsOf(station, wrongAnswers) {
+  /** @type {Map<string, Omit<Group, "players"> & { players: Map<string, Group["players"][0]> }>} */
+  const groups = new Map();
+  for (const wrong of wrongAnswers.filter((one) => one.treasure === station.id)) {
+    const choice = choiceOf(station, wrong);
+    const answer = choice ?? wrong.answer;
+    const cut = choice === undefined && wrong.cut === true;
+    const key = `${cut} ${keyOf(station, answer)}`;
+    const group = groups.get(key) ?? { key, answer, cut, players: new Map() };
+    group.players.set(wrong.player, { player: wrong.player, name: wrong.name });
+    groups.set(key, group);
+  }
+  return [...groups.values()]
+    .map((group) => ({ ...group, players: [...group.players.values()] }))
+    .sort((a, b) => b.players.length - a.players.length);
+}
+
+/**
+ * Why the answer cannot be added to the station's; undefined if it can.
+ *
+ * @param {Tree} station
+ * @param {Pick<Group, "answer" | "cut">} group
+ * @returns {Obstacle | undefined}
+ */
+export function obstacleTo(station, { answer, cut }) {
+  /** @type {string[] | undefined} */
+  const answers = station.answers;
+  if (!answers) return "noQuestion";
+  if (station.choices && !station.choices.includes(answer)) return "noChoice";
+  if (cut) return "cut";
+  if (answers.some((one) => keyOf(station, one) === keyOf(station, answer))) return "accepted";
+  return answers.length >= ANSWERS_MAX ? "full" : undefined;
+}
+
+/** Whether a station that is held in this way earned nothing, so that a grant can replace it. */
+export const isGivenUp = (/** @type {string | undefined} */ how) => how === "skipped" || how === "failed";
+
+/**
+ * The players who hold a station, by how they got it. `found` includes grants and wins.
+ *
+ * @param {Finder[]} finders
+ */
+export function holdersOf(finders) {
+  const held = finders.filter(({ outcome, voided }) => !voided && (outcome === "found" || outcome === "won"));
+  const having = (/** @type {(how?: string) => boolean} */ wanted) =>
+    new Set(held.filter(({ how }) => wanted(how)).map(({ player }) => player));
+  return {
+    found: having((how) => !isGivenUp(how)),
+    skipped: having((how) => how === "skipped"),
+    failed: having((how) => how === "failed"),
+  };
+}
+
+/** A prize goes only to a claim, and a back end claims for its own players. */
+export const canGrant = (/** @type {Tree} */ file, /** @type {Tree} */ station) =>
+  file.join !== undefined && !station.supply && file.treasures.includes(station);

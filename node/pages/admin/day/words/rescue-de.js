@@ -1,0 +1,75 @@
+/** The texts for helping teams, removing one, and starting a hunt, in German. */
+import { count, counted } from "../../../shared/words.js";
+
+/** @type {typeof import("./rescue-en.js").default} */
+export default {
+  by: { team: "Nach Team", player: "Nach Spieler", station: "Nach Station" },
+  stations: "Stationen",
+  retired: "entfernt",
+  held: {
+    found: (number) => `${number}× gefunden`,
+    skipped: (number) => `${number}× übersprungen`,
+    failed: (number) => `${number}× nicht gelöst`,
+  },
+  givenUp: (stations) => `(${count(stations)} übersprungen oder nicht gelöst)`,
+  wrongAnswers: "Falsche Antworten",
+  andMore: (others) => `und ${count(others)} weitere`,
+  moreAnswers: (left) => `Mehr Antworten anzeigen (noch ${count(left)})`,
+  firstAnswers: (max) => `Nur die ersten ${count(max)} falschen Antworten werden aufgeführt.`,
+  notKept:
+    "Diese Suche speichert keine falschen Antworten. Tut sie es, erfahren die Spieler, dass du sie sehen kannst.",
+  keep: "Falsche Antworten speichern",
+  isKeeping: "Falsche Antworten werden ab jetzt aufgeführt.",
+
+  accept: "Antwort gelten lassen",
+  accepted: "gilt",
+  willGrant: (players) =>
+    `Wer so geantwortet und keine Punkte bekommen hat (${count(players)}), erhält die Station als gefunden, auch nach dem Überspringen.`,
+  alsoAdd: "Auch für alle anderen gelten lassen",
+  addHelp: "Sie kommt zu den Antworten der Station hinzu. Dafür wird die Suche neu veröffentlicht.",
+  prizeHelp: "Einen Preis bekommt nur, wer ihn beansprucht. Die Antwort muss also noch einmal gesendet werden.",
+  answerAgain: "Wer so geantwortet hat, muss die Antwort noch einmal senden.",
+  obstacles: {
+    full: (max) =>
+      `Die Station hat schon ${count(max)} Antworten, also passt diese nicht dazu. Entferne eine im Editor.`,
+    cut: () => "Diese Antwort ist zu lang, um ganz gespeichert zu werden. Trage sie im Editor ein.",
+    noChoice: () => "Diese Antwort steht nicht mehr zur Auswahl und lässt sich nicht hinzufügen.",
+    noQuestion: () => "Diese Station stellt keine Frage mehr, also lässt sich keine Antwort hinzufügen.",
+  },
+  acceptedReason: "Antwort gelten gelassen",
+  isAccepted: "Die Antwort gilt in wenigen Sekunden für alle.",
+  areGranted: (players) => `${count(players)}× als gefunden gewertet.`,
+
+  tried: "Falsche Antworten:",
+  count: "Als gefunden werten",
+  countHelp:
+    "Es gibt die Punkte der Station, abzüglich der Tipps, und es geht weiter. Du kannst den Fund später annullieren.",
+  isCounted: (station, points) => `${station} gilt als gefunden: ${counted(points, "Punkt", "Punkte")}.`,
+  skip: { team: "Für dieses Team überspringen", player: "Für diese Person überspringen" },
+  skipHelp:
+    "Es geht ohne Punkte für die Station weiter. Du kannst das später annullieren oder sie als gefunden werten.",
+  isSkipped: (station) => `${station} ist übersprungen.`,
+  otherStations: (stations) => `Verborgene oder spätere Stationen (${count(stations)})`,
+
+  remove: { team: "Team entfernen", player: "Spieler entfernen" },
+  removeHelp:
+    "Der Eintrag verschwindet aus Rangliste, Stand und Arbeitsmappe. Der Name wird gelöscht, und die Karte gilt nicht mehr.",
+  keepsPrizes: "Gewonnene Preise bleiben vergeben. Annulliere sie zuerst, wenn andere sie gewinnen sollen.",
+  removedReason: "entfernt",
+  isRemoved: { team: "Team entfernt.", player: "Spieler entfernt." },
+
+  lobby: "wartet",
+  startsAt: (time) => `Start ${time}`,
+  startsIn: (time) => `Start in ${time}`,
+  start: "Jetzt starten",
+  startTitle: "Die Suche jetzt starten?",
+  startHelp: "Nach einem kurzen Countdown beginnt die Suche auf allen Handys zugleich.",
+  wasPlanned: (time) => `Geplant war ein späterer Start (${time}).`,
+  moveAll: "Ende, Einfrieren und die Zeiten der Stationen ebenso weit vorziehen",
+  endStays: (time) => `Ende: ${time}, wie bisher.`,
+  endMoves: (time) => `Ende: etwa ${time}.`,
+  isStarting: "Der Countdown läuft.",
+  waitAgain: "Die neuen Spieler warten, bis ich „Jetzt starten“ drücke",
+  isWaiting: "Die Suche ist bereit für neue Spieler und wartet auf „Jetzt starten“.",
+  noLobby: "Die Ergebnisse sind gelöscht, aber das Warten ließ sich nicht einstellen. Lege den Start im Editor fest.",
+};

@@ -1,0 +1,72 @@
+/** The texts for helping teams, removing one, and starting a hunt, in English. */
+import { count, counted } from "../../../shared/words.js";
+
+export default {
+  by: { team: "By team", player: "By player", station: "By station" },
+  stations: "Stations",
+  retired: "removed",
+  held: {
+    found: (/** @type {string} */ number) => `${number} found`,
+    skipped: (/** @type {string} */ number) => `${number} skipped`,
+    failed: (/** @type {string} */ number) => `${number} out of tries`,
+  },
+  givenUp: (/** @type {number} */ stations) => `(${count(stations)} skipped or failed)`,
+  wrongAnswers: "Wrong answers",
+  andMore: (/** @type {number} */ others) => `and ${count(others)} more`,
+  moreAnswers: (/** @type {number} */ left) => `Show more answers (${count(left)} left)`,
+  firstAnswers: (/** @type {number} */ max) => `Only the first ${count(max)} wrong answers are listed.`,
+  notKept: "This hunt does not keep wrong answers. If it does, players are told that you can see them.",
+  keep: "Keep wrong answers",
+  isKeeping: "Wrong answers will be listed from now on.",
+
+  accept: "Accept this answer",
+  accepted: "accepted",
+  willGrant: (/** @type {number} */ players) =>
+    `Those who gave this answer and lack the station's points (${count(players)}) get them now, even after a skip.`,
+  alsoAdd: "Also accept it from everyone else",
+  addHelp: "It is added to the station's answers, which publishes the hunt again.",
+  prizeHelp: "A prize goes only to those who claim it, so they have to send this answer again.",
+  answerAgain: "Those who gave it have to send it again.",
+  obstacles: {
+    full: (/** @type {number} */ max) =>
+      `The station has ${count(max)} answers already, so this one cannot be added. Remove one in the editor.`,
+    cut: () => "This answer is too long to be stored in full, so it cannot be added. Type it in the editor.",
+    noChoice: () => "This is no longer one of the choices, so it cannot be added.",
+    noQuestion: () => "This station no longer asks a question, so no answer can be added.",
+  },
+  acceptedReason: "answer accepted",
+  isAccepted: "Answer accepted. It takes effect in a moment.",
+  areGranted: (/** @type {number} */ players) => `${counted(players, "find", "finds")} counted.`,
+
+  tried: "Wrong answers:",
+  count: "Count as found",
+  countHelp: "They get the station's points, less any tips, and move on. You can void this find later.",
+  isCounted: (/** @type {string} */ station, /** @type {number} */ points) =>
+    `${station} counts as found: ${counted(points, "point", "points")}.`,
+  skip: { team: "Skip for this team", player: "Skip for this player" },
+  skipHelp: "They get no points for the station, and move on. You can void this, or count it as found, later.",
+  isSkipped: (/** @type {string} */ station) => `${station} is skipped.`,
+  otherStations: (/** @type {number} */ stations) => `Hidden or later stations (${count(stations)})`,
+
+  remove: { team: "Remove team", player: "Remove player" },
+  removeHelp:
+    "They leave the leaderboard, Progress and the workbook. Their name is erased, and their card stops working.",
+  keepsPrizes: "Their prizes stay taken. To offer them again, void those wins first.",
+  removedReason: "removed",
+  isRemoved: { team: "Team removed.", player: "Player removed." },
+
+  lobby: "in the lobby",
+  startsAt: (/** @type {string} */ time) => `starts ${time}`,
+  startsIn: (/** @type {string} */ time) => `starts in ${time}`,
+  start: "Start now",
+  startTitle: "Start the hunt now?",
+  startHelp: "After a short countdown, the hunt opens on all phones at the same moment.",
+  wasPlanned: (/** @type {string} */ time) => `It was set to start later (${time}).`,
+  moveAll: "Move the end, the freeze and the stations' times by as much",
+  endStays: (/** @type {string} */ time) => `End: ${time}, as before.`,
+  endMoves: (/** @type {string} */ time) => `End: about ${time}.`,
+  isStarting: "The countdown has begun.",
+  waitAgain: "Let the new players wait in a lobby until I press Start now",
+  isWaiting: "The hunt is ready for new players, and waits for Start now.",
+  noLobby: "The results are deleted, but the lobby could not be set. Set the start in the editor.",
+};

@@ -1,0 +1,74 @@
+/** The texts for helping teams, removing one, and starting a hunt, in Spanish. */
+import { count, counted } from "../../../shared/words.js";
+
+/** @type {typeof import("./rescue-en.js").default} */
+export default {
+  by: { team: "Por equipo", player: "Por participante", station: "Por estación" },
+  stations: "Estaciones",
+  retired: "eliminada",
+  held: {
+    found: (number) => `encontrada: ${number}`,
+    skipped: (number) => `saltada: ${number}`,
+    failed: (number) => `fallada: ${number}`,
+  },
+  givenUp: (stations) => `(${counted(stations, "saltada o fallada", "saltadas o falladas")})`,
+  wrongAnswers: "Respuestas incorrectas",
+  andMore: (others) => `y ${count(others)} más`,
+  moreAnswers: (left) => `Mostrar más respuestas (${count(left)})`,
+  firstAnswers: (max) => `Solo se muestran las primeras ${count(max)} respuestas incorrectas.`,
+  notKept:
+    "Esta búsqueda no guarda las respuestas incorrectas. Si lo hace, se avisa a quienes juegan de que puedes verlas.",
+  keep: "Guardar las respuestas incorrectas",
+  isKeeping: "A partir de ahora se mostrarán las respuestas incorrectas.",
+
+  accept: "Aceptar esta respuesta",
+  accepted: "aceptada",
+  willGrant: (players) =>
+    `La estación se da por encontrada a quienes respondieron así sin ganar puntos (${count(players)}), aunque la hayan saltado.`,
+  alsoAdd: "Aceptarla también de los demás",
+  addHelp: "Se añade a las respuestas de la estación, y la búsqueda se publica de nuevo.",
+  prizeHelp: "Un premio es solo para quien lo reclama, así que deben enviar esta respuesta otra vez.",
+  answerAgain: "Quienes la dieron deben enviarla otra vez.",
+  obstacles: {
+    full: (max) =>
+      `La estación ya tiene ${count(max)} respuestas, así que no se puede añadir esta. Quita una en el editor.`,
+    cut: () => "Esta respuesta es demasiado larga para guardarse entera. Escríbela en el editor.",
+    noChoice: () => "Ya no es una de las opciones, así que no se puede añadir.",
+    noQuestion: () => "Esta estación ya no hace una pregunta, así que no se puede añadir ninguna respuesta.",
+  },
+  acceptedReason: "respuesta aceptada",
+  isAccepted: "Respuesta aceptada. Contará dentro de unos segundos.",
+  areGranted: (players) => `Dada por encontrada ${counted(players, "vez", "veces")}.`,
+
+  tried: "Respuestas incorrectas:",
+  count: "Dar por encontrada",
+  countHelp:
+    "Se conceden los puntos de la estación, menos las pistas, y el juego sigue. Puedes anular el hallazgo más tarde.",
+  isCounted: (station, points) => `«${station}» se da por encontrada: ${counted(points, "punto", "puntos")}.`,
+  skip: { team: "Saltar para este equipo", player: "Saltar para esta persona" },
+  skipHelp: "El juego sigue, sin puntos por esta estación. Más tarde puedes anularlo, o darla por encontrada.",
+  isSkipped: (station) => `Se ha saltado «${station}».`,
+  otherStations: (stations) => `Estaciones ocultas o posteriores (${count(stations)})`,
+
+  remove: { team: "Quitar equipo", player: "Quitar participante" },
+  removeHelp:
+    "Desaparece de la clasificación, del progreso y del libro de Excel. Su nombre se borra y su tarjeta deja de funcionar.",
+  keepsPrizes: "Sus premios siguen asignados. Para volver a ofrecerlos, anúlalos antes.",
+  removedReason: "baja",
+  isRemoved: { team: "Se ha quitado el equipo.", player: "Se ha quitado a esta persona." },
+
+  lobby: "en espera",
+  startsAt: (time) => `inicio: ${time}`,
+  startsIn: (time) => `empieza en ${time}`,
+  start: "Empezar ya",
+  startTitle: "¿Empezar la búsqueda ahora?",
+  startHelp: "Tras una breve cuenta atrás, la búsqueda se abre a la vez en todos los móviles.",
+  wasPlanned: (time) => `Estaba previsto empezar más tarde (${time}).`,
+  moveAll: "Adelantar igual el final, la congelación y los horarios de las estaciones",
+  endStays: (time) => `Final: ${time}, como antes.`,
+  endMoves: (time) => `Final: ${time}, aproximadamente.`,
+  isStarting: "Ha empezado la cuenta atrás.",
+  waitAgain: "Que el nuevo grupo espere hasta que yo pulse Empezar ya",
+  isWaiting: "La búsqueda está lista para un nuevo grupo, y espera a que pulses Empezar ya.",
+  noLobby: "Los resultados se han borrado, pero no se ha podido activar la espera. Fija el inicio en el editor.",
+};

@@ -1,0 +1,75 @@
+/** The texts for helping teams, removing one, and starting a hunt, in French. */
+import { count, counted } from "../../../shared/words.js";
+
+/** @type {typeof import("./rescue-en.js").default} */
+export default {
+  by: { team: "Par équipe", player: "Par joueur", station: "Par étape" },
+  stations: "Étapes",
+  retired: "retirée",
+  held: {
+    found: (number) => `trouvée ${number}\u00a0fois`,
+    skipped: (number) => `passée ${number}\u00a0fois`,
+    failed: (number) => `manquée ${number}\u00a0fois`,
+  },
+  givenUp: (stations) => `(dont ${counted(stations, "passée ou manquée", "passées ou manquées")})`,
+  wrongAnswers: "Mauvaises réponses",
+  andMore: (others) => `et ${counted(others, "autre", "autres")}`,
+  moreAnswers: (left) => `Afficher d’autres réponses (encore ${count(left)})`,
+  firstAnswers: (max) => `Seules les ${count(max)} premières mauvaises réponses sont affichées.`,
+  notKept:
+    "Cette chasse ne conserve pas les mauvaises réponses. Si elle le fait, les joueurs sont avertis que vous pouvez les voir.",
+  keep: "Conserver les mauvaises réponses",
+  isKeeping: "Les mauvaises réponses seront désormais affichées.",
+
+  accept: "Accepter cette réponse",
+  accepted: "acceptée",
+  willGrant: (players) =>
+    `L’étape est validée pour ceux qui ont donné cette réponse sans marquer de points (${count(players)}), même s’ils l’ont passée.`,
+  alsoAdd: "L’accepter aussi de tous les autres",
+  addHelp: "Elle s’ajoute aux réponses de l’étape, ce qui publie de nouveau la chasse.",
+  prizeHelp: "Un lot ne va qu’à ceux qui le réclament\u00a0: ils doivent donc renvoyer cette réponse.",
+  answerAgain: "Ceux qui l’ont donnée doivent la renvoyer.",
+  obstacles: {
+    full: (max) =>
+      `L’étape a déjà ${count(max)} réponses\u00a0: celle-ci ne peut pas être ajoutée. Retirez-en une dans l’éditeur.`,
+    cut: () => "Cette réponse est trop longue pour être conservée en entier. Saisissez-la dans l’éditeur.",
+    noChoice: () => "Ce n’est plus l’un des choix\u00a0: il ne peut pas être ajouté.",
+    noQuestion: () => "Cette étape ne pose plus de question\u00a0: aucune réponse ne peut être ajoutée.",
+  },
+  acceptedReason: "réponse acceptée",
+  isAccepted: "Réponse acceptée. Elle comptera dans quelques secondes.",
+  areGranted: (players) => `Étape validée ${count(players)}\u00a0fois.`,
+
+  tried: "Mauvaises réponses\u00a0:",
+  count: "Valider l’étape",
+  countHelp:
+    "Les points de l’étape sont accordés, moins les indices, et le jeu continue. Vous pourrez l’invalider plus tard.",
+  isCounted: (station, points) =>
+    `Étape «\u00a0${station}\u00a0» validée\u00a0: ${counted(points, "point", "points")}.`,
+  skip: { team: "Passer pour cette équipe", player: "Passer pour ce joueur" },
+  skipHelp: "Le jeu continue, sans points pour cette étape. Vous pourrez revenir dessus, ou la valider, plus tard.",
+  isSkipped: (station) => `Étape «\u00a0${station}\u00a0» passée.`,
+  otherStations: (stations) => `Étapes cachées ou à venir (${count(stations)})`,
+
+  remove: { team: "Retirer l’équipe", player: "Retirer le joueur" },
+  removeHelp:
+    "Son nom est effacé, et sa carte ne fonctionne plus. Le classement, le suivi et le classeur ne l’affichent plus.",
+  keepsPrizes: "Ses lots restent attribués. Pour les remettre en jeu, invalidez d’abord ces gains.",
+  removedReason: "retrait",
+  isRemoved: { team: "Équipe retirée.", player: "Joueur retiré." },
+
+  lobby: "en attente",
+  startsAt: (time) => `début\u00a0: ${time}`,
+  startsIn: (time) => `début dans ${time}`,
+  start: "Démarrer",
+  startTitle: "Démarrer la chasse maintenant\u202f?",
+  startHelp: "Après un court compte à rebours, la chasse s’ouvre au même instant sur tous les téléphones.",
+  wasPlanned: (time) => `Elle devait commencer plus tard (${time}).`,
+  moveAll: "Avancer d’autant la fin, le gel du classement et les horaires des étapes",
+  endStays: (time) => `Fin\u00a0: ${time}, comme prévu.`,
+  endMoves: (time) => `Fin\u00a0: ${time} environ.`,
+  isStarting: "Le compte à rebours a commencé.",
+  waitAgain: "Faire attendre les nouveaux joueurs jusqu’à ce que j’appuie sur Démarrer",
+  isWaiting: "La chasse est prête pour de nouveaux joueurs, et attend que vous appuyiez sur Démarrer.",
+  noLobby: "Les résultats sont supprimés, mais l’attente n’a pas pu être activée. Réglez le début dans l’éditeur.",
+};

@@ -1,0 +1,160 @@
+/** A hunt's results as sheets for people: names and titles instead of ids, and local times. No I/O. */
+import { hasPrizes } from "./progress-rules.js";
+import { isGivenUp } from "./rescue-rules.js";
+import { w as admin } from "../words.js";
+import { namesOf, stationTitle } from "../../shared/names.js";
+import { wordsOf } from "../../shared/words.js";
+
+/**
+ * @typedef {import("./xlsx.js").Sheet} Sheet
+ * @typedef {{ player: string, name?: string, treasure: string, hlc: string, voided?: true }} Claim
+ * @typedef {Claim & { outcome: string, how?: string, points: number }} Find
+ * @typedef {Claim & { place: number, banned?: true }} Win
+ *
+ * @typedef {object} Lists What the API lists.
+ * @property {(import("./roster.js").Person & { rank: number })[]} players
+ * @property {Find[]} finds
+ * @property {Win[]} wins
+ * @property {{ id: string, title?: string }[]} treasures Of all retained versions, the newest first.
+ *
+ * @typedef {object} Extras
+ * @property {Tree} file
+ * @property {(win: Win) => import("./handovers.js").Handover | undefined} handoverOf
+ * @property {{ list: import("./rescue-rules.js").WrongAnswer[], complete: boolean }} [wrong]
+ *
+ * @typedef {{ who: string, player: (id: string) => string, station: (id: string) => string }} Labels
+ */
+
+/** @type {typeof import("./words/finale-en.js").default} */
+const w = wordsOf("finale");
+
+/** The most finds, and the most players, of a workbook. A phone builds it in memory. */
+export const WORKBOOK_ROWS_MAX = 100_000;
+
+const dateOf = (/** @type {string} */ hlc) => new Date(Number(BigInt(hlc) >> 12n) / 1000);
+
+const inZone = (/** @type {string} */ heading) => `${heading} (${Intl.DateTimeFormat().resolvedOptions().timeZone})`;
+
+const counts = (/** @type {Find} */ { outcome, voided }) => !voided && (outcome === "found" || outcome === "won");
+
+/** @param {{ player: string, name?: string, erased?: true }} person */
+const withName = ({ player, erased, name = erased ? admin.erasedPlayer : admin.noName }) => ({ player, name });
+
+/** @type {(lists: Lists, labels: Labels) => Sheet} */
+function rankingSheet({ players, finds }, { who, player }) {
+  const found = new Map(players.map((one) => [one.player, 0]));
+  for (const one of finds)
+    if (counts(one) && !isGivenUp(one.how)) found.set(one.player, 1 + (found.get(one.player) ?? 0));
+  return {
+    name: w.sheets.ranking,
+    head: [who, admin.rank, w.columns.points, w.columns.found, w.columns.wrong, inZone(w.columns.joined)],
+    rows: players.map((one) => [
+      player(one.player),
+      Number(one.score) > 0 ? one.rank : undefined,
+      Number(one.score),
+      found.get(one.player),
+      (one.misses ?? 0) + (one.wrong_codes ?? 0),
+      one.joined_ms ? new Date(one.joined_ms) : undefined,
+    ]),
+  };
+}
+
+/**
+ * A removed station has a column if someone holds it. Adjustments make up the difference to the total.
+ * @type {(lists: Lists, labels: Labels, file: Tree) => Sheet}
+ */
+function stationsSheet({ players, finds }, { who, player, station }, file) {
+  const held = finds.filter(counts);
+  /** @type {string[]} */
+  const ids = [
+    ...new Set([...file.treasures.map((/** @type {Tree} */ one) => one.id), ...held.map((one) => one.treasure)]),
+  ];
+  const columns = new Map(ids.map((id, at) => [id, 2 + at]));
+  /** @type {Map<string, import("./xlsx.js").Cell[]>} */
+  const rows = new Map(players.map((one) => [one.player, [player(one.player), Number(one.score)]]));
+  for (const { player: id, treasure, how = "", points } of held) {
+    const row = rows.get(id) ?? [];
+    row[columns.get(treasure) ?? 0] = isGivenUp(how) ? w.outcomes[how] : points;
+  }
+  return { name: w.sheets.stations, head: [who, w.columns.total, ...ids.map(station)], rows: [...rows.values()] };
+}
+
+/** @type {(lists: Lists, labels: Labels) => Sheet} */
+function findsSheet({ finds }, { who, player, station }) {
+  const stamped = finds.map((find) => ({ find, stamp: BigInt(find.hlc) })).sort((a, b) => Number(a.stamp - b.stamp));
+  return {
+    name: w.sheets.finds,
+    head: [who, w.columns.station, w.columns.outcome, w.columns.points, inZone(w.columns.time)],
+    rows: stamped.map(({ find }) => [
+      player(find.player),
+      station(find.treasure),
+      find.voided ? w.voided : w.outcomes[find.how ?? find.outcome],
+      counts(find) ? find.points : 0,
+      dateOf(find.hlc),
+    ]),
+  };
+}
+
+/** @type {(lists: Lists, labels: Labels, handoverOf: Extras["handoverOf"]) => Sheet} */
+function winnersSheet({ wins }, { who, player, station }, handoverOf) {
+  const { prize, place, time, handed, by, note } = w.columns;
+  return {
+    name: w.sheets.winners,
+    head: [who, prize, place, inZone(time), inZone(handed), by, note],
+    rows: wins.map((win) => {
+      const handover = handoverOf(win);
+      const notes = [win.voided && w.voided, win.banned && admin.banned].filter(Boolean).join(", ");
+      const names = [player(win.player), station(win.treasure)];
+      return [...names, win.place, dateOf(win.hlc), handover && new Date(handover.time_ms), handover?.by, notes];
+    }),
+  };
+}
+
+/** @type {(wrong: NonNullable<Extras["wrong"]>, labels: Labels) => Sheet} */
+function wrongAnswersSheet({ list, complete }, { who, player, station }) {
+  const rows = [...list]
+    .sort((a, b) => a.time_ms - b.time_ms)
+    .map((one) => [
+      player(one.player),
+      station(one.treasure),
+      one.answer + (one.cut ? "…" : ""),
+      new Date(one.time_ms),
+    ]);
+  return {
+    name: w.sheets.wrongAnswers,
+    head: [who, w.columns.station, w.columns.answer, inZone(w.columns.time)],
+    rows: complete ? rows : [...rows, [w.moreLeftOut]],
+  };
+}
+
+/**
+ * The sheets cover the players on the leaderboard, so not banned or removed ones; only a prize stays listed. Sheets of
+ * prizes and of wrong answers are left out if the hunt has none.
+ *
+ * @param {Lists} all
+ * @param {Extras} extras
+ * @returns {Sheet[]}
+ */
+export function sheetsOf(all, { file, handoverOf, wrong }) {
+  const players = all.players.filter((one) => !one.banned).sort((a, b) => a.rank - b.rank);
+  const ranked = new Set(players.map((one) => one.player));
+  const lists = { ...all, players, finds: all.finds.filter((one) => ranked.has(one.player)) };
+  const people = [...players, ...[...all.wins, ...(wrong?.list ?? [])].filter((one) => !ranked.has(one.player))];
+  const names = new Map(namesOf(people.map(withName)).map((name, at) => [people[at].player, name]));
+  const titled = [...file.treasures, ...(file.retired ?? []), ...all.treasures].reverse().filter((one) => one.title);
+  const titles = new Map(titled.map(({ id, title }) => [id, title]));
+  /** @type {Labels} */
+  const labels = {
+    who: file.look?.teams ? w.columns.team : admin.player,
+    player: (id) => names.get(id) ?? "",
+    station: (id) => titles.get(id) ?? stationTitle(id, undefined, file),
+  };
+  const keepsAnswers = file.keep_answers && file.treasures.some((/** @type {Tree} */ one) => one.answers);
+  return [
+    rankingSheet(lists, labels),
+    stationsSheet(lists, labels, file),
+    findsSheet(lists, labels),
+    ...(hasPrizes(file) || all.wins.length > 0 ? [winnersSheet(lists, labels, handoverOf)] : []),
+    ...(wrong && (wrong.list.length > 0 || keepsAnswers) ? [wrongAnswersSheet(wrong, labels)] : []),
+  ];
+}
