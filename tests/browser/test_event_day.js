@@ -146,6 +146,7 @@ export const longTests = {
     await page.getByText("2 without a find for 15 minutes").waitFor();
     await advance(steady);
     await page.getByText("1 without a find for 15 minutes").waitFor();
+    await button(page, "Search or sort").tap();
     await button(page, "Longest without a find").tap();
     assert.deepEqual(await page.locator(".standings a").allTextContents(), ["Éléphants", "Foxes", "Owls"]);
     assert.deepEqual(await page.locator(".stuck a").allTextContents(), ["Éléphants"]);

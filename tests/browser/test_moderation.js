@@ -123,6 +123,7 @@ export const tests = {
     const admin = await visitAdmin(stage, "/hunt/bots", { timezoneId: "Asia/Tokyo" });
     const dialog = admin.getByRole("dialog");
 
+    await admin.getByText("Cheating and misuse").click();
     await press(admin, "Most misses");
     await admin.locator(".misses").getByText("Anna").waitFor();
     await press(admin, "Most wrong codes");

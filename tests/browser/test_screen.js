@@ -219,6 +219,7 @@ export const tests = {
     await page.getByRole("dialog").getByRole("button", { name: "Resume" }).click();
     await screen.getByText("Paused", { exact: true }).waitFor({ state: "detached" });
 
+    await page.getByRole("button", { name: "Search or sort" }).click();
     await page.getByLabel("Search by name or ID").fill("yus");
     await page.getByText("1 player found").waitFor();
     await page.locator(".standings").getByRole("link", { name: "Yusuf" }).click();

@@ -16,13 +16,13 @@ import { isFrozen, isLate, phaseOf } from "../shared/hunt-model.js";
 /** @returns {Promise<Hunt[]>} */
 const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
 
-/** @param {{ hunt: import("../shared/hunt-model.js").Hunt, frozen?: boolean, brief?: boolean }} props */
-export function State({ hunt, frozen = isFrozen(hunt, Date.now()), brief = false }) {
-  const phase = phaseOf(hunt, Date.now());
+/** @param {{ hunt: import("../shared/hunt-model.js").Hunt, now?: number, frozen?: boolean, brief?: boolean }} props */
+export function State({ hunt, now = Date.now(), frozen = isFrozen(hunt, now), brief = false }) {
+  const phase = phaseOf(hunt, now);
   const since = phase === "paused" && !brief && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
   return html`<span class="badges">
     <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
-    ${isLate(hunt, Date.now()) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}
+    ${isLate(hunt, now) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}
     ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
     ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
     ${hunt.listed === false && html`<${Badge}>${w.unlisted}<//>`}

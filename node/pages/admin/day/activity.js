@@ -34,8 +34,8 @@ export function useEvents(hunt) {
   return usePolled(read, EVERY_MS, [hunt]).value;
 }
 
-/** @param {{ hunt: string, events: HuntEvent[] }} props */
-export function Activity({ hunt, events }) {
+/** @param {{ hunt: string, file?: Tree, events: HuntEvent[] }} props */
+export function Activity({ hunt, file, events }) {
   return html`<section class="card" aria-labelledby="events">
     <h2 id="events">${w.events}</h2>
     ${events.length === 0 && html`<p class="quiet">${w.noEvents}</p>`}
@@ -45,7 +45,7 @@ export function Activity({ hunt, events }) {
           html`<li key=${event.id}>
             <time>${clock(event.time_ms)}</time>
             <a href=${`#/hunt/${hunt}/${event.player}`}>${event.name || event.player?.slice(0, 8)}</a>
-            <span>${whatHappened(event)}</span>
+            <span>${whatHappened(event, file)}</span>
             <b>${signed(event.points)}</b>
           </li>`,
       )}

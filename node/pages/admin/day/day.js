@@ -3,6 +3,7 @@ import { html, useEffect, useRef } from "../../vendor/preact.js";
 import { organiserOf, readInfo, readQuota, send } from "../api.js";
 import { Announcement, Dock } from "./dock.js";
 import { Trouble, usePolled } from "../parts.js";
+import { hasPrizes } from "./progress-rules.js";
 import { read } from "../publish.js";
 import { t } from "../team-rules.js";
 import { moment, w } from "../words.js";
@@ -84,12 +85,13 @@ export function Frame({ id, section, doer, heading, body }) {
   }
   // `/info` drops `frozen_at_ms` before the reveal takes effect; the board says when it has.
   const frozen = hunt !== undefined && (isFrozen(hunt, Date.now()) || board?.frozen_epoch !== undefined);
+  const showsRanks = section === "progress" || (section === "winners" && file && !hasPrizes(file));
   return html`<div class="day">
-    ${heading(hunt, file)} ${hunt && html`<${Dock} ...${{ hunt, section, frozen, again, doer }} />`}
+    ${heading(hunt, file)} ${hunt && html`<${Dock} ...${{ hunt, file, section, frozen, again, doer }} />`}
     <div class="notices">
       <${Trouble} trouble=${trouble} />
       ${isPartial(board) && html`<p class="trouble" role="status">${w.playersMissing}</p>`}
-      ${frozen && section === "progress" && html`<${FreezeNotice} hunt=${hunt} />`}
+      ${frozen && showsRanks && html`<${FreezeNotice} hunt=${hunt} />`}
       ${hunt?.message && html`<${Announcement} ...${{ hunt, again, doer }} />`}
     </div>
     ${hunt && file && body({ hunt, file, board, quota, again, doer })}

@@ -1,8 +1,10 @@
-/** The controls that stay in view on event day: the hunt's state, Pause, the announcement, and the sections. */
+/** The controls that stay in view on event day: the hunt's state, Start now or Pause, the announcement, and the sections. */
 import { html, useState } from "../../vendor/preact.js";
 import { changeHunt, send } from "../api.js";
 import { State } from "../hunts.js";
 import { Dialog } from "../parts.js";
+import { rescueWords } from "./rescue-words.js";
+import { StartNow, Waiting, isImminent, useNow } from "./start-now.js";
 import { t } from "../team-rules.js";
 import { w } from "../words.js";
 import { phaseOf } from "../../shared/hunt-model.js";
@@ -65,7 +67,7 @@ function Resume({ hunt, again, doer, close }) {
   <//>`;
 }
 
-/** @param {Props & { section: string, frozen: boolean }} props */
+/** @param {Props & { file?: Tree, section: string, frozen: boolean }} props */
 export function Dock({ section, frozen, ...props }) {
   const { hunt, again, doer } = props;
   const [asked, ask] = useState("");
@@ -74,17 +76,28 @@ export function Dock({ section, frozen, ...props }) {
   const paused = hunt.play === "paused";
   const undo = () => changeHunt("DELETE", `${path}?extend=true`).finally(again);
   const pause = () => doer.run(() => send("PUT", path, {}).finally(again), t.isPaused, undo);
+  const now = useNow(hunt);
+  const phase = phaseOf(hunt, now);
+  const canStart = phase === "early" && !isImminent(hunt, now);
   return html`<div class="dock">
       <section class="controls" aria-label=${w.state}>
-        <p role="status"><${State} hunt=${hunt} frozen=${frozen} brief /></p>
+        ${
+          phase === "early"
+            ? html`<${Waiting} ...${{ hunt, now }} />`
+            : html`<p role="status"><${State} ...${{ hunt, now, frozen }} brief /></p>`
+        }
         <button onClick=${() => ask("announce")}>${t.announce}</button>
-        <button
-          class=${paused ? "main" : ""}
-          disabled=${!paused && phaseOf(hunt, Date.now()) === "over"}
-          onClick=${paused ? () => ask("resume") : pause}
-        >
-          ${paused ? w.resume : t.pause}
-        </button>
+        ${
+          (paused || !hunt.lobby) &&
+          html`<button
+            class=${paused ? "main" : canStart ? "spare" : ""}
+            disabled=${!paused && phase === "over"}
+            onClick=${paused ? () => ask("resume") : pause}
+          >
+            ${paused ? w.resume : t.pause}
+          </button>`
+        }
+        ${canStart && html`<button class="main" onClick=${() => ask("start")}>${rescueWords.start}</button>`}
       </section>
       <nav aria-label=${t.sections}>
         ${SECTIONS.map(
@@ -96,5 +109,6 @@ export function Dock({ section, frozen, ...props }) {
       </nav>
     </div>
     ${asked === "announce" && html`<${Announce} ...${props} close=${close} />`}
+    ${asked === "start" && html`<${StartNow} ...${{ ...props, now, close }} />`}
     ${asked === "resume" && html`<${Resume} ...${props} close=${close} />`}`;
 }

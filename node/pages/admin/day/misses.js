@@ -63,8 +63,8 @@ export function Misses({ hunt, joinable, doer }) {
           (await send("GET", `/v1/hunts/${hunt}/players?order=${order}&limit=${ROWS}`)).value.players
         );
   const { value: rows, trouble, again } = usePolled(read, EVERY_MS, [hunt, order]);
-  return html`<section class="card" aria-labelledby="misses">
-    <h2 id="misses">${w.failedClaims}</h2>
+  return html`<details class="card folded">
+    <summary>${w.misuse}</summary>
     <p>${w.failedClaimsHelp}</p>
     <p class="buttons">
       ${Object.entries(w.listBy).map(
@@ -85,5 +85,5 @@ export function Misses({ hunt, joinable, doer }) {
     ${joinable && html`<p class="buttons"><button onClick=${() => setBanning(true)}>${w.banPeriod}…</button></p>`}
     ${banning && html`<${BanPeriod} hunt=${hunt} close=${() => setBanning(false)} doer=${doer} />`}
     ${accused && html`<${Ban} player=${accused} close=${() => accuse(undefined)} ...${{ hunt, again, doer }} />`}
-  </section>`;
+  </details>`;
 }

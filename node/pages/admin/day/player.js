@@ -5,6 +5,9 @@ import { Frame } from "./day.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
 import { tallyOf } from "./progress-rules.js";
 import { titlesOf } from "../publish.js";
+import { RemoveTeam } from "./remove-team.js";
+import { OtherStations, StationHelp, nounOf, useRescue } from "./rescue.js";
+import { rescueWords } from "./rescue-words.js";
 import { Card } from "./team-list.js";
 import { t } from "../team-rules.js";
 import { clock, signed, treasureName, w, whatHappened } from "../words.js";
@@ -13,8 +16,9 @@ import { clock, signed, treasureName, w, whatHappened } from "../words.js";
  * @typedef {import("../parts.js").Doer} Doer
  * @typedef {{ player: string, name?: string, score: string, banned?: boolean, rank?: number, last_seq: string,
  *             found: string[], pending: string[], won: string[], lost: string[], open?: { id: string }[],
- *             titles?: Map<string, string | undefined> }} Player
- * @typedef {Pick<Player, "player" | "name" | "score" | "titles"> & { won?: string[] }} Subject
+ *             how?: Record<string, string>, titles?: Map<string, string | undefined>, file?: Tree }} Player
+ * @typedef {import("./rescue.js").Rescue} Rescue
+ * @typedef {Pick<Player, "player" | "name" | "score" | "titles" | "file"> & { won?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
  *             treasure?: string, reason?: string, by?: string, role?: "administrator" | "organiser" }} Correction
@@ -31,7 +35,7 @@ const nameOf = (player) => player.name || player.player.slice(0, 8);
  * @param {Subject} player
  * @param {string} treasure
  */
-const nameFor = (player, treasure) => treasureName(treasure, player.titles?.get(treasure));
+const nameFor = (player, treasure) => treasureName(treasure, player.titles?.get(treasure), player.file);
 
 /** The player whom a correction affects. Names are not unique. */
 const Whom = (/** @type {{ player: Subject }} */ { player }) =>
@@ -204,8 +208,8 @@ function Name({ hunt, player, again, doer }) {
   </section>`;
 }
 
-/** @param {{ player: Player, ask: (treasure: string) => void }} props */
-function Finds({ player, ask }) {
+/** @param {{ player: Player, rescue: Rescue, ask: (treasure: string) => void }} props */
+function Finds({ player, rescue, ask }) {
   const lists = /** @type {const} */ (["won", "found", "pending", "lost"]);
   return html`<section class="card" aria-labelledby="finds">
     <h2 id="finds">${w.finds}</h2>
@@ -216,13 +220,14 @@ function Finds({ player, ask }) {
           (treasure) =>
             html`<li key=${list + treasure}>
               <span>${list === "won" ? "★ " : ""}${nameFor(player, treasure)}</span>
-              <span class="quiet">${w.has[list]}</span>
+              <span class="quiet">${w.has[player.how?.[treasure] ?? list]}</span>
               ${
                 (list === "found" || list === "won") &&
                 html`<button onClick=${() => ask(treasure)} aria-label=${w.voidTitle(nameFor(player, treasure))}>
                   ${w.void}
                 </button>`
               }
+              ${(list === "found" || list === "won") && html`<${StationHelp} ...${rescue} id=${treasure} />`}
             </li>`,
         ),
       )}
@@ -262,7 +267,7 @@ function Corrections({ hunt, player, again, doer }) {
             <time>${clock(one.time_ms)}</time>
             <span
               ><bdi dir="ltr"
-                >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") })}${one.by ? `, ${one.by}` : ""}</bdi
+                >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") }, player.file)}${one.by ? `, ${one.by}` : ""}</bdi
               >${one.role && html` <${Badge}>${w.roles[one.role]}<//>`}</span
             >
             <b>${signed(one.points)}</b>
@@ -275,9 +280,9 @@ function Corrections({ hunt, player, again, doer }) {
 
 /**
  * With hints and solutions, for helping a team that calls.
- * @param {{ player: Player, file: import("../yaml.js").Tree }} props
+ * @param {{ player: Player, file: import("../yaml.js").Tree, rescue: Rescue }} props
  */
-function Open({ player, file }) {
+function Open({ player, file, rescue }) {
   const ids = new Set(player.open?.map((one) => one.id));
   /** @type {import("../yaml.js").Tree[]} */
   const open = file.treasures.filter((/** @type {{ id: string }} */ one) => ids.has(one.id));
@@ -295,6 +300,7 @@ function Open({ player, file }) {
               <bdi>${answers?.join(" · ") ?? code}</bdi>
             </details>`
           }
+          <${StationHelp} ...${rescue} id=${id} />
         </li>`,
     )}
   </ul>`;
@@ -319,8 +325,11 @@ function Details({ day, page, again }) {
   const close = () => ask("");
   // The page lacks the titles of voided finds, and the file those of removed treasures.
   /** @type {Player} */
-  const player = { ...page, titles: new Map([...titlesOf(file), ...Object.entries(page.titles ?? {})]) };
+  const player = { ...page, file, titles: new Map([...titlesOf(file), ...Object.entries(page.titles ?? {})]) };
   const all = { hunt, player, close, again, doer };
+  const rescue = useRescue(day, player, again);
+  const noun = nounOf(file);
+  const leave = () => (location.hash = `#/hunt/${hunt}`);
   const unban = () =>
     doer.run(() => liftBan(`/v1/hunts/${hunt}/players/${player.player}/ban`).then(again), w.isUnbanned(nameOf(player)));
   const { total, held } = tallyOf(file.treasures);
@@ -332,9 +341,10 @@ function Details({ day, page, again }) {
   return html`<p>${facts.filter(Boolean).join(" · ")}</p>
     <div class="columns">
       <div>
-        <${Open} ...${{ player, file }} />
+        <${Open} ...${{ player, file, rescue }} />
+        <${Finds} ...${{ player, rescue }} ask=${(/** @type {string} */ treasure) => ask(`void ${treasure}`)} />
+        <${OtherStations} ...${rescue} />
         <${Points} ...${all} />
-        <${Finds} player=${player} ask=${(/** @type {string} */ treasure) => ask(`void ${treasure}`)} />
       </div>
       <div>
         <${Corrections} ...${all} />
@@ -345,6 +355,7 @@ function Details({ day, page, again }) {
             ${file.join && html`<button onClick=${() => ask("card")}>${t.cardOrPhone}…</button>`}
             ${player.banned ? html`<button onClick=${unban}>${w.unban}</button>` : html`<button onClick=${() => ask("ban")}>${w.ban}…</button>`}
             <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
+            ${file.join && html`<button class="danger" onClick=${() => ask("remove")}>${rescueWords.remove[noun]}…</button>`}
           </p>
           <p><small class="quiet">${player.player}</small></p>
         </section>
@@ -352,6 +363,7 @@ function Details({ day, page, again }) {
     </div>
     ${asked === "card" && html`<${Card} hunt=${day.hunt} team=${player} close=${close} />`}
     ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "erase" && html`<${Erase} ...${all} />`}
+    ${asked === "remove" && html`<${RemoveTeam} ...${{ hunt, noun, doer, close }} team=${player} again=${leave} />`}
     ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
 }
 

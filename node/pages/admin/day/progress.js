@@ -1,15 +1,20 @@
 /** The Progress section: how far each player or team has got, and who may need help. */
-import { html, useRef, useState } from "../../vendor/preact.js";
+import { html, useState } from "../../vendor/preact.js";
 import { Activity, useEvents } from "./activity.js";
 import { isPlayerId } from "../api.js";
+import { ByStation } from "./by-station.js";
 import { Misses } from "./misses.js";
+import { usePager } from "./pager.js";
 import { Badge, Trouble } from "../parts.js";
 import { STUCK_MINUTES, isStuck, rowsOf, tallyOf } from "./progress-rules.js";
+import { nounOf } from "./rescue.js";
+import { isGivenUp } from "./rescue-rules.js";
+import { rescueWords } from "./rescue-words.js";
 import { matching, search, usePages, useRoster } from "./roster.js";
 import { t } from "../team-rules.js";
 import { epochBefore } from "../teams.js";
 import { age, number, w } from "../words.js";
-import { namesOf, titleOf } from "../../shared/names.js";
+import { namesOf, stationTitle } from "../../shared/names.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
 /**
@@ -18,25 +23,29 @@ import { phaseOf } from "../../shared/hunt-model.js";
  * @typedef {import("./progress-rules.js").Row} Row
  */
 
-/** Each row in view costs a request. */
-const ROWS = 20;
+/** A list that is this short is searched and sorted only on request. */
+const FEW = 12;
 /** More open stations are only counted. */
 const NAMED = 3;
 
-/** @param {Person} person */
-function describeOpen({ open, remaining }) {
+/**
+ * @param {Person} person
+ * @param {Tree} file
+ */
+function describeOpen({ open, remaining }, file) {
   if (open === undefined || remaining === 0) return "";
   if (open.length === 0) return t.nothingOpen;
   if (open.length > NAMED) return t.manyOpen(open.length);
-  return t.lookingFor(open.map((one) => one.title ?? titleOf(one.id)).join(" · "));
+  return t.lookingFor(open.map((one) => stationTitle(one.id, one.title, file)).join(" · "));
 }
 
-/** @param {{ hunt: string, row: Row, name: string, held: number, total: number, playing: boolean }} props */
-function Standing({ hunt, row, name, held, total, playing }) {
+/** @param {{ hunt: string, file: Tree, row: Row, name: string, held: number, total: number, playing: boolean }} props */
+function Standing({ hunt, file, row, name, held, total, playing }) {
   const stuck = playing && isStuck(row, Date.now());
   const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0);
+  const givenUp = Object.values(row.how ?? {}).filter(isGivenUp).length;
   const facts = [
-    row.found && t.foundOf(held, total),
+    row.found && t.foundOf(held, total) + (givenUp > 0 ? ` ${rescueWords.givenUp(givenUp)}` : ""),
     row.lastFind && t.lastFind(Date.now() - row.lastFind < 60_000 ? t.justNow : age(row.lastFind)),
     wrong > 0 && t.wrongTries(wrong),
   ];
@@ -53,7 +62,7 @@ function Standing({ hunt, row, name, held, total, playing }) {
     <b>${w.hasPoints(Number(row.score))}</b>
     <progress value=${held} max=${total} aria-hidden="true"></progress>
     <p class="quiet">${facts.filter(Boolean).join(" · ")}</p>
-    <p class="open">${playing && !row.banned && describeOpen(row)}</p>
+    <p class="open">${playing && !row.banned && describeOpen(row, file)}</p>
   </li>`;
 }
 
@@ -86,52 +95,31 @@ function useSearch(hunt, complete) {
   return { text, setText, found, look };
 }
 
-/** @param {{ first: number, count: number, go: (first: number) => void }} props */
-function Pager({ first, count, go }) {
-  const button = (/** @type {string} */ label, /** @type {number} */ to) => {
-    const valid = to >= 0 && to < count;
-    return html`<button aria-disabled=${!valid} onClick=${() => valid && go(to)}>${label}</button>`;
-  };
-  return html`<p class="pager">
-    ${button(t.previous, first - ROWS)}
-    <span role="status">${t.rows(first + 1, Math.min(first + ROWS, count), count)}</span>
-    ${button(t.next, first + ROWS)}
-  </p>`;
-}
-
 /**
  * Some rows at a time, each brought up to date by the player's page.
  * @param {Day & { rows: Row[], events: HuntEvent[], selection: string }} props A new `selection` starts at the top.
  */
 function Rows({ hunt, file, board, rows, events, selection }) {
-  const [wanted, setWanted] = useState({ selection, first: 0 });
-  const first = wanted.selection === selection && wanted.first < rows.length ? wanted.first : 0;
-  const list = useRef(/** @type {HTMLElement | null} */ (null));
-  const go = (/** @type {number} */ to) => {
-    setWanted({ selection, first: to });
-    list.current?.focus({ preventScroll: true });
-    list.current?.scrollIntoView();
-  };
-  const inView = rows.slice(first, first + ROWS);
+  const { first, inView, list, pager } = usePager(rows, selection);
   const playing = phaseOf(hunt, Date.now()) === "open";
   const active = Number(board?.epoch) >= epochBefore(hunt);
   const stampOf = (/** @type {Row} */ { player, score, name }) =>
     [score, name, hunt.version, active, playing, events.find((one) => one.player === player)?.id].join();
   const pages = usePages(hunt.hunt, new Map(inView.map((row) => [row.player, stampOf(row)])));
   const { total, held } = tallyOf(file.treasures);
-  const names = namesOf(rows);
+  const names = namesOf(rows.map((row) => (row.erased ? { ...row, name: w.erasedPlayer } : row)));
   return html`<ol class="standings" role="list" tabindex="-1" ref=${list}>
       ${inView.map((listed, i) => {
         const row = { ...listed, ...pages.get(listed.player), rank: listed.rank };
-        const view = { row, total, playing, name: names[first + i], held: held(row) };
+        const view = { file, row, total, playing, name: names[first + i], held: held(row) };
         return html`<${Standing} key=${row.player} hunt=${hunt.hunt} ...${view} />`;
       })}
     </ol>
-    ${rows.length > ROWS && html`<${Pager} first=${first} count=${rows.length} go=${go} />`}`;
+    ${pager}`;
 }
 
-/** @param {Day & { roster: import("./roster.js").Roster, events: HuntEvent[] }} props */
-function Standings({ roster: { people, complete }, ...props }) {
+/** @param {Day & { roster: import("./roster.js").Roster, events: HuntEvent[], searchable: boolean }} props */
+function Standings({ roster: { people, complete }, searchable, ...props }) {
   const { hunt, file, events } = props;
   const { text, setText, found, look } = useSearch(hunt.hunt, complete);
   const [byWait, setByWait] = useState(false);
@@ -153,7 +141,7 @@ function Standings({ roster: { people, complete }, ...props }) {
   };
   const order = (/** @type {boolean} */ value, /** @type {string} */ label) =>
     html`<button aria-pressed=${byWait === value} onClick=${() => setByWait(value)}>${label}</button>`;
-  return html`<form class="search" role="search" onSubmit=${submit}>
+  const controls = html`<form class="search" role="search" onSubmit=${submit}>
       <label>
         ${w.searchLabel}
         <input type="search" value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)} />
@@ -161,33 +149,60 @@ function Standings({ roster: { people, complete }, ...props }) {
       ${!complete && html`<button>${w.search}</button>`}
     </form>
     <${Trouble} trouble=${found?.trouble} />
-    ${complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}
+    ${complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}`;
+  return html`${searchable && controls}
     <p role="status" class=${stuck > 0 ? "trouble" : "quiet"}>${status()}</p>
     <${Rows} ...${props} rows=${rows} selection=${`${byWait} ${filter}`} />
     ${found?.cursor && html`<p><button onClick=${() => look(found)}>${w.searchOn}</button></p>`}`;
 }
 
-/** @param {Day} day */
-export function Progress(day) {
+/** @param {Day & { roster?: import("./roster.js").Roster, events: HuntEvent[] }} props */
+function ByPlayer(props) {
+  const { hunt, file, board, roster } = props;
+  const [asked, ask] = useState(false);
+  const isEmpty = roster?.complete && roster.people.length === 0;
+  const searchable = asked || !roster?.complete || roster.people.length > FEW;
+  const invitation = html`<p>${t.nobodyYet}</p>
+    <p class="buttons"><a class="button main" href=${`#/hunt/${hunt.hunt}/invite`}>${t.invitePlayers}</a></p>`;
+  const open = () => {
+    ask(true);
+    setTimeout(() => /** @type {HTMLElement | null} */ (document.querySelector(".search input"))?.focus());
+  };
+  return html`<div class="card-head">
+      <h2 id="progress">
+        ${file.look?.teams ? t.teams : w.players} ${board && html`<span class="quiet">${number(board.players)}</span>`}
+      </h2>
+      ${!searchable && !isEmpty && html`<button class="plain" onClick=${open}>${w.searchOrSort}</button>`}
+    </div>
+    ${isEmpty ? invitation : roster && html`<${Standings} ...${props} searchable=${searchable} />`}`;
+}
+
+/** @param {Day & { byStation?: boolean }} props */
+export function Progress({ byStation = false, ...day }) {
   const id = day.hunt.hunt;
   const events = useEvents(id);
   const { value: roster, trouble } = useRoster(day);
-  const invitation = html`<p>${t.nobodyYet}</p>
-    <p class="buttons"><a class="button main" href=${`#/hunt/${id}/invite`}>${t.invitePlayers}</a></p>`;
-  const isEmpty = roster?.complete && roster.people.length === 0;
+  const view = { ...day, roster, events: events ?? [] };
+  const link = (/** @type {string} */ section, /** @type {boolean} */ current, /** @type {string} */ label) =>
+    html`<a href=${`#/hunt/${id}/${section}`} aria-current=${current || undefined}>${label}</a>`;
   return html`<div class="columns wide">
     <div>
-      <section class="card" aria-labelledby="players">
-        <h2 id="players">
-          ${day.file.look?.teams ? t.teams : w.players}${" "}
-          ${day.board && html`<span class="quiet">${number(day.board.players)}</span>`}
-        </h2>
+      <section class="card" aria-labelledby="progress">
+        <p class="views">
+          ${link("progress", !byStation, rescueWords.by[nounOf(day.file)])}
+          ${link("stations", byStation, rescueWords.by.station)}
+        </p>
         <${Trouble} trouble=${trouble} />
-        ${isEmpty ? invitation : roster && html`<${Standings} ...${day} roster=${roster} events=${events ?? []} />`}
+        ${
+          byStation
+            ? html`<h2 id="progress">${rescueWords.stations}</h2>
+                <${ByStation} ...${view} />`
+            : html`<${ByPlayer} ...${view} />`
+        }
       </section>
     </div>
     <div>
-      ${events && html`<${Activity} hunt=${id} events=${events} />`}
+      ${events && html`<${Activity} hunt=${id} file=${day.file} events=${events} />`}
       <${Misses} hunt=${id} joinable=${day.hunt.join} doer=${day.doer} />
     </div>
   </div>`;

@@ -4,6 +4,7 @@ import { changeHunt, send } from "../api.js";
 import { amend, atLatest, readClockAhead } from "./ending.js";
 import { finalityOf } from "./finality.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
+import { hasPrizes } from "./progress-rules.js";
 import { moment } from "../words.js";
 import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 import { wordsOf } from "../../shared/words.js";
@@ -39,7 +40,7 @@ function whyNotFinal({ hunt, file }, { value, trouble }, now) {
   if (isLate(hunt, now)) return w.whyLate(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)));
   if (trouble || value?.behind_since_ms !== undefined) return w.whyBehind;
   if (value?.final) return "";
-  return file?.treasures.some((/** @type {Tree} */ one) => one.supply) ? w.whyPrizes : w.whyCounting;
+  return file && hasPrizes(file) ? w.whyPrizes : w.whyCounting;
 }
 
 /**
@@ -162,7 +163,7 @@ export function Reveal(props) {
     final: why ? `${w.notFinal} ${why}` : w.final,
     reveal: frozen ? w.hidden : revealing ? w.revealing : over && !why ? w.onScreen : w.onScreenLater,
   };
-  const hasBegun = now > (hunt.opens_at_ms ?? 0);
+  const hasBegun = over || (!hunt.lobby && now > (hunt.opens_at_ms ?? 0));
   return html`<section class="card reveal" aria-labelledby="reveal-title" ref=${card}>
     <h2 id="reveal-title">${w.reveal}</h2>
     <ol role="list">

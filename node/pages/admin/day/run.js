@@ -29,8 +29,8 @@ const SECTIONS = new Map(
   ]),
 );
 
-/** @param {{ id: string, section?: string, doer: import("../parts.js").Doer }} props */
-export function Run({ id, section = "", doer }) {
+/** @param {{ id: string, section?: string, code?: string, doer: import("../parts.js").Doer }} props `code` is a voucher's. */
+export function Run({ id, section = "", code = "", doer }) {
   // "team-cards=PLAYER" is the card of one team.
   const [name, only] = section.split("=");
   const [Section, link] = SECTIONS.get(name) ?? [Progress, "progress"];
@@ -48,6 +48,10 @@ export function Run({ id, section = "", doer }) {
       <${PageIdentity} id=${id} />
     </div>`;
   const body = (/** @type {import("./day.js").Day} */ day) =>
-    html`<${Section} key=${`${section} ${day.hunt.first_epoch}`} ...${day} only=${only} />`;
+    html`<${Section}
+      key=${`${link === "progress" ? link : section} ${code} ${day.hunt.first_epoch}`}
+      ...${{ ...day, only, code }}
+      byStation=${name === "stations"}
+    />`;
   return html`<${Frame} section=${link} ...${{ id, doer, heading, body }} />`;
 }

@@ -1,17 +1,21 @@
-/** The Winners card: who has won which prize, and whether it has been handed over. */
+/** The Winners card, which is the prize desk: who has won what, whose voucher this is, and what has been handed over. */
 import { html, useEffect, useMemo, useState } from "../../vendor/preact.js";
 import { Handovers } from "./handovers.js";
 import { pagesOf } from "../lists.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
+import { hasPrizes } from "./progress-rules.js";
+import { Ranking } from "./ranking.js";
+import { voucherCodeOf } from "./voucher-code.js";
 import { moment, w as common } from "../words.js";
 import { sleep } from "../../shared/cluster.js";
-import { namesOf, titleOf } from "../../shared/names.js";
+import { namesOf, stationTitle } from "../../shared/names.js";
 import { wordsOf } from "../../shared/words.js";
 
 /**
  * @typedef {import("./handovers.js").Handover} Handover
- * @typedef {import("../../shared/hunt-model.js").Winner & { key: string, treasure: string, prize: string, supply?: number,
- *   label: string, searchable: string }} Win
+ * @typedef {import("../../shared/hunt-model.js").Winner & { key: string, treasure: string, title?: string, supply?: number,
+ *   voucher?: string }} Listed
+ * @typedef {Listed & { prize: string, label: string, searchable: string }} Win
  * @typedef {{ win: Win, text: string, kind: "twice" | "doubt" | "undo" }} Question
  */
 
@@ -31,23 +35,30 @@ const isolated = (/** @type {string} */ text) => `\u2068${text}\u2069`;
 /**
  * @param {string} id The hunt's.
  * @param {AbortSignal} signal
- * @returns {Promise<{ wins: Win[], pages: number }>}
+ * @returns {Promise<{ wins: Listed[], pages: number }>}
  */
 async function readWins(id, signal) {
   const wins = [];
   let pages = 0;
   for await (const page of pagesOf(`/v1/hunts/${id}/awards`, signal)) {
     pages++;
-    for (const { treasure, title, supply, winners } of page.awards) {
-      const prize = title || titleOf(treasure);
-      for (const one of winners) wins.push({ ...one, key: `${treasure} ${one.place}`, treasure, prize, supply });
-    }
+    for (const { treasure, title, supply, winners } of page.awards)
+      for (const one of winners) wins.push({ ...one, key: `${treasure} ${one.place}`, treasure, title, supply });
   }
+  return { wins, pages };
+}
+
+/**
+ * @param {Listed[]} wins
+ * @param {Tree} file
+ * @returns {Win[]}
+ */
+function withLabels(wins, file) {
   const labels = namesOf(wins);
-  return {
-    wins: wins.map((win, at) => ({ ...win, label: labels[at], searchable: fold(`${labels[at]} ${win.prize}`) })),
-    pages,
-  };
+  return wins.map((win, at) => {
+    const prize = stationTitle(win.treasure, win.title, file);
+    return { ...win, prize, label: labels[at], searchable: fold(`${labels[at]} ${prize}`) };
+  });
 }
 
 /**
@@ -55,14 +66,16 @@ async function readWins(id, signal) {
  * rounds, so a round costs two requests on average, whatever the number of winners.
  *
  * @param {string} id The hunt's.
+ * @param {Tree} file
+ * @param {string} code A new one is looked up at once. `checked` says that the list was read after it was entered.
  */
-function useWinners(id) {
+function useWinners(id, file, code) {
   const handovers = useMemo(() => new Handovers(id), [id]);
-  const [state, set] = useState(/** @type {{ wins?: Win[], trouble?: Error }} */ ({}));
+  const [state, set] = useState(/** @type {{ wins?: Listed[], code?: string, trouble?: Error }} */ ({}));
   useEffect(() => {
     const stop = new AbortController();
     const follow = async () => {
-      /** @type {Win[] | undefined} */
+      /** @type {Listed[] | undefined} */
       let wins;
       for (let due = 0; !stop.signal.aborted; await sleep(POLL_MS)) {
         if (document.hidden) continue;
@@ -70,17 +83,17 @@ function useWinners(id) {
           // First, so that no prize is ever listed without its handover.
           await handovers.catchUp(stop.signal);
           if (--due <= 0) ({ wins, pages: due } = await readWins(id, stop.signal));
-          set({ wins });
+          if (!stop.signal.aborted) set({ wins, code });
         } catch (error) {
-          if (!stop.signal.aborted) set({ wins, trouble: /** @type {Error} */ (error) });
+          if (!stop.signal.aborted) set((before) => ({ ...before, trouble: /** @type {Error} */ (error) }));
         }
       }
     };
-    set({});
     void follow();
     return () => stop.abort();
-  }, [handovers]);
-  return { ...state, handovers };
+  }, [handovers, code]);
+  const wins = useMemo(() => state.wins && withLabels(state.wins, file), [state.wins, file]);
+  return { wins, trouble: state.trouble, checked: state.code === code, handovers };
 }
 
 const whenAndWho = (/** @type {Handover} */ { time_ms, by }) => [moment(time_ms), by].filter(Boolean).join(", ");
@@ -120,8 +133,9 @@ function Row({ id, win, handover, busy, press }) {
  * @param {Win[]} wins
  * @param {Handovers} handovers
  * @param {Doer} doer
+ * @param {(handover?: Handover) => void} handed Called for a handover that this desk has made.
  */
-function useDesk(wins, handovers, doer) {
+function useDesk(wins, handovers, doer, handed) {
   const [busy, setBusy] = useState(/** @type {string[]} */ ([]));
   const [question, ask] = useState(/** @type {Question | undefined} */ (undefined));
   const during = async (/** @type {Win} */ win, /** @type {() => Promise<unknown>} */ act) => {
@@ -133,8 +147,10 @@ function useDesk(wins, handovers, doer) {
     const earlier = await handovers.handOver(win, w.reason(win.prize)).catch((error) => {
       throw error.code === "full" ? new Error(`${w.full} (${error.message})`) : error;
     });
-    if (earlier === undefined) doer.tell(w.isHanded(isolated(win.prize), isolated(win.label)), () => undo(win));
-    else doer.clear();
+    if (earlier === undefined) {
+      handed(handovers.of(win));
+      doer.tell(w.isHanded(isolated(win.prize), isolated(win.label)), () => undo(win));
+    } else doer.clear();
     ask(earlier && { win, kind: "twice", text: w.twiceHelp(whenAndWho(earlier)) });
     return earlier !== undefined;
   };
@@ -177,52 +193,103 @@ function useDesk(wins, handovers, doer) {
   return { busy, press, dialog };
 }
 
-/** @param {{ hunt: import("../../shared/hunt-model.js").Hunt, file?: Tree, doer: Doer }} props */
-export function Winners({ hunt, file, doer }) {
-  const { wins, trouble, handovers } = useWinners(hunt.hunt);
-  const { busy, press, dialog } = useDesk(wins ?? [], handovers, doer);
-  const [text, setText] = useState("");
-  const [rows, setRows] = useState(ROWS);
-  const search = (/** @type {any} */ event) => {
-    setText(event.target.value);
-    setRows(ROWS);
-  };
+/**
+ * The answer to a voucher, unless this desk has just handed its prize over.
+ * @param {{ win?: Win, handover?: Handover, checked: boolean }} props `handover` is an earlier one.
+ */
+function Verdict({ win, handover, checked }) {
+  const warning = (/** @type {string} */ text, help = "") =>
+    html`<p class="verdict caution" role="alert"><strong>${text}</strong> ${help}</p>`;
+  if (handover) return warning(w.usedVoucher(whenAndWho(handover)), w.usedVoucherHelp);
+  if (win) return html`<p class="verdict advice" role="status"><strong>${w.validVoucher}</strong></p>`;
+  return checked
+    ? warning(w.noVoucher, w.noVoucherHelp)
+    : html`<p class="verdict quiet" role="status">${w.checking}</p>`;
+}
+
+/**
+ * The wins that a text finds, and whether it is taken for a voucher: eight letters may also be a name.
+ *
+ * @param {Win[]} wins
+ * @param {string} text
+ * @param {string} code In the text.
+ * @param {boolean} scanned
+ */
+function lookUp(wins, text, code, scanned) {
+  const owned = wins.filter((win) => code && win.voucher === code);
+  if (owned.length > 0 || scanned) return { found: owned, isVoucher: true };
   const words = fold(text).split(/\s+/).filter(Boolean);
-  const found = (wins ?? []).filter((win) =>
+  const found = wins.filter((win) =>
     words.every((word) => win.searchable.includes(word) || (word.length >= 4 && win.player.startsWith(word))),
   );
-  const standing = (wins ?? []).filter((win) => !win.voided);
-  const hasPrizes = file?.treasures.some((/** @type {{ supply?: number }} */ one) => one.supply) ?? true;
+  return { found, isVoucher: code !== "" && found.length === 0 };
+}
+
+/** @param {Day & { code?: string }} props `code` is that of a voucher's link. */
+export function Winners({ code: linked = "", ...day }) {
+  const { hunt, file, doer } = day;
+  const [{ text, scanned, rows }, setSearch] = useState({ text: linked, scanned: linked !== "", rows: ROWS });
+  const hasVouchers = linked !== "" || file.treasures.some((/** @type {Tree} */ one) => one.voucher);
+  const code = hasVouchers ? voucherCodeOf(text) : "";
+  const { wins, trouble, checked, handovers } = useWinners(hunt.hunt, file, code);
+  const [handedHere, setHandedHere] = useState("");
+  const { busy, press, dialog } = useDesk(wins ?? [], handovers, doer, (one) => setHandedHere(one?.hlc ?? ""));
+  const search = (/** @type {string} */ typed) => {
+    setSearch({ text: typed, scanned: false, rows: ROWS });
+    setHandedHere("");
+  };
+  if (!hasPrizes(file) && !linked && !wins?.length) return html`<${Ranking} ...${day} />`;
+  const { found, isVoucher } = lookUp(wins ?? [], text, code, scanned);
+  const [win] = found;
+  const handover = win && handovers.of(win);
+  const isOwn = handover && (handover.hlc === handedHere || busy.includes(win.key));
+  const standing = (wins ?? []).filter((one) => !one.voided);
+  const matches =
+    text.trim() && [w.matches(found.length), hasVouchers && !win && w.codeLength].filter(Boolean).join(" · ");
+  const row = (/** @type {Win} */ one) =>
+    html`<${Row}
+      key=${one.key}
+      id=${hunt.hunt}
+      win=${one}
+      handover=${handovers.of(one)}
+      busy=${busy.includes(one.key)}
+      press=${press}
+    />`;
   return html`<section class="card winners" aria-labelledby="winners-title">
     <h2 id="winners-title">${w.winners}</h2>
     <${Trouble} trouble=${trouble} />
     ${!wins && !trouble && html`<p class="quiet">${w.loading}</p>`}
-    ${wins?.length === 0 && html`<p class="quiet">${hasPrizes ? w.noWinners : w.noPrizes}</p>`}
+    ${wins?.length === 0 && html`<p class="quiet">${w.noWinners}</p>`}
     ${
       wins !== undefined &&
-      wins.length > 0 &&
-      html`<p class="tally">${w.tally(standing.filter((win) => handovers.of(win)).length, standing.length)}</p>
-        <label>${w.searchLabel}<input type="search" value=${text} onInput=${search} /></label>
-        <p class="quiet" role="status">${words.length > 0 && w.matches(found.length)}</p>
-        <ul role="list">
-          ${found
-            .slice(0, rows)
-            .map(
-              (win) =>
-                html`<${Row}
-                  key=${win.key}
-                  id=${hunt.hunt}
-                  win=${win}
-                  handover=${handovers.of(win)}
-                  busy=${busy.includes(win.key)}
-                  press=${press}
-                />`,
-            )}
+      (wins.length > 0 || hasVouchers) &&
+      html`<p class="tally">${w.tally(standing.filter((one) => handovers.of(one)).length, standing.length)}</p>
+        <label>
+          ${hasVouchers ? w.searchVoucher : w.searchLabel}
+          <input
+            type="search"
+            autocomplete="off"
+            autocorrect="off"
+            spellcheck=${false}
+            value=${text}
+            onInput=${(/** @type {any} */ event) => search(event.target.value)}
+          />
+        </label>
+        ${
+          isVoucher
+            ? !isOwn && html`<${Verdict} ...${{ win, handover, checked }} />`
+            : html`<p class="quiet" role="status">${matches}</p>`
+        }
+        <ul role="list" class=${isVoucher ? "voucher" : ""}>
+          ${found.slice(0, rows).map(row)}
         </ul>
+        ${isVoucher && html`<button class="plain" onClick=${() => search("")}>${w.allWinners}</button>`}
         ${
           found.length > rows &&
           html`<p class="buttons">
-            <button onClick=${() => setRows(rows + ROWS)}>${w.showMore(found.length - rows)}</button>
+            <button onClick=${() => setSearch({ text, scanned, rows: rows + ROWS })}>
+              ${w.showMore(found.length - rows)}
+            </button>
           </p>`
         }`
     }

@@ -1,0 +1,102 @@
+/** The help on a team's page: its wrong answers, and counting a station as found or skipping it. */
+import { html, useState } from "../../vendor/preact.js";
+import { Typed } from "./by-station.js";
+import { useFollowing } from "./day.js";
+import { grant, readWrongAnswers } from "./grants.js";
+import { Dialog, Reason } from "../parts.js";
+import { canGrant, groupsOf, isGivenUp } from "./rescue-rules.js";
+import { rescueWords as w } from "./rescue-words.js";
+import { stationTitle } from "../../shared/names.js";
+
+/**
+ * @typedef {object} Rescue
+ * @property {Day} day
+ * @property {import("./player.js").Player} player
+ * @property {() => Promise<void>} again Reads the player's page.
+ * @property {import("./rescue-rules.js").WrongAnswer[]} [wrongAnswers] Undefined while grants are not possible.
+ */
+
+/**
+ * @param {Day} day
+ * @param {Rescue["player"]} player
+ * @param {Rescue["again"]} again
+ * @returns {Rescue}
+ */
+export function useRescue(day, player, again) {
+  const read = () => readWrongAnswers(day.hunt.hunt, { player: player.player });
+  return { day, player, again, wrongAnswers: useFollowing(read, day.board?.epoch).value?.list };
+}
+
+/** A hunt's words for those who play it. */
+export const nounOf = (/** @type {Tree} */ file) => (file.look?.teams ? "team" : "player");
+
+/** @param {Rescue & { station: Tree, kind: "count" | "skip", close: () => void }} props */
+function Grant({ day: { hunt, file, doer }, player, again, station, kind, close }) {
+  const title = stationTitle(station.id, station.title, file);
+  const act = async (/** @type {FormData} */ fields) => {
+    const body = { skip: kind === "skip" || undefined, reason: fields.get("reason") };
+    const { how, points } = await grant(hunt.hunt, player.player, station.id, body).finally(again);
+    doer.tell(isGivenUp(how) ? w.isSkipped(title) : w.isCounted(title, points));
+  };
+  const label = kind === "skip" ? w.skip[nounOf(file)] : w.count;
+  return html`<${Dialog} title=${label} ...${{ label, close, act }}>
+    <p class="whom">
+      <b><bdi>${player.name}</bdi></b
+      ><br /><bdi>${title}</bdi>
+    </p>
+    <p>${kind === "skip" ? w.skipHelp : w.countHelp}</p>
+    <${Reason} />
+  <//>`;
+}
+
+/** @param {Rescue & { id: string }} props `id` is a station's. */
+export function StationHelp({ id, ...rescue }) {
+  const { day, player, wrongAnswers } = rescue;
+  const [asked, ask] = useState(/** @type {"count" | "skip" | undefined} */ (undefined));
+  const station = day.file.treasures.find((/** @type {Tree} */ one) => one.id === id) ?? { id };
+  const groups = groupsOf(station, wrongAnswers ?? []);
+  const isHeld = player.found.includes(id);
+  const lacksPoints = !isHeld || isGivenUp(player.how?.[id]);
+  const title = stationTitle(id, station.title, day.file);
+  const button = (/** @type {"count" | "skip"} */ kind, /** @type {string} */ label) =>
+    html`<button aria-label=${`${label}: ${title}`} onClick=${() => ask(kind)}>${label}</button>`;
+  return html`${
+    groups.length > 0 &&
+    html`<p class="tried">
+      ${w.tried} ${groups.map((group, at) => html`${at > 0 && " · "}<b><${Typed} group=${group} /></b>`)}
+    </p>`
+  }
+  ${
+    wrongAnswers &&
+    lacksPoints &&
+    canGrant(day.file, station) &&
+    html`<div class="grants">${button("count", w.count)} ${!isHeld && button("skip", w.skip[nounOf(day.file)])}</div>`
+  }
+  ${asked && html`<${Grant} ...${rescue} station=${station} kind=${asked} close=${() => ask(undefined)} />`}`;
+}
+
+/**
+ * The stations that the team is not shown, or not yet: a hidden card may have gone missing.
+ * @param {Rescue} rescue
+ */
+export function OtherStations(rescue) {
+  const { day, player, wrongAnswers } = rescue;
+  const [isOpen, setOpen] = useState(false);
+  /** @type {Tree[]} */
+  const stations = day.file.treasures;
+  const listed = new Set([...player.found, ...(player.open ?? []).map((one) => one.id)]);
+  const groups = new Set(stations.filter((one) => listed.has(one.id)).flatMap((one) => one.one_of ?? []));
+  const others = stations.filter((one) => !listed.has(one.id) && !groups.has(one.one_of) && canGrant(day.file, one));
+  if (!wrongAnswers || player.banned || others.length === 0) return null;
+  const row = (/** @type {Tree} */ { id, title }) =>
+    html`<li key=${id}><b>${stationTitle(id, title, day.file)}</b><${StationHelp} ...${rescue} id=${id} /></li>`;
+  return html`<details class="card folded" onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
+    <summary>${w.otherStations(others.length)}</summary>
+    ${
+      isOpen &&
+      html`<ul class="sought" role="list">
+        ${others.map(row)}
+      </ul>`
+    }
+  </details>`;
+}

@@ -1,0 +1,113 @@
+/** The rules for wrong answers, for starting a hunt, and for a voucher's code at the desk. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+const DAY = new URL("../../../node/pages/admin/day/", import.meta.url);
+
+const { canGrant, groupsOf, holdersOf, obstacleTo } = await import(new URL("rescue-rules.js", DAY));
+const { earliestStart, lobbyKeys, startKeys } = await import(new URL("start-rules.js", DAY));
+const { rowsOf } = await import(new URL("progress-rules.js", DAY));
+const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));
+
+const wrong = (player, answer, more) => ({ player, answer, treasure: "a", ...more });
+const summary = (groups) => groups.map(({ answer, cut, players }) => [answer, cut, players.map((one) => one.player)]);
+
+test("answers that differ in case or spaces are one group, in which a team counts once", () => {
+  const answers = [wrong(1, "5.0"), wrong(1, "Élan  vital"), wrong(1, "ÉLAN VITAL"), wrong(2, "e\u0301lan\u00a0vital")];
+  answers.push(wrong(2, "50"), wrong(3, "50", { treasure: "b" }), wrong(3, "5.0", { cut: true }));
+  assert.deepEqual(summary(groupsOf({ id: "a" }, answers)), [
+    ["Élan  vital", false, [1, 2]],
+    ["5.0", false, [1]],
+    ["50", false, [2]],
+    ["5.0", true, [3]],
+  ]);
+});
+
+test("a logged choice stands for the whole choice, and choices that differ in case stay apart", () => {
+  const long = ` ${"x".repeat(30)}\n${"y".repeat(60)}`;
+  const station = { id: "a", choices: ["Mb", "MB", long], answers: ["Mb"] };
+  const logged = `${"x".repeat(30)} ${"y".repeat(33)}`;
+  const groups = groupsOf(station, [wrong(1, "MB"), wrong(2, logged, { cut: true }), wrong(3, "kB"), wrong(4, "Mb")]);
+  assert.deepEqual(
+    groups.map((group) => [group.answer, obstacleTo(station, group)]),
+    [
+      ["MB", undefined],
+      [long, undefined],
+      ["kB", "noChoice"],
+      ["Mb", "accepted"],
+    ],
+  );
+});
+
+test("a cut answer and a ninth one are not added, and neither is one to a station without a question", () => {
+  const answers = [..."abcdefgh"];
+  assert.equal(obstacleTo({ answers: answers.slice(1) }, { answer: "z" }), undefined);
+  assert.equal(obstacleTo({ answers }, { answer: "z" }), "full");
+  assert.equal(obstacleTo({ answers }, { answer: "H" }), "accepted");
+  assert.equal(obstacleTo({ answers: ["a"] }, { answer: "z", cut: true }), "cut");
+  assert.equal(obstacleTo({ code: "X" }, { answer: "z" }), "noQuestion");
+});
+
+test("a voided or lost claim holds nothing, and a skip is no find", () => {
+  const finders = [{ how: "skipped", voided: true }, { how: "granted" }, { how: "skipped" }, { how: "failed" }];
+  finders.push({ outcome: "won" }, { outcome: "lost" }, { outcome: "pending" }, {});
+  const holders = holdersOf(finders.map((one, player) => ({ player, outcome: "found", ...one })));
+  assert.deepEqual(holders, { found: new Set([1, 4, 7]), skipped: new Set([2]), failed: new Set([3]) });
+});
+
+test("no grant is offered for a prize, for a removed station, or for a back end's players", () => {
+  const treasures = [{ id: "a" }, { id: "cup", supply: 1 }];
+  const file = { join: {}, treasures };
+  assert.deepEqual(
+    [...treasures, { id: "gone" }].map((station) => canGrant(file, station)),
+    [true, false, false],
+  );
+  assert.equal(canGrant({ treasures }, treasures[0]), false);
+});
+
+test("Progress omits a removed team, but not one that is only banned or only erased", () => {
+  const people = [{ banned: true }, { erased: true }, { banned: true, erased: true }].map((one, player) => ({
+    player,
+    ...one,
+  }));
+  assert.deepEqual(
+    rowsOf({ treasures: [] }, people, []).map((row) => row.player),
+    [0, 1],
+  );
+});
+
+const at = (time) => `2031-07-01T${time}:00.000Z`;
+const NOON = Date.parse(at("12:00"));
+
+test("a start is two epochs and five seconds ahead, and is never postponed", () => {
+  assert.equal(earliestStart(NOON + 1, 10_000), NOON + 26_000);
+  assert.deepEqual(startKeys({ lobby: true }, NOON, true), { lobby: undefined, opens_at: at("12:00") });
+  for (const opens_at of [undefined, at("11:59"), at("12:00")])
+    assert.deepEqual(startKeys({ opens_at }, NOON, true), {});
+});
+
+test("the other times come forward with the start only on request", () => {
+  const treasures = [{ id: "a" }, { id: "b", window: { from: at("13:30"), to: "2031-07-01T15:45:00+02:00" } }];
+  const file = { opens_at: at("13:00"), closes_at: at("15:00"), treasures };
+  assert.deepEqual(startKeys(file, NOON, false), { opens_at: at("12:00") });
+  assert.deepEqual(startKeys(file, NOON, true), {
+    opens_at: at("12:00"),
+    closes_at: at("14:00"),
+    frozen_at: undefined,
+    treasures: [{ id: "a" }, { id: "b", window: { from: at("12:30"), to: at("12:45") } }],
+  });
+});
+
+test("a new lobby drops the times that have passed, but not the time for late finds", () => {
+  const times = (file) => [lobbyKeys(file, NOON).closes_at, lobbyKeys(file, NOON).frozen_at];
+  assert.deepEqual(times({ closes_at: at("11:00"), frozen_at: at("11:00") }), [undefined, undefined]);
+  assert.deepEqual(times({ closes_at: at("13:00"), frozen_at: at("12:50") }), [at("13:00"), at("12:50")]);
+  assert.deepEqual(times({ closes_at: at("11:00"), late_ms: 1 }), [at("11:00"), undefined]);
+});
+
+test("a voucher's code is read as people and scanners type it", () => {
+  const typed = ["01AB CD3Z", " oIab-cd3z\n", "Ol.AB\u00a0CD3Z", "０１ＡＢ–ＣＤ３Ｚ", "01AB%20CD3Z", "\u200e01ABCD3Z."];
+  typed.push("https://example.org/admin#/hunt/fair/winners/01ABCD3Z", "HTTPS://X/ADMIN#/HUNT/A/WINNERS/01ABCD3Z");
+  for (const text of typed) assert.equal(voucherCodeOf(text), "01ABCD3Z", text);
+  for (const text of ["", "01ABCD3", "01ABCD3ZZ", "Zoë Lang1"]) assert.equal(voucherCodeOf(text), "", text);
+});
