@@ -4,6 +4,24 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
+/** The texts of the QR codes on each page of a PDF. */
+function readQrCodes(input) {
+  const python = fileURLToPath(new URL("../../python", import.meta.url));
+  const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
+  const { status, stdout, stderr } = spawnSync(python, [reader], { input });
+  assert.equal(status, 0, `${stderr}`);
+  return JSON.parse(stdout);
+}
+
+/** The text of a QR code on a page, as a camera would read it. */
+export async function scanQrCode(locator) {
+  const sheet = await locator.page().context().newPage();
+  await sheet.setContent(`<div style="width: 8cm">${await locator.evaluate((svg) => svg.outerHTML)}</div>`);
+  const [[text]] = readQrCodes(await sheet.pdf({ format: "A4" }));
+  await sheet.close();
+  return text;
+}
+
 /** Prints the page. `sheets` has the texts of the QR codes on each sheet of paper. */
 export async function assertPrints(page, name, format, sheets) {
   await page.locator(".sheet .qr").first().waitFor();
@@ -11,11 +29,7 @@ export async function assertPrints(page, name, format, sheets) {
   assert.equal(await page.locator(".sheet article").evaluateAll(clipped), 0);
   const input = await page.pdf({ format });
   if (process.env.CAIRN_SHOTS) writeFileSync(`${process.env.CAIRN_SHOTS}/${name}-${format}.pdf`, input);
-  const python = fileURLToPath(new URL("../../python", import.meta.url));
-  const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
   assert.equal(input.toString("latin1").match(/\/Type \/Page\b/g).length, sheets.length);
-  const { status, stdout, stderr } = spawnSync(python, [reader], { input });
-  assert.equal(status, 0, `${stderr}`);
   const sorted = (pages) => pages.map((texts) => [...texts].sort());
-  assert.deepEqual(sorted(JSON.parse(stdout)), sorted(sheets));
+  assert.deepEqual(sorted(readQrCodes(input)), sorted(sheets));
 }
