@@ -13,7 +13,7 @@ look:
     Captain Inés buried a year's supply of coffee on this island.
     Solve her riddles and tap the map to dig. Every crew takes its own route.
   farewell: |-
-    ¡Enhorabuena! The island has no secrets left.
+    Well done! The island has no secrets left.
     Put the kettle on, and thank you for playing.
 map:
   picture: 37aec3147db8df070106acc3281c26179754790bab1a2a433b9505c98a4f4855 # plan.webp
@@ -23,9 +23,9 @@ public: [finds]
 reactions: ["☕", "🦜", "👏"]
 rate: { claims: 30, per_ms: 60000 }
 
-# Set closes_at to the end of your event. Finds made offline before it count if they arrive within late_ms after it.
-closes_at: 2999-01-01T00:00:00Z
-late_ms: 900000
+# The hunt has no end. To give it one, and to let finds that were made offline arrive 15 minutes later:
+# closes_at: 2030-06-01T16:00:00Z
+# late_ms: 900000
 
 # Each team starts at one of the stations, and has two of them open at a time. The prize opens after all of them.
 route:
@@ -37,14 +37,14 @@ route:
 treasures:
   # Outside the route, so it is open from the start. The map marks shown places.
   - id: landing
-    title: El muelle
+    title: The jetty
     hint: Come ashore at the jetty.
     at: { x: 560, y: 160 }
     radius: 70
     shown: true
     points: 10
   - id: summit
-    title: El volcán
+    title: The volcano
     hint: Climb to the top for a look at the island.
     at: { x: 430, y: 745 }
     radius: 80
@@ -53,19 +53,19 @@ treasures:
 
   # Typed answers. Case, accents, spaces and punctuation do not matter.
   - id: signal
-    title: La señal
+    title: The signal
     question: The lighthouse keeper has hoisted four flags. Which word do they spell?
     picture: a18b7cf8ad171d57abdbb267c6cf8d2be3354082f771e766d1950dff44316bbb # flags.webp
     answers: [faro, el faro]
     points: 30
   - id: ship
-    title: L’épave
+    title: The wreck
     question: The captain's ship capsized on the reef. What was its name?
     picture: 415a922a5508053922856048cc87fb0ee79060af88c96ff1f26089da0d2e7b62 # ship.webp
     answers: [Doña Inés, La Doña Inés, The Doña Inés]
     points: 20
   - id: beach
-    title: Bébés à la plage
+    title: Babies on the beach
     question: How many turtles are on their way to the sea?
     picture: f0e09e1a9595a0e48494f21c404b429c4be59fe9ea3c3136bf8824b045220512 # beach.webp
     answers: ["7", seven, 7 turtles, seven turtles, siete, sept, sieben, 七]
@@ -73,7 +73,7 @@ treasures:
 
   # A hidden place. The map shows its search area, whose centre is somewhere else.
   - id: postcard
-    title: Schöne Grüße
+    title: The postcard
     hint: The captain drew this postcard. Find the spot on the map.
     picture: 35af4b396684f9d2ed7c6576d51d165aafa531fc14d1d88a8bd466c31f48ad9c # postcard.webp
     at: { x: 705, y: 305 }
@@ -84,7 +84,7 @@ treasures:
   # One station in three variants, of which each team gets one.
   - id: riddle-1
     one_of: riddle
-    title: El gigante
+    title: The giant
     hint: I have four arms but no hands, and I work only when the wind blows.
     at: { x: 285, y: 555 }
     radius: 70
@@ -92,7 +92,7 @@ treasures:
     points: 30
   - id: riddle-2
     one_of: riddle
-    title: El guardián
+    title: The guardian
     hint: I have two eyes but cannot see, and I grin with teeth of stone.
     at: { x: 650, y: 765 }
     radius: 70
@@ -100,7 +100,7 @@ treasures:
     points: 30
   - id: riddle-3
     one_of: riddle
-    title: El viajero
+    title: The traveller
     hint: I cross the river day and night, yet I never take a step.
     at: { x: 662, y: 515 }
     radius: 70
@@ -109,7 +109,7 @@ treasures:
 
   # Limited to the first hundred teams. Claims are pending until their epoch is settled.
   - id: prize
-    title: Un año de café
+    title: A year of coffee
     hint: Draw one line from the lighthouse to the wreck, and one from the volcano to the jetty. Dig where they cross.
     picture: 64a6943bf7db2306aa1008ba724485bc030fbf599ecfc43958f1c0f5c34022c0 # note.webp
     at: { x: 478, y: 528 }

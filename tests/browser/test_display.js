@@ -36,14 +36,14 @@ export const tests = {
         .replace(/colour: .*/, 'colour: "#ffee00"')
         .replace(/code: [\w-]+/, "code: TENT")
         .replace(/^route:\n( .*\n)+/m, "")
-        .replace("El muelle", "<i>El muelle</i>");
+        .replace("The jetty", "<i>The jetty</i>");
     await publishIsland(cluster, "isle", edit);
     const crew = await Player.join(cluster.nodes[0], "isle", "Les Mouettes");
     assert.equal(await crew.claim({ x: 560, y: 160 }), "found");
     const context = await stage.screen({ locale: "de-DE" });
     const headingsOf = await recordFrames(context, () => document.querySelector("#board")?.textContent ?? "");
     const screen = await visit(stage, context, "/screen/isle");
-    await shows(screen, ".finds li", "<i>El muelle</i>");
+    await shows(screen, ".finds li", "<i>The jetty</i>");
     await shows(screen, ".awards li", /^Lot mystère\s*il en reste 100 sur 100/); // its title is a secret until it is won
     await screen.getByText("1 équipe", { exact: true }).waitFor();
     await screen.getByRole("heading", { name: "Jouez en équipe" }).waitFor();
@@ -51,7 +51,7 @@ export const tests = {
     assert.deepEqual(await headingsOf(screen), ["", "Classement"]);
     assert.equal(await screen.locator(".ends").count(), 0);
     await crew.claim({ x: 478, y: 528 });
-    await shows(screen, ".cheer p", /Les Mouettes remporte «\sUn año de café\s»/);
+    await shows(screen, ".cheer p", /Les Mouettes remporte «\sA year of coffee\s»/);
     await shows(screen, ".awards .winner", "Les Mouettes");
     await stage.picture(screen, "screen-island");
 
@@ -66,18 +66,18 @@ export const tests = {
     await waitUntil("the hunt's own colour", async () => (await accent()) === "rgb(255, 238, 0)");
 
     await screen.getByRole("button", { name: "Español" }).press("Enter");
-    await shows(screen, ".awards li", /^Un año de café\s*quedan 99 de 100/);
+    await shows(screen, ".awards li", /^A year of coffee\s*quedan 99 de 100/);
     assert.equal(await screen.locator("html").getAttribute("lang"), "es");
 
     const admin = await visitAdmin(stage, "/hunt/isle", { locale: "es-MX" });
-    await shows(admin, ".events li", "ha ganado Un año de café (prize)");
+    await shows(admin, ".events li", "ha ganado A year of coffee (prize)");
     await stage.picture(admin, "admin-spanish", { fullPage: true });
     await admin.getByRole("button", { name: "Français" }).click();
-    await shows(admin, ".events li", "a trouvé <i>El muelle</i> (landing)");
+    await shows(admin, ".events li", "a trouvé <i>The jetty</i> (landing)");
     await admin.locator(".events a").first().click();
-    await admin.getByRole("button", { name: /^Invalider.*El muelle.*\(landing\)$/ }).click();
+    await admin.getByRole("button", { name: /^Invalider.*The jetty.*\(landing\)$/ }).click();
     await admin.getByRole("dialog").getByRole("button", { name: "Invalider" }).click();
-    await shows(admin, ".events li", /trouvaille invalidée\s: <i>El muelle<\/i> \(landing\)/);
+    await shows(admin, ".events li", /trouvaille invalidée\s: <i>The jetty<\/i> \(landing\)/);
     await admin.getByRole("link", { name: "Cairn" }).click();
     await admin
       .getByRole("link", { name: /^Jouer.*Isla Café/ })
@@ -147,7 +147,10 @@ export const longTests = {
     await page.locator(".leaflet-image-layer[src^='blob:']").waitFor();
     assert.equal(await page.locator(".map-circle.is-area").count(), 4);
     const file = page.getByLabel("Hunt file");
-    await page.locator(".map-mark.is-place", { hasText: "Un año de café" }).locator(".map-pin").click({ force: true });
+    await page
+      .locator(".map-mark.is-place", { hasText: "A year of coffee" })
+      .locator(".map-pin")
+      .click({ force: true });
     assert.equal(await file.evaluate((one) => one.value.slice(one.selectionStart, one.selectionEnd)), "  - id: prize");
 
     const before = await home.ask("GET", "/v1/hunts/edited");
@@ -155,7 +158,7 @@ export const longTests = {
       (await file.inputValue()).replace("    Put the kettle", "    Now put the kettle").replace('"7"', "8"),
     );
     await shows(page, ".changes li", /^Hunt settingslook\.farewell/);
-    await shows(page, ".changes li", /^Bébés à la plage \(beach\)answers/);
+    await shows(page, ".changes li", /^Babies on the beach \(beach\)answers/);
     await stage.picture(page, "editor-island", { fullPage: true });
     await page.getByRole("button", { name: "Publish" }).click();
     await page.getByText("No changes.").waitFor();

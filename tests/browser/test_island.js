@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 
 import { ISLAND_CODE, publishIsland } from "./harness/island.js";
 import { waitUntil } from "./harness/nodes.js";
+import { cardOf } from "./harness/play_steps.js";
 import { eventually, scoreIs, visit } from "./harness/steps.js";
 
 /**
@@ -10,21 +11,20 @@ import { eventually, scoreIs, visit } from "./harness/steps.js";
  * thousandths of the plan from its top left corner, as in its drawing, and independent of the hunt file.
  */
 const SOLUTIONS = {
-  "El muelle": [560, 860],
-  "El volcán": [430, 205],
-  "La señal": "Faro",
-  "L’épave": "dona ines",
-  "Bébés à la plage": "7",
-  "Schöne Grüße": [705, 715],
-  "El gigante": [285, 470],
-  "El guardián": [650, 230],
-  "El viajero": [680, 480],
-  "Un año de café": [478, 470],
+  "The jetty": [560, 860],
+  "The volcano": [430, 205],
+  "The signal": "Faro",
+  "The wreck": "dona ines",
+  "Babies on the beach": "7",
+  "The postcard": [705, 715],
+  "The giant": [285, 470],
+  "The guardian": [650, 230],
+  "The traveller": [680, 480],
+  "A year of coffee": [478, 470],
 };
-const VARIANTS = ["El gigante", "El guardián", "El viajero"];
+const VARIANTS = ["The giant", "The guardian", "The traveller"];
 
 const openTitles = (page) => page.locator(".treasure h3").allTextContents();
-const cardOf = (page, title) => page.locator(".treasure", { has: page.getByRole("heading", { name: title }) });
 
 async function touchPlan(page, gesture, [x, y]) {
   const plan = page.locator(".map img[src^='blob:']");
@@ -60,7 +60,7 @@ async function playToTheEnd(stage, context, hunt, gesture) {
   await publishIsland(stage.cluster, hunt);
   const page = await comeAshore(stage, context, hunt, gesture);
   const solved = [];
-  while (solved.at(-1) !== "Un año de café") {
+  while (solved.at(-1) !== "A year of coffee") {
     const open = await waitUntil("a riddle", async () => (await openTitles(page)).length > 0 && openTitles(page));
     assert.ok(open.length <= (solved.length === 0 ? 3 : 2), open.join());
     await solve(page, gesture, open[0]);
@@ -68,7 +68,7 @@ async function playToTheEnd(stage, context, hunt, gesture) {
   }
   assert.equal(solved.length, 8, solved.join());
   assert.equal(solved.filter((title) => VARIANTS.includes(title)).length, 1);
-  await eventually(page, page.getByText("¡Enhorabuena!"));
+  await eventually(page, page.getByText("Well done!"));
   await scoreIs(page, "250");
   assert.equal(await page.locator(".map-mark.is-found").count(), 5);
   await stage.picture(page, `${hunt}-farewell`);

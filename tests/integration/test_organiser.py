@@ -266,7 +266,8 @@ def test_the_output_of_get_changes_nothing_when_published(node):
     sample = str(Path(__file__).parents[2] / "configs/hunts/island.yaml")
     summary = run(node, "hunts", "put", "--dry-run", sample).stdout
     assert "route     6 stations, rotate, 2 open at a time, then prize\n" in summary, summary
-    assert "count for another 900 s\n" in summary and "only if they arrive before" not in summary, summary
+    timed = put(node, "late", JOIN + "closes_at: 2036-01-01T00:00:00Z\nlate_ms: 900000\n", "--dry-run").stdout
+    assert "count for another 900 s\n" in timed and "only if they arrive before" not in timed, timed
     run(node, "hunts", "put", sample)
     text = run(node, "hunts", "get", "island").stdout
     assert json.loads(run(node, "hunts", "put", "-", "--json", typed=text).stdout)["version"] == 1
