@@ -3,7 +3,7 @@
 # lies there, such as types for a checker, stays out. The organiser's guide is added as help/.
 cmake_minimum_required(VERSION 3.25)
 include("${CMAKE_CURRENT_LIST_DIR}/guide.cmake")
-set(given "\\.(html|css|js|svg|txt|webmanifest)$")
+set(given "\\.(html|css|js|svg|png|txt)$")
 file(GLOB_RECURSE paths RELATIVE "${FOLDER}" "${FOLDER}/*")
 list(FILTER paths INCLUDE REGEX "${given}")
 list(SORT paths)

@@ -120,17 +120,28 @@ static size_t find_file(const struct http_path *path)
     return at;
 }
 
+/* Matches /play/{hunt}/manifest.webmanifest. */
+static bool is_manifest(const struct http_path *path, struct name *ret_hunt)
+{
+    return path->count == 3 && strcmp(path->segments[0], "play") == 0 &&
+           strcmp(path->segments[2], "manifest.webmanifest") == 0 &&
+           name_set(ret_hunt, path->segments[1], strlen(path->segments[1])) == STATUS_OK;
+}
+
 bool site_has(const struct http_path *path)
 {
-    return find_file(path) < site_files_count;
+    struct name hunt;
+    return find_file(path) < site_files_count || is_manifest(path, &hunt);
 }
 
 static const char *type_of(const char *path)
 {
     static const char *const types[][2] = {
-        {".html", "text/html; charset=utf-8"},         {".css", "text/css; charset=utf-8"},
-        {".js", "text/javascript; charset=utf-8"},     {".svg", "image/svg+xml"},
-        {".webmanifest", "application/manifest+json"}, {".png", "image/png"},
+        {".html", "text/html; charset=utf-8"},
+        {".css", "text/css; charset=utf-8"},
+        {".js", "text/javascript; charset=utf-8"},
+        {".svg", "image/svg+xml"},
+        {".png", "image/png"},
     };
     const char *end = strrchr(path, '.');
     for (size_t i = 0; end != NULL && i < sizeof types / sizeof types[0]; i++) {
@@ -180,9 +191,56 @@ static bool needs_policy(const char *path)
            (strcmp(end, ".js") != 0 && strcmp(end, ".css") != 0);
 }
 
+/* --- Web app manifest */
+
+/* URLs in the manifest are relative to it. The colour is --paper of shared/style.css. */
+#define MANIFEST_ICONS                                                                             \
+    "[{\"src\":\"../../pages/play-icon.png\",\"sizes\":\"512x512\",\"type\":\"image/png\","        \
+    "\"purpose\":\"any maskable\"}]"
+#define MANIFEST_BACKGROUND "#fbfaf6"
+
+/* Like the page, the manifest is served whether or not this node knows the hunt. */
+static const char *title_of(const struct routes *routes, const struct name *name)
+{
+    const struct hunt *hunt = system_state_find_hunt(routes_system_state(routes), name->text);
+    const struct hunt_version *version = hunt != NULL ? hunt_newest_active(hunt) : NULL;
+    const char *title = version != NULL ? version->definition->title : NULL;
+    return title != NULL ? title : name->text;
+}
+
+/* Each hunt is an app of its own, so that its icon opens that hunt. */
+static void reply_manifest(const struct call *call, const struct name *hunt)
+{
+    char url[sizeof "../" + sizeof hunt->text];
+    (void)snprintf(url, sizeof url, "../%s", hunt->text);
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "name", title_of(call->routes, hunt));
+    json_text_add_string(&text, "start_url", url);
+    json_text_add_string(&text, "scope", url);
+    json_text_add_string(&text, "display", "standalone");
+    json_text_add_string(&text, "background_color", MANIFEST_BACKGROUND);
+    json_text_key(&text, "icons");
+    json_text_json(&text, MANIFEST_ICONS);
+    json_text_object_end(&text);
+    const struct routes_body body = {
+        .type = "application/manifest+json",
+        .cache_control = ROUTES_CACHE_CHECKED,
+        .data = text.data,
+        .bytes = text.used,
+        .headers = &(struct http_header){"X-Content-Type-Options", "nosniff"},
+        .headers_count = 1,
+    };
+    if (json_text_ok(&text))
+        routes_reply_body(call->request, &body);
+    else
+        routes_refuse_memory(call->request);
+    json_text_fini(&text);
+}
+
 /* --- Handler */
 
-void routes_get_site(const struct call *call)
+static void reply_file(const struct call *call)
 {
     const size_t at = find_file(call->path);
     CHECK(at < site_files_count);
@@ -213,4 +271,13 @@ void routes_get_site(const struct call *call)
                           .headers = headers,
                           .headers_count = count,
                       });
+}
+
+void routes_get_site(const struct call *call)
+{
+    struct name hunt;
+    if (is_manifest(call->path, &hunt))
+        reply_manifest(call, &hunt);
+    else
+        reply_file(call);
 }

@@ -77,6 +77,7 @@ TEST(what_is_no_page_is_not_found)
         "/play",
         "/play/",
         "/play/a/b",
+        "/play/No%22Id/manifest.webmanifest",
         "/pages",
         "/pages/",
         "/pages/vendor",
@@ -94,6 +95,13 @@ TEST(what_is_no_page_is_not_found)
     call(*state, "DELETE", "/play/harbour");
     assert_problem(405, "method_not_allowed", "");
     assert_true(has("\r\nAllow: GET, HEAD, OPTIONS"));
+}
+
+TEST(a_manifest_opens_its_hunt_even_if_the_node_does_not_know_it)
+{
+    get(*state, "/play/unheard-of/manifest.webmanifest");
+    assert_true(has("\r\nContent-Type: application/manifest+json\r\n"));
+    assert_non_null(strstr(reply.body, "\"name\":\"unheard-of\",\"start_url\":\"../unheard-of\","));
 }
 
 TEST(links_may_carry_what_others_append)
