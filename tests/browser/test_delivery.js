@@ -84,7 +84,7 @@ export const tests = {
     await scanned.getByRole("button", { name: "Start" }).tap();
     await scoreIs(scanned, "50");
     const { token } = await storedMe(scanned, "tabs");
-    await first.getByRole("heading", { name: "Treasures to find" }).waitFor();
+    await first.getByRole("heading", { name: "Stations to find" }).waitFor();
     await join(asleep, "Someone else", "TENT");
     await scoreIs(asleep, "50");
     assert.equal((await storedMe(asleep, "tabs")).token, token);
@@ -280,6 +280,6 @@ export const longTests = {
     await waitUntil("the missing file", isCached);
     await context.setOffline(true);
     await page.reload();
-    await page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+    await page.getByRole("heading", { name: "Stations to find" }).waitFor();
   },
 };

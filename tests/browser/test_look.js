@@ -8,7 +8,7 @@ import { publishIsland } from "./harness/island.js";
 import { waitUntil } from "./harness/nodes.js";
 import { eventually, huntOf, phoneIn, said, visit } from "./harness/steps.js";
 
-const PAGE_BYTES_MAX = 100_000;
+const PAGE_BYTES_MAX = 125_000;
 const JOIN = { en: "Join the hunt", de: "Mitspielen", fr: "Participer", es: "Únete a la búsqueda" };
 
 const heading = (page, name) => page.getByRole("heading", { name }).waitFor();
@@ -52,7 +52,7 @@ export const tests = {
    * Counts everything that the nodes send on a first visit, headers included, until the player has joined, sees the
    * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures.
    */
-  async "a first visit transfers less than 100 KB, and loads only the hunt's language"(stage) {
+  async "a first visit transfers less than 125 KB, and loads only the hunt's language"(stage) {
     const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
     const treasures = Array.from({ length: 10 }, station);
     const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
@@ -88,6 +88,7 @@ export const tests = {
       ...["index", "admin", "play", "screen"].map((page) => [`${page}/${page}.js`, `${page}.js`]),
       ...files.filter((file) => file.includes("/words/")).map((file) => [file, `words/${basename(file)}`]),
       ["play/worker.js", "play-worker.js"],
+      ["play/browser-check.js", "play-browser-check.js"],
       ["play/preview/frame.js", "preview-frame.js"],
     ]);
     for (const [file, url] of urls) {
@@ -171,7 +172,7 @@ export const longTests = {
     await context.setOffline(true);
     await page.reload();
     await page.getByRole("button", { name: "Français" }).tap();
-    await heading(page, "Trésors à trouver");
+    await heading(page, "Étapes à trouver");
     await page.getByRole("application", { name: "Carte" }).waitFor();
   },
 
@@ -238,7 +239,7 @@ export const longTests = {
       }
     }
     await page.locator(".shortcut").tap();
-    await page.locator("h2:focus").getByText("Tesoros por encontrar").waitFor();
-    assert.equal(await page.locator(".deck button, .times").count(), 0, "the sample has no codes, and no real end");
+    await page.locator("h2:focus").getByText("Estaciones por encontrar").waitFor();
+    assert.equal(await page.locator(".deck button, .times").count(), 0, "the sample has no codes, and no end");
   },
 };

@@ -303,7 +303,7 @@ export const longTests = {
     await press(page, "Send without a location");
     await said(page, "Found: Card.");
     await tapAt(page, PIER.at);
-    await page.getByLabel("Treasure code").fill("PIER22");
+    await page.getByLabel("Station code").fill("PIER22");
     await press(page, "Send");
     await said(page, "Found: Pier.");
     await sendCode(page, "CRANE1"); // the only one left

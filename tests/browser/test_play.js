@@ -40,7 +40,7 @@ const GERMAN = {
   start: "Los geht’s",
   open: "Zu finden",
   haveCode: "Ich habe einen Code",
-  treasureCode: "Code am Schatz",
+  treasureCode: "Code der Station",
   send: "Senden",
 };
 
@@ -189,11 +189,11 @@ export const tests = {
     await page.goto(`${home.url}/play/quay#c=K7QXM2PLRA`);
     await join(page, "Dana", "anker");
     await said(page, "Found: Cellar. 50 points!");
-    await page.getByText("A treasure with a code, and no hint").first().waitFor();
+    await page.getByText("A station with a code, and no hint").first().waitFor();
     assert.doesNotMatch(await page.content(), /tower/i, "an id gives its place away");
     assert.equal(new URL(page.url()).hash, "");
     await page.getByRole("button", { name: "I have a code" }).tap();
-    await page.getByLabel("Treasure code").fill("wt4c 93hn kx");
+    await page.getByLabel("Station code").fill("wt4c 93hn kx");
     await stage.picture(page, "play-code");
     await stage.accessible(page);
     await page.getByRole("button", { name: "Send" }).tap();

@@ -58,10 +58,10 @@ export const tests = {
     await stage.cluster.play(huntOf("throng", { reactions: ["👏"] }));
     const { context, page, asked } = await watchedPhone(stage, "throng");
     await page.clock.install();
-    const button = page.getByRole("button", { name: "Show my neighbours" });
-    await eventually(page, page.getByText("Rank 1,001 of 1,001"));
+    const button = page.getByRole("button", { name: "Show the leaderboard" });
     await page.getByRole("button", { name: "Claim: Crane" }).tap();
     await scoreIs(page, "1");
+    await eventually(page, page.getByText("Rank 1,001 of 1,001"));
     await button.scrollIntoViewIfNeeded();
     await pollTimes(page, 3);
     assert.equal(asked.filter((path) => AROUND.test(path)).length, 0);
@@ -70,7 +70,7 @@ export const tests = {
 
     await context.route(AROUND, problem(503, "overloaded"));
     await button.tap();
-    await page.getByText("Your neighbours could not be loaded").waitFor();
+    await page.getByText("The leaderboard could not be loaded").waitFor();
     await stage.picture(page, "play-below-top-failed");
     await page.getByText("Rank 1,001 of 1,001").waitFor();
     await context.unroute(AROUND);
@@ -92,6 +92,7 @@ export const tests = {
     await context.route(POLL, problem(400, "unknown_field"));
     await context.route(`${home.url}/**`, (route) => route.abort("connectionrefused"));
     await (await Player.join(home, "older", "Ben")).find("lighthouse");
+    await page.getByRole("button", { name: "Claim: Crane" }).tap();
     await eventually(page, page.getByText("Rank 2 of 2"));
     await page.locator(".neighbours li", { hasText: "Ben" }).waitFor();
 

@@ -99,11 +99,11 @@ export const tests = {
     await said(late.page, "Found: Tower.");
 
     const { page, answer } = await phoneWithPrompt(stage, "placed");
-    await page.getByText("A treasure with a code").waitFor();
+    await page.getByText("A station with a code").waitFor();
     await sendCode(page, "TOWER");
     await answer(undefined);
     await said(page, /No position was sent.*Location access is blocked/);
-    assert.equal(await page.getByLabel("Treasure code").inputValue(), "TOWER");
+    assert.equal(await page.getByLabel("Station code").inputValue(), "TOWER");
     await stage.picture(page, "play-denied");
     await page.getByRole("button", { name: "Send" }).tap();
     await page.waitForFunction(() => window.isAsking());
@@ -119,7 +119,7 @@ export const tests = {
     ];
     await stage.cluster.play(geoHunt("mixed", [TOWER, CELLAR, ...more]));
     const { context, page, answer } = await phoneWithPrompt(stage, "mixed");
-    await page.getByText("A treasure with a code").first().waitFor();
+    await page.getByText("A station with a code").first().waitFor();
     await context.clock.pauseAt(Date.now() + 5000); // however slow the response, it is prompt
     await sendCode(page, "CELLAR");
     await said(page, "Found: Cellar.");
@@ -141,7 +141,7 @@ export const tests = {
     const treasures = [CELLAR, { ...CELLAR, id: "attic", code: "ATTIC" }, { ...TOWER, requires: ["cellar"] }];
     await stage.cluster.play(geoHunt("chained", treasures));
     const { page, answer } = await phoneWithPrompt(stage, "chained");
-    await page.getByText("A treasure with a code").first().waitFor();
+    await page.getByText("A station with a code").first().waitFor();
     await page.evaluate(() => {
       const { fetch } = window;
       window.fetch = (url, options) => (url.includes("/players/") ? new Promise(() => {}) : fetch(url, options));

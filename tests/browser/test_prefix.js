@@ -35,7 +35,7 @@ export const tests = {
       assert.equal(await workerScope(page), "/games/cairn/play/");
       proxy.down = true;
       await page.reload();
-      await page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+      await page.getByRole("heading", { name: "Stations to find" }).waitFor();
       assert.deepEqual(proxy.strays, []);
     });
   },

@@ -70,7 +70,7 @@ export const tests = {
     await phone.getByText("Hello <b>").waitFor();
     await phone.locator("header img").waitFor();
     await phone.locator(".treasure img").first().waitFor();
-    await page.getByText(/own clock: Jun 1, 2090/).waitFor();
+    await page.getByText(/own clock: 1 Jun 2090/).waitFor();
     const band = await phone.locator("header").evaluate((one) => getComputedStyle(one).backgroundColor);
     assert.equal(band, "rgb(200, 16, 46)");
     await stage.picture(page, "preview-start");
@@ -94,7 +94,7 @@ export const tests = {
     await press(page, "Scan its code");
     await heading(phone, "Cup");
     await press(phone, "I have a code");
-    await phone.getByLabel("Treasure code").fill("w8qx-m2pl-ra");
+    await phone.getByLabel("Station code").fill("w8qx-m2pl-ra");
     await page.keyboard.press("Enter");
     await scoreIs(phone, "135");
     await phone.getByText("Goodbye").waitFor();
@@ -132,7 +132,7 @@ export const longTests = {
     assert.equal(await page.getByRole("button", { name: "Try another team" }).count(), 0);
     await press(page, "Receive 2 reactions");
     await phone.getByText("👏 2").waitFor();
-    await press(page, "Skip to Jun 1, 2090, 12:00");
+    await press(page, "Skip to 1 Jun 2090, 12:00");
     await phone.getByRole("button", { name: "Claim: Noon" }).tap();
     await scoreIs(phone, "4");
     for (const [station, button, score] of [

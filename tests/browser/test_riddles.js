@@ -1,6 +1,7 @@
 /** Titles, questions and routes on /play. */
 import assert from "node:assert/strict";
 
+import { answer, cardOf } from "./harness/play_steps.js";
 import { eventually, phoneIn, said, scoreIs } from "./harness/steps.js";
 
 const HERE = { lat: 52.5, lon: 13.4 };
@@ -15,13 +16,6 @@ const ZOO = {
 
 function huntOf(hunt, treasures, more = {}) {
   return { hunt, title: "Riddles", plane: "geo", join: { code: "TENT" }, treasures, ...more };
-}
-
-const cardOf = (page, title) => page.getByRole("listitem").filter({ has: page.getByRole("heading", { name: title }) });
-
-async function answer(card, text) {
-  await card.getByRole("textbox").fill(text);
-  await card.getByRole("button", { name: "Check" }).tap();
 }
 
 /** Returns a list that receives the claims that the page sends from now on. */
@@ -86,7 +80,7 @@ export const tests = {
     const look = { farewell: "Thank you for playing" };
     await stage.cluster.play(huntOf("trail", [...[1, 2, 3].map(station), last], { route, look }));
     const { context, page } = await phoneIn(stage, "trail", "Cleo");
-    await page.getByText("2 more treasures appear later.").waitFor();
+    await page.getByText("2 more stations appear later.").waitFor();
     for (const done of [0, 1, 2]) {
       await page.getByText(`${done} of 4 found`).waitFor();
       await page

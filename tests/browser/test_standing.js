@@ -59,7 +59,7 @@ export const tests = {
     const { page } = await phoneIn(stage, "storm", "Anna");
     await page.getByRole("button", { name: "Claim: Golden frog" }).waitFor();
     await (await Player.join(home, "storm", "Ben")).find("golden-frog");
-    await eventually(page, page.getByText("1 treasure has run out."));
+    await eventually(page, page.getByText("1 prize has run out."));
     assert.doesNotMatch(await page.locator("main").textContent(), /Golden frog|0 left/);
 
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
@@ -96,7 +96,7 @@ export const tests = {
     await timer.getByText(/^Starts in 5\d:\d\d/).waitFor();
     const shown = await timer.textContent();
     await waitUntil("the next second", async () => (await timer.textContent()) !== shown);
-    await page.getByText("The treasures appear when the hunt starts.").waitFor();
+    await page.getByText("The stations appear when the hunt starts.").waitFor();
     await stage.picture(page, "play-early");
 
     await timed(-hour, 2 * hour);
@@ -143,7 +143,7 @@ export const tests = {
     await page.getByText(name).first().waitFor();
     await sendCode(page, "киви");
     await said(page, "That cannot be a code.");
-    await page.getByLabel("Treasure code").fill("kıwı ۲۰۲۶");
+    await page.getByLabel("Station code").fill("kıwı ۲۰۲۶");
     await page.getByRole("button", { name: "Send" }).tap();
     await said(page, "Found: Well.");
   },

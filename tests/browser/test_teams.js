@@ -16,7 +16,7 @@ const range = (length) => [...Array(length).keys()];
 async function scan(context, link) {
   const page = await context.newPage();
   await page.goto(link);
-  await page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+  await page.getByRole("heading", { name: "Stations to find" }).waitFor();
   return page;
 }
 

@@ -24,7 +24,7 @@ const PATH = "/play/harbour";
 
 const claimOnOld = (page, treasure) => page.getByRole("button", { name: `I am there: ${treasure}` }).tap();
 const isOld = (page) => page.getByRole("heading", { name: OLD.open }).waitFor();
-const isNew = (page) => page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+const isNew = (page) => page.getByRole("heading", { name: "Stations to find" }).waitFor();
 
 /** A player who has joined, has the page in the cache, and has found the crane. */
 async function oldPhone(stage, name) {

@@ -1,9 +1,9 @@
-/** The player's actions on /play: claims by position, code or answer, and reactions. */
+/** The player's actions on /play: claims by position, code or answer, requests for help, and reactions. */
 import { storageName } from "../shared/base.js";
 import { sleep } from "../shared/cluster.js";
 import { placeOnMap } from "./map.js";
 import { distance, locate } from "../shared/position.js";
-import { isWaiting } from "./rules.js";
+import { isAccepted, isWaiting } from "./rules.js";
 import {
   accuracyAdvice,
   describe,
@@ -235,7 +235,7 @@ async function placeOfAnswer(open) {
 }
 
 /**
- * The question's own form reports everything but a find, since the keyboard may cover the page's message.
+ * The question's own form reports everything that leaves it open, since the keyboard may cover the page's message.
  *
  * @param {import("./game.js").Open} open
  * @param {string} answer
@@ -254,7 +254,7 @@ export async function claimAnswer(open, answer) {
   if (id === undefined) return words.queueFull;
   const reply = await game.follow(id);
   if ("obstacle" in reply) return "";
-  if (isMiss(reply.entry)) await outbox?.acknowledge([reply.entry]);
+  if (isMiss(reply.entry) && !isAccepted(reply.entry)) await outbox?.acknowledge([reply.entry]);
   else sayReply(reply);
   return "";
 }

@@ -1,10 +1,14 @@
 /** The views of /play about who is playing: joining, and a token that no longer works. */
 import { Problem } from "../shared/cluster.js";
 import { heldCode } from "./actions.js";
+import { Greeting } from "./greetings.js";
 import { isBusy } from "./identity.js";
 import { Dropped, Notices } from "./notices.js";
-import { authored, game, isTeam, look, phase, textOf, view, wording, words } from "./session.js";
+import { game, isTeam, look, phase, say, view, wording, words } from "./session.js";
 import { html, useState } from "../vendor/preact.js";
+
+/** Only iOS has this member. */
+const isHomeScreenApp = /** @type {{ standalone?: boolean }} */ (navigator).standalone === true;
 
 /** @param {unknown} error */
 function describeFailure(error) {
@@ -19,23 +23,22 @@ function describeFailure(error) {
   return words.refused(error.message);
 }
 
-/** @param {{ text: unknown }} props the organiser's welcome or farewell */
-export function Greeting({ text }) {
-  return textOf(text) !== undefined && html`<p class="greeting" ...${authored()}>${text}</p>`;
-}
+const knowsJoinCode = () => game.info?.join_code !== undefined || view.joinCode !== "";
 
 function JoinForm() {
   const [trouble, setTrouble] = useState("");
   const [asking, setAsking] = useState(false);
+  const publicCode = game.info?.join_code;
   const onSubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     setAsking(true);
     setTrouble("");
     try {
-      await game.join(String(form.get("name")).trim(), String(form.get("code")).trim());
+      await game.join(String(form.get("name")).trim(), publicCode ?? String(form.get("code")).trim());
     } catch (error) {
       setTrouble(describeFailure(error));
+      if (publicCode !== undefined) game.refresh(); // the organiser may have replaced it
     }
     setAsking(false);
   };
@@ -43,7 +46,7 @@ function JoinForm() {
   return html`<section class="join card">
     <form onSubmit=${onSubmit}>
       <h2>${words.join}</h2>
-      <p>${view.joinCode === "" ? wording().joinIntro : wording().joinIntroWithCode}</p>
+      <p>${knowsJoinCode() ? wording().joinIntroWithCode : wording().joinIntro}</p>
       <label
         >${wording().name}<input
           name="name"
@@ -52,7 +55,12 @@ function JoinForm() {
           autocomplete="nickname"
           defaultValue=${game.me.name ?? ""}
       /></label>
-      <label>${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} /></label>
+      ${
+        publicCode === undefined &&
+        html`<label>
+          ${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} />
+        </label>`
+      }
       <p role="alert">${trouble}</p>
       <button class="main" disabled=${asking}>${asking ? words.joining : words.start}</button>
     </form>
@@ -72,10 +80,28 @@ export function CodeInput({ text, inputRef }) {
   />`;
 }
 
+/** On an iPhone, a page on the home screen has storage of its own, and links open in Safari instead. */
+function PasteLink() {
+  const onSubmit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const link = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get("link"));
+    const [fragment] = /#t=[\w.-]+/.exec(link) ?? [];
+    if (fragment === undefined) say(words.brokenLink);
+    else location.hash = fragment;
+  };
+  return html`<section class="card">
+    <form onSubmit=${onSubmit}>
+      <p>${words.pasteIntro(isTeam() ? words.addPhone : words.transfer)}</p>
+      <label>${isTeam() ? words.teamLink : words.transferLink}<input name="link" required autocomplete="off" /></label>
+      <button>${words.paste}</button>
+    </form>
+  </section>`;
+}
+
 /** A scanner or a chat app may open a link in a browser of its own, which does not know the phone's player. */
 function PlayingAlready() {
   const code = heldCode();
-  if (code === "") return html`<p class="next quiet">${wording().playingAlready}</p>`;
+  if (code === "") return html`<p class="quiet">${wording().playingAlready}</p>`;
   return html`<div class="notice">
     <p>${words.playingAlreadyCode}</p>
     <p class="code">${code}</p>
@@ -84,7 +110,8 @@ function PlayingAlready() {
 
 export function Replaced() {
   const waiting = game.outbox?.waiting().length ?? 0;
-  const mayJoin = !game.info?.join_closed;
+  // A team that came by its card is on the organiser's list. Joining again would add a second one.
+  const mayJoin = !game.info?.join_closed && !(isTeam() && game.me.key === undefined);
   return html`<main>
     <p class="notice alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}</p>
     ${waiting > 0 && html`<p class="next">${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
@@ -108,13 +135,20 @@ export function Entrance() {
   // A join whose response was lost can be retried after joining has closed.
   const mayTry = !over && (!obstacle || (info?.join && me.key !== undefined));
   const scanned = heldCode() !== "";
+  // Whoever has scanned a card but cannot join with it is probably a player in the wrong browser.
+  const strayed = scanned && !(mayTry && knowsJoinCode());
+  const greeting = html`<${Greeting} text=${over ? look().farewell : look().welcome} />`;
+  const already = html`<details class="already">
+    <summary>${wording().playingAlreadyLink}</summary>
+    <${PlayingAlready} />
+  </details>`;
   return html`<main>
     ${me.gone && html`<p class="notice" role="status">${me.reset ? words.reset : words.gone}</p>`}
     <${Dropped} />
     <${Notices} />
-    <${Greeting} text=${over ? look().farewell : look().welcome} />
-    ${view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`}
-    ${obstacle && html`<p class="notice">${obstacle}</p>`} ${scanned && !over && html`<${PlayingAlready} />`}
-    ${mayTry && html`<${JoinForm} />`} ${!scanned && !over && !me.gone && html`<${PlayingAlready} />`}
+    ${!scanned && greeting} ${view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`}
+    ${isHomeScreenApp && html`<${PasteLink} />`} ${obstacle && html`<p class="notice">${obstacle}</p>`}
+    ${strayed && !over && html`<${PlayingAlready} />`} ${mayTry && html`<${JoinForm} />`}
+    ${!strayed && !over && (scanned || !me.gone) && already} ${scanned && greeting}
   </main>`;
 }

@@ -7,9 +7,9 @@ import { clearPictures } from "../shared/picture-store.js";
 import { checkAccess, isRejectedToken } from "./access.js";
 import { Identity, isBusy, playerOf } from "./identity.js";
 import { Outbox } from "./outbox.js";
-import { poll, repeat } from "./poll.js";
+import { awaitsStart, lobbyPauseMs, poll, repeat } from "./poll.js";
 import { clearProof, Proof } from "./proof.js";
-import { isAccepted, isClaim, isWaiting } from "./rules.js";
+import { isAccepted, isClaim, isUnsolved, isWaiting } from "./rules.js";
 import { clearQueues, localKey, readLocal, writeLocal } from "./store.js";
 import { clockAhead } from "../shared/hunt-model.js";
 
@@ -57,6 +57,14 @@ export class Game {
      * @type {Record<string, Open>}
      */
     this.places = readLocal(hunt, "places") ?? {};
+    /**
+     * Treasures whose text after the find the player has not dismissed.
+     *
+     * @type {string[]}
+     */
+    this.unread = readLocal(hunt, "unread") ?? [];
+    /** The player shows a voucher, and waits to see it collected. */
+    this.atDesk = false;
     /** @type {Outbox | undefined} */
     this.outbox = undefined;
     /** @type {Proof | undefined} */
@@ -113,8 +121,30 @@ export class Game {
 
   /** @param {string} id of a treasure that is open or was claimed */
   titleOf(id) {
-    const titles = this.page?.titles ?? {};
-    return Object.hasOwn(titles, id) ? titles[id] : this.page?.open.find((one) => one.id === id)?.title;
+    return this.about("titles", id) ?? this.page?.open.find((one) => one.id === id)?.title;
+  }
+
+  /**
+   * What the player's page says of a treasure that was claimed.
+   *
+   * @template {"titles" | "how" | "after"} K
+   * @param {K} member
+   * @param {string} id it may be "constructor"
+   * @returns {(K extends "how" ? import("./rules.js").How : string) | undefined}
+   */
+  about(member, id) {
+    const all = /** @type {any} */ (this.page?.[member] ?? {});
+    return Object.hasOwn(all, id) ? all[id] : undefined;
+  }
+
+  /** @param {string[]} ids */
+  setUnread(ids) {
+    this.unread = ids;
+    writeLocal(this.hunt, "unread", ids);
+  }
+
+  awaitsStart() {
+    return awaitsStart(this.info, this.page, this.now());
   }
 
   isIn() {
@@ -239,13 +269,14 @@ export class Game {
     this.outbox?.stall("denied");
     this.page = this.around = this.outbox = this.proof = undefined;
     this.places = {};
+    this.unread = [];
     this.undecided.clear();
     this.access = "granted";
     this.tell({ kind: "forgotten" });
   }
 
   clearCache() {
-    for (const what of ["page", "around", "places"]) writeLocal(this.hunt, what, undefined);
+    for (const what of ["page", "around", "places", "unread"]) writeLocal(this.hunt, what, undefined);
   }
 
   /** Storage that cannot be opened must not keep anyone from joining. */
@@ -320,10 +351,11 @@ export class Game {
   take(ended) {
     for (const entry of ended.filter(isAccepted)) {
       const { result = { outcome: "" } } = entry;
-      const { outcome, treasure = "", points = 0 } = result;
+      const { outcome, how, treasure = "", points = 0 } = result;
       if (outcome === "pending") this.undecided.add(treasure);
       this.addFind(result);
-      if (outcome !== "lost") this.tell({ kind: outcome === "pending" ? "pending" : "found", treasure, points, entry });
+      if (outcome === "lost" || isUnsolved(how)) continue;
+      this.tell({ kind: outcome === "pending" ? "pending" : "found", treasure, points, entry });
     }
     if (this.outbox?.late().length) this.tell({ kind: "late" });
     this.changed();
@@ -334,7 +366,7 @@ export class Game {
    *
    * @param {import("./rules.js").Result} result of an accepted claim
    */
-  addFind({ outcome, treasure = "", score }) {
+  addFind({ outcome, how, treasure = "", score }) {
     const { page } = this;
     const kind = /** @type {"found" | "pending" | "won" | "lost"} */ (outcome);
     if (page === undefined || [page.found, page.pending, page.won, page.lost].flat().includes(treasure)) return;
@@ -342,6 +374,7 @@ export class Game {
     this.page = {
       ...page,
       titles: { ...page.titles, ...(title !== undefined && { [treasure]: title }) },
+      how: { ...page.how, ...(how !== undefined && { [treasure]: how }) },
       remaining: page.remaining && page.remaining - 1,
       score: score ?? page.score,
       open: page.open.filter(({ id }) => id !== treasure),
@@ -419,7 +452,15 @@ export class Game {
     }
     this.changed();
     if (this.failedLooks > 0) return backoffMs(this.failedLooks);
-    return this.undecided.size > 0 ? BUSY_MS : QUIET_MS;
+    return this.pauseMs();
+  }
+
+  /** The delay of the next poll. */
+  pauseMs() {
+    const { info } = this;
+    if (info === undefined || !this.mayPlay()) return QUIET_MS;
+    if (this.awaitsStart()) return lobbyPauseMs(info, this.now(), Math.random());
+    return this.undecided.size > 0 || this.atDesk ? BUSY_MS : QUIET_MS;
   }
 
   async lookAtMe() {
@@ -445,6 +486,9 @@ export class Game {
     }
     this.identity.update({ name: page.name, cluster: this.cluster, instance });
     const before = this.page ?? page;
+    // A phone that joins its team late is spared all texts but one.
+    const texts = Object.keys(page.after ?? {}).filter((id) => this.about("after", id) === undefined);
+    if (texts.length > 0) this.setUnread([...new Set([...this.unread, ...texts.slice(this.page ? 0 : -1)])]);
     this.page = page;
     this.tellChanges(before, page);
     this.around = around;
@@ -462,9 +506,12 @@ export class Game {
    * @param {Page} page
    */
   tellChanges(before, page) {
-    const known = new Set([...before.found, ...(this.outbox?.entries ?? []).map(({ result }) => result?.treasure)]);
-    const treasures = page.found.filter((id) => !known.has(id));
+    const told = (this.outbox?.entries ?? []).filter((one) => isAccepted(one) || one.result?.outcome === "already");
+    const known = new Set([...before.found, ...told.map(({ result }) => result?.treasure)]);
+    const treasures = page.found.filter((id) => !known.has(id) && this.about("how", id) === undefined);
     if (treasures.length > 0) this.tell({ kind: "elsewhere", treasures });
+    const granted = page.found.filter((id) => page.how?.[id] === "granted" && before.how?.[id] !== "granted");
+    if (granted.length > 0) this.tell({ kind: "granted", treasures: granted });
     const emoji = Object.keys(page.reactions).filter((one) => page.reactions[one] > (before.reactions[one] ?? 0));
     if (emoji.length > 0) this.tell({ kind: "reactions", emoji });
     for (const treasure of this.undecided) {

@@ -6,6 +6,7 @@ import { claim } from "./actions.js";
 import { Guide, metresTo } from "./guide.js";
 import { heldPlaces, tapped } from "./map.js";
 import { askForPosition, usePosition } from "./place.js";
+import { isAccepted } from "./rules.js";
 import { draw, game, hunt, onNews, say, titleOfTreasure, view } from "./session.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
@@ -16,6 +17,9 @@ export { loadMap } from "../shared/map.js";
 /** @typedef {import("../shared/map-places.js").Flat} Flat */
 /** @typedef {import("../shared/map-places.js").Plane} Plane */
 /** @typedef {import("./game.js").Open} Open */
+
+/** The most misses that the map marks. */
+const MISSES_MAX = 12;
 
 /** @type {((place: Flat | undefined) => void) | undefined} set while a code or an answer waits for its place */
 let waiting;
@@ -69,6 +73,24 @@ function findsOf(plane) {
     const at = placeOf(plane, place);
     return at === undefined ? [] : [{ id, kind: "found", at, radius: 0, label: titleOfTreasure(id) }];
   });
+}
+
+/**
+ * The taps that have found nothing. A find may open a treasure at any of them, so it clears them.
+ *
+ * @returns {Mark[]}
+ */
+function missesOf() {
+  const entries = game.outbox?.entries ?? [];
+  return entries
+    .slice(entries.map(isAccepted).lastIndexOf(true) + 1)
+    .flatMap(
+      /** @returns {Mark[]} */ ({ id, action: { x, y, code, answer }, result }) =>
+        result?.outcome === "nothing" && x !== undefined && y !== undefined && (code ?? answer) === undefined
+          ? [{ id: `:${id}`, kind: "miss", at: { x, y }, radius: 0, label: "" }]
+          : [],
+    )
+    .slice(-MISSES_MAX);
 }
 
 /** @typedef {{ map: import("../shared/map.js").Props, open: Open[], targets: Mark[], over: boolean }} Props */
@@ -138,7 +160,7 @@ export function PlayMap() {
   const map = {
     plane,
     plan,
-    marks: [...targets, ...findsOf(plane)],
+    marks: [...targets, ...findsOf(plane), ...missesOf()],
     bounds: boundsOf(plane, info.display?.map?.bounds),
     tiles: plane === "geo" ? info.tiles : undefined,
   };

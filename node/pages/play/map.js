@@ -1,4 +1,5 @@
 /** The map's place on /play. It loads the map itself (map-view.js) only for a hunt that has something to show. */
+import { isUnsolved } from "./rules.js";
 import { draw, game, hunt, onNews, view, words } from "./session.js";
 import { writeLocal } from "./store.js";
 import { html } from "../vendor/preact.js";
@@ -30,7 +31,7 @@ export function heldPlaces() {
   const { found, won, places = {} } = game.page;
   return [...found, ...won].flatMap((id) => {
     const known = [places, game.places].find((all) => Object.hasOwn(all, id));
-    return known ? [[id, known[id]]] : [];
+    return known && !isUnsolved(game.about("how", id)) ? [[id, known[id]]] : [];
   });
 }
 

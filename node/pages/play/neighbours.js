@@ -3,6 +3,8 @@ import { backoffMs, sleep } from "../shared/cluster.js";
 import { namesOf } from "../shared/names.js";
 import { react } from "./actions.js";
 import { fetchNeighbours } from "./poll.js";
+import { isUnsolved } from "./rules.js";
+import { missedPrizes } from "./treasures.js";
 import { game, wording, words } from "./session.js";
 import { isFrozen, phaseOf } from "../shared/hunt-model.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
@@ -34,7 +36,9 @@ function neighbours(around) {
 
 function describeRank() {
   const { info, around, page } = game;
-  const rank = neighbours(around).find(({ player }) => player === game.me.player)?.rank ?? page?.rank;
+  const own = neighbours(around).find(({ player }) => player === game.me.player);
+  if (!Number(own?.score ?? page?.score)) return "";
+  const rank = own?.rank ?? page?.rank;
   const frozen = around?.frozen_epoch !== undefined || (info !== undefined && isFrozen(info, game.now()));
   if (rank === undefined) return frozen ? "" : words.unranked;
   const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
@@ -48,11 +52,12 @@ function Progress() {
   const { page } = game;
   if (page?.remaining === undefined) return null;
   const done = page.found.length + page.won.length + page.pending.length;
-  const all = done + page.remaining;
+  const all = done + page.remaining + missedPrizes();
   if (all === 0) return null;
+  const describe = Object.values(page.how ?? {}).some(isUnsolved) ? words.progressDone : words.progress;
   return html`<p class="progress">
     <progress max=${all} value=${done} aria-labelledby="progress" />
-    <span id="progress" class="number">${words.progress(done, all)}</span>
+    <span id="progress" class="number">${describe(done, all)}</span>
   </p>`;
 }
 
@@ -109,13 +114,13 @@ function List({ around }) {
   const emoji = (playing && game.info?.reactions) || [];
   if (entries.length < 2) return null;
   return html`<section>
-    <h2>${wording().neighbours}</h2>
+    <h2>${words.neighbours}</h2>
     ${Boolean(around?.missing_ranges?.length) && html`<p class="quiet">${words.partial}</p>`}
     <ol class="rows card neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
       ${entries.map(({ player, rank, score }, at) => {
         const me = player === game.me.player;
         return html`<li key=${player} class=${me ? "me" : ""}>
-          <span class="place number">${rank !== undefined ? count(rank) : "–"}</span>
+          <span class="place number">${rank !== undefined && score !== "0" ? count(rank) : "–"}</span>
           <span class="what"><bdi>${names[at]}</bdi>${me && ` (${wording().you})`}</span>
           <span class="number">${count(Number(score))}</span>
           ${!me && emoji.length > 0 && html`<${Reactions} player=${player} name=${names[at]} emoji=${emoji} />`}
@@ -147,7 +152,7 @@ function ListOnRequest() {
   };
   if (around !== undefined && around.entries.length > 1) return html`<${List} around=${around} />`;
   return html`<section class="on-request">
-    <h2>${wording().neighbours}</h2>
+    <h2>${words.neighbours}</h2>
     <p class="quiet" aria-live="polite">${failures > 0 && words.noNeighbours}</p>
     <button disabled=${waiting} onClick=${onClick}>${words.showNeighbours}</button>
   </section>`;

@@ -1,12 +1,26 @@
 /** The notices of /play: announcements, the hunt's times and state, and what became of finds that had to wait. */
 import { lateUntilMs } from "./rules.js";
-import { authored, describe, draw, game, hasClosed, hunt, isFind, isMiss, say, words } from "./session.js";
+import {
+  authored,
+  describe,
+  draw,
+  game,
+  hasClosed,
+  hunt,
+  isFind,
+  isMiss,
+  needsPosition,
+  say,
+  words,
+} from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
 import { duration, isFrozen, phaseOf } from "../shared/hunt-model.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
-import { language, locale } from "../shared/words.js";
+import { timeOf as timeOn } from "../shared/words.js";
 
 const DAY_MS = 86400000;
+/** An end that is further away stands for "never". */
+const NEVER_MS = 365 * DAY_MS;
 /** Phones that see the hunt open or end spread their requests over this time. */
 const SPREAD_MS = 3000;
 
@@ -19,18 +33,8 @@ function dismiss(message) {
   writeLocal(hunt, "dismissed", message);
 }
 
-/**
- * A time of day, with its date unless that is the date of `todayMs`.
- *
- * @param {number} ms
- */
-function timeOf(ms, todayMs = game.now()) {
-  const date = new Date(ms);
-  const today = date.toDateString() === new Date(todayMs).toDateString();
-  // A date has words, which must be in the page's language.
-  const tag = locale.startsWith(language) ? locale : language === "en" ? "en-GB" : language;
-  return date.toLocaleString(tag, { timeStyle: "short", ...(!today && { dateStyle: "medium" }) });
-}
+/** @param {number} ms */
+export const timeOf = (ms) => timeOn(ms, game.now());
 
 /** The organiser's message stays in sight, however far the page is scrolled, until the player dismisses it. */
 export function Announcement() {
@@ -60,7 +64,7 @@ export function Notices() {
   return html`
     ${info.message !== undefined && info.message === dismissed && html`<p class="notice" ...${authored()}>${info.message}</p>`}
     ${phaseOf(info, game.now()) === "paused" && html`<p class="notice">${words.paused}</p>`}
-    ${!isSecureContext && info.plane === "geo" && html`<p class="notice alarm">${words.noPosition.insecure}</p>`}
+    ${!isSecureContext && needsPosition() && html`<p class="notice alarm">${words.noPosition.insecure}</p>`}
   `;
 }
 
@@ -73,10 +77,9 @@ function describeTimes(info, now) {
   if (phase === "over") return words.endedAt(timeOf(info.closes_at_ms ?? 0));
   const next = phase === "early" ? info.opens_at_ms : info.closes_at_ms;
   if (next !== undefined && next <= now) return ""; // a pause holds the end back
-  // An end that is over a year away stands for "never".
-  if (next === undefined || (phase !== "early" && next - now > 365 * DAY_MS)) return "";
+  if (next === undefined || (phase !== "early" && next - now > NEVER_MS)) return "";
   const [at, within] = phase === "early" ? [words.startsAt, words.startsIn] : [words.endsAt, words.endsIn];
-  return next - now < DAY_MS ? within(duration(next - now), timeOf(next, next)) : at(timeOf(next));
+  return next - now < DAY_MS ? within(duration(next - now), timeOn(next, next)) : at(timeOf(next));
 }
 
 /** The countdown. It redraws the page when the hunt opens, freezes or ends. */
@@ -135,7 +138,7 @@ export function Waiting() {
   if (outbox === undefined || outbox.waiting().length === 0) return null;
   const lateMs = info && lateUntilMs(info);
   const untilMs = lateMs ?? info?.closes_at_ms ?? 0;
-  const urgent = (!game.online || hasClosed()) && game.now() < untilMs;
+  const urgent = (!game.online || hasClosed()) && game.now() < untilMs && untilMs - game.now() < NEVER_MS;
   return html`
     ${outbox.isVolatile() && html`<p class="notice alarm">${words.keptInMemory}</p>`}
     ${urgent && html`<p class="notice">${(lateMs ? words.lateDeadline : words.deadline)(timeOf(untilMs))}</p>`}

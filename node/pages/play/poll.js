@@ -1,11 +1,46 @@
 /** The reads with which /play follows its player: the periodic poll, and the neighbours at any rank. */
 import { ask, Problem } from "../shared/cluster.js";
+import { phaseOf } from "../shared/hunt-model.js";
 
 /** @typedef {import("./game.js").Around} Around */
 /** @typedef {import("./identity.js").Me} Me */
 
 const NEIGHBOURS = 5;
 const RETRY_MS = 2000;
+/** Shorter than the notice that "Start now" gives, so that every phone learns of the start in time. */
+const LOBBY_MS = 5000;
+/** Phones spread their first poll after the start over this time. */
+const START_SPREAD_MS = 1000;
+/** How far the phone's clock may be ahead of the cluster's without the page knowing. */
+const START_DOUBT_MS = 10000;
+
+/**
+ * Whether the player waits for the start. Around it, the player's page counts for more than the phone's clock.
+ *
+ * @param {import("./types").Hunt | undefined} info
+ * @param {import("./types").Page | undefined} page
+ * @param {number} nowMs
+ */
+export function awaitsStart(info, page, nowMs) {
+  if (info === undefined || page?.open.length) return false;
+  const phase = phaseOf(info, nowMs);
+  if (phase !== "open") return phase === "early";
+  const hasPlayed = page !== undefined && [page.found, page.pending, page.won, page.lost].flat().length > 0;
+  return !hasPlayed && nowMs < (info.opens_at_ms ?? -Infinity) + START_DOUBT_MS;
+}
+
+/**
+ * The delay of the next poll while the player waits for the start.
+ *
+ * @param {import("./types").Hunt} info
+ * @param {number} nowMs
+ * @param {number} random from 0 up to 1
+ */
+export function lobbyPauseMs({ opens_at_ms = Infinity }, nowMs, random) {
+  const leftMs = opens_at_ms - nowMs;
+  if (leftMs <= 0) return START_SPREAD_MS;
+  return leftMs > LOBBY_MS ? LOBBY_MS : leftMs + random * START_SPREAD_MS;
+}
 
 /**
  * Runs `work` repeatedly: after the delay that it returns, or at once when triggered.

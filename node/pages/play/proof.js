@@ -4,7 +4,7 @@
  * because they are in many hands. Claims never wait for any of it: what is not to be had now is asked for later.
  */
 import { send } from "../shared/cluster.js";
-import { isAccepted } from "./rules.js";
+import { isAccepted, isUnsolved } from "./rules.js";
 import { settled, transact } from "./store.js";
 
 /** The first one shows most of what was changed; the newest ones have the player's own prizes. */
@@ -72,6 +72,7 @@ export class Proof {
     }
     try {
       for (const entry of await this.queue.list()) {
+        if (isUnsolved(entry.result?.how)) continue;
         if (isAccepted(entry) && !kept.includes(entry.seq ?? 0) && !this.refused.has(entry.seq))
           await this.fetchReceipt(entry, token);
       }

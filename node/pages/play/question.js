@@ -1,7 +1,7 @@
 /** The form in which a player answers a treasure's question, and what became of their last answer. */
 import { claimAnswer } from "./actions.js";
-import { isWaiting } from "./rules.js";
-import { authored, describe, game, isFind, view, words } from "./session.js";
+import { isAccepted, isWaiting } from "./rules.js";
+import { authored, describe, game, view, words } from "./session.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
 /** @typedef {import("./game.js").Open} Open */
@@ -15,7 +15,7 @@ const ANSWER_BYTES_MAX = 200;
  * @param {import("./rules.js").Entry | undefined} last
  */
 function feedbackOn(last) {
-  if (last === undefined || isFind(last)) return "";
+  if (last === undefined || isAccepted(last)) return "";
   if (!isWaiting(last)) return describe(last);
   if (game.outbox?.isVolatile()) return words.keptInMemory;
   const obstacle = game.online ? game.outbox?.entries.find(isWaiting)?.hold?.why : "offline";
@@ -27,56 +27,117 @@ function onKeyDown(/** @type {KeyboardEvent} */ event) {
   if (event.key === "Enter" && (event.isComposing || event.keyCode === 229)) event.preventDefault();
 }
 
-/** @param {{ open: Open, describedBy?: string }} props */
-export function AnswerForm({ open, describedBy = "" }) {
-  const last = game.outbox?.entries.filter(({ action }) => action.treasure === open.id).at(-1);
+/**
+ * Whether a wrong answer has a price.
+ *
+ * @param {Open} open
+ */
+export const isCounted = (open) => open.tries_left !== undefined || open.wrong_cost !== undefined;
+
+/** @param {{ open: Open }} props */
+function Stakes({ open }) {
+  const { id, tries_left, wrong_cost } = open;
+  const stakes = [tries_left && words.triesLeft(tries_left), wrong_cost && words.wrongCost(wrong_cost)].filter(Boolean);
+  return stakes.length > 0 && html`<p id="stakes-${id}" class="stakes">${stakes.join(" · ")}</p>`;
+}
+
+/** @typedef {{ open: Open, typed: string | undefined, describedBy: string, disabled: boolean }} FieldProps */
+
+/** @param {FieldProps} props */
+function TextField({ open, typed, describedBy, disabled }) {
   // The field is uncontrolled, since setting its value would break a composition.
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
   useLayoutEffect(() => {
     // As a property, which Preact would set, "off" turns it on in Safari.
     input.current?.setAttribute("autocorrect", "off");
     // The queue is read after the first render.
-    if (input.current?.value === "") input.current.value = view.drafts.get(open.id) ?? last?.action.answer ?? "";
-  }, [last?.id]);
+    if (input.current?.value === "") input.current.value = view.drafts.get(open.id) ?? typed ?? "";
+  }, [typed]);
+  const onInput = (/** @type {InputEvent} */ event) =>
+    view.drafts.set(open.id, /** @type {HTMLInputElement} */ (event.currentTarget).value);
+  const id = `answer-${open.id}`;
+  return html`<label for=${id}>${open.placeless ? words.answer : words.answerThere}</label>
+    <input
+      id=${id}
+      name="answer"
+      required
+      readonly=${disabled}
+      autocomplete="off"
+      autocapitalize="none"
+      spellcheck=${false}
+      enterkeyhint="send"
+      aria-describedby=${describedBy}
+      ref=${input}
+      onInput=${onInput}
+      onKeyDown=${onKeyDown}
+      ...${authored()}
+    />`;
+}
+
+/** @param {FieldProps} props */
+function Choices({ open, typed, describedBy, disabled }) {
+  const chosen = disabled ? typed : (view.drafts.get(open.id) ?? typed);
+  return html`<fieldset aria-describedby=${describedBy} disabled=${disabled}>
+    <legend>${open.placeless ? words.answer : words.answerThere}</legend>
+    ${open.choices?.map(
+      (choice) =>
+        html`<label key=${choice} class="choice">
+          <input
+            type="radio"
+            name="answer"
+            required
+            value=${choice}
+            checked=${choice === chosen}
+            onChange=${() => view.drafts.set(open.id, choice)}
+          />
+          <span ...${authored()}>${choice}</span>
+        </label>`,
+    )}
+  </fieldset>`;
+}
+
+/** @param {{ open: Open, describedBy?: string }} props */
+export function AnswerForm({ open, describedBy = "" }) {
+  const last = game.outbox?.entries.filter(({ action }) => action.treasure === open.id && action.answer).at(-1);
+  // The player must know what one try has cost before they spend another.
+  const blocked = last !== undefined && isWaiting(last) && isCounted(open);
   const [busy, setBusy] = useState(false);
   const [trouble, setTrouble] = useState("");
   const sending = useRef(false);
   const onSubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.currentTarget);
-    const answer = String(new FormData(form).get("answer")).trim();
-    if (answer === "" || sending.current) return;
-    if (new TextEncoder().encode(answer).length > ANSWER_BYTES_MAX) return setTrouble(words.answerTooLong);
+    const answer = String(new FormData(form).get("answer") ?? "");
+    if (answer.trim() === "" || sending.current || blocked) return;
+    const text = open.choices ? answer : answer.trim();
+    if (new TextEncoder().encode(text).length > ANSWER_BYTES_MAX) return setTrouble(words.answerTooLong);
     sending.current = true;
     setBusy(true);
-    setTrouble(await claimAnswer(open, answer));
+    setTrouble(await claimAnswer(open, text));
     sending.current = false;
     setBusy(false);
-    // A find removes this form, which must not leave the keyboard's focus nowhere.
-    if (!form.isConnected && document.activeElement === document.body)
-      /** @type {HTMLElement | null} */ (document.querySelector("h2[tabindex]"))?.focus();
+    keepFocus(form);
   };
-  const onInput = (/** @type {InputEvent} */ event) =>
-    view.drafts.set(open.id, /** @type {HTMLInputElement} */ (event.currentTarget).value);
-  const id = `answer-${open.id}`;
   const feedback = busy ? (view.locating ? words.locating : words.checking) : trouble || feedbackOn(last);
   return html`<form class="answer" onSubmit=${onSubmit}>
-    <label for=${id}>${open.placeless ? words.answer : words.answerThere}</label>
-    <input
-      id=${id}
-      name="answer"
-      required
-      autocomplete="off"
-      autocapitalize="none"
-      spellcheck=${false}
-      enterkeyhint="send"
-      aria-describedby="${describedBy} feedback-${open.id}"
-      ref=${input}
-      onInput=${onInput}
-      onKeyDown=${onKeyDown}
-      ...${authored()}
+    <${Stakes} open=${open} />
+    <${open.choices ? Choices : TextField}
+      open=${open}
+      typed=${last?.action.answer}
+      describedBy="${describedBy} stakes-${open.id} feedback-${open.id}"
+      disabled=${blocked && !busy}
     />
-    <button class="main" aria-disabled=${busy}>${words.check}</button>
+    <button class="main" aria-disabled=${busy || blocked}>${words.check}</button>
     <p id="feedback-${open.id}" class="feedback" aria-live="polite">${feedback}</p>
   </form>`;
+}
+
+/**
+ * A find removes its card, which must not leave the keyboard's focus nowhere.
+ *
+ * @param {Element} used a part of the card
+ */
+export function keepFocus(used) {
+  if (!used.isConnected && document.activeElement === document.body)
+    /** @type {HTMLElement | null} */ (document.querySelector("h2[tabindex]"))?.focus();
 }

@@ -8,9 +8,11 @@
  */
 
 /** @typedef {{ x?: number, y?: number, lat?: number, lon?: number }} Place */
-/** @typedef {Place & { code?: string, treasure?: string, answer?: string }} Claim with `code`, or the other two, or none */
+/** @typedef {{ treasure?: string, answer?: string, tip?: number, skip?: true }} Request `treasure` and one other */
+/** @typedef {Place & Request & { code?: string }} Claim with `code`, or a request, or neither */
 /** @typedef {Claim & { to?: string, emoji?: string }} Action a claim, or a reaction if it has `to` */
-/** @typedef {{ outcome: string, why?: string, treasure?: string, points?: number, score?: string, last_seq?: string }} Result */
+/** @typedef {"skipped" | "failed" | "granted"} How */
+/** @typedef {{ outcome: string, why?: string, how?: How, treasure?: string, points?: number, score?: string, last_seq?: string }} Result */
 /** @typedef {{ code: string, field?: string, detail?: string }} Rejection */
 
 /**
@@ -91,6 +93,15 @@ export function isClaim(entry) {
  */
 export function isAccepted(entry) {
   return ["found", "pending", "won", "lost"].includes(entry.result?.outcome ?? "");
+}
+
+/**
+ * Whether a treasure that is `found` was in fact closed without points.
+ *
+ * @param {How} [how]
+ */
+export function isUnsolved(how) {
+  return how === "skipped" || how === "failed";
 }
 
 /** @param {Entry} entry */

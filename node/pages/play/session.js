@@ -1,8 +1,8 @@
 /** The state that the parts of /play share: the game, what the page is busy with, and what it said last. */
 import { huntOfPage } from "../shared/base.js";
-import { titleOf } from "../shared/names.js";
+import { stationTitle } from "../shared/names.js";
 import { Game } from "./game.js";
-import { isAccepted, isClosed } from "./rules.js";
+import { isAccepted, isClosed, isUnsolved } from "./rules.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { count, wordsOf } from "../shared/words.js";
 
@@ -13,6 +13,8 @@ const DOUBTFUL_M = 30;
 /** A worse position is probably not from GPS. */
 export const COARSE_M = 100;
 const READING_MS = 5000;
+/** How long a result stays in the bottom bar. */
+const RESULT_MS = 15000;
 
 /** @type {typeof import("./words/play-en.js").default} */
 export const words = wordsOf("play");
@@ -53,6 +55,18 @@ export function say(message, good = false) {
   draw();
 }
 
+/**
+ * Says something that soon goes out of date. It stays while nobody sees the page.
+ *
+ * @param {string | (() => string)} message
+ */
+function sayBriefly(message, good = false) {
+  say(message, good);
+  const { said } = view;
+  const expire = () => view.said === said && (document.hidden ? setTimeout(expire, RESULT_MS) : say(""));
+  setTimeout(expire, RESULT_MS);
+}
+
 /** Offline, the times may be out of date, so the page takes finds unless the hunt has set a limit for late ones. */
 export function phase() {
   if (game.info === undefined) return "open";
@@ -60,6 +74,9 @@ export function phase() {
 }
 
 export const hasClosed = () => game.info !== undefined && isClosed(game.info, game.now());
+
+/** Whether any treasure of the hunt may need the phone's position. */
+export const needsPosition = () => game.info?.plane !== "flat" && !game.info?.placeless;
 
 /** @param {unknown} value a member of `display`, which the cluster does not validate */
 export const textOf = (value) => (typeof value === "string" && value !== "" ? value : undefined);
@@ -91,7 +108,7 @@ const isolated = (text) =>
  * @param {string} id
  */
 export function titleOfTreasure(id) {
-  return isolated(game.titleOf(id) ?? titleOf(id));
+  return isolated(stationTitle(id, game.titleOf(id)));
 }
 
 /** @param {number} accuracy in metres */
@@ -108,7 +125,10 @@ function describeRejection({ code, field, detail }) {
 }
 
 /** @param {Entry} entry */
-function describeMiss({ action, accuracy = 0, unplaced }) {
+function describeMiss({ action, accuracy = 0, unplaced, result }) {
+  if (action.tip !== undefined || action.skip) return words.said.closed;
+  // An answer is counted only at the right place.
+  if (action.answer !== undefined && result?.treasure !== undefined) return words.wrongAnswer(isolated(action.answer));
   if (unplaced) return words.codeWithoutPlace;
   let miss = action.code === undefined ? words.said.nothing : words.nothingForCode;
   if (action.answer !== undefined) {
@@ -125,7 +145,11 @@ function describeMiss({ action, accuracy = 0, unplaced }) {
  */
 export function describe(entry) {
   if (entry.rejection !== undefined) return describeRejection(entry.rejection);
-  const { outcome = "", why, treasure = "", points = 0 } = entry.result ?? {};
+  const { outcome = "", why, how, treasure = "", points = 0 } = entry.result ?? {};
+  if (isTip(entry)) return words.saidTip(titleOfTreasure(treasure));
+  if (outcome === "already" && isTeam()) return words.team.hadFound(titleOfTreasure(treasure));
+  if (how === "skipped") return words.saidSkipped(titleOfTreasure(treasure));
+  if (how === "failed") return words.saidFailed(titleOfTreasure(treasure));
   if (outcome === "found") return words.saidFound(titleOfTreasure(treasure), points);
   if (outcome === "pending") return words.saidPending(titleOfTreasure(treasure));
   if (outcome === "won") return words.saidWon(titleOfTreasure(treasure));
@@ -138,7 +162,16 @@ export function describe(entry) {
 
 /** @param {Entry} entry */
 export function isFind(entry) {
-  return isAccepted(entry) && entry.result?.outcome !== "lost";
+  return isAccepted(entry) && entry.result?.outcome !== "lost" && !isUnsolved(entry.result?.how);
+}
+
+/**
+ * Whether the claim has revealed a tip, or a team-mate's had.
+ *
+ * @param {Entry} entry
+ */
+export function isTip({ action, result }) {
+  return action.tip !== undefined && ["revealed", "already"].includes(result?.outcome ?? "");
 }
 
 /**
@@ -147,12 +180,30 @@ export function isFind(entry) {
  * @param {Entry} entry
  */
 export function isMiss(entry) {
-  return !isFind(entry) && !["tap", "already"].includes(entry.result?.outcome ?? "");
+  const { outcome = "", how } = entry.result ?? {};
+  return !isFind(entry) && how !== "skipped" && !["tap", "already", "revealed"].includes(outcome);
 }
 
 /** @param {Entry} entry */
 export function sayResult(entry) {
-  say(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap");
+  sayBriefly(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap");
+}
+
+/**
+ * Several late results in few words. A treasure that the player held already is neither a find nor a miss.
+ *
+ * @param {Entry[]} late
+ */
+function summarise(late) {
+  const repeated = late.filter((entry) => entry.result?.outcome === "already" && !isTip(entry));
+  const tries = late.filter((entry) => !repeated.includes(entry) && !isTip(entry) && entry.result?.how !== "skipped");
+  const titles = [...new Set(repeated.map(({ result }) => result?.treasure ?? ""))].map(titleOfTreasure);
+  const parts = [
+    tries.length === 1 && describe(tries[0]),
+    tries.length > 1 && words.lateSummary(tries.filter(isFind).length, tries.length),
+    titles.length > 0 && wording().hadFound(titles.join(", ")),
+  ];
+  return parts.filter(Boolean).join(" ") || describe(late[late.length - 1]);
 }
 
 /** The late results that were announced last. */
@@ -162,17 +213,16 @@ let announced = "";
 function tellLate() {
   const { outbox } = game;
   const late = outbox?.late() ?? [];
-  const finds = late.filter(isFind).length;
   const ids = late.map(({ id }) => id).join();
   if (ids !== announced && late.length === 1) sayResult(late[0]);
-  else if (ids !== announced) say(words.lateSummary(finds, late.length), finds > 0);
+  else if (ids !== announced) sayBriefly(() => summarise(late), late.some(isFind));
   announced = ids;
   if (!late.some(isMiss) && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
 }
 
 /** A poll often follows a claim, whose result the player must be able to read before the poll's news. */
 function mention(/** @type {string} */ text) {
-  if (Date.now() - view.said.at > READING_MS) say(text, true);
+  if (view.said.text === "" || Date.now() - view.said.at > READING_MS) sayBriefly(text, true);
 }
 
 /** @type {((news: import("./game.js").News) => void)[]} */
@@ -187,8 +237,9 @@ export function onNews(listener) {
 function tell(news) {
   for (const listener of listeners) listener(news);
   if (news.kind === "late") tellLate();
-  else if (news.kind === "won") say(words.saidWon(titleOfTreasure(news.treasure)), true);
-  else if (news.kind === "lost") say(words.saidLost(titleOfTreasure(news.treasure)));
+  else if (news.kind === "won") sayBriefly(words.saidWon(titleOfTreasure(news.treasure)), true);
+  else if (news.kind === "lost") sayBriefly(words.saidLost(titleOfTreasure(news.treasure)));
+  else if (news.kind === "granted") sayBriefly(words.saidGranted(news.treasures.map(titleOfTreasure).join(", ")), true);
   else if (news.kind === "reactions") mention(words.reactionReceived(news.emoji.join(" ")));
   else if (news.kind === "elsewhere" && isTeam())
     mention(words.teamFound(news.treasures.map(titleOfTreasure).join(", ")));

@@ -205,7 +205,7 @@ export class QueueStore {
    * @param {(state: State) => T} work
    */
   changeInMemory(work) {
-    this.state = structuredClone(this.state); // callers keep the entries that they were given
+    this.state = JSON.parse(JSON.stringify(this.state)); // callers keep the entries that they were given
     const value = work(this.state);
     this.volatile = this.state.entries.some((entry) => isWaiting(entry) || entry.untold);
     return value;

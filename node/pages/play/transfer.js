@@ -2,14 +2,19 @@
 import { game, isTeam, words } from "./session.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
 
-/** @param {{ link: string }} props */
-function Link({ link }) {
+/** The QR encoder, once it has loaded. It is too large to load with the page, and may be missing offline. */
+export function useQr() {
   const [qr, setQr] = useState(/** @type {typeof import("../shared/qr.js") | undefined} */ (undefined));
-  const [copied, setCopied] = useState(false);
-  // The encoder is too large to load with the page. Offline, the link works without it.
   useEffect(() => {
     import("../shared/qr.js").then(setQr, () => {});
   }, []);
+  return qr;
+}
+
+/** @param {{ link: string }} props */
+function Link({ link }) {
+  const qr = useQr();
+  const [copied, setCopied] = useState(false);
   useEffect(() => {
     document.querySelector(".transfer .qr")?.scrollIntoView({ block: "nearest" });
   }, [qr]);

@@ -1,9 +1,11 @@
 /** The treasures on /play: those to find, as cards, and those that were found. */
 import { Picture } from "../shared/picture.js";
 import { claim } from "./actions.js";
+import { Help, isSkipping, Tips } from "./help.js";
 import { usePosition } from "./place.js";
 import { distance } from "../shared/position.js";
-import { AnswerForm } from "./question.js";
+import { AnswerForm, isCounted } from "./question.js";
+import { isUnsolved } from "./rules.js";
 import { accuracyAdvice, authored, COARSE_M, game, hunt, textOf, titleOfTreasure, wording, words } from "./session.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { html } from "../vendor/preact.js";
@@ -16,6 +18,16 @@ import { count } from "../shared/words.js";
 export function findable() {
   return (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
 }
+
+/** How many prizes have gone to others. */
+export function missedPrizes() {
+  if (game.page === undefined) return 0;
+  const { open, lost } = game.page;
+  return new Set([...lost, ...open.filter((one) => one.supply_left === 0).map(({ id }) => id)]).size;
+}
+
+/** Whether the player has nothing left to find or to wait for. */
+export const isComplete = () => game.page?.remaining === 0 && game.page.pending.length === 0;
 
 /**
  * An id often names the place ("old-mill"), so it stands in for a missing title only if the place is shown anyway.
@@ -58,7 +70,8 @@ function Treasure({ open, fix }) {
     </p>
     <${Texts} ...${open} />
     ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
-    ${open.by_answer && !locked && html`<${AnswerForm} open=${open} describedBy=${question} />`}
+    <${Tips} open=${open} />
+    ${open.by_answer && !locked && !isSkipping(open) && html`<${AnswerForm} open=${open} describedBy=${question} />`}
     ${
       kind === "place" &&
       x !== undefined &&
@@ -67,6 +80,7 @@ function Treasure({ open, fix }) {
         ${words.claim}
       </button>`
     }
+    ${!locked && html`<${Help} open=${open} />`}
   </li>`;
 }
 
@@ -87,10 +101,12 @@ export function Treasures() {
   const soldOut = (game.page?.open.length ?? 0) - open.length;
   const { fix, ask } = usePosition(open.some(({ lat }) => lat !== undefined));
   const later = (game.page?.remaining ?? 0) - open.length;
+  const watched = open.some((one) => one.by_answer && (game.info?.keep_answers || isCounted(one)));
   return html`<section>
     <h2 tabindex="-1">${words.open}</h2>
     ${open.length === 0 && html`<p class="quiet">${whyNothing()}</p>`}
     ${!game.online && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
+    ${watched && html`<p class="quiet">${words.answersSeen}</p>`}
     ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}
     ${ask !== undefined && html`<button class="plain" onClick=${ask}>${words.showDistances}</button>`}
     <ul class="cards">
@@ -109,6 +125,16 @@ async function saveProof() {
   setTimeout(() => URL.revokeObjectURL(link.href), 60000); // some browsers ask first whether to save it
 }
 
+/** @param {{ id: string, kind: "pending" | "won" | "found" | "lost" }} props */
+function Find({ id, kind }) {
+  const [how, after] = [game.about("how", id), game.about("after", id)];
+  return html`<li class=${isUnsolved(how) ? how : kind}>
+    <span class="what" ...${authored()}>${titleOfTreasure(id)}</span>
+    <span class="quiet">${how ? words.how[how] : words[kind]}</span>
+    ${after !== undefined && html`<p class="after" ...${authored()}>${after}</p>`}
+  </li>`;
+}
+
 export function Finds() {
   const page = game.page;
   if (page === undefined) return null;
@@ -119,12 +145,7 @@ export function Finds() {
     <h2>${wording().finds}</h2>
     ${finds.length === 0 && html`<p class="quiet">${words.noFinds}</p>`}
     <ul class="rows card collected">
-      ${finds.map(
-        ({ id, kind }) =>
-          html`<li key=${id + kind} class=${kind}>
-            <span class="what" ...${authored()}>${titleOfTreasure(id)}</span><span class="quiet">${words[kind]}</span>
-          </li>`,
-      )}
+      ${finds.map(({ id, kind }) => html`<${Find} key=${id + kind} id=${id} kind=${kind} />`)}
     </ul>
     ${game.proof?.any && html`<button class="plain" onClick=${saveProof}>${words.saveProof}</button>`}
   </section>`;

@@ -1,5 +1,5 @@
 /* What /play reads from the cluster, and the news that it derives from that; for `tsc` only. */
-import type { Entry, Limits, Place } from "./rules.js";
+import type { Entry, How, Limits, Place } from "./rules.js";
 import type { Hunt as Listed } from "../shared/hunt-model.js";
 
 export interface Look {
@@ -21,6 +21,8 @@ export type Hunt = Listed &
     plane: "flat" | "geo";
     reactions?: string[];
     placed_codes?: boolean;
+    /** No treasure has a place. An older node does not say. */
+    placeless?: true;
     display?: Display;
     tiles?: { url: string; attribution: string };
   };
@@ -38,6 +40,18 @@ export interface Open extends Place {
   by_answer?: true;
   placeless?: true;
   radius?: number;
+  choices?: string[];
+  tries_left?: number;
+  wrong_cost?: number;
+  /** A tip has its text once it is taken. */
+  tips?: { cost: number; text?: string }[];
+  skip?: true;
+}
+
+export interface Voucher {
+  treasure: string;
+  code: string;
+  collected_ms?: number;
 }
 
 export interface Page {
@@ -52,6 +66,11 @@ export interface Page {
   open: Open[];
   /** Of claimed treasures. */
   titles?: Record<string, string>;
+  /** Of found treasures that the player did not find by themselves. */
+  how?: Record<string, How>;
+  /** The organiser's texts for found and won treasures. */
+  after?: Record<string, string>;
+  vouchers?: Voucher[];
   /** Of found treasures, if they were shown. */
   places?: Record<string, Place>;
   /** Treasures that the player can still find, now or later. */
@@ -84,6 +103,8 @@ export type News =
   | { kind: "lost"; treasure: string }
   /** Finds that another phone of this player has made. */
   | { kind: "elsewhere"; treasures: string[] }
+  /** Finds that the organiser has granted. */
+  | { kind: "granted"; treasures: string[] }
   | { kind: "reactions"; emoji: string[] }
   /** Claims that had to wait have ended. */
   | { kind: "late" }

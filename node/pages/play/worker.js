@@ -23,11 +23,17 @@ const FILES = [
   "/pages/picture.js",
   "/pages/play-access.js",
   "/pages/play-actions.js",
+  "/pages/play-browser-check.js",
   "/pages/play-celebration.css",
   "/pages/play-celebration.js",
+  "/pages/play-deck.js",
   "/pages/play-entrance.js",
   "/pages/play-game.js",
+  "/pages/play-greetings.js",
+  "/pages/play-header.js",
+  "/pages/play-help.js",
   "/pages/play-identity.js",
+  "/pages/play-install.js",
   "/pages/play-map.js",
   "/pages/play-neighbours.js",
   "/pages/play-notices.js",
@@ -42,6 +48,7 @@ const FILES = [
   "/pages/play-store.js",
   "/pages/play-transfer.js",
   "/pages/play-treasures.js",
+  "/pages/play-voucher.js",
   "/pages/play.css",
   "/pages/play.html",
   "/pages/play.js",
@@ -64,10 +71,13 @@ const MAP_FILES = [
   "/pages/vendor/leaflet.js",
 ].map((file) => BASE_PATH + file);
 
+/** Kept only once a page has shown a prize, for its voucher. */
+const QR_FILES = ["/pages/qr.js", "/pages/vendor/qrcode.js"].map((file) => BASE_PATH + file);
+
 /** Texts are kept only in the languages that a page has used. */
 const WORDS = `${BASE_PATH}/pages/words/`;
 
-/** @typedef {{ language?: string, map?: boolean }} Parts */
+/** @typedef {{ language?: string, map?: boolean, qr?: boolean }} Parts */
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -107,7 +117,7 @@ async function fetchOfRelease(file, name) {
  *
  * @param {Parts} parts to keep from now on
  */
-async function renew({ language, map }) {
+async function renew({ language, map, qr }) {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
@@ -118,7 +128,8 @@ async function renew({ language, map }) {
   const withMap = map || paths.includes(MAP_FILES[0]);
   const tables = withMap ? ["play", "map"] : ["play"];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
-  const missing = [...FILES, ...(withMap ? MAP_FILES : []), ...texts].filter(
+  const withQr = qr || paths.includes(QR_FILES[0]);
+  const missing = [...FILES, ...(withMap ? MAP_FILES : []), ...(withQr ? QR_FILES : []), ...texts].filter(
     (file) => before[0] !== name || !paths.includes(file),
   );
   const answers = await Promise.all(missing.map((file) => fetchOfRelease(file, name)));
@@ -152,7 +163,7 @@ async function answer(request) {
 const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
 /** @param {string} path */
-const isPart = (path) => FILES.includes(path) || MAP_FILES.includes(path) || path.startsWith(WORDS);
+const isPart = (path) => [...FILES, ...MAP_FILES, ...QR_FILES].includes(path) || path.startsWith(WORDS);
 
 /*
  * The page names its language during the first renewal, and the installation waits for that one too. The worker then

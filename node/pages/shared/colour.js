@@ -4,6 +4,8 @@
 
 const BLACK = [0, 0, 0];
 const WHITE = [255, 255, 255];
+/** Enough to make out a shape. */
+const PLATE_CONTRAST = 2;
 /** --paper and --card of style.css, and the least contrast. In the dark, the required 4.5 looks disabled. */
 const SCHEMES = {
   light: { paper: [251, 250, 246], card: WHITE, towards: BLACK, least: 4.6 },
@@ -23,6 +25,26 @@ const mix = (from, to, share) => from.map((part, at) => Math.round(part + (to[at
 /** @type {(colour: Colour) => Colour} */
 const inkOn = (colour) => (contrast(colour, WHITE) >= 4.5 ? WHITE : BLACK);
 
+/** @type {(text: unknown) => Colour | undefined} */
+const parse = (text) =>
+  typeof text === "string" && /^#[0-9a-f]{6}$/i.test(text)
+    ? [1, 3, 5].map((at) => parseInt(text.slice(at, at + 2), 16))
+    : undefined;
+
+/**
+ * The background that keeps a logo visible on the organiser's colour: white, unless the logo itself is light.
+ *
+ * @param {ArrayLike<number>} pixels of the logo: red, green, blue and alpha
+ * @param {unknown} text #rrggbb; anything else is the default colour, which is dark
+ */
+export function plateFor(pixels, text) {
+  const sums = [0, 0, 0, 0];
+  for (let at = 0; at < pixels.length; at++) sums[at % 4] += at % 4 === 3 ? pixels[at] : pixels[at] * pixels[at | 3];
+  const mean = sums.slice(0, 3).map((sum) => sum / (sums[3] || 1));
+  if (contrast(mean, WHITE) >= PLATE_CONTRAST) return "white";
+  return contrast(mean, parse(text) ?? BLACK) >= PLATE_CONTRAST ? "transparent" : "black";
+}
+
 /**
  * Values for the properties of style.css: `brand` is the colour itself, and `accent` the nearest shade of it that is
  * readable as text on every background.
@@ -32,9 +54,9 @@ const inkOn = (colour) => (contrast(colour, WHITE) >= 4.5 ? WHITE : BLACK);
  * @returns {Record<string, string>} empty for anything else
  */
 export function paletteOf(text, scheme) {
-  if (typeof text !== "string" || !/^#[0-9a-f]{6}$/i.test(text)) return {};
+  const brand = parse(text);
+  if (brand === undefined) return {};
   const { paper, card, towards, least } = SCHEMES[scheme];
-  const brand = [1, 3, 5].map((at) => parseInt(text.slice(at, at + 2), 16));
   const wash = mix(card, brand, 0.13);
   let accent = brand;
   for (let step = 1; [paper, card, wash].some((behind) => contrast(accent, behind) < least); step++)

@@ -11,6 +11,7 @@ import { makeReader } from "./event-stream.js";
  * @property {number} time_ms
  * @property {string} [player]
  * @property {string} [name]
+ * @property {"skipped" | "failed" | "granted"} [how]
  * @property {string} [treasure]
  * @property {string} [title]
  * @property {string} [seq]

@@ -14,6 +14,7 @@
  * @property {true} [join_closed]
  * @property {string} [join_code] Present if anyone may join.
  * @property {true} [lobby] It waits for the organiser to start it, and has no `opens_at_ms`.
+ * @property {true} [keep_answers] The organiser can read wrong answers. Not in the list.
  * @property {false} [listed]
  * @property {number} [paused_since_ms]
  * @property {string} [message]

@@ -15,7 +15,7 @@ const { L } = window;
 /**
  * @typedef {object} Mark
  * @property {string} id
- * @property {"place" | "area" | "found"} kind
+ * @property {"place" | "area" | "found" | "miss"} kind
  * @property {Place} at
  * @property {number} radius in metres or the hunt's units; 0 for none
  * @property {string} label
@@ -165,7 +165,8 @@ export class MapCanvas {
    */
   setMarks(marks, chosen) {
     this.anchorAt(marks[0]?.at);
-    const rank = (/** @type {Mark} */ { id, kind }) => (id === chosen ? 2 : Number(kind !== "found"));
+    const rank = (/** @type {Mark} */ { id, kind }) =>
+      id === chosen ? 2 : Number(kind === "place" || kind === "area");
     this.marks = [...marks].sort((a, b) => rank(b) - rank(a));
     // Only what has changed is redrawn, as an editor may show a thousand marks.
     const stale = this.drawn;
@@ -260,7 +261,7 @@ export class MapCanvas {
 
   /** Shows the plan and all marks. It ignores the player's position, which tile requests would reveal. */
   fit() {
-    const all = this.marks.map((mark) => this.boundsOf(mark));
+    const all = this.marks.filter(({ kind }) => kind !== "miss").map((mark) => this.boundsOf(mark));
     const plan = this.planBounds;
     const planOnly = plan !== undefined && all.every((one) => plan.contains(one));
     const bounds = planOnly ? plan : [...all, ...(plan ? [plan] : [])].reduce((sum, one) => sum.extend(one), all[0]);

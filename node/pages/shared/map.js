@@ -90,7 +90,7 @@ function useCanvas(element, props) {
   useLayoutEffect(() => canvas.current?.setMarks(marks, chosen), [JSON.stringify(marks), chosen]);
   useLayoutEffect(() => canvas.current?.fit(), [JSON.stringify(bounds)]);
   useLayoutEffect(() => {
-    const added = marks.filter(({ id, kind }) => kind !== "found" && !known.current.has(id));
+    const added = marks.filter(({ id, kind }) => kind !== "found" && kind !== "miss" && !known.current.has(id));
     const first = known.current.size === 0 && bounds === undefined;
     // An editor's click must not move the map just because it put an area's centre out of view.
     const isLost = (/** @type {Mark} */ mark) =>

@@ -40,7 +40,8 @@ export function titleOf(id) {
  * @param {{ treasures?: { id: string, title?: string }[], retired?: { id: string, title?: string }[] }} [definition]
  *   without it, a station has no number
  */
-export function stationTitle(id, title, { treasures = [], retired = [] } = {}) {
+export function stationTitle(id, title, definition) {
+  const [treasures, retired] = [definition?.treasures ?? [], definition?.retired ?? []];
   const at = treasures.findIndex((one) => one.id === id);
   const given = title || (treasures[at] ?? retired.find((one) => one.id === id))?.title;
   if (given) return given;

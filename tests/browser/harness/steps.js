@@ -8,9 +8,7 @@ const ENGLISH = {
   name: "Your name",
   code: "Hunt code",
   start: "Start",
-  open: "Treasures to find",
   haveCode: "I have a code",
-  treasureCode: "Treasure code",
   send: "Send",
 };
 
@@ -66,11 +64,12 @@ export class Player {
   }
 }
 
+/** Joins, also on the page of an earlier release. A hunt that is open to all needs no `code`. */
 export async function join(page, name, code, words = ENGLISH) {
   await page.getByLabel(words.name).fill(name);
-  await page.getByLabel(words.code).fill(code);
+  if (code !== undefined) await page.getByLabel(words.code).fill(code);
   await page.getByRole("button", { name: words.start }).tap();
-  await page.getByRole("heading", { name: words.open }).waitFor();
+  await (words.open ? page.getByRole("heading", { name: words.open }) : page.locator(".standing, .lobby")).waitFor();
 }
 
 /** A new phone whose player has joined a hunt that has the code TENT. It saves the CPU time of animations. */
@@ -83,7 +82,7 @@ export async function phoneIn(stage, hunt, name, options) {
 
 export async function sendCode(page, code, words = ENGLISH) {
   await page.getByRole("button", { name: words.haveCode }).tap();
-  await page.getByLabel(words.treasureCode).fill(code);
+  await (words.treasureCode ? page.getByLabel(words.treasureCode) : page.locator("input[name=code]")).fill(code);
   await page.getByRole("button", { name: words.send, exact: true }).tap();
 }
 

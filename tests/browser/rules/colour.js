@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { paletteOf } from "../../../node/pages/shared/colour.js";
+import { paletteOf, plateFor } from "../../../node/pages/shared/colour.js";
 
 const CSS = readFileSync(new URL("../../../node/pages/shared/style.css", import.meta.url), "utf8");
 
@@ -47,4 +47,17 @@ for (const [at, scheme] of ["light", "dark"].entries()) {
 test("anything but #rrggbb gives no shades", () => {
   for (const colour of [undefined, 7, ["#123456"], "red", "#123", "#123456;x"])
     assert.deepEqual(paletteOf(colour, "light"), {});
+});
+
+test("a logo of any colour stands out from its plate, or from the header if it has none", () => {
+  const shades = [0, 85, 170, 255].flatMap((r) => [0, 85, 170, 255].flatMap((g) => [0, 255].map((b) => [r, g, b])));
+  const hex = (parts) => `#${Buffer.from(parts).toString("hex")}`;
+  for (const brand of shades.map(hex)) {
+    for (const logo of shades) {
+      const plate = plateFor([...logo, 255, 0, 0, 0, 0], brand);
+      const behind = { white: "#ffffff", black: "#000000", transparent: brand }[plate];
+      assert.ok(contrast(hex(logo), behind) >= 1.99, `${hex(logo)} on ${plate} on ${brand}`);
+    }
+  }
+  assert.equal(plateFor([255, 255, 255, 255], "#0f6b78"), "transparent");
 });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { awaitsStart, lobbyPauseMs } from "../../../node/pages/play/poll.js";
 import * as rules from "../../../node/pages/play/rules.js";
 
 const HERE = { x: 1, y: 2 };
@@ -36,7 +37,7 @@ class Phone {
 test("a judged claim ends, and stays untold until the player has seen it", () => {
   const judged =
     "found pending won lost tap nothing already sold_out closed not_open ended too_fast clock_skew expired";
-  for (const outcome of [...judged.split(" "), "full"]) {
+  for (const outcome of [...judged.split(" "), "full", "revealed"]) {
     const phone = new Phone();
     const entry = phone.add();
     phone.exchange(outcome);
@@ -297,4 +298,42 @@ test("a rejected token is replaced, for an earlier hunt, missing from a restored
   assert.equal(access(me, "unknown_player", "b", "1"), "restored");
   assert.equal(access({ key: "k" }, "unknown_player", "b"), "gone", "no evidence of a restore");
   assert.equal(access({ cluster: "a" }, "unknown_player", "b"), "gone", "no key to join with");
+});
+
+test("an answer, a tip or a skip whose seq a grant has taken is sent again above it, even after a lost response", () => {
+  for (const request of [{ answer: "8" }, { tip: 1 }, { skip: true }]) {
+    const phone = new Phone();
+    const entry = phone.add({ treasure: "oak", ...request });
+    const { seq } = phone.send();
+    phone.exchange("conflict", { last_seq: `${seq}`, first: { outcome: "found", treasure: "pond", points: 10 } });
+    assert.equal(entry.result, undefined);
+    const again = phone.exchange("nothing");
+    assert.deepEqual([again.seq, again.action], [seq + 1, { treasure: "oak", ...request }]);
+  }
+});
+
+const NO_FINDS = { open: [], found: [], pending: [], won: [], lost: [] };
+
+test("a waiting phone sees the start within two seconds, also if its clock is fast", () => {
+  const info = { play: "open", opens_at_ms: 60000 };
+  for (const fastMs of [0, 700, 8000]) {
+    for (const random of [0, 0.99]) {
+      let [polls, now] = [0, 1234];
+      for (; now < info.opens_at_ms; polls++) {
+        assert.ok(awaitsStart(info, NO_FINDS, now + fastMs));
+        now += lobbyPauseMs(info, now + fastMs, random);
+      }
+      assert.ok(now - info.opens_at_ms <= 1000 && polls <= 22, `${polls} polls, the last at ${now}`);
+    }
+  }
+  assert.equal(lobbyPauseMs({ lobby: true }, 0, 0), 5000);
+});
+
+test("the wait for the start ends with the first open station, or when none comes", () => {
+  const info = { play: "open", opens_at_ms: 60000 };
+  assert.ok(awaitsStart({ play: "open", lobby: true }, undefined, 0));
+  assert.ok(!awaitsStart(info, { ...NO_FINDS, open: [{}] }, 59000));
+  assert.ok(!awaitsStart(info, { ...NO_FINDS, found: ["oak"] }, 61000));
+  assert.ok(!awaitsStart(info, NO_FINDS, 70000));
+  assert.ok(!awaitsStart({ play: "open" }, undefined, 0));
 });

@@ -1,0 +1,78 @@
+/** The help on a treasure's card: tips on request, and skipping. */
+import { claim } from "./actions.js";
+import { keepFocus } from "./question.js";
+import { isWaiting } from "./rules.js";
+import { authored, game, isTip, words } from "./session.js";
+import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
+
+/** @typedef {import("./game.js").Open} Open */
+
+/** @param {Open} open */
+const requestsFor = ({ id }) => game.outbox?.entries.filter(({ action }) => action.treasure === id) ?? [];
+
+/** @param {Open} open */
+export const isSkipping = (open) => requestsFor(open).some((entry) => entry.action.skip && isWaiting(entry));
+
+/** @param {{ question: string, label: string, confirm: (event: Event) => void, cancel: () => void }} props */
+function Confirmation({ question, label, confirm, cancel }) {
+  const group = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => {
+    const opener = /** @type {HTMLElement | null} */ (document.activeElement);
+    group.current?.querySelector("button")?.focus();
+    group.current?.scrollIntoView({ block: "nearest" });
+    return () => opener?.focus({ preventScroll: true });
+  }, []);
+  return html`<div class="confirmation" role="group" aria-label=${question} ref=${group}>
+    <p>${question}</p>
+    <button onClick=${cancel}>${words.cancel}</button>
+    <button class="main" onClick=${confirm}>${label}</button>
+  </div>`;
+}
+
+/** @param {{ open: Open, tip: number, cost: number, onClick: () => void }} props */
+function TipButton({ open, tip, cost, onClick }) {
+  // The text comes with the poll that follows the result.
+  const coming = requestsFor(open).some((entry) => entry.action.tip === tip && (isWaiting(entry) || isTip(entry)));
+  const label = !game.online ? words.tipOffline : coming ? words.loading : words.showTip(cost);
+  return html`<button class="plain" disabled=${coming || !game.online} onClick=${onClick}>${label}</button>`;
+}
+
+/** @param {{ open: Open }} props */
+export function Tips({ open }) {
+  const taken = (open.tips ?? []).filter(({ text }) => text !== undefined);
+  if (open.tips === undefined) return null;
+  return html`<div class="tips" aria-live="polite">
+    ${taken.map(({ text }, at) => html`<p key=${at}><b>${words.tip(at + 1)}</b> <span ...${authored()}>${text}</span></p>`)}
+  </div>`;
+}
+
+/** @param {{ open: Open }} props */
+export function Help({ open }) {
+  // A tip is asked about by its number, so that the player does not buy the next one if a team-mate was faster.
+  const [asking, setAsking] = useState(/** @type {number | "skip" | undefined} */ (undefined));
+  const { id: treasure, tips = [] } = open;
+  const tip = tips.findIndex(({ text }) => text === undefined) + 1;
+  const cost = tips[tip - 1]?.cost ?? 0;
+  const cancel = () => setAsking(undefined);
+  const takeTip = () => {
+    cancel();
+    claim({ action: { treasure, tip } });
+  };
+  const skip = async (/** @type {Event} */ { currentTarget }) => {
+    cancel();
+    await claim({ action: { treasure, skip: true } });
+    keepFocus(/** @type {Element} */ (currentTarget));
+  };
+  if (isSkipping(open)) return html`<p class="feedback">${words.skipKept}</p>`;
+  if (tip === 0 && !open.skip) return null;
+  const onTip = cost > 0 ? () => setAsking(tip) : takeTip;
+  const asked =
+    asking === "skip"
+      ? { question: words.askSkip, label: words.doSkip, confirm: skip }
+      : asking === tip && game.online && { question: words.askTip(cost), label: words.doTip, confirm: takeTip };
+  return html`<div class="help">
+      ${tip > 0 && html`<${TipButton} open=${open} tip=${tip} cost=${cost} onClick=${onTip} />`}
+      ${open.skip && html`<button class="plain" onClick=${() => setAsking("skip")}>${words.skip}</button>`}
+    </div>
+    ${asked && html`<${Confirmation} key=${asking} ...${asked} cancel=${cancel} />`}`;
+}

@@ -1,0 +1,53 @@
+/** A winner's vouchers on /play, which the desk scans or types. They are part of the stored page, so they work offline. */
+import { BASE_URL } from "../shared/base.js";
+import { timeOf } from "./notices.js";
+import { authored, game, hunt, titleOfTreasure, words } from "./session.js";
+import { useQr } from "./transfer.js";
+import { html, useEffect, useRef, useState } from "../vendor/preact.js";
+
+/** @typedef {import("./types").Voucher} Voucher */
+
+/** @param {{ voucher: Voucher }} props */
+function Face({ voucher: { treasure, code, collected_ms } }) {
+  const qr = useQr();
+  const [name, after] = [game.page?.name, game.about("after", treasure)];
+  const link = `${BASE_URL}/admin#/hunt/${hunt}/winners/${code}`;
+  const isValid = collected_ms === undefined;
+  return html`<p class="kind"><span>${words.voucher}</span></p>
+    <h2 ...${authored()}>${titleOfTreasure(treasure)}</h2>
+    ${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`}
+    ${isValid && after !== undefined && html`<p class="after" ...${authored()}>${after}</p>`}
+    ${isValid && qr !== undefined && html`<${qr.QrCode} text=${link} label=${words.voucherCode} />`}
+    <p class="voucher-code code"><span>${code.slice(0, 4)}</span><span>${code.slice(4)}</span></p>
+    <p class="voucher-state" aria-live="polite">${!isValid && words.collected(timeOf(collected_ms))}</p>`;
+}
+
+/** @param {{ voucher: Voucher, close: () => void }} props */
+function Enlarged({ voucher, close }) {
+  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  useEffect(() => {
+    dialog.current?.showModal();
+    game.atDesk = true;
+    game.refresh();
+    return () => void (game.atDesk = false);
+  }, []);
+  return html`<dialog ref=${dialog} aria-label=${words.voucher} onClose=${close}>
+    <${Face} voucher=${voucher} />
+    <button onClick=${() => dialog.current?.close()}>${words.close}</button>
+  </dialog>`;
+}
+
+/** @param {{ voucher: Voucher }} props */
+function Card({ voucher }) {
+  const [enlarged, setEnlarged] = useState(false);
+  const isValid = voucher.collected_ms === undefined;
+  return html`<section class="voucher card ${isValid ? "" : "is-collected"}">
+    <${Face} voucher=${voucher} />
+    ${isValid && html`<button class="main" onClick=${() => setEnlarged(true)}>${words.showVoucher}</button>`}
+    ${enlarged && html`<${Enlarged} voucher=${voucher} close=${() => setEnlarged(false)} />`}
+  </section>`;
+}
+
+export function Vouchers() {
+  return (game.page?.vouchers ?? []).map((voucher) => html`<${Card} key=${voucher.treasure} voucher=${voucher} />`);
+}
