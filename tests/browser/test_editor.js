@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
 import { servePlain } from "./harness/proxies.js";
-import { goTo, huntOf, join, press, said, visit, visitAdmin } from "./harness/steps.js";
+import { goTo, huntOf, join, Player, press, said, visit, visitAdmin } from "./harness/steps.js";
 
 const confirm = (page, name) => press(page.getByRole("dialog"), name);
 const fileOf = (page) => page.getByLabel("Hunt file");
@@ -24,6 +24,10 @@ async function beginDraft(stage, id, options) {
   await page.getByText('→ "Draft title"').waitFor();
   return page;
 }
+
+const read = (stage, id) => stage.cluster.nodes[0].ask("GET", `/v1/hunts/${id}`);
+const field = (page, label) => page.getByLabel(label, { exact: true });
+const openCard = (page, name) => page.locator(".station-name").getByText(name, { exact: true }).click();
 
 function titleBecomes(node, id, title) {
   return waitUntil(`the title ${title}`, async () => (await node.ask("GET", `/v1/hunts/${id}`)).title === title);
@@ -177,6 +181,81 @@ export const tests = {
     await stage.cluster.play(huntOf("reborn", { title: "Theirs" }));
     await page.reload();
     await page.getByText("Version 1 was published after you began").waitFor();
+  },
+
+  async "a draft keeps a start and an answer from event day, and asks before it undoes them"(stage) {
+    const [home] = stage.cluster.nodes;
+    const quiz = (answers, more) =>
+      huntOf("rescued", { treasures: [{ id: "year", title: "Year", answers, points: 1 }], ...more });
+    const started = { opens_at: "2020-01-01T00:00:00Z" };
+    await stage.cluster.play(quiz(["1798"], { lobby: true }));
+    const page = await visitAdmin(stage, "/edit/rescued");
+    await openCard(page, "Year");
+    await field(page, "Answer 2").fill("mine");
+    await stage.cluster.play(quiz(["1798", "1789"], started));
+    await press(page, "Publish");
+    await said(page, "Version 3 ");
+    const merged = await read(stage, "rescued");
+    assert.deepEqual([merged.lobby, merged.opens_at], [undefined, started.opens_at]);
+    assert.deepEqual(merged.treasures[0].answers, ["1798", "mine", "1789"]);
+
+    await field(page, "Name of the hunt").fill("Mine");
+    await stage.cluster.play(quiz(["1789"], { lobby: true }));
+    await page.reload();
+    await openCard(page, "Year");
+    assert.equal(await field(page, "Answer 1").inputValue(), "1789");
+    assert.equal(await page.getByRole("alert").count(), 0);
+    await field(page, "Name of the hunt").fill("Still mine");
+
+    await stage.cluster.play(quiz(["1789", "MDCCLXXXIX"], { ...started, title: "Theirs" }));
+    await page.reload();
+    await press(page, "Publish");
+    await page.getByRole("dialog").getByText("This draft stops it").waitFor();
+    assert.deepEqual(await page.getByRole("dialog").getByRole("listitem").allInnerTexts(), ["MDCCLXXXIX"]);
+    await stage.picture(page, "editor-undoes");
+    await titleBecomes(home, "rescued", "Theirs");
+  },
+
+  async "the editor asks before it changes points that were earned, or adds a question without answers"(stage) {
+    await stage.cluster.play(huntOf("priced", { look: { teams: true } }));
+    for (const name of ["Foxes", "Owls"])
+      await (await Player.join(stage.cluster.nodes[0], "priced", name)).find("lighthouse");
+    const page = await visitAdmin(stage, "/edit/priced/yaml");
+    await replace(page, "points: 20", "points: 21");
+    await press(page, "Publish");
+    await said(page, "Version 2 ");
+
+    await replace(page, "points: 30", "points: 3");
+    await replace(page, "id: crane,", 'id: crane, question: "How tall?",');
+    await press(page, "Publish");
+    const dialog = page.getByRole("dialog", { name: "Publish questions without answers?" });
+    await dialog.waitFor();
+    const listed = await dialog.getByRole("listitem").allInnerTexts();
+    assert.deepEqual(listed, ["Crane", "2 teams have found “Lighthouse” and keep up to 30 points."]);
+    await stage.accessible(page);
+    await stage.picture(page, "editor-points");
+    assert.equal((await read(stage, "priced")).version, 2);
+    await confirm(page, "Publish");
+    await said(page, "Version 3 ");
+  },
+
+  async "an administrator's draft is not lost unasked when the tab closes"(stage) {
+    const begin = async (page) => {
+      await page.getByRole("button", { name: "QR hunt" }).click();
+      await page.getByText("Unpublished draft.").waitFor();
+    };
+    const page = await visitAdmin(stage, "/new");
+    await begin(page);
+    const [question] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
+    assert.equal(question.type(), "beforeunload");
+    await question.dismiss();
+
+    // The page of a node that asks for no token keeps the draft. Here the browser adds the token unseen.
+    const context = await stage.screen({ extraHTTPHeaders: { Authorization: `Bearer ${stage.cluster.token}` } });
+    const first = await visit(stage, context, "/admin#/new");
+    await begin(first);
+    await first.close();
+    await (await visit(stage, context, "/admin#/new")).getByRole("heading", { name: "QR hunt", level: 1 }).waitFor();
   },
 
   async "a draft that does not fit into the storage says so"(stage) {

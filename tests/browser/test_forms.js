@@ -193,17 +193,17 @@ export const tests = {
     await page.reload();
     await open(page, "Stations");
     assert.equal(await name.inputValue(), "Typed");
-    await open(page, "YAML");
+    await open(page, "Advanced");
     assert.match(await file.inputValue(), /^# mine/);
     await open(page, "Stations");
     await name.fill("Formed");
-    await open(page, "YAML");
+    await open(page, "Advanced");
     await file.fill(`${await file.inputValue()}look: [\n`);
     await open(page, "Look");
     await page.reload();
     await sees(page, "so the forms cannot show it");
     await press(page, "Publish");
-    await press(page.locator("#summary"), "YAML");
+    await press(page.locator("#summary"), "Advanced");
     await isFocused(file);
     assert.match(await file.inputValue(), /Formed[^]*look: \[\n$/);
     await open(page, "Stations");
@@ -260,8 +260,12 @@ export const longTests = {
     await Promise.all([page.waitForResponse(/dry_run/), page.getByRole("button", { name: "School rally" }).click()]);
     await stage.accessible(page);
     assert.equal(await page.locator(".error, .tally, .trouble, .flag, [aria-invalid=true]").count(), 0);
-    assert.equal(await page.getByRole("button", { name: "Delete hunt…" }).or(field(page, "Id of the hunt")).count(), 0);
     await stage.picture(page, "forms-fresh", { fullPage: true });
+    await open(page, "Advanced");
+    await field(page, "Clock for the limit on guesses").waitFor();
+    assert.equal(await page.getByRole("button", { name: "Delete hunt…" }).or(field(page, "Id of the hunt")).count(), 0);
+    await open(page, "Stations");
+    await press(page, "Remove the examples");
     await press(page, "Publish");
     await sees(page.locator("#summary"), "Add at least one station.");
     for (const answer of ["", "b", "c"]) {
@@ -315,7 +319,7 @@ export const longTests = {
     const hunt = await read(stage, "class");
     const { players } = await home.ask("GET", "/v1/hunts/class/players");
     assert.deepEqual(players.map(({ name }) => name).sort(), ["Foxes", "Team 2", "Team 3"]);
-    assert.deepEqual([hunt.title, hunt.join.closed], ["Class 4b", undefined]);
+    assert.deepEqual([hunt.title, hunt.join.closed], ["Class 4b", true]);
     assert.equal(new Set(Object.values(hunt.route.starts)).size, 3);
 
     // A start that is written while a draft is open is kept, and the replaced logo is deleted.
@@ -335,7 +339,7 @@ export const longTests = {
       return files.length === 1 && files[0].file === look.logo;
     });
 
-    await open(page, "YAML");
+    await open(page, "Advanced");
     const file = field(page, "Hunt file");
     await file.fill((await file.inputValue()).replace("hunt: class", "hunt: mine"));
     await press(page, "Publish");
@@ -349,7 +353,7 @@ export const longTests = {
     const other = await visitOrganiser(stage, link, { route: "/edit/tabs/times", context: page.context() });
     const file = field(page, "Hunt file");
     await field(other, "Freeze the leaderboard").pressSequentially("0101");
-    await field(other, "Start").focus();
+    await field(other, "End").focus();
     await saysAt(other, "frozen_at", "Enter both a date");
     await press(other, "Clear: Freeze the leaderboard");
     await field(other, "Guesses per minute").fill("12");
@@ -380,10 +384,10 @@ export const longTests = {
   async "a new hunt whose teams fail continues under its id"(stage) {
     const page = await visitAdmin(stage, "/new", { viewport: { width: 360, height: 740 } });
     await page.getByRole("button", { name: "QR hunt" }).click();
+    await open(page, "Advanced");
     await field(page, "Id of the hunt").fill("My Hunt");
     await saysAt(page, "hunt", "small letters");
     await field(page, "Id of the hunt").fill("moved");
-    await press(page, "Add a station");
     await open(page, "Players and teams");
     await field(page, "Number of teams").fill("2");
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));

@@ -1,4 +1,4 @@
-/** The first screen of a new hunt, and importing places in the editor. */
+/** Importing places in the editor. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -82,36 +82,6 @@ const FAULTY = {
 };
 
 export const tests = {
-  async "each template gives a private hunt that needs only its stations"(stage) {
-    const page = await visitAdmin(stage, "/new");
-    await page.getByLabel("Name of the hunt").fill("  Große Fête, 5b! ");
-    await stage.accessible(page);
-    await stage.picture(page, "start", { fullPage: true });
-    await page.getByRole("button", { name: "School rally" }).press("Enter");
-    const rally = await draftOf(page);
-    assert.match(rally.hunt, /^grosse-fete-5b-[a-z0-9]{8}$/);
-    assert.deepEqual([rally.title, rally.route.ahead, rally.treasures], ["Große Fête, 5b!", 2, []]);
-
-    const stations = {
-      place: () => ({ ...PLACE, shown: true }),
-      question: () => ({ question: "Who?", answers: ["Ada"], points: 10 }),
-      code: (id) => ({ code: `K7QXM2PLRA${id}`, points: 10 }),
-      prize: (id) => ({ code: `K7QXM2PLRA${id}`, points: 10, supply: 1 }),
-    };
-    const templates = await page.evaluate(async () => {
-      const { fromTemplate, TEMPLATES } = await import("/pages/admin-templates.js");
-      return TEMPLATES.map((one) => ({ kind: one.kind, hunt: fromTemplate(one, "") }));
-    });
-    assert.equal(new Set(templates.map(({ hunt }) => hunt.join.code)).size, 4);
-    for (const { kind, hunt } of templates) {
-      assert.deepEqual([hunt.listed, hunt.language, hunt.rate], [false, "en", { claims: 10, per_ms: 60000 }]);
-      hunt.treasures = ["1", "2"].map((id) => ({ id, ...stations[kind](id) }));
-      hunt.route?.stations.push("1", "2");
-      const { notes } = await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt.hunt}?dry_run=true`, hunt);
-      assert.deepEqual(notes, [], hunt.title);
-    }
-  },
-
   async "an organiser drops a spreadsheet, publishes it, and a player scores"(stage) {
     const hunt = "import-sortie";
     const entrance = { code: "CLOSEDCLOSED", max: 40, closed: true };
@@ -163,6 +133,7 @@ Pont;52;13;;`;
   async "a long track and a KMZ with photos are added to a route"(stage) {
     const page = await visitAdmin(stage, "/new");
     await page.getByRole("button", { name: "School rally" }).click();
+    await page.getByRole("button", { name: "Remove the examples" }).click();
     const points = Array.from(
       { length: 30000 },
       (_, i) => `<trkpt lat="52.${i}" lon="13.${3 * i}"><ele>34</ele></trkpt>`,

@@ -82,6 +82,7 @@ async function build(stage, link) {
   await button(page, /Rallye scolaire/).waitFor();
   await stage.picture(page, "rally-start");
   await click(button(page, /Rallye scolaire/));
+  await click(button(page, "Supprimer les exemples"));
   for (const [i, station] of STATIONS.entries()) {
     const photo = i < PHOTOS && (await gpsPhoto(page, { seed: i }));
     assert.ok(!photo || hasMetadata(photo.buffer));
@@ -96,6 +97,8 @@ async function build(stage, link) {
   await stage.picture(page, "rally-stations");
   await click(page.getByRole("link", { name: "Joueurs et équipes", exact: true }));
   await fill("Nombre d’équipes", String(TEAMS));
+  await click(page.getByRole("link", { name: "Horaires et règles", exact: true }));
+  await click(page.getByLabel("Tout de suite"));
   await click(button(page, "Publier"));
   await click(button(page, "Imprimer les cartes d’équipe"));
   await button(page, "Imprimer").click({ trial: true });

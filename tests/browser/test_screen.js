@@ -250,7 +250,7 @@ export const tests = {
     await open(stage);
     const page = await signIn(stage, second);
     await page.locator(`a[href="#/edit/fair"]`).first().click();
-    await page.getByRole("link", { name: "YAML" }).click();
+    await page.getByRole("link", { name: "Advanced" }).click();
     const file = page.getByLabel("Hunt file");
     await page.getByText("No changes.").waitFor();
     const text = await file.inputValue();

@@ -4,9 +4,9 @@ import { randomBytes } from "node:crypto";
 
 import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, withTiles } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
+import { ANIMATIONS, drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
 import { servePlain } from "./harness/proxies.js";
-import { inviteOrganiser, press, visitOrganiser } from "./harness/steps.js";
+import { inviteOrganiser, press, scoreIs, visitOrganiser } from "./harness/steps.js";
 
 const DESK = { viewport: { width: 1400, height: 900 } };
 const CELLAR = { id: "cellar", title: "Cellar", code: "K7QXM2PLRA44", points: 5 };
@@ -81,7 +81,7 @@ export const tests = {
     const decay = { per_ms: 60000, points: 1, floor: 1 };
     const page = await edit(stage, "cards", { treasures: [{ ...CELLAR, decay }] });
     await openCard(page, "Cellar");
-    await told(page, "only the YAML tab shows: points that fall over time");
+    await told(page, "only the YAML under “Advanced” shows: points that fall over time");
 
     await press(page, "Add a station");
     await isFocused(field(page, "Station name"));
@@ -233,6 +233,162 @@ export const tests = {
     await press(page, "Sign out");
     await waitUntil("no pictures in the browser", async () => (await kept()) === 0);
   },
+
+  async "a drawing is as large as a picture may be, and an animation or a TIFF is named as such"(stage) {
+    const page = await edit(stage, "formats");
+    await openCard(page, "Cellar");
+    const choose = (name, mimeType, content) =>
+      fileInput(page).setInputFiles({ name, mimeType, buffer: Buffer.from(content) });
+    const shows = (width, height) =>
+      waitUntil(`a picture of ${width} x ${height}`, () =>
+        page
+          .locator(".picture-drop img")
+          .evaluate((image, size) => `${[image.naturalWidth, image.naturalHeight]}` === size, `${[width, height]}`),
+      );
+    const svg = (size, content = "") =>
+      `<?xml version="1.0"?>\n<svg xmlns="http://www.w3.org/2000/svg" ${size}><rect width="9" height="9"/>${content}</svg>`;
+    await choose("plan.svg", "image/svg+xml", svg('viewBox="0 0 2100 2970"'));
+    await shows(905, 1280);
+    await choose("sheet", "application/octet-stream", svg('width="200mm" height="100mm"'));
+    await shows(1280, 640);
+    const label =
+      '<foreignObject width="90" height="30"><p xmlns="http://www.w3.org/1999/xhtml">Hall</p></foreignObject>';
+    await choose("diagram.svg", "image/svg+xml", svg('width="100%" viewBox="0,0,100,400"', label));
+    await shows(320, 1280);
+    await choose("scan.tif", "image/tiff", "II*\0\b\0\0\0");
+    await told(page, "cannot read TIFF files");
+    await choose("wave.gif", "image/gif", ANIMATIONS.gif);
+    await told(page, "only its first frame is kept");
+  },
+
+  async "questions get a comparison, choices, tips and vouchers, and the preview plays by them"(stage) {
+    const old = { id: "old", title: "Old", question: "Year?", answers: ["1789"], points: 10 };
+    const page = await edit(stage, "quiz", { rate: { claims: 10, per_ms: 60000 }, treasures: [CELLAR, old] });
+    const comparison = page.getByLabel("Comparison");
+    await openCard(page, "Old");
+    assert.equal(await comparison.locator(":checked").innerText(), "Letters and digits only");
+
+    await press(page, "Add a station");
+    await field(page, "Station name").fill("Tower");
+    await field(page, "Question").fill("How high is it?");
+    assert.deepEqual(await comparison.locator("option").allInnerTexts(), [
+      "Normal",
+      "Forgive one typing error",
+      "Exact",
+    ]);
+    await field(page, "Answer 1").fill("8, eight");
+    await told(page, "Did you mean “8” or “eight”?");
+    await look(stage, page, "stations-split");
+    await press(page, "Split into 2 answers");
+    await isFocused(field(page, "Answer 1"));
+    await field(page, "Tolerance").fill("0,25");
+    await field(page, "Tries").fill("9");
+    await told(page, "from 1 to 8");
+    await field(page, "Tries").fill("3");
+    await field(page, "Cost of a mistake").fill("2");
+    await page.getByText("Help and story").click();
+    for (const [i, text] of ["Count the floors", "Spare", "Less than ten"].entries()) {
+      await press(page, "Add a tip");
+      await isFocused(field(page, `Tip ${i + 1}`));
+      await page.keyboard.type(text);
+    }
+    assert.equal(await page.getByRole("button", { name: "Add a tip" }).count(), 0);
+    await press(page, "Remove tip 2");
+    await field(page, "Cost of tip 1 in points").fill("3");
+    await check(page, "Players may skip this station");
+    await field(page, "Text after the find").fill("Climb it");
+    for (const way of ["Multiple choice", "Scan a QR code", "Answer a question"]) {
+      await check(page, way);
+      if (way === "Multiple choice") await check(page, "Typed answer");
+    }
+    assert.match(
+      await page.locator(".phone").innerText(),
+      /Tower[^]*How high is it\?[^]*−3 points[^]*Skip[^]*Climb it/,
+    );
+    await look(stage, page, "stations-story");
+
+    await press(page, "Add a station");
+    await check(page, "Multiple choice");
+    for (let i = 1; i <= 6; i++) await field(page, `Choice ${i}`).fill(`${10 * i}`);
+    assert.equal(await field(page, "Choice 7").count(), 0);
+    await press(page, "Publish");
+    await told(page.locator(".station"), "Tick the right choice.");
+    await check(page, "Right: choice 2");
+    // On its way, the right choice equals a wrong one.
+    for (const text of ["10", "100"]) await field(page, "Choice 2").fill(text);
+    await field(page, "Choice 3").fill("");
+    await field(page, "Tries").fill("");
+    await look(stage, page, "stations-choices");
+
+    await press(page, "Add a station");
+    await check(page, "Scan a QR code");
+    await page.getByText("Prize, order and alternatives").click();
+    await check(page, "This station has a prize");
+    await check(page, "Winners get a voucher");
+    await section(page, "Times and rules");
+    await check(page, "Keep wrong answers");
+
+    const hunt = await publish(stage, page, "quiz");
+    const [, kept, tower, choice, prize] = hunt.treasures;
+    const { answers, match, tolerance, tries, wrong_cost, tips, skip, after } = tower;
+    assert.deepEqual(
+      { answers, match, tolerance, tries, wrong_cost, tips, skip, after },
+      {
+        ...{ answers: ["8", "eight"], match: "auto", tolerance: 0.25, tries: 3, wrong_cost: 2, skip: true },
+        ...{ tips: [{ text: "Count the floors", cost: 3 }, { text: "Less than ten" }], after: "Climb it" },
+      },
+    );
+    assert.deepEqual([choice.choices, choice.answers], [["10", "100", "40", "50", "60"], ["100"]]);
+    assert.deepEqual(
+      [kept.match, choice.title, prize.voucher, hunt.keep_answers],
+      [undefined, "Station 4", true, true],
+    );
+
+    await press(page, "Preview");
+    const phone = page.frameLocator("iframe");
+    await phone.locator(".treasure", { hasText: "Tower" }).getByRole("textbox").fill("8.2");
+    await page.keyboard.press("Enter");
+    await scoreIs(phone, "10");
+  },
+
+  async "a station is dragged and duplicated, and keeps its title when it is removed"(stage) {
+    const more = ["Attic", "Barn"].map((title) => ({
+      ...CELLAR,
+      id: title.toLowerCase(),
+      title,
+      code: `K7QXM2PL${title}`,
+    }));
+    const page = await edit(stage, "dragged", { treasures: [CELLAR, ...more] });
+    const drag = async (from, to) => {
+      await page.locator(".station-grip").nth(from).hover();
+      await page.mouse.down();
+      const { x, y, height } = await page.locator(".station").nth(to).boundingBox();
+      await page.mouse.move(x + 20, to > from ? y + height : y, { steps: 3 });
+    };
+    await drag(0, 2);
+    await stage.picture(page, "stations-drag");
+    await page.keyboard.press("Escape");
+    await page.mouse.up();
+    await drag(2, 0);
+    await page.mouse.up();
+    await told(page, "“Barn” is now number 1 of 3.");
+    await drag(1, 2);
+    await page.mouse.up();
+    await told(page, "“Cellar” is now number 3 of 3.");
+
+    await openCard(page, "Barn");
+    await press(page, "Duplicate station");
+    await isFocused(field(page, "Station name"));
+    assert.deepEqual(await names(page), ["Barn", "Barn (copy)", "Attic", "Cellar"]);
+    await openCard(page, "Attic");
+    await press(page, "Remove this station");
+    await press(page, "Publish");
+    await press(page.getByRole("dialog"), "Publish");
+    await told(page, "Version 2 ");
+    const { treasures, retired } = await stage.cluster.nodes[0].ask("GET", "/v1/hunts/dragged");
+    assert.deepEqual([new Set(treasures.map(({ code }) => code)).size, treasures[1].points], [3, 5]);
+    assert.deepEqual(retired, [{ id: "attic", title: "Attic" }]);
+  },
 };
 
 export const longTests = {
@@ -282,6 +438,7 @@ export const longTests = {
         const page = await context.newPage();
         await page.goto(`${cluster.nodes[0].url}/cairn/admin#/new`);
         await page.getByRole("button", { name: "Balade en ville" }).click();
+        await press(page, "Supprimer les exemples");
         await told(page, "© <Tiles> & Co");
         await page.locator("img.leaflet-tile-loaded").first().waitFor();
         for (let i = 0; i < 5; i++) await clickMap(page, 0.52, 0.4);
@@ -403,6 +560,7 @@ export const longTests = {
     const page = await edit(stage, "many", { treasures });
     await press(page, "Add a station");
     await told(page, "at most 1,024 stations");
+    assert.ok(await page.getByRole("button", { name: "Duplicate station" }).isDisabled());
     const done = page.locator(".map-banner").getByText("Done");
     await done.waitFor();
     await page.evaluate(() => {

@@ -2,7 +2,7 @@
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 import { checkAccess, isPlaceholder, isPlayerId } from "./api.js";
 import { ClusterPage } from "./cluster.js";
-import { countDrafts, discardAllDrafts } from "./editor/draft.js";
+import { countDrafts, discardAllDrafts, guardDrafts } from "./editor/draft.js";
 import { Editor } from "./editor/editor.js";
 import { Help } from "./help.js";
 import { Hunts } from "./hunts.js";
@@ -141,5 +141,6 @@ function Admin() {
     <${Told} doer=${doer} />`;
 }
 
+guardDrafts();
 await loadWords();
 render(html`<${Admin} />`, document.body);

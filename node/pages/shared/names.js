@@ -3,6 +3,8 @@ import { language } from "./words.js";
 
 /** An id that the editor has generated (admin/tree.js). It means nothing to a reader. */
 const GENERATED_ID = /^[cdfghjkmnprtwxz34679]{8}$/;
+export const isGeneratedId = (/** @type {string} */ id) => GENERATED_ID.test(id);
+
 const STATION = { en: "Station", de: "Station", fr: "Étape", es: "Estación" };
 
 /**
@@ -45,6 +47,6 @@ export function stationTitle(id, title, definition) {
   const at = treasures.findIndex((one) => one.id === id);
   const given = title || (treasures[at] ?? retired.find((one) => one.id === id))?.title;
   if (given) return given;
-  if (!GENERATED_ID.test(id)) return titleOf(id);
+  if (!isGeneratedId(id)) return titleOf(id);
   return at < 0 ? STATION[language] : `${STATION[language]} ${at + 1}`;
 }

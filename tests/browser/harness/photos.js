@@ -75,3 +75,15 @@ export async function gpsPhoto(page, { orientation = 1, ...options } = {}) {
 
 /** Whether a JPEG, PNG or WebP file has EXIF or XMP data. */
 export const hasMetadata = (bytes) => /Exif\0\0|eXIf|EXIF|ns\.adobe\.com/.test(Buffer.from(bytes).toString("latin1"));
+
+const GIF_FRAME = "21f90400320000002c0000000001000100000202440100";
+const gifOf = (frames) => Buffer.from(`47494638396101000100800000ffffff000000${GIF_FRAME.repeat(frames)}3b`, "hex");
+
+const pngOf = (...chunks) =>
+  Buffer.from(`\x89PNG\r\n\x1a\n${chunks.map((type) => `\0\0\0\x04${type}acTL\0\0\0\0`).join("")}`, "latin1");
+
+const webpOf = (flags) => Buffer.from(`RIFF\0\0\0\0WEBPVP8X\n\0\0\0${String.fromCharCode(flags)}`, "latin1");
+
+/** The GIFs are whole files of one pixel. Of the others, there is only what tells an animation from a still picture. */
+export const ANIMATIONS = { gif: gifOf(2), png: pngOf("IHDR", "acTL", "IDAT"), webp: webpOf(0x12) };
+export const STILLS = { gif: gifOf(1), png: pngOf("IHDR", "IDAT"), webp: webpOf(0x10) };

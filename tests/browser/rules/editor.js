@@ -1,11 +1,16 @@
-/** The editor's pure parts: typed numbers and times, changes to the tree, and merging `route.starts`. */
+/** The editor's pure parts: typed numbers and times, changes to the tree, merging versions, and titles. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { sameButForStarts, withNewStarts } from "../../../node/pages/admin/editor/starts.js";
+import { mergeHunts } from "../../../node/pages/admin/editor/merge.js";
 import { fieldOf, isWithin, pathOf, setAt } from "../../../node/pages/admin/tree.js";
 import { fromLocal, parseNumber, toLocal } from "../../../node/pages/admin/editor/typed.js";
 import { toYaml } from "../../../node/pages/admin/yaml.js";
+
+Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
+globalThis.document = { documentElement: {} };
+const { RETIRED_MAX, withRetired, withTitles } = await import("../../../node/pages/admin/editor/titles.js");
 
 test("numbers are read as people type them", () => {
   const whole = { " 12 ": 12, "1 000": 1000, "1\u202f000": 1000, "1.000": 1000, "1,000,000": 1e6, "1’000": 1000 };
@@ -51,4 +56,47 @@ test("starts that were published meanwhile are merged, and the draft's own chang
   assert.equal(withNewStarts(shuffled, base, published), shuffled);
   assert.ok(sameButForStarts(toYaml(hunt()), toYaml(published)));
   assert.ok(!sameButForStarts(base, toYaml(hunt(published.route.starts, fewer))));
+});
+
+test("a draft takes over what was published meanwhile, unless both have changed the same value", () => {
+  const [a, b, c] = [..."abc"].map((id) => ({ id, answers: ["x", "y"], points: 1 }));
+  const base = { title: "Old", lobby: true, join: { code: "A" }, treasures: [a, b] };
+  const draft = { ...base, title: "Mine", join: { code: "B" }, treasures: [c, { ...a, answers: ["y", "mine"] }] };
+  const accepted = [a, b].map((one) => ({ ...one, answers: ["x", "y", "theirs"] }));
+  const published = {
+    version: 2,
+    title: "Old",
+    opens_at: "now",
+    join: { code: "A", closed: true },
+    treasures: accepted,
+  };
+  assert.deepEqual(mergeHunts(base, draft, published), {
+    title: "Mine",
+    opens_at: "now",
+    join: { code: "B", closed: true },
+    treasures: [c, { ...a, answers: ["y", "mine", "theirs"] }],
+  });
+  for (const change of [{ title: "Theirs" }, { join: undefined }, { treasures: [b, a] }, { treasures: [a] }])
+    assert.equal(mergeHunts(base, draft, { ...published, ...change }), undefined, JSON.stringify(change));
+  assert.equal(mergeHunts(base, { ...draft, opens_at: "later" }, published), undefined);
+});
+
+test("a station with a random id is published under a number that no other station has", () => {
+  const treasures = [
+    { id: "kjjdc499" },
+    { id: "old-mill" },
+    { id: "k9xcrtph", title: "No. 1" },
+    { id: "3pgnfpnk", title: " " },
+  ];
+  const titles = withTitles({ treasures }, (number) => `No. ${number}`).treasures.map(({ title }) => title);
+  assert.deepEqual(titles, ["No. 2", undefined, "No. 1", "No. 4"]);
+});
+
+test("removed stations are retired until they return, and the oldest give way", () => {
+  const [a, b, c] = [..."abc"].map((id) => ({ id, title: id.toUpperCase() }));
+  const published = { retired: [a], treasures: [{ ...b, code: "secret" }, c, { id: "untitled" }] };
+  assert.deepEqual(withRetired({ treasures: [c] }, published).retired, [a, b]);
+  assert.deepEqual(withRetired({ retired: [a], treasures: [a, b, c] }, published), { treasures: [a, b, c] });
+  const many = Array.from({ length: RETIRED_MAX }, (_, i) => ({ id: `s${i}`, title: "S" }));
+  assert.deepEqual(withRetired({ treasures: [] }, { retired: [a], treasures: many }).retired, many);
 });

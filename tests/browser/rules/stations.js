@@ -5,9 +5,12 @@ import { test } from "node:test";
 
 import * as edits from "../../../node/pages/admin/editor/stations/edits.js";
 import * as places from "../../../node/pages/admin/editor/stations/places.js";
+import * as questions from "../../../node/pages/admin/editor/stations/questions.js";
+import { isAnimated } from "../../../node/pages/admin/editor/picture-format.js";
 import { withoutMetadata } from "../../../node/pages/admin/editor/picture-encode.js";
 import { sha256 } from "../../../node/pages/admin/picture-hash.js";
 import { distance } from "../../../node/pages/shared/position.js";
+import { ANIMATIONS, STILLS } from "../harness/photos.js";
 
 const station = (id, more) => ({ id, code: id, points: 1, ...more });
 const huntOf = (ids, route) => ({ treasures: [...ids].map((id) => station(id)), ...(route && { route }) });
@@ -161,4 +164,58 @@ test("metadata that an encoder adds is removed", async () => {
   assert.equal(await strip("image/jpeg", jfif, "\xff\xe1\0\x08Exif\0\0", "\xff\xed\0\x03x", scan), jfif + scan);
   const [header, end] = ["\x89PNG\r\n\x1a\n\0\0\0\x01IHDRx crc", "\0\0\0\0IEND crc"];
   assert.equal(await strip("image/png", header, "\0\0\0\x02eXIfMM crc", end), header + end);
+});
+
+test("a copy follows its station, also on the route and in the listed order", () => {
+  assert.deepEqual(edits.duplicateStation(rally(), "b", { id: "x" }).route.stations, [..."abxcd"]);
+  assert.equal(
+    requires(edits.duplicateStation(edits.setOrder(huntOf("abc"), "listed"), "b", { id: "x" })),
+    "a< b<a x<b c<x",
+  );
+});
+
+test("alternatives in one answer are found, and numbers, dates and units are left whole", () => {
+  const split = {
+    "8, eight": ["8", "eight"],
+    "8,eight": ["8", "eight"],
+    "Kafka, Franz Kafka": ["Kafka", "Franz Kafka"],
+    "oak / oak tree": ["oak", "oak tree"],
+    "oak or elm": ["oak", "elm"],
+    "Eiche oder Ulme": ["Eiche", "Ulme"],
+    "12 (twelve)": ["12", "twelve"],
+    "2,5; 2.5 | 5/2": ["2,5", "2.5", "5/2"],
+    "象、ぞう": ["象", "ぞう"],
+  };
+  for (const [answer, parts] of Object.entries(split)) assert.deepEqual(questions.alternativesIn(answer), parts);
+  for (const answer of [
+    "",
+    "oak,",
+    "3,14",
+    "20,000 Leagues",
+    "1/2",
+    "1 / 2",
+    "14/07/1789",
+    "50 km/h",
+    "f(x)",
+    "orange",
+  ])
+    assert.deepEqual(questions.alternativesIn(answer), [], answer);
+});
+
+test("a station keeps no key that its new way, comparison or prize forbids", () => {
+  const asked = { question: "?", answers: ["5"], match: "auto", tolerance: 1, tries: 2, wrong_cost: 1, skip: true };
+  assert.deepEqual(places.withWay(asked, "code", { code: "C" }), { skip: true, code: "C" });
+  assert.deepEqual(questions.withMatch({ match: "auto", tolerance: 1 }, "exact"), { match: "exact" });
+  const { match, tolerance, choices } = questions.withAnswerKind(asked, "choice");
+  assert.deepEqual([match, tolerance, choices], [undefined, undefined, ["5"]]);
+  assert.deepEqual(places.withPrize({ tries: 2, skip: true }, true), { supply: 1 });
+  assert.deepEqual(places.withPrize({ supply: 1, voucher: true }, false), {});
+});
+
+test("animations are told from still pictures, and a cut file ends the search", async () => {
+  for (const [format, bytes] of Object.entries(ANIMATIONS)) {
+    assert.equal(await isAnimated(new Blob([bytes])), true, format);
+    for (let length = 0; length <= STILLS[format].length; length++)
+      assert.equal(await isAnimated(new Blob([STILLS[format].subarray(0, length)])), false, `${format} ${length}`);
+  }
 });

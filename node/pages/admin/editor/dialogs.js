@@ -5,6 +5,7 @@ import { discardDraft, isEdited } from "./draft.js";
 import { e } from "./words.js";
 import { Dialog } from "../parts.js";
 import { reuseWords } from "../reuse-words.js";
+import { endsWithTab } from "../session.js";
 import { Changes } from "./verdict.js";
 import { w } from "../words.js";
 
@@ -37,31 +38,44 @@ function Delete({ id, close, doer }) {
 /** Whether the dry run says that publishing lets a hunt with a final result go on. */
 export const reopensResult = (/** @type {Checked} */ { notes }) => notes.some((note) => note.code === "hunt_reopened");
 
+/** @param {{ text: string, items: string[] }} props */
+const Listed = ({ text, items }) =>
+  items.length > 0 &&
+  html`<p>${text}</p>
+    <ul class="consequences">
+      ${items.map((item) => html`<li dir="auto">${item}</li>`)}
+    </ul>`;
+
+/** @param {import("./consequences.js").Consequences} consequences */
+function questionOf({ stale, reopens, removed, unanswerable }) {
+  if (stale) return e.replaceTitle;
+  if (reopens) return reuseWords.reopenTitle;
+  if (removed.length > 0) return e.removesTitle;
+  return unanswerable.length > 0 ? e.unanswerableTitle : e.repricedTitle;
+}
+
 /**
- * @param {{ id: string, removed: string[], stale: boolean, reopens: boolean, close: () => void,
+ * @param {import("./consequences.js").Consequences & { id: string, teams: boolean, close: () => void,
  *           act: () => Promise<void> }} props
  */
-export const Sure = ({ id, removed, stale, reopens, close, act }) =>
-  html`<${Dialog}
-    title=${stale ? e.replaceTitle : reopens ? reuseWords.reopenTitle : e.removesTitle}
-    label=${e.put}
-    danger
-    ...${{ close, act }}
-  >
-    ${stale && html`<p>${e.replaceHelp}</p>`}
+export function Sure(props) {
+  const { id, teams, stale, stops, lostAnswers = [], reopens, removed, unanswerable = [], repriced = [] } = props;
+  const kept = repriced.map(({ title, points, finders }) =>
+    finders ? e.repriced(finders, teams, title, points) : e.repricedUncounted(title, points),
+  );
+  return html`<${Dialog} title=${questionOf(props)} label=${e.put} danger close=${props.close} act=${props.act}>
+    ${stale && html`<p>${e.replaceHelp}</p>`} ${stops && html`<p><strong>${e.stopsHelp}</strong></p>`}
+    <${Listed} text=${e.lostAnswersHelp} items=${lostAnswers} />
     ${
       reopens &&
       html`<p>${reuseWords.reopenHelp}</p>
         <p><a href=${`#/hunt/${id}/export`}>${reuseWords.runAgainInstead}</a></p>`
     }
-    ${
-      removed.length > 0 &&
-      html`<p>${e.removesHelp}</p>
-        <ul>
-          ${removed.map((label) => html`<li key=${label}>${label}</li>`)}
-        </ul>`
-    }
+    <${Listed} text=${e.removesHelp} items=${removed} />
+    <${Listed} text=${e.unanswerableHelp} items=${unanswerable} />
+    <${Listed} text=${e.repricedHelp(w.points)} items=${kept} />
   <//>`;
+}
 
 /** @param {{ published: boolean, close: () => void, act: () => Promise<void> }} props */
 export const Missing = ({ published, close, act }) =>
@@ -97,7 +111,9 @@ export function DraftActions({ huntFile: { id, draft, stored, saved, stale, disc
   const close = () => ask("");
   const edited = stale || (draft && isEdited(draft));
   return html`<div class="draft foot">
-    <p class="quiet">${edited && saved && (organiserOf() ? e.draftKeptHere : e.draftKept)}</p>
+    <p class="quiet">
+      ${edited && saved && (organiserOf() ? e.draftKeptHere : endsWithTab() ? e.draftKept : e.draftKeptLocally)}
+    </p>
     ${edited && html`<button type="button" onClick=${() => ask("discard")}>${e.discard}…</button>`}
     ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.deleteHunt}…</button>`}
     ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}

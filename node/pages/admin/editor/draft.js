@@ -5,16 +5,18 @@
 import { useCallback, useEffect, useRef, useState } from "../../vendor/preact.js";
 import { clearDraftPictures } from "./pictures.js";
 import { fileOf } from "../publish.js";
-import { privateStorage } from "../session.js";
+import { endsWithTab, privateStorage } from "../session.js";
 import { storageName } from "../../shared/base.js";
 
 /**
  * @typedef {object} Draft
  * @property {string} base The published file that the edits started from; "" if there was none.
+ * @property {Tree} [origin] The same as a tree, for merging later versions.
  * @property {Tree} [tree] What the forms edit. A new hunt has none until its start has been chosen.
- * @property {string} [text] What was typed in the YAML tab since the last change in a form.
+ * @property {string} [text] What was typed as YAML since the last change in a form.
  * @property {boolean} [parsed] Whether `tree` is what `text` says.
  * @property {string} [kind] The kind of the first station, from the template.
+ * @property {Tree[]} [examples] The template's stations, as it made them.
  * @property {string} [teams] The names of teams to create, as typed.
  * @property {Unfinished} [unfinished]
  *
@@ -40,6 +42,11 @@ export const hasDraft = (/** @type {string} */ id) => PREFIX + id in privateStor
 export const countDrafts = () => draftKeys().length;
 
 export const discardDraft = (/** @type {string} */ id) => privateStorage().removeItem(PREFIX + id);
+
+/** Has the browser ask before it closes a tab whose drafts would go with it. */
+export function guardDrafts() {
+  addEventListener("beforeunload", (event) => endsWithTab() && countDrafts() > 0 && event.preventDefault());
+}
 
 export async function discardAllDrafts() {
   await clearDraftPictures();

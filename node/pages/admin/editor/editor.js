@@ -1,10 +1,10 @@
 /** The editor's frame: the start screen of a new hunt, the sections, and Preview and Publish. */
-import { html, useEffect, useMemo, useState } from "../../vendor/preact.js";
-import { draftFile } from "./draft.js";
-import { Alerts, DraftActions, Missing, reopensResult, Sure } from "./dialogs.js";
-import { LookForm, NameForm, PlayersForm, teamFaults, TimesForm } from "./forms.js";
+import { html, useEffect, useMemo, useRef, useState } from "../../vendor/preact.js";
+import { consequencesOf } from "./consequences.js";
+import { Alerts, DraftActions, Missing, Sure } from "./dialogs.js";
+import { AdvancedForm, LookForm, NameForm, PlayersForm, teamFaults, TimesForm } from "./forms.js";
 import { usePublishing } from "./publish.js";
-import { useHuntFile, useVerdict } from "./state.js";
+import { formsFile, useHuntFile, useVerdict } from "./state.js";
 import { focusField, isToDo, sectionOf, Summary } from "./summary.js";
 import { e } from "./words.js";
 import { YamlTab } from "./yaml.js";
@@ -12,14 +12,13 @@ import { exampleHunt } from "./example.js";
 import { Trouble } from "../parts.js";
 import { PlanForm } from "./stations/plan-form.js";
 import { Preview } from "./preview.js";
-import { titlesOf, UNPUBLISHED } from "../publish.js";
+import { UNPUBLISHED } from "../publish.js";
 import { RouteForm } from "./stations/route.js";
 import { Start } from "./start.js";
 import { Stations } from "./stations/stations.js";
 import { useTeamJob } from "../teams.js";
 import { randomId } from "../tree.js";
 import { PageIdentity } from "../usage.js";
-import { titleOf } from "../../shared/names.js";
 import { count, language } from "../../shared/words.js";
 
 /**
@@ -27,8 +26,8 @@ import { count, language } from "../../shared/words.js";
  * @typedef {import("./state.js").HuntFile} HuntFile
  * @typedef {import("./summary.js").Section} Section
  * @typedef {import("./faults.js").Fault} Fault
+ * @typedef {import("./consequences.js").Consequences} Consequences
  * @typedef {import("../parts.js").Doer} Doer
- * @typedef {import("../publish.js").Checked} Checked
  * @typedef {import("../yaml.js").Tree} Tree
  */
 
@@ -39,8 +38,14 @@ const addressOf = (/** @type {string} */ id, /** @type {Section} */ section) =>
   `#/${id ? `edit/${id}` : "new"}/${section}`;
 
 /** @param {{ id: string, section: Section, faults: Fault[] }} props */
-const Tabs = ({ id, section, faults }) =>
-  html`<nav aria-label=${e.sectionsLabel}>
+function Tabs({ id, section, faults }) {
+  const row = useRef(/** @type {HTMLElement | null} */ (null));
+  // On a phone the row scrolls.
+  useEffect(() => {
+    const tab = /** @type {HTMLElement} */ (row.current?.querySelector("[aria-current]"));
+    row.current?.scrollTo(tab.offsetLeft - (row.current.clientWidth - tab.offsetWidth) / 2, 0);
+  }, [section]);
+  return html`<nav aria-label=${e.sectionsLabel} ref=${row}>
     ${SECTIONS.map((one) => {
       const errors = faults.filter((fault) => !fault.note && sectionOf(fault) === one).length;
       return html`<a key=${one} href=${addressOf(id, one)} aria-current=${one === section ? "page" : undefined}>
@@ -49,6 +54,7 @@ const Tabs = ({ id, section, faults }) =>
       </a>`;
     })}
   </nav>`;
+}
 
 /**
  * @param {{ hunt: string, faults: Fault[], step: import("./publish.js").Step, list: () => void,
@@ -96,15 +102,15 @@ function Forms({ huntFile: { id: own, draft, stored, placeholder, change, update
   const next = SECTIONS[SECTIONS.indexOf(section) + 1];
   const forms = {
     stations: () =>
-      html`<${NameForm} form=${form} isNew=${!own || hunt.hunt !== own} />
-        <${Stations} ...${{ ...form, id, reveal }} kind=${draft?.kind} />`,
+      html`<${NameForm} form=${form} />
+        <${Stations} ...${{ ...form, id, reveal }} kind=${draft?.kind} examples=${draft?.examples} />`,
     route: () =>
       html`<div class="columns"><${RouteForm} ...${{ ...form, id }} /><${PlanForm} ...${{ ...form, id }} /></div>`,
     players: () =>
       html`<${PlayersForm}
         id=${own}
         teams=${draft?.teams ?? ""}
-        published=${stored.hunt && !placeholder}
+        published=${placeholder ? undefined : stored.hunt}
         ...${{ form, setTeams }}
       />`,
     times: () => html`<${TimesForm} form=${form} />`,
@@ -162,11 +168,14 @@ function useFaults(id, section, verdict, { tree, teams = "" }) {
 function Sections({ huntFile, draft, section, doer }) {
   const { id, stored, stale, placeholder, type } = huntFile;
   const [example] = useState(exampleHunt);
-  const file = draft.tree || draft.text !== undefined ? draftFile(draft) : example;
+  const formed = useMemo(() => draft.tree && formsFile(draft.tree, stored), [draft.tree, stored, language]);
+  const file = draft.text ?? formed ?? example;
   const { verdict, checkNow } = useVerdict(file, huntFile);
   const { faults, ofTeams, reveal, go, listed, list, setTried } = useFaults(id, section, verdict, draft);
   const { step, start, held, drop } = usePublishing(huntFile, doer);
-  const [asked, ask] = useState(/** @type {{ sure?: Checked, preview?: Tree, checking?: boolean }} */ ({}));
+  const [asked, ask] = useState(
+    /** @type {{ sure?: Consequences & { tree: Tree }, preview?: Tree, checking?: boolean }} */ ({}),
+  );
   const close = () => ask({});
 
   /** Resolves to the dry run's result if the draft is valid, and otherwise shows why it is not. */
@@ -184,18 +193,14 @@ function Sections({ huntFile, draft, section, doer }) {
     doer.clear();
     ask({ checking: true });
     const checked = await validate(ofTeams);
-    if (
-      checked &&
-      (stale || (checked.hunt === id && !placeholder && (checked.removed.length > 0 || reopensResult(checked))))
-    )
-      return ask({ sure: checked });
+    const consequences = checked && (await consequencesOf(checked, huntFile));
+    if (consequences) return ask({ sure: { ...consequences, tree: checked.understood } });
     if (checked) await start(checked.understood).catch(doer.fail);
     close();
   };
   const preview = async () => ask({ preview: (await validate([]))?.understood });
 
   const { sure } = asked;
-  const titles = sure && titlesOf(stored.hunt);
   const checked = verdict.checked;
   const mine = checked?.hunt === id && !placeholder;
   const hunt = draft.text === undefined || draft.parsed ? draft.tree : undefined;
@@ -207,7 +212,11 @@ function Sections({ huntFile, draft, section, doer }) {
     ${listed && faults.length > 0 && html`<${Summary} ...${{ faults, hunt, go }} />`}
     ${
       section === "yaml"
-        ? html`<${YamlTab} text=${file} stored=${mine ? stored : UNPUBLISHED} ...${{ type, stale, verdict, reveal }} />`
+        ? html`<${AdvancedForm} ...${{ huntFile, faults }} /><${YamlTab}
+              text=${file}
+              stored=${mine ? stored : UNPUBLISHED}
+              ...${{ type, stale, verdict, reveal }}
+            />`
         : hunt
           ? html`<${Forms} ...${{ huntFile, hunt, section, faults, reveal }} />`
           : html`<${Unparsed} huntFile=${huntFile} checking=${verdict.file !== file} />`
@@ -215,10 +224,9 @@ function Sections({ huntFile, draft, section, doer }) {
     ${
       sure &&
       html`<${Sure}
-        removed=${sure.removed.map((one) => titles?.get(one) ?? titleOf(one))}
-        act=${() => start(sure.understood)}
-        reopens=${reopensResult(sure)}
-        ...${{ id, stale, close }}
+        ...${{ ...sure, id, close }}
+        teams=${Boolean(sure.tree.look?.teams)}
+        act=${() => start(sure.tree)}
       />`
     }
     ${held && !sure && html`<${Missing} published=${held.published} act=${() => start(held.tree, true)} close=${drop} />`}
@@ -228,8 +236,8 @@ function Sections({ huntFile, draft, section, doer }) {
 /** @param {{ huntFile: HuntFile }} props */
 function Beginning({ huntFile: { id, stored, update } }) {
   const [hunt] = useState(() => id || `hunt-${randomId()}`);
-  const done = (/** @type {Tree} */ tree, /** @type {string | undefined} */ kind) => {
-    update((now) => ({ ...now, kind, tree }));
+  const done = (/** @type {Tree} */ tree, /** @type {string} */ kind, /** @type {Tree[] | undefined} */ examples) => {
+    update((now) => ({ ...now, kind, examples, tree }));
     toTabs();
   };
   return html`<${Start} id=${hunt} base=${stored.hunt} done=${done} />
@@ -247,7 +255,9 @@ export function Editor({ id, section: named, doer }) {
   const exists = stored.hunt && !placeholder;
   return html`<div class="editor-page">
     <div class="title">
-      <h1 tabindex="-1">${id && !placeholder ? e.editTitle(stored.hunt?.title ?? id) : e.newHunt}</h1>
+      <h1 tabindex="-1">
+        ${id && !placeholder ? e.editTitle(stored.hunt?.title ?? id) : draft?.tree?.title?.trim() || e.newHunt}
+      </h1>
       ${exists && html`<a href=${`#/hunt/${id}`}>${e.toEvent}</a>`} ${stored.hunt && html`<${PageIdentity} id=${id} />`}
     </div>
     ${

@@ -1,4 +1,4 @@
-/** The file that a new hunt's YAML tab starts from. As it is, it has no warnings and can be played at /play. */
+/** The file that a new hunt's YAML starts from. As it is, it has no warnings and can be played at /play. */
 import { randomCode } from "../tree.js";
 
 export const exampleHunt = () => `hunt: my-hunt

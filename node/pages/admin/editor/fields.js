@@ -23,6 +23,7 @@ export { parseNumber } from "./typed.js";
  * @property {Path} path
  * @property {string} label
  * @property {unknown} [help]
+ * @property {string} [ifEmpty] Follows the help while the field has no value.
  * @property {(tree: Tree, value: any) => Tree} [write] Replaces `setAt`, for a value that affects other keys.
  *
  * @typedef {Form & Labelled} Bound
@@ -53,22 +54,29 @@ export function Messages({ faults, path, exact = false, id }) {
   </div>`;
 }
 
+/** @param {{ title: string, children: unknown }} props */
+export const Group = ({ title, children }) =>
+  html`<section class="card fields">
+    <h2>${title}</h2>
+    ${children}
+  </section>`;
+
 let fields = 0;
 
 /**
  * A label, help and messages around any control. `control` gets the attributes for its input.
  *
- * @param {{ faults: Fault[], path: Path, label: string, help?: unknown, kind?: string,
+ * @param {{ faults: Fault[], path: Path, label: string, help?: unknown, hunt?: Tree, ifEmpty?: string, kind?: string,
  *           control: (attributes: Record<string, unknown>) => unknown }} props
  */
-export function Field({ faults, path, label, help, kind = "", control }) {
+export function Field({ faults, path, label, help, hunt = {}, ifEmpty, kind = "", control }) {
   const [id] = useState(() => `field-${++fields}`);
   const invalid = faultsAt(faults, path).some((fault) => !fault.note);
   return html`<div class="field ${kind}" data-field=${fieldOf(path)}>
     <label for=${id}>${label}</label>
     ${control({ id, "aria-invalid": invalid, "aria-describedby": `${id}-messages ${id}-help` })}
     <${Messages} id="${id}-messages" ...${{ faults, path }} />
-    <p class="help" id="${id}-help">${help}</p>
+    <p class="help" id="${id}-help">${help}${ifEmpty && getAt(hunt, path) === undefined && ` ${ifEmpty}`}</p>
   </div>`;
 }
 

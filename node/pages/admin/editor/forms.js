@@ -1,160 +1,30 @@
-/** The forms for the whole hunt: its name, players and teams, times and rules, and look. */
-import { html, useEffect, useState } from "../../vendor/preact.js";
-import { organiserOf, readQuota } from "../api.js";
+/** The forms for the whole hunt: its name, times and rules, look, and advanced settings. */
+import { html, useState } from "../../vendor/preact.js";
 import { e, MINUTE_MS, rateLabel } from "./words.js";
-import { CheckField, Field, Messages, NumberField, SelectField, TextField, TimeField } from "./fields.js";
+import { Choice } from "./choice.js";
+import { CheckField, Field, Group, Messages, NumberField, SelectField, TextField, TimeField } from "./fields.js";
 import { PositionNeedsHttps } from "../links.js";
 import { PictureField } from "./picture-field.js";
-import { checkTeamNames, splitTeamNames, t, TEAMS_MAX } from "../team-rules.js";
-import { randomCode, setAt } from "../tree.js";
-import { parseNumber } from "./typed.js";
+import { merged, stationsOf } from "./stations/edits.js";
+import { needsPlace } from "./stations/places.js";
+import { supports } from "./support.js";
+import { setAt } from "../tree.js";
 import { language, LANGUAGES } from "../../shared/words.js";
+
+export { PlayersForm, teamFaults } from "./players-form.js";
 
 /** @typedef {(tree: Tree, value: any) => Tree} Write */
 
 const LATE_MS = 15 * MINUTE_MS;
 /** How long a find may wait on a phone when the phone's clock counts. The dry run asks for this much. */
 const OFFLINE_MS = 240 * MINUTE_MS;
-const PLAYERS_DEFAULT = 500;
 /** --brand of style.css. */
 const COLOUR_DEFAULT = "#0b5a45";
 
-/** @param {{ title: string, children: unknown }} props */
-const Group = ({ title, children }) =>
-  html`<section class="card fields">
-    <h2>${title}</h2>
-    ${children}
-  </section>`;
-
-/** @param {{ form: Form, isNew: boolean }} props */
-export const NameForm = ({ form, isNew }) =>
-  html`<div class="naming">
-      <${TextField} ...${form} path=${["title"]} label=${e.labels.title} />
-      ${isNew && html`<${TextField} ...${form} path=${["hunt"]} label=${e.labels.hunt} help=${e.help.hunt} verbatim />`}
-    </div>
-    <${PositionNeedsHttps} plane=${form.hunt.plane} />`;
-
-/**
- * Why the teams cannot be created, as a fault of the field `team_names`.
- *
- * @param {Tree | undefined} hunt
- * @param {string} teams
- * @returns {Fault[]}
- */
-export function teamFaults(hunt, teams) {
-  const names = splitTeamNames(teams);
-  if (!hunt || names.length === 0) return [];
-  const full = names.length > hunt.join?.max ? e.tooManyTeams(names.length, hunt.join.max) : "";
-  const detail = hunt.join ? checkTeamNames(names) || full : t.needsJoin;
-  return detail ? [{ field: "team_names", detail }] : [];
-}
-
-/**
- * Adds or removes numbered teams. Names that the organiser has typed always stay.
- *
- * @param {string[]} names
- * @param {number} wanted
- */
-function withTeamCount(names, wanted) {
-  const all = names.filter((name) => name !== e.teamName(Number(/\d+$/.exec(name)?.[0])));
-  for (let number = all.length + 1; number <= wanted; number++) all.push(e.teamName(number));
-  return all;
-}
-
-/** @param {{ form: Form, teams: string, setTeams: (text: string) => void, published: boolean }} props */
-function Teams({ form, teams, setTeams, published }) {
-  const names = splitTeamNames(teams);
-  const [typed, setTyped] = useState(/** @type {string | undefined} */ (undefined));
-  const set = (/** @type {string} */ text) => {
-    // The cards carry the names, so teams should not change them.
-    if (names.length === 0 && text.trim() && !form.hunt.look?.teams && form.hunt.join)
-      form.change((tree) => setAt(setAt(tree, ["look", "teams"], true), ["join", "rename"], false));
-    setTeams(text);
-  };
-  const setCount = (/** @type {any} */ { target: { value } }) => {
-    setTyped(value);
-    const wanted = Math.min(parseNumber(value || "0") ?? names.length, TEAMS_MAX + 1);
-    set(withTeamCount(names, wanted).join("\n"));
-  };
-  const number = (/** @type {object} */ attributes) =>
-    html`<input
-      ...${attributes}
-      inputmode="numeric"
-      autocomplete="off"
-      value=${typed ?? (names.length || "")}
-      onInput=${setCount}
-      onBlur=${() => setTyped(undefined)}
-    />`;
-  const list = (/** @type {object} */ attributes) =>
-    html`<textarea
-      ...${attributes}
-      rows="6"
-      dir="auto"
-      value=${teams}
-      onInput=${(/** @type {any} */ event) => set(event.target.value)}
-    ></textarea>`;
-  return html`<${Group} title=${e.teams}>
-    <p>${published ? e.moreTeamsHelp : e.teamsHelp}</p>
-    <${Field} faults=${[]} path=${["team_count"]} label=${e.labels.teamCount} kind="short" control=${number} />
-    <${Field}
-      faults=${form.faults}
-      path=${["team_names"]}
-      label=${e.labels.teamNames}
-      help=${e.help.teamNames}
-      control=${list}
-    />
-    <${CheckField} ...${form} path=${["look", "teams"]} label=${e.labels.teams} />
-    ${form.hunt.join && html`<${CheckField} ...${form} path=${["join", "rename"]} on=${null} off=${false} label=${e.labels.rename} />`}
-  <//>`;
-}
-
-/** @type {Write} An empty code is an error, and never removes `join`, which would expose the players. */
-const writeCode = (tree, code) => setAt(tree, ["join", "code"], code ?? "");
-
-/** @param {{ id: string, form: Form, teams: string, setTeams: (text: string) => void, published: boolean }} props */
-export function PlayersForm({ id, form, ...rest }) {
-  const [quota, setQuota] = useState(/** @type {number | undefined} */ (undefined));
-  const [wasClosed] = useState(form.hunt.join?.closed);
-  // Without the quota, the dry run still enforces it.
-  useEffect(() => void (id && readQuota(id).then(setQuota, () => {})), [id]);
-  const allow = () => form.change((tree) => ({ ...tree, join: { code: randomCode(), max: quota ?? PLAYERS_DEFAULT } }));
-  const joining = html`<${TextField}
-      ...${form}
-      path=${["join", "code"]}
-      label=${e.labels.code}
-      help=${e.help.code}
-      write=${writeCode}
-      verbatim
-    />
-    <p>
-      <button type="button" onClick=${() => form.change((tree) => writeCode(tree, randomCode()))}>${e.newCode}</button>
-    </p>
-    <${NumberField}
-      ...${form}
-      path=${["join", "max"]}
-      label=${e.labels.max}
-      help=${quota ? e.quota(quota) : e.help.max}
-    />
-    ${(wasClosed || form.hunt.join?.closed) && html`<${CheckField} ...${form} path=${["join", "closed"]} label=${e.labels.closed} />`}`;
-  const listing = html`<${CheckField}
-    ...${form}
-    path=${["listed"]}
-    on=${null}
-    off=${false}
-    label=${e.labels.listed}
-    help=${e.help.listed}
-  />`;
-  const noJoining = html`<p class="advice">${e.noJoining}</p>
-    <p><button type="button" onClick=${allow}>${e.allowJoining}</button></p>`;
-  return html`<div class="columns">
-    <${Teams} ...${{ form, ...rest }} />
-    <${Group} title=${e.joining}>
-      ${form.hunt.join ? joining : noJoining}
-      <${Messages} faults=${form.faults} path=${["join"]} exact />
-      ${organiserOf() ? html`<p class="quiet">${e.listedByAdmin}</p>` : listing}
-    <//>
-  </div>`;
-}
+/** @param {{ form: Form }} props */
+export const NameForm = ({ form }) =>
+  html`<div class="naming"><${TextField} ...${form} path=${["title"]} label=${e.labels.title} /></div>
+    ${stationsOf(form.hunt).some(needsPlace) && html`<${PositionNeedsHttps} plane=${form.hunt.plane} />`}`;
 
 /** @type {Write} The grace period comes and goes with the end. */
 function writeEnd(tree, time) {
@@ -178,6 +48,27 @@ function zoneName() {
 }
 
 /** @param {{ form: Form }} props */
+function StartFields({ form }) {
+  const { lobby, opens_at } = form.hunt;
+  // The field stays while it is empty, and gets its time back.
+  const [chosen, setChosen] = useState({ start: opens_at ? "timed" : "", time: opens_at });
+  const start = lobby ? "lobby" : opens_at || chosen.start === "timed" ? "timed" : "published";
+  const choose = (/** @type {string} */ next) => {
+    setChosen({ start: next, time: start === "timed" ? opens_at : chosen.time });
+    form.change((tree) =>
+      merged(tree, { lobby: next === "lobby" || undefined, opens_at: next === "timed" ? chosen.time : undefined }),
+    );
+  };
+  const options = merged(e.starts, supports.openJoin || lobby ? {} : { lobby: undefined });
+  return html`<div class="field" data-field="lobby">
+      <${Choice} legend=${e.start} value=${start} options=${options} choose=${choose} />
+      <${Messages} faults=${form.faults} path=${["lobby"]} />
+      <p class="help">${lobby && e.help.lobby}</p>
+    </div>
+    ${start === "timed" && html`<${TimeField} ...${form} path=${["opens_at"]} label=${e.labels.opens} ifEmpty=${e.help.opens} />`}`;
+}
+
+/** @param {{ form: Form }} props */
 export function TimesForm({ form }) {
   const { closes_at, late_ms, rate } = form.hunt;
   // Clearing the field to type another number must not turn "per hour" into "per minute".
@@ -188,8 +79,14 @@ export function TimesForm({ form }) {
   return html`<div class="columns">
     <${Group} title=${e.times}>
       <p>${e.zone(zoneName())}</p>
-      <${TimeField} ...${form} path=${["opens_at"]} label=${e.labels.opens} help=${e.help.opens} />
-      <${TimeField} ...${form} path=${["closes_at"]} label=${e.labels.closes} help=${e.help.closes} write=${writeEnd} />
+      <${StartFields} form=${form} />
+      <${TimeField}
+        ...${form}
+        path=${["closes_at"]}
+        label=${e.labels.closes}
+        ifEmpty=${e.help.closes}
+        write=${writeEnd}
+      />
       ${(closes_at || late_ms) && html`<${NumberField} ...${form} path=${["late_ms"]} unit=${MINUTE_MS} label=${e.labels.late} help=${e.help.late} write=${writeLate} />`}
       <${TimeField} ...${form} path=${["frozen_at"]} label=${e.labels.frozen} help=${e.help.frozen} />
     <//>
@@ -199,18 +96,10 @@ export function TimesForm({ form }) {
         path=${["rate", "claims"]}
         label=${rateLabel(period)}
         help=${e.help.rate}
+        ifEmpty=${e.help.noRate}
         write=${write}
       />
       <${Messages} faults=${form.faults} path=${["rate"]} exact />
-      <${SelectField}
-        ...${form}
-        path=${["timing"]}
-        fallback="server"
-        label=${e.labels.timing}
-        options=${Object.entries(e.timings)}
-        help=${e.help.timing}
-        write=${writeTiming}
-      />
       <${SelectField}
         ...${form}
         path=${["ties"]}
@@ -218,6 +107,7 @@ export function TimesForm({ form }) {
         label=${e.labels.ties}
         options=${Object.entries(e.ties)}
       />
+      ${supports.questions && html`<${CheckField} ...${form} path=${["keep_answers"]} label=${e.labels.keepAnswers} help=${e.help.keepAnswers} />`}
     <//>
   </div>`;
 }
@@ -264,3 +154,26 @@ export const LookForm = ({ id, form }) =>
       <${PictureField} ...${form} id=${id} path=${["look", "logo"]} label=${e.labels.logo} kind="logo" />
     <//>
   </div>`;
+
+/**
+ * The settings above the YAML text. They neither come nor go while that is typed, which would move it.
+ *
+ * @param {{ huntFile: HuntFile, faults: Fault[] }} props
+ */
+export function AdvancedForm({ huntFile: { id, draft, change }, faults }) {
+  const [first] = useState(draft?.tree);
+  if (!first || !draft?.tree) return null;
+  const form = { hunt: draft.tree, change, faults };
+  return html`<fieldset class="naming advanced" disabled=${draft.text !== undefined && !draft.parsed}>
+    ${(!id || first.hunt !== id) && html`<${TextField} ...${form} path=${["hunt"]} label=${e.labels.hunt} help=${e.help.hunt} verbatim />`}
+    <${SelectField}
+      ...${form}
+      path=${["timing"]}
+      fallback="server"
+      label=${e.labels.timing}
+      options=${Object.entries(e.timings)}
+      help=${e.help.timing}
+      write=${writeTiming}
+    />
+  </fieldset>`;
+}

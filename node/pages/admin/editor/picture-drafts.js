@@ -2,7 +2,7 @@
  * The pictures that an organiser has added in the editor, by their SHA-256. They are in IndexedDB, which unlike the
  * cache in picture-store.js exists without HTTPS. If it fails, they last while the page is open.
  */
-import { organiserOf } from "../session.js";
+import { endsWithTab, organiserOf } from "../session.js";
 import { storageName } from "../../shared/base.js";
 
 /**
@@ -24,9 +24,9 @@ const BYTES_MAX = 32 << 20;
 /** @type {Map<string, Blob>} those that could not be stored */
 const unstored = new Map();
 
-/** Whose drafts this tab edits: an organiser's, or its own. */
+/** Whose drafts this tab edits: an organiser's, those of a browser that needs no token, or its own. */
 function owner() {
-  if (organiserOf()) return `hunt ${organiserOf()}`;
+  if (!endsWithTab()) return `hunt ${organiserOf()}`;
   if (!sessionStorage.getItem(TAB)) sessionStorage.setItem(TAB, crypto.getRandomValues(new Uint32Array(2)).join());
   return `tab ${sessionStorage.getItem(TAB)}`;
 }

@@ -2,10 +2,11 @@
  * Re-encoding of a picture that the organiser has chosen: upright, small enough, and without metadata. A photo's EXIF
  * data often contains the position of the hiding place, so the original file never leaves the browser.
  */
+import { formatOf, isAnimated, viewBoxOf } from "./picture-format.js";
 
 /** @typedef {{ pixels: number, bytes: number }} Limits `pixels` is for the longer side. */
 /** @typedef {{ width: number, height: number }} Size */
-/** @typedef {"heic" | "unreadable" | "huge"} Failure */
+/** @typedef {"heic" | "tiff" | "svg" | "unreadable" | "huge"} Failure */
 
 /** @type {Record<"photo" | "logo" | "plan", Limits>} */
 export const LIMITS = {
@@ -21,9 +22,17 @@ const SHRINK = 0.8;
 
 const ascii = (/** @type {Uint8Array} */ bytes) => String.fromCharCode(...bytes);
 
-/** @param {Blob} file */
-async function isHeic(file) {
-  return /^ftyp(hei|hev|mif1|msf1)/.test(ascii(new Uint8Array(await file.slice(4, 12).arrayBuffer())));
+/**
+ * An SVG with HTML in it taints the canvas if it comes from an object URL.
+ *
+ * @param {Blob} file
+ * @returns {Promise<string>}
+ */
+function svgDataUrl(file) {
+  return new Promise((resolve, reject) => {
+    const reader = Object.assign(new FileReader(), { onload: () => resolve(String(reader.result)), onerror: reject });
+    reader.readAsDataURL(new Blob([file], { type: "image/svg+xml" }));
+  });
 }
 
 /**
@@ -40,10 +49,11 @@ function decode(url) {
 
 /**
  * @param {HTMLImageElement} image
+ * @param {Size} size
  * @param {number} scale
  */
-function draw(image, scale) {
-  const [width, height] = [image.naturalWidth, image.naturalHeight].map((side) => Math.round(side * scale) || 1);
+function draw(image, size, scale) {
+  const [width, height] = [size.width, size.height].map((side) => Math.round(side * scale) || 1);
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
   context.imageSmoothingQuality = "high";
@@ -87,11 +97,14 @@ export async function withoutMetadata(picture) {
  * Lowers the quality, and then the size, until the picture fits.
  *
  * @param {HTMLImageElement} image
+ * @param {Size} size
  * @param {Limits} limits
+ * @param {boolean} isVector It has no resolution of its own, so it is drawn as large as the limits allow.
  */
-async function compress(image, { pixels, bytes }) {
-  for (let scale = Math.min(1, pixels / Math.max(image.naturalWidth, image.naturalHeight)); ; scale *= SHRINK) {
-    const context = draw(image, scale);
+async function compress(image, size, { pixels, bytes }, isVector) {
+  const fitting = pixels / Math.max(size.width, size.height, 1);
+  for (let scale = isVector ? fitting : Math.min(1, fitting); ; scale *= SHRINK) {
+    const context = draw(image, size, scale);
     // A browser that cannot write WebP writes PNG, which has no quality to lower.
     const type = hasTransparency(context) ? "image/webp" : "image/jpeg";
     for (const quality of QUALITIES) {
@@ -113,15 +126,20 @@ async function compress(image, { pixels, bytes }) {
  *
  * @param {Blob} file in any format that the browser can show
  * @param {Limits} limits
- * @returns {Promise<{ picture: Blob, size: Size }>} a JPEG; or a WebP or PNG, if the picture has transparency
+ * @returns {Promise<{ picture: Blob, size: Size, animated: boolean }>} a JPEG; or a WebP or PNG, if the picture has
+ *   transparency. `animated`: it is the first frame of an animation.
  */
 export async function encodePicture(file, limits) {
   if (file.size > SOURCE_BYTES_MAX) throw "huge";
+  const format = await formatOf(file).catch(() => "other");
+  const isVector = format === "svg";
   const url = URL.createObjectURL(file);
   try {
-    return await compress(await decode(url), limits);
+    const image = await decode(isVector ? await svgDataUrl(file) : url);
+    const size = (isVector && (await viewBoxOf(file))) || { width: image.naturalWidth, height: image.naturalHeight };
+    return { ...(await compress(image, size, limits, isVector)), animated: await isAnimated(file) };
   } catch {
-    throw (await isHeic(file).catch(() => false)) ? "heic" : "unreadable";
+    throw format === "other" ? "unreadable" : format;
   } finally {
     URL.revokeObjectURL(url);
   }

@@ -73,7 +73,8 @@ export function PictureField({ hunt, change, faults, id = hunt.hunt, path, label
       const added = await addPicture(source, { id, tree: hunt, kind, replaces: file });
       if (mine !== round.current) return;
       change((tree) => save(tree, added.file, added.size));
-      setState(added.stored ? { text: sw.pictureAdded } : { text: sw.pictureNotKept, bad: true });
+      const problems = [!added.stored && sw.pictureNotKept, added.animated && sw.firstFrameOnly].filter(Boolean);
+      setState({ text: problems.join(" ") || sw.pictureAdded, bad: problems.length > 0 });
     } catch (error) {
       if (mine === round.current) setState({ text: /** @type {Error} */ (error).message, bad: true });
     }

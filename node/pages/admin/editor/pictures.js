@@ -64,11 +64,11 @@ async function listFiles(id) {
  *
  * @param {Blob} source
  * @param {{ id: string, tree: Tree, kind: keyof typeof LIMITS, replaces?: string }} target
- * @returns {Promise<{ file: string, size: import("./picture-encode.js").Size, stored: boolean }>} without `stored`, a
- *   reload loses it
+ * @returns {Promise<{ file: string, size: import("./picture-encode.js").Size, animated: boolean, stored: boolean }>}
+ *   without `stored`, a reload loses it
  */
 export async function addPicture(source, { id, tree, kind, replaces }) {
-  const [{ picture, size }, published, drafts] = await Promise.all([
+  const [{ picture, size, animated }, published, drafts] = await Promise.all([
     encodePicture(source, LIMITS[kind]).catch((/** @type {import("./picture-encode.js").Failure} */ why) => {
       throw new Error(sw.badPicture[why]);
     }),
@@ -83,7 +83,7 @@ export async function addPicture(source, { id, tree, kind, replaces }) {
   const sizes = new Map([...published, ...drafts, [file, picture.size]]);
   if (used.length > FILES_MAX) throw new Error(sw.tooManyPictures(FILES_MAX));
   if (used.reduce((sum, one) => sum + (sizes.get(one) ?? 0), 0) > BYTES_MAX) throw new Error(sw.picturesFull);
-  return { file, size, stored: await storeDraft(file, picture, picturesOf(tree)) };
+  return { file, size, animated, stored: await storeDraft(file, picture, picturesOf(tree)) };
 }
 
 /**

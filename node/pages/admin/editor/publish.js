@@ -2,6 +2,7 @@
 import { useState } from "../../vendor/preact.js";
 import { canAllowMissing, isPlaceholder } from "../api.js";
 import { draftFile, saveDraft } from "./draft.js";
+import { mergeHunts } from "./merge.js";
 import { rebase } from "./state.js";
 import { e } from "./words.js";
 import { deleteUnused, uploadPictures } from "./pictures.js";
@@ -9,6 +10,7 @@ import { fileOf, publish, read, readAtLeast, UNPUBLISHED } from "../publish.js";
 import { sameButForStarts, withNewStarts } from "./starts.js";
 import { splitTeamNames } from "../team-rules.js";
 import { addTeams } from "../teams.js";
+import { moment } from "../words.js";
 import { toYaml } from "../yaml.js";
 import { isPartial } from "../../shared/hunt-model.js";
 
@@ -19,8 +21,8 @@ import { isPartial } from "../../shared/hunt-model.js";
  */
 
 /**
- * Publishes over the version that the organiser has seen. New starts, a changed placeholder, and this very file from an
- * attempt whose response was lost are no conflicts.
+ * Publishes over the version that the organiser has seen. Changes that can be merged, a changed placeholder, and this
+ * very file from an attempt whose response was lost are no conflicts.
  *
  * @param {Tree} tree
  * @param {string} base
@@ -28,10 +30,10 @@ import { isPartial } from "../../shared/hunt-model.js";
  * @param {boolean} allowMissing
  */
 async function putHunt(tree, base, { id, stored, store }, allowMissing) {
-  const put = async (/** @type {Stored} */ over) => {
-    const merged = withNewStarts(tree, base, over.hunt);
-    return { ...(await publish(toYaml(merged), over, allowMissing)), merged };
-  };
+  const put = async (/** @type {Stored} */ over, merged = withNewStarts(tree, base, over.hunt)) => ({
+    ...(await publish(toYaml(merged), over, allowMissing)),
+    merged,
+  });
   // A file that names another hunt creates that hunt, and never replaces it.
   const same = tree.hunt === id;
   try {
@@ -42,6 +44,12 @@ async function putHunt(tree, base, { id, stored, store }, allowMissing) {
   const present = await read(tree.hunt);
   const isLike = (/** @type {string} */ file) => sameButForStarts(fileOf(present), file);
   if (isLike(toYaml(tree)) || (same && (isLike(fileOf(stored)) || isPlaceholder(present.hunt)))) return put(present);
+  const merged =
+    same &&
+    stored.hunt &&
+    present.hunt &&
+    mergeHunts(stored.hunt, withNewStarts(tree, base, stored.hunt), present.hunt);
+  if (merged) return put(present, merged);
   if (same) store(present);
   throw new Error(same ? e.conflict : e.idTaken(tree.hunt));
 }
@@ -70,6 +78,19 @@ async function finish(tree, unfinished, teams, report) {
     }
   }
   return undefined;
+}
+
+/**
+ * What a publication means for the players.
+ *
+ * @param {{ version: number, merged: Tree }} done
+ * @param {boolean} first
+ * @param {number} seconds until the version is active
+ */
+function outcomeOf({ version, merged: { lobby, opens_at } }, first, seconds) {
+  const start = lobby ? e.startsOnCue : Date.parse(opens_at) > Date.now() ? e.startsAt(moment(opens_at)) : "";
+  if (first) return `${e.isPublished} ${start || e.startsIn(seconds)}`;
+  return start ? `${e.versionPublished(version)} ${start}` : e.isPut(version, seconds);
 }
 
 /**
@@ -108,11 +129,11 @@ export function usePublishing(huntFile, doer) {
     const before = done.hunt === id ? stored.hunt : undefined;
     const unfinished = { first: !before || placeholder, before, ...draft.unfinished, failed: undefined };
     const published = { hunt: { ...done.merged, version: done.version }, etag: stored.etag };
-    /** @type {(now: Draft) => Draft} Edits made since the click stay a draft. */
-    const advance = (now) => {
-      const kept = draftFile(now) === draftFile(draft) ? { tree: done.merged, text: undefined } : {};
-      return { ...now, ...kept, base: fileOf(published), unfinished };
-    };
+    /** @type {(now: Draft) => Draft} Edits made since the click stay a draft, which lacks what was merged. */
+    const advance = (now) =>
+      draftFile(now) === draftFile(draft)
+        ? { ...now, tree: done.merged, text: undefined, base: fileOf(published), origin: done.merged, unfinished }
+        : { ...now, base: toYaml(tree), origin: tree, unfinished };
     if (done.hunt === id) {
       store(published);
       update(advance);
@@ -128,7 +149,8 @@ export function usePublishing(huntFile, doer) {
         return leave(rebase(next, found), done.hunt, unfinished.first);
       });
       setStep("");
-      if (!left) doer.tell(e.isPut(done.version, draft.teams ? 0 : done.active_in_s), undefined, { value: done });
+      if (!left)
+        doer.tell(outcomeOf(done, unfinished.first, draft.teams ? 0 : done.active_in_s), undefined, { value: done });
       else if (!isOpen()) doer.fail(new Error(`${e.failed[left.failed ?? "teams"]} ${left.reason}`));
     };
     void rest();

@@ -3,7 +3,7 @@ import { html, useEffect, useState } from "../../vendor/preact.js";
 import { Help } from "../help.js";
 import { ChooseFile, ImportDialog } from "./import/import.js";
 import { addStations } from "./stations/edits.js";
-import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES } from "./templates.js";
+import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES, templateWords } from "./templates.js";
 import { wordsOf } from "../../shared/words.js";
 
 /** @type {typeof import("./words/import-en.js").default} */
@@ -17,6 +17,7 @@ const DRAWINGS = {
   walk: "M34 25c-5-6-8-10-8-13a8 8 0 0 1 16 0c0 3-3 7-8 13zM34 12h.01M34 31h-14a3.5 3.5 0 0 1 0-7M34 31a5 5 0 0 1 0 10H13M9 41h.01M20 24h2",
   rally:
     "M10 8h28a4 4 0 0 1 4 4v19a4 4 0 0 1-4 4H23l-9 8v-8h-4a4 4 0 0 1-4-4V12a4 4 0 0 1 4-4zM19 18c0-6 10-6 10 0 0 3-5 3-5 7M24 30h.01",
+  home: "M5 23L24 6l19 17M10 19v23h28V19M19 24c0-6 10-6 10 0 0 3-5 3-5 7M24 36h.01",
   codes:
     "M7 7h14v14H7zM27 7h14v14H27zM7 27h14v14H7zM14 14h.01M34 14h.01M14 34h.01M27 34v-7h7v7h7M41 27h.01M27 41h5M38 41h3",
   prizes: "M15 7h18v12a9 9 0 0 1-18 0zM15 11H7c0 7 3 10 8 11M33 11h8c0 7-3 10-8 11M24 28v7M17 35h14l2 6H15z",
@@ -49,19 +50,19 @@ function useDrop(take) {
   return dragging;
 }
 
-/** @param {{ name: keyof typeof w.templates, choose: () => void }} props */
+/** @param {{ name: keyof typeof templateWords.templates, choose: () => void }} props */
 const TemplateCard = ({ name, choose }) =>
   html`<li>
     <button type="button" onClick=${choose}>
       <${Drawing} name=${name} />
-      <strong>${w.templates[name].name}</strong>
-      <span>${w.templates[name].help} <small>${w.templates[name].next}</small></span>
+      <strong>${templateWords.templates[name].name}</strong>
+      <span>${templateWords.templates[name].help} <small>${templateWords.templates[name].next}</small></span>
     </button>
   </li>`;
 
 /**
- * @param {{ id: string, base?: Tree, done: (tree: Tree, kind: string) => void }} props `base` is the placeholder that
- *   the hunt replaces, and `kind` the kind of station to add first.
+ * @param {{ id: string, base?: Tree, done: (tree: Tree, kind: string, examples?: Tree[]) => void }} props `base` is the
+ *   placeholder that the hunt replaces, and `kind` the kind of station to add to an empty list.
  */
 export function Start({ id, base, done }) {
   const [typed, type] = useState(/** @type {string} */ (base?.title ?? ""));
@@ -77,6 +78,11 @@ export function Start({ id, base, done }) {
     done(addStations(newHunt(name || w.untitled, settings, base), stations), "place");
   };
 
+  const choose = (/** @type {(typeof TEMPLATES)[number]} */ template) => {
+    const tree = fromTemplate(template, title, base);
+    done(tree, template.kind, tree.treasures);
+  };
+
   return html`<div class="start">
     <label class="start-name"
       >${w.name}<input
@@ -89,14 +95,7 @@ export function Start({ id, base, done }) {
     <p id="start-name-help" class="quiet">${w.nameHelp}</p>
     <h2>${w.chooseTemplate}</h2>
     <ul class="start-templates">
-      ${TEMPLATES.map(
-        (one) =>
-          html`<${TemplateCard}
-            key=${one.name}
-            name=${one.name}
-            choose=${() => done(fromTemplate(one, title, base), one.kind)}
-          />`,
-      )}
+      ${TEMPLATES.map((one) => html`<${TemplateCard} key=${one.name} name=${one.name} choose=${() => choose(one)} />`)}
     </ul>
     ${
       importable &&

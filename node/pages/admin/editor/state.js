@@ -3,8 +3,12 @@ import { useCallback, useEffect, useState } from "../../vendor/preact.js";
 import { isPlaceholder, organiserOf } from "../api.js";
 import { changesFile, readDraft, useDraft } from "./draft.js";
 import { e } from "./words.js";
+import { mergeHunts } from "./merge.js";
 import { check, fileOf, huntOf, read, UNPUBLISHED } from "../publish.js";
 import { sameButForStarts, withNewStarts } from "./starts.js";
+import { sw } from "./stations/words.js";
+import { readSupport, supports } from "./support.js";
+import { withRetired, withTitles } from "./titles.js";
 import { getAt, pathOf } from "../tree.js";
 import { withoutState } from "../yaml.js";
 import { Silence } from "../../shared/cluster.js";
@@ -31,10 +35,25 @@ const RETRY_MS = 5000;
 export function rebase(draft, stored) {
   const base = fileOf(stored);
   const tree = stored.hunt && !isPlaceholder(stored.hunt) ? withoutState(stored.hunt) : undefined;
-  if (!draft || (stored.hunt && !changesFile(draft))) return { ...draft, base, tree, text: undefined };
+  if (!draft || (stored.hunt && !changesFile(draft))) return { ...draft, base, origin: tree, tree, text: undefined };
   if (!draft.tree) return { ...draft, tree };
-  if (draft.text !== undefined || !sameButForStarts(draft.base, base)) return draft;
-  return { ...draft, base, tree: withNewStarts(draft.tree, draft.base, stored.hunt) };
+  if (draft.text !== undefined) return draft;
+  const merged = sameButForStarts(draft.base, base)
+    ? withNewStarts(draft.tree, draft.base, stored.hunt)
+    : tree && draft.origin && mergeHunts(draft.origin, draft.tree, tree);
+  return merged ? { ...draft, base, origin: tree, tree: merged } : draft;
+}
+
+/**
+ * The file that the forms publish.
+ *
+ * @param {Tree} tree
+ * @param {Stored} stored
+ */
+export function formsFile(tree, { hunt: published }) {
+  const titled = withTitles(tree, sw.untitled);
+  const retires = supports.questions && published && published.hunt === tree.hunt && !isPlaceholder(published);
+  return fileOf({ hunt: retires ? withRetired(titled, withTitles(published, sw.untitled)) : titled });
 }
 
 /** @param {string} id "" for a new hunt. */
@@ -42,7 +61,7 @@ export function useHuntFile(id) {
   const [stored, store] = useState(UNPUBLISHED);
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
   const open = async (/** @type {boolean} */ keepDraft) => {
-    const found = id ? await read(id) : UNPUBLISHED;
+    const [found] = await Promise.all([id ? read(id) : UNPUBLISHED, readSupport()]);
     const kept = keepDraft ? readDraft(id) : undefined;
     store(found);
     if (keepDraft) show(rebase(kept, found));
@@ -63,7 +82,7 @@ export function useHuntFile(id) {
   );
   const type = (/** @type {string | undefined} */ typed) =>
     update((now) => {
-      const same = now.tree && typed === fileOf({ hunt: now.tree });
+      const same = now.tree && typed === formsFile(now.tree, stored);
       return { ...now, text: same ? undefined : typed, parsed: false };
     });
 

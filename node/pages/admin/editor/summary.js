@@ -15,21 +15,24 @@ const LISTED_MAX = 30;
  */
 const PLACES = [
   ["title", "stations", "title"],
-  ["hunt", "stations", "hunt"],
+  ["hunt", "yaml", "hunt"],
   ["treasures", "stations", ""],
   ["route", "route", ""],
   ["map", "route", ""],
   ["join.code", "players", "code"],
   ["join.max", "players", "max"],
+  ["join.open", "players", "open"],
   ["join.reuse", "yaml", ""],
   ["join", "players", ""],
   ["team_names", "players", "teamNames"],
+  ["lobby", "times", "opens"],
   ["opens_at", "times", "opens"],
   ["closes_at", "times", "closes"],
   ["frozen_at", "times", "frozen"],
   ["late_ms", "times", "late"],
   ["rate", "times", "rate"],
-  ["timing", "times", "timing"],
+  ["timing", "yaml", "timing"],
+  ["keep_answers", "times", "keepAnswers"],
   ["language", "look", "language"],
   ["look.welcome", "look", "welcome"],
   ["look.farewell", "look", "farewell"],
@@ -43,7 +46,15 @@ const placeOf = (/** @type {Fault} */ { field = "" }) => PLACES.find(([outer]) =
 export const sectionOf = (fault) => placeOf(fault)?.[1] ?? "yaml";
 
 /** What is still to do in any new hunt. It is no error until the organiser tries to publish. */
-const TO_DO = ["missing", "corners_missing", "no_treasures", "no_answers", "route_too_short", "group_size"];
+const TO_DO = [
+  "missing",
+  "corners_missing",
+  "no_treasures",
+  "no_answers",
+  "too_few_choices",
+  "route_too_short",
+  "group_size",
+];
 
 export const isToDo = (/** @type {Fault} */ fault) => TO_DO.includes(fault.code ?? "");
 

@@ -1,36 +1,82 @@
-/**
- * The settings that a new hunt starts with. A template has no stations, so nothing made up can be published by mistake.
- */
+/** The settings and example stations that a new hunt starts with. */
 import { randomCode, randomId } from "./fields.js";
+import { addStations, merged, setOrder } from "./stations/edits.js";
+import { RADIUS } from "./stations/places.js";
+import { supports } from "./support.js";
 import { language, wordsOf } from "../../shared/words.js";
 
-/** @type {typeof import("./words/import-en.js").default} */
-const w = wordsOf("import");
+/** @type {typeof import("./words/templates-en.js").default} */
+export const templateWords = wordsOf("templates");
 
 const PLAYERS_MAX = 500;
 const SLUG_LENGTH_MAX = 30;
+const POINTS = 10;
+const PRIZES = [
+  { supply: 1, points: 100 },
+  { supply: 5, points: 50 },
+  { supply: 20, points: 10 },
+];
 
 /** Finds made without a signal arrive at once when it returns. Not for typed answers, which could then be guessed. */
 export const OFFLINE_FINDS = { timing: "player", claim_ttl_ms: 4 * 3_600_000 };
 
 /**
- * `kind` is the kind of station that the editor adds first.
+ * Without support for choices, their question takes a typed answer.
  *
- * @type {{ name: keyof typeof w.templates, kind: string, settings: () => Tree }[]}
+ * @param {Tree} texts `answers` is one text, since languages differ in their number.
+ * @param {{ tipCost?: number, skip?: boolean }} options
+ */
+function question({ choices, tip, after, ...texts }, { tipCost, skip }) {
+  const typed = { ...texts, answers: texts.answers.split("; ") };
+  if (!supports.questions) return typed;
+  const tips = tip && [merged({ text: tip }, { cost: tipCost })];
+  return merged(typed, { match: choices ? undefined : "auto", choices, tips, skip, after });
+}
+
+/**
+ * `kind` is the kind of station that the editor adds to an empty list. `station` completes the texts of an example.
+ *
+ * @type {{ name: keyof typeof templateWords.templates, kind: string, order?: import("./stations/edits.js").Order,
+ *          settings: () => Tree, station: (texts: Tree, index: number) => Tree }[]}
  */
 export const TEMPLATES = [
-  { name: "walk", kind: "place", settings: () => ({ ...OFFLINE_FINDS, map: { tiles: true } }) },
+  {
+    name: "walk",
+    kind: "place",
+    settings: () => ({ ...OFFLINE_FINDS, map: { tiles: true } }),
+    station: (texts) => ({ ...texts, radius: RADIUS, shown: true }),
+  },
   {
     name: "rally",
     kind: "question",
-    settings: () => ({
-      join: { rename: false },
-      look: { teams: true },
-      route: { order: "rotate", ahead: 2, stations: [] },
+    order: "rotate",
+    settings: () => ({ join: { rename: false }, look: { teams: true }, ...(supports.openJoin && { lobby: true }) }),
+    station: (texts) => question(texts, { tipCost: 3 }),
+  },
+  {
+    name: "home",
+    kind: "question",
+    order: "listed",
+    settings: () => ({}),
+    station: (texts) => question(texts, { skip: true }),
+  },
+  {
+    name: "codes",
+    kind: "code",
+    settings: () => ({ ...OFFLINE_FINDS }),
+    station: (texts) => ({ ...texts, code: randomCode() }),
+  },
+  {
+    name: "prizes",
+    kind: "prize",
+    settings: () => ({ ...OFFLINE_FINDS, public: ["finds"], ...(supports.openJoin && { join: { open: true } }) }),
+    station: (texts, index) => ({
+      ...texts,
+      code: randomCode(),
+      ...PRIZES[index],
+      ...(supports.openJoin && { voucher: true, after: templateWords.collect }),
     }),
   },
-  { name: "codes", kind: "code", settings: () => ({ ...OFFLINE_FINDS }) },
-  { name: "prizes", kind: "prize", settings: () => ({ ...OFFLINE_FINDS, public: ["finds"] }) },
 ];
 
 /** The suffix keeps strangers from guessing the address of the board. */
@@ -62,6 +108,7 @@ export function newHunt(title, { join, map, ...settings }, base) {
     ...((!base || base.listed === false) && { listed: false }),
     join: { code: randomCode(), max: base?.join?.max || PLAYERS_MAX, ...join },
     rate: { claims: 10, per_ms: 60_000 },
+    ...(supports.questions && { keep_answers: true }),
     ...settings,
     ...(map && plane === "geo" && { map }),
     treasures: [],
@@ -74,7 +121,14 @@ export function newHunt(title, { join, map, ...settings }, base) {
  * @param {Tree} [base]
  */
 export function fromTemplate(template, title, base) {
-  const { name, welcome } = w.templates[template.name];
+  const { name, welcome, stations } = templateWords.templates[template.name];
   const settings = template.settings();
-  return newHunt(title || name, { ...settings, look: { ...settings.look, welcome, farewell: w.farewell } }, base);
+  const look = { ...settings.look, welcome, farewell: templateWords.farewell };
+  const examples = stations.map((texts, index) => ({
+    id: randomId(),
+    title: texts.title,
+    points: POINTS,
+    ...template.station(texts, index),
+  }));
+  return setOrder(addStations(newHunt(title || name, { ...settings, look }, base), examples), template.order ?? "any");
 }

@@ -3,6 +3,7 @@ import { html } from "../../vendor/preact.js";
 import { e } from "./words.js";
 import { PositionNeedsHttps } from "../links.js";
 import { EditorMap } from "./stations/map.js";
+import { needsPlace } from "./stations/places.js";
 import { Trouble } from "../parts.js";
 import { titlesOf } from "../publish.js";
 import { treasureName, w } from "../words.js";
@@ -75,7 +76,7 @@ function Valid({ stored, stale, checked, go, pick }) {
   const { hunt, join, plane, closes_at, late_ms, treasures } = checked.understood;
   const hasPlaces = treasures.some((/** @type {Tree} */ one) => one.at ?? one.area);
   const onPin = (/** @type {unknown} */ _, /** @type {string | undefined} */ id) => id && pick(id);
-  return html`${join && html`<${PositionNeedsHttps} plane=${plane} />`}
+  return html`${join && treasures.some(needsPlace) && html`<${PositionNeedsHttps} plane=${plane} />`}
   ${
     warnings.length > 0 &&
     html`<h2>${e.notes}</h2>

@@ -6,6 +6,6 @@ export const e = wordsOf("editor");
 
 export const MINUTE_MS = 60_000;
 
-/** The name of the field for `rate`, whose period only the YAML tab can change. */
+/** The name of the field for `rate`, whose period only the YAML can change. */
 export const rateLabel = (/** @type {unknown} */ periodMs) =>
   typeof periodMs === "number" && periodMs !== MINUTE_MS ? e.ratePer(periodMs / 1000) : e.labels.rate;

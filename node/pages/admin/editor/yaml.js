@@ -1,7 +1,11 @@
-/** The editor's YAML tab: the hunt file with line numbers, beside the dry run's verdict. */
+/** The YAML of the Advanced tab: the hunt file with line numbers, beside the dry run's verdict. */
 import { html, useEffect, useMemo, useRef } from "../../vendor/preact.js";
 import { e } from "./words.js";
 import { Verdict } from "./verdict.js";
+
+/** Whether a form above the text shows the fault. */
+const hasField = (/** @type {Fault} */ { field = "" }) =>
+  document.querySelector(`.advanced:enabled [data-field="${CSS.escape(field)}"]`) !== null;
 
 /** Lines that a jump leaves above. */
 const ABOVE = 4;
@@ -59,9 +63,10 @@ export function YamlTab({ text, type, stored, stale, verdict, reveal }) {
       .findIndex((line) => new RegExp(`\\bid["']?\\s*:\\s*["']?${treasure}\\b(?!-)`).test(line));
     if (at >= 0) go(at + 1);
   };
-  useEffect(() => reveal && go(reveal.line ?? 1), [reveal]);
+  useEffect(() => void (reveal && !hasField(reveal) && go(reveal.line ?? 1)), [reveal]);
   return html`<div class="columns wide">
     <div>
+      <h2>${e.fileTitle}</h2>
       <${Text} ...${{ text, type, area }} faults=${verdict.faults} notes=${verdict.checked?.notes} />
       <p id="comments" class="quiet">${e.commentsNotStored}</p>
     </div>

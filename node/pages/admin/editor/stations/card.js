@@ -1,13 +1,17 @@
 /** The form of one station. */
 import { html, useRef, useState } from "../../../vendor/preact.js";
 import { Choice, Toggle } from "../choice.js";
-import { faultsAt, fieldOf, Messages, NumberField, randomCode, TextField } from "../fields.js";
+import { CheckField, faultsAt, Messages, NumberField, randomCode, TextField } from "../fields.js";
 import { PictureField } from "../picture-field.js";
+import { defaultMatch, supports } from "../support.js";
 import { PlaceField } from "./place-field.js";
 import { editStation, merged } from "./edits.js";
 import { Links } from "./links.js";
 import * as places from "./places.js";
-import { sw } from "./words.js";
+import { AnswerForm } from "./question-form.js";
+import { ANSWER_KEYS } from "./questions.js";
+import { STORY_KEYS, StoryForm } from "./story-form.js";
+import { qw, sw } from "./words.js";
 
 /**
  * @typedef {object} Card
@@ -20,47 +24,14 @@ import { sw } from "./words.js";
  * @property {() => void} [showMap]
  */
 
-const ANSWERS_MAX = 8;
 const FORM_KEYS = "id title hint picture points at radius shown area code question answers supply requires one_of";
 
-/** @param {Card} card */
-function Answers({ form, station, path, edit }) {
-  /** The draft has no empty answers, but the form has a row for each that is being typed. */
-  const [typed, setTyped] = useState(/** @type {string[]} */ ([]));
-  const filled = (/** @type {string[]} */ texts) => texts.filter((text) => text.trim() !== "");
-  const given = JSON.stringify(filled(typed)) === JSON.stringify(station.answers) ? typed : station.answers;
-  /** @type {string[]} */
-  const rows = given.length < ANSWERS_MAX && given.at(-1) !== "" ? [...given, ""] : given;
-  const type = (/** @type {number} */ at, /** @type {string} */ text) => {
-    const next = rows.map((one, i) => (i === at ? text : one));
-    while (next.length > at + 1 && next.at(-1) === "") next.pop();
-    setTyped(next);
-    edit((one) => ({ ...one, answers: filled(next) }));
-  };
-  const own = [...path, "answers"];
-  const row = (/** @type {string} */ text, /** @type {number} */ at) => {
-    const item = [...own, text.trim() === "" ? -1 : filled(rows.slice(0, at)).length];
-    const errors = faultsAt(form.faults, station.answers.length === 0 ? own : item).filter(({ note }) => !note);
-    return html`<div key=${at} data-field=${fieldOf(item)}>
-      <input
-        value=${text}
-        dir="auto"
-        autocomplete="off"
-        aria-label=${sw.answer(at + 1)}
-        aria-invalid=${errors.length > 0}
-        aria-describedby="answer-${at} answers-help"
-        placeholder=${at > 0 ? sw.anotherAnswer : ""}
-        onInput=${(/** @type {any} */ event) => type(at, event.target.value)}
-      />
-      <${Messages} id="answer-${at}" faults=${form.faults} path=${item} />
-    </div>`;
-  };
-  return html`<fieldset class="field answers" data-field=${fieldOf(own)}>
-    <legend>${sw.answers}</legend>
-    ${rows.map(row)}
-    <${Messages} faults=${form.faults} path=${own} exact />
-    <p class="help" id="answers-help">${sw.answersHelp(ANSWERS_MAX)}</p>
-  </fieldset>`;
+/** @param {Tree} station @param {string} key */
+function hasField(station, key) {
+  if (key === "area") return places.needsPlace(station);
+  if (key === "voucher") return supports.openJoin && "supply" in station;
+  const asks = "answers" in station && ANSWER_KEYS.includes(key);
+  return FORM_KEYS.split(" ").includes(key) || (supports.questions && (asks || STORY_KEYS.includes(key)));
 }
 
 /** @param {Card} card */
@@ -113,39 +84,49 @@ function Place({ id, form, station, path, edit, bind, showMap }) {
 function Way(card) {
   const { station, edit, bind } = card;
   const way = places.wayOf(station);
-  /** So that arrowing through the choice loses nothing. */
-  const earlier = useRef(/** @type {Tree} */ ({ code: randomCode() }));
+  /** So that arrowing through the choice loses nothing. A new place is shown, unless it has a search area. */
+  const earlier = useRef(
+    /** @type {Tree} */ ({ code: randomCode(), match: defaultMatch(), shown: station.area ? undefined : true }),
+  ).current;
+  const remember = () =>
+    Object.assign(
+      earlier,
+      station,
+      way === "question" && places.membersOf(station, ANSWER_KEYS),
+      places.needsPlace(station) && places.membersOf(station, ["at", "shown", "area"]),
+    );
   const choose = (/** @type {places.Way} */ next) => {
-    earlier.current = { ...earlier.current, ...station };
-    edit((one) => places.withWay(one, next, earlier.current));
+    remember();
+    edit((one) => places.withWay(one, next, earlier));
   };
   const needPlace = (/** @type {boolean} */ needed) => {
-    const { at, radius = places.RADIUS, shown, area } = needed ? earlier.current : station;
-    Object.assign(earlier.current, { at, radius, shown, area });
+    const { at, radius = places.RADIUS, shown, area } = remember();
     edit((one) => (needed ? merged(one, { at, radius, shown, area: one.area ?? area }) : places.withoutPlace(one)));
   };
   return html`<${Choice} legend=${sw.way} value=${way} options=${sw.ways} choose=${choose} />
     ${way === "code" && html`<${Code} ...${card} />`}
     ${(way === "question" || station.question) && html`<${TextField} ...${bind("question")} label=${sw.question} rows=${2} />`}
-    ${way === "question" && html`<${Answers} ...${card} />`}
+    ${way === "question" && html`<${AnswerForm} ...${card} />`}
     ${way !== "place" && html`<${Toggle} label=${sw.alsoPlace} checked=${places.needsPlace(station)} set=${needPlace} />`}
     ${places.needsPlace(station) && html`<${Place} ...${card} />`}`;
 }
 
 /** @param {Card} card */
 function Prize({ form, station, edit, bind }) {
-  const set = (/** @type {boolean} */ on) => edit((one) => merged(one, { supply: on ? 1 : undefined }));
+  const set = (/** @type {boolean} */ on) => edit((one) => places.withPrize(one, on));
+  const obstacle = station.one_of ? sw.prizeInGroup : station.choices && qw.prizeWithChoices;
   return html`<${Toggle}
       label=${sw.prize}
-      help=${station.one_of ? sw.prizeInGroup : form.hunt.route ? sw.prizeOffRoute : sw.prizeHelp}
+      help=${obstacle || (form.hunt.route ? sw.prizeOffRoute : sw.prizeHelp)}
       checked=${"supply" in station}
-      disabled=${Boolean(station.one_of) && !("supply" in station)}
+      disabled=${Boolean(obstacle) && !("supply" in station)}
       set=${set}
     />
     ${
       "supply" in station &&
       html`<${NumberField} ...${bind("supply", (one, supply = "") => ({ ...one, supply }))} label=${sw.supply} />`
-    }`;
+    }
+    ${hasField(station, "voucher") && html`<${CheckField} ...${bind("voucher")} label=${qw.voucher} help=${qw.voucherHelp} />`}`;
 }
 
 /**
@@ -154,9 +135,7 @@ function Prize({ form, station, edit, bind }) {
  * @param {Card} card
  */
 function Others({ form, station, path }) {
-  const isHidden = (/** @type {string} */ key) =>
-    !FORM_KEYS.split(" ").includes(key) || (key === "area" && !places.needsPlace(station));
-  const keys = Object.keys(station).filter(isHidden);
+  const keys = Object.keys(station).filter((key) => !hasField(station, key));
   const names = keys.map((key) => /** @type {Record<string, string>} */ (sw.settings)[key] ?? key);
   return html`${keys.length > 0 && html`<p class="advice">${sw.onlyInYaml(names.join(", "))}</p>`}
     ${["id", ...keys].map((key) => html`<${Messages} key=${key} faults=${form.faults} path=${[...path, key]} />`)}
@@ -164,10 +143,10 @@ function Others({ form, station, path }) {
 }
 
 /**
- * @param {{ id: string, form: Form, index: number, remove: () => void,
+ * @param {{ id: string, form: Form, index: number, remove: () => void, duplicate?: () => void,
  *           showMap?: () => void }} props
  */
-export function StationForm({ id, form, index, remove, showMap }) {
+export function StationForm({ id, form, index, remove, duplicate, showMap }) {
   const station = form.hunt.treasures[index];
   const path = ["treasures", index];
   /** @type {Card} */
@@ -187,15 +166,19 @@ export function StationForm({ id, form, index, remove, showMap }) {
   const needsLinks = more || ["requires", "one_of"].some((key) => faultsAt(form.faults, [...path, key]).length > 0);
   return html`<div class="fields station-form">
     <${TextField} ...${bind("title")} label=${sw.title} />
-    <${TextField} ...${bind("hint")} label=${sw.hint} rows=${2} />
+    <${TextField} ...${bind("hint")} label=${sw.hint} help=${sw.hintHelp} rows=${2} />
     <${Way} ...${card} />
     <${PictureField} ...${bind("picture")} id=${id} label=${sw.picture} />
     <${NumberField} ...${bind("points")} label=${sw.points} />
+    ${supports.questions && html`<${StoryForm} ...${card} />`}
     <details open=${more} onToggle=${(/** @type {any} */ event) => setMore(event.target.open)}>
       <summary>${sw.more}</summary>
       <div class="fields"><${Prize} ...${card} />${needsLinks && html`<${Links} ...${card} />`}</div>
     </details>
     <${Others} ...${card} />
-    <button type="button" class="danger" onClick=${remove}>${sw.remove}</button>
+    <div class="buttons">
+      <button type="button" disabled=${!duplicate} onClick=${duplicate}>${sw.duplicate}</button>
+      <button type="button" class="danger" onClick=${remove}>${sw.remove}</button>
+    </div>
   </div>`;
 }

@@ -196,6 +196,19 @@ export function removeStation(tree, id) {
   );
 }
 
+/**
+ * Inserts a copy after a station. The copy is no alternative, since the group may be full.
+ *
+ * @param {Tree} tree
+ * @param {string} id
+ * @param {Tree} own the members in which the copy differs, at least `id`
+ */
+export const duplicateStation = (tree, id, own) =>
+  withStations(
+    tree,
+    stationsOf(tree).flatMap((one) => (one.id === id ? [one, merged(one, { one_of: undefined, ...own })] : one)),
+  );
+
 /** @param {Tree} tree @param {string} id @param {number} to its new index */
 export function moveStation(tree, id, to) {
   const others = stationsOf(tree).filter((one) => one.id !== id);

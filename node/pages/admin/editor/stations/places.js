@@ -1,5 +1,6 @@
 /** Edits of one station: how it is found, its place, and its search area. Also the alignment of a plan. */
 import { merged } from "./edits.js";
+import { ANSWER_KEYS } from "./questions.js";
 import { placeOf, signed } from "../../../shared/map-places.js";
 import { distance } from "../../../shared/position.js";
 
@@ -23,6 +24,9 @@ export const wayOf = (station) => ("answers" in station ? "question" : "code" in
  * @param {Tree} station
  */
 export const needsPlace = (station) => wayOf(station) === "place" || "at" in station || "radius" in station;
+
+/** @param {Tree} station */
+export const lacksPlace = (station) => needsPlace(station) && !station.at;
 
 /** @param {Tree} station @returns {Visibility} */
 export const visibilityOf = (station) => (station.shown ? "shown" : station.area ? "area" : "hidden");
@@ -103,31 +107,54 @@ export const withoutPlace = (station) =>
  * @param {Way} way
  * @param {Tree} earlier members to use if the way needs them; at least `code`
  */
-export function withWay(station, way, { code, question, answers = [], radius = RADIUS, shown, area }) {
+export function withWay(station, way, earlier) {
+  const { code, question, answers = [], radius = RADIUS, shown, area } = earlier;
   const bare = merged(station, {
     code: undefined,
-    answers: undefined,
+    ...membersOf({}, ANSWER_KEYS),
     ...(wayOf(station) === "question" && { question: undefined }),
   });
   if (way === "place") return "radius" in bare ? bare : merged(bare, { radius, shown, area: bare.area ?? area });
-  const next = merged(bare, way === "code" ? { code } : { question: station.question ?? question, answers });
+  const asked = { question: station.question ?? question, ...membersOf(earlier, ANSWER_KEYS), answers };
+  const next = merged(bare, way === "code" ? { code } : asked);
   return wayOf(station) === "place" && !station.at ? withoutPlace(next) : next;
 }
+
+/**
+ * The members with these keys, which are undefined where the station has none.
+ *
+ * @param {Tree} station
+ * @param {string[]} keys
+ * @returns {Tree}
+ */
+export const membersOf = (station, keys) => Object.fromEntries(keys.map((key) => [key, station[key]]));
+
+/**
+ * A prize cannot be skipped or failed, and only a prize has vouchers.
+ *
+ * @param {Tree} station
+ * @param {boolean} isPrize
+ */
+export const withPrize = (station, isPrize) =>
+  merged(
+    station,
+    isPrize ? { supply: 1, tries: undefined, skip: undefined } : { supply: undefined, voucher: undefined },
+  );
 
 /**
  * A new station that is found in the same way as `model`, and is worth as much.
  *
  * @param {Tree} model
- * @param {{ id: string, code: string }} fresh
+ * @param {{ id: string, code: string, match?: string }} fresh
  */
-export function stationLike(model, { id, code }) {
-  const { points = 10, supply, shown, area } = model;
+export function stationLike(model, { id, code, match }) {
+  const { points = 10, supply, shown, area, choices, tries, wrong_cost, skip, voucher, after } = model;
   const way = wayOf(model);
   return merged(
     { id },
     {
       code: way === "code" ? code : undefined,
-      answers: way === "question" ? [] : undefined,
+      ...(way === "question" && { answers: [], ...(choices ? { choices: [] } : { match }), tries, wrong_cost }),
       ...(needsPlace(model) && {
         radius: model.radius ?? RADIUS,
         shown: shown || undefined,
@@ -135,6 +162,9 @@ export function stationLike(model, { id, code }) {
       }),
       points,
       supply,
+      skip,
+      // With a voucher, the text says where to collect the prize.
+      ...(voucher && { voucher, after }),
     },
   );
 }

@@ -1,8 +1,11 @@
-/** The texts of the editor's stations, route, map and pictures. */
+/** The texts of the editor's stations, questions, route, map and pictures. */
 import { wordsOf } from "../../../shared/words.js";
 
 /** @type {typeof import("../words/stations-en.js").default} */
 export const sw = wordsOf("stations");
+
+/** @type {typeof import("../words/questions-en.js").default} */
+export const qw = wordsOf("questions");
 
 /**
  * @param {{ title?: string }} station

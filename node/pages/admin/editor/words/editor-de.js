@@ -1,10 +1,11 @@
 /** The texts of the editor in German. */
-import { count, counted } from "../../../shared/words.js";
+import { count, counted, plural } from "../../../shared/words.js";
 
 /** @type {typeof import("./editor-en.js").default} */
 export default {
   editTitle: (hunt) => `${hunt} bearbeiten`,
   file: "Datei der Suche",
+  fileTitle: "Die ganze Suche als YAML",
   put: "Veröffentlichen",
   line: (line) => `Zeile ${line}`,
   faults: (faults) => `${count(faults)} Fehler`,
@@ -43,6 +44,21 @@ export default {
     "Wenn du trotzdem veröffentlichst, bekommen die Mitspielenden auf diesen Servern die neue Version, sobald diese wieder da sind. Alle anderen bekommen sie jetzt.",
   putAnyway: "Trotzdem veröffentlichen",
   removesHelp: "Wer sie gefunden hat, behält sie. Sonst kann sie niemand mehr finden:",
+  stopsHelp: "Die Suche wurde gestartet. Dieser Entwurf hält sie an, und alle müssen wieder auf den Start warten.",
+  lostAnswersHelp: "Diese Antworten wurden inzwischen akzeptiert und wären wieder falsch:",
+  unanswerableTitle: "Fragen ohne Antworten veröffentlichen?",
+  unanswerableHelp: "Diese Stationen zeigen eine Frage, aber kein Feld für die Antwort:",
+  repricedTitle: "Punkte ändern?",
+  repricedHelp: (button) => `Neue Punkte gelten nur für spätere Funde. Frühere änderst du mit „${button}“.`,
+  repriced: (finders, teams, station, points) =>
+    `${teams ? counted(finders, "Team hat", "Teams haben") : counted(finders, "Person hat", "Personen haben")} „${station}“ gefunden und ${plural(finders, "behält", "behalten")} bis zu ${counted(points, "Punkt", "Punkte")}.`,
+  repricedUncounted: (station, points) =>
+    `Wer „${station}“ gefunden hat, behält bis zu ${counted(points, "Punkt", "Punkte")}.`,
+  isPublished: "Veröffentlicht.",
+  versionPublished: (version) => `Version ${version} ist veröffentlicht.`,
+  startsAt: (time) => `Beginn: ${time}.`,
+  startsOnCue: "Die Suche beginnt, wenn du „Jetzt starten“ drückst.",
+  startsIn: (seconds) => (seconds > 0 ? `In ${count(seconds)} s kann es losgehen.` : "Es kann losgehen."),
   isPut: (version, seconds) =>
     seconds > 0 ? `Version ${version} gilt in ${count(seconds)} s.` : `Version ${version} gilt.`,
   delete: "Löschen",
@@ -63,7 +79,7 @@ export default {
     players: "Spieler und Teams",
     times: "Zeiten und Regeln",
     look: "Aussehen",
-    yaml: "YAML",
+    yaml: "Erweitert",
   },
   next: (section) => `Weiter: ${section}`,
   preview: "Vorschau",
@@ -73,10 +89,11 @@ export default {
   station: (number, title) => `Station ${number}${title ? `: ${title}` : ""}`,
   checking: "YAML wird geprüft…",
   unparsed:
-    "Der Text im Reiter YAML hat Fehler oder ließ sich nicht prüfen, deshalb können die Formulare ihn nicht zeigen.",
+    "Das YAML unter „Erweitert“ hat Fehler oder ließ sich nicht prüfen, deshalb können die Formulare es nicht zeigen.",
   backToYaml: "YAML korrigieren",
   dropYaml: "Letzte YAML-Änderungen verwerfen",
   draftKeptHere: "Unveröffentlichter Entwurf. Er bleibt in diesem Browser, bis du dich abmeldest.",
+  draftKeptLocally: "Unveröffentlichter Entwurf. Er bleibt in diesem Browser.",
   steps: {
     hunt: "Wird veröffentlicht…",
     pictures: "Bilder werden hochgeladen…",
@@ -105,6 +122,8 @@ export default {
   allowJoining: "Anmeldung mit Code erlauben",
   times: "Zeiten",
   zone: (zone) => `Es gilt die Zeitzone dieses Geräts: ${zone}.`,
+  start: "Die Suche beginnt",
+  starts: { published: "Sofort", timed: "Zu einer Uhrzeit", lobby: "Wenn ich „Jetzt starten“ drücke" },
   rules: "Regeln",
   ratePer: (seconds) => `Versuche in ${count(seconds)} s`,
   timings: {
@@ -128,6 +147,8 @@ export default {
     rename: "Spieler dürfen ihren Namen ändern",
     code: "Code der Suche",
     max: "Höchstzahl der Spieler",
+    open: "Alle können ohne Code mitmachen",
+    keepAnswers: "Falsche Antworten speichern",
     closed: "Die Anmeldung ist geschlossen",
     listed: "Suche auf der Startseite zeigen",
     opens: "Beginn",
@@ -135,7 +156,7 @@ export default {
     late: "Minuten für verspätete Funde",
     frozen: "Rangliste einfrieren",
     rate: "Versuche pro Minute",
-    timing: "Uhr für diese Grenze",
+    timing: "Uhr für die Grenze der Versuche",
     ties: "Bei gleichen Punkten",
     language: "Sprache für die Spieler",
     welcome: "Begrüßung",
@@ -148,12 +169,18 @@ export default {
     teamNames: "Einer pro Zeile, auch als eingefügte Liste. Die Teams werden beim Veröffentlichen angelegt.",
     code: "Wer den Code hat, kann sich anmelden. Die Einladung enthält ihn, Teams mit Karte brauchen ihn nicht.",
     max: "Ein Team zählt einmal.",
+    open: "Wer im Vorbeigehen die Karte einer Station scannt, kann mitspielen. Ausschalten ersetzt einen Code, der öffentlich war.",
+    closed: "Nur wer angemeldet ist oder eine Teamkarte hat, kann spielen. Du kannst weiter Teams hinzufügen.",
+    lobby: "Alle melden sich an und warten. Auf der Seite der Veranstaltung startest du sie gleichzeitig.",
+    keepAnswers:
+      "Du siehst, was an jeder Station eingetippt wurde, und kannst übersehene Antworten akzeptieren. Das Spiel weist darauf hin.",
     listed: "Dann können alle sie finden und ihre Rangliste sehen.",
     opens: "Leer: sobald du veröffentlichst.",
     closes: "Leer: Die Suche bleibt offen.",
     late: "Funde ohne Netz zählen noch, wenn sie so lange nach dem Ende ankommen.",
     frozen: "Ab dann siehst nur du neue Punkte, bis du das Ergebnis enthüllst.",
-    rate: "Pro Spieler oder Team, ob richtig oder falsch. Leer: keine Grenze.",
+    rate: "Pro Spieler oder Team, ob richtig oder falsch.",
+    noRate: "Leer: keine Grenze.",
     timing: "Die des Servers ist bei Fragen sicherer. Mit der des Handys kommen Funde ohne Netz alle auf einmal an.",
     language: "Für Knöpfe und Meldungen. Spieler können eine andere wählen.",
     welcome: "Erscheint vor dem Start.",

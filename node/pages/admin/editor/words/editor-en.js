@@ -1,9 +1,10 @@
 /** The texts of the editor in English. */
-import { count, counted } from "../../../shared/words.js";
+import { count, counted, plural } from "../../../shared/words.js";
 
 export default {
   editTitle: (/** @type {string} */ hunt) => `Edit ${hunt}`,
   file: "Hunt file",
+  fileTitle: "The whole hunt as YAML",
   put: "Publish",
   line: (/** @type {number} */ line) => `Line ${line}`,
   faults: (/** @type {number} */ faults) => counted(faults, "problem", "problems"),
@@ -40,6 +41,28 @@ export default {
     "If you publish anyway, the players on those servers get the new version once they are back. All others get it now.",
   putAnyway: "Publish anyway",
   removesHelp: "Players who have found these stations keep them, but nobody else can find them:",
+  stopsHelp: "The hunt has been started. This draft stops it, and players have to wait for the start again.",
+  lostAnswersHelp: "These answers were accepted in the meantime, and would count as wrong again:",
+  unanswerableTitle: "Publish questions without answers?",
+  unanswerableHelp: "These stations show a question, but players get no field to answer it:",
+  repricedTitle: "Change the points?",
+  repricedHelp: (/** @type {string} */ button) =>
+    `New points apply only to later finds. Use “${button}” to change earlier ones.`,
+  repriced: (
+    /** @type {number} */ finders,
+    /** @type {boolean} */ teams,
+    /** @type {string} */ station,
+    /** @type {number} */ points,
+  ) =>
+    `${teams ? counted(finders, "team has", "teams have") : counted(finders, "player has", "players have")} found “${station}” and ${plural(finders, "keeps", "keep")} up to ${counted(points, "point", "points")}.`,
+  repricedUncounted: (/** @type {string} */ station, /** @type {number} */ points) =>
+    `Whoever has found “${station}” keeps up to ${counted(points, "point", "points")}.`,
+  isPublished: "Published.",
+  versionPublished: (/** @type {number} */ version) => `Version ${version} is published.`,
+  startsAt: (/** @type {string} */ time) => `Start: ${time}.`,
+  startsOnCue: "The hunt starts when you press “Start now”.",
+  startsIn: (/** @type {number} */ seconds) =>
+    seconds > 0 ? `Players can start in ${count(seconds)} s.` : "Players can start.",
   isPut: (/** @type {number} */ version, /** @type {number} */ seconds) =>
     seconds > 0 ? `Version ${version} takes effect in ${count(seconds)} s.` : `Version ${version} is live.`,
   delete: "Delete",
@@ -60,7 +83,7 @@ export default {
     players: "Players and teams",
     times: "Times and rules",
     look: "Look",
-    yaml: "YAML",
+    yaml: "Advanced",
   },
   next: (/** @type {string} */ section) => `Next: ${section}`,
   preview: "Preview",
@@ -70,10 +93,11 @@ export default {
   station: (/** @type {number} */ number, /** @type {string} */ title) =>
     `Station ${number}${title ? `: ${title}` : ""}`,
   checking: "Checking the YAML…",
-  unparsed: "The text in the YAML tab has problems or could not be checked, so the forms cannot show it.",
+  unparsed: "The YAML under “Advanced” has problems or could not be checked, so the forms cannot show it.",
   backToYaml: "Fix the YAML",
   dropYaml: "Undo the last YAML changes",
   draftKeptHere: "Unpublished draft. It is kept in this browser until you sign out.",
+  draftKeptLocally: "Unpublished draft. It is kept in this browser.",
   steps: {
     hunt: "Publishing…",
     pictures: "Uploading pictures…",
@@ -101,6 +125,8 @@ export default {
   allowJoining: "Let players join with a code",
   times: "Times",
   zone: (/** @type {string} */ zone) => `Times are in this device's time zone: ${zone}.`,
+  start: "The hunt starts",
+  starts: { published: "At once", timed: "At a time", lobby: "When I press Start now" },
   rules: "Rules",
   ratePer: (/** @type {number} */ seconds) => `Guesses per ${counted(seconds, "second", "seconds")}`,
   timings: {
@@ -124,6 +150,8 @@ export default {
     rename: "Players may change their name",
     code: "Hunt code",
     max: "Maximum number of players",
+    open: "Anyone can join, without a code",
+    keepAnswers: "Keep wrong answers",
     closed: "Joining is closed",
     listed: "List the hunt on the start page",
     opens: "Start",
@@ -131,7 +159,7 @@ export default {
     late: "Minutes for late finds",
     frozen: "Freeze the leaderboard",
     rate: "Guesses per minute",
-    timing: "Clock for this limit",
+    timing: "Clock for the limit on guesses",
     ties: "With equal points",
     language: "Language for players",
     welcome: "Welcome message",
@@ -144,12 +172,17 @@ export default {
     teamNames: "One per line. You can paste a list. The teams are created when you publish.",
     code: "Anyone with this code can join. The invitation contains it, and teams with a card do not need it.",
     max: "A team counts as one.",
+    open: "A passer-by who scans any station's card can play. Turning this off replaces a code that was public.",
+    closed: "Only those who have joined or have a team card can play. You can still add teams.",
+    lobby: "Players join and wait. You start them all at the same moment, from the event's page.",
+    keepAnswers: "You see what was typed at each station, and can accept an answer that you missed. Players are told.",
     listed: "Anyone can then find it and see its leaderboard.",
     opens: "Empty: as soon as you publish.",
     closes: "Empty: the hunt stays open.",
     late: "Finds made without a signal still count if they arrive this long after the end.",
     frozen: "From then on only you see the scores change, until you reveal the result.",
-    rate: "For each player or team, right or wrong. Empty: no limit.",
+    rate: "For each player or team, right or wrong.",
+    noRate: "Empty: no limit.",
     timing: "The server's is safer with questions. The phone's lets finds made offline arrive all at once.",
     language: "For buttons and messages. Players can choose another.",
     welcome: "Shown before players start.",

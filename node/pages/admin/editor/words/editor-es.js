@@ -1,10 +1,11 @@
 /** The texts of the editor in Spanish. */
-import { count, counted } from "../../../shared/words.js";
+import { count, counted, plural } from "../../../shared/words.js";
 
 /** @type {typeof import("./editor-en.js").default} */
 export default {
   editTitle: (hunt) => `Editar ${hunt}`,
   file: "Archivo de la búsqueda",
+  fileTitle: "Toda la búsqueda en YAML",
   put: "Publicar",
   line: (line) => `Línea ${line}`,
   faults: (faults) => counted(faults, "problema", "problemas"),
@@ -43,6 +44,22 @@ export default {
     "Si publicas de todos modos, los jugadores de esos servidores recibirán la nueva versión cuando vuelvan. Los demás la recibirán ahora.",
   putAnyway: "Publicar de todos modos",
   removesHelp: "Quienes han encontrado estas estaciones las conservan, pero nadie más podrá encontrarlas:",
+  stopsHelp: "La búsqueda ya ha empezado. Este borrador la detiene, y habrá que esperar de nuevo al inicio.",
+  lostAnswersHelp: "Estas respuestas se aceptaron mientras tanto, y volverían a ser erróneas:",
+  unanswerableTitle: "¿Publicar preguntas sin respuesta?",
+  unanswerableHelp: "Estas estaciones muestran una pregunta, pero ningún campo para responder:",
+  repricedTitle: "¿Cambiar los puntos?",
+  repricedHelp: (button) =>
+    `Los nuevos puntos solo valen para los próximos hallazgos. Para los anteriores, usa «${button}».`,
+  repriced: (finders, teams, station, points) =>
+    `${teams ? counted(finders, "equipo ha", "equipos han") : counted(finders, "persona ha", "personas han")} encontrado «${station}» y ${plural(finders, "conserva", "conservan")} hasta ${counted(points, "punto", "puntos")}.`,
+  repricedUncounted: (station, points) =>
+    `Quien haya encontrado «${station}» conserva hasta ${counted(points, "punto", "puntos")}.`,
+  isPublished: "Búsqueda publicada.",
+  versionPublished: (version) => `La versión ${version} está publicada.`,
+  startsAt: (time) => `Inicio: ${time}.`,
+  startsOnCue: "La búsqueda empieza cuando pulses «Empezar ahora».",
+  startsIn: (seconds) => (seconds > 0 ? `Se podrá empezar en ${count(seconds)} s.` : "Ya se puede empezar."),
   isPut: (version, seconds) =>
     seconds > 0
       ? `La versión ${version} entra en vigor en ${count(seconds)} s.`
@@ -65,7 +82,7 @@ export default {
     players: "Jugadores y equipos",
     times: "Horario y reglas",
     look: "Aspecto",
-    yaml: "YAML",
+    yaml: "Avanzado",
   },
   next: (section) => `Siguiente: ${section}`,
   preview: "Vista previa",
@@ -75,10 +92,11 @@ export default {
   station: (number, title) => `Estación ${number}${title ? `: ${title}` : ""}`,
   checking: "Comprobando el YAML…",
   unparsed:
-    "El texto de la pestaña YAML tiene problemas o no se ha podido comprobar, así que los formularios no pueden mostrarlo.",
+    "El YAML de «Avanzado» tiene problemas o no se ha podido comprobar, así que los formularios no pueden mostrarlo.",
   backToYaml: "Corregir el YAML",
   dropYaml: "Deshacer los últimos cambios del YAML",
   draftKeptHere: "Borrador sin publicar. Se conserva en este navegador hasta que cierres la sesión.",
+  draftKeptLocally: "Borrador sin publicar. Se conserva en este navegador.",
   steps: {
     hunt: "Publicando…",
     pictures: "Subiendo las imágenes…",
@@ -107,6 +125,8 @@ export default {
   allowJoining: "Permitir unirse con un código",
   times: "Horario",
   zone: (zone) => `Las horas son las de la zona de este dispositivo: ${zone}.`,
+  start: "La búsqueda empieza",
+  starts: { published: "De inmediato", timed: "A una hora", lobby: "Cuando pulse «Empezar ahora»" },
   rules: "Reglas",
   ratePer: (seconds) => `Intentos cada ${count(seconds)} s`,
   timings: {
@@ -130,6 +150,8 @@ export default {
     rename: "Los jugadores pueden cambiar de nombre",
     code: "Código de la búsqueda",
     max: "Número máximo de jugadores",
+    open: "Cualquiera puede unirse, sin código",
+    keepAnswers: "Guardar las respuestas erróneas",
     closed: "La inscripción está cerrada",
     listed: "Mostrar la búsqueda en la página de inicio",
     opens: "Inicio",
@@ -137,7 +159,7 @@ export default {
     late: "Minutos para hallazgos tardíos",
     frozen: "Congelar la clasificación",
     rate: "Intentos por minuto",
-    timing: "Reloj para este límite",
+    timing: "Reloj para el límite de intentos",
     ties: "Con los mismos puntos",
     language: "Idioma de los jugadores",
     welcome: "Mensaje de bienvenida",
@@ -150,12 +172,18 @@ export default {
     teamNames: "Uno por línea. Puedes pegar una lista. Los equipos se crean al publicar.",
     code: "Con este código cualquiera puede unirse. La invitación lo incluye, y los equipos con tarjeta no lo necesitan.",
     max: "Un equipo cuenta como uno.",
+    open: "Quien pase y escanee la tarjeta de una estación puede jugar. Al desactivarlo se sustituye un código que fue público.",
+    closed: "Solo juegan quienes ya se unieron o tienen tarjeta de equipo. Puedes seguir añadiendo equipos.",
+    lobby: "Los jugadores se unen y esperan. Les das la salida a todos a la vez desde la página del evento.",
+    keepAnswers:
+      "Ves lo que se escribió en cada estación y puedes aceptar una respuesta que olvidaste. Se avisa a los jugadores.",
     listed: "Así cualquiera puede encontrarla y ver su clasificación.",
     opens: "Vacío: en cuanto publiques.",
     closes: "Vacío: la búsqueda sigue abierta.",
     late: "Los hallazgos hechos sin cobertura cuentan si llegan en este plazo tras el final.",
     frozen: "Desde entonces solo tú ves cambiar los puntos, hasta que reveles el resultado.",
-    rate: "Por jugador o equipo, acierten o no. Vacío: sin límite.",
+    rate: "Por jugador o equipo, acierten o no.",
+    noRate: "Vacío: sin límite.",
     timing:
       "El del servidor es más seguro con preguntas. Con el del móvil, los hallazgos sin conexión llegan todos a la vez.",
     language: "Para botones y mensajes. Los jugadores pueden elegir otro.",

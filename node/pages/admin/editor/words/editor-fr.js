@@ -1,10 +1,11 @@
 /** The texts of the editor in French. */
-import { count, counted } from "../../../shared/words.js";
+import { count, counted, plural } from "../../../shared/words.js";
 
 /** @type {typeof import("./editor-en.js").default} */
 export default {
   editTitle: (hunt) => `Modifier ${hunt}`,
   file: "Fichier de la chasse",
+  fileTitle: "Toute la chasse en YAML",
   put: "Publier",
   line: (line) => `Ligne ${line}`,
   faults: (faults) => counted(faults, "problème", "problèmes"),
@@ -43,6 +44,23 @@ export default {
     "Si vous publiez quand même, les joueurs de ces serveurs recevront la nouvelle version à leur retour. Tous les autres la reçoivent maintenant.",
   putAnyway: "Publier quand même",
   removesHelp: "Les joueurs qui ont trouvé ces étapes les gardent, mais plus personne ne pourra les trouver\u00a0:",
+  stopsHelp: "La chasse a été lancée. Ce brouillon l’arrête, et les joueurs devront de nouveau attendre le départ.",
+  lostAnswersHelp: "Ces réponses ont été acceptées entre-temps, et redeviendraient fausses\u00a0:",
+  unanswerableTitle: "Publier des questions sans réponse\u00a0?",
+  unanswerableHelp: "Ces étapes affichent une question, mais aucun champ pour y répondre\u00a0:",
+  repricedTitle: "Modifier les points\u00a0?",
+  repricedHelp: (button) =>
+    `Les nouveaux points ne valent que pour les prochaines trouvailles. Pour les autres, utilisez «\u00a0${button}\u00a0».`,
+  repriced: (finders, teams, station, points) =>
+    `${teams ? counted(finders, "équipe a", "équipes ont") : counted(finders, "joueur a", "joueurs ont")} trouvé «\u00a0${station}\u00a0» et ${plural(finders, "garde", "gardent")} jusqu’à ${counted(points, "point", "points")}.`,
+  repricedUncounted: (station, points) =>
+    `Qui a trouvé «\u00a0${station}\u00a0» garde jusqu’à ${counted(points, "point", "points")}.`,
+  isPublished: "Chasse publiée.",
+  versionPublished: (version) => `La version ${version} est publiée.`,
+  startsAt: (time) => `Début\u00a0: ${time}.`,
+  startsOnCue: "Elle commence quand vous appuyez sur «\u00a0Démarrer maintenant\u00a0».",
+  startsIn: (seconds) =>
+    seconds > 0 ? `Les joueurs peuvent commencer dans ${count(seconds)}\u00a0s.` : "Les joueurs peuvent commencer.",
   isPut: (version, seconds) =>
     seconds > 0
       ? `La version ${version} prend effet dans ${count(seconds)}\u00a0s.`
@@ -65,7 +83,7 @@ export default {
     players: "Joueurs et équipes",
     times: "Horaires et règles",
     look: "Apparence",
-    yaml: "YAML",
+    yaml: "Avancé",
   },
   next: (section) => `Suite\u00a0: ${section}`,
   preview: "Aperçu",
@@ -75,10 +93,11 @@ export default {
   station: (number, title) => `Étape ${number}${title ? `\u00a0: ${title}` : ""}`,
   checking: "Vérification du YAML…",
   unparsed:
-    "Le texte de l’onglet YAML comporte des problèmes ou n’a pas pu être vérifié\u00a0: les formulaires ne peuvent pas l’afficher.",
+    "Le YAML, sous «\u00a0Avancé\u00a0», comporte des problèmes ou n’a pas pu être vérifié\u00a0: les formulaires ne peuvent pas l’afficher.",
   backToYaml: "Corriger le YAML",
   dropYaml: "Annuler les dernières modifications du YAML",
   draftKeptHere: "Brouillon non publié. Il est conservé dans ce navigateur jusqu’à votre déconnexion.",
+  draftKeptLocally: "Brouillon non publié. Il est conservé dans ce navigateur.",
   steps: {
     hunt: "Publication…",
     pictures: "Envoi des images…",
@@ -109,6 +128,12 @@ export default {
   allowJoining: "Permettre l’inscription avec un code",
   times: "Horaires",
   zone: (zone) => `Les heures sont celles du fuseau de cet appareil\u00a0: ${zone}.`,
+  start: "La chasse commence",
+  starts: {
+    published: "Tout de suite",
+    timed: "À une heure fixée",
+    lobby: "Quand j’appuie sur «\u00a0Démarrer maintenant\u00a0»",
+  },
   rules: "Règles",
   ratePer: (seconds) => `Essais en ${count(seconds)} s`,
   timings: {
@@ -132,6 +157,8 @@ export default {
     rename: "Les joueurs peuvent changer de nom",
     code: "Code de la chasse",
     max: "Nombre maximal de joueurs",
+    open: "Tout le monde peut s’inscrire, sans code",
+    keepAnswers: "Conserver les mauvaises réponses",
     closed: "Les inscriptions sont fermées",
     listed: "Afficher la chasse sur la page d’accueil",
     opens: "Début",
@@ -139,7 +166,7 @@ export default {
     late: "Minutes pour les trouvailles tardives",
     frozen: "Geler le classement",
     rate: "Essais par minute",
-    timing: "Horloge de cette limite",
+    timing: "Horloge de la limite d’essais",
     ties: "À égalité de points",
     language: "Langue des joueurs",
     welcome: "Message d’accueil",
@@ -152,12 +179,19 @@ export default {
     teamNames: "Un par ligne. Vous pouvez coller une liste. Les équipes sont créées à la publication.",
     code: "Ce code permet de s’inscrire. L’invitation le contient, et les équipes qui ont une carte n’en ont pas besoin.",
     max: "Une équipe compte pour un.",
+    open: "Un passant qui scanne la carte d’une étape peut jouer. Décocher remplace un code qui a été public.",
+    closed:
+      "Seuls les inscrits et les équipes qui ont une carte peuvent jouer. Vous pouvez encore ajouter des équipes.",
+    lobby: "Les joueurs s’inscrivent et attendent. Vous les lancez tous ensemble depuis la page de l’événement.",
+    keepAnswers:
+      "Vous voyez ce qui a été saisi à chaque étape, et pouvez accepter une réponse oubliée. Les joueurs en sont informés.",
     listed: "Tout le monde peut alors la trouver et voir son classement.",
     opens: "Vide\u00a0: dès la publication.",
     closes: "Vide\u00a0: la chasse reste ouverte.",
     late: "Les trouvailles faites sans réseau comptent encore si elles arrivent dans ce délai après la fin.",
     frozen: "Ensuite, vous êtes seul à voir les scores évoluer, jusqu’à ce que vous dévoiliez le résultat.",
-    rate: "Par joueur ou équipe, justes ou faux. Vide\u00a0: aucune limite.",
+    rate: "Par joueur ou équipe, justes ou faux.",
+    noRate: "Vide\u00a0: aucune limite.",
     timing:
       "Celle du serveur est plus sûre avec des questions. Celle du téléphone laisse arriver d’un coup les trouvailles faites hors ligne.",
     language: "Pour les boutons et les messages. Les joueurs peuvent en choisir une autre.",

@@ -76,9 +76,9 @@ export default {
     rate_delays_finds: "Funde ohne Netz kommen nur so schnell an, wie es die Grenze für Versuche erlaubt.",
     backdated_answers:
       "Mit der Uhr des Handys kann man schummeln und viele Antworten auf einmal raten. Verwende die Uhr des Servers.",
-    short_ttl: "Ein Fund verfällt, wenn das Handy lange ohne Netz bleibt. Erhöhe claim_ttl_ms im Reiter YAML.",
+    short_ttl: "Ein Fund verfällt, wenn das Handy lange ohne Netz bleibt. Erhöhe claim_ttl_ms unter „Erweitert“.",
     team_speed:
-      "Das Tempolimit gilt für das ganze Team: Wer sich aufteilt, ist zu schnell. Entferne max_speed im Reiter YAML.",
+      "Das Tempolimit gilt für das ganze Team: Wer sich aufteilt, ist zu schnell. Entferne max_speed unter „Erweitert“.",
     id_reveals_place: "Spieler können die ID „{id}“ sehen, die den Ort verraten könnte.",
     reveals_answer: "Spieler können das sehen, und es ist die Antwort.",
     punctuation_ignored: "Satzzeichen zählen nicht: 3,14 gilt als 314 und −5 als 5.",

@@ -72,9 +72,9 @@ export default {
     rate_per_player: "Someone who joins several times gets more guesses. Close joining once everyone is there.",
     rate_delays_finds: "Finds made offline arrive only as fast as the limit on guesses allows.",
     backdated_answers: "With the phone's clock, a cheat can guess many answers at once. Use the server's clock.",
-    short_ttl: "A find expires if the phone stays offline for long. Raise claim_ttl_ms in the YAML tab.",
+    short_ttl: "A find expires if the phone stays offline for long. Raise claim_ttl_ms under “Advanced”.",
     team_speed:
-      "The speed limit applies to a whole team, so members who split up are too fast. Remove max_speed in the YAML tab.",
+      "The speed limit applies to a whole team, so members who split up are too fast. Remove max_speed under “Advanced”.",
     id_reveals_place: "Players can see the id “{id}”, which may give the place away.",
     reveals_answer: "Players can see this, and it is the answer.",
     punctuation_ignored: "Punctuation is ignored, so 3.14 equals 314, and −5 equals 5.",

@@ -73,10 +73,9 @@ export default {
     rate_delays_finds: "Los hallazgos sin conexión solo llegan al ritmo que permite el límite de intentos.",
     backdated_answers:
       "Con el reloj del móvil, un tramposo puede probar muchas respuestas de golpe. Usa el reloj del servidor.",
-    short_ttl:
-      "Un hallazgo caduca si el móvil pasa mucho tiempo sin conexión. Aumenta claim_ttl_ms en la pestaña YAML.",
+    short_ttl: "Un hallazgo caduca si el móvil pasa mucho tiempo sin conexión. Aumenta claim_ttl_ms en «Avanzado».",
     team_speed:
-      "El límite de velocidad vale para todo el equipo: si se separa, lo supera. Quita max_speed en la pestaña YAML.",
+      "El límite de velocidad vale para todo el equipo: si se separa, lo supera. Quita max_speed en «Avanzado».",
     id_reveals_place: "Los jugadores pueden ver el identificador «{id}», que podría delatar el lugar.",
     reveals_answer: "Los jugadores pueden verlo, y es la respuesta.",
     punctuation_ignored: "La puntuación se ignora: 3,14 equivale a 314 y −5 a 5.",

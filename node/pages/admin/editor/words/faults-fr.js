@@ -76,9 +76,9 @@ export default {
     backdated_answers:
       "Avec l’horloge du téléphone, un tricheur peut essayer beaucoup de réponses d’un coup. Utilisez celle du serveur.",
     short_ttl:
-      "Une trouvaille expire si le téléphone reste longtemps hors ligne. Augmentez claim_ttl_ms dans l’onglet YAML.",
+      "Une trouvaille expire si le téléphone reste longtemps hors ligne. Augmentez claim_ttl_ms sous «\u00a0Avancé\u00a0».",
     team_speed:
-      "La limite de vitesse vaut pour toute l’équipe\u00a0: se séparer la fait dépasser. Retirez max_speed dans l’onglet YAML.",
+      "La limite de vitesse vaut pour toute l’équipe\u00a0: se séparer la fait dépasser. Retirez max_speed sous «\u00a0Avancé\u00a0».",
     id_reveals_place: "Les joueurs peuvent voir l’identifiant «\u00a0{id}\u00a0», qui risque de trahir le lieu.",
     reveals_answer: "Les joueurs peuvent le voir, et c’est la réponse.",
     punctuation_ignored: "La ponctuation est ignorée\u00a0: 3,14 vaut 314, et −5 vaut 5.",

@@ -7,33 +7,6 @@ export default {
   nameHelp: "Diesen Namen sehen alle, die mitspielen. Du kannst ihn und alles andere später ändern.",
   untitled: "Schatzsuche",
   chooseTemplate: "Wähle eine Vorlage",
-  templates: {
-    walk: {
-      name: "Stadtspaziergang",
-      help: "Alle folgen der Karte und punkten, wenn ihr Telefon einen Ort erreicht.",
-      next: "Du ergänzt: Orte auf der Karte",
-      welcome: "Willkommen! Folge der Karte zu den Stationen und achte auf den Verkehr.",
-    },
-    rally: {
-      name: "Schulrallye",
-      help: "Teams beantworten Fragen entlang einer Route. Jedes beginnt an einer anderen Station.",
-      next: "Du ergänzt: Fragen und Teams",
-      welcome: "Willkommen! Bleibt als Team zusammen und beantwortet an jeder Station die Frage.",
-    },
-    codes: {
-      name: "QR-Suche",
-      help: "Du druckst und versteckst Karten, die anderen scannen sie. Geht auch drinnen, ohne GPS.",
-      next: "Du ergänzt: einen Hinweis je Karte",
-      welcome: "Willkommen! Finde die versteckten Karten, scanne sie und lass sie an ihrem Platz.",
-    },
-    prizes: {
-      name: "Preisjagd",
-      help: "Die Preise sind begrenzt. Wer sie zuerst findet, gewinnt.",
-      next: "Du ergänzt: Preise und ihre Anzahl",
-      welcome: "Willkommen! Die Preise bekommt, wer sie zuerst findet. Viel Glück!",
-    },
-  },
-  farewell: "Danke fürs Mitspielen!",
   orFile: "Oder beginne mit einer Liste von Orten",
   fileHelp: "Wähle eine Tabelle (CSV) oder eine Karte (GPX, KML, KMZ, GeoJSON), oder ziehe sie hierher.",
   fileLimits:

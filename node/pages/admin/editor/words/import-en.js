@@ -6,33 +6,6 @@ export default {
   nameHelp: "Players see this name. You can change it, and everything else, later.",
   untitled: "Treasure hunt",
   chooseTemplate: "Choose a template",
-  templates: {
-    walk: {
-      name: "City walk",
-      help: "Players follow the map and score when their phone reaches a place.",
-      next: "You add: places on the map",
-      welcome: "Welcome! Follow the map to the stations, and mind the traffic.",
-    },
-    rally: {
-      name: "School rally",
-      help: "Teams answer questions along a route. Each team starts at a different station.",
-      next: "You add: questions and teams",
-      welcome: "Welcome! Stay together as a team, and answer the question at each station.",
-    },
-    codes: {
-      name: "QR hunt",
-      help: "You print and hide cards, and players scan them. Works indoors, without GPS.",
-      next: "You add: a hint for each card",
-      welcome: "Welcome! Find the hidden cards, scan them, and leave them where they are.",
-    },
-    prizes: {
-      name: "Prize rush",
-      help: "Prizes are limited, and the first players to find them win.",
-      next: "You add: prizes, and how many of each",
-      welcome: "Welcome! Prizes go to those who find them first. Good luck!",
-    },
-  },
-  farewell: "Thank you for playing!",
   orFile: "Or start from a list of places",
   fileHelp: "Choose or drop a spreadsheet saved as CSV, or a map saved as GPX, KML, KMZ or GeoJSON.",
   fileLimits:

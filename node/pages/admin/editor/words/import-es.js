@@ -7,33 +7,6 @@ export default {
   nameHelp: "Es el nombre que verá quien juegue. Podrás cambiarlo más tarde, como todo lo demás.",
   untitled: "Búsqueda del tesoro",
   chooseTemplate: "Elige una plantilla",
-  templates: {
-    walk: {
-      name: "Paseo por la ciudad",
-      help: "Se sigue el mapa y se puntúa al llegar con el móvil a cada lugar.",
-      next: "Tú añades: lugares en el mapa",
-      welcome: "¡Hola! Sigue el mapa hasta las estaciones y ten cuidado con el tráfico.",
-    },
-    rally: {
-      name: "Yincana escolar",
-      help: "Los equipos responden preguntas a lo largo de una ruta. Cada uno empieza en una estación distinta.",
-      next: "Tú añades: preguntas y equipos",
-      welcome: "¡Hola! No os separéis del equipo y responded a la pregunta de cada estación.",
-    },
-    codes: {
-      name: "Búsqueda de códigos QR",
-      help: "Imprimes y escondes tarjetas, y los demás las escanean. Funciona en interiores, sin GPS.",
-      next: "Tú añades: una pista por tarjeta",
-      welcome: "¡Hola! Encuentra las tarjetas escondidas, escanéalas y déjalas en su sitio.",
-    },
-    prizes: {
-      name: "Carrera de premios",
-      help: "Los premios son limitados: gana quien los encuentra primero.",
-      next: "Tú añades: premios y su cantidad",
-      welcome: "¡Hola! Los premios son para quien los encuentre primero. ¡Suerte!",
-    },
-  },
-  farewell: "¡Gracias por jugar!",
   orFile: "O empieza con una lista de lugares",
   fileHelp: "Elige o arrastra una hoja de cálculo guardada como CSV, o un mapa en GPX, KML, KMZ o GeoJSON.",
   fileLimits:

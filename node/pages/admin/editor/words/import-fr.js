@@ -7,33 +7,6 @@ export default {
   nameHelp: "Les joueurs voient ce nom. Vous pourrez le modifier plus tard, comme tout le reste.",
   untitled: "Chasse au trésor",
   chooseTemplate: "Choisissez un modèle",
-  templates: {
-    walk: {
-      name: "Balade en ville",
-      help: "Les joueurs suivent la carte et marquent des points en arrivant sur place.",
-      next: "À ajouter\u00a0: des lieux sur la carte",
-      welcome: "Bienvenue\u00a0! Suivez la carte jusqu’aux étapes, et attention à la circulation.",
-    },
-    rally: {
-      name: "Rallye scolaire",
-      help: "Les équipes répondent à des questions le long d’un parcours. Chacune part d’une étape différente.",
-      next: "À ajouter\u00a0: des questions et des équipes",
-      welcome: "Bienvenue\u00a0! Restez en équipe et répondez à la question de chaque étape.",
-    },
-    codes: {
-      name: "Chasse aux QR codes",
-      help: "Vous imprimez et cachez des cartes, que les joueurs scannent. Fonctionne en intérieur, sans GPS.",
-      next: "À ajouter\u00a0: un indice par carte",
-      welcome: "Bienvenue\u00a0! Trouvez les cartes cachées, scannez-les et laissez-les à leur place.",
-    },
-    prizes: {
-      name: "Course aux lots",
-      help: "Les lots sont limités\u00a0: les premiers à les trouver les gagnent.",
-      next: "À ajouter\u00a0: des lots et leur nombre",
-      welcome: "Bienvenue\u00a0! Les lots reviennent aux premiers qui les trouvent. Bonne chance\u00a0!",
-    },
-  },
-  farewell: "Merci d’avoir joué\u00a0!",
   orFile: "Ou partez d’une liste de lieux",
   fileHelp: "Choisissez ou déposez un tableau enregistré en CSV, ou une carte en GPX, KML, KMZ ou GeoJSON.",
   fileLimits:

@@ -10,6 +10,13 @@ export default {
   stationsFull: (most) => `Eine Suche kann höchstens ${count(most)} Stationen haben.`,
   remove: "Diese Station entfernen",
   removed: (name) => `„${name}“ entfernt.`,
+  duplicate: "Station duplizieren",
+  copyOf: (name) => `${name} (Kopie)`,
+  example: "Beispiel",
+  examplesHelp: "Passe die Beispiele an oder entferne sie.",
+  removeExamples: "Beispiele entfernen",
+  examplesRemoved: "Beispiele entfernt.",
+  drag: "Zum Sortieren ziehen",
   moveUp: (name) => `„${name}“ nach oben`,
   moveDown: (name) => `„${name}“ nach unten`,
   moved: (name, number, total) => `„${name}“ ist jetzt Nummer ${number} von ${total}.`,
@@ -30,6 +37,7 @@ export default {
 
   title: "Name der Station",
   hint: "Hinweis",
+  hintHelp: "Führt zur Station und sagt etwa, wo man suchen soll. Er ist immer zu sehen, über einer Frage.",
   points: "Punkte",
   way: "So wird sie gefunden",
   ways: {
@@ -65,7 +73,7 @@ export default {
   onRouteHelp: "Eine Station abseits der Route ist von Anfang an offen oder nach Stationen deiner Wahl.",
   routeFull: (most) => `Eine Route kann höchstens ${most} Stationen haben.`,
   onlyInYaml: (names) =>
-    `Diese Station hat Einstellungen, die nur der Reiter YAML zeigt: ${names}. Sie bleiben erhalten.`,
+    `Diese Station hat Einstellungen, die nur das YAML unter „Erweitert“ zeigt: ${names}. Sie bleiben erhalten.`,
   settings: {
     window: "Öffnungszeit",
     taps: "mehrfaches Tippen",
@@ -123,10 +131,13 @@ export default {
   pictureAdded: "Bild hinzugefügt, ohne Standortdaten.",
   pictureNotKept:
     "Dieser Browser kann das Bild nicht speichern. Veröffentliche, bevor du die Seite schließt oder neu lädst.",
+  firstFrameOnly: "Von dieser Animation bleibt nur das erste Bild. Prüfe es oder wähle ein unbewegtes Bild.",
   pictureMissing:
     "Dieses Bild ist nicht in diesem Browser, und der Server hat es nicht geliefert. Wenn es nie veröffentlicht wurde, wähle es noch einmal.",
   badPicture: {
     heic: "Dieser Browser kann keine HEIC-Fotos lesen. Speichere das Foto als JPEG oder füge es von dem Handy hinzu, das es aufgenommen hat.",
+    tiff: "Dieser Browser kann keine TIFF-Dateien lesen. Speichere das Bild als JPEG oder PNG.",
+    svg: "Dieser Browser kann diese SVG-Zeichnung nicht umwandeln. Exportiere sie als PNG.",
     unreadable:
       "Diese Datei ist kein Bild oder beschädigt. Wähle eine JPEG-, PNG- oder WebP-Datei; mache von einem PDF ein Bildschirmfoto.",
     huge: "Diese Datei ist größer als 64 MB. Wähle ein kleineres Bild.",

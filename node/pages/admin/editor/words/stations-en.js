@@ -9,6 +9,13 @@ export default {
   stationsFull: (/** @type {number} */ most) => `A hunt can have at most ${count(most)} stations.`,
   remove: "Remove this station",
   removed: (/** @type {string} */ name) => `“${name}” removed.`,
+  duplicate: "Duplicate station",
+  copyOf: (/** @type {string} */ name) => `${name} (copy)`,
+  example: "Example",
+  examplesHelp: "Change the examples to suit you, or remove them.",
+  removeExamples: "Remove the examples",
+  examplesRemoved: "Examples removed.",
+  drag: "Drag to reorder",
   moveUp: (/** @type {string} */ name) => `Move “${name}” up`,
   moveDown: (/** @type {string} */ name) => `Move “${name}” down`,
   moved: (/** @type {string} */ name, /** @type {number} */ number, /** @type {number} */ total) =>
@@ -30,6 +37,7 @@ export default {
 
   title: "Station name",
   hint: "Hint",
+  hintHelp: "The clue that leads players here, such as where to look. They always see it, above any question.",
   points: "Points",
   way: "How players find it",
   ways: {
@@ -66,7 +74,7 @@ export default {
   onRouteHelp: "A station off the route is open from the start, or after stations that you choose.",
   routeFull: (/** @type {number} */ most) => `A route can have at most ${most} stations.`,
   onlyInYaml: (/** @type {string} */ names) =>
-    `This station has settings that only the YAML tab shows: ${names}. They are kept.`,
+    `This station has settings that only the YAML under “Advanced” shows: ${names}. They are kept.`,
   settings: {
     window: "opening hours",
     taps: "repeated taps",
@@ -123,10 +131,13 @@ export default {
   preparing: "Preparing the picture…",
   pictureAdded: "Picture added, without any location data.",
   pictureNotKept: "This browser cannot store the picture. Publish before you close or reload the page.",
+  firstFrameOnly: "This is an animation, and only its first frame is kept. Check the picture, or choose a still one.",
   pictureMissing:
     "This picture is not in this browser, and the server has not delivered it. If it was never published, choose it again.",
   badPicture: {
     heic: "This browser cannot read HEIC photos. Save the photo as a JPEG, or add it from the phone that took it.",
+    tiff: "This browser cannot read TIFF files. Save the picture as a JPEG or PNG.",
+    svg: "This browser cannot convert this SVG drawing. Export it as a PNG.",
     unreadable:
       "This file is not a picture, or is damaged. Choose a JPEG, PNG or WebP file; of a PDF, take a screenshot.",
     huge: "This file is larger than 64 MB. Choose a smaller picture.",

@@ -10,6 +10,13 @@ export default {
   stationsFull: (most) => `Una búsqueda puede tener como máximo ${count(most)} estaciones.`,
   remove: "Quitar esta estación",
   removed: (name) => `Se ha quitado «${name}».`,
+  duplicate: "Duplicar la estación",
+  copyOf: (name) => `${name} (copia)`,
+  example: "Ejemplo",
+  examplesHelp: "Adapta los ejemplos o quítalos.",
+  removeExamples: "Quitar los ejemplos",
+  examplesRemoved: "Se han quitado los ejemplos.",
+  drag: "Arrastra para reordenar",
   moveUp: (name) => `Subir «${name}»`,
   moveDown: (name) => `Bajar «${name}»`,
   moved: (name, number, total) => `«${name}» es ahora la número ${number} de ${total}.`,
@@ -30,6 +37,7 @@ export default {
 
   title: "Nombre de la estación",
   hint: "Pista",
+  hintHelp: "Lleva hasta aquí; por ejemplo, dice dónde buscar. Siempre se ve, encima de la pregunta.",
   points: "Puntos",
   way: "Cómo se consigue",
   ways: {
@@ -65,7 +73,7 @@ export default {
   onRoute: "Forma parte de la ruta",
   onRouteHelp: "Una estación fuera de la ruta está abierta desde el principio, o tras las estaciones que elijas.",
   routeFull: (most) => `Una ruta puede tener como máximo ${most} estaciones.`,
-  onlyInYaml: (names) => `Esta estación tiene ajustes que solo muestra la pestaña YAML: ${names}. Se conservan.`,
+  onlyInYaml: (names) => `Esta estación tiene ajustes que solo muestra el YAML de «Avanzado»: ${names}. Se conservan.`,
   settings: {
     window: "horario",
     taps: "toques repetidos",
@@ -122,10 +130,13 @@ export default {
   preparing: "Preparando la imagen…",
   pictureAdded: "Imagen añadida, sin datos de ubicación.",
   pictureNotKept: "Este navegador no puede guardar la imagen. Publica antes de cerrar o recargar la página.",
+  firstFrameOnly: "De esta animación solo se conserva el primer fotograma. Revísalo o elige una imagen fija.",
   pictureMissing:
     "Esta imagen no está en este navegador y el servidor no la ha entregado. Si nunca se publicó, vuelve a elegirla.",
   badPicture: {
     heic: "Este navegador no lee fotos HEIC. Guarda la foto como JPEG o añádela desde el móvil que la hizo.",
+    tiff: "Este navegador no lee archivos TIFF. Guarda la imagen como JPEG o PNG.",
+    svg: "Este navegador no puede convertir este dibujo SVG. Expórtalo como PNG.",
     unreadable:
       "Este archivo no es una imagen o está dañado. Elige un archivo JPEG, PNG o WebP; si es un PDF, haz una captura de pantalla.",
     huge: "Este archivo supera los 64 MB. Elige una imagen más pequeña.",

@@ -10,6 +10,13 @@ export default {
   stationsFull: (most) => `Une chasse peut compter au plus ${count(most)} étapes.`,
   remove: "Supprimer cette étape",
   removed: (name) => `Étape «\u00a0${name}\u00a0» supprimée.`,
+  duplicate: "Dupliquer l’étape",
+  copyOf: (name) => `${name} (copie)`,
+  example: "Exemple",
+  examplesHelp: "Adaptez les exemples, ou supprimez-les.",
+  removeExamples: "Supprimer les exemples",
+  examplesRemoved: "Exemples supprimés.",
+  drag: "Faire glisser pour réordonner",
   moveUp: (name) => `Monter «\u00a0${name}\u00a0»`,
   moveDown: (name) => `Descendre «\u00a0${name}\u00a0»`,
   moved: (name, number, total) => `«\u00a0${name}\u00a0» est maintenant en position ${number} sur ${total}.`,
@@ -30,6 +37,7 @@ export default {
 
   title: "Nom de l’étape",
   hint: "Indice",
+  hintHelp: "Il mène les joueurs ici, par exemple en disant où chercher. Toujours visible, au-dessus de la question.",
   points: "Points",
   way: "Comment la valider",
   ways: {
@@ -67,7 +75,7 @@ export default {
   onRouteHelp: "Une étape hors parcours est ouverte dès le départ, ou après les étapes de votre choix.",
   routeFull: (most) => `Un parcours peut compter au plus ${most} étapes.`,
   onlyInYaml: (names) =>
-    `Cette étape a des réglages que seul l’onglet YAML affiche\u00a0: ${names}. Ils sont conservés.`,
+    `Cette étape a des réglages que seul le YAML, sous «\u00a0Avancé\u00a0», affiche\u00a0: ${names}. Ils sont conservés.`,
   settings: {
     window: "horaires d’ouverture",
     taps: "appuis répétés",
@@ -124,10 +132,14 @@ export default {
   preparing: "Préparation de l’image…",
   pictureAdded: "Image ajoutée, sans données de localisation.",
   pictureNotKept: "Ce navigateur ne peut pas conserver l’image. Publiez avant de fermer ou de recharger la page.",
+  firstFrameOnly:
+    "Seule la première image de cette animation est conservée. Vérifiez-la, ou choisissez une image fixe.",
   pictureMissing:
     "Cette image n’est pas dans ce navigateur, et le serveur ne l’a pas fournie. Si elle n’a jamais été publiée, choisissez-la de nouveau.",
   badPicture: {
     heic: "Ce navigateur ne lit pas les photos HEIC. Enregistrez la photo en JPEG, ou ajoutez-la depuis le téléphone qui l’a prise.",
+    tiff: "Ce navigateur ne lit pas les fichiers TIFF. Enregistrez l’image en JPEG ou en PNG.",
+    svg: "Ce navigateur ne peut pas convertir ce dessin SVG. Exportez-le en PNG.",
     unreadable:
       "Ce fichier n’est pas une image, ou il est endommagé. Choisissez un fichier JPEG, PNG ou WebP\u00a0; pour un PDF, faites une capture d’écran.",
     huge: "Ce fichier dépasse 64 Mo. Choisissez une image plus petite.",

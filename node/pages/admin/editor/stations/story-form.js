@@ -1,0 +1,76 @@
+/** The part of a station's form for tips on request, skipping, and the text after a find. */
+import { html, useRef, useState } from "../../../vendor/preact.js";
+import { CheckField, Messages, NumberField, TextField } from "../fields.js";
+import { merged } from "./edits.js";
+import { qw } from "./words.js";
+
+/** @typedef {import("./card.js").Card} Card */
+
+const TIPS_MAX = 3;
+
+export const STORY_KEYS = ["tips", "skip", "after"];
+
+/** @param {Tree} station @param {Tree[]} tips */
+const withTips = (station, tips) => merged(station, { tips: tips.length > 0 ? tips : undefined });
+
+/** @param {Card & { at: number, remove: () => void }} props */
+function Tip({ path, bind, at, remove }) {
+  const bindTip = (/** @type {string} */ key) => ({
+    ...bind("tips", (one, value) =>
+      withTips(
+        one,
+        one.tips.map((/** @type {Tree} */ tip, /** @type {number} */ i) =>
+          i === at ? merged(tip, { [key]: value }) : tip,
+        ),
+      ),
+    ),
+    path: [...path, "tips", at, key],
+  });
+  return html`<div class="tip-form">
+    <${TextField} ...${bindTip("text")} label=${qw.tip(at + 1)} rows=${2} />
+    <${NumberField} ...${bindTip("cost")} label=${qw.tipCost(at + 1)} placeholder="0" />
+    <button type="button" class="plain" onClick=${remove}>${qw.removeTip(at + 1)}</button>
+  </div>`;
+}
+
+/** @param {Card} card */
+export function StoryForm(card) {
+  const { form, station, path, edit, bind } = card;
+  const [open, setOpen] = useState(STORY_KEYS.some((key) => key in station));
+  const root = useRef(/** @type {HTMLElement | null} */ (null));
+  /** @type {Tree[]} */
+  const tips = station.tips ?? [];
+  const setTips = (/** @type {Tree[]} */ next, /** @type {string} */ focus) => {
+    edit((one) => withTips(one, next));
+    requestAnimationFrame(() =>
+      /** @type {HTMLElement | null | undefined} */ (root.current?.querySelector(focus))?.focus(),
+    );
+  };
+  const add = () => setTips([...tips, {}], `[data-field$="tips[${tips.length}].text"] textarea`);
+  const remove = (/** @type {number} */ at) =>
+    setTips(
+      tips.filter((_, i) => i !== at),
+      ".add-tip",
+    );
+  return html`<details open=${open} ref=${root} onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
+    <summary>${qw.story}</summary>
+    <div class="fields">
+      ${tips.map((_, at) => html`<${Tip} key=${at} ...${card} at=${at} remove=${() => remove(at)} />`)}
+      <div class="field">
+        ${tips.length < TIPS_MAX && html`<button type="button" class="add-tip" onClick=${add}>${qw.addTip}</button>`}
+        <${Messages} faults=${form.faults} path=${[...path, "tips"]} exact />
+        <p class="help">${qw.tipsHelp(TIPS_MAX)}</p>
+      </div>
+      ${
+        (!("supply" in station) || station.skip) &&
+        html`<${CheckField} ...${bind("skip")} label=${qw.skip} help=${qw.skipHelp} />`
+      }
+      <${TextField}
+        ...${bind("after")}
+        label=${qw.after}
+        help=${station.voucher ? qw.afterVoucher : qw.afterHelp}
+        rows=${2}
+      />
+    </div>
+  </details>`;
+}

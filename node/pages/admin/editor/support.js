@@ -1,0 +1,23 @@
+/** The hunt keys that the cluster's level supports. The editor neither offers nor writes the others. */
+import { readLevel } from "../api.js";
+
+/** As in cluster/values/levels.h. */
+const LEVEL_QUESTIONS = 12;
+const LEVEL_OPEN_JOIN = 12;
+
+/**
+ * `questions`: kinds of question, tips, skipping, `after`, `keep_answers` and `retired`. `openJoin`: `join.open`,
+ * `lobby`, `voucher`, and creating teams while joining is closed.
+ */
+export const supports = { questions: false, openJoin: false };
+
+/** A level never falls, so it is read only while something is missing. */
+export async function readSupport() {
+  if (supports.questions && supports.openJoin) return;
+  const level = await readLevel();
+  supports.questions = level >= LEVEL_QUESTIONS;
+  supports.openJoin = level >= LEVEL_OPEN_JOIN;
+}
+
+/** The comparison of a new question's answers. */
+export const defaultMatch = () => (supports.questions ? "auto" : undefined);

@@ -1,0 +1,63 @@
+/** The texts of the editor's questions, tips, vouchers and phone card, in French. */
+import { counted } from "../../../shared/words.js";
+
+/** @type {typeof import("./questions-en.js").default} */
+export default {
+  kind: "Type de réponse",
+  kinds: { typed: "Réponse à saisir", choice: "Choix multiple" },
+  answersHelp: (most) => `Jusqu’à ${most}, une par champ.`,
+  splitHelp: (parts) =>
+    `Il faudrait saisir tout ce texte. Vouliez-vous dire «\u00a0${parts.join("\u00a0» ou «\u00a0")}\u00a0»\u00a0?`,
+  split: (parts) => `Séparer en ${parts} réponses`,
+  match: "Comparaison",
+  matches: {
+    auto: "Normale",
+    typos: "Tolérer une faute de frappe",
+    exact: "Exacte",
+    text: "Lettres et chiffres seulement",
+  },
+  matchHelps: {
+    auto: "Majuscules, accents, articles et s du pluriel sont ignorés. Un nombre compte par sa valeur\u00a0: 2,5 vaut 2.50.",
+    typos: "Comme Normale, mais un mot de six lettres ou plus peut avoir une faute. Irlande passe alors pour Islande.",
+    exact: "Seuls les majuscules, les accents et les espaces sont ignorés.",
+    text: "La ponctuation est ignorée\u00a0: 5,0 vaut 50, et −5 vaut 5. Choisissez Normale pour les nombres.",
+  },
+  tolerance: "Tolérance",
+  toleranceHelp: "Écart admis pour un nombre. Avec 5, la réponse 100 accepte de 95 à 105.",
+  choices: "Propositions",
+  choicesHelp: (least, most) =>
+    `De ${least} à ${most}, dans l’ordre où les joueurs les voient. Cochez celles qui sont justes.`,
+  choice: (number) => `Proposition ${number}`,
+  anotherChoice: "Autre (facultatif)",
+  right: "Juste",
+  isRight: (number) => `Juste\u00a0: proposition ${number}`,
+  tickOne: "Cochez la bonne proposition.",
+  tries: "Essais",
+  triesHelp: "Jusqu’à 8. Après le dernier, l’étape se ferme avec 0 point.",
+  unlimited: "Illimités",
+  wrongCost: "Coût d’une erreur",
+  wrongCostHelp: "Points retirés à cette étape par mauvaise réponse.",
+  prizeWithChoices: "Une question à choix multiple ne peut pas avoir de lot.",
+  voucher: "Les gagnants reçoivent un bon",
+  voucherHelp: "Leur téléphone affiche un code que vous scannez au stand. Il ne sert qu’une fois.",
+
+  story: "Aide et récit",
+  addTip: "Ajouter un coup de pouce",
+  tipsHelp: (most) => `Jusqu’à ${most} coups de pouce, que les joueurs demandent l’un après l’autre.`,
+  tip: (number) => `Coup de pouce ${number}`,
+  tipCost: (number) => `Coût du coup de pouce ${number}, en points`,
+  removeTip: (number) => `Retirer le coup de pouce ${number}`,
+  skip: "Les joueurs peuvent passer cette étape",
+  skipHelp: "Elle ne leur rapporte aucun point, et ils continuent.",
+  after: "Texte après la trouvaille",
+  afterHelp: "Affiché une fois l’étape trouvée ou passée\u00a0: la suite de votre récit, ou la solution.",
+  afterVoucher: "Affiché sur le bon. Indiquez où retirer le lot.",
+
+  phone: {
+    caption: "Sur le téléphone des joueurs",
+    answer: "Votre réponse",
+    check: "Valider",
+    tip: (cost) => `Coup de pouce${cost > 0 ? ` (−${counted(cost, "point", "points")})` : ""}`,
+    skip: "Passer",
+  },
+};

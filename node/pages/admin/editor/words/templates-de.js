@@ -1,0 +1,97 @@
+/** The templates of a new hunt and their example stations, in German. */
+
+/** @type {typeof import("./templates-en.js").default} */
+export default {
+  templates: {
+    walk: {
+      name: "Stadtspaziergang",
+      help: "Alle folgen der Karte und punkten, wenn ihr Telefon einen Ort erreicht.",
+      next: "Du ergänzt: Orte auf der Karte",
+      welcome: "Willkommen! Folge der Karte zu den Stationen und achte auf den Verkehr.",
+      stations: [
+        { title: "Der Brunnen", hint: "Folge dem Plätschern." },
+        { title: "Der alte Baum", hint: "Er stand schon vor den Häusern hier." },
+        { title: "Die Aussicht", hint: "Geh dorthin, wo du am weitesten siehst." },
+      ],
+    },
+    rally: {
+      name: "Schulrallye",
+      help: "Teams beantworten Fragen entlang einer Route. Jedes beginnt an einer anderen Station.",
+      next: "Du ergänzt: Fragen und Teams",
+      welcome: "Willkommen! Bleibt als Team zusammen und beantwortet an jeder Station die Frage.",
+      stations: [
+        {
+          title: "Zeit",
+          question: "Wie viele Minuten sind zweieinhalb Stunden?",
+          answers: "150",
+          tip: "Eine Stunde hat 60 Minuten.",
+        },
+        {
+          title: "Bäume",
+          question: "Welcher Baum wächst aus einer Eichel?",
+          answers: "Eiche",
+          choices: ["Buche", "Eiche", "Birke"],
+        },
+        {
+          title: "Kompass",
+          question: "In welcher Himmelsrichtung geht die Sonne auf?",
+          answers: "Osten; im Osten; Ost",
+          after: "Und mittags steht sie am höchsten.",
+        },
+      ],
+    },
+    home: {
+      name: "Rätsel für zu Hause",
+      help: "Ein Rätsel öffnet das nächste. Alle spielen unter eigenem Namen, ganz ohne Drucker.",
+      next: "Du ergänzt: Rätsel und ihre Antworten",
+      welcome: "Willkommen! Löse jedes Rätsel, um das nächste zu öffnen.",
+      stations: [
+        {
+          title: "Erstes Rätsel",
+          question: "Innen bin ich kalt, und wenn du meine Tür öffnest, geht das Licht an. Was bin ich?",
+          answers: "Kühlschrank; Kuehlschrank",
+          tip: "Schau in die Küche.",
+          after: "Geh jetzt ins Bad.",
+        },
+        {
+          title: "Zweites Rätsel",
+          question: "Je mehr ich trockne, desto nasser werde ich. Was bin ich?",
+          answers: "Handtuch; Badetuch",
+          tip: "Du brauchst mich nach dem Duschen.",
+          after: "Geh jetzt ins Schlafzimmer.",
+        },
+        {
+          title: "Letztes Rätsel",
+          question: "Ich trage die ganze Nacht deinen Kopf, aber ich träume nie. Was bin ich?",
+          answers: "Kissen; Kopfkissen",
+          tip: "Ich liege auf deinem Bett.",
+          after: "Das war das letzte!",
+        },
+      ],
+    },
+    codes: {
+      name: "QR-Suche",
+      help: "Du druckst und versteckst Karten, die anderen scannen sie. Geht auch drinnen, ohne GPS.",
+      next: "Du ergänzt: einen Hinweis je Karte",
+      welcome: "Willkommen! Finde die versteckten Karten, scanne sie und lass sie an ihrem Platz.",
+      stations: [
+        { title: "Der Eingang", hint: "Suche dort, wo alle hereinkommen." },
+        { title: "Das Fenster", hint: "Suche dort, wo das Tageslicht einfällt." },
+        { title: "Der Sitzplatz", hint: "Setz dich und schau darunter." },
+      ],
+    },
+    prizes: {
+      name: "Preisjagd",
+      help: "Die Preise sind begrenzt. Wer sie zuerst findet, gewinnt.",
+      next: "Du ergänzt: Preise und ihre Anzahl",
+      welcome: "Willkommen! Die Preise bekommt, wer sie zuerst findet. Viel Glück!",
+      stations: [
+        { title: "Hauptpreis", hint: "Schau nach oben." },
+        { title: "Freigetränk", hint: "Suche dort, wo man Schlange steht." },
+        { title: "Aufkleber", hint: "Suche am Eingang." },
+      ],
+    },
+  },
+  farewell: "Danke fürs Mitspielen!",
+  collect: "Zeige diesen Gutschein am Infostand.",
+};

@@ -1,0 +1,96 @@
+/** The templates of a new hunt and their example stations, in English. */
+
+export default {
+  templates: {
+    walk: {
+      name: "City walk",
+      help: "Players follow the map and score when their phone reaches a place.",
+      next: "You add: places on the map",
+      welcome: "Welcome! Follow the map to the stations, and mind the traffic.",
+      stations: [
+        { title: "The fountain", hint: "Follow the sound of water." },
+        { title: "The old tree", hint: "It was here before the houses." },
+        { title: "The viewpoint", hint: "Go where you can see furthest." },
+      ],
+    },
+    rally: {
+      name: "School rally",
+      help: "Teams answer questions along a route. Each team starts at a different station.",
+      next: "You add: questions and teams",
+      welcome: "Welcome! Stay together as a team, and answer the question at each station.",
+      stations: [
+        {
+          title: "Time",
+          question: "How many minutes are there in two and a half hours?",
+          answers: "150",
+          tip: "An hour has 60 minutes.",
+        },
+        {
+          title: "Trees",
+          question: "Which tree grows from an acorn?",
+          answers: "Oak",
+          choices: ["Beech", "Oak", "Birch"],
+        },
+        {
+          title: "Compass",
+          question: "In which direction does the sun rise?",
+          answers: "east; in the east",
+          after: "And at noon it is at its highest.",
+        },
+      ],
+    },
+    home: {
+      name: "Riddles at home",
+      help: "One riddle opens the next. Everyone plays under their own name, with nothing to print.",
+      next: "You add: riddles and their answers",
+      welcome: "Welcome! Solve each riddle to open the next one.",
+      stations: [
+        {
+          title: "First riddle",
+          question: "I am cold inside, and my light comes on when you open my door. What am I?",
+          answers: "fridge; refrigerator",
+          tip: "Look in the kitchen.",
+          after: "Now go to the bathroom.",
+        },
+        {
+          title: "Second riddle",
+          question: "The more I dry, the wetter I get. What am I?",
+          answers: "towel",
+          tip: "You need me after a shower.",
+          after: "Now go to the bedroom.",
+        },
+        {
+          title: "Last riddle",
+          question: "I carry your head all night, but I never dream. What am I?",
+          answers: "pillow; cushion",
+          tip: "I lie on your bed.",
+          after: "That was the last one!",
+        },
+      ],
+    },
+    codes: {
+      name: "QR hunt",
+      help: "You print and hide cards, and players scan them. Works indoors, without GPS.",
+      next: "You add: a hint for each card",
+      welcome: "Welcome! Find the hidden cards, scan them, and leave them where they are.",
+      stations: [
+        { title: "The entrance", hint: "Look where everyone comes in." },
+        { title: "The window", hint: "Look where the daylight falls." },
+        { title: "The seat", hint: "Sit down, and look underneath." },
+      ],
+    },
+    prizes: {
+      name: "Prize rush",
+      help: "Prizes are limited, and the first players to find them win.",
+      next: "You add: prizes, and how many of each",
+      welcome: "Welcome! Prizes go to those who find them first. Good luck!",
+      stations: [
+        { title: "First prize", hint: "Look up high." },
+        { title: "Free drink", hint: "Look where people queue." },
+        { title: "Sticker", hint: "Look near the entrance." },
+      ],
+    },
+  },
+  farewell: "Thank you for playing!",
+  collect: "Show this voucher at the information desk.",
+};

@@ -1,0 +1,97 @@
+/** The templates of a new hunt and their example stations, in Spanish. */
+
+/** @type {typeof import("./templates-en.js").default} */
+export default {
+  templates: {
+    walk: {
+      name: "Paseo por la ciudad",
+      help: "Se sigue el mapa y se puntúa al llegar con el móvil a cada lugar.",
+      next: "Tú añades: lugares en el mapa",
+      welcome: "¡Hola! Sigue el mapa hasta las estaciones y ten cuidado con el tráfico.",
+      stations: [
+        { title: "La fuente", hint: "Sigue el sonido del agua." },
+        { title: "El árbol viejo", hint: "Estaba aquí antes que las casas." },
+        { title: "El mirador", hint: "Ve adonde se ve más lejos." },
+      ],
+    },
+    rally: {
+      name: "Yincana escolar",
+      help: "Los equipos responden preguntas a lo largo de una ruta. Cada uno empieza en una estación distinta.",
+      next: "Tú añades: preguntas y equipos",
+      welcome: "¡Hola! No os separéis del equipo y responded a la pregunta de cada estación.",
+      stations: [
+        {
+          title: "El tiempo",
+          question: "¿Cuántos minutos hay en dos horas y media?",
+          answers: "150",
+          tip: "Una hora tiene 60 minutos.",
+        },
+        {
+          title: "Los árboles",
+          question: "¿Qué árbol nace de una bellota?",
+          answers: "Roble",
+          choices: ["Haya", "Roble", "Abedul"],
+        },
+        {
+          title: "La brújula",
+          question: "¿Por qué punto cardinal sale el sol?",
+          answers: "este; por el este; oriente",
+          after: "Y a mediodía está en lo más alto.",
+        },
+      ],
+    },
+    home: {
+      name: "Acertijos en casa",
+      help: "Cada acertijo abre el siguiente. Cada cual juega con su nombre, y no hay que imprimir nada.",
+      next: "Tú añades: acertijos y sus respuestas",
+      welcome: "¡Hola! Resuelve cada acertijo para abrir el siguiente.",
+      stations: [
+        {
+          title: "Primer acertijo",
+          question: "Por dentro soy fría, y mi luz se enciende cuando abres mi puerta. ¿Qué soy?",
+          answers: "nevera; frigorífico; heladera; refrigerador",
+          tip: "Busca en la cocina.",
+          after: "Ahora ve al baño.",
+        },
+        {
+          title: "Segundo acertijo",
+          question: "Cuanto más seco, más me mojo. ¿Qué soy?",
+          answers: "toalla",
+          tip: "Me necesitas después de la ducha.",
+          after: "Ahora ve al dormitorio.",
+        },
+        {
+          title: "Último acertijo",
+          question: "Sostengo tu cabeza toda la noche, pero nunca sueño. ¿Qué soy?",
+          answers: "almohada; cojín",
+          tip: "Estoy en tu cama.",
+          after: "¡Ese era el último!",
+        },
+      ],
+    },
+    codes: {
+      name: "Búsqueda de códigos QR",
+      help: "Imprimes y escondes tarjetas, y los demás las escanean. Funciona en interiores, sin GPS.",
+      next: "Tú añades: una pista por tarjeta",
+      welcome: "¡Hola! Encuentra las tarjetas escondidas, escanéalas y déjalas en su sitio.",
+      stations: [
+        { title: "La entrada", hint: "Busca por donde entra todo el mundo." },
+        { title: "La ventana", hint: "Busca por donde entra la luz del día." },
+        { title: "El asiento", hint: "Siéntate y mira debajo." },
+      ],
+    },
+    prizes: {
+      name: "Carrera de premios",
+      help: "Los premios son limitados: gana quien los encuentra primero.",
+      next: "Tú añades: premios y su cantidad",
+      welcome: "¡Hola! Los premios son para quien los encuentre primero. ¡Suerte!",
+      stations: [
+        { title: "Primer premio", hint: "Mira hacia arriba." },
+        { title: "Bebida gratis", hint: "Busca donde se hace cola." },
+        { title: "Pegatina", hint: "Busca cerca de la entrada." },
+      ],
+    },
+  },
+  farewell: "¡Gracias por jugar!",
+  collect: "Muestra este vale en el punto de información.",
+};

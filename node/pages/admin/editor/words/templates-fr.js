@@ -1,0 +1,97 @@
+/** The templates of a new hunt and their example stations, in French. */
+
+/** @type {typeof import("./templates-en.js").default} */
+export default {
+  templates: {
+    walk: {
+      name: "Balade en ville",
+      help: "Les joueurs suivent la carte et marquent des points en arrivant sur place.",
+      next: "À ajouter\u00a0: des lieux sur la carte",
+      welcome: "Bienvenue\u00a0! Suivez la carte jusqu’aux étapes, et attention à la circulation.",
+      stations: [
+        { title: "La fontaine", hint: "Suivez le bruit de l’eau." },
+        { title: "Le vieil arbre", hint: "Il était là avant les maisons." },
+        { title: "Le point de vue", hint: "Allez là où l’on voit le plus loin." },
+      ],
+    },
+    rally: {
+      name: "Rallye scolaire",
+      help: "Les équipes répondent à des questions le long d’un parcours. Chacune part d’une étape différente.",
+      next: "À ajouter\u00a0: des questions et des équipes",
+      welcome: "Bienvenue\u00a0! Restez en équipe et répondez à la question de chaque étape.",
+      stations: [
+        {
+          title: "Le temps",
+          question: "Combien y a-t-il de minutes dans deux heures et demie\u00a0?",
+          answers: "150",
+          tip: "Une heure compte 60 minutes.",
+        },
+        {
+          title: "Les arbres",
+          question: "Quel arbre naît d’un gland\u00a0?",
+          answers: "Chêne",
+          choices: ["Hêtre", "Chêne", "Bouleau"],
+        },
+        {
+          title: "La boussole",
+          question: "De quel côté le soleil se lève-t-il\u00a0?",
+          answers: "est; à l’est",
+          after: "Et à midi, il est au plus haut.",
+        },
+      ],
+    },
+    home: {
+      name: "Énigmes à la maison",
+      help: "Chaque énigme ouvre la suivante. Chacun joue sous son nom, sans rien à imprimer.",
+      next: "À ajouter\u00a0: des énigmes et leurs réponses",
+      welcome: "Bienvenue\u00a0! Chaque énigme résolue ouvre la suivante.",
+      stations: [
+        {
+          title: "Première énigme",
+          question: "Il fait froid chez moi, et ma lumière s’allume quand on ouvre ma porte. Qui suis-je\u00a0?",
+          answers: "frigo; réfrigérateur",
+          tip: "Cherchez dans la cuisine.",
+          after: "Allez maintenant dans la salle de bains.",
+        },
+        {
+          title: "Deuxième énigme",
+          question: "Plus je sèche, plus je suis mouillée. Qui suis-je\u00a0?",
+          answers: "serviette; serviette de bain",
+          tip: "Je sers après la douche.",
+          after: "Allez maintenant dans la chambre.",
+        },
+        {
+          title: "Dernière énigme",
+          question: "Je porte votre tête toute la nuit, mais je ne rêve jamais. Qui suis-je\u00a0?",
+          answers: "oreiller; coussin",
+          tip: "Je suis sur votre lit.",
+          after: "C’était la dernière\u00a0!",
+        },
+      ],
+    },
+    codes: {
+      name: "Chasse aux QR codes",
+      help: "Vous imprimez et cachez des cartes, que les joueurs scannent. Fonctionne en intérieur, sans GPS.",
+      next: "À ajouter\u00a0: un indice par carte",
+      welcome: "Bienvenue\u00a0! Trouvez les cartes cachées, scannez-les et laissez-les à leur place.",
+      stations: [
+        { title: "L’entrée", hint: "Cherchez là où tout le monde arrive." },
+        { title: "La fenêtre", hint: "Cherchez là où entre le jour." },
+        { title: "Le siège", hint: "Asseyez-vous, et regardez dessous." },
+      ],
+    },
+    prizes: {
+      name: "Course aux lots",
+      help: "Les lots sont limités\u00a0: les premiers à les trouver les gagnent.",
+      next: "À ajouter\u00a0: des lots et leur nombre",
+      welcome: "Bienvenue\u00a0! Les lots reviennent aux premiers qui les trouvent. Bonne chance\u00a0!",
+      stations: [
+        { title: "Gros lot", hint: "Levez les yeux." },
+        { title: "Boisson offerte", hint: "Cherchez là où l’on fait la queue." },
+        { title: "Autocollant", hint: "Cherchez près de l’entrée." },
+      ],
+    },
+  },
+  farewell: "Merci d’avoir joué\u00a0!",
+  collect: "Présentez ce bon à l’accueil.",
+};

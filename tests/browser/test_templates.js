@@ -1,0 +1,195 @@
+/** A new hunt: its templates and their examples, how it starts, and who may join it. */
+import assert from "node:assert/strict";
+
+import { Cluster, waitUntil } from "./harness/nodes.js";
+import { goTo, press, said, visitAdmin } from "./harness/steps.js";
+
+const LAPTOP = { viewport: { width: 1400, height: 900 } };
+const LEVEL_12_KEYS = /"(match|choices|tips|skip|after|voucher|keep_answers|lobby|open|retired)"|"closed":true/;
+
+const field = (page, label) => page.getByLabel(label, { exact: true });
+const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
+const choose = (page, name) => page.getByRole("button", { name }).click();
+const card = (page, index) => page.locator(".station-name").nth(index);
+
+/** Publishes a new hunt. Resolves to it as the cluster has it. */
+async function publishNew(stage, page) {
+  await press(page, "Publish");
+  await page.waitForURL(/\/invite$/);
+  return stage.cluster.nodes[0].ask("GET", `/v1/hunts/${page.url().split("/").at(-2)}`);
+}
+
+/** Checks each template in each language with a dry run. Resolves to the English hunts, by template. */
+async function checkTemplates(stage, page) {
+  await page.getByLabel("Name of the hunt").waitFor();
+  const made = await page.evaluate(async () => {
+    const { fromTemplate, TEMPLATES } = await import("/pages/admin-templates.js");
+    const { chooseLanguage } = await import("/pages/words.js");
+    const all = [];
+    for (const language of ["de", "fr", "es", "en"]) {
+      await chooseLanguage(language);
+      all.push(...TEMPLATES.map((one) => ({ name: one.name, language, hunt: fromTemplate(one, "") })));
+    }
+    return all;
+  });
+  assert.equal(new Set(made.map(({ hunt }) => hunt.join.code)).size, 20);
+  for (const { name, language, hunt } of made) {
+    assert.deepEqual([hunt.listed, hunt.language, hunt.rate], [false, language, { claims: 10, per_ms: 60000 }]);
+    assert.equal(hunt.treasures.length, 3);
+    if (name === "walk") for (const station of hunt.treasures) station.at = { lat: 52.5, lon: 13.4 };
+    const { notes } = await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt.hunt}?dry_run=true`, hunt);
+    assert.deepEqual(notes, [], hunt.title);
+  }
+  return Object.fromEntries(made.map(({ name, hunt }) => [name, hunt]));
+}
+
+export const tests = {
+  async "each template gives a private hunt with three stations and no warnings, in each language"(stage) {
+    const page = await visitAdmin(stage, "/new");
+    const hunts = await checkTemplates(stage, page);
+    await stage.accessible(page);
+    await stage.picture(page, "start", { fullPage: true });
+    const { rally, home, prizes } = hunts;
+    assert.ok(Object.values(hunts).every((hunt) => hunt.keep_answers));
+    assert.deepEqual([rally.lobby, rally.route.ahead, rally.route.stations.length], [true, 2, 3]);
+    assert.deepEqual(
+      [home.look.teams, home.lobby, home.treasures[2].requires],
+      [undefined, undefined, [home.treasures[1].id]],
+    );
+    assert.ok(home.treasures.every(({ match }) => match === "auto"));
+    assert.ok(prizes.join.open && prizes.treasures.every(({ voucher, after }) => voucher && after));
+  },
+
+  async "a rally shows its stations on a phone's first screen, and waits for Start now"(stage) {
+    const page = await visitAdmin(stage, "/new", { viewport: { width: 360, height: 740 } });
+    await page.getByLabel("Name of the hunt").fill("  Große Fête, 5b! ");
+    await page.getByRole("button", { name: "School rally" }).press("Enter");
+    await page.getByRole("heading", { name: "Große Fête, 5b!", level: 1 }).waitFor();
+    await stage.picture(page, "templates-rally");
+    await card(page, 0).click();
+    await field(page, "Reach a place").check();
+    assert.ok(await field(page, "The exact place").isChecked());
+    await card(page, 0).click();
+    await page.evaluate(() => scrollTo(0, 0));
+    const { y, height } = await page.locator(".station").nth(1).boundingBox();
+    assert.ok(y + height < 740, `the second station ends at ${y + height}`);
+    await press(page, "Remove the examples");
+    assert.deepEqual(await page.locator(".station-name").allInnerTexts(), ["Time"], "a changed example stays");
+    await press(page, "Undo");
+    await card(page, 0).click();
+    await field(page, "Answer a question").check();
+    await field(page, "Answer 1").fill("150");
+
+    await section(page, "Times and rules");
+    assert.ok(await field(page, "When I press Start now").isChecked());
+    await page.getByText("Empty: the hunt stays open.").waitFor();
+    await field(page, "End").fill("2090-06-01T12:00");
+    await page.getByText("Empty:").waitFor({ state: "detached" });
+    await stage.accessible(page);
+    await stage.picture(page, "templates-times", { fullPage: true });
+    const hunt = await publishNew(stage, page);
+    await said(page, "Published. The hunt starts when you press “Start now”.");
+    assert.match(hunt.hunt, /^grosse-fete-5b-[a-z0-9]{8}$/);
+    assert.deepEqual([hunt.title, hunt.lobby, hunt.treasures[0].match], ["Große Fête, 5b!", true, "auto"]);
+
+    await goTo(page, `/edit/${hunt.hunt}/times`);
+    await field(page, "At a time").check();
+    await field(page, "Start").fill("2090-06-01T10:00");
+    await press(page, "Publish");
+    await said(page, /^Version 2 is published\. Start: 1 Jun 2090, 10:00\./);
+  },
+
+  async "a walk says which places are missing, and clicks on the map set them in turn"(stage) {
+    const page = await visitAdmin(stage, "/new", LAPTOP);
+    await choose(page, "City walk");
+    await page.getByText("No place yet").nth(2).waitFor();
+    await stage.accessible(page);
+    await stage.picture(page, "templates-walk");
+    await card(page, 0).click();
+    await press(page, "I am standing here");
+    await press(page, "Done");
+    for (const [i, name] of ["The old tree", "The viewpoint"].entries()) {
+      await page.getByText(`Click the map to place “${name}”.`).waitFor();
+      await page.locator(".map-canvas").click({ position: { x: 120 + 300 * i, y: 120 } });
+    }
+    await page.getByText("Click the map to add a station there.").waitFor();
+    await stage.picture(page, "templates-placed");
+
+    await section(page, "Players and teams");
+    const closed = field(page, "Joining is closed");
+    await field(page, "Number of teams").fill("2");
+    assert.ok(await closed.isChecked(), "prepared teams close joining");
+    await field(page, "Number of teams").fill("");
+    await section(page, "Advanced");
+    await field(page, "Id of the hunt").fill("Walk");
+    await press(page, "Publish");
+    await press(page.locator("#summary"), "Id of the hunt");
+    await field(page, "Id of the hunt").and(page.locator(":focus")).fill("walk");
+    await field(page, "Clock for the limit on guesses").waitFor();
+    await stage.accessible(page);
+    await stage.picture(page, "templates-advanced");
+    const { hunt, join, treasures } = await publishNew(stage, page);
+    assert.deepEqual([hunt, Boolean(join.closed), new Set(treasures.map(({ at }) => at.lon)).size], ["walk", false, 3]);
+  },
+
+  async "a hunt code that was public is replaced when open joining ends, and no other"(stage) {
+    const page = await visitAdmin(stage, "/new", LAPTOP);
+    await choose(page, "Prize rush");
+    await card(page, 0).click();
+    await stage.picture(page, "templates-prize", { fullPage: true });
+    const { hunt, join } = await publishNew(stage, page);
+    await goTo(page, `/edit/${hunt}/players`);
+    const [open, code] = [field(page, "Anyone can join, without a code"), field(page, "Hunt code")];
+    await open.uncheck();
+    await open.check();
+    await page.getByText("Unpublished draft.").waitFor({ state: "detached" });
+    await stage.picture(page, "templates-joining", { fullPage: true });
+    await open.uncheck();
+    await press(page, "Publish");
+    await said(page, "Version 2 ");
+    const closed = (await stage.cluster.nodes[0].ask("GET", `/v1/hunts/${hunt}`)).join;
+    assert.ok(join.open && !closed.open && closed.code !== join.code);
+    await open.check();
+    await open.uncheck();
+    assert.equal(await code.inputValue(), closed.code);
+  },
+};
+
+export const longTests = {
+  async "below level 12, the editor neither offers nor writes its keys"(stage) {
+    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 11 });
+    stage.origins.push(...cluster.nodes.map((node) => node.url));
+    try {
+      const older = Object.assign(Object.create(stage), { cluster });
+      await waitUntil("level 11", async () => (await cluster.nodes[0].ask("GET", "/v1/cluster/level")).level === 11);
+      const page = await visitAdmin(older, "/new", LAPTOP);
+      assert.doesNotMatch(JSON.stringify(await checkTemplates(older, page)), LEVEL_12_KEYS);
+      await choose(page, "School rally");
+      await press(page, "Add a station");
+      await field(page, "Answer 1").fill("50");
+      const offered = page.getByText(
+        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers/,
+      );
+      assert.equal(await offered.count(), 0);
+      for (const [name, label] of [
+        ["Times and rules", "End"],
+        ["Players and teams", "Hunt code"],
+      ]) {
+        await section(page, name);
+        await field(page, label).waitFor();
+        assert.equal(await offered.count(), 0);
+      }
+      await field(page, "Number of teams").fill("1");
+      const { hunt } = await publishNew(older, page);
+      await goTo(page, `/edit/${hunt}`);
+      await card(page, 3).click();
+      await press(page, "Remove this station");
+      await press(page, "Publish");
+      await press(page.getByRole("dialog"), "Publish");
+      await page.getByText("Unpublished draft.").waitFor({ state: "detached" });
+      assert.doesNotMatch(JSON.stringify(await cluster.nodes[0].ask("GET", `/v1/hunts/${hunt}`)), LEVEL_12_KEYS);
+    } finally {
+      await cluster.stop();
+    }
+  },
+};
