@@ -62,7 +62,9 @@ static bool separates(const char *text, const char *at)
 
 bool answer_has_alternatives(const char *text)
 {
-    static const char *const conjunctions[] = {" or ", " oder ", " ou ", " o "};
+    static const char *const conjunctions[] = {
+        " or ",  " oder ", " bzw. ", " ou ", " o ", " oppure ", " eller ", " lub ", " nebo ",
+        " или ", " або ",  "または", "或者", "、",  "，",       "；",      "／"};
     unsigned words = 1;
     for (size_t i = 1; text[i - 1] != '\0' && text[i] != '\0' && text[i + 1] != '\0'; i++) {
         if (separates(text, text + i))

@@ -1,5 +1,7 @@
 cairn_sources(cairn_node
     angle.c
+    archive.c
+    archive_read.c
     csv_hemispheres.c
     csv_position.c
     csv_read.c
@@ -16,21 +18,30 @@ cairn_sources(cairn_node
     ignored.c
     import.c
     import_json.c
+    iof_read.c
     kml_read.c
-    kmz_read.c
     link.c
     notation.c
+    ods_read.c
+    place_help.c
     place_ids.c
+    place_question.c
     places.c
     plain.c
     plus_code.c
     position.c
     quantity.c
+    quiz_heading.c
     review.c
     slug.c
     summary.c
     vocabulary.c
     wkt.c
     words.c
+    workbook.c
+    worksheet.c
+    xlsx_read.c
+    xlsx_styles.c
     xml_memory.c
+    xml_parser.c
     xml_read.c)

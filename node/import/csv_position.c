@@ -159,7 +159,8 @@ static void offer_spare(struct csv_row *row, const struct csv_column *column,
 {
     const struct position position = read_cell(row, column);
     if (!position.recognised) {
-        fields_offer(fields, &column->heading, cell_of(row, column), false);
+        fields_offer(fields, &column->heading, cell_of(row, column),
+                     row->rows->kinds[column - row->table->columns]);
     } else if (row->position.state == POSITION_ABSENT) {
         offer(row, column, position);
     } else {
@@ -177,6 +178,9 @@ static struct position read_row(const struct csv_table *table, const struct csv_
     struct csv_row row = {.table = table, .rows = rows};
     char shown[QUOTED_BYTES];
     for (const struct csv_column *column = table->columns; column < end; column++) {
+        const enum cell_kind kind = rows->kinds[column - table->columns];
+        if (column->role != ROLE_TEXT && column->role != ROLE_SPARE && !cell_is_readable(kind))
+            return position_invalid(places_cell_fault(kind, &column->heading));
         if ((column->role == ROLE_HEMISPHERE || column->role == ROLE_UNSURE) &&
             !read_hemisphere(&row, column))
             return position_invalid(fault_unclear_hemisphere__column(

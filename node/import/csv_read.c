@@ -1,5 +1,6 @@
-/* CSV reader. The separator and the header row are detected together: the right combination is the
- * one that yields the best header. A later header starts another table. */
+/* Reader of tables, in CSV or in a worksheet. The separator and the header row are detected
+ * together: the right combination is the one that yields the best header. A later header starts
+ * another table. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -106,6 +107,20 @@ static enum aggregate read_label(const char *text)
     return AGGREGATE_NONE;
 }
 
+/* A row without a name or a question may have its label anywhere, such as just left of the sum. */
+static enum aggregate find_label(const struct csv_rows *rows, const struct place_fields *fields)
+{
+    const char *name = fields->texts[PLACE_FIELD_NAME].text;
+    const char *question = fields->texts[PLACE_FIELD_QUESTION].text;
+    const bool bare =
+        name[0] == '\0' && (question[0] == '\0' || read_label(question) != AGGREGATE_NONE);
+    const unsigned count = bare ? csv_rows_filled(rows) : 1;
+    enum aggregate label = read_label(name);
+    for (unsigned i = 0; i < count && label == AGGREGATE_NONE; i++)
+        label = read_label(rows->cells[i]);
+    return label;
+}
+
 static enum status take_row(struct csv_reading *reading)
 {
     const struct csv_rows *rows = &reading->rows;
@@ -124,14 +139,14 @@ static enum status take_row(struct csv_reading *reading)
     if (count == 0)
         return STATUS_OK;
     fields_begin(fields, rows->line, &reading->places->ignored);
+    fields->hidden = rows->hidden;
     csv_read_position(table, rows, fields);
-    for (unsigned i = 0; i < count; i++) {
+    for (unsigned i = 0; i < table->count; i++) {
         if (table->columns[i].role == ROLE_TEXT)
-            fields_offer(fields, &table->columns[i].heading, rows->cells[i], false);
+            fields_offer(fields, &table->columns[i].heading, csv_rows_cell(rows, i),
+                         rows->kinds[i]);
     }
-    fields->label = read_label(fields->texts[PLACE_FIELD_NAME].text);
-    if (fields->label == AGGREGATE_NONE)
-        fields->label = read_label(rows->cells[0]);
+    fields->label = find_label(rows, fields);
     return places_take(reading->places, fields);
 }
 
@@ -155,30 +170,42 @@ static enum status read_table(struct csv_reading *reading)
     return status;
 }
 
-static enum status read_tables(struct csv_reading *reading, const char *text, size_t size)
+/* The rows must be open. */
+static enum status read_tables(struct csv_reading *reading, const struct csv_header *header)
+{
+    struct import_places *places = reading->places;
+    places->ignored.table = true;
+    places->ignored.counts[IGNORED_TITLE_ROW] = header->numbers_above;
+    csv_rows_rewind(&reading->rows, header->mark);
+    enum status status = csv_rows_next(&reading->rows);
+    while (status == STATUS_OK)
+        status = read_table(reading);
+    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+}
+
+/* Returns false after reporting that there is none. */
+static bool check_header(struct import_places *places, const struct csv_header *header)
+{
+    if (header->rating == 0)
+        hunt_fault(&places->faults, 0, "", fault_columns_missing__header());
+    return header->rating > 0;
+}
+
+static enum status read_text(struct csv_reading *reading, const char *text, size_t size)
 {
     struct import_places *places = reading->places;
     struct csv_header header = {0};
     enum status status = find_header(reading, text, size, &header);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK || !check_header(places, &header))
         return status;
-    if (header.rating == 0) {
-        hunt_fault(&places->faults, 0, "", fault_columns_missing__header());
-        return STATUS_OK;
-    }
     places_add_form(places, header.separator->name);
-    places->ignored.table = true;
-    places->ignored.counts[IGNORED_TITLE_ROW] = header.numbers_above;
     status =
         csv_rows_open(&reading->rows, text, size, header.separator->character, &places->interrupt);
     if (status != STATUS_OK)
         return status;
-    csv_rows_rewind(&reading->rows, header.mark);
-    status = csv_rows_next(&reading->rows);
-    while (status == STATUS_OK)
-        status = read_table(reading);
+    status = read_tables(reading, &header);
     csv_rows_close(&reading->rows);
-    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+    return status;
 }
 
 enum status csv_read(struct import_places *places, const char *text, size_t size)
@@ -187,7 +214,23 @@ enum status csv_read(struct import_places *places, const char *text, size_t size
     if (reading == NULL)
         return STATUS_NO_MEMORY;
     reading->places = places;
-    const enum status status = read_tables(reading, text, size);
+    const enum status status = read_text(reading, text, size);
+    free(reading);
+    return status;
+}
+
+enum status csv_read_sheet(struct import_places *places, const struct worksheet *sheet)
+{
+    struct csv_header header = {0};
+    struct csv_reading *reading = calloc(1, sizeof *reading);
+    if (reading == NULL)
+        return STATUS_NO_MEMORY;
+    reading->places = places;
+    places->ignored.wide = sheet->wide;
+    csv_rows_open_sheet(&reading->rows, sheet, &places->interrupt);
+    enum status status = search(&reading->rows, NULL, &header);
+    if (status == STATUS_OK && check_header(places, &header))
+        status = read_tables(reading, &header);
     free(reading);
     return status;
 }

@@ -3,7 +3,9 @@
  *   1. latitude and longitude, and columns of whole positions; these must agree in each row
  *   2. X and Y, or North and East, if their numbers can only be degrees
  *   3. the one column that has the most map links or positions, whatever its heading
- *   4. none, if the table has codes and nothing that resembles a coordinate */
+ *   4. none, if the table has codes or answers, and nothing that resembles a coordinate */
+#include <string.h>
+
 #include "node/import/csv_table.h"
 
 /* Numbers under a vague heading are degrees only with this many decimals. */
@@ -296,8 +298,29 @@ static void note_assumptions(struct csv_table *table, struct import_places *plac
             fault_doubtful_degrees__columns(latitude->heading.text, longitude->heading.text));
 }
 
+/* Beside answers, the columns A, B, C and so on are choices. */
+static void choose_lettered(struct csv_table *table)
+{
+    for (struct csv_column *first = table->columns; first < csv_table_end(table); first++) {
+        unsigned count = 0;
+        bool lettered = false;
+        while (first + count < csv_table_end(table) &&
+               heading_read_label(first[count].heading.text, &lettered) == count + 1 && lettered &&
+               first[count].heading.ordinal == 0)
+            count++;
+        for (unsigned i = 0; count >= CHOICES_MIN && i < count; i++) {
+            struct heading choice = {
+                .field = PLACE_FIELD_CHOICE, .ordinal = i + 1, .lettered = true};
+            memcpy(choice.text, first[i].heading.text, sizeof choice.text);
+            first[i].heading = choice;
+        }
+    }
+}
+
 bool csv_assign_roles(struct csv_table *table, struct import_places *places)
 {
+    if (has_answers(table))
+        choose_lettered(table);
     csv_choose_named_hemispheres(table);
     choose_sources(table);
     if (!has_source(table)) {

@@ -50,6 +50,12 @@ enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, 
     return STATUS_OK;
 }
 
+void csv_rows_open_sheet(struct csv_rows *rows, const struct worksheet *sheet,
+                         const struct import_interrupt *interrupt)
+{
+    *rows = (struct csv_rows){.sheet = sheet, .interrupt = interrupt};
+}
+
 void csv_rows_close(struct csv_rows *rows)
 {
     csv_free(&rows->parser);
@@ -79,13 +85,14 @@ static bool is_strict(const struct csv_rows *rows, const char *text, const char 
 
 struct csv_mark csv_rows_mark(const struct csv_rows *rows)
 {
-    return (struct csv_mark){rows->text, rows->next_line};
+    return (struct csv_mark){rows->text, rows->next_line, rows->next_cell};
 }
 
 void csv_rows_rewind(struct csv_rows *rows, struct csv_mark mark)
 {
     rows->text = mark.text;
     rows->next_line = mark.line;
+    rows->next_cell = mark.cell;
 }
 
 unsigned csv_rows_filled(const struct csv_rows *rows)
@@ -113,7 +120,31 @@ static enum status parse_line(struct csv_rows *rows, const char *line, size_t si
     return STATUS_OK;
 }
 
-enum status csv_rows_next(struct csv_rows *rows)
+static enum status next_in_sheet(struct csv_rows *rows)
+{
+    const struct worksheet *sheet = rows->sheet;
+    if (rows->next_cell == sheet->count)
+        return STATUS_NOT_FOUND;
+    if (import_is_interrupted(rows->interrupt))
+        return STATUS_TOO_LARGE;
+    rows->line = sheet->cells[rows->next_cell].row;
+    rows->hidden = sheet->cells[rows->next_cell].hidden;
+    rows->count = sheet->columns;
+    for (unsigned i = 0; i < sheet->columns; i++) {
+        rows->cells[i] = "";
+        rows->kinds[i] = CELL_TEXT;
+    }
+    for (; rows->next_cell < sheet->count; rows->next_cell++) {
+        const struct worksheet_cell *cell = &sheet->cells[rows->next_cell];
+        if (cell->row != rows->line)
+            break;
+        rows->cells[cell->column] = cell->text;
+        rows->kinds[cell->column] = cell->kind;
+    }
+    return STATUS_OK;
+}
+
+static enum status next_in_text(struct csv_rows *rows)
 {
     const char *begin = rows->text;
     const char *at = begin;
@@ -140,4 +171,9 @@ enum status csv_rows_next(struct csv_rows *rows)
     rows->text = at;
     rows->next_line += lines;
     return STATUS_OK;
+}
+
+enum status csv_rows_next(struct csv_rows *rows)
+{
+    return rows->sheet != NULL ? next_in_sheet(rows) : next_in_text(rows);
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/hunt/definition.h"
+#include "node/import/plain.h"
 
 void fields_begin(struct place_fields *fields, uint32_t line, struct ignored *ignored)
 {
@@ -11,7 +12,10 @@ void fields_begin(struct place_fields *fields, uint32_t line, struct ignored *ig
     fields->position = (struct position){0};
     fields->reference[0] = '\0';
     fields->label = AGGREGATE_NONE;
-    for (unsigned i = 0; i < PLACE_TEXT_FIELDS; i++)
+    fields->listed_count = 0;
+    fields->crowded = fields->hidden = false;
+    memset(fields->has_role, 0, sizeof fields->has_role);
+    for (unsigned i = 0; i < PLACE_SINGLE_FIELDS; i++)
         fields_set(fields, (enum place_field)i, "");
 }
 
@@ -59,14 +63,57 @@ static enum place_field choose_field(const struct heading *heading, const char *
     return heading->field != PLACE_FIELD_CODE && digits > 0 ? heading->field : PLACE_FIELD_NONE;
 }
 
+bool fields_is_given(const char *text)
+{
+    char plain[PLAIN_BYTES];
+    return !plain_is_blank(text) && !(plain_text(plain, text) && strcmp(plain, "-") == 0);
+}
+
+static void add_listed(struct place_fields *fields, const struct heading *heading, const char *text,
+                       enum cell_kind kind)
+{
+    if (!fields_is_given(text))
+        return;
+    fields->crowded |= fields->listed_count == PLACE_LISTED_MAX;
+    if (fields->crowded)
+        return;
+    struct field_text *added = &fields->listed[fields->listed_count++];
+    memcpy(added->text, text, strlen(text) + 1);
+    added->heading = *heading;
+    added->kind = kind;
+}
+
+struct field_list fields_list(const struct place_fields *fields, enum place_field field)
+{
+    struct field_list list = {0};
+    for (unsigned i = 0; i < fields->listed_count; i++) {
+        const struct field_text *text = &fields->listed[i];
+        if (text->heading.field != field)
+            continue;
+        unsigned at = list.count++;
+        for (; at > 0 && list.items[at - 1]->heading.ordinal > text->heading.ordinal; at--)
+            list.items[at] = list.items[at - 1];
+        list.items[at] = text;
+    }
+    return list;
+}
+
 void fields_offer(struct place_fields *fields, const struct heading *heading, const char *text,
-                  bool literal)
+                  enum cell_kind kind)
 {
     char trimmed[PLACE_FIELD_BYTES];
     copy_trimmed(trimmed, text);
+    fields->has_role[heading->role] |= heading->field == PLACE_FIELD_ANSWERS;
     if (trimmed[0] == '\0')
         return;
-    const enum place_field field = choose_field(heading, trimmed);
+    enum place_field field = choose_field(heading, trimmed);
+    if (field >= PLACE_SINGLE_FIELDS) {
+        add_listed(fields, heading, trimmed, kind);
+        return;
+    }
+    /* A note is not worth its place. */
+    if (field == PLACE_FIELD_NOTE && !cell_is_readable(kind))
+        field = PLACE_FIELD_NONE;
     struct field_text *kept = &fields->texts[field];
     const bool taken = kept->text[0] != '\0';
     const bool wins = field != PLACE_FIELD_NONE && (!taken || heading->rank < kept->heading.rank);
@@ -76,12 +123,12 @@ void fields_offer(struct place_fields *fields, const struct heading *heading, co
         return;
     memcpy(kept->text, trimmed, strlen(trimmed) + 1);
     kept->heading = *heading;
-    kept->literal = literal;
+    kept->kind = kind;
 }
 
 void fields_set(struct place_fields *fields, enum place_field field, const char *text)
 {
     copy_trimmed(fields->texts[field].text, text);
     fields->texts[field].heading = (struct heading){0};
-    fields->texts[field].literal = false;
+    fields->texts[field].kind = CELL_TEXT;
 }

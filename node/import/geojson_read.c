@@ -110,7 +110,7 @@ static void offer_location(struct place_fields *fields, const struct tree_node *
             heading.field = PLACE_FIELD_NAME;
             heading.rank = UINT32_MAX - 3 + i;
         }
-        fields_offer(fields, &heading, text_of(member), false);
+        fields_offer(fields, &heading, text_of(member), CELL_TEXT);
     }
 }
 
@@ -122,7 +122,8 @@ static void offer_property(struct geojson_reading *reading, const struct tree_no
     else if (member->kind != TREE_SCALAR)
         ignored_add_name(reading->fields.ignored, member->key);
     else
-        fields_offer(&reading->fields, &heading, text_of(member), member->plain);
+        fields_offer(&reading->fields, &heading, text_of(member),
+                     member->plain ? CELL_NUMBER : CELL_TEXT);
     if (heading.field == PLACE_FIELD_LINK && reading->link.state != POSITION_FOUND)
         reading->link = link_read(text_of(member));
 }
@@ -159,7 +160,7 @@ static enum status read_one(struct geojson_reading *reading, const struct tree_n
     return STATUS_OK;
 }
 
-static enum status read_root(struct geojson_reading *reading, const struct tree_node *root)
+static enum status read_collection(struct geojson_reading *reading, const struct tree_node *root)
 {
     const struct tree_node *list = has_type(root, "FeatureCollection")    ? find(root, "features")
                                    : has_type(root, "GeometryCollection") ? find(root, "geometries")
@@ -177,6 +178,25 @@ static enum status read_root(struct geojson_reading *reading, const struct tree_
     return status;
 }
 
+/* A backup of uMap has a collection for each layer. One without features loads them from elsewhere.
+ */
+static enum status read_root(struct geojson_reading *reading, const struct tree_node *root)
+{
+    const struct tree_node *layers = has_type(root, "umap") ? find(root, "layers") : NULL;
+    enum status status = STATUS_OK;
+    places_add_form(reading->places, layers != NULL ? "uMap" : "GeoJSON");
+    if (layers == NULL)
+        return read_collection(reading, root);
+    for (const struct tree_node *layer = layers->first; layer != NULL && status == STATUS_OK;
+         layer = layer->next) {
+        if (find(layer, "features") != NULL)
+            status = read_collection(reading, layer);
+        else
+            reading->places->ignored.counts[IGNORED_LINK]++;
+    }
+    return status;
+}
+
 enum status geojson_read(struct import_places *places, const char *text, size_t size)
 {
     struct tree_fault fault;
@@ -186,7 +206,6 @@ enum status geojson_read(struct import_places *places, const char *text, size_t 
         return STATUS_NO_MEMORY;
     enum status status = tree_read(tree, TREE_JSON, text, size, &fault);
     if (status == STATUS_OK) {
-        places_add_form(places, "GeoJSON");
         status = read_root(&reading, tree->root);
     } else if (status != STATUS_NO_MEMORY) {
         hunt_fault(&places->faults, fault.line, "",

@@ -33,7 +33,7 @@ static void end_cache_child(struct xml_reading *reading, const char *name)
     if (strcmp(name, "name") == 0)
         memcpy(reading->gpx.cache_name, reading->text, sizeof reading->text);
     else if (strcmp(name, "encoded_hints") == 0 || strcmp(name, "hints") == 0)
-        fields_offer(&reading->fields, &hint, reading->text, false);
+        fields_offer(&reading->fields, &hint, reading->text, CELL_TEXT);
     else if (reading->text[0] != '\0')
         ignored_add_name(reading->fields.ignored, name);
 }

@@ -294,6 +294,8 @@ struct heading heading_read(const char *text)
         heading.axis = AXIS_UNKNOWN;
         heading.cartesian = false;
     }
+    if (heading.field == PLACE_FIELD_NONE || heading.field == PLACE_FIELD_ANSWERS)
+        (void)heading_read_quiz(&heading, text);
     return heading;
 }
 

@@ -18,8 +18,14 @@ enum place_field {
     PLACE_FIELD_CODE,
     PLACE_FIELD_HINT,
     PLACE_FIELD_QUESTION,
-    PLACE_FIELD_ANSWERS,
+    PLACE_FIELD_TOLERANCE,
+    PLACE_FIELD_AFTER,
     PLACE_FIELD_NOTE, /* for organisers; never shown to players */
+    PLACE_FIELD_ANSWERS,
+    PLACE_FIELD_CHOICE,
+    PLACE_FIELD_WRONG_ANSWER,
+    PLACE_FIELD_TIP,
+    PLACE_FIELD_TIP_COST,
     PLACE_FIELD_LATITUDE,
     PLACE_FIELD_LONGITUDE,
     PLACE_FIELD_POSITION, /* both coordinates, in any notation */
@@ -28,8 +34,19 @@ enum place_field {
     PLACE_FIELD_CRS,
 };
 
-/* The fields below this one are kept as text; see fields.h. */
-#define PLACE_TEXT_FIELDS PLACE_FIELD_LATITUDE
+/* The fields below these are kept as text (fields.h), and have only one text each. */
+#define PLACE_TEXT_FIELDS   PLACE_FIELD_LATITUDE
+#define PLACE_SINGLE_FIELDS PLACE_FIELD_ANSWERS
+
+enum answers_role {
+    ANSWERS_PLAIN,    /* "Answer" */
+    ANSWERS_NUMBERED, /* "Answer 2": accepted too, or else a choice */
+    ANSWERS_CORRECT,  /* "Correct answer" */
+    ANSWERS_SOLUTION, /* beside a plain answer, it is an explanation */
+    ANSWERS_MARK,     /* "Correct": an answer only beside choices */
+    ANSWERS_FURTHER,  /* "Alternative answer", "Accepted answers" */
+    ANSWERS_ROLES,
+};
 
 enum heading_certainty {
     HEADING_SURE,
@@ -51,9 +68,19 @@ struct heading {
     bool partial;     /* it names one axis, but has an unknown word too */
     bool cartesian;   /* it says X or Y */
     bool order_needed; /* such columns hold bare pairs in either order */
+
+    enum answers_role role;
+    unsigned ordinal; /* 2 for "Tip 2" and "Option B"; 0 if it has none */
+    bool lettered;
 };
 
 struct heading heading_read(const char *text);
+
+/* The part of heading_read() for the columns of a quiz. Returns false for any other heading. */
+bool heading_read_quiz(struct heading *ret_heading, const char *text);
+
+/* Returns the ordinal of a choice's label, such as "2", "b)" or "Option B", or else 0. */
+unsigned heading_read_label(const char *text, bool *ret_lettered);
 
 /* Returns true for a latitude or a longitude. */
 bool heading_is_angle(const struct heading *heading);

@@ -8,6 +8,9 @@
 #include "cluster/base/check.h"
 #include "node/base/escape.h"
 
+#define DEGREE_DECIMALS    7
+#define TOLERANCE_DECIMALS 6
+
 /* Characters that YAML parsers reject, or treat as line breaks or delimiters. */
 static const struct {
     const char *character, *escape;
@@ -75,17 +78,16 @@ static void write_remark(FILE *file, const char *indent, const char *text)
     (void)fputc('\n', file);
 }
 
-/* 523516300 is 52.35163. */
-static void write_degrees(FILE *file, int32_t value)
+/* 523516300 with 7 decimals is 52.35163. */
+static void write_decimal(FILE *file, int64_t value, int decimals)
 {
-    char digits[8];
-    const uint32_t size = value < 0 ? 0u - (uint32_t)value : (uint32_t)value;
-    (void)snprintf(digits, sizeof digits, "%07" PRIu32, size % 10000000);
-    size_t kept = 7;
-    while (kept > 1 && digits[kept - 1] == '0')
-        kept--;
-    (void)fprintf(file, "%s%" PRIu32 ".%.*s", value < 0 ? "-" : "", size / 10000000, (int)kept,
-                  digits);
+    char digits[24];
+    const int whole =
+        snprintf(digits, sizeof digits, "%0*lld", decimals + 1, llabs(value)) - decimals;
+    while (decimals > 1 && digits[whole + decimals - 1] == '0')
+        decimals--;
+    (void)fprintf(file, "%s%.*s.%.*s", value < 0 ? "-" : "", whole, digits, decimals,
+                  digits + whole);
 }
 
 /* An unquoted `null` would mean that the id is absent. */
@@ -98,9 +100,9 @@ static void write_id(FILE *file, const struct name *id)
 static void write_site(FILE *file, const struct import_place *place)
 {
     (void)fputs(", at: { lat: ", file);
-    write_degrees(file, place->latitude);
+    write_decimal(file, place->latitude, DEGREE_DECIMALS);
     (void)fputs(", lon: ", file);
-    write_degrees(file, place->longitude);
+    write_decimal(file, place->longitude, DEGREE_DECIMALS);
     (void)fprintf(file, " }, radius: %" PRIu32, place->radius);
 }
 
@@ -113,14 +115,41 @@ static void write_prose(FILE *file, const char *key, const char *text)
     write_quoted(file, text);
 }
 
-static void write_answers(FILE *file, const struct import_place *place)
+static void write_texts(FILE *file, const char *key, const char (*texts)[ANSWER_BYTES_MAX + 1],
+                        unsigned count)
 {
-    const char *answer = place->answers;
-    for (uint16_t i = 0; i < place->answer_count; i++, answer += strlen(answer) + 1) {
-        (void)fputs(i == 0 ? ",\n      answers: [" : ", ", file);
-        write_quoted(file, answer);
+    if (count == 0)
+        return;
+    (void)fprintf(file, ",\n      %s: [", key);
+    for (unsigned i = 0; i < count; i++) {
+        (void)fputs(i > 0 ? ", " : "", file);
+        write_quoted(file, texts[i]);
     }
-    (void)fputs(place->answer_count > 0 ? "]" : "", file);
+    (void)fputc(']', file);
+}
+
+static void write_help(FILE *file, const struct import_place *place)
+{
+    for (uint16_t i = 0; i < place->tip_count; i++) {
+        (void)fputs(i == 0 ? ",\n      tips: [{ text: " : ",\n             { text: ", file);
+        write_quoted(file, place->tips[i].text);
+        (void)fprintf(file, ", cost: %" PRIu32 " }", place->tips[i].cost);
+    }
+    (void)fputs(place->tip_count > 0 ? "]" : "", file);
+    write_prose(file, "after", place->after);
+}
+
+static void write_question(FILE *file, const struct import_place *place, bool quiz)
+{
+    write_prose(file, "question", place->question);
+    write_texts(file, "choices", place->choices, place->choice_count);
+    write_texts(file, "answers", place->answers, place->answer_count);
+    if (quiz && place->answer_count > 0 && place->choice_count == 0)
+        (void)fputs(", match: auto", file);
+    if (place->tolerance > 0) {
+        (void)fputs(", tolerance: ", file);
+        write_decimal(file, place->tolerance, TOLERANCE_DECIMALS);
+    }
 }
 
 /* Pages show the id of a treasure without a title. */
@@ -129,8 +158,10 @@ static bool has_own_name(const struct import_place *place)
     return place->name[0] != '\0' && strcmp(place->name, place->id.text) != 0;
 }
 
-static void write_place(FILE *file, const struct import_place *place, bool titles)
+static void write_place(FILE *file, const struct import_places *places,
+                        const struct import_place *place)
 {
+    const bool titles = places_have_titles(places);
     if (has_own_name(place) && !titles)
         write_remark(file, "  ", place->name);
     write_remark(file, "  ", place->note);
@@ -148,8 +179,8 @@ static void write_place(FILE *file, const struct import_place *place, bool title
     if (place->supply > 0)
         (void)fprintf(file, ", supply: %" PRIu32, place->supply);
     write_prose(file, "hint", place->hint);
-    write_prose(file, "question", place->question);
-    write_answers(file, place);
+    write_question(file, place, !places->no_quiz);
+    write_help(file, place);
     (void)fputs(" }\n", file);
 }
 
@@ -159,6 +190,16 @@ static bool needs_level_ten(const struct import_places *places)
         const struct import_place *place = &places->list[i];
         if ((places_have_titles(places) && has_own_name(place)) || place->question[0] != '\0' ||
             place->answer_count > 0)
+            return true;
+    }
+    return false;
+}
+
+static bool needs_level_twelve(const struct import_places *places)
+{
+    for (uint32_t i = 0; i < places->count && !places->no_quiz; i++) {
+        const struct import_place *place = &places->list[i];
+        if (place->answer_count > 0 || place->tip_count > 0 || place->after[0] != '\0')
             return true;
     }
     return false;
@@ -178,6 +219,10 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
         write_remark(file, "",
                      "Titles, questions and answers need cluster level 10. Below it, import with "
                      "--no-titles.");
+    if (needs_level_twelve(places))
+        write_remark(file, "",
+                     "`match`, `choices`, `tips` and `after` need level 12. Below it, import with "
+                     "--level=11.");
     (void)fputs("hunt: ", file);
     write_id(file, hunt);
     (void)fputs(
@@ -189,7 +234,7 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
         "treasures:\n",
         file);
     for (uint32_t i = 0; i < places->count; i++)
-        write_place(file, &places->list[i], places_have_titles(places));
+        write_place(file, places, &places->list[i]);
     const bool failed = ferror(file) != 0;
     if (fclose(file) == 0 && !failed)
         return text;

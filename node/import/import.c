@@ -13,12 +13,15 @@
 #include "node/import/readers.h"
 #include "node/import/review.h"
 
+/* The container of .xls files, and of any Excel workbook with a password. */
+#define COMPOUND_FILE "\xd0\xcf\x11\xe0"
+
 /* Binary formats, by their magic number. */
 static const struct {
     const char *begin;
     fault_fn *fault;
 } others[] = {
-    {"\xd0\xcf\x11\xe0", fault_spreadsheet__excel},
+    {COMPOUND_FILE, fault_spreadsheet__excel},
     {"\x1f\x8b", fault_needs_unpacking__gzip},
     {"%PDF", fault_unknown_format__pdf},
     {"SQLite format", fault_database},
@@ -32,6 +35,9 @@ static bool begins(const char *bytes, size_t size, const char *magic)
 /* Returns the error for a file that is not read, or NULL. */
 static fault_fn *find_other(const char *bytes, size_t size)
 {
+    static const char stream[] = "E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e";
+    if (begins(bytes, size, COMPOUND_FILE) && memmem(bytes, size, stream, sizeof stream) != NULL)
+        return fault_password_protected;
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         if (begins(bytes, size, others[i].begin))
             return others[i].fault;
@@ -100,7 +106,7 @@ enum status import_read(struct import_places *places, const char *bytes, size_t 
 {
     const bool zip = begins(bytes, size, "PK\x03\x04") || begins(bytes, size, "PK\x05\x06");
     const enum status status =
-        zip ? kmz_read(places, bytes, size, read_file) : read_file(places, bytes, size, false);
+        zip ? archive_read(places, bytes, size, read_file) : read_file(places, bytes, size, false);
     if (status != STATUS_OK || places->count > TREASURES_MAX)
         return status;
     review_places(places);

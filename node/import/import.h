@@ -2,7 +2,8 @@
  * places (future treasures) to a hunt file. The format is detected from the content. This folder
  * works on memory only, on any thread: it opens no file and prints nothing.
  *
- *   kmz_read, decode                     bytes to text: archives, encodings, line endings
+ *   archive_read, decode                 bytes to text: archives, encodings, line endings
+ *   workbook, xlsx_read, ods_read        a workbook to the cells of one sheet, for csv_read
  *   csv_read, xml_read, geojson_read     text to the raw fields of each place
  *   heading, notation, quantity, places  raw fields to values
  *   review, place_ids                    checks and ids that depend on all places
@@ -20,7 +21,7 @@
 /* A track with a point every second takes a few MiB. No list of places comes close. */
 #define IMPORT_TEXT_BYTES_MAX ((size_t)16 << 20)
 
-/* A KMZ may hold photos as well, which are not unpacked. */
+/* A KMZ or a workbook may hold photos as well, which are not unpacked. */
 #define IMPORT_BYTES_MAX ((size_t)512 << 20)
 
 /* Reads a file into `places`, which supplies the default radius and points, and assigns ids unless

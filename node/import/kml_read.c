@@ -117,7 +117,7 @@ enum status kml_end(struct xml_reading *reading, const char *name)
     else if (reading->depth == reading->place_depth + 1 && !is_one_of(name, styling))
         xml_offer(reading, name);
     else if (strcmp(name, "value") == 0 || strcmp(name, "SimpleData") == 0)
-        fields_offer(&reading->fields, &kml->data, reading->text, false);
+        fields_offer(&reading->fields, &kml->data, reading->text, CELL_TEXT);
     else if (kml->in_data && reading->depth == reading->place_depth + 2 && reading->text[0] != '\0')
         ignored_add_name(reading->fields.ignored, name);
     if (strcmp(name, "ExtendedData") == 0)

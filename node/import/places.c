@@ -1,16 +1,16 @@
 #include "node/import/places.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "cluster/hunt/definition.h"
+#include "cluster/values/levels.h"
 #include "node/hunts/hunt_file_section.h"
+#include "node/import/place_reading.h"
 #include "node/import/plain.h"
 #include "node/import/quantity.h"
-#include "proto/answer_code.h"
 #include "proto/typed_code.h"
 
 void places_report(struct hunt_faults *list, uint32_t line, const char *name,
@@ -21,73 +21,63 @@ void places_report(struct hunt_faults *list, uint32_t line, const char *name,
     hunt_fault(list, line, name[0] != '\0' ? field.text : "", fault);
 }
 
+struct hunt_fault places_cell_fault(enum cell_kind kind, const struct heading *heading)
+{
+    if (kind == CELL_DATE)
+        return fault_date_cell(heading->text);
+    return kind == CELL_ERROR ? fault_formula_cell(heading->text)
+                              : fault_formula_cell__unsaved(heading->text);
+}
+
 /* --- Conversion ------------------------------------------------------------------------------- */
 
-/* The place being converted. */
-struct places_reading {
-    struct import_places *places;
-    const struct place_fields *fields;
-    struct import_place place;
-};
-
-static void reject(const struct places_reading *reading, struct hunt_fault fault)
+void place_reject(const struct place_reading *reading, struct hunt_fault fault)
 {
     places_report(&reading->places->faults, reading->place.line, reading->place.name, fault);
 }
 
-static void warn(const struct places_reading *reading, struct hunt_fault fault)
+void place_warn(const struct place_reading *reading, struct hunt_fault fault)
 {
     places_report(&reading->places->notes, reading->place.line, reading->place.name, fault);
 }
 
-static const char *text_of(const struct places_reading *reading, enum place_field field)
+static const char *text_of(const struct place_reading *reading, enum place_field field)
 {
     return reading->fields->texts[field].text;
 }
 
-/* Returns a question or answers, or "" if the cell is blank or they are not wanted. */
-static const char *riddle_text(const struct places_reading *reading, enum place_field field)
-{
-    const struct field_text *raw = &reading->fields->texts[field];
-    if (reading->places->no_titles && raw->text[0] != '\0')
-        ignored_add_name(&reading->places->ignored, raw->heading.text);
-    return reading->places->no_titles || strcmp(raw->text, "-") == 0 ? "" : raw->text;
-}
-
-static void read_position(struct places_reading *reading)
+static void read_position(struct place_reading *reading)
 {
     const struct position *position = &reading->fields->position;
     reading->places->at_zero += position->zero;
     reading->places->too_large += position->too_large;
     if (position->state == POSITION_INVALID) {
-        reject(reading, position->problem);
+        place_reject(reading, position->problem);
     } else if (position->state == POSITION_FOUND) {
         reading->place.latitude = position->latitude;
         reading->place.longitude = position->longitude;
+        reading->place.decimals = position->decimals;
         reading->places->commas |= position->comma;
         if (position->remark != NULL)
-            warn(reading, position->remark());
+            place_warn(reading, position->remark());
         if (position->decimals == 0)
-            warn(reading, fault_whole_degrees());
-    } else if (text_of(reading, PLACE_FIELD_CODE)[0] != '\0' ||
-               riddle_text(reading, PLACE_FIELD_ANSWERS)[0] != '\0') {
-        reading->place.placeless = true;
+            place_warn(reading, fault_whole_degrees());
     } else {
-        reject(reading, fault_no_position());
+        reading->place.placeless = true;
     }
 }
 
 /* An empty field leaves the value unchanged. */
-static void read_number(struct places_reading *reading, enum place_field field,
-                        struct limits limits, uint32_t *ret_value)
+static void read_number(struct place_reading *reading, enum place_field field, struct limits limits,
+                        uint32_t *ret_value)
 {
-    static const char *const names[PLACE_TEXT_FIELDS] = {[PLACE_FIELD_RADIUS] = "radius",
-                                                         [PLACE_FIELD_POINTS] = "points",
-                                                         [PLACE_FIELD_SUPPLY] = "supply"};
+    static const char *const names[PLACE_SINGLE_FIELDS] = {[PLACE_FIELD_RADIUS] = "radius",
+                                                           [PLACE_FIELD_POINTS] = "points",
+                                                           [PLACE_FIELD_SUPPLY] = "supply"};
     const struct field_text *raw = &reading->fields->texts[field];
     const struct quantity_style style = {.decimal_mark =
                                              reading->fields->position.comma ? ',' : '.',
-                                         .literal = raw->literal,
+                                         .literal = raw->kind == CELL_NUMBER,
                                          .unit_um = raw->heading.unit_um};
     const bool length = field == PLACE_FIELD_RADIUS;
     char shown[QUOTED_BYTES];
@@ -98,21 +88,20 @@ static void read_number(struct places_reading *reading, enum place_field field,
     const enum status status = length ? quantity_read_length(raw->text, &style, &quantity)
                                       : quantity_read_count(raw->text, &style, &quantity);
     if (status == STATUS_CONFLICT) {
-        reject(reading, fault_unclear_radius(shown));
+        place_reject(reading, fault_unclear_radius(shown));
     } else if (status != STATUS_OK || quantity.value < limits.low || quantity.value > limits.high) {
-        reject(reading, length ? fault_invalid_radius(limits.low, limits.high, shown)
-                        : field == PLACE_FIELD_POINTS
-                            ? fault_invalid_points(limits.low, limits.high, shown)
-                            : fault_invalid_supply(limits.low, limits.high, shown));
+        place_reject(reading, length ? fault_invalid_radius(limits.low, limits.high, shown)
+                              : field == PLACE_FIELD_POINTS
+                                  ? fault_invalid_points(limits.low, limits.high, shown)
+                                  : fault_invalid_supply(limits.low, limits.high, shown));
     } else {
         *ret_value = (uint32_t)quantity.value;
         if (quantity.uncertain)
-            warn(reading, fault_doubtful_number(names[field], shown, *ret_value));
+            place_warn(reading, fault_doubtful_number(names[field], shown, *ret_value));
     }
 }
 
-/* Copies the text, truncated to fit. Control characters become spaces, except those in `kept`. */
-static void copy_clean(char *out, size_t size, const char *text, const char *kept)
+void place_copy_clean(char *out, size_t size, const char *text, const char *kept)
 {
     size_t used = 0;
     const size_t length = utf8_prefix(text, strlen(text));
@@ -132,12 +121,12 @@ static void copy_line(char out[PLACE_TEXT_BYTES], const char *text)
 {
     static const char dots[] = "...";
     const bool fits = strlen(text) < PLACE_TEXT_BYTES;
-    copy_clean(out, PLACE_TEXT_BYTES - (fits ? 0 : strlen(dots)), text, "");
+    place_copy_clean(out, PLACE_TEXT_BYTES - (fits ? 0 : strlen(dots)), text, "");
     if (!fits)
         memcpy(out + strlen(out), dots, sizeof dots);
 }
 
-static void read_note(struct places_reading *reading)
+static void read_note(struct place_reading *reading)
 {
     char text[QUOTED_BYTES + 2 + PLACE_FIELD_BYTES];
     const char *reference = reading->fields->reference;
@@ -147,96 +136,73 @@ static void read_note(struct places_reading *reading)
     copy_line(reading->place.note, text);
 }
 
-/* Matches `n/a` and a spreadsheet's errors, such as #N/A, #NV and #REF!, which folding would turn
- * into codes. */
-static bool is_missing_value(const char *text)
+bool place_is_missing_value(const char *text)
 {
     return strcasecmp(text, "n/a") == 0 ||
            (text[0] == '#' && text[1] != '\0' && strpbrk(text, "123456789") == NULL);
 }
 
-static void read_code(struct places_reading *reading)
+static void read_code(struct place_reading *reading)
 {
     char shown[QUOTED_BYTES];
     const char *text = text_of(reading, PLACE_FIELD_CODE);
     struct code_fault fault;
-    if (is_missing_value(text))
-        reject(reading, fault_missing_value__code(quoted(shown, text)));
+    if (place_is_missing_value(text))
+        place_reject(reading, fault_missing_value__code(quoted(shown, text)));
     else if (text[0] != '\0' &&
              typed_code_read(&reading->place.code, text, strlen(text), &fault) != STATUS_OK)
-        reject(reading, fault_invalid_code__cell(quoted(shown, text), fault.text));
+        place_reject(reading, fault_invalid_code__cell(quoted(shown, text), fault.text));
 }
 
 /* A hint under a heading that may mean something else does not cost the place. */
-static void read_hint(struct places_reading *reading)
+static void read_hint(struct place_reading *reading)
 {
     const struct field_text *raw = &reading->fields->texts[PLACE_FIELD_HINT];
     if (strlen(raw->text) <= HINT_BYTES_MAX)
-        copy_clean(reading->place.hint, sizeof reading->place.hint, raw->text, "\n\t");
+        place_copy_clean(reading->place.hint, sizeof reading->place.hint, raw->text, "\n\t");
     else if (raw->heading.certainty == HEADING_SURE)
-        reject(reading, fault_text_too_long("hint", HINT_BYTES_MAX));
+        place_reject(reading, fault_text_too_long("hint", HINT_BYTES_MAX));
     else
-        warn(reading, fault_hint_dropped(HINT_BYTES_MAX));
+        place_warn(reading, fault_hint_dropped(HINT_BYTES_MAX));
 }
 
-static void read_question(struct places_reading *reading)
+bool place_omits(const struct place_reading *reading, const struct field_text *field)
 {
-    const char *text = riddle_text(reading, PLACE_FIELD_QUESTION);
-    if (strlen(text) > QUESTION_BYTES_MAX)
-        reject(reading, fault_text_too_long("question", QUESTION_BYTES_MAX));
-    else
-        copy_clean(reading->place.question, sizeof reading->place.question, text, "\n\t");
+    struct import_places *places = reading->places;
+    const unsigned bit = 1u << field->heading.field;
+    if (!places->no_quiz)
+        return false;
+    if ((places->omitted & bit) == 0)
+        hunt_fault(&places->notes, 0, "",
+                   fault_column_needs_level(field->heading.text, LEVEL_QUESTIONS));
+    places->omitted |= bit;
+    return true;
 }
 
-/* Returns false after reporting an error. */
-static bool check_answer(struct places_reading *reading, const char *answer)
+/* Returns false after reporting the first cell whose content is lost. */
+static bool check_cells(const struct place_reading *reading, const struct field_text *cells,
+                        unsigned count)
 {
-    char shown[QUOTED_BYTES];
-    struct code code;
-    const enum status status = answer_code(&code, &reading->place.id, answer, strlen(answer));
-    (void)quoted(shown, answer);
-    if (status == STATUS_TOO_LARGE)
-        reject(reading, fault_text_too_long__answer(shown, ANSWER_BYTES_MAX));
-    else if (status != STATUS_OK)
-        reject(reading, fault_empty_answer__item(shown));
-    else if (answer[0] == '#' && isupper((unsigned char)answer[1]) && is_missing_value(answer))
-        reject(reading, fault_missing_value__answer(shown));
-    else if (reading->place.answer_count == ANSWERS_MAX)
-        reject(reading, fault_too_many_answers(ANSWERS_MAX));
-    else
-        return true;
-    return false;
+    for (unsigned i = 0; i < count; i++) {
+        if (!cell_is_readable(cells[i].kind)) {
+            place_reject(reading, places_cell_fault(cells[i].kind, &cells[i].heading));
+            return false;
+        }
+    }
+    return true;
 }
 
-/* Commas and slashes do not separate answers, because many answers contain them. */
-static void read_answers(struct places_reading *reading)
+/* Without a position, only a code or an answer can find the place. */
+static void check_findable(struct place_reading *reading)
 {
-    struct import_place *place = &reading->place;
-    const char *text = riddle_text(reading, PLACE_FIELD_ANSWERS);
-    if (text[0] != '\0' && code_given(&place->code)) {
-        warn(reading, fault_answer_dropped());
+    const struct import_place *place = &reading->place;
+    if (code_given(&place->code) || place->answer_count > 0)
         return;
-    }
-    if (strlen(text) > QUESTION_BYTES_MAX) {
-        reject(reading, fault_text_too_long__answers(QUESTION_BYTES_MAX));
-        return;
-    }
-    char cell[PLACE_FIELD_BYTES], *rest = NULL, *out = place->answers;
-    copy_clean(cell, sizeof cell, text, "\n");
-    for (char *answer = strtok_r(cell, ";|\n", &rest); answer != NULL;
-         answer = strtok_r(NULL, ";|\n", &rest)) {
-        answer += strspn(answer, " ");
-        for (size_t end = strlen(answer); end > 0 && answer[end - 1] == ' '; end--)
-            answer[end - 1] = '\0';
-        if (answer[0] == '\0')
-            continue;
-        if (!check_answer(reading, answer))
-            return;
-        out = stpcpy(out, answer) + 1;
-        place->answer_count++;
-    }
-    if (text[0] != '\0' && place->answer_count == 0)
-        reject(reading, fault_empty_answer__cell());
+    if (place->placeless)
+        place_reject(reading, place->question[0] != '\0' ? fault_question_without_answers__cell()
+                                                         : fault_no_position());
+    else if (place->question[0] != '\0')
+        place_warn(reading, fault_question_without_answers__cell());
 }
 
 /* Detects a total row by its lack of a position; review.c finds those that have one. In a table of
@@ -247,6 +213,22 @@ static bool is_bare_total(const struct place_fields *fields)
     return fields->label != AGGREGATE_NONE && fields->position.state != POSITION_FOUND &&
            (code[strspn(code, "0123456789")] == '\0' ||
             fields->texts[PLACE_FIELD_NAME].text[0] == '\0');
+}
+
+static void read_values(struct place_reading *reading)
+{
+    struct import_place *place = &reading->place;
+    read_note(reading);
+    read_position(reading);
+    read_code(reading);
+    read_number(reading, PLACE_FIELD_RADIUS, (struct limits){RADIUS_MIN, RADIUS_MAX},
+                &place->radius);
+    read_number(reading, PLACE_FIELD_POINTS, (struct limits){0, POINTS_MAX}, &place->points);
+    read_number(reading, PLACE_FIELD_SUPPLY, (struct limits){SUPPLY_MIN, SUPPLY_MAX},
+                &place->supply);
+    read_hint(reading);
+    place_read_question(reading);
+    place_read_help(reading);
 }
 
 static enum status add(struct import_places *places, const struct import_place *place)
@@ -272,7 +254,7 @@ enum status places_take(struct import_places *places, const struct place_fields 
         return STATUS_OK;
     }
     const uint32_t faults = places->faults.count;
-    struct places_reading reading = {
+    struct place_reading reading = {
         .places = places,
         .fields = fields,
         .place = {.line = fields->line,
@@ -285,21 +267,21 @@ enum status places_take(struct import_places *places, const struct place_fields 
     struct import_place *place = &reading.place;
     copy_line(place->name, text_of(&reading, PLACE_FIELD_NAME));
     if (is_bare_total(fields)) {
-        reject(&reading, fault_row_of_totals());
+        place_reject(&reading, fault_row_of_totals());
         return STATUS_OK;
     }
-    read_note(&reading);
-    read_position(&reading);
-    read_code(&reading);
-    read_number(&reading, PLACE_FIELD_RADIUS, (struct limits){RADIUS_MIN, RADIUS_MAX},
-                &place->radius);
-    read_number(&reading, PLACE_FIELD_POINTS, (struct limits){0, POINTS_MAX}, &place->points);
-    read_number(&reading, PLACE_FIELD_SUPPLY, (struct limits){SUPPLY_MIN, SUPPLY_MAX},
-                &place->supply);
-    read_hint(&reading);
-    read_question(&reading);
-    read_answers(&reading);
-    return places->faults.count > faults ? STATUS_OK : add(places, place);
+    if (fields->crowded)
+        place_reject(&reading, fault_too_many_answers__cells(PLACE_LISTED_MAX));
+    else if (check_cells(&reading, fields->texts, PLACE_SINGLE_FIELDS) &&
+             check_cells(&reading, fields->listed, fields->listed_count))
+        read_values(&reading);
+    if (places->faults.count == faults)
+        check_findable(&reading);
+    if (places->faults.count > faults)
+        return STATUS_OK;
+    if (fields->hidden)
+        place_warn(&reading, fault_hidden_row());
+    return add(places, place);
 }
 
 /* --- The list --------------------------------------------------------------------------------- */

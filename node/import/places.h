@@ -24,6 +24,7 @@ struct import_place {
     uint32_t ordinal;            /* the same, counting only valid places and those at 0, 0 */
     struct name id;              /* set by place_ids_assign */
     int32_t latitude, longitude; /* 1e-7 degrees */
+    unsigned decimals;           /* their precision, as in struct position */
     uint32_t radius, points;
     uint32_t supply;             /* 0 for unlimited */
     struct code code;            /* optional */
@@ -33,16 +34,25 @@ struct import_place {
     char note[PLACE_TEXT_BYTES];
     char hint[HINT_BYTES_MAX + 1];
     char question[QUESTION_BYTES_MAX + 1];
-    char answers[PLACE_FIELD_BYTES]; /* `answer_count` texts, each terminated by a zero */
-    uint16_t answer_count;
+    uint16_t answer_count, choice_count, tip_count;
+    char answers[ANSWERS_MAX][ANSWER_BYTES_MAX + 1];
+    char choices[CHOICES_MAX][ANSWER_BYTES_MAX + 1];
+    int64_t tolerance; /* in millionths */
+    struct {
+        char text[TIP_BYTES_MAX + 1];
+        uint32_t cost;
+    } tips[TIPS_MAX];
+    char after[AFTER_BYTES_MAX + 1];
 };
 
-/* Initialise with zeros, except for radius, points, neutral_ids, no_titles and interrupt. */
+/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, no_quiz and
+ * interrupt. */
 struct import_places {
-    uint32_t radius, points;   /* defaults */
-    bool neutral_ids;          /* see place_ids_assign */
-    bool no_titles;            /* omit what needs level 10: titles, questions and answers */
-    uint32_t seen;             /* places, valid or not */
+    uint32_t radius, points; /* defaults */
+    bool neutral_ids;        /* see place_ids_assign */
+    bool no_titles;          /* omit what needs level 10: titles, questions and answers */
+    bool no_quiz;            /* omit what needs LEVEL_QUESTIONS: `match`, choices, tips and so on */
+    uint32_t seen;           /* places, valid or not */
     struct import_place *list; /* owned; the first TREASURES_MAX */
     uint32_t count;            /* valid places; may exceed TREASURES_MAX */
     uint32_t capacity;
@@ -52,6 +62,8 @@ struct import_places {
     uint32_t too_large;        /* places rejected because their numbers cannot be degrees */
     uint32_t lost_names;       /* places without a title whose id does not carry their whole name */
     bool commas;               /* some numbers have a decimal comma */
+    bool noted_merging;        /* the warning answers_merged was given */
+    unsigned omitted;          /* a bit for each enum place_field that no_quiz has left out */
     char form[80];             /* the detected format: "semicolons", "GPX" */
     struct ignored ignored;
     struct import_interrupt interrupt;
@@ -71,6 +83,9 @@ MUST_USE enum status places_take(struct import_places *places, const struct plac
 /* Adds an error or a warning about the place with this line and name. */
 void places_report(struct hunt_faults *list, uint32_t line, const char *name,
                    struct hunt_fault fault);
+
+/* Returns the error for a cell that is not readable. */
+struct hunt_fault places_cell_fault(enum cell_kind kind, const struct heading *heading);
 
 /* Counts a placemark or a feature that has no geometry, and names it in a warning. */
 void places_skip(struct import_places *places, const struct place_fields *fields);

@@ -10,12 +10,15 @@
  */
 MUST_USE enum status csv_read(struct import_places *places, const char *text, size_t size);
 
-/* Reads the waypoints of GPX, or the point placemarks of KML. If the file is `archived` with
- * others, its relative links are taken to lead to them. */
+/* Likewise, for a finished sheet of a workbook. Its row numbers are the lines. */
+MUST_USE enum status csv_read_sheet(struct import_places *places, const struct worksheet *sheet);
+
+/* Reads the waypoints of GPX, the point placemarks of KML, or the controls of IOF XML. If the file
+ * is `archived` with others, its relative links are taken to lead to them. */
 MUST_USE enum status xml_read(struct import_places *places, const char *text, size_t size,
                               bool archived);
 
-/* Reads the point features of GeoJSON, or a bare point. */
+/* Reads the point features of GeoJSON or of a uMap backup, or a bare point. */
 MUST_USE enum status geojson_read(struct import_places *places, const char *text, size_t size);
 
 /* The most KML files in one KMZ. GDAL writes one for each layer. */
@@ -24,9 +27,9 @@ MUST_USE enum status geojson_read(struct import_places *places, const char *text
 typedef enum status (*file_reader)(struct import_places *places, const char *bytes, size_t size,
                                    bool archived);
 
-/* Unpacks the KML files of a zip archive, at most IMPORT_TEXT_BYTES_MAX in all, and passes each to
- * `read_file`. Unlike the others, this reader takes the file's bytes. */
-MUST_USE enum status kmz_read(struct import_places *places, const char *bytes, size_t size,
-                              file_reader read_file);
+/* Reads a zip archive: a workbook, or else its KML files, each of which is passed to `read_file`.
+ * Unlike the others, this reader takes the file's bytes. `places` must be empty. */
+MUST_USE enum status archive_read(struct import_places *places, const char *bytes, size_t size,
+                                  file_reader read_file);
 
 #endif

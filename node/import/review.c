@@ -11,6 +11,9 @@
 #define MEAN_TOLERANCE 1000
 #define DEGREE         10000000
 
+/* A degree of latitude. */
+#define DEGREE_M 111200
+
 /* --- Totals ----------------------------------------------------------------------------------- */
 
 struct column_sums {
@@ -57,11 +60,22 @@ static bool is_total(const struct import_place *place, struct column_sums all,
     return (place->latitude % DEGREE != 0 || place->longitude % DEGREE != 0) && is_sum(place, &all);
 }
 
+/* Detects counts and sums under a table of questions, in a row that says nothing else. */
+static bool is_sum_of_points(const struct import_places *places, const struct import_place *place,
+                             uint64_t points)
+{
+    return place->placeless && places->count > 2 && place->name[0] == '\0' &&
+           place->question[0] == '\0' && place->hint[0] == '\0' && place->points > 0 &&
+           place->points != places->points && 2 * (uint64_t)place->points == points;
+}
+
 static void remove_totals(struct import_places *places)
 {
     struct column_sums all = {0}, section = {0};
+    uint64_t points = 0;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < places->count; i++) {
+        points += places->list[i].points;
         if (!places->list[i].placeless && places->list[i].label == AGGREGATE_NONE)
             add_position(&all, &places->list[i], 1);
     }
@@ -69,6 +83,10 @@ static void remove_totals(struct import_places *places)
         const struct import_place *place = &places->list[i];
         const bool labelled = place->label != AGGREGATE_NONE;
         const bool outer = i == 0 || i + 1 == places->count;
+        if (i + 1 == places->count && is_sum_of_points(places, place, points)) {
+            places_report(&places->faults, place->line, place->name, fault_row_of_totals());
+            continue;
+        }
         if (!place->placeless && (labelled || outer) && is_total(place, all, &section)) {
             places_report(&places->faults, place->line, place->name,
                           labelled ? fault_row_of_totals() : fault_row_of_totals__sum());
@@ -102,11 +120,60 @@ static void remove_repeated_codes(struct import_places *places)
     places->count = kept;
 }
 
+/* --- Precision -------------------------------------------------------------------------------- */
+
+/* Returns how far rounding may have moved the place, in metres, or 0 if that is within its radius.
+ * Whole degrees have a warning of their own. */
+static uint32_t rounding_error_m(const struct import_place *place)
+{
+    uint32_t error_m = DEGREE_M / 2;
+    for (unsigned i = 0; i < place->decimals && error_m > 0; i++)
+        error_m /= 10;
+    return !place->placeless && place->decimals > 0 && error_m > place->radius ? error_m : 0;
+}
+
+/* A spreadsheet saves CSV with only the decimals that it shows. One warning covers all places, so
+ * that it does not bury the others. */
+static void note_rounding(struct import_places *places)
+{
+    const struct import_place *first = NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < places->count; i++) {
+        if (rounding_error_m(&places->list[i]) > 0 && count++ == 0)
+            first = &places->list[i];
+    }
+    if (first != NULL)
+        places_report(&places->notes, first->line, first->name,
+                      fault_coarse_position(rounding_error_m(first), count));
+}
+
+static bool needs_only_position(const struct import_place *place)
+{
+    return !place->placeless && !code_given(&place->code) && place->answer_count == 0;
+}
+
+/* Several questions may share a place, but one visit would find two plain places. */
+static void note_same_positions(struct import_places *places)
+{
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i], *first = places->list;
+        if (!needs_only_position(place) || place->decimals == 0 || rounding_error_m(place) > 0)
+            continue;
+        while (!needs_only_position(first) || !is_near(first, place->latitude, place->longitude, 0))
+            first++;
+        if (first < place)
+            places_report(&places->notes, place->line, place->name,
+                          fault_same_position(first->line));
+    }
+}
+
 void review_places(struct import_places *places)
 {
     if (places->ignored.table)
         remove_totals(places);
     remove_repeated_codes(places);
+    note_rounding(places);
+    note_same_positions(places);
 }
 
 /* --- Warnings --------------------------------------------------------------------------------- */

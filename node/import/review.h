@@ -5,8 +5,8 @@
 #include "cluster/hunt/definition.h"
 #include "node/import/places.h"
 
-/* Removes rows of totals and repeated codes, with an error for each. There must be at most
- * TREASURES_MAX places. */
+/* Removes rows of totals and repeated codes, with an error for each, and warns about rounded and
+ * repeated positions. There must be at most TREASURES_MAX places. */
 void review_places(struct import_places *places);
 
 /* Warns about unlikely positions, and about codes that may not be meant as secrets. `definition`

@@ -49,11 +49,15 @@ static const struct {
      "ヒント 提示 힌트 "},
     {{.term = TERM_QUESTION},
      " question frage pregunta domanda pergunta vraag вопрос 質問 问题 riddle ratsel raetsel "
-     "enigme "
-     "devinette acertijo "},
+     "enigme devinette acertijo questions fragen fraga spørsmal spørgsmal kysymys pytanie otazka "
+     "kerdes soru pertanyaan intrebare pitanje питання запитання въпрос ερωτηση 問題 질문 문제 "
+     "שאלה السؤال سؤال คำถาม प्रश्न "},
     {{.term = TERM_ANSWERS},
      " answer answers antwort antworten reponse reponses respuesta respuestas risposta resposta "
-     "antwoord ответ 答え 答案 "},
+     "antwoord ответ 答え 答案 risposte respostas antwoorden svar vastaus vastaukset odpowiedz "
+     "odpowiedzi odpoved odpovedi valasz cevap yanıt jawaban raspuns odgovor ответы ответа "
+     "відповідь відповіді отговор απαντηση 解答 回答 답 답변 תשובה الإجابة إجابة الجواب คำตอบ "
+     "उत्तर "},
     {{.term = TERM_NOTE},
      " note notes notiz bemerkung description beschreibung desc comment kommentar cmt comments "
      "remarque commentaire descripcion descrizione descricao beschrijving beskrivning opis popis "
@@ -111,6 +115,60 @@ static const struct {
      "zemepisna geografska foldrajzi γεωγραφικο географическая географска ш д "},
 };
 
+/* Besides these, the terms for questions, answers and hints, and the fillers. */
+static const struct {
+    enum quiz_word meaning;
+    const char *words;
+} quiz[] = {
+    {QUIZ_FILLER, " s n a an text texte texto testo tekst possible possibles mogliche moegliche "
+                  "posible posibles multiple find finding fund dem nachricht message trouvaille "
+                  "decouverte hallazgo el un une for fur pour para "},
+    {QUIZ_SOLUTION,
+     " solution solutions losung losungen loesung loesungen musterlosung solucion soluciones "
+     "soluzione soluzioni solucao gabarito oplossing losning løsning facit fasit ratkaisu "
+     "rozwiazanie reseni riesenie megoldas cozum solusi solutie rjesenje решение разгадка отгадка "
+     "розвязок λυση 正解 正答 正确答案 正確答案 정답 פתרון الحل เฉลย "},
+    {QUIZ_CORRECT,
+     " correct right expected key richtig richtige richtigen korrekt korrekte erwartete bonne "
+     "bonnes correcte correctes attendue attendues juste correcta correctas correcto esperada "
+     "corretta corrette giusta esatta correta certa juiste goede ratt riktig rigtigt rigtige "
+     "korrekta oikea poprawna prawidłowa spravna helyes dogru benar kunci corect tocan правильный "
+     "верный правильна верен правилен σωστη נכונה الصحيحة सही "},
+    {QUIZ_ACCEPTED,
+     " accepted acceptable allowed valid other also further akzeptierte erlaubte gultige "
+     "zulassige weitere andere acceptee acceptees admises valides autre autres aceptada aceptadas "
+     "valida validas otra otras accettate altra altre aceitas outra outras другой другие "},
+    {QUIZ_ALTERNATIVE, " alternative alternatives alternate alt alternativen alternativa "
+                       "alternativas alternativ alternatief alternatieve alternatywna "
+                       "альтернативный "},
+    {QUIZ_WRONG,
+     " wrong incorrect false distractor falsch falsche falschen mauvaise mauvaises fausse fausses "
+     "incorrecte incorrecta incorrectas falsa sbagliata errata errada incorreta fout foute fel "
+     "feil forkert vaara błedna spatna неправильный неверный 誤答 不正解 错误答案 오답 "},
+    {QUIZ_CHOICE,
+     " choice choices option options optionen auswahl antwortmoglichkeit antwortmoglichkeiten "
+     "antwortmoeglichkeit antwortoption moglichkeit choix proposition propositions opcion opciones "
+     "opzione opzioni scelta opcao opcoes optie opties keuze svarsalternativ svaralternativ "
+     "svarmulighed vaihtoehto opcja wariant moznost lehetoseg secenek pilihan optiune varianta "
+     "opcija вариант варианты варіант επιλογη 選択肢 选项 選項 보기 선택지 אפשרות خيار الخيار "
+     "ตัวเลือก विकल्प "},
+    {QUIZ_TOLERANCE,
+     " tolerance toleranz tolerancia tolleranza tolerantie tolerans toleranse toleranssi "
+     "tolerancja toleransi toleranta tolerancija допуск погрешность похибка ανοχη 許容誤差 誤差 "
+     "误差 "
+     "容差 오차 "},
+    {QUIZ_TIP, " tip tips tipps hilfe astuce astuces conseil aide ayuda consejo suggerimento aiuto "
+               "ajuda vinkki podpowiedz napoveda segitseg ipucu petunjuk indiciu совет порада "
+               "υποδειξη רמז تلميح คำใบ้ संकेत "},
+    {QUIZ_COST,
+     " cost costs price penalty kosten preis abzug cout prix penalite coste costo precio "
+     "custo kostnad hinta koszt cena стоимость штраф コスト 费用 비용 "},
+    {QUIZ_AFTER,
+     " after afterwards danach nachher nach apres ensuite despues tras dopo depois apos "
+     "daarna efter etter jalkeen potem poto utana sonra setelah dupa после після след "
+     "μετα 之后 之後 発見後 이후 אחרי بعد หลังจาก बाद "},
+};
+
 static const struct {
     char letter;
     const char *words;
@@ -159,7 +217,15 @@ static const char wgs84_codes[] =
 /* --- The index -------------------------------------------------------------------------------- */
 
 /* A word may be in one list of each table. */
-enum word_table { TABLE_TERMS, TABLE_COMPASS, TABLE_UNITS, TABLE_SUMS, TABLE_MEANS, TABLE_WGS84 };
+enum word_table {
+    TABLE_TERMS,
+    TABLE_COMPASS,
+    TABLE_UNITS,
+    TABLE_SUMS,
+    TABLE_MEANS,
+    TABLE_WGS84,
+    TABLE_QUIZ
+};
 
 struct indexed_word {
     enum word_table table;
@@ -168,7 +234,7 @@ struct indexed_word {
     size_t length;
 };
 
-#define INDEXED_MAX 1024
+#define INDEXED_MAX 2048
 
 /* Sorted once, because every heading and many cells are looked up. */
 static struct indexed_word indexed[INDEXED_MAX];
@@ -200,6 +266,8 @@ static void build_index(void)
         index_list(TABLE_COMPASS, i, compass[i].words);
     for (unsigned i = 0; i < sizeof units / sizeof units[0]; i++)
         index_list(TABLE_UNITS, i, units[i].words);
+    for (unsigned i = 0; i < sizeof quiz / sizeof quiz[0]; i++)
+        index_list(TABLE_QUIZ, i, quiz[i].words);
     index_list(TABLE_SUMS, 0, sums);
     index_list(TABLE_MEANS, 0, means);
     index_list(TABLE_WGS84, 0, wgs84_codes);
@@ -227,6 +295,16 @@ struct meaning vocabulary_find(const char *word)
     meaning.rank =
         found->list * RANKS_PER_LIST + (unsigned)(found->text - terms[found->list].words) + 1;
     return meaning;
+}
+
+enum quiz_word vocabulary_quiz(const char *word)
+{
+    static const enum quiz_word of_terms[TERM_COUNT] = {[TERM_FILLER] = QUIZ_FILLER,
+                                                        [TERM_QUESTION] = QUIZ_QUESTION,
+                                                        [TERM_ANSWERS] = QUIZ_ANSWER,
+                                                        [TERM_HINT] = QUIZ_HINT};
+    const struct indexed_word *found = look_up(TABLE_QUIZ, word);
+    return found != NULL ? quiz[found->list].meaning : of_terms[vocabulary_find(word).term];
 }
 
 unsigned vocabulary_compound_rank(void)

@@ -49,6 +49,27 @@ struct meaning {
 
 struct meaning vocabulary_find(const char *word);
 
+/* The meanings of words in the headings of a quiz. */
+enum quiz_word {
+    QUIZ_UNKNOWN,
+    QUIZ_FILLER,
+    QUIZ_QUESTION,
+    QUIZ_ANSWER,
+    QUIZ_SOLUTION,
+    QUIZ_CORRECT,
+    QUIZ_ACCEPTED,
+    QUIZ_ALTERNATIVE, /* another answer in English, but a choice in Portuguese and Swedish */
+    QUIZ_WRONG,
+    QUIZ_CHOICE,
+    QUIZ_TOLERANCE,
+    QUIZ_HINT, /* a tip only with a number */
+    QUIZ_TIP,
+    QUIZ_COST,
+    QUIZ_AFTER,
+};
+
+enum quiz_word vocabulary_quiz(const char *word);
+
 /* The rank of a heading such as "Place name": below any word for a name, and above "ID". */
 unsigned vocabulary_compound_rank(void);
 

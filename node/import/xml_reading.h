@@ -1,9 +1,10 @@
-/* node/import/xml_reading.h -- The state that xml_read.c shares with the readers of its two
- * dialects, GPX and KML. Element names come without their namespace prefix. */
+/* node/import/xml_reading.h -- The state that xml_read.c shares with the readers of its
+ * dialects: GPX, KML and IOF XML. */
 #ifndef CAIRN_NODE_IMPORT_XML_READING_H
 #define CAIRN_NODE_IMPORT_XML_READING_H
 
 #include "node/import/places.h"
+#include "node/import/xml_parser.h"
 
 struct gpx_state {
     unsigned cache_depth; /* of the geocache extension; 0 outside it */
@@ -38,13 +39,12 @@ void xml_begin_place(struct xml_reading *reading);
 /* Offers the current text under the element's name. */
 void xml_offer(struct xml_reading *reading, const char *name);
 
-/* Returns the attribute's value, or "". */
-const char *xml_attribute(const char **attributes, const char *name);
-
 /* The handlers of start and end tags. May return STATUS_NO_MEMORY. */
 void gpx_start(struct xml_reading *reading, const char *name, const char **attributes);
 MUST_USE enum status gpx_end(struct xml_reading *reading, const char *name);
 void kml_start(struct xml_reading *reading, const char *name, const char **attributes);
 MUST_USE enum status kml_end(struct xml_reading *reading, const char *name);
+void iof_start(struct xml_reading *reading, const char *name, const char **attributes);
+MUST_USE enum status iof_end(struct xml_reading *reading, const char *name);
 
 #endif

@@ -1707,8 +1707,9 @@ paths:
       tags: [hunts]
       summary: Convert a file of places to treasures
       description: |
-        Reads CSV, GPX, KML, KMZ or GeoJSON as `cairnctl hunts import` does, and stores nothing. The hunt need not
-        exist. The format is recognised from the content, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
+        Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML) as `cairnctl hunts import` does,
+        and stores nothing. Below level 12, it leaves out `match`, `choices`, `tolerance`, `tips` and `after`. The hunt
+        need not exist. The content decides the format, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
         the file may have 16 MiB, if the body is within `limits.body_bytes`. A node reads one file at a time, for up to
         3 seconds of CPU time. It accepts 8 requests at once, and 2 for one hunt.
       security: [{ organiser: [] }, { admin: [] }, {}]
@@ -4339,70 +4340,78 @@ components:
       description: A stable identifier for programs. Later releases add codes, so show `detail` for one that you do not know.
       enum:
         [address, ambiguous_number, answer_dropped, answer_has_unit, answer_not_split, answer_split, answers_and_code,
-        area_centred, area_misses_place, backdated_answers, cancelled_hunt, choice_missing, code_required,
-        colour_unquoted, columns_missing, comma_in_number, comma_in_text, conflicting_key, corners_missing,
-        corners_reversed, cost_above_points, cut_by_comment, cycle, damaged, database, decays_in_lobby, decimal_comma,
+        answers_merged, area_centred, area_misses_place, backdated_answers, boolean_answer, cancelled_hunt,
+        choice_count, choice_missing, coarse_position, code_required, colour_unquoted, column_needs_level,
+        columns_missing, comma_in_number, comma_in_text, conflicting_key, corners_missing, corners_reversed,
+        cost_above_points, cut_by_comment, cycle, damaged, database, date_cell, decays_in_lobby, decimal_comma,
         doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice, duplicate_code, duplicate_id,
         duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points,
-        group_changed, group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored, hint_dropped,
-        hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice,
-        invalid_code, invalid_colour, invalid_decimal, invalid_degrees, invalid_id, invalid_language, invalid_last,
-        invalid_link, invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points,
-        invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time, join_code_known,
-        join_removed, join_reopened, link_without_position, listed_twice, map_empty, match_recommended, missing,
-        missing_value, must_stay_limited, must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position,
-        needs_unpacking, no_answers, no_join_max, no_places, no_position, no_rate, no_treasures, not_a_choice,
-        not_boolean, not_for_organisers, not_for_prizes, not_list, not_mapping, not_string, only_lines,
-        only_network_link, open_needs_max, open_prize_without_code, out_of_range, outlier, outside_map, over_quota,
-        picture_missing, plane_changed, points_changed, position_column, position_from_link, position_ignored,
+        formula_cell, group_changed, group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored,
+        hidden_row, hint_dropped, hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent,
+        invalid_character, invalid_choice, invalid_code, invalid_colour, invalid_cost, invalid_decimal, invalid_degrees,
+        invalid_id, invalid_language, invalid_last, invalid_link, invalid_picture, invalid_player, invalid_plus_code,
+        invalid_point, invalid_points, invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply,
+        invalid_time, invalid_tolerance, join_code_known, join_removed, join_reopened, link_without_position,
+        listed_twice, map_empty, match_recommended, missing, missing_value, must_stay_limited, must_stay_unlimited,
+        name_dropped, needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_places,
+        no_position, no_rate, no_treasures, not_a_choice, not_boolean, not_for_organisers, not_for_prizes,
+        not_georeferenced, not_list, not_mapping, not_string, only_lines, only_network_link, open_needs_max,
+        open_prize_without_code, out_of_range, outlier, outside_map, over_quota, password_protected, picture_missing,
+        plane_changed, points_changed, position_column, position_from_link, position_ignored, precise_answer,
         prize_behind_skip, projected, public_without_join, punctuation_ignored, question_without_answers,
-        rate_delays_finds, rate_per_player, repeated_code, reveals_answer, route_changed, route_too_short,
-        row_of_totals, several_files, several_positions, short_code, short_join_code, short_plus_code, short_ttl,
-        speed_delays_finds, spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted, swapped, syntax,
-        team_speed, text_too_long, tiles_need_geo, time_zone_missing, timing_needs_ttl, tolerance_needs_match,
+        rate_delays_finds, rate_per_player, repeated_choice, repeated_code, reveals_answer, route_changed,
+        route_too_short, row_of_totals, same_position, several_answers, several_files, several_positions,
+        several_sheets, short_code, short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet,
+        starts_need_rotate, station_blocks_route, stays_unlisted, swapped, syntax, team_speed, text_too_long,
+        tiles_need_geo, time_zone_missing, timing_needs_ttl, title_is_answer, tolerance_needs_match,
         tolerance_needs_number, too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids,
-        too_many_items, too_many_places, unclear_heading, unclear_hemisphere, unclear_order, unclear_radius,
-        unknown_format, unknown_key, unknown_treasure, unlock_impossible, unreachable, view_centre, voucher_id_too_long,
-        voucher_needs_join, voucher_needs_prize, whole_degrees, wrong_encoding, wrong_hunt, x_and_y]
+        too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_heading, unclear_hemisphere,
+        unclear_order, unclear_radius, unknown_format, unknown_key, unknown_treasure, unlock_impossible, unreachable,
+        view_centre, voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, workbook_too_large,
+        wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
       patternProperties:
-        "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|min|more|needed|ttl_ms|value)$": { type: integer }
-        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|number|reason|rest|second|source|suggestion)$": { type: string }
+        "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|metres|min|more|needed|ttl_ms|value)$": { type: integer }
+        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|name|number|reason|rest|second|source|suggestion)$": { type: string }
       description: |
         The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
         are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.
 
         Integers: `after`, `before`, `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`,
-        `line`, `low`, `max_kib`, `max`, `min`, `more`, `needed`, `ttl_ms`, `value`.
+        `line`, `low`, `max_kib`, `max`, `metres`, `min`, `more`, `needed`, `ttl_ms`, `value`.
 
-        By code: `address(got)`, `ambiguous_number(number)`, `cancelled_hunt(id)`, `choice_missing(first, second)`,
-        `code_required(source)`, `columns_missing(column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`,
-        `conflicting_key(key)`, `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`,
+        By code: `address(got)`, `ambiguous_number(number)`, `answers_merged(column)`, `boolean_answer(got)`,
+        `cancelled_hunt(id)`, `choice_count(low, high)`, `choice_missing(first, second)`,
+        `coarse_position(metres, count)`, `code_required(source)`, `column_needs_level(column, level)`,
+        `columns_missing(column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`, `conflicting_key(key)`,
+        `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`, `date_cell(column)`,
         `decimal_comma(head?, rest?)`, `doubtful_degrees(first?, second?)`, `doubtful_number(key, got, value)`,
         `duplicate_answer(index, key)`, `duplicate_choice(index, bytes)`, `duplicate_code(index, key)`,
         `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`, `empty_answer(got?)`,
-        `ends_too_early(key)`, `file_too_large(max?, reason?)`, `group_changed(id?)`, `group_member(group?)`,
-        `group_size(low, high, group, count)`, `hemisphere_column(column)`, `hemisphere_ignored(column)`,
-        `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`, `id_retired(id)`,
-        `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
-        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_decimal(max)`,
-        `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`, `invalid_plus_code(got?)`,
-        `invalid_points(low, high, got)`, `invalid_position(got?, axis?)`, `invalid_radius(low, high, got)`,
-        `invalid_reaction(max)`, `invalid_row(count?, max?)`, `invalid_supply(low, high, got)`,
-        `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`, `needs_key(key)`,
-        `needs_level(feature, needed, level)`, `no_position(axis?)`, `out_of_range(low, high)`, `outlier(km)`,
-        `outside_map(more?)`, `over_quota(max)`, `picture_missing(more?)`, `points_changed(before, after)`,
-        `position_column(column)`, `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`,
-        `rate_delays_finds(ttl_ms)`, `repeated_code(first_line, line, got)`, `route_too_short(min)`,
-        `several_files(count)`, `several_positions(first?, second?)`, `short_join_code(min)`, `short_plus_code(got)`,
+        `ends_too_early(key)`, `file_too_large(max?, reason?)`, `formula_cell(column)`, `group_changed(id?)`,
+        `group_member(group?)`, `group_size(low, high, group, count)`, `hemisphere_column(column)`,
+        `hemisphere_ignored(column)`, `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`,
+        `id_retired(id)`, `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
+        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_cost(high, got)`,
+        `invalid_decimal(max)`, `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`,
+        `invalid_plus_code(got?)`, `invalid_points(low, high, got)`, `invalid_position(got?, axis?)`,
+        `invalid_radius(low, high, got)`, `invalid_reaction(max)`, `invalid_row(count?, max?)`,
+        `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `match_recommended(more?)`, `missing_value(got)`,
+        `name_dropped(more?, id)`, `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`,
+        `not_a_choice(got?)`, `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`,
+        `picture_missing(more?)`, `points_changed(before, after)`, `position_column(column)`, `precise_answer(got)`,
+        `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`, `rate_delays_finds(ttl_ms)`,
+        `repeated_choice(got, bytes)`, `repeated_code(first_line, line, got)`, `route_too_short(min)`,
+        `same_position(first_line)`, `several_answers(got)`, `several_files(count)`,
+        `several_positions(first?, second?)`, `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`,
         `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
         `too_few_choices(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
-        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`,
-        `unclear_heading(column)`, `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_order(got)`,
-        `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_treasure(id?)`, `unreachable(more?)`,
-        `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
+        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`,
+        `unclear_choice(got)`, `unclear_heading(column)`, `unclear_hemisphere(axis?, reason?, got?, column?)`,
+        `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_treasure(id?)`,
+        `unreachable(more?)`, `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
     ImportFaults:
       description: At most 1000, in the order of their lines.
       type: array

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
 import { inviteOrganiser, join, scoreIs, sendCode, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
-import { zip } from "./harness/workbook.js";
+import { xlsx, zip } from "./harness/workbook.js";
 
 const RANDOM_ID = /^[a-z0-9]{8}$/;
 const PLACE = { at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10 };
@@ -49,7 +49,20 @@ async function drop(page, name, text) {
 const rows = (...lines) => ["name;coordinates;radius;points;supply;code;hint", "Gate;52.5, 13.4", ...lines].join("\n");
 const NEAR = ["A;52.51, 13.41", "B;52.52, 13.42"];
 const FAULTY = {
-  spreadsheet: zip([["xl/workbook.xml", ""]]),
+  spreadsheet: zip([["xl/workbook.bin", ""]]),
+  password_protected: zip([
+    ["META-INF/manifest.xml", "<encryption-data/>"],
+    ["content.xml", ""],
+  ]),
+  not_georeferenced: "<CourseData><Control/></CourseData>",
+  coarse_position: rows(),
+  same_position: rows("A;52.5163, 13.3777", "B;52.5163, 13.3777"),
+  question_without_answers: "question,answer\nWho?,",
+  several_answers: "question,answer\nTree?,oak or elm",
+  title_is_answer: "name,answer\nOak,oak",
+  not_a_choice: "options,answer\noak;elm,ash",
+  invalid_tolerance: "answer,tolerance\n5,a little",
+  invalid_cost: "answer,tip,tip cost\n5,Count,11",
   unknown_format: "%PDF-1.7",
   damaged: "<gpx><wpt",
   wrong_encoding: Buffer.from("name,lat,lon\n\xcf\xe0\xf0\xea,52.5,13.4", "latin1"),
@@ -128,6 +141,49 @@ Pont;52;13;;`;
     await join(phone, "Ada", stored.join.code);
     await sendCode(phone, "k7qxm2plra");
     await scoreIs(phone, "10");
+  },
+
+  async "a workbook with a photo becomes a quiz"(stage) {
+    const page = await visitAdmin(stage, "/new");
+    await page.getByRole("button", { name: "Prize rush" }).click();
+    const before = (await draftOf(page)).treasures.length;
+    const sheet = [
+      ["Summer quiz"],
+      ["Name", "Question", "Option A", "Option B", "Correct answer", "Tolerance", "Tip 1", "Tip 1 cost", "After"],
+      ["Pond", "How deep is it, in metres?", "", "", 1.1, 0.1, "Read the sign", 3, "Now find the tree."],
+      ["Park", "Which tree?", "oak", "elm", "B"],
+      ["Library", "Who wrote it?", "", "", "Kafka, Franz Kafka"],
+      ["Gate", "When was it built?"],
+    ];
+    const dialog = await choose(stage, page, "quiz.xlsx", xlsx(sheet, [["xl/media/a.jpg", randomBytes(1_100_000)]]));
+    await dialog.getByText("3 stations found.").waitFor();
+    assert.deepEqual(await dialog.locator(".import-kinds span").allTextContents(), [
+      "Typed answers: 2",
+      "Multiple choice: 1",
+      "With tips: 1",
+      "With a text after the find: 1",
+    ]);
+    const [missing, several, ...others] = await dialog.getByRole("listitem").allTextContents();
+    assert.match(missing, /^Line 6, Gate This question has no answer/);
+    assert.match(several, /^Line 5, Library Players must type all of “Kafka, Franz Kafka”/);
+    assert.deepEqual(others, []);
+    await stage.accessible(page);
+    await stage.picture(page, "import-quiz");
+    await dialog.getByRole("button", { name: "Add 3 stations" }).click();
+    const { treasures } = await draftOf(page, (tree) => tree.treasures.length === before + 3);
+    const [pond, park] = treasures.slice(before);
+    assert.deepEqual(pond, {
+      id: pond.id,
+      title: "Pond",
+      points: 10,
+      question: "How deep is it, in metres?",
+      answers: ["1.1"],
+      match: "auto",
+      tolerance: 0.1,
+      tips: [{ text: "Read the sign", cost: 3 }],
+      after: "Now find the tree.",
+    });
+    assert.deepEqual([park.choices, park.answers, park.match], [["oak", "elm"], ["elm"], undefined]);
   },
 
   async "a long track and a KMZ with photos are added to a route"(stage) {

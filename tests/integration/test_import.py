@@ -49,7 +49,7 @@ def test_titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
     place = {"id": "un-ano-de-cafe", "at": {"lat": 52.5, "lon": 13.4}, "radius": 30, "points": 10}
     _, out, _ = run("-", text=table)
     expect("treasures", yaml.safe_load(out)["treasures"],
-           [{**place, "title": "Un año de café", "question": "¿Cuántos?", "answers": ["007", "no"]}])
+           [{**place, "title": "Un año de café", "question": "¿Cuántos?", "answers": ["007", "no"], "match": "auto"}])
     expect("advice", "--no-titles" in out, True)
     _, out, err = run("-", "--no-titles", text=table)
     expect("treasures", yaml.safe_load(out)["treasures"], [place])
@@ -66,8 +66,8 @@ def test_standard_input_and_json_work_too() -> None:
 
 
 def test_exchanged_coordinates_are_noted() -> None:
-    rows = "".join(f"P{i};52.5{i};13.3{i}\n" for i in range(5))
-    code, out, err = run("-", text=f"Name;Lat;Lon\n{rows}Falsch;13.35;52.51\n".encode())
+    rows = "".join(f"P{i};52.5{i}00;13.3{i}\n" for i in range(5))
+    code, out, err = run("-", text=f"Name;Lat;Lon\n{rows}Falsch;13.3500;52.51\n".encode())
     expect("exit code", code, 0)
     expect("note", err.splitlines()[1:], [
         'standard input:7: "Falsch": is far from the other places: are latitude and longitude swapped?',

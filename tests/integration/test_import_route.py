@@ -24,10 +24,14 @@ Alte Schmiede;52,5170;;;;;
 Keller;;;;;K7QX M2PL RA;3
 Brunnen;52;13;;;;
 """.encode("cp1252")
-KML = b"<kml><Placemark><name>Oak</name><Point><coordinates>4.85,45.78</coordinates></Point></Placemark></kml>"
+KML = b"<kml><Placemark><name>Oak</name><Point><coordinates>4.85,45.7800</coordinates></Point></Placemark></kml>"
 TRACK = b"".join(b'<trkpt lat="45.%06d" lon="4.%06d"><ele>170.5</ele></trkpt>\n' % (i, 3 * i) for i in range(30000))
-GPX = b'<gpx><trk><trkseg>%s</trkseg></trk><wpt lat="45.78" lon="4.85"><name>Oak</name></wpt></gpx>' % TRACK
-GEOJSON = b'{"type":"Feature","properties":{"name":"Oak"},"geometry":{"type":"Point","coordinates":[4.85,45.78]}}'
+GPX = b'<gpx><trk><trkseg>%s</trkseg></trk><wpt lat="45.7800" lon="4.85"><name>Oak</name></wpt></gpx>' % TRACK
+GEOJSON = b'{"type":"Feature","properties":{"name":"Oak"},"geometry":{"type":"Point","coordinates":[4.85,45.7800]}}'
+QUIZ = b"Question,Choice 1,Choice 2,Answer,Tip 1\nTree?,oak,elm,B,Look up\nHow many?,,,50,\n"
+SHEET = "".join("<table-row>%s</table-row>" % "".join("<table-cell><p>%s</p></table-cell>" % one for one in row.split(","))
+                for row in QUIZ.decode().splitlines())
+ODS = {"content.xml": "<document><body><spreadsheet><table>%s</table></spreadsheet></body></document>" % SHEET}
 # Each row is a header, and is looked up in every language. That exceeds the limit many times over.
 SLOW = gzip.compress(b"name,lat,lon\n" * (TEXT_BYTES_MAX // 13))
 
@@ -58,7 +62,7 @@ def only_error(node, body, **options):
 
 
 def test_the_result_is_that_of_cairnctl(node):
-    for body in (TABLE, KML, GPX, GEOJSON, archive({"doc.kml": KML, "oak.jpg": b"photo"})):
+    for body in (TABLE, KML, GPX, GEOJSON, archive({"doc.kml": KML, "oak.jpg": b"photo"}), archive(ODS)):
         done = run("cairnctl", "hunts", "import", "-", "--json", stdin=body)
         result = post(node, body, 200)
         expect(result["treasures"], json.loads(done.stdout)["treasures"])
@@ -70,6 +74,18 @@ def test_the_result_is_that_of_cairnctl(node):
     # A line is parsed in chunks of 64 KiB, and this one's position spans two.
     wide = b"photo,lat,lon\n" + b"x" * 65532 + b",52.5163,13.3777"
     expect(post(node, wide, 200)["treasures"][0]["at"], {"lat": 52.5163, "lon": 13.3777})
+
+
+def test_an_older_cluster_gets_treasures_that_it_accepts(node):
+    new = post(node, QUIZ, 200)["treasures"]
+    expect((new[0]["choices"], new[0]["tips"], new[1]["match"]), (["oak", "elm"], [{"text": "Look up"}], "auto"))
+    with Node(token=TOKEN, level=11) as old:
+        result = post(old, QUIZ, 200)
+        expect([(note["code"], note["args"]["column"]) for note in result["notes"]],
+               [("column_needs_level", "Choice 1"), ("column_needs_level", "Tip 1")])
+        hunt = {"hunt": "park", "plane": "geo", "treasures": result["treasures"]}
+        expect(send(old, "PUT", "/v1/hunts/park", [ADMIN, JSON], json.dumps(hunt).encode()).status, 200)
+        expect([one["answers"] for one in result["treasures"]], [["elm"], ["50"]])
 
 
 def test_a_position_is_read_in_any_notation(node):

@@ -4,6 +4,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "cluster/values/levels.h"
 #include "node/http/gzip.h"
 #include "node/hunts/hunt_json.h"
 #include "node/import/import_json.h"
@@ -19,6 +20,7 @@ struct import_job {
     const char *body;
     size_t body_bytes;
     bool gzipped, position;
+    bool no_quiz; /* the cluster is below LEVEL_QUESTIONS */
 
     /* Written by the thread. */
     uint64_t began_ms; /* its CPU time */
@@ -66,8 +68,10 @@ static void write_result(struct import_job *job, struct import_places *places)
 
 static void read_file(struct import_job *job, const char *bytes, size_t size)
 {
-    struct import_places places = {
-        .radius = IMPORT_RADIUS, .points = IMPORT_POINTS, .interrupt = {is_interrupted, job}};
+    struct import_places places = {.radius = IMPORT_RADIUS,
+                                   .points = IMPORT_POINTS,
+                                   .no_quiz = job->no_quiz,
+                                   .interrupt = {is_interrupted, job}};
     job->read = job->position ? import_read_position(&places, bytes, size)
                               : import_read(&places, bytes, size);
     if (job->read == STATUS_TOO_LARGE) {
@@ -157,5 +161,6 @@ void routes_post_import(const struct call *call)
         return;
     }
     *job = wanted;
+    job->no_quiz = cluster_level(node_cluster(call->routes->node)) < LEVEL_QUESTIONS;
     hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
 }

@@ -21,6 +21,26 @@ struct import_places read_bytes(const char *bytes, size_t size)
     return places;
 }
 
+static void assert_quiz(const struct treasure *treasure, const struct import_place *place,
+                        bool no_quiz)
+{
+    const bool typed = place->answer_count > 0 && place->choice_count == 0;
+    assert_int_equal(treasure->match, typed && !no_quiz ? MATCH_AUTO : MATCH_TEXT);
+    assert_int_equal(treasure->tolerance, place->tolerance);
+    assert_int_equal(treasure->answer_count, place->answer_count);
+    for (uint16_t i = 0; i < place->answer_count; i++)
+        assert_string_equal(treasure->answers[i].text, place->answers[i]);
+    assert_int_equal(treasure->choice_count, place->choice_count);
+    for (uint16_t i = 0; i < place->choice_count; i++)
+        assert_string_equal(treasure->choices[i], place->choices[i]);
+    assert_int_equal(treasure->tip_count, place->tip_count);
+    for (uint16_t i = 0; i < place->tip_count; i++) {
+        assert_string_equal(treasure->tips[i].text, place->tips[i].text);
+        assert_int_equal(treasure->tips[i].cost, place->tips[i].cost);
+    }
+    assert_string_equal(treasure->after != NULL ? treasure->after : "", place->after);
+}
+
 void assert_hunt(struct import_places *places)
 {
     struct import_hunt hunt;
@@ -34,7 +54,7 @@ void assert_hunt(struct import_places *places)
         assert_int_equal(treasure->x, place->longitude);
         assert_int_equal(treasure->y, place->latitude);
         assert_int_equal(treasure->supply, place->supply);
-        assert_int_equal(treasure->answer_count, place->answer_count);
+        assert_quiz(treasure, place, places->no_quiz);
         assert_string_equal(treasure->hint != NULL ? treasure->hint : "", place->hint);
     }
     import_hunt_fini(&hunt);
@@ -45,6 +65,20 @@ static void write_summary(FILE *file, char *line)
     if (line != NULL)
         (void)fprintf(file, "%s\n", line);
     free(line);
+}
+
+static void write_quiz(FILE *file, const struct import_place *place)
+{
+    for (uint16_t i = 0; i < place->choice_count; i++)
+        (void)fprintf(file, " [%s]", place->choices[i]);
+    for (uint16_t i = 0; i < place->answer_count; i++)
+        (void)fprintf(file, " <%s>", place->answers[i]);
+    if (place->tolerance > 0)
+        (void)fprintf(file, " within %g", (double)place->tolerance / 1e6);
+    for (uint16_t i = 0; i < place->tip_count; i++)
+        (void)fprintf(file, " tip %s for %u", place->tips[i].text, (unsigned)place->tips[i].cost);
+    if (place->after[0] != '\0')
+        (void)fprintf(file, " then %s", place->after);
 }
 
 static void write_all(FILE *file, const struct import_places *places)
@@ -60,9 +94,7 @@ static void write_all(FILE *file, const struct import_places *places)
             (void)fprintf(file, " \"%s\"", place->hint);
         if (place->question[0] != '\0')
             (void)fprintf(file, " asks %s", place->question);
-        const char *answer = place->answers;
-        for (uint16_t j = 0; j < place->answer_count; j++, answer += strlen(answer) + 1)
-            (void)fprintf(file, " <%s>", answer);
+        write_quiz(file, place);
         if (place->note[0] != '\0')
             (void)fprintf(file, " # %s", place->note);
         (void)fputc('\n', file);
@@ -113,9 +145,15 @@ void assert_read(const char *text, const char *expected)
 
 void assert_says(const char *text, const char *expected)
 {
-    char *all = describe(text, strlen(text), true);
+    assert_says_bytes(text, strlen(text), expected);
+}
+
+void assert_says_bytes(const char *bytes, size_t size, const char *expected)
+{
+    char *all = describe(bytes, size, true);
     if (strstr(all, expected) == NULL)
-        fail_msg("%.300s\ngives\n%s\nwithout\n%s", text, all, expected);
+        fail_msg("%.*s\ngives\n%s\nwithout\n%s", size < 300 ? (int)size : 300, bytes, all,
+                 expected);
     free(all);
 }
 
@@ -139,6 +177,17 @@ void assert_at(const char *text, const char *expected)
     if (strcmp(found, expected) != 0)
         fail_msg("%.300s\ngives\n%s\nnot\n%s", text, describe(text, strlen(text), false), expected);
     places_fini(&places);
+}
+
+char *repeating(const char *before, const char *repeated, size_t count, const char *after)
+{
+    char *text = malloc(strlen(before) + count * strlen(repeated) + strlen(after) + 1);
+    assert_non_null(text);
+    char *end = stpcpy(text, before);
+    for (size_t i = 0; i < count; i++)
+        end = stpcpy(end, repeated);
+    (void)stpcpy(end, after);
+    return text;
 }
 
 /* --- Zip archives ----------------------------------------------------------------------------- */
@@ -185,6 +234,11 @@ static void put_entry(FILE *file, FILE *directory, const struct archived *entry)
     put_number(directory, 0, 10);
     put_number(directory, offset, 4);
     (void)fputs(entry->name, directory);
+}
+
+struct archived file_of(const char *name, const char *text)
+{
+    return (struct archived){.name = name, .bytes = text, .size = strlen(text)};
 }
 
 char *write_zip(const struct archived *entries, unsigned count, size_t *ret_size)

@@ -16,17 +16,18 @@
 
 TEST(tables_have_any_separator_and_point)
 {
-    assert_read("name,lat,lon\nHauptbühne,52.5163,13.3777\nAlte Schmiede,52.517,13.38\n",
+    assert_read("name,lat,lon\nHauptbühne,52.5163,13.3777\nAlte Schmiede,52.5170,13.38\n",
                 TWO "(commas)\n");
-    assert_read("Name;Breite;Länge\r\nHauptbühne;52,5163;13,3777\r\nAlte Schmiede;52,517;13,38\r\n",
-                TWO "(semicolons, decimal commas)\n");
     assert_read(
-        "NAME\tLatitude\tLongitude\rHauptbühne\t52.5163\t13.3777\rAlte Schmiede\t52.517\t13.38",
+        "Name;Breite;Länge\r\nHauptbühne;52,5163;13,3777\r\nAlte Schmiede;52,5170;13,38\r\n",
+        TWO "(semicolons, decimal commas)\n");
+    assert_read(
+        "NAME\tLatitude\tLongitude\rHauptbühne\t52.5163\t13.3777\rAlte Schmiede\t52.5170\t13.38",
         TWO "(tabs)\n");
     assert_read("name,lat,lon\n\"Hauptbühne\",\"52,5163\",\"13,3777\"\n"
-                "\"Alte Schmiede\",\"52,517\",\"13,38\"\n",
+                "\"Alte Schmiede\",\"52,5170\",\"13,38\"\n",
                 TWO "(commas, decimal commas)\n");
-    assert_read("sep=;\nName;Lat;Lon\nHauptbühne;52.5163;13.3777\nAlte Schmiede;52.517;13.38\n",
+    assert_read("sep=;\nName;Lat;Lon\nHauptbühne;52.5163;13.3777\nAlte Schmiede;52.5170;13.38\n",
                 TWO "(semicolons)\n");
 }
 
@@ -34,7 +35,7 @@ TEST(a_title_blanks_and_other_columns_do_no_harm)
 {
     assert_read(
         "\n;Sommerfest 2026;;;;\n;;;;;\nPunkte;Foto; Länge [°] ;Name *;Breite (WGS84);\n"
-        "20;a.jpg;13,3777;Hauptbühne;52,5163;\n;;;;;\n\n;;13,38;\"Alte\nSchmiede\";52,517;\n",
+        "20;a.jpg;13,3777;Hauptbühne;52,5163;\n;;;;;\n\n;;13,38;\"Alte\nSchmiede\";52,5170;\n",
         "hauptbuehne 52.5163 13.3777 30 m 20 x0\n"
         "alte-schmiede 52.5170 13.3800\n"
         "(semicolons, decimal commas)\nignored: the column Foto\n");
@@ -44,28 +45,30 @@ TEST(all_that_a_treasure_may_have_is_taken)
 {
     assert_read(
         "Name;Lat;Lon;Radius (m);Punkte;Supply;Hinweis;Bemerkung\n"
-        "Tor;52.5;13.4;25 m;0;1;\"Sag \"\"Hallo\"\": # {ja}\nund \\ warte\";Schlüssel bei Anna\n"
-        "Tor;52.5;13.4;25,0;;;null;\nTor;52.5;13.4;;;;yes;\n",
+        "Tor;52.5000;13.4;25 m;0;1;\"Sag \"\"Hallo\"\": # {ja}\nund \\ warte\";Schlüssel bei Anna\n"
+        "Tor;52.5001;13.4;25,0;;;null;\nTor;52.5002;13.4;;;;yes;\n",
         "tor 52.5000 13.4000 25 m 0 x1 \"Sag \"Hallo\": # {ja}\nund \\ warte\" # Schlüssel bei "
-        "Anna\ntor-2 52.5000 13.4000 25 m 10 x0 \"null\"\ntor-3 52.5000 13.4000 \"yes\"\n"
+        "Anna\ntor-2 52.5001 13.4000 25 m 10 x0 \"null\"\ntor-3 52.5002 13.4000 \"yes\"\n"
         "(semicolons)\n");
 }
+
+#define SAME "? has the same position as line 2, so one visit finds both: check its coordinates\n"
 
 TEST(places_may_be_in_degrees_and_minutes_or_in_one_column)
 {
     assert_read("Name;Breite;Länge\nA;52° 30.978' N;13° 22.662' E\nB;N 52 30.978;E 13 22.662\n"
                 "C;52°30'58.68\"N;13°22'39.72\"E\nD;\"52°30'58.68\"\"N\";\"13°22'39.72\"\"E\"\n",
                 "a 52.5163 13.3777\nb 52.5163 13.3777\nc 52.5163 13.3777\nd 52.5163 13.3777\n"
-                "(semicolons)\n");
+                "(semicolons)\n3" SAME "4" SAME "5" SAME);
     assert_read("Name,Coordinates\nA,\"52.5163, 13.3777\"\nB,N 52° 30.978' E 013° 22.662'\n",
-                "a 52.5163 13.3777\nb 52.5163 13.3777\n(commas)\n");
+                "a 52.5163 13.3777\nb 52.5163 13.3777\n(commas)\n3" SAME);
     assert_read("Koordinaten\n52.5163, 13.3777\n", "place-1 52.5163 13.3777\n(semicolons)\n");
 }
 
 TEST(each_line_that_cannot_be_read_is_named_with_its_cause)
 {
     assert_read("Name;Lat;Lon;Radius\n"
-                "A;52.5;13.4\n"
+                "A;52.5000;13.4\n"
                 "\"Alte Schmiede\";52.5;\n"
                 "C;;\n"
                 "D;525163;13.4\n"
@@ -76,11 +79,11 @@ TEST(each_line_that_cannot_be_read_is_named_with_its_cause)
                 "I;52° 30' N;13° 22' O\n"
                 "J;52,13\n"
                 "K;52.5;13.4;5;;zu viel\n"
-                "L;13.4 E;52.5 N\n"
+                "L;13.4 E;52.5001 N\n"
                 "M;52;13\n",
-                "a 52.5000 13.4000\nl 52.5000 13.4000\nm 52.0000 13.0000\n(semicolons)\n"
+                "a 52.5000 13.4000\nl 52.5001 13.4000\nm 52.0000 13.0000\n(semicolons)\n"
                 "3 \"Alte Schmiede\": the longitude is missing\n"
-                "4 \"C\": has neither a position nor a code: enter one of them\n"
+                "4 \"C\": has no position, answer or code: enter one of them\n"
                 "5 \"D\": '525163' is not in degrees: if it is projected (UTM, Web Mercator), "
                 "convert it to WGS 84; or restore its decimal point\n"
                 "6 \"E\": '52.516.300' is not in degrees: if it is projected (UTM, Web Mercator), "
@@ -104,15 +107,16 @@ TEST(quotes_without_an_end_swallow_no_other_line)
         ": a quoted field is not closed, or text follows its closing quote\n";
     char expected[300];
     (void)snprintf(expected, sizeof expected,
-                   "b 52.5000 13.4000\nc 52.5000 13.4000\n(semicolons)\n2 %s", quotes);
-    assert_read("Name;Lat;Lon\n\"A;52.5;13.4\nB;52.5;13.4\nC;52.5;13.4\n", expected);
-    assert_read("Name;Lat;Lon\n\"A\" alt;52.5;13.4\n\"B\";52.5;13.4\n\"C\";52.5;13.4\n", expected);
+                   "b 52.5000 13.4000\nc 52.5001 13.4000\n(semicolons)\n2 %s", quotes);
+    assert_read("Name;Lat;Lon\n\"A;52.5000;13.4\nB;52.5000;13.4\nC;52.5001;13.4\n", expected);
+    assert_read("Name;Lat;Lon\n\"A\" alt;52.5000;13.4\n\"B\";52.5000;13.4\n\"C\";52.5001;13.4\n",
+                expected);
 }
 
 TEST(a_table_that_names_no_columns_is_refused)
 {
     assert_rejected("Hauptbühne;52,5163;13,3777\n", "no header row found");
-    assert_rejected("Station;52,5163;13,3777\nTor;52,517;13,38\n", "no header row found");
+    assert_rejected("Station;52,5163;13,3777\nTor;52,5170;13,38\n", "no header row found");
     assert_rejected("Dear Anna,\nsee you there\n", "no header row found");
     assert_rejected("Name;Lat\nHauptbühne;52,5163\n", "'Lat' has no longitude column");
 }
@@ -120,7 +124,7 @@ TEST(a_table_that_names_no_columns_is_refused)
 TEST(files_may_be_in_the_encodings_of_spreadsheets)
 {
     static const char wide[] = "N\0a\0m\0e\0;\0L\0a\0t\0;\0L\0o\0n\0\r\0\n\0\xfc\0;\0005\0002\0."
-                               "\0005\0;\0001\0003\0.\0004\0";
+                               "\0005\0000\0000\0000\0;\0001\0003\0.\0004\0";
     char marked[sizeof wide + 1] = "\xff\xfe";
     char big[sizeof wide + 1] = "\xfe\xff";
     memcpy(marked + 2, wide, sizeof wide - 1);
@@ -128,26 +132,26 @@ TEST(files_may_be_in_the_encodings_of_spreadsheets)
         big[2 + i] = wide[i + 1];
         big[3 + i] = wide[i];
     }
-    assert_read("\xef\xbb\xbfName;Lat;Lon\nü;52.5;13.4\n", "ue 52.5000 13.4000\n(semicolons)\n");
+    assert_read("\xef\xbb\xbfName;Lat;Lon\nü;52.5000;13.4\n", "ue 52.5000 13.4000\n(semicolons)\n");
     assert_read_bytes(wide, sizeof wide - 1, "ue 52.5000 13.4000\n(semicolons, UTF-16)\n");
     assert_read_bytes(marked, sizeof wide + 1, "ue 52.5000 13.4000\n(semicolons, UTF-16)\n");
     assert_read_bytes(big, sizeof wide + 1, "ue 52.5000 13.4000\n(semicolons, UTF-16)\n");
-    assert_read("Name;Lat;Lon\n\x84Spa\xdf\x93;52.5;13.4\n",
+    assert_read("Name;Lat;Lon\n\x84Spa\xdf\x93;52.5000;13.4\n",
                 "spass 52.5000 13.4000\n(semicolons, Windows-1252)\n");
 }
 
 TEST(encodings_that_would_change_names_are_refused)
 {
     assert_read("Name;Lat;Lon\nBr\x9f"
-                "cke;52.5;13.4\n",
+                "cke;52.5000;13.4\n",
                 "()\n2 : the encoding is neither UTF-8 nor Windows-1252: save the file as UTF-8\n");
     assert_read("Name;Lat;Lon\nBr\x81"
-                "cke;52.5;13.4\n",
+                "cke;52.5000;13.4\n",
                 "()\n2 : the encoding is neither UTF-8 nor Windows-1252: save the file as UTF-8\n");
-    assert_read("Name;Lat;Lon\nBrücke;52.5;13.4\nSüd;52.5;13.4\nS\xfc"
-                "d;52.5;13.4\n",
+    assert_read("Name;Lat;Lon\nBrücke;52.5000;13.4\nSüd;52.5000;13.4\nS\xfc"
+                "d;52.5000;13.4\n",
                 "()\n4 : this line is not UTF-8, although others are: save the file as UTF-8\n");
-    assert_rejected("Name;Lat;Lon\n\xd4\xee\xed\xf2\xe0\xed;52.5;13.4\n", "neither UTF-8 nor");
+    assert_rejected("Name;Lat;Lon\n\xd4\xee\xed\xf2\xe0\xed;52.5000;13.4\n", "neither UTF-8 nor");
     assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : this is not a text file\n");
 }
 
@@ -156,7 +160,9 @@ TEST(other_formats_are_named)
     assert_read("", "()\n0 : the file is empty\n");
     assert_read(" \n\n", "()\n0 : the file is empty\n");
     assert_rejected("SQLite format 3", "GeoPackage");
-    assert_read("\xd0\xcf\x11\xe0", "()\n0 : this is an Excel workbook: save it as CSV\n");
+    assert_read(
+        "\xd0\xcf\x11\xe0",
+        "()\n0 : this is an old or binary Excel workbook (.xls, .xlsb): save it as .xlsx\n");
     assert_read("<!DOCTYPE html>\n<html>",
                 "()\n1 : this is a web page: download the file itself\n");
 }
@@ -172,17 +178,17 @@ TEST(gpx_gives_its_waypoints)
                 "<metadata><name>Tour</name></metadata>\n"
                 "<wpt lat=\"52.5163\" lon=\"13.3777\"><ele>34</ele><name>Tor &amp; Turm</name>"
                 "<cmt>beim Kiosk</cmt><extensions><x:name>no</x:name></extensions></wpt>\n"
-                "<wpt lat=\"52.517\" lon=\"13.38\"/>\n"
+                "<wpt lat=\"52.5170\" lon=\"13.38\"/>\n"
                 "<rte><rtept lat=\"1\" lon=\"2\"><name>R</name></rtept></rte>\n"
                 "<trk><trkseg><trkpt lat=\"1\" lon=\"2\"/></trkseg></trk><trk/></gpx>",
                 "tor-turm 52.5163 13.3777 # beim Kiosk\nplace-2 52.5170 13.3800\n(GPX)\n"
                 "ignored: the properties ele, name; 1 route; 2 tracks\n");
     /* Namespace prefixes, white space before the declaration, and a legacy encoding. */
     assert_read("\n <?xml version='1.0' encoding='ISO-8859-1'?><g:gpx xmlns:g='x'>"
-                "<g:wpt lat='52.5' lon='13.4'><g:name>S\xfc"
+                "<g:wpt lat='52.5000' lon='13.4'><g:name>S\xfc"
                 "d</g:name></g:wpt></g:gpx>",
                 "sued 52.5000 13.4000\n(GPX, ISO-8859-1)\n");
-    assert_read("<gpx>\n<wpt lat='52.5'><name>A</name></wpt>\n</gpx>",
+    assert_read("<gpx>\n<wpt lat='52.5000'><name>A</name></wpt>\n</gpx>",
                 "(GPX)\n2 \"A\": the longitude is missing\n");
 }
 
@@ -212,7 +218,7 @@ TEST(xml_cannot_reach_outside_or_grow)
 
 TEST(places_before_the_end_of_a_damaged_file_are_read)
 {
-    assert_read("<gpx>\n<wpt lat='1.5' lon='1.5'/>\n<wpt lat='1.5' lon=",
+    assert_read("<gpx>\n<wpt lat='1.5000' lon='1.5'/>\n<wpt lat='1.5' lon=",
                 "place-1 1.5000 1.5000\n(GPX)\n3 : malformed XML, so the rest of the file is "
                 "ignored: unclosed token\n");
     assert_rejected("<svg/>", "this XML is neither GPX nor KML");
@@ -306,8 +312,8 @@ TEST(hints_have_a_limit)
 }
 
 /* Returns `before`, `count` copies of `repeated`, and `after`. Valid until the next call. */
-static const char *repeating(const char *before, const char *repeated, unsigned count,
-                             const char *after)
+static const char *repeated_text(const char *before, const char *repeated, unsigned count,
+                                 const char *after)
 {
     static char text[1024];
     char *end = stpcpy(text, before);
@@ -327,18 +333,18 @@ static void assert_counts(const char *text, uint32_t count, bool faulty)
 
 TEST(columns_beyond_the_limit_are_reported_as_left_out)
 {
-    assert_read(repeating("Name,Lat,Lon", ",", 253, "\nA,52.5,13.4\n"),
+    assert_read(repeated_text("Name,Lat,Lon", ",", 253, "\nA,52.5000,13.4\n"),
                 "a 52.5000 13.4000\n(commas)\n");
-    assert_read(repeating("Name,Lat,Lon", ",", 254, "Hint\nA,52.5,13.4\n"),
+    assert_read(repeated_text("Name,Lat,Lon", ",", 254, "Hint\nA,52.5000,13.4\n"),
                 "a 52.5000 13.4000\n(commas)\nignored: the columns after the first 256\n");
 }
 
 TEST(title_rows_and_lines_in_a_cell_have_limits)
 {
-    assert_counts(repeating("", "title\n", 49, "Lat,Lon\n52.5,13.4\n"), 1, false);
-    assert_counts(repeating("", "title\n", 50, "Lat,Lon\n52.5,13.4\n"), 0, true);
-    assert_counts(repeating("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 31, "a\"\n"), 1, false);
-    assert_counts(repeating("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 32, "a\"\n"), 0, true);
+    assert_counts(repeated_text("", "title\n", 49, "Lat,Lon\n52.5,13.4\n"), 1, false);
+    assert_counts(repeated_text("", "title\n", 50, "Lat,Lon\n52.5,13.4\n"), 0, true);
+    assert_counts(repeated_text("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 31, "a\"\n"), 1, false);
+    assert_counts(repeated_text("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 32, "a\"\n"), 0, true);
 }
 
 TEST(files_have_a_limit)

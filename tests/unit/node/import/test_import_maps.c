@@ -77,11 +77,6 @@ TEST(everything_else_in_kml_is_named)
 
 /* --- KMZ -------------------------------------------------------------------------------------- */
 
-static struct archived file_of(const char *name, const char *text)
-{
-    return (struct archived){.name = name, .bytes = text, .size = strlen(text)};
-}
-
 static void assert_zip(const struct archived *entries, unsigned count, uint32_t places_count,
                        const char *reason)
 {
@@ -151,8 +146,9 @@ TEST(other_archives_are_explained)
 {
     static const char *const cases[][3] = {
         {"doc.kml", LINK("https://maps.example/a.kml"), "only links to a map"},
-        {"xl/workbook.xml", "<a/>", "Excel workbook: save it as CSV"},
-        {"content.xml", "<a/>", "OpenDocument file: save its table as CSV"},
+        {"xl/workbook.bin", "a", "(.xls, .xlsb): save it as .xlsx"},
+        {"Index/Document.iwa", "a", "Numbers spreadsheet: export it to Excel"},
+        {"content.xml", "<a/>", "OpenDocument file is not a spreadsheet"},
         {"places.txt", "a", "has no KML file"}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const struct archived entry = file_of(cases[i][0], cases[i][1]);
@@ -227,4 +223,33 @@ TEST(a_crs_must_be_wgs84)
                     "\"type\":\"Point\",\"coordinates\":[1.5,1.5]}]}",
                     "projected");
     assert_rejected(feature("1489199.1,6894018.4", "'id':1"), "projected");
+}
+
+TEST(a_umap_backup_gives_the_points_of_all_its_layers)
+{
+    assert_read("{\"type\":\"umap\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[1.5,1.5]},"
+                "\"layers\":[{\"type\":\"FeatureCollection\",\"features\":[{\"type\":\"Feature\","
+                "\"geometry\":{\"type\":\"MultiPolygon\",\"coordinates\":[[[[1,2],[3,4]]]]}}]},"
+                "{\"_umap_options\":{\"remoteData\":{}}},"
+                "{\"type\":\"FeatureCollection\",\"features\":[{\"type\":\"Feature\","
+                "\"properties\":{\"name\":\"Gate\"},"
+                "\"geometry\":{\"type\":\"Point\",\"coordinates\":[13.3777,52.5163]}}]}]}",
+                "gate 52.5163 13.3777\n(uMap)\nignored: 1 line or shape; 1 link to another file\n");
+}
+
+/* --- IOF XML ---------------------------------------------------------------------------------- */
+
+TEST(a_course_file_gives_its_controls)
+{
+    assert_read("<CourseData iofVersion='3.0'><Event><Name>Sprint</Name></Event><RaceCourseData>\n"
+                "<Control><Id>31</Id><Position lng='13.3777' lat='52.5163'/>"
+                "<MapPosition x='1' y='2'/></Control>\n"
+                "<Control><Id>32</Id><MapPosition x='3' y='4'/></Control>\n"
+                "<Course><Name>A</Name><CourseControl><Control>31</Control></CourseControl>"
+                "</Course></RaceCourseData></CourseData>",
+                "31 52.5163 13.3777\n(IOF XML)\nignored: 1 route\n3 \"32\": has no latitude and "
+                "longitude: georeference the map, and export the courses as IOF XML 3.0\n");
+    assert_says("<CourseData><Control><ControlCode>31</ControlCode>"
+                "<ControlPosition x='389918' y='5819699'/></Control></CourseData>",
+                "1 \"31\": has no latitude and longitude");
 }

@@ -10,18 +10,6 @@
 #define BERLIN       "52.5163 13.3777"
 #define BUENOS_AIRES "-34.6037 -58.3816"
 
-/* Returns `before`, `count` copies of `repeated`, and `after`. The caller frees it. */
-static char *repeating(const char *before, const char *repeated, size_t count, const char *after)
-{
-    char *text = malloc(strlen(before) + count * strlen(repeated) + strlen(after) + 1);
-    assert_non_null(text);
-    char *end = stpcpy(text, before);
-    for (size_t i = 0; i < count; i++)
-        end = stpcpy(end, repeated);
-    (void)stpcpy(end, after);
-    return text;
-}
-
 /* --- Hemispheres ------------------------------------------------------------------------------ */
 
 TEST(a_heading_gives_unsigned_numbers_their_hemisphere)
@@ -167,8 +155,8 @@ TEST(projected_coordinates_are_rejected_as_such)
 
 TEST(a_second_header_starts_another_table)
 {
-    assert_read("Name,Lat,Lon\nA,52.5163,13.3777\n\nName,Lon,Lat\nB,13.3777,52.5163",
-                "a " BERLIN "\nb " BERLIN "\n(commas)\n");
+    assert_read("Name,Lat,Lon\nA,52.5163,13.3777\n\nName,Lon,Lat\nB,13.3778,52.5163",
+                "a " BERLIN "\nb 52.5163 13.3778\n(commas)\n");
     assert_says("Name,Code\nA,K7QX\nName,Code\nB,K7QY", "2 places (commas), 2 need a code\n");
     assert_says("A,52.5,13.4\nName,Lat,Lon\nB,52.5,13.4", "ignored: 1 row above the header");
 }
@@ -235,6 +223,40 @@ TEST(a_row_of_totals_is_no_place)
     assert_says(ROWS "Total,22.515,13.375", "3 places");
 }
 
+#define QUIZ "Name,Question,Answer,Points\nA,Who?,Kafka,10\nB,When?,1789,20\n"
+
+TEST(a_row_of_totals_is_found_wherever_its_label_is)
+{
+    assert_says(QUIZ ",,Total,30", "4 : looks like a row of totals");
+    assert_says(QUIZ ",,Summe Punkte:,30", "4 : looks like a row of totals");
+    assert_says(QUIZ ",Total,2,30", "4 : looks like a row of totals");
+    assert_says(QUIZ ",,2,30", "4 : looks like a row of totals");
+    assert_says("Name,Points,Code\nA,10,K7QX\n,10,Total", "3 : looks like a row of totals");
+    assert_says(QUIZ ",Which petrol station?,Total,30", "3 places");
+    assert_says(QUIZ "Garage,,Total,30", "3 places");
+}
+
+TEST(coordinates_that_are_coarser_than_the_radius_are_pointed_out_once)
+{
+    assert_read(
+        "name,lat,lon\nA,52.5163,13.3777\nB,52.52,13.38\nC,52.52,13.38\nD,52.517,13.381",
+        "a " BERLIN "\nb 52.5200 13.3800\nc 52.5200 13.3800\nd 52.5170 13.3810\n(commas)\n"
+        "3? may be 556 m off, more than its radius: save the coordinates with 5 decimals or "
+        "more (places with too few: 3)\n");
+    assert_says("lat,lon\n52° 31' N,13° 23' E", "2? may be 556 m off");
+    assert_read("lat,lon,radius\n52.517,13.381,55",
+                "place-1 52.5170 13.3810 55 m 10 x0\n(commas)\n");
+    assert_read("lat,lon\n52.52,13.3777", "place-1 52.5200 13.3777\n(commas)\n");
+}
+
+TEST(plain_places_at_one_position_are_pointed_out)
+{
+    assert_says("lat,lon\n52.5163,13.3777\n52.5164,13.3777\n52.5163,13.3777",
+                "(commas)\n4? has the same position as line 2");
+    assert_read("lat,lon,answer\n52.5163,13.3777,a\n52.5163,13.3777,b",
+                "place-1 " BERLIN " <a>\nplace-2 " BERLIN " <b>\n(commas)\n");
+}
+
 TEST(an_outlier_is_pointed_out)
 {
     assert_says(ROWS "C,22.51,-13.37", "4? is far from the other places (2743 km)");
@@ -289,7 +311,8 @@ TEST(a_radius_is_rounded_to_metres)
 
 TEST(a_name_that_no_id_or_title_carries_is_pointed_out)
 {
-    const char *text = "name,lat,lon\nTor,52.5,13.4\nКафе Starbucks,52.5,13.4\n噴水,52.5,13.4";
+    const char *text =
+        "name,lat,lon\nTor,52.5001,13.4\nКафе Starbucks,52.5002,13.4\n噴水,52.5003,13.4";
     for (unsigned no_titles = 0; no_titles < 2; no_titles++) {
         struct import_places places = {.radius = 30, .points = 10, .no_titles = no_titles};
         assert_int_equal(import_read(&places, text, strlen(text)), STATUS_OK);
@@ -349,7 +372,8 @@ TEST(questions_and_answers_are_read)
 {
     assert_read("Question no,Nom,Énigme,Réponses\n1,Zoo,Qui ?,\"éléphant; AC/DC, 1 |\n007;\"\n",
                 "zoo 0.0000 0.0000 asks Qui ? <éléphant> <AC/DC, 1> <007>\n(commas)\nignored: the "
-                "column Question no\n");
+                "column Question no\n2? players must type all of 'AC/DC, 1': if these are several "
+                "answers, separate them with semicolons\n");
     assert_says("name,lat,lon,answer\nA,52.5,13.4,1789\nB,52.5,13.4,-\n", "1 needs an answer");
     assert_says("name,code,answer\nA,K7,cat\n", "2? has a code, so its answer is left out");
     assert_rejected("name,answer\nA,?\n", "has only spaces or punctuation");

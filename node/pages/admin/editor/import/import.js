@@ -102,11 +102,31 @@ function Faults({ title, faults, total = faults.length, kind }) {
   </section>`;
 }
 
+/** @type {[keyof typeof w.kinds, (station: Tree) => unknown][]} */
+const KINDS = [
+  ["typed", (one) => one.answers && !one.choices],
+  ["choices", (one) => one.choices],
+  ["tips", (one) => one.tips],
+  ["after", (one) => one.after],
+];
+
+/** Shows whether the columns of a quiz were read as they were meant. */
+function Kinds(/** @type {{ treasures: Tree[] }} */ { treasures }) {
+  const texts = KINDS.flatMap(([kind, has]) => {
+    const stations = treasures.filter(has).length;
+    return stations > 0 ? w.kindCount(w.kinds[kind], stations) : [];
+  });
+  return texts.length > 0
+    ? html`<p class="import-kinds">${texts.map((text) => html`<span>${text}</span> `)}</p>`
+    : null;
+}
+
 /** @param {{ imported: Imported }} props */
 function Report({ imported: { treasures, places, errors, error_count, notes, ignored } }) {
   const names = places.flatMap((place) => place.name ?? []).slice(0, NAMES_SHOWN);
   const rest = names.length < places.length ? ", …" : "";
   return html`${names.length > 0 && html`<p class="quiet">${names.join(", ")}${rest}</p>`}
+    <${Kinds} treasures=${treasures} />
     <${Faults}
       title=${treasures.length > 0 ? w.leftOut : w.whatToDo}
       faults=${errors}

@@ -1,6 +1,6 @@
 /**
  * Shrinks a file of places for its upload. A node accepts 1 MiB by default, which a recorded track or a single photo
- * exceeds. Text is therefore compressed, and a KMZ is sent without its photos.
+ * exceeds. Text is therefore compressed, and a KMZ or a workbook is sent without its photos.
  */
 
 /** The importer's limit. */
@@ -39,17 +39,21 @@ async function readDirectory(archive) {
   return { entries, start };
 }
 
+const WORKBOOK = /^(xl[/\\]workbook|content)\.xml$/i;
+
 /**
- * Copies the KML files into a new archive, without unpacking them. Throws a RangeError if the archive is damaged.
+ * Copies the KML files, or a workbook's XML, into a new archive without unpacking them. Throws a RangeError if the
+ * archive is damaged.
  *
  * @param {Blob} archive
  */
 async function withoutPhotos(archive) {
   const { entries, start } = await readDirectory(archive);
+  const needed = entries.some(({ path }) => WORKBOOK.test(path)) ? /\.(xml|rels)$/i : /\.kml$/i;
   const files = entries
     .sort((a, b) => a.from - b.from)
     .map((entry, at) => ({ ...entry, data: archive.slice(entry.from, entries[at + 1]?.from ?? start) }))
-    .filter(({ path }) => /\.kml$/i.test(path));
+    .filter(({ path }) => needed.test(path));
   if (files.length === 0) return archive;
   let offset = 0;
   for (const { record, data } of files) {

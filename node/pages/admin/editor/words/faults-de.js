@@ -115,8 +115,8 @@ export default {
     route_changed:
       "Falls das Spiel schon läuft, ändern sich die nächsten Stationen, und Funde ohne Netz können verloren gehen.",
     group_changed: "Falls das Spiel schon läuft, bekommen manche eine andere Station dieser Gruppe.",
-    spreadsheet: "Speichere die Tabelle als CSV und wähle diese Datei.",
-    unknown_format: "Diese Art von Datei lässt sich nicht lesen. Wähle CSV, GPX, KML, KMZ oder GeoJSON.",
+    spreadsheet: "Speichere die Tabelle als .xlsx, .ods oder CSV und wähle diese Datei.",
+    unknown_format: "Diese Art von Datei lässt sich nicht lesen. Wähle XLSX, ODS, CSV, GPX, KML, KMZ oder GeoJSON.",
     damaged: "Die Datei ist beschädigt oder unvollständig. Exportiere sie noch einmal.",
     wrong_encoding: "Manche Buchstaben sind nicht lesbar. Speichere die Datei als UTF-8 (in Excel „CSV UTF-8“).",
     file_too_large: "Die Datei ist zu groß. Exportiere nur die Orte, ohne Tracks und Flächen, als CSV, GPX oder KML.",
@@ -144,11 +144,42 @@ export default {
     invalid_radius: "Der Radius muss zwischen {low} und {high} Metern liegen.",
     invalid_points: "Die Punkte müssen eine ganze Zahl von {low} bis {high} sein.",
     invalid_supply: "Die Anzahl der Preise muss eine ganze Zahl von {low} bis {high} sein.",
-    text_too_long: "Hinweis, Frage oder Antwort ist zu lang. Kürze den Text.",
+    text_too_long:
+      "Ein Text in dieser Zeile ist zu lang: Hinweis, Frage, Antwort, Option, Tipp oder der Text nach dem Fund. Kürze ihn.",
     repeated_code: "Die Zeilen {first_line} und {line} haben denselben Code. Ändere einen davon.",
     code_required:
       "An einer Station mit Code muss auch dieser Code eingegeben werden. Sind die Codes nur Nummern, benenne ihre Spalte um.",
     position_column: "Die Positionen stammen aus der Spalte „{column}“.",
     x_and_y: "X gilt als Länge und Y als Breite. Prüfe die Orte auf der Karte.",
+    password_protected: "Die Datei hat ein Passwort. Speichere eine Kopie ohne Passwort und wähle diese.",
+    workbook_too_large: "Die Arbeitsmappe ist zu groß. Kopiere die Tabelle der Stationen in eine neue.",
+    several_sheets: "Nur das Blatt „{name}“ wird gelesen. Um ein anderes zu importieren, verschiebe es nach vorn.",
+    hidden_row: "Diese Zeile ist ausgeblendet, wird aber importiert. Lösche sie, wenn du sie nicht brauchst.",
+    date_cell:
+      "Die Zelle unter „{column}“ ist ein Datum oder eine Uhrzeit, vielleicht aus Versehen. Formatiere sie als Text und tippe sie neu ein.",
+    formula_cell:
+      "Die Formel unter „{column}“ hat kein gültiges Ergebnis. Korrigiere sie oder tippe den Wert ein, und speichere die Datei.",
+    not_georeferenced:
+      "Dieser Posten hat keine Breite und Länge. Georeferenziere die Karte und exportiere sie als IOF XML 3.0.",
+    coarse_position:
+      "Die Koordinaten haben zu wenige Nachkommastellen, der Ort kann {metres} m daneben liegen. Speichere sie mit 5 oder mehr. Betroffene Orte: {count}.",
+    same_position: "Zeile {first_line} hat dieselbe Position, ein Besuch findet also beide. Prüfe die Koordinaten.",
+    several_answers:
+      "„{got}“ muss vollständig eingetippt werden. Sind es mehrere Antworten, trenne sie mit Semikolons.",
+    answers_merged:
+      "Alle Antworten bis „{column}“ gelten als richtig. Stehen sie zur Auswahl, ergänze eine Spalte „Richtige Antwort“.",
+    precise_answer:
+      "Die Antwort ist als {got} gespeichert, und jede Nachkommastelle muss eingetippt werden. Runde sie.",
+    boolean_answer:
+      "Die Antwort ist ein Wahrheitswert, daher muss {got} eingetippt werden. Für ein anderes Wort formatiere die Zelle als Text.",
+    title_is_answer: "Der Name ist zugleich die Antwort, und alle können ihn sehen. Benenne die Station um.",
+    choice_count: "Trage {low} bis {high} Optionen ein.",
+    repeated_choice: "Die Option „{got}“ kommt zweimal vor, oder eine andere beginnt mit denselben {bytes} Zeichen.",
+    unclear_choice:
+      "„{got}“ gilt als Text einer Option, ist aber auch Nummer oder Buchstabe einer anderen. Prüfe, welche richtig ist.",
+    invalid_tolerance: "Die Toleranz muss eine Zahl ohne Einheit sein, etwa 0,5.",
+    too_many_tips: "Eine Station kann {max} Tipps haben. Entferne einige.",
+    invalid_cost: "Die Kosten eines Tipps müssen eine ganze Zahl von 0 bis zu den {high} Punkten der Station sein.",
+    column_needs_level: "Die Spalte „{column}“ und andere dieser Art entfallen, bis der Server aktualisiert ist.",
   },
 };

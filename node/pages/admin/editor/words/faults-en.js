@@ -106,8 +106,8 @@ export default {
     hunt_reopened: "Publishing reopens the hunt that has ended. Its results are then no longer final.",
     route_changed: "If play has begun, this changes the players' next stations, and finds made offline may be lost.",
     group_changed: "If play has begun, some players get another station of this group.",
-    spreadsheet: "Save the spreadsheet as CSV, and choose that file.",
-    unknown_format: "This kind of file cannot be read. Choose a CSV, GPX, KML, KMZ or GeoJSON file.",
+    spreadsheet: "Save the spreadsheet as .xlsx, .ods or CSV, and choose that file.",
+    unknown_format: "This kind of file cannot be read. Choose an XLSX, ODS, CSV, GPX, KML, KMZ or GeoJSON file.",
     damaged: "The file is damaged or incomplete. Export it again.",
     wrong_encoding: "Some letters cannot be read. Save the file as UTF-8 (in Excel, “CSV UTF-8”).",
     file_too_large: "The file is too large. Export only the places, without tracks or shapes, as CSV, GPX or KML.",
@@ -135,11 +135,38 @@ export default {
     invalid_radius: "The radius must be from {low} to {high} metres.",
     invalid_points: "The points must be a whole number from {low} to {high}.",
     invalid_supply: "The number of prizes must be a whole number from {low} to {high}.",
-    text_too_long: "The hint, question or answer is too long. Shorten it.",
+    text_too_long:
+      "A text in this row is too long: a hint, question, answer, choice, tip or the text after a find. Shorten it.",
     repeated_code: "Lines {first_line} and {line} have the same code. Change one of them.",
     code_required:
       "At a station with a code, players must also enter that code. If the codes are only reference numbers, rename their column.",
     position_column: "The positions are taken from the column “{column}”.",
     x_and_y: "X is read as the longitude, and Y as the latitude. Check the places on the map.",
+    password_protected: "The workbook has a password. Save a copy without one, and choose that file.",
+    workbook_too_large: "The workbook is too large. Copy the table of stations to a new one.",
+    several_sheets: "Only the sheet “{name}” is read. To import another, move it to the front.",
+    hidden_row: "This row is hidden, but is imported. Delete it if you do not want it.",
+    date_cell:
+      "The cell under “{column}” is a date or a time, perhaps by mistake. Format it as text, and type it again.",
+    formula_cell: "The formula under “{column}” has no valid result. Correct it or type the value, and save the file.",
+    not_georeferenced:
+      "This control has no latitude and longitude. Georeference the map, and export it as IOF XML 3.0.",
+    coarse_position:
+      "The coordinates have too few decimals, so the place may be {metres} m off. Save them with 5 or more. Places affected: {count}.",
+    same_position: "Line {first_line} has the same position, so one visit finds both. Check the coordinates.",
+    several_answers: "Players must type all of “{got}”. If these are several answers, separate them with semicolons.",
+    answers_merged: "All answers up to “{column}” are accepted. If they are choices, add a column “Correct answer”.",
+    precise_answer: "The answer is stored as {got}, and players must type every decimal. Round it.",
+    boolean_answer:
+      "The answer is a truth value, so players must type {got}. For another word, format the cell as text.",
+    title_is_answer: "The name is also the answer, and players can see it. Rename the station.",
+    choice_count: "Enter {low} to {high} choices.",
+    repeated_choice: "The choice “{got}” is there twice, or another begins with the same {bytes} characters.",
+    unclear_choice:
+      "“{got}” is read as the text of a choice, but is also the number or letter of another. Check which is right.",
+    invalid_tolerance: "The tolerance must be a number without a unit, such as 0.5.",
+    too_many_tips: "A station can have {max} tips. Remove some.",
+    invalid_cost: "A tip's cost must be a whole number from 0 to the station's {high} points.",
+    column_needs_level: "The column “{column}” and others of its kind are left out until the server has been upgraded.",
   },
 };

@@ -109,8 +109,8 @@ export default {
     hunt_reopened: "Al publicar se reabre la búsqueda terminada. Sus resultados dejan de ser definitivos.",
     route_changed: "Si el juego ha empezado, cambian las próximas estaciones y pueden perderse hallazgos sin conexión.",
     group_changed: "Si el juego ha empezado, algunos recibirán otra estación de este grupo.",
-    spreadsheet: "Guarda la hoja de cálculo como CSV y elige ese archivo.",
-    unknown_format: "Este tipo de archivo no se puede leer. Elige un archivo CSV, GPX, KML, KMZ o GeoJSON.",
+    spreadsheet: "Guarda la hoja de cálculo como .xlsx, .ods o CSV y elige ese archivo.",
+    unknown_format: "Este tipo de archivo no se puede leer. Elige un archivo XLSX, ODS, CSV, GPX, KML, KMZ o GeoJSON.",
     damaged: "El archivo está dañado o incompleto. Expórtalo de nuevo.",
     wrong_encoding: "Algunas letras no se pueden leer. Guarda el archivo como UTF-8 (en Excel, «CSV UTF-8»).",
     file_too_large:
@@ -139,11 +139,41 @@ export default {
     invalid_radius: "El radio debe estar entre {low} y {high} metros.",
     invalid_points: "Los puntos deben ser un número entero de {low} a {high}.",
     invalid_supply: "La cantidad de premios debe ser un número entero de {low} a {high}.",
-    text_too_long: "La pista, la pregunta o la respuesta es demasiado larga. Acórtala.",
+    text_too_long:
+      "Un texto de esta fila es demasiado largo: pista, pregunta, respuesta, opción, ayuda o texto tras el hallazgo. Acórtalo.",
     repeated_code: "Las líneas {first_line} y {line} tienen el mismo código. Cambia uno.",
     code_required:
       "En una estación con código también hay que escribir ese código. Si solo son referencias, cambia el nombre de su columna.",
     position_column: "Las posiciones se toman de la columna «{column}».",
     x_and_y: "X se lee como longitud e Y como latitud. Comprueba los lugares en el mapa.",
+    password_protected: "El libro tiene contraseña. Guarda una copia sin ella y elige ese archivo.",
+    workbook_too_large: "El libro es demasiado grande. Copia la tabla de estaciones a uno nuevo.",
+    several_sheets: "Solo se lee la hoja «{name}». Para importar otra, muévela al principio.",
+    hidden_row: "Esta fila está oculta, pero se importa. Elimínala si no la quieres.",
+    date_cell:
+      "La celda bajo «{column}» es una fecha o una hora, quizá por error. Dale formato de texto y escríbela de nuevo.",
+    formula_cell:
+      "La fórmula bajo «{column}» no tiene un resultado válido. Corrígela o escribe el valor, y guarda el archivo.",
+    not_georeferenced:
+      "Este control no tiene latitud ni longitud. Georreferencia el mapa y expórtalo como IOF XML 3.0.",
+    coarse_position:
+      "Las coordenadas tienen pocos decimales y el lugar puede desviarse {metres} m. Guárdalas con 5 o más. Lugares afectados: {count}.",
+    same_position:
+      "La línea {first_line} tiene la misma posición, así que una visita encuentra ambas. Revisa las coordenadas.",
+    several_answers: "Habrá que escribir «{got}» entero. Si son varias respuestas, sepáralas con punto y coma.",
+    answers_merged:
+      "Se aceptan todas las respuestas hasta «{column}». Si son opciones, añade una columna «Respuesta correcta».",
+    precise_answer: "La respuesta está guardada como {got} y habrá que escribir todos los decimales. Redondéala.",
+    boolean_answer:
+      "La respuesta es un valor lógico, así que habrá que escribir {got}. Para otra palabra, da formato de texto a la celda.",
+    title_is_answer: "El nombre es también la respuesta y los jugadores lo ven. Cambia el nombre de la estación.",
+    choice_count: "Escribe de {low} a {high} opciones.",
+    repeated_choice: "La opción «{got}» está repetida, u otra empieza por los mismos {bytes} caracteres.",
+    unclear_choice:
+      "«{got}» se lee como el texto de una opción, pero también es el número o la letra de otra. Comprueba cuál es la correcta.",
+    invalid_tolerance: "La tolerancia debe ser un número sin unidad, por ejemplo 0,5.",
+    too_many_tips: "Una estación puede tener {max} ayudas. Quita algunas.",
+    invalid_cost: "El coste de una ayuda debe ser un número entero entre 0 y los {high} puntos de la estación.",
+    column_needs_level: "La columna «{column}» y las de su tipo se omiten hasta que se actualice el servidor.",
   },
 };

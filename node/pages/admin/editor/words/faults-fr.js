@@ -114,8 +114,9 @@ export default {
     route_changed:
       "Si le jeu a commencé, les prochaines étapes changent, et des trouvailles faites hors ligne peuvent être perdues.",
     group_changed: "Si le jeu a commencé, certains joueurs recevront une autre étape de ce groupe.",
-    spreadsheet: "Enregistrez le tableau au format CSV, puis choisissez ce fichier.",
-    unknown_format: "Ce type de fichier ne peut pas être lu. Choisissez un fichier CSV, GPX, KML, KMZ ou GeoJSON.",
+    spreadsheet: "Enregistrez le tableau au format .xlsx, .ods ou CSV, puis choisissez ce fichier.",
+    unknown_format:
+      "Ce type de fichier ne peut pas être lu. Choisissez un fichier XLSX, ODS, CSV, GPX, KML, KMZ ou GeoJSON.",
     damaged: "Le fichier est endommagé ou incomplet. Exportez-le de nouveau.",
     wrong_encoding:
       "Certaines lettres sont illisibles. Enregistrez le fichier en UTF-8 (dans Excel, «\u00a0CSV UTF-8\u00a0»).",
@@ -145,11 +146,44 @@ export default {
     invalid_radius: "Le rayon doit être compris entre {low} et {high} mètres.",
     invalid_points: "Les points doivent être un nombre entier de {low} à {high}.",
     invalid_supply: "Le nombre de lots doit être un entier de {low} à {high}.",
-    text_too_long: "L’indice, la question ou la réponse est trop long. Raccourcissez le texte.",
+    text_too_long:
+      "Un texte de cette ligne est trop long\u00a0: indice, question, réponse, choix, astuce ou texte après la découverte. Raccourcissez-le.",
     repeated_code: "Les lignes {first_line} et {line} ont le même code. Modifiez-en un.",
     code_required:
       "À une étape avec un code, les joueurs doivent aussi saisir ce code. Si ce ne sont que des références, renommez leur colonne.",
     position_column: "Les positions proviennent de la colonne «\u00a0{column}\u00a0».",
     x_and_y: "X est lu comme la longitude et Y comme la latitude. Vérifiez les lieux sur la carte.",
+    password_protected: "Le classeur a un mot de passe. Enregistrez une copie sans mot de passe, puis choisissez-la.",
+    workbook_too_large: "Le classeur est trop volumineux. Copiez le tableau des étapes dans un nouveau classeur.",
+    several_sheets: "Seule la feuille «\u00a0{name}\u00a0» est lue. Pour en importer une autre, placez-la en premier.",
+    hidden_row: "Cette ligne est masquée, mais elle est importée. Supprimez-la si vous n’en voulez pas.",
+    date_cell:
+      "La cellule sous «\u00a0{column}\u00a0» est une date ou une heure, peut-être par erreur. Mettez-la au format texte, puis saisissez-la de nouveau.",
+    formula_cell:
+      "La formule sous «\u00a0{column}\u00a0» n’a pas de résultat valide. Corrigez-la ou saisissez la valeur, puis enregistrez le fichier.",
+    not_georeferenced:
+      "Ce poste n’a ni latitude ni longitude. Géoréférencez la carte, puis exportez-la en IOF XML 3.0.",
+    coarse_position:
+      "Les coordonnées ont trop peu de décimales\u00a0: le lieu peut être décalé de {metres} m. Enregistrez-en au moins 5. Lieux concernés\u00a0: {count}.",
+    same_position:
+      "La ligne {first_line} a la même position\u00a0: une seule visite trouve les deux. Vérifiez les coordonnées.",
+    several_answers:
+      "Les joueurs devront saisir «\u00a0{got}\u00a0» en entier. S’il s’agit de plusieurs réponses, séparez-les par des points-virgules.",
+    answers_merged:
+      "Toutes les réponses jusqu’à «\u00a0{column}\u00a0» sont acceptées. Si ce sont des choix, ajoutez une colonne «\u00a0Bonne réponse\u00a0».",
+    precise_answer: "La réponse enregistrée est {got}, et les joueurs devront saisir chaque décimale. Arrondissez-la.",
+    boolean_answer:
+      "La réponse est une valeur logique\u00a0: les joueurs devront saisir {got}. Pour un autre mot, mettez la cellule au format texte.",
+    title_is_answer: "Le nom est aussi la réponse, et les joueurs le voient. Renommez l’étape.",
+    choice_count: "Saisissez de {low} à {high} choix.",
+    repeated_choice:
+      "Le choix «\u00a0{got}\u00a0» figure deux fois, ou un autre commence par les mêmes {bytes} caractères.",
+    unclear_choice:
+      "«\u00a0{got}\u00a0» est lu comme le texte d’un choix, mais c’est aussi le numéro ou la lettre d’un autre. Vérifiez lequel est le bon.",
+    invalid_tolerance: "La tolérance doit être un nombre sans unité, par exemple 0,5.",
+    too_many_tips: "Une étape peut avoir {max} astuces. Retirez-en.",
+    invalid_cost: "Le coût d’une astuce doit être un entier entre 0 et les {high} points de l’étape.",
+    column_needs_level:
+      "La colonne «\u00a0{column}\u00a0» et celles du même type sont ignorées tant que le serveur n’a pas été mis à jour.",
   },
 };

@@ -8,7 +8,8 @@ export default {
   untitled: "Schatzsuche",
   chooseTemplate: "Wähle eine Vorlage",
   orFile: "Oder beginne mit einer Liste von Orten",
-  fileHelp: "Wähle eine Tabelle (CSV) oder eine Karte (GPX, KML, KMZ, GeoJSON), oder ziehe sie hierher.",
+  fileHelp:
+    "Wähle eine Tabelle (Excel, OpenDocument, CSV) oder eine Karte (GPX, KML, KMZ, GeoJSON), oder ziehe sie hierher.",
   fileLimits:
     "Eine Tabelle braucht eine Spalte „Name“, dazu Koordinaten oder Antworten. Tracks und Fotos entfallen. Bis etwa 6 MB, ohne die Fotos.",
   chooseFile: "Datei wählen…",
@@ -16,6 +17,13 @@ export default {
   reading: "Die Datei wird gelesen…",
   found: (stations) =>
     stations > 0 ? `${counted(stations, "Station", "Stationen")} gefunden.` : "Keine Stationen gefunden.",
+  kinds: {
+    typed: "Antwort zum Eintippen",
+    choices: "Multiple Choice",
+    tips: "Mit Tipps",
+    after: "Mit Text nach dem Fund",
+  },
+  kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   add: "Hinzufügen",
   addStations: (stations) => `${counted(stations, "Station", "Stationen")} hinzufügen`,
   noRoom: (room) => `In dieser Suche ist nur noch Platz für ${count(room)}. Entferne Orte aus der Datei.`,

@@ -7,7 +7,7 @@ export default {
   untitled: "Treasure hunt",
   chooseTemplate: "Choose a template",
   orFile: "Or start from a list of places",
-  fileHelp: "Choose or drop a spreadsheet saved as CSV, or a map saved as GPX, KML, KMZ or GeoJSON.",
+  fileHelp: "Choose or drop a spreadsheet (Excel, OpenDocument or CSV), or a map saved as GPX, KML, KMZ or GeoJSON.",
   fileLimits:
     "A spreadsheet needs a name column, and coordinates or answers. Tracks and photos are left out. Up to about 6 MB, not counting photos.",
   chooseFile: "Choose a file…",
@@ -15,6 +15,8 @@ export default {
   reading: "Reading the file…",
   found: (/** @type {number} */ stations) =>
     stations > 0 ? `${counted(stations, "station", "stations")} found.` : "No stations found.",
+  kinds: { typed: "Typed answers", choices: "Multiple choice", tips: "With tips", after: "With a text after the find" },
+  kindCount: (/** @type {string} */ kind, /** @type {number} */ stations) => `${kind}: ${count(stations)}`,
   add: "Add",
   addStations: (/** @type {number} */ stations) => `Add ${counted(stations, "station", "stations")}`,
   noRoom: (/** @type {number} */ room) =>

@@ -8,7 +8,7 @@ export default {
   untitled: "Búsqueda del tesoro",
   chooseTemplate: "Elige una plantilla",
   orFile: "O empieza con una lista de lugares",
-  fileHelp: "Elige o arrastra una hoja de cálculo guardada como CSV, o un mapa en GPX, KML, KMZ o GeoJSON.",
+  fileHelp: "Elige o arrastra una hoja de cálculo (Excel, OpenDocument o CSV), o un mapa en GPX, KML, KMZ o GeoJSON.",
   fileLimits:
     "La hoja necesita una columna «nombre», y coordenadas o respuestas. Se omiten los recorridos y las fotos. Hasta unos 6 MB, sin contar las fotos.",
   chooseFile: "Elegir un archivo…",
@@ -18,6 +18,13 @@ export default {
     stations > 0
       ? `${counted(stations, "estación encontrada", "estaciones encontradas")}.`
       : "No se encontró ninguna estación.",
+  kinds: {
+    typed: "Respuestas escritas",
+    choices: "Opción múltiple",
+    tips: "Con ayudas",
+    after: "Con texto tras el hallazgo",
+  },
+  kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   add: "Añadir",
   addStations: (stations) => `Añadir ${counted(stations, "estación", "estaciones")}`,
   noRoom: (room) => `En esta búsqueda solo queda sitio para ${count(room)}. Quita lugares del archivo.`,

@@ -8,7 +8,7 @@ export default {
   untitled: "Chasse au trésor",
   chooseTemplate: "Choisissez un modèle",
   orFile: "Ou partez d’une liste de lieux",
-  fileHelp: "Choisissez ou déposez un tableau enregistré en CSV, ou une carte en GPX, KML, KMZ ou GeoJSON.",
+  fileHelp: "Choisissez ou déposez un tableau (Excel, OpenDocument ou CSV), ou une carte en GPX, KML, KMZ ou GeoJSON.",
   fileLimits:
     "Un tableau doit avoir une colonne «\u00a0nom\u00a0», et des coordonnées ou des réponses. Les traces et les photos sont ignorées. Jusqu’à 6 Mo environ, hors photos.",
   chooseFile: "Choisir un fichier…",
@@ -16,6 +16,13 @@ export default {
   reading: "Lecture du fichier…",
   found: (stations) =>
     stations > 0 ? `${counted(stations, "étape trouvée", "étapes trouvées")}.` : "Aucune étape trouvée.",
+  kinds: {
+    typed: "Réponses à saisir",
+    choices: "Choix multiple",
+    tips: "Avec astuces",
+    after: "Avec un texte après la découverte",
+  },
+  kindCount: (kind, stations) => `${kind}\u00a0: ${count(stations)}`,
   add: "Ajouter",
   addStations: (stations) => `Ajouter ${counted(stations, "étape", "étapes")}`,
   noRoom: (room) => `Il ne reste de la place que pour ${count(room)} dans cette chasse. Retirez des lieux du fichier.`,

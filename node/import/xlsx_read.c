@@ -1,0 +1,338 @@
+/* Excel workbooks (ECMA-376), transitional or strict. The workbook lists its sheets, and its
+ * relationships say which files hold them, the shared strings and the styles. */
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <utf8proc.h>
+
+#include "node/import/xlsx_styles.h"
+
+#define WORKBOOK_PATH      "xl/workbook.xml"
+#define RELATIONSHIPS_PATH "xl/_rels/workbook.xml.rels"
+#define PATH_BYTES         128
+
+struct xlsx_sheet {
+    char name[QUOTED_BYTES];
+    char id[PATH_BYTES];
+    char path[PATH_BYTES];
+};
+
+struct xlsx_reading {
+    struct workbook *workbook;
+    struct xlsx_sheet sheets[WORKBOOK_SHEETS_MAX]; /* the visible ones */
+    char strings_path[PATH_BYTES], styles_path[PATH_BYTES];
+    struct xlsx_styles styles;
+    uint32_t *strings; /* offsets into the workbook's texts */
+    size_t string_count;
+
+    struct worksheet_cell cell; /* the current one */
+    char type[16];
+    struct number_format format;
+    bool formula, in_text, in_phonetic;
+};
+
+static bool is(const char *name, const char *wanted)
+{
+    return strcmp(name, wanted) == 0;
+}
+
+/* --- The list of sheets ----------------------------------------------------------------------- */
+
+static void on_workbook(void *context, const char *name, const char **attributes)
+{
+    struct xlsx_reading *reading = context;
+    struct workbook *workbook = reading->workbook;
+    const char *state = xml_attribute(attributes, "state");
+    if (!is(name, "sheet") || is(state, "hidden") || is(state, "veryHidden"))
+        return;
+    if (workbook->visible == WORKBOOK_SHEETS_MAX) {
+        xml_refuse(&workbook->parser, fault_workbook_too_large);
+        return;
+    }
+    struct xlsx_sheet *sheet = &reading->sheets[workbook->visible++];
+    (void)quoted(sheet->name, xml_attribute(attributes, "name"));
+    (void)snprintf(sheet->id, sizeof sheet->id, "%s", xml_attribute(attributes, "id"));
+}
+
+static void set_path(char path[PATH_BYTES], const char *target)
+{
+    if (target[0] == '/' || strncmp(target, "../", 3) == 0)
+        (void)snprintf(path, PATH_BYTES, "%s", strchr(target, '/') + 1);
+    else
+        (void)snprintf(path, PATH_BYTES, "xl/%s", target + (strncmp(target, "./", 2) == 0 ? 2 : 0));
+}
+
+static void on_relationship(void *context, const char *name, const char **attributes)
+{
+    struct xlsx_reading *reading = context;
+    const char *type = strrchr(xml_attribute(attributes, "Type"), '/');
+    const char *target = xml_attribute(attributes, "Target");
+    const char *id = xml_attribute(attributes, "Id");
+    if (!is(name, "Relationship") || type == NULL)
+        return;
+    if (is(type, "/sharedStrings"))
+        set_path(reading->strings_path, target);
+    if (is(type, "/styles"))
+        set_path(reading->styles_path, target);
+    for (unsigned i = 0; i < reading->workbook->visible; i++) {
+        if (is(reading->sheets[i].id, id))
+            set_path(reading->sheets[i].path, target);
+    }
+}
+
+/* --- Strings ---------------------------------------------------------------------------------- */
+
+#define ESCAPE_BYTES 7
+
+/* Returns the UTF-16 unit of an escape such as _x000D_, or -1. */
+static int32_t read_escape(const char *text)
+{
+    if (text[0] != '_' || text[1] != 'x')
+        return -1;
+    for (unsigned i = 2; i < ESCAPE_BYTES - 1; i++) {
+        if (!isxdigit((unsigned char)text[i]))
+            return -1;
+    }
+    return text[ESCAPE_BYTES - 1] == '_' ? (int32_t)strtol(text + 2, NULL, 16) : -1;
+}
+
+/* Replaces the escapes in the current text, and keeps it. */
+static const char *keep_string(struct workbook *workbook)
+{
+    char *out = workbook->text;
+    for (const char *at = workbook->text; *at != '\0';) {
+        int32_t point = read_escape(at);
+        if (point < 0) {
+            *out++ = *at++;
+            continue;
+        }
+        at += ESCAPE_BYTES;
+        const int32_t low = read_escape(at);
+        if (point >= 0xd800 && point < 0xdc00 && low >= 0xdc00 && low < 0xe000) {
+            point = 0x10000 + (point - 0xd800) * 0x400 + (low - 0xdc00);
+            at += ESCAPE_BYTES;
+        }
+        const bool valid = point != 0 && utf8proc_codepoint_valid(point);
+        out += utf8proc_encode_char(valid ? point : ' ', (utf8proc_uint8_t *)out);
+    }
+    *out = '\0';
+    return workbook_keep_text(workbook);
+}
+
+/* A string is the sum of its runs. A phonetic run only spells out how to pronounce it. */
+static void start_run(struct xlsx_reading *reading, const char *name)
+{
+    reading->in_phonetic |= is(name, "rPh");
+    reading->in_text = is(name, "t") && !reading->in_phonetic;
+}
+
+static void end_run(struct xlsx_reading *reading, const char *name)
+{
+    reading->in_phonetic &= !is(name, "rPh");
+    reading->in_text = false;
+}
+
+static void on_text(void *context, const char *text, size_t length)
+{
+    const struct xlsx_reading *reading = context;
+    if (reading->in_text)
+        workbook_append(reading->workbook, text, length);
+}
+
+static void on_strings_start(void *context, const char *name, const char **attributes)
+{
+    struct xlsx_reading *reading = context;
+    (void)attributes;
+    if (is(name, "si"))
+        workbook_clear_text(reading->workbook);
+    start_run(reading, name);
+}
+
+static void on_strings_end(void *context, const char *name)
+{
+    struct xlsx_reading *reading = context;
+    end_run(reading, name);
+    if (!is(name, "si"))
+        return;
+    reading->strings[reading->string_count++] = (uint32_t)reading->workbook->texts_bytes;
+    (void)keep_string(reading->workbook);
+    workbook_clear_text(reading->workbook);
+}
+
+static void read_strings(struct xlsx_reading *reading)
+{
+    static const struct xml_handlers handlers = {on_strings_start, on_text, on_strings_end};
+    struct workbook *workbook = reading->workbook;
+    const struct import_archive *archive = workbook->archive;
+    if (!workbook_unpack(workbook, reading->strings_path))
+        return;
+    reading->strings = calloc(archive->size / strlen("<si/>") + 1, sizeof *reading->strings);
+    if (reading->strings == NULL)
+        xml_fail(&workbook->parser, STATUS_NO_MEMORY);
+    else
+        (void)xml_parse(&workbook->parser, &handlers, reading, archive->bytes, archive->size);
+}
+
+/* --- Cells ------------------------------------------------------------------------------------ */
+
+/* Reads a reference such as AB12 into the cell's position. */
+static void read_reference(struct workbook *workbook, const char *text, struct worksheet_cell *cell)
+{
+    uint32_t column = 0;
+    for (; isalpha((unsigned char)*text); text++) {
+        if (column <= WORKSHEET_COLUMNS_MAX)
+            column = column * 26 + (uint32_t)(toupper((unsigned char)*text) - 'A' + 1);
+    }
+    cell->row = workbook_count(workbook, text, 0);
+    cell->column = column - 1;
+    if (column == 0 || cell->row == 0)
+        xml_refuse(&workbook->parser, fault_damaged__workbook);
+}
+
+/* A cell without a reference follows the previous one. */
+static void start_cell(struct xlsx_reading *reading, const char **attributes)
+{
+    struct workbook *workbook = reading->workbook;
+    const char *reference = xml_attribute(attributes, "r");
+    const uint32_t style = workbook_count(workbook, xml_attribute(attributes, "s"), 0);
+    if (reference[0] != '\0')
+        read_reference(workbook, reference, &reading->cell);
+    else if (reading->cell.row == 0)
+        xml_refuse(&workbook->parser, fault_damaged__workbook);
+    (void)snprintf(reading->type, sizeof reading->type, "%s", xml_attribute(attributes, "t"));
+    reading->format =
+        style < reading->styles.count ? reading->styles.list[style] : (struct number_format){0};
+    reading->formula = false;
+    workbook_clear_text(workbook);
+}
+
+static const char *shared_string(const struct xlsx_reading *reading)
+{
+    struct workbook *workbook = reading->workbook;
+    const uint32_t index = workbook_count(workbook, workbook->text, 0);
+    if (index < reading->string_count)
+        return workbook->texts + reading->strings[index];
+    xml_refuse(&workbook->parser, fault_damaged__workbook);
+    return "";
+}
+
+static void end_cell(struct xlsx_reading *reading)
+{
+    struct workbook *workbook = reading->workbook;
+    struct worksheet_cell cell = reading->cell;
+    const char *type = reading->type;
+    cell.text = "";
+    if (is(type, "str") || is(type, "inlineStr")) {
+        cell.text = keep_string(workbook);
+    } else if (workbook->length == 0) {
+        cell.kind = reading->formula ? CELL_FORMULA : CELL_TEXT;
+    } else if (is(type, "s")) {
+        cell.text = shared_string(reading);
+    } else if (is(type, "b")) {
+        cell.kind = CELL_BOOLEAN;
+        cell.text = is(workbook->text, "0") || is(workbook->text, "false") ? "FALSE" : "TRUE";
+    } else if (is(type, "d") || is(type, "e")) {
+        cell.kind = is(type, "d") ? CELL_DATE : CELL_ERROR;
+    } else {
+        cell.kind = workbook_set_number(workbook, workbook->text, reading->format);
+        cell.text = workbook_keep_text(workbook);
+    }
+    workbook_add(workbook, cell);
+    workbook_clear_text(workbook);
+    reading->cell.column++;
+}
+
+static void add_merged(struct workbook *workbook, const char *range)
+{
+    char first[16];
+    struct worksheet_cell mark = {0}, last = {0};
+    const char *colon = strchr(range, ':');
+    if (colon == NULL)
+        return;
+    (void)snprintf(first, sizeof first, "%.*s", (int)(colon - range), range);
+    read_reference(workbook, first, &mark);
+    read_reference(workbook, colon + 1, &last);
+    mark.span = last.row - mark.row + 1;
+    if (last.row > mark.row)
+        workbook_add(workbook, mark);
+}
+
+/* Extensions, further down, reuse the names of these elements. */
+#define ROW_DEPTH  3
+#define CELL_DEPTH 4
+
+static void on_sheet_start(void *context, const char *name, const char **attributes)
+{
+    struct xlsx_reading *reading = context;
+    struct workbook *workbook = reading->workbook;
+    const unsigned depth = workbook->parser.depth;
+    start_run(reading, name);
+    if (depth == ROW_DEPTH && is(name, "row")) {
+        const char *hidden = xml_attribute(attributes, "hidden");
+        reading->cell = (struct worksheet_cell){
+            .row = workbook_count(workbook, xml_attribute(attributes, "r"), reading->cell.row + 1),
+            .hidden = is(hidden, "1") || is(hidden, "true")};
+    } else if (depth == ROW_DEPTH && is(name, "mergeCell")) {
+        add_merged(workbook, xml_attribute(attributes, "ref"));
+    } else if (depth == CELL_DEPTH && is(name, "c")) {
+        start_cell(reading, attributes);
+    } else if (depth == CELL_DEPTH + 1) {
+        /* Some programs write an inline string's text as a value too. */
+        if (is(name, "is"))
+            workbook_clear_text(workbook);
+        reading->formula |= is(name, "f");
+        reading->in_text = is(name, "v") && workbook->length == 0;
+    }
+}
+
+static void on_sheet_end(void *context, const char *name)
+{
+    struct xlsx_reading *reading = context;
+    end_run(reading, name);
+    if (reading->workbook->parser.depth == CELL_DEPTH && is(name, "c"))
+        end_cell(reading);
+}
+
+/* --- The workbook ----------------------------------------------------------------------------- */
+
+static void read_parts(struct xlsx_reading *reading)
+{
+    static const struct xml_handlers list = {.start = on_workbook};
+    static const struct xml_handlers relationships = {.start = on_relationship};
+    static const struct xml_handlers cells = {on_sheet_start, on_text, on_sheet_end};
+    struct workbook *workbook = reading->workbook;
+    if (!workbook_parse(workbook, WORKBOOK_PATH, &list, reading) ||
+        !workbook_parse(workbook, RELATIONSHIPS_PATH, &relationships, reading))
+        return;
+    /* Some programs name a file of strings that they do not need, and then omit it. */
+    if (import_archive_has(workbook->archive, reading->strings_path))
+        read_strings(reading);
+    if (reading->styles_path[0] != '\0')
+        xlsx_styles_read(&reading->styles, workbook, reading->styles_path);
+    for (unsigned i = 0; i < workbook->visible && !workbook->found; i++) {
+        reading->cell = (struct worksheet_cell){0};
+        if (workbook_parse(workbook, reading->sheets[i].path, &cells, reading))
+            workbook_end_sheet(workbook, reading->sheets[i].name);
+    }
+}
+
+bool xlsx_detect(const struct import_archive *archive)
+{
+    return import_archive_has(archive, WORKBOOK_PATH);
+}
+
+void xlsx_read(struct workbook *workbook)
+{
+    struct xlsx_reading *reading = calloc(1, sizeof *reading);
+    if (reading == NULL) {
+        xml_fail(&workbook->parser, STATUS_NO_MEMORY);
+        return;
+    }
+    reading->workbook = workbook;
+    places_add_form(workbook->places, "XLSX");
+    read_parts(reading);
+    free(reading->strings);
+    free(reading);
+}

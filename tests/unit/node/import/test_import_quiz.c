@@ -1,0 +1,264 @@
+/* The columns of a quiz: answers, choices, tolerances, tips, and texts after a find. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/lib/test.h"
+#include "tests/unit/node/import/import_checks.h"
+
+#define COUNT(list) (sizeof(list) / sizeof((list)[0]))
+
+/* Reads one row below "Question" and these headings. `expected` is the rest of its line, and
+ * `messages` all that follows the format. */
+static void assert_row_and(const char *headings, const char *cells, const char *expected,
+                           const char *messages)
+{
+    char text[1024], all[1024];
+    (void)snprintf(text, sizeof text, "Question\t%s\nWhat?\t%s\n", headings, cells);
+    (void)snprintf(all, sizeof all, "place-1 0.0000 0.0000 asks What? %s\n(tabs)\n%s", expected,
+                   messages);
+    assert_read(text, all);
+}
+
+static void assert_row(const char *headings, const char *cells, const char *expected)
+{
+    assert_row_and(headings, cells, expected, "");
+}
+
+/* --- Answers ---------------------------------------------------------------------------------- */
+
+TEST(the_usual_headings_of_an_answer_are_read)
+{
+    static const char *const headings[] = {"Correct answer",   "Right answer",
+                                           "Accepted answers", "Answer key",
+                                           "Answer 1",         "Solution",
+                                           "Solutions",        "Answer(s)",
+                                           "correct_answer",   "CorrectAnswer",
+                                           "Answer text",      "Lösung",
+                                           "Loesung",          "Richtige Antwort",
+                                           "Antwort(en)",      "Bonne réponse",
+                                           "Réponse attendue", "Réponses acceptées",
+                                           "Solución",         "Respuesta correcta",
+                                           "Risposta esatta",  "Resposta certa",
+                                           "Juiste antwoord",  "Svar",
+                                           "Rätt svar",        "Oikea vastaus",
+                                           "Odpowiedź",        "Správná odpověď",
+                                           "Válasz",           "Doğru cevap",
+                                           "Правильный ответ", "Відповідь",
+                                           "Απάντηση",         "正解",
+                                           "正确答案",         "정답",
+                                           "الإجابة الصحيحة",  "Answer (separate with semicolons)"};
+    for (size_t i = 0; i < COUNT(headings); i++)
+        assert_row(headings[i], "Kafka", "<Kafka>");
+}
+
+TEST(a_heading_that_only_mentions_the_answer_is_not_read)
+{
+    assert_row_and("Answer\tAnswer no\tTeam answer\tSolution (picture)\tCorrect", "a\t1\tb\tc\tx",
+                   "<a>",
+                   "ignored: the columns Answer no, Team answer, Solution (picture), Correct\n");
+}
+
+TEST(several_columns_of_answers_are_merged)
+{
+    assert_row("Answer 2\tAnswer 1\tAlternative answer", "elm\toak; ash\tfir",
+               "<oak> <ash> <elm> <fir>");
+    assert_row("Lösung\tWeitere Antworten", "Eiche\tBaum|Eiche", "<Eiche> <Baum>");
+    assert_row("Answer\tAnswer 2", "–\telm", "<elm>");
+    assert_row("Answer\tSolution", "\toak", "<oak>");
+    assert_row_and("Answer\tSolution", "oak\tSee the sign", "<oak>",
+                   "ignored: the column Solution\n");
+    assert_row_and(
+        "Answer 1\tAnswer 2\tAnswer 3", "a\tb\tc", "<a> <b> <c>",
+        "2? all answers up to 'Answer 3' are accepted: if they are choices, add a column "
+        "named correct answer\n");
+    assert_rejected("Answer 1,Answer 2\na;b;c;d;e,f;g;h;i", "more than 8 answers");
+}
+
+TEST(a_table_without_positions_is_told_about_answers)
+{
+    assert_rejected("Station;Frage;Ergebnis\nBücherei;Wer?;Kafka", "coordinates, answer, or code");
+}
+
+TEST(a_question_without_an_answer_is_named)
+{
+    assert_says("lat,lon,question,reply\n52.5163,13.3777,Who?,Kafka",
+                "2? has a question but no answer");
+    assert_says("question,answer\nWho?,Kafka\nWhen?,", "3 : has a question but no answer");
+    assert_read("question,code\nWhat is on the door?,K7QX",
+                "place-1 0.0000 0.0000 asks What is on the door?\n(commas)\n");
+}
+
+TEST(alternatives_in_one_cell_are_pointed_out)
+{
+    static const char *const several[] = {"Kafka, Franz Kafka", "oak / oak tree", "oak or elm",
+                                          "12 (twelve)",        "дуб или вяз",    "橡树、榆树"};
+    static const char *const single[] = {"3,5", "1/2", "50 km/h", "AC/DC", "Oregon"};
+    char text[200], expected[200];
+    for (size_t i = 0; i < COUNT(several); i++) {
+        (void)snprintf(text, sizeof text, "question\tanswer\nWhat?\t%s", several[i]);
+        (void)snprintf(expected, sizeof expected, "2? players must type all of '%s'", several[i]);
+        assert_says(text, expected);
+    }
+    for (size_t i = 0; i < COUNT(single); i++) {
+        (void)snprintf(expected, sizeof expected, "<%s>", single[i]);
+        assert_row("Answer", single[i], expected);
+    }
+}
+
+TEST(a_title_that_is_the_answer_is_pointed_out)
+{
+    assert_says("name,answer\nThe Fountain,well;fountain", "2? the name is also the answer");
+    assert_read("name,answer\n5.0,50", "5-0 0.0000 0.0000 <50>\n(commas)\n");
+}
+
+TEST(a_tolerance_is_a_plain_number)
+{
+    assert_row("Answer\tTolerance", "3.14\t0.01", "<3.14> within 0.01");
+    assert_row("Antwort\tToleranz", "3,5\t± 0,125", "<3,5> within 0.125");
+    assert_row("Answer\tTolerance", "1789\t+/-20", "<1789> within 20");
+    assert_row("Answer\tTolerance", "oak\t0", "<oak>");
+    assert_rejected("answer;tolerance\noak;1", "its answer must be a number");
+    assert_rejected("answer;tolerance\n5;10%", "without a unit");
+    assert_rejected("answer;tolerance\n5;1.000", "digit grouping");
+    assert_rejected("answer;tolerance\n5;-1", "must be a number such as");
+    assert_says("lat,lon,tolerance\n52.5163,13.3777,5 m", "ignored: the column tolerance");
+}
+
+/* --- Choices ---------------------------------------------------------------------------------- */
+
+#define TREES "[oak] [elm] [ash] "
+
+TEST(choices_have_many_headings)
+{
+    static const char *const headings[] = {
+        "Choice 1\tChoice 2\tChoice 3\tAnswer",
+        "Option A\tOption B\tOption C\tCorrect",
+        "Option\tOption\tOption\tCorrect option",
+        "A\tB\tC\tAnswer",
+        "Answer A\tAnswer B\tAnswer C\tAnswer",
+        "Answer 1\tAnswer 2\tAnswer 3\tAnswer",
+        "Antwort 1\tAntwort 2\tAntwort 3\tLösung",
+        "Answer 1 - max 75 characters\tAnswer 2\tAnswer 3\tCorrect answer(s) - choose at least one",
+        "Choix 1\tChoix 2\tChoix 3\tBonne réponse",
+        "Opción 1\tOpción 2\tOpción 3\tRespuesta",
+        "Alternativa a\tAlternativa b\tAlternativa c\tResposta",
+        "Вариант 1\tВариант 2\tВариант 3\tОтвет",
+        "选项A\t选项B\t选项C\t答案"};
+    for (size_t i = 0; i < COUNT(headings); i++)
+        assert_row(headings[i], "oak\telm\tash\telm", TREES "<elm>");
+    assert_row("Options\tAnswer", "oak; elm | ash\t2", TREES "<elm>");
+    assert_row("Possible answers\tCorrect answer", "oak;elm;ash\telm", TREES "<elm>");
+    assert_row("A\tB\tC\tD\tE\tAnswer", "1\t2\t3\t4\t5\tE", "[1] [2] [3] [4] [5] <5>");
+}
+
+#define NUMBERED "Choice 1\tChoice 2\tChoice 3\tAnswer"
+
+TEST(an_answer_names_its_choice_by_text_letter_or_number)
+{
+    static const char *const answers[] = {"elm", "ELM", "2", "2.", "b", "B)", "Option B"};
+    char cells[100];
+    for (size_t i = 0; i < COUNT(answers); i++) {
+        (void)snprintf(cells, sizeof cells, "oak\telm\tash\t%s", answers[i]);
+        assert_row(NUMBERED, cells, TREES "<elm>");
+    }
+    assert_row(NUMBERED, "oak\telm\tash\t1,3", TREES "<oak> <ash>");
+    assert_row(NUMBERED, "oak\telm\tash\tA; ash", TREES "<oak> <ash>");
+    assert_row(NUMBERED, "oak\t\tash\t3", "[oak] [ash] <ash>");
+    assert_row(NUMBERED, "a; b\tc, d\t-\ta; b", "[a; b] [c, d] <a; b>");
+    assert_row(NUMBERED, "-5\t5\t1,3\t1,3", "[-5] [5] [1,3] <1,3>");
+}
+
+TEST(an_answer_that_fits_two_choices_is_pointed_out)
+{
+    assert_row_and(NUMBERED, "2\t3\t4\t3", "[2] [3] [4] <3>",
+                   "2? the answer '3' is read as a choice's text, although it is also another's "
+                   "label: check which is meant\n");
+    assert_row("Option A\tOption B\tOption C\tAnswer", "2\t3\t4\t3", "[2] [3] [4] <3>");
+}
+
+TEST(wrong_answers_become_choices_in_an_order_that_tells_nothing)
+{
+    assert_row("Correct answer\tIncorrect answer 1\tIncorrect answer 2", "elm\toak\tash",
+               "[ash] [elm] [oak] <elm>");
+}
+
+TEST(choices_that_cannot_be_played_are_rejected)
+{
+    assert_rejected(NUMBERED "\noak\telm\tash\tfir", "'fir' is none of the choices");
+    assert_rejected(NUMBERED "\noak\telm\tash\t4", "'4' is none of the choices");
+    assert_rejected(NUMBERED "\noak\telm\tash\t-2", "'-2' is none of the choices");
+    assert_rejected(NUMBERED "\noak\t\t\toak", "needs 2 to 6 choices");
+    assert_rejected(NUMBERED "\noak\toak\tash\toak", "'oak' is there twice");
+    assert_rejected(NUMBERED "\noak\t?\tash\toak", "only spaces or punctuation");
+    assert_rejected(NUMBERED "\tSupply\noak\telm\tash\toak\t1", "is a prize");
+    assert_says("Options,Answer\na|b|c|d|e|f,f", "[f] <f>");
+    assert_rejected("Options,Answer\na|b|c|d|e|f|g,f", "needs 2 to 6 choices");
+    assert_rejected("Question,Answer 1,Answer 2,Correct answer\nWhat?,oak,elm,",
+                    "has choices but no answer");
+    assert_says("lat,lon,Options\n52.5163,13.3777,step-free", "ignored: the column Options");
+}
+
+TEST(a_map_may_have_choices_too)
+{
+    assert_says("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[1.5,1.5]},"
+                "\"properties\":{\"answer_1\":\"oak\",\"answer_2\":\"elm\",\"correct_answer\":2}}",
+                "[oak] [elm] <elm>");
+}
+
+TEST(the_cells_of_a_quiz_have_a_limit)
+{
+    for (unsigned count = PLACE_LISTED_MAX; count <= PLACE_LISTED_MAX + 1; count++) {
+        char *head = repeating("Answer", ",Tip cost", count - 1, "\noak");
+        char *text = repeating(head, ",1", count - 1, "");
+        assert_says(text, count == PLACE_LISTED_MAX ? "<oak>" : "2 : has more than 24 cells");
+        free(text);
+        free(head);
+    }
+}
+
+/* --- Help ------------------------------------------------------------------------------------- */
+
+TEST(tips_and_the_text_after_a_find_are_read)
+{
+    assert_row("Answer\tTip 3\tTip 1\tTip 2\tAfter", "oak\tc\ta\t\tWell done",
+               "<oak> tip a for 0 tip c for 0 then Well done");
+    assert_row("Antwort\tTipp 1\tTipp 2\tTipp Kosten\tKosten Tipp 2\tText nach dem Fund",
+               "oak\ta\tb\t2\t-10\tGut", "<oak> tip a for 2 tip b for 10 then Gut");
+    assert_row("Réponse\tIndice 1\tAstuce 2\tAprès", "oak\ta\tb\tBravo",
+               "<oak> tip a for 0 tip b for 0 then Bravo");
+    assert_says("Antwort;Tipp\noak;Oben", "\"Oben\" <oak>");
+    assert_rejected("answer,tip,tip cost\noak,a,11", "from 0 to the place's 10 points, got '11'");
+    assert_rejected("answer,tip 1,tip 2,tip 3,tip 4\noak,a,b,c,d", "more than 3 tips");
+}
+
+TEST(tips_and_the_text_after_a_find_have_a_limit)
+{
+    static const char *const heads[] = {"answer,tip\noak,", "answer,after\noak,"};
+    for (size_t i = 0; i < 2 * COUNT(heads); i++) {
+        char *text = repeating(heads[i / 2], "x", 500 + i % 2, "");
+        assert_says(text, i % 2 == 0 ? "1 place" : "has more than 500 bytes");
+        free(text);
+    }
+}
+
+TEST(an_older_cluster_gets_plain_questions_and_a_warning_for_each_kind_of_column)
+{
+    static const char text[] = "Choice 1,Choice 2,Answer,Tolerance,Tip 1,Tip 2,After\n"
+                               "oak,elm,B,,a,b,c\n,,5,1,a,b,c\n";
+    static const char *const columns[] = {"'Choice 1'", "'Tip 1'", "'After'", "'Tolerance'"};
+    struct import_places places = {.radius = 30, .points = 10, .no_quiz = true};
+    assert_int_equal(import_read(&places, text, strlen(text)), STATUS_OK);
+    assert_int_equal(places.count, 2);
+    assert_hunt(&places);
+    assert_string_equal(places.list[0].answers[0], "elm");
+    for (unsigned i = 0; i < places.count; i++) {
+        const struct import_place *place = &places.list[i];
+        assert_int_equal(place->choice_count + place->tip_count + place->tolerance, 0);
+        assert_string_equal(place->after, "");
+    }
+    assert_int_equal(places.notes.count, COUNT(columns));
+    for (size_t i = 0; i < COUNT(columns); i++)
+        assert_non_null(strstr(places.notes.list[i].detail, columns[i]));
+    places_fini(&places);
+}
