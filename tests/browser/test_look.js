@@ -50,11 +50,13 @@ async function bytesSent(cluster) {
 export const tests = {
   /**
    * Counts everything that the nodes send on a first visit, headers included, until the player has joined, sees the
-   * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures.
+   * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures,
+   * but a prize, for which the QR encoder is stored too.
    */
   async "a first visit transfers less than 125 KB, and loads only the hunt's language"(stage) {
     const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
     const treasures = Array.from({ length: 10 }, station);
+    Object.assign(treasures[0], { supply: 1, voucher: true });
     const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
     const play = (language) =>
       stage.cluster.play(huntOf(`size-${language}`, { plane: "geo", language, look, treasures }));
@@ -67,6 +69,7 @@ export const tests = {
       await heading(page, JOIN[language]);
       await joinAs(page, "Anna");
       await isKept(page, language);
+      await waitUntil("the stored encoder", () => page.evaluate(async () => !!(await caches.match("/pages/qr.js"))));
       const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
       console.log(`        ${language}: ${bytes} bytes`);
       assert.ok(bytes > PAGE_BYTES_MAX / 2 && bytes < PAGE_BYTES_MAX, `${bytes} bytes in ${language}`);

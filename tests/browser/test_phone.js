@@ -149,7 +149,7 @@ export const longTests = {
     await press(page, "Start");
     const map = page.getByRole("application");
     await page.locator(".map img").waitFor();
-    await page.locator("header img").waitFor();
+    await page.locator("header img[style*=white]").waitFor();
     const before = await map.boundingBox();
     const held = new Promise((resolve) => context.route("**/claims", resolve, { times: 1 }));
     await page.touchscreen.tap(before.x + 25, before.y + 25);

@@ -28,8 +28,8 @@ export default {
     "nach Nordwesten",
   ],
   turns: ["geradeaus", "rechts von dir", "hinter dir", "links von dir"],
-  tap: "Tippe auf die Karte, wo du einen Schatz vermutest.",
-  tapForCode: "Tippe jetzt auf der Karte auf den Ort dieses Schatzes.",
+  tap: "Tippe auf die Karte, wo du eine Station vermutest.",
+  tapForCode: "Tippe jetzt auf der Karte auf den Ort dieser Station.",
   withoutPlace: "Ohne Ort senden",
-  needsAnswer: "Beantworte die Frage zu diesem Schatz in der Liste.",
+  needsAnswer: "Beantworte die Frage zu dieser Station in der Liste.",
 };

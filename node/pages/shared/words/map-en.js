@@ -18,8 +18,8 @@ export default {
   atPlace: "You have arrived.",
   bearings: ["north", "north-east", "east", "south-east", "south", "south-west", "west", "north-west"],
   turns: ["straight ahead", "to your right", "behind you", "to your left"],
-  tap: "Tap where you think a treasure is.",
-  tapForCode: "Now tap the map where this treasure is.",
+  tap: "Tap where you think a station is.",
+  tapForCode: "Now tap the map where this station is.",
   withoutPlace: "Send without a location",
-  needsAnswer: "Answer this treasure's question in the list.",
+  needsAnswer: "Answer this station's question in the list.",
 };

@@ -19,8 +19,8 @@ export default {
   atPlace: "Has llegado.",
   bearings: ["al norte", "al noreste", "al este", "al sureste", "al sur", "al suroeste", "al oeste", "al noroeste"],
   turns: ["todo recto", "a tu derecha", "detrás de ti", "a tu izquierda"],
-  tap: "Toca el mapa donde creas que hay un tesoro.",
-  tapForCode: "Ahora toca el mapa donde está este tesoro.",
+  tap: "Toca el mapa donde creas que hay una estación.",
+  tapForCode: "Ahora toca el mapa donde está esta estación.",
   withoutPlace: "Enviar sin ubicación",
-  needsAnswer: "Responde a la pregunta de este tesoro en la lista.",
+  needsAnswer: "Responde a la pregunta de esta estación en la lista.",
 };

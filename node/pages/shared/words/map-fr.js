@@ -19,8 +19,8 @@ export default {
   atPlace: "Vous y êtes.",
   bearings: ["au nord", "au nord-est", "à l’est", "au sud-est", "au sud", "au sud-ouest", "à l’ouest", "au nord-ouest"],
   turns: ["droit devant", "à votre droite", "derrière vous", "à votre gauche"],
-  tap: "Touchez la carte là où vous pensez trouver un trésor.",
-  tapForCode: "Touchez maintenant la carte à l’endroit de ce trésor.",
+  tap: "Touchez la carte là où vous pensez trouver une étape.",
+  tapForCode: "Touchez maintenant la carte à l’endroit de cette étape.",
   withoutPlace: "Envoyer sans lieu",
-  needsAnswer: "Répondez à la question de ce trésor dans la liste.",
+  needsAnswer: "Répondez à la question de cette étape dans la liste.",
 };
