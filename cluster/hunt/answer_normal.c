@@ -149,17 +149,18 @@ static bool append_replaced(struct normal_answer *normal, uint32_t point)
 {
     if (is_between(point, FULL_WIDTH_FIRST, FULL_WIDTH_LAST))
         point = point - FULL_WIDTH_FIRST + '!';
+    if (is_between(point, '!', '~') && point != '`') {
+        const char ascii = (char)(is_between(point, 'A', 'Z') ? point - 'A' + 'a' : point);
+        append(normal, &ascii, 1);
+        return true;
+    }
     for (size_t i = 0; i < sizeof replacements / sizeof replacements[0]; i++) {
         if (is_between(point, replacements[i].first, replacements[i].last)) {
             append(normal, replacements[i].text, strlen(replacements[i].text));
             return true;
         }
     }
-    if (point >= 0x80)
-        return false;
-    const char ascii = (char)(is_between(point, 'A', 'Z') ? point - 'A' + 'a' : point);
-    append(normal, &ascii, 1);
-    return true;
+    return false;
 }
 
 static void append_folded(struct normal_answer *normal, const struct fold_character *character)

@@ -43,6 +43,7 @@ function(cairn_fuzz_target name)
 endfunction()
 
 cairn_fuzz_target(against cairn_replay)
+cairn_fuzz_target(answer_match cairn_cluster)
 cairn_fuzz_target(archive_file cairn_node)
 cairn_fuzz_target(backup_file cairn_node)
 cairn_fuzz_target(baseline cairn_baseline)
