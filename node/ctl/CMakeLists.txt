@@ -1,6 +1,7 @@
 cairn_library(cairn_ctl SYSTEM
     LINKS cairn_node PkgConfig::QRENCODE
     SOURCES
+        amend.c
         backup_command.c
         backup_download.c
         backup_rotation.c
@@ -30,7 +31,9 @@ cairn_library(cairn_ctl SYSTEM
         pause_commands.c
         player_commands.c
         print.c
+        remove_team_command.c
         reuse_commands.c
+        roster.c
         scale_command.c
         screen.c
         settings_command.c
@@ -38,11 +41,13 @@ cairn_library(cairn_ctl SYSTEM
         stamp_text.c
         status_command.c
         team_commands.c
+        team_list.c
         team_names.c
         traffic.c
         typed_time.c
         usage_command.c
-    verify_command.c
-        watch_command.c)
+        verify_command.c
+        watch_command.c
+        wrong_answers_command.c)
 
 cairn_program(cairnctl LINKS cairn_ctl cairn_option SOURCES main.c)

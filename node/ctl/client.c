@@ -52,6 +52,14 @@ struct ctl_answer ctl_problem(const char *detail)
         .json = json_pack("{s:s, s:s}", "type", "about:blank", "detail", detail)};
 }
 
+struct ctl_answer ctl_problem_from(json_t *detail)
+{
+    const struct ctl_answer answer =
+        ctl_problem(detail != NULL ? json_string_value(detail) : "out of memory");
+    json_decref(detail);
+    return answer;
+}
+
 static void put(struct ctl *ctl, const struct ctl_request *request,
                 struct http_response *ret_response)
 {

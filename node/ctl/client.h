@@ -58,6 +58,8 @@ struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char 
 
 /* Builds the result for a local error. */
 struct ctl_answer ctl_problem(const char *detail);
+/* The same with a string from json_sprintf(), which it releases. */
+struct ctl_answer ctl_problem_from(json_t *detail);
 
 /* Prints the error on stderr, and with --json also the error object on stdout. `file` is the file
  * that its validation errors refer to, or NULL. */

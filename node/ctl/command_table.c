@@ -37,6 +37,7 @@ const struct argp_option ctl_options[] = {
          "The field separator: comma (default), semicolon, | or tab. Spreadsheets that use a "
          "decimal comma need a semicolon"),
     LONG(KEY, "key", "KEY", "The public key that the organiser published (required)"),
+    LONG(SKIP, "skip", NULL, "Skip the treasure instead, for no points"),
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
     LONG(BY, "by", "NAME", "The person responsible, for the log"),
     SHORT(YES, 'y', "yes", NULL, "Do not ask for confirmation"),
@@ -151,8 +152,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,
      "Upload pictures, and print their hashes", TAKES(DRY_RUN),
      .details = "Each FILE is a JPEG, PNG or WebP picture of at most 512 KiB. A hunt file names it "
-                "by its hash. Warns if it has EXIF data, which may hold the position of the hiding "
-                "place. A dry run works offline."},
+                "by its hash. Warns if it has EXIF data, or a location in XMP or IPTC, which may "
+                "give the hiding place away. A dry run works offline."},
     {"files list", "HUNT", ctl_list_files, 1, 1, .summary = "List a hunt's pictures"},
     {"files get", "HUNT HASH FILE", ctl_get_file, 3, 3, "Download a picture to a new file",
      .details = "A FILE of - is standard output."},
@@ -195,17 +196,29 @@ const struct ctl_command_info ctl_commands[] = {
                 "teams commands wait for the current epoch's leaderboard."},
     {"teams add", "HUNT NAME...", ctl_add_teams, 2, CTL_WORDS_MAX, "Create teams", TAKES(URL),
      .details =
-         "A NAME of - reads one name per line from standard input. A team that exists is "
-         "kept, so the command can be repeated. join.max applies, but join.closed does not."},
+         "A NAME of - reads standard input: one name per line, or a table with a column headed "
+         "Team or Name. A team that exists is kept, so the command can be repeated, unless a team "
+         "has renamed itself. join.max applies, but join.closed does not."},
     {"teams cards", "HUNT [TEAM...]", ctl_team_cards, 1, CTL_WORDS_MAX, "Print the teams' cards",
      TAKES(URL),
      .details = "Requires --url. TEAM is a name or a player id; the default is all teams. A card "
                 "holds the team's current token, so earlier cards stay valid until `token` "
                 "replaces it."},
+    {"teams remove", "HUNT PLAYER", ctl_remove_team, 2, 2, "Remove a team permanently",
+     LOGGED | TAKES(YES),
+     .details = "Bans and erases the team, and publishes the hunt without its entry in "
+                "route.starts, if it has one. Its place in join.max is freed only with "
+                "join.reuse."},
+    {"wrong-answers", "HUNT [PLAYER]", ctl_wrong_answers, 1, 2,
+     "List the wrong answers, by treasure",
+     .details = "Equal texts are grouped, the commonest first; --json lists each with its player "
+                "and time. They are stored with keep_answers, and for questions with limited tries "
+                "or a wrong_cost."},
     {"misses", "HUNT", ctl_misses, 1, 1, "List the players who most often found nothing",
      TAKES(LIMIT) | TAKES(WRONG_CODES),
-     .details = "A claim that finds nothing is a wrong code if it has a code, and a miss "
-                "otherwise. The default limit is 20 players."},
+     .details =
+         "A claim that finds nothing is a wrong code if it has a code or an answer, and a miss "
+         "otherwise. The default limit is 20 players."},
     {"name", "HUNT PLAYER NAME", ctl_name, 3, 3, .summary = "Set a player's name; \"\" removes it"},
     {"token", "HUNT PLAYER", ctl_token, 2, 2,
      .summary = "Issue a new token, and revoke the old one"},
@@ -221,6 +234,11 @@ const struct ctl_command_info ctl_commands[] = {
                 "or an offset such "
                 "as +02:00. Shows the number of players before asking for confirmation."},
     {"unban", "HUNT PLAYER", ctl_unban, 2, 2, "Lift a ban", .options = LOGGED},
+    {"grant", "HUNT PLAYER TREASURE", ctl_grant, 3, 3, "Count a treasure as found",
+     TAKES(SKIP) | LOGGED,
+     .details =
+         "The player gets its points and moves on, wherever they are on the route. Repeating "
+         "it changes nothing, and `void` undoes it. A limited treasure cannot be granted."},
     {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points", LOGGED,
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},
     {"withdraw", "HUNT PLAYER KEY", ctl_withdraw, 3, 3, "Withdraw an adjustment",
@@ -240,6 +258,17 @@ const char *ctl_subcommand(const struct ctl_command_info *command, const char *p
                    strncmp(command->name, parent, length) == 0
                ? space + 1
                : NULL;
+}
+
+bool ctl_is_player_argument(const struct ctl_command_info *command, int index)
+{
+    const char *word = command->usage;
+    for (; index > 0; index--) {
+        word += strcspn(word, " ");
+        word += strspn(word, " [");
+    }
+    return strcspn(word, " ]") == strlen("PLAYER") &&
+           strncmp(word, "PLAYER", strlen("PLAYER")) == 0;
 }
 
 const struct ctl_command_info *ctl_find_command(const char *const *words, int *ret_matched)

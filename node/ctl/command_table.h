@@ -32,6 +32,7 @@ enum ctl_option {
     CTL_OUT,
     CTL_SEPARATOR,
     CTL_KEY,
+    CTL_SKIP,
     CTL_REASON,
     CTL_BY,
     CTL_YES,
@@ -46,7 +47,7 @@ enum ctl_option {
     CTL_OPTIONS,
 };
 
-#define CTL_BIT(option) (UINT32_C(1) << (option))
+#define CTL_BIT(option) (UINT64_C(1) << (option))
 #define CTL_GLOBAL      (CTL_BIT(CTL_DRY_RUN) - 1)
 
 /* Keys from here on have no short form. */
@@ -60,7 +61,7 @@ struct ctl_command_info {
     ctl_command *run;
     int arguments_min, arguments_max;
     const char *summary; /* one sentence without its full stop */
-    uint32_t options;    /* CTL_BIT of each option that it takes besides the global ones */
+    uint64_t options;    /* CTL_BIT of each option that it takes besides the global ones */
     const char *details; /* optional */
     const char *alias;   /* optional */
     const char *heading; /* optional: starts a group in the help */
@@ -75,5 +76,8 @@ const struct ctl_command_info *ctl_find_command(const char *const *words, int *r
 
 /* Returns the second word of the command's name if the first is `parent`, otherwise NULL. */
 const char *ctl_subcommand(const struct ctl_command_info *command, const char *parent);
+
+/* Returns true if the usage calls this argument, counted from 0, PLAYER. */
+bool ctl_is_player_argument(const struct ctl_command_info *command, int index);
 
 #endif

@@ -40,6 +40,7 @@ struct ctl_arguments {
     /* Manual changes to hunts and players. */
     bool yes;                /* skip the confirmation */
     bool extend;             /* resume */
+    bool skip;               /* grant */
     const char *reason, *by; /* for the log; optional */
 };
 
@@ -56,15 +57,15 @@ ctl_command ctl_rerun_hunt, ctl_duplicate_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
 ctl_command ctl_issue_organiser, ctl_show_organiser, ctl_revoke_organiser;
 ctl_command ctl_codes;
-ctl_command ctl_teams, ctl_add_teams, ctl_team_cards;
+ctl_command ctl_teams, ctl_add_teams, ctl_team_cards, ctl_remove_team;
 ctl_command ctl_put_files, ctl_list_files, ctl_get_file, ctl_delete_file;
 ctl_command ctl_backup;
-ctl_command ctl_board, ctl_awards, ctl_player, ctl_misses, ctl_events;
+ctl_command ctl_board, ctl_awards, ctl_player, ctl_misses, ctl_wrong_answers, ctl_events;
 ctl_command ctl_export, ctl_first, ctl_proof, ctl_verify;
 ctl_command ctl_name, ctl_token, ctl_erase;
 
 ctl_command ctl_ban, ctl_ban_joined, ctl_unban;
-ctl_command ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
+ctl_command ctl_grant, ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
 
 /* The two halves of `status`, which `watch` shares. */
 struct ctl_answer ctl_get_status(struct ctl *ctl);
@@ -80,6 +81,15 @@ struct ctl_answer ctl_remove_node(struct ctl *ctl, const char *name);
  * question. Returns false, and the error in *ret_refusal, unless they do. */
 bool ctl_confirm_deletion(struct ctl *ctl, const char *hunt, const char *what,
                           struct ctl_answer *ret_refusal);
+
+/* The steps of `erase` and `ban`, for the arguments HUNT PLAYER. Confirming shows the player and
+ * asks
+ * "`what` permanently?", unless --yes was given. It fails for an unknown player, and has no `json`
+ * if it succeeds. */
+struct ctl_answer ctl_confirm_erasure(struct ctl *ctl, const struct ctl_arguments *arguments,
+                                      const char *what);
+struct ctl_answer ctl_erase_player(struct ctl *ctl, const char *const *words);
+struct ctl_answer ctl_ban_player(struct ctl *ctl, const struct ctl_arguments *arguments);
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);

@@ -1,5 +1,6 @@
-/* Correction commands: ban, ban-joined, unban, adjust, withdraw, void and their history. Bans and
- * voids first show whom they affect and ask for confirmation, so that a typo costs no prize. */
+/* Correction commands: ban, ban-joined, unban, grant, adjust, withdraw, void and their history.
+ * Bans and voids first show whom they affect and ask for confirmation, so that a typo costs no
+ * prize. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,7 +47,7 @@ static void print_claim(const json_t *receipt)
     if (receipt == NULL)
         return;
     (void)fprintf(stderr, "%-9s ", "claim");
-    print_clean(stderr, print_text(receipt, "outcome"));
+    print_clean(stderr, print_outcome(receipt, "outcome"));
     (void)fputc(' ', stderr);
     print_clean(stderr, print_text(receipt, "treasure"));
     (void)fprintf(stderr, ", %lld points\n", print_integer(receipt, "points"));
@@ -121,13 +122,18 @@ static void show_ban(const json_t *answer)
     (void)puts(json_is_true(json_object_get(answer, "banned")) ? " is banned" : " is not banned");
 }
 
+struct ctl_answer ctl_ban_player(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    return command(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words,
+                   new_body(arguments));
+}
+
 int ctl_ban(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     int code;
     if (!confirm(ctl, arguments, "Ban this player?", false, &code))
         return code;
-    struct ctl_answer answer =
-        command(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words, new_body(arguments));
+    struct ctl_answer answer = ctl_ban_player(ctl, arguments);
     return ctl_finish(ctl, &answer, show_ban);
 }
 
@@ -140,6 +146,35 @@ int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (full)
         (void)fputs("The player stays banned: with join.reuse, an unban needs a free place.\n",
                     stderr);
+    return code;
+}
+
+/* "gate is granted with seq 3: 10 points; the score is 25" */
+static void show_granted(const json_t *result)
+{
+    print_clean(stdout, print_text(result, "treasure"));
+    (void)fputs(json_is_true(json_object_get(result, "replayed")) ? " was already " : " is ",
+                stdout);
+    print_clean(stdout, print_outcome(result, "outcome"));
+    (void)fputs(" with seq ", stdout);
+    print_clean(stdout, print_text(result, "seq"));
+    (void)printf(": %lld points; the score is ", print_integer(result, "points"));
+    print_clean(stdout, print_text(result, "score"));
+    (void)fputc('\n', stdout);
+}
+
+int ctl_grant(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    json_t *body = new_body(arguments);
+    if (arguments->skip)
+        (void)json_object_set_new(body, "skip", json_true());
+    struct ctl_answer answer =
+        command(ctl, "PUT", "/v1/hunts/{}/players/{}/finds/{}", arguments->words, body);
+    const unsigned long long closed_by = strtoull(print_text(answer.json, "seq"), NULL, 10);
+    const int code = ctl_finish(ctl, &answer, show_granted);
+    if (answer.status == 409 && closed_by > 0)
+        (void)fprintf(stderr, "Run `cairnctl void %s %s %llu`, and then repeat this command.\n",
+                      arguments->words[0], arguments->words[1], closed_by);
     return code;
 }
 
@@ -338,7 +373,7 @@ static void show_corrections(const json_t *answer)
         sheet_time(&sheet, one);
         sheet_text(&sheet, json_is_true(json_object_get(one, "withdrawn"))
                                ? "adjusted, later withdrawn"
-                               : print_text(one, "type"));
+                               : print_outcome(one, "type"));
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
             sheet_member(&sheet, one, keys[k]);
     }

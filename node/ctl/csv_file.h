@@ -22,4 +22,8 @@ void csv_text(struct csv_file *csv, const char *text);
 void csv_number(struct csv_file *csv, int64_t number);
 void csv_end_row(struct csv_file *csv);
 
+/* csv_text() for a name or a title. One that a spreadsheet would turn into another number or a
+ * date, such as 007, 3E5 or 1/2, gets the apostrophe too. */
+void csv_name(struct csv_file *csv, const char *text);
+
 #endif

@@ -32,7 +32,7 @@ static void show_event(const json_t *event)
     const char *name = print_text(event, "name");
     const char *reason = print_text(event, "reason");
     stamp_text(time, strtoull(print_text(event, "hlc"), NULL, 10));
-    (void)printf("%s  %-8s  ", time, print_text(event, "type"));
+    (void)printf("%s  %-8s  ", time, print_outcome(event, "type"));
     if (strcmp(print_text(event, "type"), "erased") == 0)
         (void)fputs("replacement id", stdout);
     /* An event has at most one of the two. */

@@ -6,6 +6,7 @@
 #include "cluster/values/file.h"
 
 #define JPEG_APP1          0xe1
+#define JPEG_APP13         0xed
 #define JPEG_START_OF_SCAN 0xda
 
 static uint32_t take_big_endian(struct reader *reader, unsigned bytes)
@@ -21,6 +22,32 @@ static bool starts_with(const uint8_t *data, size_t size, const char *prefix)
     return data != NULL && size >= strlen(prefix) && memcmp(data, prefix, strlen(prefix)) == 0;
 }
 
+static bool contains(const void *data, size_t size, const char *text)
+{
+    return data != NULL && memmem(data, size, text, strlen(text)) != NULL;
+}
+
+/* The properties in which cameras, drones and photo libraries record a place. */
+static bool has_xmp_location(const void *content, size_t size)
+{
+    static const char *const properties[] = {
+        ":GPSLatitude",          ":GpsLatitude",         "drone-dji:Latitude",
+        "Iptc4xmpCore:Location", "Iptc4xmpExt:Location", "photoshop:City",
+    };
+    for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++) {
+        if (contains(content, size, properties[i]))
+            return true;
+    }
+    return false;
+}
+
+/* The tags of the IPTC datasets 2:27 (location name), 2:90 (city) and 2:92 (sublocation). */
+static bool has_iptc_location(const uint8_t *data, size_t size)
+{
+    return contains(data, size, "\x1c\x02\x1b") || contains(data, size, "\x1c\x02\x5a") ||
+           contains(data, size, "\x1c\x02\x5c");
+}
+
 /* Metadata segments precede the image data. Each has a marker, and a length that counts itself. */
 static bool in_jpeg(struct reader *reader)
 {
@@ -33,13 +60,30 @@ static bool in_jpeg(struct reader *reader)
         if (marker == JPEG_START_OF_SCAN || length < 2)
             return false;
         const uint8_t *data = take_bytes(reader, length - 2);
-        if (marker == JPEG_APP1 && starts_with(data, length - 2, "Exif"))
+        if ((marker == JPEG_APP1 && starts_with(data, length - 2, "Exif")) ||
+            (marker == JPEG_APP13 && has_iptc_location(data, length - 2)))
             return true;
     }
     return false;
 }
 
-/* A chunk has a length, a type, data and a checksum. ImageMagick keeps EXIF in a text chunk. */
+/* ImageMagick keeps metadata in text chunks, in hex, and XMP may be compressed. Neither is unpacked
+ * here, so both count whatever they hold. */
+static bool is_packed_metadata(const uint8_t *data, size_t size)
+{
+    static const char compressed_xmp[] = "XML:com.adobe.xmp\0\1";
+    static const char *const profiles[] = {"Raw profile type exif", "Raw profile type APP1",
+                                           "Raw profile type iptc", "Raw profile type 8bim",
+                                           "Raw profile type xmp"};
+    for (size_t i = 0; i < sizeof profiles / sizeof profiles[0]; i++) {
+        if (starts_with(data, size, profiles[i]))
+            return true;
+    }
+    return data != NULL && size >= sizeof compressed_xmp - 1 &&
+           memcmp(data, compressed_xmp, sizeof compressed_xmp - 1) == 0;
+}
+
+/* A chunk has a length, a type, data and a checksum. */
 static bool in_png(struct reader *reader)
 {
     (void)take_bytes(reader, 8);
@@ -47,8 +91,7 @@ static bool in_png(struct reader *reader)
         const uint32_t length = take_big_endian(reader, 4);
         const uint8_t *type = take_bytes(reader, 4);
         const uint8_t *data = take_bytes(reader, length);
-        if (starts_with(type, 4, "eXIf") || starts_with(data, length, "Raw profile type exif") ||
-            starts_with(data, length, "Raw profile type APP1"))
+        if (starts_with(type, 4, "eXIf") || is_packed_metadata(data, length))
             return true;
         (void)take_bytes(reader, 4);
     }
@@ -71,13 +114,12 @@ static bool in_webp(struct reader *reader)
 
 bool exif_present(const void *content, size_t size)
 {
-    static const char xmp_position[] = "exif:GPSLatitude";
     const enum file_type type = file_type_of(content, size);
     struct reader reader;
     reader_init(&reader, content, size);
     if (type == FILE_TYPE_NONE)
         return false;
-    if (memmem(content, size, xmp_position, sizeof xmp_position - 1) != NULL)
+    if (has_xmp_location(content, size))
         return true;
     if (type == FILE_TYPE_JPEG)
         return in_jpeg(&reader);

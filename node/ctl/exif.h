@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Returns true if a JPEG, PNG or WebP file has an EXIF block, or the position from one as XMP. The
+/* Returns true if a JPEG, PNG or WebP file has an EXIF block, or a location in XMP or IPTC. The
  * content may be malformed or of any other type. */
 bool exif_present(const void *content, size_t size);
 

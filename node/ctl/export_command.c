@@ -120,7 +120,7 @@ static bool take_players(void *context, const json_t *page)
         const json_t *player = json_array_get(players, i);
         put_number(csv, player, "rank");
         csv_text(csv, print_text(player, "player"));
-        csv_text(csv, print_text(player, "name"));
+        csv_name(csv, print_text(player, "name"));
         csv_number(csv, strtoll(print_text(player, "score"), NULL, 10));
         put_treasures(tables, json_object_get(player, "found"));
         put_treasures(tables, json_object_get(player, "won"));
@@ -148,8 +148,8 @@ static bool take_finders(void *context, const json_t *page)
         const json_t *finder = json_array_get(finders, i);
         csv_text(csv, tables->treasure);
         csv_text(csv, print_text(finder, "player"));
-        csv_text(csv, print_text(finder, "name"));
-        csv_text(csv, print_text(finder, "outcome"));
+        csv_name(csv, print_text(finder, "name"));
+        csv_text(csv, print_outcome(finder, "outcome"));
         csv_text(csv, json_is_true(json_object_get(finder, "voided")) ? "voided" : "");
         put_number(csv, finder, "points");
         put_time(csv, finder);
@@ -158,7 +158,7 @@ static bool take_finders(void *context, const json_t *page)
         csv_text(csv, print_text(finder, "log_index"));
         csv_text(csv, print_text(finder, "hlc"));
         if (tables->has_titles)
-            csv_text(csv, print_text(page, "title"));
+            csv_name(csv, print_text(page, "title"));
         csv_end_row(csv);
         tables->lines[FINDS]++;
     }
@@ -174,7 +174,7 @@ static void take_winners(struct tables *tables, const json_t *award)
         csv_text(csv, print_text(award, "treasure"));
         put_number(csv, winner, "place");
         csv_text(csv, print_text(winner, "player"));
-        csv_text(csv, print_text(winner, "name"));
+        csv_name(csv, print_text(winner, "name"));
         put_time(csv, winner);
         put_number(csv, winner, "uncertainty_us");
         csv_text(csv, json_is_true(json_object_get(winner, "voided")) ? "voided" : "");
@@ -183,7 +183,7 @@ static void take_winners(struct tables *tables, const json_t *award)
         csv_text(csv, print_text(winner, "log_index"));
         csv_text(csv, print_text(winner, "hlc"));
         if (tables->has_titles)
-            csv_text(csv, print_text(award, "title"));
+            csv_name(csv, print_text(award, "title"));
         csv_end_row(csv);
         tables->lines[AWARDS]++;
     }

@@ -77,8 +77,8 @@ static void warn_of_exif(const struct picture *picture)
     (void)fflush(stdout);
     (void)fputs("cairnctl: warning: ", stderr);
     print_clean(stderr, picture->name);
-    (void)fputs(" has EXIF data, which may tell players where it was taken; use a copy without "
-                "it, such as that of `magick IN -auto-orient -strip OUT`\n",
+    (void)fputs(" has EXIF data or similar metadata, which may tell players where it was taken; "
+                "use a copy without it, such as that of `magick IN -auto-orient -strip OUT`\n",
                 stderr);
 }
 

@@ -37,7 +37,7 @@ static void print_description(int used, const char *text)
     print_wrapped(text, COLUMN);
 }
 
-static void print_options(uint32_t options)
+static void print_options(uint64_t options)
 {
     for (int i = 0; i < CTL_OPTIONS; i++) {
         const struct argp_option *option = &ctl_options[i];
@@ -78,6 +78,7 @@ static void print_overview(bool all)
     print_options(CTL_GLOBAL);
     print_description(printf("      --usage"), "List all options briefly");
     print_description(printf("  -V, --version"), "Print the version, commit and newest level");
+    print_paragraph("PLAYER is a player's id or, in a hunt with join, a team's name.");
     print_paragraph("With --json, the only output is one JSON object on one line. After a failure, "
                     "that object is the error.");
     print_paragraph("The environment variables CAIRN_NODE, CAIRN_CA and CAIRN_TOKEN_FILE supply "

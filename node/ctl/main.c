@@ -12,6 +12,7 @@
 #include "node/base/token_file.h"
 #include "node/ctl/command_table.h"
 #include "node/ctl/help.h"
+#include "node/ctl/team_list.h"
 #include "node/http/http_option.h"
 #include "node/import/import.h"
 
@@ -41,7 +42,7 @@ struct options {
     const struct ctl_command_info *command;
     struct ctl_arguments arguments;
     struct name hunt;
-    uint32_t given; /* CTL_BIT of each option */
+    uint64_t given; /* CTL_BIT of each option */
 };
 
 static void check_text(const char *text, const char *option, struct argp_state *state)
@@ -119,6 +120,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_NEW] = &arguments->new_codes,
         [CTL_EXTEND] = &arguments->extend,
         [CTL_FOLLOW] = &arguments->follow,
+        [CTL_SKIP] = &arguments->skip,
         [CTL_YES] = &arguments->yes,
         [CTL_WAIT] = &arguments->wait,
         [CTL_FORCE] = &arguments->force,
@@ -262,6 +264,26 @@ static bool is_offline(const struct options *options)
            (run == ctl_backup && options->arguments.verify);
 }
 
+/* Commands see only ids: a team's name is replaced first. */
+static int run(struct ctl *ctl, const struct ctl_command_info *command,
+               struct ctl_arguments arguments)
+{
+    char ids[CTL_WORDS_MAX][PLAYER_TEXT_LENGTH + 1];
+    for (int i = 0; arguments.words[i] != NULL; i++) {
+        if (!ctl_is_player_argument(command, i))
+            continue;
+        const struct ctl_answer answer =
+            team_list_resolve(ctl, arguments.words[0], arguments.words[i], ids[i]);
+        if (!answer.ok) {
+            ctl_print_error(ctl, &answer, NULL);
+            json_decref(answer.json);
+            return EXIT_FAILURE;
+        }
+        arguments.words[i] = ids[i];
+    }
+    return command->run(ctl, &arguments);
+}
+
 int main(int argc, char **argv)
 {
     static const struct argp argp = {
@@ -277,7 +299,7 @@ int main(int argc, char **argv)
     int code = is_offline(&options) ? 0 : prepare(&ctl, token, &options);
     if (code != 0)
         return code;
-    code = options.command->run(&ctl, &options.arguments);
+    code = run(&ctl, options.command, options.arguments);
     ctl_close(&ctl);
     return fflush(stdout) == 0 ? code : 1;
 }

@@ -1,6 +1,7 @@
 #include "node/ctl/pages.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include "node/ctl/print.h"
@@ -26,13 +27,15 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
     char target[CTL_TARGET_BYTES], next[2 * CTL_TARGET_BYTES] = "";
     if (!ctl_target(target, pattern, words))
         return ctl_problem("the arguments are too long");
-    (void)snprintf(next, sizeof next, "%s?limit=1000", target);
+    const char joint = strchr(target, '?') != NULL ? '&' : '?';
+    (void)snprintf(next, sizeof next, "%s%climit=1000", target, joint);
     for (;;) {
         struct ctl_answer answer = get_with_retries(ctl, next);
         const char *cursor = answer.ok ? print_text(answer.json, "next_cursor") : "";
         if (!answer.ok || !take(context, answer.json) || cursor[0] == '\0')
             return answer;
-        const int used = snprintf(next, sizeof next, "%s?limit=1000&cursor=%s", target, cursor);
+        const int used =
+            snprintf(next, sizeof next, "%s%climit=1000&cursor=%s", target, joint, cursor);
         json_decref(answer.json);
         if (used < 0 || (size_t)used >= sizeof next)
             return ctl_problem("the node returned a cursor that is too long");

@@ -215,6 +215,22 @@ static void show_reactions(const json_t *reactions)
     (void)fputs(any ? "\n" : "-\n", stdout);
 }
 
+/* Lists the finds that came about in this way, if there are any. */
+static void show_how(const json_t *page, const char *how)
+{
+    const json_t *found = json_object_get(page, "found");
+    bool any = false;
+    for (size_t i = 0; i < json_array_size(found); i++) {
+        const char *treasure = json_string_value(json_array_get(found, i));
+        if (strcmp(print_text(json_object_get(page, "how"), treasure), how) != 0)
+            continue;
+        (void)printf("%-*s ", any ? 1 : 9, any ? "," : how);
+        print_clean(stdout, treasure);
+        any = true;
+    }
+    (void)fputs(any ? "\n" : "", stdout);
+}
+
 static void show_player(const json_t *page)
 {
     static const char *const lists[] = {"found", "pending", "won", "lost"};
@@ -234,6 +250,9 @@ static void show_player(const json_t *page)
         print_list(stdout, json_object_get(page, lists[i]));
         (void)fputc('\n', stdout);
     }
+    show_how(page, "granted");
+    show_how(page, "skipped");
+    show_how(page, "failed");
     show_reactions(json_object_get(page, "reactions"));
     if (json_object_get(page, "settled_through_epoch") != NULL) {
         (void)printf("%-9s through epoch ", "settled");
@@ -261,10 +280,8 @@ static void show_misses(const json_t *object)
     static const char *const keys[] = {"misses", "wrong_codes", "score", "player"};
     const json_t *players = json_object_get(object, "players");
     struct sheet sheet;
-    if (json_array_size(players) == 0) {
-        (void)puts("no player has made such a claim");
+    if (json_array_size(players) == 0)
         return;
-    }
     sheet_init(&sheet, heads);
     for (size_t i = 0; i < json_array_size(players); i++) {
         const json_t *player = json_array_get(players, i);
@@ -287,6 +304,11 @@ int ctl_misses(struct ctl *ctl, const struct ctl_arguments *arguments)
     const char *const words[] = {arguments->words[0],
                                  arguments->wrong_codes ? "wrong_codes" : "misses", limit, NULL};
     struct ctl_answer answer = ctl_get_at(ctl, "/v1/hunts/{}/players?order={}&limit={}", words);
+    if (answer.ok && !ctl->json && json_array_size(json_object_get(answer.json, "players")) == 0)
+        (void)puts(arguments->wrong_codes
+                       ? "no player has sent a wrong code or answer"
+                       : "no player has missed at a place; for wrong codes and answers, use "
+                         "--wrong-codes or `cairnctl wrong-answers`");
     return ctl_finish(ctl, &answer, show_misses);
 }
 
@@ -376,7 +398,7 @@ static bool is_unknown(const json_t *page)
 }
 
 /* Shows the player on stderr, and asks for confirmation. */
-static bool confirm_erasure(const json_t *page)
+static bool agrees_to_erasure(const json_t *page, const char *what)
 {
     const char *name = print_text(page, "name");
     print_clean(stderr, print_text(page, "player"));
@@ -384,12 +406,26 @@ static bool confirm_erasure(const json_t *page)
     print_clean(stderr, name);
     (void)fputs(", has ", stderr);
     print_clean(stderr, print_text(page, "score"));
-    (void)fprintf(stderr, " points and %zu awards. Erase this player permanently? [y/N] ",
-                  json_array_size(json_object_get(page, "won")));
+    (void)fprintf(stderr, " points and %zu awards. %s permanently? [y/N] ",
+                  json_array_size(json_object_get(page, "won")), what);
     return input_agrees();
 }
 
-static struct ctl_answer erase(struct ctl *ctl, const char *const *words)
+struct ctl_answer ctl_confirm_erasure(struct ctl *ctl, const struct ctl_arguments *arguments,
+                                      const char *what)
+{
+    const struct ctl_answer page = ctl_get_at(ctl, "/v1/hunts/{}/players/{}", arguments->words);
+    if (!page.ok)
+        return page;
+    const bool unknown = is_unknown(page.json);
+    const bool agreed = !unknown && (arguments->yes || agrees_to_erasure(page.json, what));
+    json_decref(page.json);
+    if (agreed)
+        return (struct ctl_answer){.ok = true};
+    return ctl_problem(unknown ? "unknown player" : "the player was not erased");
+}
+
+struct ctl_answer ctl_erase_player(struct ctl *ctl, const char *const *words)
 {
     const struct timespec second = {.tv_sec = 1};
     char target[CTL_TARGET_BYTES];
@@ -407,14 +443,8 @@ static struct ctl_answer erase(struct ctl *ctl, const char *const *words)
 
 int ctl_erase(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = ctl_get_at(ctl, "/v1/hunts/{}/players/{}", arguments->words);
-    if (answer.ok) {
-        const bool unknown = is_unknown(answer.json);
-        const bool agreed = !unknown && (arguments->yes || confirm_erasure(answer.json));
-        json_decref(answer.json);
-        answer = unknown   ? ctl_problem("unknown player")
-                 : !agreed ? ctl_problem("the player was not erased")
-                           : erase(ctl, arguments->words);
-    }
+    struct ctl_answer answer = ctl_confirm_erasure(ctl, arguments, "Erase this player");
+    if (answer.ok)
+        answer = ctl_erase_player(ctl, arguments->words);
     return ctl_finish(ctl, &answer, show_erased);
 }

@@ -16,6 +16,11 @@ const char *print_text(const json_t *object, const char *key)
     return text != NULL ? text : "";
 }
 
+const char *print_outcome(const json_t *object, const char *key)
+{
+    return print_text(object, json_is_string(json_object_get(object, "how")) ? "how" : key);
+}
+
 long long print_integer(const json_t *object, const char *key)
 {
     return json_integer_value(json_object_get(object, key));

@@ -12,6 +12,9 @@
 /* Getter: returns a string member, borrowed, or "" if it is missing or not a string. */
 const char *print_text(const json_t *object, const char *key);
 
+/* Getter: returns how a find came about (skipped, failed, granted), or else the member `key`. */
+const char *print_outcome(const json_t *object, const char *key);
+
 /* Getters: return an integer member, or any number; 0 if it is missing or has another type. */
 long long print_integer(const json_t *object, const char *key);
 double print_number(const json_t *object, const char *key);

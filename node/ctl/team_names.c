@@ -6,11 +6,19 @@
 #include <string.h>
 
 #include "node/ctl/input.h"
-#include "node/hunts/player_name.h"
-#include "node/import/decode.h"
+#include "node/ctl/roster.h"
 
 #define INPUT_BYTES_MAX ((size_t)1 << 20)
 #define DETAIL_BYTES    512
+
+enum status team_name_read(struct player_name *ret_name, const char *text,
+                           struct name_fault *ret_fault)
+{
+    const enum status status = player_name_read(ret_name, text, ret_fault);
+    if (status == STATUS_OK)
+        roster_collapse_spaces(ret_name->text);
+    return status;
+}
 
 static bool contains(const json_t *names, const char *name)
 {
@@ -27,7 +35,7 @@ static struct ctl_answer add_name(json_t *names, const char *text)
     struct player_name name;
     struct name_fault fault;
     const size_t number = json_array_size(names) + 1;
-    const enum status status = player_name_read(&name, text, &fault);
+    const enum status status = team_name_read(&name, text, &fault);
     if (status == STATUS_NO_MEMORY)
         return ctl_problem(detail);
     if (status != STATUS_OK)
@@ -43,33 +51,35 @@ static struct ctl_answer add_name(json_t *names, const char *text)
     return ctl_problem(detail);
 }
 
-/* Skips blank lines, and the tabs of a column that was copied from a spreadsheet. */
-static struct ctl_answer add_lines(json_t *names, char *text)
+static void print_notes(const struct roster *roster)
 {
-    struct ctl_answer answer = {.ok = true};
-    char *rest = NULL;
-    for (char *line = strtok_r(text, "\n", &rest); answer.ok && line != NULL;
-         line = strtok_r(NULL, "\n", &rest)) {
-        line += strspn(line, " \t");
-        size_t length = strlen(line);
-        while (length > 0 && (line[length - 1] == ' ' || line[length - 1] == '\t'))
-            line[--length] = '\0';
-        if (length > 0)
-            answer = add_name(names, line);
-    }
-    return answer;
+    if (roster->guessed_encoding)
+        (void)fputs("Warning: standard input is not UTF-8, and was read as Windows-1252; check the "
+                    "accents in the names.\n",
+                    stderr);
+    if (roster->heading_line > 0)
+        (void)fprintf(stderr, "Line %u is a heading; the names are those below it.\n",
+                      roster->heading_line);
+    if (roster->joined)
+        (void)fputs("No column has a heading such as Team, so the cells of each row are joined.\n",
+                    stderr);
 }
 
 static struct ctl_answer add_file(json_t *names, const char *bytes, size_t size)
 {
-    struct hunt_faults faults = {0};
-    struct decoded decoded;
+    struct roster roster;
     if (size > INPUT_BYTES_MAX)
         return ctl_problem("standard input has more than 1 MiB");
-    if (decode(&decoded, bytes, size, &faults) != STATUS_OK)
-        return ctl_problem("standard input must be text, with one name per line");
-    const struct ctl_answer answer = add_lines(names, decoded.text);
-    decoded_fini(&decoded);
+    const enum status status = roster_read(&roster, bytes, size);
+    struct ctl_answer answer = {.ok = true};
+    if (status == STATUS_OK)
+        print_notes(&roster);
+    else
+        answer = ctl_problem_from(json_sprintf(
+            "standard input: %s", status == STATUS_INVALID ? roster.refusal : "out of memory"));
+    for (size_t i = 0; answer.ok && i < json_array_size(roster.names); i++)
+        answer = add_name(names, json_string_value(json_array_get(roster.names, i)));
+    json_decref(roster.names);
     return answer;
 }
 

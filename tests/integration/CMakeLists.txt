@@ -87,6 +87,8 @@ cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NE
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_write_budget integration 240 integration/test_write_budget.py NEEDS cairnd cairn-load)
 cairn_python_test(integration_busy_event integration 240 integration/test_busy_event.py NEEDS cairnd)
+cairn_python_test(integration_rescue_commands integration 240 integration/test_rescue_commands.py
+    NEEDS cairnd cairnctl)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)

@@ -84,8 +84,14 @@ def webp(kind):
 
 WITH_EXIF = [JPEG + b"\xff\xe1\x00\x08Exif\0\0", JPEG + b"\xff\xe1\x00\x16<x exif:GPSLatitude>", webp(b"EXIF"),
              PNG + png_chunk(b"IDAT", b"x") + png_chunk(b"eXIf", b"MM"),
-             PNG + png_chunk(b"zTXt", b"Raw profile type exif\0\0")]
-WITHOUT_EXIF = [JPEG + b"\xff\xda\x00\x02\xff\xe1\x00\x08Exif\0\0", webp(b"ICCP"), PNG + png_chunk(b"IDAT", b"eXIf")]
+             PNG + png_chunk(b"zTXt", b"Raw profile type exif\0\0"),
+             JPEG + b'\xff\xe1\x00\x1f<x drone-dji:GpsLatitude="1">', webp(b"XMP ") + b"<Iptc4xmpCore:Location>",
+             JPEG + b"\xff\xed\x00\x0b\x1c\x02\x5c\x00\x04Park",
+             PNG + png_chunk(b"zTXt", b"Raw profile type iptc\0\0"),
+             PNG + png_chunk(b"iTXt", b"XML:com.adobe.xmp\0\1\0\0\0x")]
+WITHOUT_EXIF = [JPEG + b"\xff\xda\x00\x02\xff\xe1\x00\x08Exif\0\0", webp(b"ICCP"), PNG + png_chunk(b"IDAT", b"eXIf"),
+                JPEG + b"\xff\xed\x00\x0b\x1c\x02\x05\x00\x04Park",
+                PNG + png_chunk(b"iTXt", b"XML:com.adobe.xmp\0\0\0\0\0<dc:title>")]
 
 
 @only_if(not ARGUMENTS)

@@ -111,6 +111,16 @@ def test_names_are_read_as_people_save_them(node):
     assert len(teams(node, "list", "lists")) == 4
 
 
+def test_a_roster_gives_the_column_of_teams(node):
+    put(node, "school", "join: { code: HAFEN }")
+    [red] = teams(node, "add", "school", "Red Team")
+    ctl(node, "name", "school", red["player"], "Red\u00a0 Team")
+    roster = 'Class;Team\r\n5a;Red  Team\r\n5b;"Größe; 2"\r\n'.encode("cp1252")
+    out, err = ctl(node, "teams", "add", "school", "-", stdin=roster)
+    assert "Created 1 of 2" in err and "Line 1 is a heading" in err and "read as Windows-1252" in err, err
+    assert red["player"] in out and "Größe; 2" in out, out
+
+
 def lines(count):
     return "".join("Team %d\n" % number for number in range(count)).encode()
 
@@ -123,6 +133,9 @@ def test_bad_input_creates_nothing(node):
         (["lists", "ok", ""], b"", "name 2 is empty"),
         (["lists", "ok", b"\xff"], b"", "name 2 "),
         (["lists", "ok", "-"], b"ok\n", "`ok` is listed twice"),
+        (["lists", "Red Team", "Red\u00a0 Team"], b"", "`Red Team` is listed twice"),
+        (["lists", "-"], b"Foxes,5a\nOwls,5b\n", "line 1 has several columns"),
+        (["lists", "-"], "ok\nŻubry\n".encode("cp1250"), "line 2 is in neither UTF-8"),
         (["lists", "ok", "--url", "play.example"], b"", "--url must be"),
         (["lists", "-"], b"\n \n", "no names"),
         (["lists", "-"], b"PK\x03\x04\x00\x00\x00\xff\x00", "must be text"),

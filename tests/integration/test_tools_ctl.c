@@ -150,8 +150,8 @@ TEST(options_and_words_reach_the_server)
     ctl_says(fake, WORDS("awards", "harbour", "--limit", "2"), "harbour");
     assert_string_equal(fake->last_target, "GET /v1/hunts/harbour/awards?limit=2");
     ctl_says(fake, WORDS("player", "harbour", PLAYER), "score     30");
-    ctl_fails(fake, 1, WORDS("player", "a/b", "x y"), "404: there is nothing here");
-    assert_string_equal(fake->last_target, "GET /v1/hunts/a%2Fb/players/x%20y?");
+    ctl_fails(fake, 1, WORDS("player", "a/b c", PLAYER), "404: there is nothing here");
+    assert_string_equal(fake->last_target, "GET /v1/hunts/a%2Fb%20c/players/" PLAYER "?");
     ctl_says(fake, WORDS("drain", "n2"), "node: n2\ndraining: yes\n");
     ctl_says(fake, WORDS("drain", "n2", "--force", "--wait"),
              "n2 leads 0 ranges and holds 2\nn2 leads no ranges, and can be stopped\n");

@@ -139,9 +139,22 @@ export async function readResults(id, signal, progress) {
   return { tables, final, lists: fits ? lists : undefined };
 }
 
-/** Players choose some of the text, so text that a spreadsheet would take for a formula gets an apostrophe. */
-const cellText = (/** @type {Cell} */ cell) =>
-  typeof cell === "string" ? `"${/^[=+\-@\t\r]/.test(cell) ? "'" : ""}${cell.replaceAll('"', '""')}"` : String(cell);
+/** Such as 007, 3E5 or 1/2. A plain number of up to 15 digits survives. */
+const becomesNumber = (/** @type {string} */ text) =>
+  /^[\d .,:/%()eE+-]*$/.test(text) && /\d/.test(text) && !/^[1-9]\d{0,14}$/.test(text);
+
+/**
+ * Players choose some of the text, so text that a spreadsheet would take for a formula gets an apostrophe. So does a
+ * name or a title that it would turn into another number or a date.
+ *
+ * @param {Cell} cell
+ * @param {string} column
+ */
+function cellText(cell, column) {
+  if (typeof cell !== "string") return String(cell);
+  const literal = /^[=+\-@\t\r]/.test(cell) || (["name", "title"].includes(column) && becomesNumber(cell));
+  return `"${literal ? "'" : ""}${cell.replaceAll('"', '""')}"`;
+}
 
 /**
  * RFC 4180, with a byte order mark so that spreadsheets detect UTF-8.
@@ -150,6 +163,6 @@ const cellText = (/** @type {Cell} */ cell) =>
  * @param {string} separator
  */
 export function csvFile({ head, rows }, separator) {
-  const lines = [head, ...rows].map((row) => `${row.map(cellText).join(separator)}\r\n`);
-  return new Blob([`\ufeff${lines.join("")}`], { type: "text/csv;charset=utf-8" });
+  const lines = [head, ...rows].map((row) => row.map((cell, i) => cellText(cell, head[i])).join(separator));
+  return new Blob([`\ufeff${lines.join("\r\n")}\r\n`], { type: "text/csv;charset=utf-8" });
 }

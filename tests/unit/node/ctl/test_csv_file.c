@@ -15,7 +15,7 @@ static void assert_written(const char *text, const char *expected)
     struct csv_file csv;
     assert_non_null(stream);
     csv_begin(&csv, stream, ';', (const char *const[]){"name", "n", NULL});
-    csv_text(&csv, text);
+    csv_name(&csv, text);
     csv_number(&csv, -7);
     csv_end_row(&csv);
     assert_int_equal(fclose(stream), 0);
@@ -42,4 +42,16 @@ TEST(formulas_are_escaped)
     assert_written("\t=1", "\"'\t=1\"");
     assert_written("\r=1", "\"'\r=1\"");
     assert_written("1=1", "\"1=1\"");
+}
+
+TEST(names_that_would_become_other_numbers_are_escaped)
+{
+    assert_written("007", "\"'007\"");
+    assert_written("3E5", "\"'3E5\"");
+    assert_written("1/2", "\"'1/2\"");
+    assert_written("1,50", "\"'1,50\"");
+    assert_written("1234567890123456", "\"'1234567890123456\"");
+    assert_written("123456789012345", "\"123456789012345\"");
+    assert_written("5a", "\"5a\"");
+    assert_written("E", "\"E\"");
 }
