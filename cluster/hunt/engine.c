@@ -427,6 +427,17 @@ void engine_add_granted(struct engine *engine, struct player *player,
     receipts_modify(&engine->receipts, engine->receipts.count)->final_after |= RECEIPT_BY_GRANT;
 }
 
+void engine_reserve_seq(struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        const struct moment *moment)
+{
+    struct player *known = players_find(&engine->players, hunt, player);
+    const struct action action = {.seq = known != NULL ? engine_unused_seq(engine, known) : 0};
+    const struct judgement judgement = {
+        .action = &action, .moment = moment, .verdict = {.outcome = OUTCOME_INVALID}};
+    if (action.seq != 0)
+        record_action(engine, known, &judgement);
+}
+
 /* Returns the outcome if there is no capacity to record the action, else OUTCOME_NONE. */
 static enum outcome find_shortage(const struct engine *engine, const struct player *player,
                                   const struct judgement *judgement)

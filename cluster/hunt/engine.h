@@ -151,6 +151,11 @@ struct engine_corrected {
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected);
 
+/* Uses up the seq that a grant would take, without a find, so that an action with that seq is a
+ * conflict. It is for the what-if analysis, and not part of any log. */
+void engine_reserve_seq(struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        const struct moment *moment);
+
 /* Returns true if the correction is in effect already, so that applying it would store nothing. */
 bool engine_correction_in_effect(const struct engine *engine, const struct correction *correction);
 

@@ -11,6 +11,8 @@
  *   where the epochs were settled. Other hunts keep their logged settlements.
  * - Corrections and erasures are applied again, to claims whose outcome may differ. A void of a
  *   claim that is still pending is deferred until the claim is decided.
+ * - A grant is repeated if it added a find in the real history. It then takes its seq even if it
+ * adds none, because the player's later actions and the organiser's voids count on that.
  * - A deleted hunt is judged up to its deletion. An earlier hunt with the same number is unchanged.
  * Players might have acted differently under other rules, and such claims are in no log. The replay
  * therefore counts the claims that follow their player's first changed result.
@@ -81,6 +83,9 @@ struct what_if_counts {
     uint64_t players;           /* players with at least one such action */
     uint64_t later;             /* claims after their player's first changed result */
     uint64_t others;            /* changed results in other hunts; 0 unless a range was full */
+    struct {
+        uint64_t played, changed;
+    } finds[HOW_COUNT]; /* of unlimited treasures, by `how`; voided ones included */
 };
 const struct what_if_counts *what_if_counts(const struct what_if *what_if);
 

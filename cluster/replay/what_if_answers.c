@@ -55,8 +55,21 @@ static bool same_treasure(const char *played, const char *changed)
 
 static bool same_answer(const struct result *played, const struct result *changed)
 {
-    return played->outcome == changed->outcome && played->points == changed->points &&
+    /* The treasure in a conflict is that of the action or the grant that took the seq. */
+    if (played->outcome == OUTCOME_CONFLICT)
+        return changed->outcome == OUTCOME_CONFLICT;
+    return played->outcome == changed->outcome && played->how == changed->how &&
+           played->points == changed->points &&
            same_treasure(played->treasure_id, changed->treasure_id);
+}
+
+void answers_count_finds(struct what_if *what_if, const struct result *played,
+                         const struct result *changed)
+{
+    if (played->outcome == OUTCOME_FOUND && !played->replayed)
+        what_if->counts.finds[played->how].played++;
+    if (changed->outcome == OUTCOME_FOUND && !changed->replayed)
+        what_if->counts.finds[changed->how].changed++;
 }
 
 static bool wait_for(struct what_if *what_if, struct what_if_lane *lane,
@@ -77,6 +90,7 @@ static bool note(struct what_if *what_if, struct what_if_lane *lane, const struc
 {
     if (played->replayed && changed->replayed)
         return true;
+    answers_count_finds(what_if, played, changed);
     if (action->kind == ACTION_CLAIM) {
         what_if->counts.claims++;
         what_if->counts.later += has_changed(what_if, &action->player);

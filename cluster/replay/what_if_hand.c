@@ -1,5 +1,6 @@
-/* Voids and erasures. If the changed state still has a claim pending that was already decided in
- * the real history, the record is deferred and retried after each settlement of the range. */
+/* Voids, erasures and grants. If the changed state still has a claim pending that was already
+ * decided in the real history, a void or an erasure is deferred and retried after each settlement
+ * of the range. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -69,6 +70,50 @@ bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane)
     if (played.corrected == NULL || played.corrected->status != STATUS_OK)
         return lane_apply_record(what_if, lane, true, &lane->record, &changed);
     return do_changed(what_if, lane, &lane->record);
+}
+
+static bool added_find(const struct engine_corrected *corrected)
+{
+    return corrected != NULL && corrected->status == STATUS_OK && !corrected->receipt.replayed;
+}
+
+/* Applies a correction that only takes the grant's stamp: it leaves the player's ban as it is. */
+static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane, bool banned)
+{
+    const struct correction neutral = {.kind = banned ? CORRECTION_BAN : CORRECTION_UNBAN,
+                                       .hunt = what_if->hunt,
+                                       .player = lane->record.player};
+    uint8_t body[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&neutral, body, &record);
+    record.rules = lane->record.rules;
+    record.stamp = lane->record.stamp;
+    struct range_applied applied;
+    return lane_apply_record(what_if, lane, true, &record, &applied);
+}
+
+bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
+{
+    struct range_applied played, changed;
+    if (!lane_apply_record(what_if, lane, false, &lane->record, &played))
+        return false;
+    if (played.ignored)
+        return true;
+    if (!added_find(played.corrected))
+        return omit_grant(what_if, lane, played.corrected->since != 0);
+    if (!lane_apply_record(what_if, lane, true, &lane->record, &changed))
+        return false;
+    if (changed.ignored)
+        return what_if_fail(what_if, WHAT_IF_CORRUPT);
+    if (!added_find(changed.corrected)) {
+        const struct moment moment = {.hlc = range_state_last_hlc(lane->changed),
+                                      .rules = range_state_rules(lane->changed)};
+        engine_reserve_seq(range_state_engine(lane->changed), what_if->hunt, &lane->record.player,
+                           &moment);
+    }
+    if (lane->ours)
+        answers_count_finds(what_if, &played.corrected->receipt, &changed.corrected->receipt);
+    return true;
 }
 
 bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane)

@@ -6,7 +6,7 @@
  *    what_if_begin.c    starts from ranges that already know the hunt
  *    what_if_text.c     substitutes the new definition for the hunt's versions
  *    what_if_settle.c   recomputes settlements
- *    what_if_hand.c     defers voids and erasures
+ *    what_if_hand.c     defers voids and erasures, and repeats grants
  *    what_if_answers.c  counts changed results
  *    what_if_report.c   reports ranks and winners in both states */
 #ifndef CAIRN_CLUSTER_REPLAY_WHAT_IF_INTERNAL_H
@@ -124,12 +124,17 @@ bool settle_again(struct what_if *what_if, struct what_if_lane *lane);
 /* what_if_hand.c: these apply the lane's ERASE or VOID to both states, deferring it if need be. */
 bool lane_apply_erase(struct what_if *what_if, struct what_if_lane *lane);
 bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane);
+/* Applies the lane's GRANT so that it takes a seq in both states or in neither. */
+bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane);
 /* Retries the deferred records after a settlement. */
 bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_answers.c: these compare the results of an entry's actions, and of settled claims. */
 bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
                   const struct range_applied *played, const struct range_applied *changed);
+/* Counts the finds that an action or a grant has added. */
+void answers_count_finds(struct what_if *what_if, const struct result *played,
+                         const struct result *changed);
 bool answers_settled(struct what_if *what_if, struct what_if_lane *lane);
 
 #endif

@@ -88,6 +88,8 @@ static bool apply(struct what_if *what_if, struct what_if_lane *lane)
         return lane_apply_erase(what_if, lane);
     case RECORD_VOID:
         return lane_apply_void(what_if, lane);
+    case RECORD_GRANT:
+        return lane_apply_grant(what_if, lane);
     default:
         return apply_both(what_if, lane);
     }

@@ -21,6 +21,6 @@ for line in io.lines() do
   for field in line:gmatch("[^\t]+") do f[#f + 1] = field end
   now = math.floor(tonumber(f[2]) / 1000000)
   local outcome, treasure, points = judge(tonumber(f[2]), f[3], tonumber(f[4]), tonumber(f[5]), tonumber(f[6]),
-                                          tonumber(f[7]), f[8], f[9])
+                                          tonumber(f[7]), f[8], f[9], f[10], f[11])
   answers:write(outcome or "-", "\t", treasure or "-", "\t", points or "-", "\n")
 end

@@ -56,19 +56,38 @@ static void write_place(char *text, size_t capacity, enum plane plane, int32_t p
         (void)snprintf(text, capacity, "%" PRId32, place);
 }
 
+/* Formats the two fields that only a tip or a skip has. */
+static void write_request(char *text, size_t capacity, const struct against_claim *claim)
+{
+    const struct action *action = claim->action;
+    const char *id = "-";
+    for (uint16_t i = 0; i < claim->hunt->treasure_count; i++) {
+        if (action_name_hash(&claim->hunt->treasures[i].id) == action->treasure)
+            id = claim->hunt->treasures[i].id.text;
+    }
+    if (action->request == REQUEST_TIP)
+        (void)snprintf(text, capacity, "\t%s\t%u", id, (unsigned)action->tip);
+    else
+        (void)snprintf(text, capacity, "\t%s\tskip", id);
+}
+
+/* The text of an answer is personal data, so the program gets only its code. */
 static size_t write_claim(char line[LINE_BYTES], const struct against_claim *claim)
 {
     const struct action *action = claim->action;
     char player[PLAYER_TEXT_LENGTH + 1], x[24] = "-", y[24] = "-";
+    char request[sizeof(struct name) + 8] = "";
     player_id_format(player, &action->player);
+    if (action_asks_for_help(action))
+        write_request(request, sizeof request, claim);
     if (!action->placeless) {
         write_place(x, sizeof x, claim->hunt->plane, action->x);
         write_place(y, sizeof y, claim->hunt->plane, action->y);
     }
     return (size_t)snprintf(
-        line, LINE_BYTES, "claim\t%" PRIu64 "\t%s\t%" PRIu32 "\t%s\t%s\t%" PRId64 "\t%s\t%s\n",
+        line, LINE_BYTES, "claim\t%" PRIu64 "\t%s\t%" PRIu32 "\t%s\t%s\t%" PRId64 "\t%s\t%s%s\n",
         hlc_us(claim->result->hlc), player, action->seq, x, y, action->time_ms,
-        claim->hunt->hunt.text, code_given(&action->code) ? action->code.text : "-");
+        claim->hunt->hunt.text, code_given(&action->code) ? action->code.text : "-", request);
 }
 
 static enum status add_text(struct against *against, const char *text, uint32_t *ret_number)

@@ -8,7 +8,8 @@
 /* Returns true for the outcomes that a judged claim can have. */
 static bool is_claim_outcome(enum outcome outcome)
 {
-    return outcome != OUTCOME_NONE && outcome != OUTCOME_PENDING && outcome < OUTCOME_REACTED;
+    return outcome == OUTCOME_REVEALED ||
+           (outcome != OUTCOME_NONE && outcome != OUTCOME_PENDING && outcome < OUTCOME_REACTED);
 }
 
 static const char *read_outcome(enum outcome *ret_outcome, const char *text)

@@ -221,6 +221,25 @@ static void show_players(const struct what_if *what_if, const struct what_if_sho
         (void)printf("and %" PRIu32 " more (use --all)\n", lists->player_count - shown);
 }
 
+/* Shows nothing for a hunt in which no station is skipped, failed or granted. */
+static void show_hows(const struct what_if_counts *counts)
+{
+    uint64_t any = 0;
+    for (enum how how = HOW_SKIPPED; how < HOW_COUNT; how++)
+        any += counts->finds[how].played + counts->finds[how].changed;
+    if (any == 0)
+        return;
+    struct sheet sheet;
+    sheet_init(&sheet, (const char *const[]){"HOW", ">FINDS", ">WOULD BE", NULL});
+    for (enum how how = HOW_SKIPPED; how < HOW_COUNT; how++) {
+        sheet_text(&sheet, how_name(how));
+        add_number(&sheet, (int64_t)counts->finds[how].played, true);
+        add_number(&sheet, (int64_t)counts->finds[how].changed, true);
+    }
+    (void)putchar('\n');
+    sheet_print(&sheet);
+}
+
 enum status what_if_show(const struct what_if *what_if, const char *hunt, const char *began,
                          bool all)
 {
@@ -235,6 +254,7 @@ enum status what_if_show(const struct what_if *what_if, const char *hunt, const 
                  counts->claims + counts->reactions, counts->players);
     show_winners(what_if, &lists, all);
     show_players(what_if, &lists, all);
+    show_hows(counts);
     (void)printf(
         "\n%" PRIu64 " of %" PRIu64
         " claims came after their player's first changed outcome, and might not have been made\n",
@@ -305,6 +325,17 @@ static json_t *players_json(const struct what_if *what_if, const struct what_if_
     return list;
 }
 
+static json_t *hows_json(const struct what_if_counts *counts)
+{
+    json_t *object = json_object();
+    for (enum how how = HOW_SKIPPED; how < HOW_COUNT; how++)
+        (void)json_object_set_new(object, how_name(how),
+                                  json_pack("{s:I, s:I}", "was",
+                                            (json_int_t)counts->finds[how].played, "would_be",
+                                            (json_int_t)counts->finds[how].changed));
+    return object;
+}
+
 enum status what_if_show_json(const struct what_if *what_if, const char *hunt, const char *began)
 {
     struct what_if_show_lists lists;
@@ -313,11 +344,12 @@ enum status what_if_show_json(const struct what_if *what_if, const char *hunt, c
         return status;
     const struct what_if_counts *counts = what_if_counts(what_if);
     json_t *object = json_pack(
-        "{s:s, s:s*, s:I, s:I, s:I, s:I, s:I, s:o, s:o}", "hunt", hunt, "began",
+        "{s:s, s:s*, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o}", "hunt", hunt, "began",
         began[0] != '\0' ? began : NULL, "claims", (json_int_t)counts->claims, "reactions",
         (json_int_t)counts->reactions, "changed", (json_int_t)counts->changed, "changed_players",
         (json_int_t)counts->players, "claims_after_first_change", (json_int_t)counts->later,
-        "winners", treasures_json(what_if, &lists), "players", players_json(what_if, &lists));
+        "winners", treasures_json(what_if, &lists), "players", players_json(what_if, &lists), "how",
+        hows_json(counts));
     lists_fini(&lists);
     if (object == NULL)
         return STATUS_NO_MEMORY;

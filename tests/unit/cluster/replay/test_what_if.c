@@ -7,6 +7,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"
 #include "cluster/replay/what_if.h"
+#include "cluster/values/levels.h"
 #include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
@@ -316,6 +317,76 @@ TEST(an_earlier_hunt_that_had_the_number_is_not_judged)
     }
     definition_free(text);
     memory_log_fini(&played.log);
+}
+
+static void write_correction(struct played_log *played, struct correction correction,
+                             uint64_t after_ms)
+{
+    uint8_t body[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction.hunt = HUNT;
+    correction.player = (struct player_id){{1}};
+    correction_write(&correction, body, &record);
+    write_record(played, record, after_ms);
+}
+
+static struct definition *make_rally(uint32_t radius)
+{
+    struct definition *definition = make_hunt(radius);
+    definition->treasures[1].supply = 0;
+    assert_int_equal(code_set(&definition->join.code, "WELCOME", 7), STATUS_OK);
+    return definition;
+}
+
+/* The player claims the gate from 25 units away, is granted it, and sends seq 2 for the cup. */
+static void write_rescue(struct played_log *played, uint32_t radius)
+{
+    *played = (struct played_log){.rules = LEVEL_GRANTS};
+    struct definition *text = make_rally(radius);
+    write_version(played, 1, text, 0);
+    definition_free(text);
+    write_claim(played, 1, 1, 25, 1100);
+    write_correction(played, (struct correction){.kind = CORRECTION_GRANT, .key = {"gate"}}, 1200);
+    write_claim(played, 1, 2, 1000, 1300);
+}
+
+/* Expects that only the first claim has another result, and returns the counts. */
+static struct what_if_counts judge_rescue(struct played_log *played, uint32_t radius, int64_t score)
+{
+    struct definition *text = make_rally(radius);
+    struct what_if *what_if = judge(played, 0, text, WHAT_IF_DONE);
+    const struct what_if_counts counts = *what_if_counts(what_if);
+    struct board_entry place;
+    assert_true(engine_place(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
+                             &(struct player_id){{1}}, &place));
+    assert_int_equal(place.score, score);
+    assert_int_equal(counts.changed, 1);
+    what_if_free(what_if);
+    definition_free(text);
+    memory_log_fini(&played->log);
+    return counts;
+}
+
+/* Otherwise the phone's first copy would find the cup, and the void would take it away. */
+TEST(a_grant_that_is_no_longer_needed_still_takes_its_seq)
+{
+    struct played_log played;
+    write_rescue(&played, 20);
+    write_claim(&played, 1, 3, 1000, 1400);
+    write_correction(&played, (struct correction){.kind = CORRECTION_VOID, .seq = 2}, 1500);
+    const struct what_if_counts counts = judge_rescue(&played, 30, 20);
+    assert_int_equal(counts.finds[HOW_GRANTED].played, 1);
+    assert_int_equal(counts.finds[HOW_GRANTED].changed, 0);
+}
+
+/* Otherwise the claim on the cup would be a conflict, which its phone never had to renumber. */
+TEST(a_grant_that_changed_nothing_takes_no_seq)
+{
+    struct played_log played;
+    write_rescue(&played, 30);
+    const struct what_if_counts counts = judge_rescue(&played, 20, 10);
+    assert_int_equal(counts.finds[HOW_CLAIMED].changed, 1);
+    assert_int_equal(counts.finds[HOW_GRANTED].changed, 0);
 }
 
 TEST(what_cannot_be_judged_is_refused)

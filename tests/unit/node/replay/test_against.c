@@ -306,6 +306,30 @@ TEST(a_rehearsal_is_left_out_where_a_later_hunt_has_its_id)
 
 /* --- The program's input and output ----------------------------------------------------------- */
 
+TEST(tips_and_skips_name_their_treasure_and_no_text_of_an_answer_is_sent)
+{
+    struct lab lab;
+    lab_init(&lab);
+    struct action actions[3];
+    for (uint32_t i = 0; i < 3; i++) {
+        actions[i] = click(1, i + 1, 0);
+        actions[i].placeless = true;
+        actions[i].request = (uint8_t)(REQUEST_ANSWER + i);
+        actions[i].treasure = action_name_hash(&(struct name){"t3"});
+    }
+    assert_int_equal(code_set(&actions[0].code, "HASH", 4), STATUS_OK);
+    answer_text_set(&actions[0].answer, "zebra", 5);
+    actions[2].tip = 2;
+    play(&lab, 0, 10, actions, 3);
+    struct output *output = run(&lab, "cut -f 9- | tr '\\t' / | sed 's/.*/revealed\\t&\\t0/'");
+    assert_int_equal(output->status, STATUS_OK);
+    assert_contains(output->table, "\"revealed\"\t\"HASH\"\t0");
+    assert_contains(output->table, "-/t3/skip\"\t0");
+    assert_contains(output->table, "-/t3/2\"\t0");
+    free(output);
+    lab_fini(&lab);
+}
+
 TEST(a_claim_is_a_line_of_nine_fields)
 {
     struct lab lab;
