@@ -15,6 +15,7 @@ cairn_program(cairn-sim LINKS cairn_sim cairn_option Threads::Threads SOURCES ma
 set_target_properties(cairn-sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
 cairn_test_program(sim_transcript transcript.c cairn_sim cairn_node)
+cairn_test_program(sim_verdicts verdicts.c cairn_proto)
 
 # cairn_sim_run(NAME ARGUMENTS...): one run of cairn-sim.
 function(cairn_sim_run name)
@@ -28,6 +29,7 @@ cairn_sim_run(sim_three_nodes_long --seed 31 --seeds 50 --nodes 3)
 cairn_sim_run(sim_five_nodes --seed 1 --seeds 10 --nodes 5)
 cairn_sim_run(sim_six_nodes --seed 1 --seeds 10 --nodes 6)
 cairn_sim_run(sim_routes --seed 1 --seeds 10 --nodes 3 --routes)
+cairn_sim_run(sim_questions --seed 1 --seeds 4 --nodes 5 --questions)
 cairn_sim_run(sim_noisy --seed 1 --nodes 3 --noisy)
 cairn_sim_run(sim_noisy_level_11 --seed 1 --nodes 3 --noisy --level 11)
 cairn_sim_run(sim_members_report --members 8 --seconds 5 --json)

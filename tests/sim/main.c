@@ -23,7 +23,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain, routes, noisy;
+    bool json, trace, plain, routes, questions, noisy;
     uint32_t level;
     enum world_outage outage;
     uint32_t members;                 /* 0: simulate whole clusters */
@@ -53,6 +53,8 @@ static const struct argp_option choices[] = {
      0},
     {"routes", 'r', NULL, 0,
      "Also generate codes, answers, routes, groups and late claims, once the level allows them", 0},
+    {"questions", 'q', NULL, 0,
+     "Like --routes, with kinds of question, tips, skips, lobbies and grants as well", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"outage", 'o', "KIND", 0,
@@ -144,6 +146,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'r':
         options->routes = true;
+        return 0;
+    case 'q':
+        options->routes = options->questions = true;
         return 0;
     case 'l':
         options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
@@ -253,6 +258,7 @@ static int work(const struct options *options, struct board *board, uint32_t wor
             .plain = options->plain,
             .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
             .routes = options->routes,
+            .questions = options->questions,
             .noisy = options->noisy,
             .level = options->level,
             .outage = options->outage,

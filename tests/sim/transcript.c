@@ -4,8 +4,8 @@
  *     sim_transcript FIRST_SEED SEEDS
  *
  * A line has a `seed`, which starts a game; a `hunt`, as the API prints it; an `action` with its
- * result; a `join`; or a `void`. Only actions that consume their seq are printed. Nothing is
- * settled. */
+ * result; a `join`; a `void`; or a `grant` with its result. Only actions that consume their seq are
+ * printed. Nothing is settled. Games with even seeds have questions and grants. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -15,6 +15,7 @@
 #include "cluster/values/levels.h"
 #include "node/base/json_text.h"
 #include "node/hunts/hunt_json.h"
+#include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 
 #define START_MS  INT64_C(1790000000000)
@@ -36,6 +37,7 @@ struct transcript {
     struct definition *versions[VERSIONS];
     struct definition_names names;
     uint32_t version_count, next_id;
+    bool questions;
     struct moment moment;
     struct json_text text;
 };
@@ -64,6 +66,10 @@ static void activate(struct transcript *game)
     if (at == 0)
         game->players = generate_players_new(&game->rng, 6, 0, hunt);
     generate_routes(&game->rng, &game->spec, game->players, hunt);
+    if (game->questions) {
+        generate_questions(&game->rng, hunt);
+        generate_named_claims(game->players);
+    }
     CHECK(definition_number(hunt, &game->names) == STATUS_OK);
     CHECK(engine_activate(game->engine, 0, at + 1, hunt, game->moment.epoch) == STATUS_OK);
     generate_change(game->players, hunt);
@@ -73,7 +79,32 @@ static void activate(struct transcript *game)
     json_decref(line);
 }
 
-static void write_action(struct json_text *text, const struct action *action)
+static void write_request(struct json_text *text, const struct definition_names *names,
+                          const struct action *action)
+{
+    const struct name *id = names->names;
+    while (action_name_hash(id) != action->treasure)
+        id++;
+    json_text_add_string(text, "treasure", id->text);
+    if (action->request == REQUEST_ANSWER)
+        json_text_add_string(text, "answer", generate_typed_text(id, action));
+    else if (action->request == REQUEST_TIP)
+        json_text_add_number(text, "tip", action->tip);
+    else
+        json_text_add_bool(text, "skip", true);
+}
+
+static void write_result(struct json_text *text, const struct result *result)
+{
+    json_text_add_string(text, "outcome", outcome_name(result->outcome));
+    json_text_add_string(text, "how", result->how != HOW_CLAIMED ? how_name(result->how) : "");
+    json_text_add_string(text, "treasure", result->treasure_id != NULL ? result->treasure_id : "");
+    json_text_add_number(text, "points", result->points);
+    json_text_add_signed(text, "score", result->score);
+}
+
+static void write_action(struct json_text *text, const struct definition_names *names,
+                         const struct action *action)
 {
     json_text_key(text, "action");
     json_text_object(text);
@@ -83,6 +114,8 @@ static void write_action(struct json_text *text, const struct action *action)
     if (action->kind == ACTION_REACTION) {
         json_text_add_player(text, "to", &action->to);
         json_text_add_string(text, "emoji", action->emoji.text);
+    } else if (action->request != REQUEST_NONE) {
+        write_request(text, names, action);
     } else {
         json_text_add_string(text, "code", action->code.text);
     }
@@ -127,24 +160,38 @@ static void act(struct transcript *game)
     if (result.replayed || result.outcome == OUTCOME_STALE || result.outcome == OUTCOME_CONFLICT)
         return;
     struct json_text *text = begin_line(game);
-    write_action(text, &action);
+    write_action(text, &game->names, &action);
     json_text_add_number(text, "t_us", hlc_us(result.hlc));
-    json_text_add_string(text, "outcome", outcome_name(result.outcome));
-    json_text_add_string(text, "treasure", result.treasure_id != NULL ? result.treasure_id : "");
-    json_text_add_number(text, "points", result.points);
-    json_text_add_signed(text, "score", result.score);
+    write_result(text, &result);
     end_line(text);
 }
 
-static void perhaps_void(struct transcript *game)
+static void write_grant(struct transcript *game, const struct correction *grant,
+                        const struct engine_corrected *corrected)
+{
+    struct json_text *text = begin_line(game);
+    json_text_add_player(text, "grant", &grant->player);
+    json_text_add_string(text, "id", grant->key.text);
+    json_text_add_bool(text, "skip", grant->skip);
+    json_text_add_number(text, "t_us", hlc_us(game->moment.hlc));
+    json_text_add_bool(text, "done", corrected->status == STATUS_OK);
+    json_text_add_number(text, "seq", corrected->receipt.seq);
+    if (corrected->receipt.outcome != OUTCOME_NONE)
+        write_result(text, &corrected->receipt);
+    end_line(text);
+}
+
+static void perhaps_correct(struct transcript *game)
 {
     struct correction correction;
     struct engine_corrected corrected;
     generate_correction(game->players, &game->rng, &correction);
-    if (correction.kind != CORRECTION_VOID)
+    if (correction.kind != CORRECTION_VOID && correction.kind != CORRECTION_GRANT)
         return;
     engine_correct(game->engine, &correction, &game->moment, &corrected);
-    if (corrected.status != STATUS_OK)
+    if (correction.kind == CORRECTION_GRANT && corrected.known)
+        write_grant(game, &correction, &corrected);
+    if (correction.kind == CORRECTION_GRANT || corrected.status != STATUS_OK)
         return;
     struct json_text *text = begin_line(game);
     json_text_add_player(text, "void", &correction.player);
@@ -163,7 +210,7 @@ static void step(struct transcript *game, uint64_t now_us)
          rng_chance(&game->rng, 1, 30)))
         activate(game);
     if (rng_chance(&game->rng, 1, 8))
-        perhaps_void(game);
+        perhaps_correct(game);
     else
         act(game);
 }
@@ -181,6 +228,7 @@ static void play(uint64_t seed)
         (struct generate_hunt){.name = "random", .start_ms = START_MS, .length_ms = LENGTH_MS};
     game->spec.features = FEATURES & (uint32_t)rng_next(&game->rng);
     game->spec.treasures = (uint16_t)rng_between(&game->rng, 4, 16);
+    game->questions = seed % 2 == 0;
     game->next_id = game->spec.treasures;
     game->moment.rules = RULES_NEWEST;
     (void)engine_raise(game->engine, RULES_NEWEST, 0, 0);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "tests/sim/lib/generate_questions.h"
 
 /* A geo hunt is generated as a flat one, in metres, and then projected around this position. */
 #define GEO_LONGITUDE       72712000
@@ -33,6 +34,7 @@ struct player {
 struct generate_players {
     uint32_t count;
     uint16_t hunt;
+    bool named; /* generate_named_claims */
     const struct definition *definition;
     struct player *list;
 };
@@ -339,14 +341,16 @@ static void draw_click(const struct generate_players *players, const struct play
 {
     const struct definition *definition = players->definition;
     const uint64_t dice = rng_below(rng, 100);
-    /* The players do not know their routes, so they need many more tries to reach the end. */
-    const bool routed = definition->route.order != ROUTE_ORDER_NONE;
+    /* The players do not know their routes or the answers, so they need many more tries. */
+    const bool routed = definition->route.order != ROUTE_ORDER_NONE || players->named;
     const struct treasure *target =
         dice < (routed ? 10 : 60) ? NULL
                                   : draw_target(players, player, rng, dice < (routed ? 25 : 90));
     if (target != NULL) {
         aim_at(definition, target, rng, action);
         bring_code(definition, target, rng, action);
+        if (players->named)
+            generate_request(definition, target, rng, action);
         return;
     }
     const int32_t field = field_of(definition) * 3;
@@ -396,6 +400,8 @@ static void draw_content(const struct generate_players *players, const struct pl
     action->kind = ACTION_CLAIM;
     action->code = (struct code){0};
     action->placeless = false;
+    action->request = REQUEST_NONE;
+    action->tip = 0;
     if (players->definition->emoji_count > 0 && rng_chance(rng, 1, 10))
         draw_reaction(players, rng, action);
     else
@@ -406,6 +412,11 @@ void generate_high_seqs(struct generate_players *players)
 {
     for (uint32_t i = 0; i < players->count; i++)
         players->list[i].next_seq = SEQ_FREE_MAX - i % 8;
+}
+
+void generate_named_claims(struct generate_players *players)
+{
+    players->named = true;
 }
 
 static uint32_t smaller(uint32_t a, uint32_t b)
@@ -529,12 +540,26 @@ static const struct player *find_winner(const struct generate_players *players, 
     return NULL;
 }
 
+/* A few name a treasure that the hunt lacks. */
+static void draw_grant(const struct definition *definition, struct rng *rng,
+                       struct correction *correction)
+{
+    correction->kind = CORRECTION_GRANT;
+    correction->key = definition->treasures[rng_below(rng, definition->treasure_count)].id;
+    correction->skip = rng_chance(rng, 1, 4);
+    if (rng_chance(rng, 1, 20))
+        correction->key = (struct name){"unknown"};
+}
+
 void generate_correction(const struct generate_players *players, struct rng *rng,
                          struct correction *ret_correction)
 {
     const struct player *player = &players->list[rng_below(rng, players->count)];
     struct correction correction = {.hunt = players->hunt, .player = player->id};
-    correction.kind = draw_kind(rng);
+    if (players->named && rng_chance(rng, 1, 3))
+        draw_grant(players->definition, rng, &correction);
+    else
+        correction.kind = draw_kind(rng);
     const uint32_t kept = player->sent_count < SENT_KEPT ? player->sent_count : SENT_KEPT;
     correction.seq = kept > 0 ? player->sent[rng_below(rng, kept)].seq : SEQ_MIN;
     const char key[] = {'k', (char)('0' + rng_below(rng, 4))};

@@ -90,6 +90,10 @@ void generate_correction(const struct generate_players *players, struct rng *rng
  * there (hunt/window.h). */
 void generate_high_seqs(struct generate_players *players);
 
+/* Makes the players name the treasures that they answer, and ask for tips and skips
+ * (generate_questions.h). Their corrections then include grants. */
+void generate_named_claims(struct generate_players *players);
+
 /* Records a result. A player with high seqs continues from the seq that the result suggests. */
 void generate_learn(struct generate_players *players, const struct result *result);
 

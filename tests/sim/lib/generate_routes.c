@@ -16,7 +16,7 @@ static const char *keep_text(struct definition *definition, const char *text)
     return kept;
 }
 
-static void *keep_array(struct definition *definition, uint16_t count, size_t item_bytes)
+void *generate_array(struct definition *definition, uint16_t count, size_t item_bytes)
 {
     void *kept = definition_array(definition, count, item_bytes);
     CHECK(kept != NULL);
@@ -47,7 +47,8 @@ static void draw_answers(struct rng *rng, struct definition *definition, struct 
     };
     treasure->code = (struct code){0};
     treasure->answer_count = (uint16_t)rng_between(rng, 1, ANSWERS_MAX);
-    treasure->answers = keep_array(definition, treasure->answer_count, sizeof *treasure->answers);
+    treasure->answers =
+        generate_array(definition, treasure->answer_count, sizeof *treasure->answers);
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
         const char *text = texts[rng_below(rng, sizeof texts / sizeof texts[0])];
         treasure->answers[i].text = keep_text(definition, text);
@@ -164,7 +165,7 @@ static void draw_starts(struct rng *rng, const struct generate_players *players,
     const uint32_t count = generate_players_count(players);
     const uint64_t first = rng_below(rng, count);
     route->start_count = (uint16_t)rng_between(rng, 1, count < STARTS_MAX ? count : STARTS_MAX);
-    route->starts = keep_array(definition, route->start_count, sizeof *route->starts);
+    route->starts = generate_array(definition, route->start_count, sizeof *route->starts);
     for (uint16_t i = 0; i < route->start_count; i++) {
         route->starts[i].player = *generate_player(players, (uint32_t)((first + i) % count));
         route->starts[i].station = route->stations[rng_below(rng, route->station_count)];
@@ -175,8 +176,8 @@ static void draw_starts(struct rng *rng, const struct generate_players *players,
 static void draw_route(struct rng *rng, const struct generate_players *players,
                        struct definition *definition)
 {
-    struct hunt_route route = {.stations =
-                                   keep_array(definition, STATIONS_MAX, sizeof *route.stations)};
+    struct hunt_route route = {
+        .stations = generate_array(definition, STATIONS_MAX, sizeof *route.stations)};
     draw_stations(rng, definition, &route);
     if (route.station_count < STATIONS_MIN)
         return;
@@ -209,8 +210,11 @@ void generate_routes(struct rng *rng, const struct generate_hunt *hunt,
         draw_group(rng, definition, i);
     if (rng_chance(rng, 4, 5))
         draw_route(rng, players, definition);
+    generate_check(definition);
+}
 
-    /* A cluster would reject an invalid version, and the test would go on without it. */
+void generate_check(const struct definition *definition)
+{
     struct hunt_fault fault;
     struct definition_faults faults = {.list = &fault, .capacity = 1};
     definition_check(definition, &faults);

@@ -14,4 +14,10 @@
 void generate_routes(struct rng *rng, const struct generate_hunt *hunt,
                      const struct generate_players *players, struct definition *definition);
 
+/* Aborts if the hunt is invalid. A cluster would reject it, and the test would go on without it. */
+void generate_check(const struct definition *definition);
+
+/* Returns a zeroed array that the definition owns. */
+void *generate_array(struct definition *definition, uint16_t count, size_t item_bytes);
+
 #endif

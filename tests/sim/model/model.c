@@ -41,14 +41,26 @@ void model_record_fini(struct record *record)
         free(record->patterns[i].clicks_us);
     free(record->called);
     free(record->scores);
+    free(record->tried);
     free(record->judged);
+}
+
+static void treasure_fini(struct treasure *treasure)
+{
+    for (uint32_t i = 0; i < treasure->answer_count; i++)
+        free((void *)(uintptr_t)treasure->answers[i].text);
+    for (uint32_t i = 0; i < treasure->choice_count; i++)
+        free((void *)(uintptr_t)treasure->choices[i]);
+    free(treasure->answers);
+    free(treasure->choices);
+    free(treasure->tips);
 }
 
 static void version_fini(struct version *version)
 {
     struct definition *definition = &version->definition;
     for (uint32_t i = 0; i < definition->treasure_count; i++)
-        free(definition->treasures[i].answers);
+        treasure_fini(&definition->treasures[i]);
     free(version->groups);
     free(definition->route.starts);
     free(definition->route.stations);
@@ -178,14 +190,25 @@ static void *copy_list(const void *list, uint32_t count, size_t size)
     return count > 0 ? memcpy(copy, list, count * size) : copy;
 }
 
+static const char *copy_text(const char *text)
+{
+    return copy_list(text, text != NULL ? (uint32_t)strlen(text) : 0, 1);
+}
+
 /* Replaces every pointer into the caller's definition. */
 static void detach_treasure(struct treasure *treasure, struct name *group)
 {
-    treasure->hint = treasure->title = treasure->display = NULL;
+    treasure->hint = treasure->title = treasure->display = treasure->after = NULL;
     treasure->answers =
         copy_list(treasure->answers, treasure->answer_count, sizeof *treasure->answers);
     for (uint32_t i = 0; i < treasure->answer_count; i++)
-        treasure->answers[i].text = NULL;
+        treasure->answers[i].text = copy_text(treasure->answers[i].text);
+    treasure->choices = copy_list(treasure->choices, treasure->choice_count, sizeof(const char *));
+    for (uint32_t i = 0; i < treasure->choice_count; i++)
+        treasure->choices[i] = copy_text(treasure->choices[i]);
+    treasure->tips = copy_list(treasure->tips, treasure->tip_count, sizeof *treasure->tips);
+    for (uint32_t i = 0; i < treasure->tip_count; i++)
+        treasure->tips[i].text = NULL;
     if (treasure->one_of == NULL)
         return;
     CHECK(name_set(group, treasure->one_of, strlen(treasure->one_of)) == STATUS_OK);
@@ -449,7 +472,7 @@ bool model_compare_result(const struct result *expected, const struct result *ac
         {"seq", expected->seq, actual->seq},
         {"why", expected->why, actual->why},
         {"replayed", expected->replayed, actual->replayed},
-        {"why", (uint64_t)expected->why, (uint64_t)actual->why},
+        {"how", expected->how, actual->how},
         {"voided", expected->voided, actual->voided},
         {"treasure", expected->treasure, actual->treasure},
         {"points", expected->points, actual->points},

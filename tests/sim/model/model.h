@@ -213,11 +213,19 @@ const char *model_name_at(const struct model *model, uint16_t hunt, const struct
 
 /* ---- Corrections. */
 
-/* Applies a correction logged at `hlc` and returns its status; NOT_FOUND includes a claim that is
- * no longer kept. *ret_returned is the limited treasure whose award can be won again, or
- * TREASURE_NONE. */
-enum status model_correct(struct model *model, const struct correction *correction, uint64_t hlc,
-                          uint16_t *ret_returned);
+struct model_corrected {
+    enum status status; /* NOT_FOUND includes a claim that is no longer kept */
+    uint16_t returned;  /* the limited treasure whose award can be won again, or TREASURE_NONE */
+    uint32_t seq;       /* of the find that a grant has added or met; 0: none */
+    bool granted;       /* it has added one */
+};
+
+struct model_corrected model_correct(struct model *model, const struct correction *correction,
+                                     const struct model_place *place);
+
+/* Uses up the seq that a grant would take, without a find. For what-if replay. */
+void model_reserve_seq(struct model *model, const struct correction *grant,
+                       const struct model_place *place);
 
 /* ---- Players. */
 

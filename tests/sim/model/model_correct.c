@@ -1,4 +1,4 @@
-/* Corrections in the model: bans, adjustments and voids. */
+/* Corrections in the model: bans, adjustments, voids and grants. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -47,6 +47,103 @@ static enum status void_claim(struct record *record, uint32_t seq, uint16_t *ret
     return STATUS_OK;
 }
 
+/* Returns the judged entry that takes the player's next unused seq. */
+static struct judged take_seq(const struct model *model, const struct record *record,
+                              const struct model_place *place)
+{
+    uint32_t seq = model_last_seq(model, record) + 1;
+    while (model_kept(record, seq) != NULL)
+        seq++;
+    return (struct judged){.action = {.seq = seq},
+                           .place = *place,
+                           .outcome = OUTCOME_INVALID,
+                           .treasure = TREASURE_NONE,
+                           .wraps = model_seq_wraps(model, record, seq),
+                           .grant = true};
+}
+
+void model_reserve_seq(struct model *model, const struct correction *grant,
+                       const struct model_place *place)
+{
+    struct record *record = model_record_find(model, grant->hunt, &grant->player);
+    if (record == NULL)
+        return;
+    const struct judged judged = take_seq(model, record, place);
+    model_record_add(record, &judged);
+}
+
+static const struct judged *find_held(const struct record *record, uint16_t treasure)
+{
+    for (uint32_t i = 0; i < record->judged_count; i++) {
+        const struct judged *judged = &record->judged[i];
+        if (judged->outcome == OUTCOME_FOUND && judged->treasure == treasure && !judged->voided)
+            return judged;
+    }
+    return NULL;
+}
+
+/* Returns NULL if the hunt has no such treasure that it could grant to the player. */
+static const struct treasure *find_grantable(const struct viewer *viewer, const struct name *id)
+{
+    const struct definition *hunt = viewer->hunt;
+    for (uint32_t i = 0; i < hunt->treasure_count && hunt->join.code.text[0] != '\0'; i++) {
+        const struct treasure *treasure = &hunt->treasures[i];
+        if (strcmp(treasure->id.text, id->text) != 0 || treasure->supply != 0)
+            continue;
+        const enum model_path bar = model_route_bar(viewer, treasure);
+        const bool assigned = bar != MODEL_PATH_OTHER_MEMBER && bar != MODEL_PATH_GROUP_HELD;
+        return assigned || model_holds(viewer->record, treasure->number) ? treasure : NULL;
+    }
+    return NULL;
+}
+
+static enum status grant(struct model *model, struct record *record,
+                         const struct correction *correction, const struct model_place *place,
+                         struct model_corrected *corrected)
+{
+    const struct version *version = model_version_active(
+        model, record->range, record->hunt, model_epoch_of(place->hlc, model->epoch_ms));
+    if (version == NULL)
+        return STATUS_INVALID;
+    const struct viewer viewer = {&version->definition, &record->player, record};
+    const struct treasure *treasure = find_grantable(&viewer, &correction->key);
+    if (treasure == NULL)
+        return STATUS_INVALID;
+    const struct judged *held = find_held(record, treasure->number);
+    if (held != NULL) {
+        const bool given_up = held->how == HOW_SKIPPED || held->how == HOW_FAILED;
+        corrected->seq = held->action.seq;
+        return given_up && !correction->skip ? STATUS_CONFLICT : STATUS_OK;
+    }
+    const uint32_t costs = model_spent(record, treasure->number).on_tips;
+    struct judged find = take_seq(model, record, place);
+    find.outcome = OUTCOME_FOUND;
+    find.how = correction->skip ? HOW_SKIPPED : HOW_GRANTED;
+    find.treasure = treasure->number;
+    find.version = version->what.version;
+    if (!correction->skip)
+        find.points = model_value(model, version, treasure, place->hlc >> 12, costs);
+    model_record_add(record, &find);
+    corrected->seq = find.action.seq;
+    corrected->granted = true;
+    return STATUS_OK;
+}
+
+static void count_paths(struct model_paths *paths, const struct record *record,
+                        const struct correction *correction,
+                        const struct model_corrected *corrected)
+{
+    const bool done = corrected->status == STATUS_OK;
+    if (correction->kind == CORRECTION_VOID && done)
+        paths->counts[MODEL_PATH_GRANT_VOIDED] += model_judged_find(record, correction->seq)->grant;
+    else if (corrected->granted)
+        paths->counts[correction->skip ? MODEL_PATH_GRANTED_SKIP : MODEL_PATH_GRANTED]++;
+    else if (corrected->seq != 0)
+        paths->counts[done ? MODEL_PATH_GRANT_HELD : MODEL_PATH_GRANT_GIVEN_UP]++;
+    else if (correction->kind == CORRECTION_GRANT)
+        paths->counts[MODEL_PATH_GRANT_REFUSED]++;
+}
+
 bool model_ignores(const struct model *model, const struct correction *correction, uint64_t hlc)
 {
     const struct record *record = model_record_find(model, correction->hunt, &correction->player);
@@ -56,25 +153,29 @@ bool model_ignores(const struct model *model, const struct correction *correctio
                                  model_epoch_of(hlc, model->epoch_ms)) == NULL);
 }
 
-enum status model_correct(struct model *model, const struct correction *correction, uint64_t hlc,
-                          uint16_t *ret_returned)
+struct model_corrected model_correct(struct model *model, const struct correction *correction,
+                                     const struct model_place *place)
 {
     struct record *record = model_record_find(model, correction->hunt, &correction->player);
-    enum status status = STATUS_OK;
-    *ret_returned = TREASURE_NONE;
-    if (model_ignores(model, correction, hlc))
-        return STATUS_NOT_FOUND;
+    struct model_corrected corrected = {.status = STATUS_OK, .returned = TREASURE_NONE};
+    if (model_ignores(model, correction, place->hlc)) {
+        corrected.status = STATUS_NOT_FOUND;
+        return corrected;
+    }
     bool banned = model_score_current(record)->banned;
     record->unbans += banned && correction->kind == CORRECTION_UNBAN;
     if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
         banned = correction->kind == CORRECTION_BAN;
     else if (correction->kind == CORRECTION_ADJUST)
-        status = adjust(record, correction, hlc);
+        corrected.status = adjust(record, correction, place->hlc);
     else if (correction->kind == CORRECTION_WITHDRAW)
         withdraw(record, correction);
+    else if (correction->kind == CORRECTION_GRANT)
+        corrected.status = grant(model, record, correction, place, &corrected);
     else
-        status = void_claim(record, correction->seq, ret_returned);
-    if (status == STATUS_OK)
-        model_score_append(record, model_epoch_of(hlc, model->epoch_ms), banned);
-    return status;
+        corrected.status = void_claim(record, correction->seq, &corrected.returned);
+    if (corrected.status == STATUS_OK)
+        model_score_append(record, model_epoch_of(place->hlc, model->epoch_ms), banned);
+    count_paths(&model->paths, record, correction, &corrected);
+    return corrected;
 }

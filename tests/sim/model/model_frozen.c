@@ -154,7 +154,7 @@ bool model_counts_after(const struct model *model, uint16_t hunt, uint32_t versi
                     ? model_epoch_of(claim->place.hlc, model->epoch_ms) > epoch
                     : claim->outcome == OUTCOME_PENDING ||
                           (claim->outcome == OUTCOME_WON && claim->final_epoch > epoch);
-            if (later && claim->version <= version)
+            if (later && !claim->grant && claim->version <= version)
                 return true;
         }
     }

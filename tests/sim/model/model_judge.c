@@ -21,6 +21,7 @@ void model_receipt_fill(const struct model *model, const struct record *record,
             judged->outcome == OUTCOME_REACTED ? delivered : judged->outcome != OUTCOME_PENDING,
         .replayed = true,
         .voided = judged->voided,
+        .how = (uint8_t)judged->how,
         .points = judged->voided ? 0 : judged->points,
         .score = model_score_current(record)->score,
         .epoch = epoch,
@@ -51,6 +52,7 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
         .treasure = has_treasure ? trial->treasure->number : TREASURE_NONE,
         .treasure_id = has_treasure ? trial->treasure->id.text : NULL,
         .final = trial->outcome != OUTCOME_PENDING && trial->outcome != OUTCOME_REACTED,
+        .how = (uint8_t)trial->how,
         .points = trial->points,
     };
     if (trial->outcome == OUTCOME_FULL)
@@ -107,6 +109,14 @@ static void forget_clicks(struct record *record, uint16_t treasure)
             pattern_drop(record, i);
 }
 
+void model_record_add(struct record *record, const struct judged *judged)
+{
+    if (outcome_accepted(judged->outcome))
+        forget_clicks(record, judged->treasure);
+    record->judged = model_list_grow(record->judged, record->judged_count, sizeof *record->judged);
+    record->judged[record->judged_count++] = *judged;
+}
+
 static struct record *record_make(struct model *model, const struct trial *trial)
 {
     struct record *record = model_record_find(model, trial->action->hunt, &trial->action->player);
@@ -127,7 +137,7 @@ static struct record *record_make(struct model *model, const struct trial *trial
 /* Returns true if the action takes a slot in the seq window. */
 static bool is_new(const struct trial *trial)
 {
-    return trial->line > 2;
+    return trial->line > 2 && trial->outcome != OUTCOME_FULL;
 }
 
 static void write_down(struct model *model, const struct trial *trial)
@@ -135,7 +145,6 @@ static void write_down(struct model *model, const struct trial *trial)
     struct record *record = record_make(model, trial);
     CHECK(record->range == trial->place->range);
     CHECK(model_kept(record, trial->action->seq) == NULL);
-    model_paths_count(&model->paths, trial);
 
     if (trial->line > 4 && trial->version->definition.rate_claims != 0) {
         record->bucket_units =
@@ -145,9 +154,12 @@ static void write_down(struct model *model, const struct trial *trial)
     }
     if (trial->outcome == OUTCOME_TAP)
         note_click(record, trial->treasure->number, trial->place->hlc);
-    if (outcome_accepted(trial->outcome))
-        forget_clicks(record, trial->treasure->number);
-    if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].rules >= 7)
+    if (trial->adds_row) {
+        record->tried = model_list_grow(record->tried, record->tried_count, sizeof *record->tried);
+        record->tried[record->tried_count++] = trial->row;
+    }
+    if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].rules >= 7 &&
+        trial->action->request <= REQUEST_ANSWER)
         ++*(trial->action->code.text[0] != '\0' ? &record->wrong_codes : &record->misses);
     const bool passed_speed = trial->line > 7;
     const bool moves = !trial->action->placeless &&
@@ -155,8 +167,7 @@ static void write_down(struct model *model, const struct trial *trial)
                         (passed_speed && trial->version->definition.max_speed_misses));
     if (moves)
         record->place_us = model_made_us(trial, record->place_us);
-    record->judged = model_list_grow(record->judged, record->judged_count, sizeof *record->judged);
-    record->judged[record->judged_count++] = (struct judged){
+    const struct judged judged = {
         .action = *trial->action,
         .place = *trial->place,
         .outcome = trial->outcome,
@@ -165,7 +176,9 @@ static void write_down(struct model *model, const struct trial *trial)
         .version = trial->version->what.version,
         .wraps = trial->wraps,
         .moves = moves,
+        .how = trial->how,
     };
+    model_record_add(record, &judged);
     if (trial->outcome == OUTCOME_FOUND)
         model_score_append(record, trial->epoch, false);
 }
@@ -212,6 +225,7 @@ bool model_judge(struct model *model, const struct model_place *place, const str
         *ret_expected = result;
         taken = other;
     }
+    model_paths_count(&model->paths, &taken);
     if (is_new(&taken))
         write_down(model, &taken);
     return either;

@@ -19,6 +19,8 @@ static bool same_content(const struct action *a, const struct action *b)
 {
     if (a->kind != b->kind || a->time_ms != b->time_ms)
         return false;
+    if (a->request > REQUEST_ANSWER || b->request > REQUEST_ANSWER)
+        return a->request == b->request && a->treasure == b->treasure && a->tip == b->tip;
     if (a->kind == ACTION_CLAIM)
         return a->x == b->x && a->y == b->y && a->placeless == b->placeless &&
                strcmp(a->code.text, b->code.text) == 0;
@@ -26,7 +28,7 @@ static bool same_content(const struct action *a, const struct action *b)
            strcmp(a->emoji.text, b->emoji.text) == 0;
 }
 
-static uint64_t range_capacity(const struct model *model, uint32_t range)
+uint64_t model_range_capacity(const struct model *model, uint32_t range)
 {
     const double all = model->players_max, equal = ceil(all / model->ranges);
     const double plain = equal + floor(equal / 16);
@@ -43,7 +45,7 @@ static bool no_capacity(const struct trial *trial)
     uint64_t held = 0;
     for (uint32_t i = 0; i < model->record_count; i++)
         held += model->records[i].range == trial->place->range;
-    return held >= range_capacity(model, trial->place->range);
+    return held >= model_range_capacity(model, trial->place->range);
 }
 
 static enum outcome line_window(struct trial *trial)
@@ -53,7 +55,7 @@ static enum outcome line_window(struct trial *trial)
     const uint32_t seq = trial->action->seq;
     const struct judged *stored = model_kept(trial->record, seq);
     if (stored != NULL) {
-        if (!same_content(&stored->action, trial->action))
+        if (stored->grant || !same_content(&stored->action, trial->action))
             return OUTCOME_CONFLICT;
         trial->stored = stored;
         return stored->outcome;
@@ -98,8 +100,10 @@ static enum outcome line_opening(struct trial *trial)
     if (hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms))
         return OUTCOME_NOT_OPEN;
     if (!hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms))
-        return OUTCOME_NONE;
+        return hunt->lobby ? OUTCOME_NOT_OPEN : OUTCOME_NONE;
     trial->late = before(trial->t_us, hunt->closes_at_ms + hunt->late_ms);
+    if (hunt->lobby && trial->late)
+        return OUTCOME_NOT_OPEN;
     if (bound_to_join(trial) && !before(hlc_us(trial->record->joined), hunt->closes_at_ms))
         return OUTCOME_ENDED;
     const bool made_in_time =
@@ -350,6 +354,13 @@ static bool accepts_code(const struct treasure *treasure, const struct code *cod
     return treasure->answer_count == 0 && strcmp(code->text, treasure->code.text) == 0;
 }
 
+static bool is_at(struct trial *trial, const struct treasure *treasure,
+                  const struct distance *distance)
+{
+    return treasure->placeless ||
+           (!trial->action->placeless && within_radius(trial, treasure, distance));
+}
+
 /* Returns true if the claim matches the treasure. A claim with a code matches only the treasure
  * with that code. */
 static bool comes_to(struct trial *trial, const struct treasure *treasure,
@@ -357,13 +368,40 @@ static bool comes_to(struct trial *trial, const struct treasure *treasure,
 {
     if (!accepts_code(treasure, &trial->action->code))
         return false;
-    if (treasure->placeless)
-        return true;
-    return !trial->action->placeless && within_radius(trial, treasure, distance);
+    if (!model_needs_name(treasure))
+        return is_at(trial, treasure, distance);
+    trial->asked = MODEL_PATH_BARE_CODE;
+    return false;
+}
+
+static enum outcome match_named(struct trial *trial)
+{
+    const struct definition *hunt = &trial->version->definition;
+    const struct action *action = trial->action;
+    const struct treasure *treasure = hunt->treasures, *end = treasure + hunt->treasure_count;
+    while (treasure < end && action_name_hash(&treasure->id) != action->treasure)
+        treasure++;
+    if (treasure == end || !model_offers(treasure, action))
+        return OUTCOME_NOTHING;
+    const bool answers = action->request == REQUEST_ANSWER;
+    const struct distance distance =
+        model_distance_between(hunt->plane, treasure->x, treasure->y, action->x, action->y);
+    if ((answers && !is_at(trial, treasure, &distance)) || !is_open(trial, treasure))
+        return OUTCOME_NOTHING;
+    const enum outcome class = class_of(trial, treasure);
+    if (class == OUTCOME_NONE)
+        return model_judge_named(trial, treasure);
+    /* Without the keys of a question, only the right code leads to the treasure. */
+    if (answers && !model_needs_name(treasure) && !accepts_code(treasure, &action->code))
+        return OUTCOME_NOTHING;
+    trial->treasure = treasure;
+    return class;
 }
 
 static enum outcome line_candidates(struct trial *trial)
 {
+    if (trial->action->request != REQUEST_NONE)
+        return match_named(trial);
     const struct definition *hunt = &trial->version->definition;
     struct candidate best = {.treasure = NULL};
     for (uint32_t i = 0; i < hunt->treasure_count; i++) {
@@ -404,15 +442,15 @@ static enum outcome line_taps(struct trial *trial)
 
 /* 9. Points. */
 
-static int64_t first_activation_us(const struct trial *trial, uint16_t number)
+static int64_t first_activation_us(const struct model *model, const struct model_version *active,
+                                   uint16_t number)
 {
-    const struct model *model = trial->model;
-    const uint64_t dated = model_first_epoch(model, trial->action->hunt, number);
-    uint64_t first = dated < trial->epoch ? dated : trial->epoch;
+    const uint64_t dated = model_first_epoch(model, active->hunt, number);
+    uint64_t first = dated < active->active_from_epoch ? dated : active->active_from_epoch;
     for (uint32_t i = 0; i < model->version_count; i++) {
         const struct version *version = &model->versions[i];
-        if (version->what.range != trial->place->range ||
-            version->what.hunt != trial->action->hunt || version->what.active_from_epoch >= first)
+        if (version->what.range != active->range || version->what.hunt != active->hunt ||
+            version->what.active_from_epoch >= first)
             continue;
         for (uint32_t j = 0; j < version->definition.treasure_count; j++)
             if (version->definition.treasures[j].number == number)
@@ -421,22 +459,22 @@ static int64_t first_activation_us(const struct trial *trial, uint16_t number)
     return (int64_t)(first * model->epoch_ms * 1000);
 }
 
-static uint32_t points_at(const struct trial *trial)
+static uint32_t points_at(const struct model *model, const struct version *version,
+                          const struct treasure *treasure, uint64_t t_us)
 {
-    const struct treasure *treasure = trial->treasure;
-    const struct definition *hunt = &trial->version->definition;
+    const struct definition *hunt = &version->definition;
     if (treasure->decay_per_ms == 0)
         return treasure->points;
-    int64_t start_us = first_activation_us(trial, treasure->number);
+    int64_t start_us = first_activation_us(model, &version->what, treasure->number);
     if (treasure->has_window)
         start_us = model_us_of_ms(treasure->window_from_ms);
     else if (hunt->has_opens_at)
         start_us = model_us_of_ms(hunt->opens_at_ms);
 
     start_us += model_us_of_ms(treasure->decay_delay_ms);
-    if ((int64_t)trial->t_us < start_us)
+    if ((int64_t)t_us < start_us)
         return treasure->points;
-    const uint64_t passed_us = (uint64_t)((int64_t)trial->t_us - start_us);
+    const uint64_t passed_us = (uint64_t)((int64_t)t_us - start_us);
     const uint64_t steps = passed_us / ((uint64_t)treasure->decay_per_ms * 1000);
     const struct model_wide loss =
         model_wide_multiply(model_wide_of(steps), model_wide_of(treasure->decay_points));
@@ -446,9 +484,18 @@ static uint32_t points_at(const struct trial *trial)
     return treasure->points - loss.limbs[0];
 }
 
+uint32_t model_value(const struct model *model, const struct version *version,
+                     const struct treasure *treasure, uint64_t t_us, uint32_t costs)
+{
+    const uint32_t points = points_at(model, version, treasure, t_us);
+    return points > costs ? points - costs : 0;
+}
+
 static enum outcome line_points(struct trial *trial)
 {
-    trial->points = points_at(trial);
+    const struct spent spent = model_spent(trial->record, trial->treasure->number);
+    trial->points = model_value(trial->model, trial->version, trial->treasure, trial->t_us,
+                                spent.on_tips + spent.on_wrong);
     return trial->treasure->supply == 0 ? OUTCOME_FOUND : OUTCOME_PENDING;
 }
 

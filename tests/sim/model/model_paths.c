@@ -10,7 +10,7 @@ void model_paths_add(struct model_paths *sum, const struct model_paths *paths)
         sum->counts[i] += paths->counts[i];
 }
 
-const char *model_paths_missed(const struct model_paths *paths, uint64_t least)
+static const char *missed(const struct model_paths *paths, int from, int before, uint64_t least)
 {
     static const char *const names[MODEL_PATHS] = {
         [MODEL_PATH_OTHER_MEMBER] = "a claim on another player's member",
@@ -24,12 +24,45 @@ const char *model_paths_missed(const struct model_paths *paths, uint64_t least)
         [MODEL_PATH_LATE_FIND] = "a late find",
         [MODEL_PATH_LATE_PRIZE] = "a late claim on a prize",
         [MODEL_PATH_LATE_ENDED] = "`ended` during the grace period",
+        [MODEL_PATH_MATCHED] = "a matched answer",
+        [MODEL_PATH_CHOSEN] = "a right choice",
+        [MODEL_PATH_NO_CHOICE] = "a text that is no choice",
+        [MODEL_PATH_COUNTED] = "a counted wrong answer",
+        [MODEL_PATH_KEPT] = "a wrong answer for `keep_answers`",
+        [MODEL_PATH_REPEATED] = "a repeated wrong answer",
+        [MODEL_PATH_FAILED] = "a failed question",
+        [MODEL_PATH_FAILED_SPARE_TRY] = "a failure without a try left",
+        [MODEL_PATH_TIP] = "a revealed tip",
+        [MODEL_PATH_TIP_AGAIN] = "a tip that was taken already",
+        [MODEL_PATH_TIP_OUT_OF_ORDER] = "a tip out of order",
+        [MODEL_PATH_SKIPPED] = "a skip",
+        [MODEL_PATH_COSTLY_FIND] = "a find with costs",
+        [MODEL_PATH_BARE_CODE] = "an answer's code without a name",
+        [MODEL_PATH_LOBBY] = "an action in the lobby",
+        [MODEL_PATH_NAMED_RETRY] = "a named retry of a code",
+        [MODEL_PATH_GRANTED] = "a granted find",
+        [MODEL_PATH_GRANTED_SKIP] = "a granted skip",
+        [MODEL_PATH_GRANT_HELD] = "a grant of a held treasure",
+        [MODEL_PATH_GRANT_GIVEN_UP] = "a grant of a skipped or failed treasure",
+        [MODEL_PATH_GRANT_REFUSED] = "a refused grant",
+        [MODEL_PATH_GRANT_VOIDED] = "a voided grant",
+        [MODEL_PATH_GRANT_SEQ_MET] = "an action with the seq of a grant",
     };
-    for (int i = MODEL_PATH_NONE + 1; i < MODEL_PATHS; i++) {
+    for (int i = from; i < before; i++) {
         if (paths->counts[i] < least)
             return names[i];
     }
     return NULL;
+}
+
+const char *model_paths_missed(const struct model_paths *paths, uint64_t least)
+{
+    return missed(paths, MODEL_PATH_NONE + 1, MODEL_PATH_MATCHED, least);
+}
+
+const char *model_question_paths_missed(const struct model_paths *paths, uint64_t least)
+{
+    return missed(paths, MODEL_PATH_MATCHED, MODEL_PATHS, least);
 }
 
 const struct model_paths *model_paths_taken(const struct model *model)
@@ -37,8 +70,28 @@ const struct model_paths *model_paths_taken(const struct model *model)
     return &model->paths;
 }
 
+static void count_questions(uint64_t *counts, const struct trial *trial)
+{
+    const struct action *action = trial->action;
+    counts[trial->asked]++;
+    counts[MODEL_PATH_LOBBY] +=
+        trial->version->definition.lobby && trial->outcome == OUTCOME_NOT_OPEN && !trial->paused;
+    if (trial->outcome == OUTCOME_CONFLICT)
+        counts[MODEL_PATH_GRANT_SEQ_MET] += model_kept(trial->record, action->seq)->grant;
+    if (trial->points > 0) {
+        const struct spent spent = model_spent(trial->record, trial->treasure->number);
+        counts[MODEL_PATH_COSTLY_FIND] += spent.on_tips + spent.on_wrong > 0;
+    }
+}
+
 void model_paths_count(struct model_paths *paths, const struct trial *trial)
 {
+    if (trial->stored != NULL)
+        paths->counts[MODEL_PATH_NAMED_RETRY] +=
+            trial->stored->action.request == REQUEST_NONE && trial->action->request != REQUEST_NONE;
+    if (trial->version == NULL || trial->stored != NULL)
+        return;
+    count_questions(paths->counts, trial);
     const struct definition *hunt = &trial->version->definition;
     const struct treasure *treasure = trial->treasure;
     uint64_t *counts = paths->counts;

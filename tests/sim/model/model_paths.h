@@ -1,6 +1,6 @@
 /* tests/sim/model/model_paths.h -- Counters of the paths that the model took through the rules for
- * answers, routes and late claims. Their outcomes look like any others, so tests assert on these
- * counters that a random run was not vacuous. */
+ * answers, routes, late claims, questions and grants. Their outcomes look like any others, so tests
+ * assert on these counters that a random run was not vacuous. */
 #ifndef CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 #define CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 
@@ -26,6 +26,33 @@ enum model_path {
     MODEL_PATH_LATE_PRIZE, /* a limited treasure without a window was `closed` */
     MODEL_PATH_LATE_ENDED,
 
+    /* From here on, the paths need level 12. A claim named its treasure. */
+    MODEL_PATH_MATCHED, /* by a `match` other than `text` */
+    MODEL_PATH_CHOSEN,
+    MODEL_PATH_NO_CHOICE,
+    MODEL_PATH_COUNTED, /* a wrong answer, for `tries` or `wrong_cost` */
+    MODEL_PATH_KEPT,    /* only for `keep_answers` */
+    MODEL_PATH_REPEATED,
+    MODEL_PATH_FAILED,
+    MODEL_PATH_FAILED_SPARE_TRY, /* the one after a void or an edit */
+    MODEL_PATH_TIP,
+    MODEL_PATH_TIP_AGAIN,
+    MODEL_PATH_TIP_OUT_OF_ORDER,
+    MODEL_PATH_SKIPPED,
+    MODEL_PATH_COSTLY_FIND, /* after attempts with a cost */
+
+    MODEL_PATH_BARE_CODE, /* the right code of a question that needs its name */
+    MODEL_PATH_LOBBY,
+    MODEL_PATH_NAMED_RETRY, /* of an answer that was first logged as a code */
+
+    MODEL_PATH_GRANTED,
+    MODEL_PATH_GRANTED_SKIP,
+    MODEL_PATH_GRANT_HELD,
+    MODEL_PATH_GRANT_GIVEN_UP, /* refused, because the treasure was skipped or failed */
+    MODEL_PATH_GRANT_REFUSED,  /* for any other reason */
+    MODEL_PATH_GRANT_VOIDED,
+    MODEL_PATH_GRANT_SEQ_MET, /* by an action */
+
     MODEL_PATHS,
 };
 
@@ -35,7 +62,9 @@ struct model_paths {
 
 void model_paths_add(struct model_paths *sum, const struct model_paths *paths);
 
-/* Returns the name of a path that was taken fewer than `least` times, or NULL if there is none. */
+/* Return the name of a path that was taken fewer than `least` times, or NULL if there is none. The
+ * second checks the paths that need level 12, and the first all others. */
 const char *model_paths_missed(const struct model_paths *paths, uint64_t least);
+const char *model_question_paths_missed(const struct model_paths *paths, uint64_t least);
 
 #endif

@@ -167,6 +167,8 @@ void model_erase(struct model *model, const struct model_player_command *command
         return;
     CHECK(record->erased_in == 0);
     call(record, command, "", 0);
+    for (uint32_t i = 0; i < record->tried_count; i++)
+        record->tried[i].answer = (struct answer_text){0};
     record->key_revoked = has_rules_7(model, command);
     record->former = command->player;
     record->erased_in = command->epoch;

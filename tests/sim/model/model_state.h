@@ -17,6 +17,16 @@ struct judged {
     bool wraps;  /* the seqs wrap around at this action */
     bool voided; /* by a correction */
     bool moves;  /* the speed of the next claim is measured from this one */
+    bool grant;  /* the organiser's; its action has only a seq */
+    enum how how;
+};
+
+/* A tip that was taken, or a wrong answer that was stored. */
+struct tried {
+    uint16_t treasure;
+    bool is_tip;
+    uint32_t cost;
+    struct answer_text answer;
 };
 
 /* A score adjustment that is still in force. */
@@ -64,6 +74,8 @@ struct record {
 
     struct judged *judged; /* in the order of judging */
     uint32_t judged_count;
+    struct tried *tried; /* likewise */
+    uint32_t tried_count;
     struct score_state *scores; /* in the order of the log */
     uint32_t score_count;
     struct adjustment adjustments[ADJUSTMENTS_MAX];
@@ -91,7 +103,8 @@ struct record {
     uint32_t misses, wrong_codes;
 };
 
-/* A version in one range, with a copy of the definition that has no texts but group names. */
+/* A version in one range, with a copy of the definition that has no texts but group names,
+ * answers and choices. */
 struct version {
     struct model_version what;
     struct definition definition;
@@ -142,6 +155,12 @@ struct model {
 void *model_list_grow(void *list, uint32_t count, size_t size);
 
 void model_record_fini(struct record *record);
+
+/* Appends a judged action or a grant. An accepted one clears its treasure's tap pattern. */
+void model_record_add(struct record *record, const struct judged *judged);
+
+/* Returns the number of players that a range holds at most, after model_limit_players. */
+uint64_t model_range_capacity(const struct model *model, uint32_t range);
 
 /* Returns NULL if there is no such record. */
 struct record *model_record_find(const struct model *model, uint16_t hunt,
@@ -201,6 +220,19 @@ bool model_is_station(const struct definition *hunt, const struct treasure *trea
 /* Returns NULL if `starts` does not name the player. */
 const struct route_start *model_route_start(const struct hunt_route *route,
                                             const struct player_id *player);
+
+/* ---- A treasure's value (model_lines.c, model_questions.c). */
+
+/* A player's attempts at one treasure: their numbers and their costs. */
+struct spent {
+    uint32_t tips, wrong;
+    uint32_t on_tips, on_wrong;
+};
+struct spent model_spent(const struct record *record, uint16_t treasure);
+
+/* Returns the points after decay and costs, and at least 0. */
+uint32_t model_value(const struct model *model, const struct version *version,
+                     const struct treasure *treasure, uint64_t t_us, uint32_t costs);
 
 /* ---- A player's seqs (model_seq.c).
  *

@@ -37,6 +37,10 @@ struct trial {
     enum model_path barred;      /* why a matching treasure was no candidate */
     const struct treasure *treasure;
     uint32_t points;
+    enum how how;
+    enum model_path asked; /* what became of a claim that names its treasure */
+    bool adds_row;
+    struct tried row;
 };
 
 /* Evaluates the rules in order; the first that applies decides. Fills in `line` and the fields
@@ -53,6 +57,18 @@ struct model_wide model_bucket_token(const struct trial *trial);
 /* Returns the bucket's content at t. A bucket filled under an older version keeps its content, up
  * to the current version's limit. */
 struct model_wide model_bucket_units(const struct trial *trial);
+
+/* Returns true if no code matches the treasure, but only an answer that names it. */
+bool model_needs_name(const struct treasure *treasure);
+
+/* Returns true if the treasure has the question, the tips or the skip that the claim is for. */
+bool model_offers(const struct treasure *treasure, const struct action *action);
+
+/* Judges a claim on a treasure in class 1 that offers it. NONE: it continues with rule 8. */
+enum outcome model_judge_named(struct trial *trial, const struct treasure *treasure);
+
+enum model_verdict { MODEL_RIGHT, MODEL_WRONG, MODEL_NO_CHOICE };
+enum model_verdict model_verdict(const struct treasure *treasure, const struct action *action);
 
 /* Counts the paths of a judged action. */
 void model_paths_count(struct model_paths *paths, const struct trial *trial);

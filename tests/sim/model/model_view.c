@@ -13,7 +13,7 @@ static bool has_passed(const struct model_reading *reading, int64_t time_ms)
 static bool is_running(const struct model *model, const struct model_reading *reading,
                        const struct definition *hunt)
 {
-    return !model_paused(model, reading->range, reading->hunt, reading->epoch) &&
+    return !hunt->lobby && !model_paused(model, reading->range, reading->hunt, reading->epoch) &&
            (!hunt->has_opens_at || has_passed(reading, hunt->opens_at_ms)) &&
            (!hunt->has_closes_at || !has_passed(reading, hunt->closes_at_ms));
 }

@@ -139,6 +139,38 @@ TEST(codes_are_judged_alike_everywhere)
     }
 }
 
+/* Some of these clusters rise to the level of questions while their players answer. */
+TEST(questions_and_grants_match_the_model_under_faults)
+{
+    struct world_report sum = {0};
+    const char *missed = "anything";
+    for (uint64_t seed = 1; missed != NULL; seed++) {
+        if (seed > 100)
+            fail_msg("never played: %s", missed);
+        const struct world_options options = {.seed = seed,
+                                              .nodes = seed % 2 == 0 ? 1 : 3,
+                                              .seconds = 15,
+                                              .codes = true,
+                                              .routes = true,
+                                              .questions = true};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&sum.paths, &report.paths);
+        if (report.outcomes[OUTCOME_REVEALED] > 0 && report.paths.counts[MODEL_PATH_GRANTED] > 0) {
+            sum.restored += report.restored;
+            sum.adopted += report.adopted;
+            sum.forgotten += report.forgotten;
+            sum.frozen += report.frozen;
+        }
+        missed = sum.restored == 0 || sum.adopted == 0 ? "a snapshot with attempts"
+                 : sum.forgotten == 0                  ? "a deletion"
+                 : sum.frozen == 0                     ? "a freeze"
+                                                       : model_question_paths_missed(&sum.paths, 1);
+    }
+}
+
 /* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
 TEST(worlds_age_their_clusters)
 {

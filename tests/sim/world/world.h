@@ -68,6 +68,7 @@ struct world_options {
     bool high;        /* all clients run their seqs up to the wraparound */
     bool codes;       /* treasures have codes once the level allows it */
     bool routes;      /* likewise the keys of generate_routes.h */
+    bool questions;   /* likewise those of generate_questions.h, and grants; needs `routes` */
     bool files;       /* the organiser uploads and deletes files */
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
@@ -134,7 +135,7 @@ struct world_report {
     uint64_t forgotten;                 /* purged hunts, per range and node */
     uint64_t files;                     /* acknowledged ones at the end, per node */
     uint64_t changed_answers;           /* in the what-if replay */
-    struct model_paths paths;           /* through the rules of `routes` */
+    struct model_paths paths;           /* through the rules of `routes` and `questions` */
     struct model_paths changed_paths;   /* the same in the what-if replay */
     /* The longest waits with a healthy quorum (delays.h): of a range for a leader, and of an action
      * for a reply. */

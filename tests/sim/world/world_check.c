@@ -16,7 +16,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
-#include "tests/sim/model/model.h"
+#include "tests/sim/model/model_questions.h"
 #include "tests/sim/world/world_internal.h"
 #include "tests/sim/world/world_once.h"
 #include "tests/sim/world/world_play.h"
@@ -270,7 +270,10 @@ static void check_view(const struct verdict *verdict, struct node *leader,
     const uint64_t last_us = model_last_hlc(verdict->model, reading.range) >> 12;
     reading.t_us = now_us > last_us ? now_us : last_us;
     char why[200];
-    if (!model_compare_view(verdict->model, &reading, shown, why, sizeof why))
+    const struct engine *engine =
+        range_state_engine(cluster_range_state(leader->core, reading.range));
+    if (!model_compare_view(verdict->model, &reading, shown, why, sizeof why) ||
+        !model_compare_attempts(verdict->model, &reading, engine, shown, why, sizeof why))
         world_fail(verdict->world, "a player's page is wrong: %s", why);
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 #include "tests/sim/world/world_versions.h"
 
@@ -19,10 +20,17 @@ static bool may_have_codes(const struct world *world)
     return world->options.codes && (!world->levels.upgrades || levels_risen(world));
 }
 
+static bool has_level(const struct world *world, uint32_t level)
+{
+    return (!world->levels.upgrades || levels_risen(world)) &&
+           (world->options.level == 0 || world->options.level >= level);
+}
+
+/* A world with questions has answers before its upgrade too, so that some are in flight then. */
 static bool may_have_routes(const struct world *world)
 {
-    return world->options.routes && (!world->levels.upgrades || levels_risen(world)) &&
-           (world->options.level == 0 || world->options.level >= LEVEL_ROUTES);
+    return world->options.routes &&
+           (has_level(world, LEVEL_ROUTES) || (world->options.questions && world->levels.upgrades));
 }
 
 static struct definition *new_version(struct world *world, struct played_hunt *hunt)
@@ -48,6 +56,8 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
             : generate_definition(&world->rng, &spec);
     if (may_have_routes(world))
         generate_routes(&world->rng, &spec, hunt->players, definition);
+    if (world->options.questions && has_level(world, LEVEL_QUESTIONS))
+        generate_questions(&world->rng, definition);
     return definition;
 }
 
@@ -409,6 +419,8 @@ static void adopt_active(struct world *world, struct played_hunt *hunt)
             generate_change(hunt->players, copy);
         if (world->options.high && !hunt->known)
             generate_high_seqs(hunt->players);
+        if (world->options.questions)
+            generate_named_claims(hunt->players);
         definition_free(hunt->definition);
         hunt->definition = copy;
         hunt->number = known->number;

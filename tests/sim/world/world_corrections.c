@@ -1,5 +1,5 @@
-/* Random corrections: bans, unbans, score adjustments and voids. Every result that the organiser
- * receives must match the log.
+/* Random corrections: bans, unbans, score adjustments, voids and grants. Every result that the
+ * organiser receives must match the log.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdlib.h>
@@ -91,6 +91,12 @@ bool corrections_answered(struct world *world, const struct effect *effect)
     if (ordered->status == STATUS_TRUNCATED)
         ordered->status = STATUS_NOT_FOUND; /* the model's status for this case */
     ordered->score = reply->corrected.score;
+    if (ordered->correction.kind == CORRECTION_GRANT)
+        ordered->seq = reply->corrected.receipt.seq;
+    for (uint32_t i = 0; i < world->hunt_count && ordered->seq != 0; i++) {
+        if (world->hunts[i].known && world->hunts[i].number == ordered->correction.hunt)
+            generate_learn(world->hunts[i].players, &reply->corrected.receipt);
+    }
     world->report->corrected += ordered->status == STATUS_OK;
     return true;
 }
@@ -98,8 +104,9 @@ bool corrections_answered(struct world *world, const struct effect *effect)
 static bool is_same(const struct correction *a, const struct correction *b)
 {
     return a->kind == b->kind && a->hunt == b->hunt && player_id_equal(&a->player, &b->player) &&
-           a->seq == b->seq && a->points == b->points && strcmp(a->key.text, b->key.text) == 0 &&
-           strcmp(a->reason.text, b->reason.text) == 0 && strcmp(a->reason.by, b->reason.by) == 0;
+           a->seq == b->seq && a->skip == b->skip && a->points == b->points &&
+           strcmp(a->key.text, b->key.text) == 0 && strcmp(a->reason.text, b->reason.text) == 0 &&
+           strcmp(a->reason.by, b->reason.by) == 0;
 }
 
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count)
@@ -109,7 +116,8 @@ void corrections_check(struct world *world, const struct ordered_correction *pla
         bool found = !asked->answered;
         for (size_t j = 0; j < count && !found; j++)
             found = is_same(&asked->correction, &played[j].correction) &&
-                    asked->status == played[j].status && asked->score == played[j].score;
+                    asked->status == played[j].status && asked->score == played[j].score &&
+                    asked->seq == played[j].seq;
         if (!found)
             world_fail(world,
                        "P1: correction %d of a player was answered %s, but is not in the log",

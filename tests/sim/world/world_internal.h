@@ -32,7 +32,7 @@
  *   world_calls.c            blocking requests, for scripted parts
  *   world_thief.c            claims with revoked tokens
  *   world_once.c             requests that are sent once, over slow links
- *   world_corrections.c      bans, adjustments and voids
+ *   world_corrections.c      bans, adjustments, voids and grants
  *   world_events.c           an event feed consumer
  *   world_system_reads.c     confirmed reads of the system state, and delays that test them
  *   world_check.c            the invariants
@@ -296,6 +296,7 @@ struct ordered_correction {
     bool answered;
     enum status status;
     int64_t score;
+    uint32_t seq; /* of a grant's find */
 };
 
 struct world_corrections {

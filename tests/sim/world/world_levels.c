@@ -17,7 +17,8 @@ void levels_draw(struct world *world)
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
     const uint32_t later = (uint32_t)rng_between(&levels->rng, LEVEL_MOVES, RULES_NEWEST - 1);
     const uint32_t choices[] = {RULES_FIRST, later, RULES_NEWEST - 1};
-    const uint32_t earlier = choices[rng_below(&levels->rng, 3)];
+    const uint32_t drawn = choices[rng_below(&levels->rng, 3)];
+    const uint32_t earlier = world->options.questions ? LEVEL_QUESTIONS - 1 : drawn;
     levels->founding = levels->upgrades ? earlier : world->options.level;
     for (uint32_t i = 0; i < world->options.nodes; i++)
         world->nodes[i].knows = levels->founding;

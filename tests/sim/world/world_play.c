@@ -42,7 +42,7 @@ struct learned_version {
     uint64_t promise;
 };
 
-/* An entry that settled epochs or erased a player. */
+/* An entry that settled epochs, erased a player, voided a claim or granted a find. */
 struct effective {
     uint32_t range;
     uint64_t index;
@@ -459,6 +459,25 @@ static bool is_pending(const struct play *play, const struct correction *correct
            receipt.outcome == OUTCOME_PENDING;
 }
 
+/* With a changed definition, a grant takes a seq exactly if it did in the original run. */
+static struct model_corrected correct(struct play *play, const struct reading *reading,
+                                      const struct correction *correction, uint64_t hlc)
+{
+    const struct model_place place = {
+        .range = reading->range, .log_index = reading->index, .hlc = hlc};
+    const bool follows = play->change != NULL && play->change->hunt == correction->hunt &&
+                         correction->kind == CORRECTION_GRANT;
+    if (follows && find_effective(play, reading) == NULL)
+        return (struct model_corrected){.returned = TREASURE_NONE};
+    const struct model_corrected corrected = model_correct(play->model, correction, &place);
+    if (follows && !corrected.granted)
+        model_reserve_seq(play->model, correction, &place);
+    const bool voided = correction->kind == CORRECTION_VOID && corrected.status == STATUS_OK;
+    if (play->change == NULL && (voided || corrected.granted))
+        note_effective(play, reading, 0);
+    return corrected;
+}
+
 static void play_correction(struct play *play, struct reading *reading, const struct record *record)
 {
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
@@ -469,10 +488,10 @@ static void play_correction(struct play *play, struct reading *reading, const st
     (void)model_entry(play->model, reading->range, record->stamp, 1);
     struct ordered_correction played = {.answered = true};
     CHECK(correction_read(&played.correction, record));
-    uint16_t returned;
-    played.status = model_correct(play->model, &played.correction, hlc, &returned);
-    if (play->change == NULL && record->kind == RECORD_VOID && played.status == STATUS_OK)
-        note_effective(play, reading, 0);
+    const struct model_corrected corrected = correct(play, reading, &played.correction, hlc);
+    const uint16_t returned = corrected.returned;
+    played.status = corrected.status;
+    played.seq = corrected.seq;
     if (play->change != NULL && is_pending(play, &played.correction) &&
         (record->stamp == 0 || find_effective(play, reading) != NULL))
         postpone(play, reading, record);
@@ -862,6 +881,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
     case RECORD_BAN:
     case RECORD_ADJUST:
     case RECORD_VOID:
+    case RECORD_GRANT:
         play_correction(play, reading, record);
         raise_open_epoch(play, reading);
         return true;

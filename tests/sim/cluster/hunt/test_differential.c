@@ -20,8 +20,9 @@
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/test.h"
+#include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
-#include "tests/sim/model/model.h"
+#include "tests/sim/model/model_questions.h"
 
 #define START_US        UINT64_C(1790000000000000)
 #define HUNT            3
@@ -31,6 +32,7 @@
 #define HIGH_GAMES      200
 #define CORRECTED_GAMES 300
 #define ROUTED_GAMES    150
+#define QUESTION_GAMES  120
 
 /* Nothing settles here: pending stays pending, and no reaction is delivered. */
 #define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES | GENERATE_MISSES)
@@ -43,6 +45,7 @@ struct game {
     uint64_t seed;
     bool high;                      /* players' seqs reach the end and wrap around */
     bool routed;                    /* the hunt has the keys of generate_routes.h */
+    bool questions;                 /* from level 12, also those of generate_questions.h */
     uint32_t rules;                 /* of the log so far */
     const struct player_id *absent; /* a player who does not act, because they have yet to join */
     struct rng rng;
@@ -59,18 +62,26 @@ struct game {
     uint32_t outcomes[OUTCOME_COUNT];
 };
 
-/* The next version is in force from the epoch that is about to begin. */
-static void activate_next(struct game *game, uint64_t epoch)
+static struct definition *draw_version(struct game *game)
 {
-    if (game->version_count == VERSIONS_MAX)
-        return;
     struct definition *definition = NULL;
     do {
         definition_free(definition);
         definition = generate_definition(&game->rng, &game->spec);
     } while (game->version_count > 0 && definition->plane != game->versions[0]->plane);
+    /* No version of a real hunt turns a prize into a treasure that can be granted. */
+    for (uint16_t i = 0; game->questions && i < definition->treasure_count; i++)
+        definition->treasures[i].supply = i % 6 == 5;
     if (game->routed)
         generate_routes(&game->rng, &game->spec, game->players, definition);
+    if (game->questions && game->rules >= LEVEL_QUESTIONS)
+        generate_questions(&game->rng, definition);
+    return definition;
+}
+
+/* The version is in force from the epoch that is about to begin. */
+static void activate(struct game *game, struct definition *definition, uint64_t epoch)
+{
     const uint32_t version = ++game->version_count;
     if (version % 2 == 0)
         route_starts_hash(&definition->route, NULL);
@@ -88,7 +99,8 @@ static void activate_next(struct game *game, uint64_t epoch)
         generate_change(game->players, definition);
 }
 
-/* The caller sets `seed`, `high` and `routed`, and zeroes the rest. */
+/* The caller sets `seed`, `high`, `routed`, `questions` and perhaps `players_max`, and zeroes the
+ * rest. */
 static void game_init(struct game *game)
 {
     game->rules = 1;
@@ -96,7 +108,8 @@ static void game_init(struct game *game)
     rng_init(&game->rng, game->seed);
     struct rng *rng = &game->rng;
     game->epoch_ms = rng_chance(rng, 1, 2) ? (uint32_t)rng_between(rng, 100, 2000) : 10000;
-    game->players_max = rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, 1, 40) : 1000;
+    if (game->players_max == 0)
+        game->players_max = rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, 1, 40) : 1000;
     const struct engine_config config = {
         .players_max = game->players_max + game->players_max / 16,
         .receipts_max = 100000,
@@ -120,7 +133,9 @@ static void game_init(struct game *game)
     game->epoch = epoch_of(hlc_from_us(START_US), game->epoch_ms);
     game->last_hlc = hlc_from_us(START_US) - 1;
     (void)model_entry(game->model, 0, game->last_hlc, 0);
-    activate_next(game, game->epoch);
+    activate(game, draw_version(game), game->epoch);
+    if (game->questions)
+        generate_named_claims(game->players);
     if (game->high)
         generate_high_seqs(game->players);
 }
@@ -181,14 +196,16 @@ static void play_entry(struct game *game, uint64_t gap_us)
         do
             generate_action(game->players, &game->rng, (int64_t)(now_us / 1000), &actions[i]);
         while (game->absent != NULL && player_id_equal(&actions[i].player, game->absent));
+        if (game->rules < LEVEL_QUESTIONS)
+            actions[i].request = REQUEST_NONE; /* as a leader logs an answer */
     }
     /* Now and then a leader's clock is behind. */
     const uint64_t stamp = hlc_from_us(rng_chance(&game->rng, 1, 10) ? now_us - 200000 : now_us);
     const uint64_t base = model_entry(game->model, 0, stamp, count);
     assert_true(base > game->last_hlc);
     const uint64_t epoch = epoch_of(base, game->epoch_ms);
-    if (epoch > game->epoch && rng_chance(&game->rng, 1, 6))
-        activate_next(game, epoch);
+    if (epoch > game->epoch && rng_chance(&game->rng, 1, 6) && game->version_count < VERSIONS_MAX)
+        activate(game, draw_version(game), epoch);
     game->epoch = epoch;
     game->last_hlc = base + count - 1;
     game->log_index++;
@@ -200,12 +217,21 @@ static void play_entry(struct game *game, uint64_t gap_us)
     }
 }
 
+/* Begins an entry that takes one stamp. */
+static struct moment next_moment(struct game *game)
+{
+    game->last_hlc = model_entry(game->model, 0, hlc_from_us(START_US + game->clock_us), 1);
+    game->epoch = epoch_of(game->last_hlc, game->epoch_ms);
+    return (struct moment){.hlc = game->last_hlc,
+                           .epoch = game->epoch,
+                           .log_index = ++game->log_index,
+                           .rules = game->rules};
+}
+
 /* Lets the absent player join, in an entry of their own. */
 static void play_join(struct game *game)
 {
-    const uint64_t hlc = model_entry(game->model, 0, hlc_from_us(START_US + game->clock_us), 1);
-    game->epoch = epoch_of(hlc, game->epoch_ms);
-    game->last_hlc = hlc;
+    const uint64_t hlc = next_moment(game).hlc;
     const struct engine_entry entry = {.places = UINT32_MAX, .hlc = hlc};
     const struct model_player_command command = {
         .hunt = HUNT, .player = *game->absent, .epoch = game->epoch, .hlc = hlc};
@@ -214,20 +240,54 @@ static void play_join(struct game *game)
     game->absent = NULL;
 }
 
+/* Erases a random player, and returns the id that their record then has. */
+static struct player_id play_erasure(struct game *game)
+{
+    const uint64_t at = rng_below(&game->rng, generate_players_count(game->players));
+    const struct moment moment = next_moment(game);
+    const struct model_player_command command = {.hunt = HUNT,
+                                                 .player =
+                                                     *generate_player(game->players, (uint32_t)at),
+                                                 .epoch = moment.epoch,
+                                                 .hlc = moment.hlc};
+    struct player_id other = {{0}};
+    memcpy(other.bytes, &moment.hlc, sizeof moment.hlc);
+    const enum status status =
+        engine_erase_player(game->engine, HUNT, &command.player, &other, &moment);
+    model_erase(game->model, &command, &other);
+    struct model_page page;
+    assert_int_equal(status == STATUS_OK, model_player(game->model, HUNT, &other, &page));
+    return other;
+}
+
+static void compare_grant(struct game *game, const struct correction *grant, uint32_t seq,
+                          const struct result *actual)
+{
+    struct result expected;
+    char why[200] = "it has a receipt";
+    const bool kept = seq != 0 && model_receipt(game->model, HUNT, &grant->player, seq,
+                                                &expected) == MODEL_RECEIPT_KEPT;
+    expected.replayed = actual->replayed;
+    if (kept ? !model_compare_result(&expected, actual, why, sizeof why)
+             : actual->outcome != OUTCOME_NONE)
+        fail_msg("seed=%" PRIu64 ": a grant: %s", game->seed, why);
+    if (kept)
+        generate_learn(game->players, actual);
+}
+
 /* Applies a correction, in its own entry. */
 static void play_correction(struct game *game)
 {
     struct correction correction;
     generate_correction(game->players, &game->rng, &correction);
-    const uint64_t hlc = model_entry(game->model, 0, hlc_from_us(START_US + game->clock_us), 1);
-    game->epoch = epoch_of(hlc, game->epoch_ms);
-    game->last_hlc = hlc;
-    const struct moment moment = {
-        .hlc = hlc, .epoch = game->epoch, .log_index = ++game->log_index, .rules = game->rules};
+    if (correction.kind == CORRECTION_GRANT && game->rules < LEVEL_GRANTS)
+        return;
+    const struct moment moment = next_moment(game);
     struct engine_corrected corrected;
     engine_correct(game->engine, &correction, &moment, &corrected);
-    uint16_t returned;
-    const enum status status = model_correct(game->model, &correction, hlc, &returned);
+    const struct model_place place = {.log_index = moment.log_index, .hlc = moment.hlc};
+    const struct model_corrected expected = model_correct(game->model, &correction, &place);
+    const enum status status = expected.status;
     struct model_page page = {0};
     const bool known = model_player(game->model, HUNT, &correction.player, &page);
     if (corrected.status == STATUS_TRUNCATED)
@@ -238,6 +298,8 @@ static void play_correction(struct game *game)
                  ", not %d and %" PRId64,
                  game->seed, (int)correction.kind, (int)corrected.status, corrected.score,
                  (int)status, page.score);
+    if (correction.kind == CORRECTION_GRANT)
+        compare_grant(game, &correction, expected.seq, &corrected.receipt);
     game->corrected += status == STATUS_OK;
 }
 
@@ -275,8 +337,16 @@ static void read_page(const struct game *game, const struct player_id *player,
     const struct model_reading reading = {
         .hunt = HUNT, .player = *player, .epoch = game->epoch, .t_us = hlc_us(game->last_hlc)};
     char why[200];
-    if (!model_compare_view(game->model, &reading, ret_shown, why, sizeof why))
+    if (!model_compare_view(game->model, &reading, ret_shown, why, sizeof why) ||
+        !model_compare_attempts(game->model, &reading, game->engine, ret_shown, why, sizeof why))
         fail_msg("seed=%" PRIu64 ", action %" PRIu64 ": %s", game->seed, game->played, why);
+}
+
+static void read_any_page(struct game *game)
+{
+    static struct player_page shown;
+    const uint64_t at = rng_below(&game->rng, generate_players_count(game->players));
+    read_page(game, generate_player(game->players, (uint32_t)at), &shown);
 }
 
 static void compare_player(const struct game *game, const struct player_id *player)
@@ -366,19 +436,22 @@ static void compare_board(const struct game *game)
 /* The scores of earlier epochs must still be readable. */
 static void compare_past(const struct game *game)
 {
-    static struct model_board past;
     const uint64_t first = epoch_of(hlc_from_us(START_US), game->epoch_ms);
-    for (uint32_t i = 0; i < BOARDS_COMPARED; i++) {
-        const uint64_t epoch = first + (game->epoch - first) * i / BOARDS_COMPARED;
-        model_board(game->model, HUNT, epoch, &past);
-        for (uint32_t j = 0; j < past.count; j++) {
-            const int64_t score = engine_score_before(game->engine, HUNT, &past.entries[j].player,
-                                                      epoch_start(epoch + 1, game->epoch_ms));
-            if (score != past.entries[j].score)
-                fail_msg("seed=%" PRIu64 ": score %" PRId64 " of epoch %" PRIu64
-                         " is reported as %" PRId64,
-                         game->seed, past.entries[j].score, epoch, score);
-        }
+    for (uint32_t i = 0; i < BOARDS_COMPARED * model_records(game->model); i++) {
+        const uint64_t epoch =
+            first + (game->epoch - first) * (i % BOARDS_COMPARED) / BOARDS_COMPARED;
+        uint16_t hunt;
+        struct player_id player;
+        int64_t expected;
+        model_record_at(game->model, i / BOARDS_COMPARED, &hunt, &player);
+        if (!model_score_at(game->model, i / BOARDS_COMPARED, epoch, &expected))
+            continue;
+        const int64_t score = engine_score_before(game->engine, HUNT, &player,
+                                                  epoch_start(epoch + 1, game->epoch_ms));
+        if (score != expected)
+            fail_msg("seed=%" PRIu64 ": score %" PRId64 " of epoch %" PRIu64
+                     " is reported as %" PRId64,
+                     game->seed, expected, epoch, score);
     }
 }
 
@@ -477,7 +550,6 @@ static bool stop_at_deadline(struct game *game, uint64_t gap_us)
  * player joins at a random time, or as soon as the hunt has closed. */
 static void play_routed_game(uint64_t seed, struct model_paths *paths)
 {
-    static struct player_page shown;
     struct game game = {.seed = seed, .routed = true};
     game_init(&game);
     raise_rules(&game, seed % 3 == 0 ? LEVEL_ROUTES : LEVEL_LATE_JOINS);
@@ -493,8 +565,35 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
             play_join(&game);
         if (rng_chance(&game.rng, 1, 5))
             play_correction(&game);
-        const uint64_t at = rng_below(&game.rng, generate_players_count(game.players));
-        read_page(&game, generate_player(game.players, (uint32_t)at), &shown);
+        read_any_page(&game);
+    }
+    compare_everything(&game);
+    model_paths_add(paths, model_paths_taken(game.model));
+    game_fini(&game);
+}
+
+/* Plays a hunt that gets questions once the level has risen, with corrections and erasures. */
+static void play_question_game(uint64_t seed, struct model_paths *paths)
+{
+    struct game game = {.seed = seed, .high = seed % 8 == 0, .routed = true, .questions = true};
+    game_init(&game);
+    raise_rules(&game, LEVEL_QUESTIONS - 1);
+    const uint64_t actions = rng_between(&game.rng, 200, 1500);
+    const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
+    while (game.played < actions) {
+        if (game.rules < LEVEL_QUESTIONS && game.played > actions / 20) {
+            raise_rules(&game, RULES_NEWEST);
+            game.routed = seed % 3 == 0; /* a route keeps players from most questions */
+            if (game.version_count < VERSIONS_MAX)
+                activate(&game, draw_version(&game), game.epoch);
+        }
+        play_entry(&game, gap_us);
+        play_correction(&game);
+        if (!game.high && rng_chance(&game.rng, 1, 50)) {
+            const struct player_id erased = play_erasure(&game);
+            compare_player(&game, &erased);
+        }
+        read_any_page(&game);
     }
     compare_everything(&game);
     model_paths_add(paths, model_paths_taken(game.model));
@@ -556,6 +655,53 @@ TEST(the_engine_matches_the_model_with_routes_answers_and_late_claims)
     const char *missed = model_paths_missed(&paths, 20);
     if (missed != NULL)
         fail_msg("too rare: %s", missed);
+}
+
+TEST(the_engine_matches_the_model_with_questions_and_grants)
+{
+    const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
+    struct model_paths paths = {0};
+    for (uint64_t seed = first; seed < first + QUESTION_GAMES; seed++)
+        play_question_game(seed, &paths);
+    const char *missed = model_question_paths_missed(&paths, 10);
+    if (missed != NULL)
+        fail_msg("too rare: %s", missed);
+}
+
+/* Returns a hunt without other rules, so that most actions reach their question, and gives it as
+ * many players as the range holds. */
+static struct definition *draw_quiz(struct game *game)
+{
+    game->spec.features = GENERATE_PLAIN;
+    game->spec.treasures = 200;
+    struct definition *definition = generate_definition(&game->rng, &game->spec);
+    generate_questions(&game->rng, definition);
+    definition->keep_answers = true;
+    definition->lobby = false;
+    generate_players_free(game->players);
+    game->players = generate_players_new(&game->rng, game->players_max, HUNT, definition);
+    generate_named_claims(game->players);
+    return definition;
+}
+
+TEST(the_engine_matches_the_model_while_the_attempts_fill_up)
+{
+    struct game game = {.seed = 1, .questions = true, .players_max = 60};
+    game_init(&game);
+    raise_rules(&game, RULES_NEWEST);
+    activate(&game, draw_quiz(&game), game.epoch);
+    struct usage usage;
+    do {
+        play_entry(&game, 0);
+        usage = engine_usage(game.engine, RESOURCE_ATTEMPTS);
+        assert_in_range(game.played, 0, 100000);
+    } while (usage.used < usage.capacity * 8 / 9);
+    const uint32_t before = game.outcomes[OUTCOME_FULL];
+    for (uint32_t i = 0; i < 100; i++)
+        play_entry(&game, 0);
+    assert_true(game.outcomes[OUTCOME_FULL] > before);
+    compare_everything(&game);
+    game_fini(&game);
 }
 
 TEST(the_model_orders_the_stations_of_the_reference_vector)

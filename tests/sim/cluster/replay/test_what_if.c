@@ -74,3 +74,37 @@ TEST(changed_routes_answers_and_late_claims_match_the_model)
         model_paths_add(&changed, &report.changed_paths);
     }
 }
+
+TEST(changed_questions_and_repeated_grants_match_the_model)
+{
+    static const enum model_path wanted[] = {MODEL_PATH_MATCHED,      MODEL_PATH_CHOSEN,
+                                             MODEL_PATH_FAILED,       MODEL_PATH_SKIPPED,
+                                             MODEL_PATH_COSTLY_FIND,  MODEL_PATH_GRANTED,
+                                             MODEL_PATH_GRANT_HELD,   MODEL_PATH_GRANT_REFUSED,
+                                             MODEL_PATH_GRANT_VOIDED, MODEL_PATH_GRANT_SEQ_MET};
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
+    struct model_paths changed = {0};
+    size_t taken = 0;
+    for (uint64_t seed = first; seed < first + seeds || taken < sizeof wanted / sizeof wanted[0];
+         seed++) {
+        assert_true(seed < first + seeds + 100);
+        const struct world_options options = {
+            .seed = seed,
+            .nodes = seed % 3 == 0 ? 3 : 1,
+            .seconds = 10,
+            .codes = true,
+            .routes = true,
+            .questions = true,
+            .single = seed % 4 < 2,
+            .what_if = true,
+        };
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&changed, &report.changed_paths);
+        while (taken < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[taken]] > 0)
+            taken++;
+    }
+}

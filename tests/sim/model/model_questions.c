@@ -1,0 +1,256 @@
+/* Rule 7 for claims that name their treasure: answers, tips and skips, and the attempts that they
+ * leave behind. */
+#include "tests/sim/model/model_questions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/base/hlc.h"
+#include "cluster/hunt/engine_scan.h"
+#include "tests/sim/model/model_trial.h"
+
+bool model_needs_name(const struct treasure *treasure)
+{
+    return treasure->match != MATCH_TEXT || treasure->choice_count != 0 || treasure->tries != 0 ||
+           treasure->wrong_cost != 0;
+}
+
+struct spent model_spent(const struct record *record, uint16_t treasure)
+{
+    struct spent spent = {0};
+    for (uint32_t i = 0; i < record->tried_count; i++) {
+        const struct tried *row = &record->tried[i];
+        if (row->treasure != treasure)
+            continue;
+        ++*(row->is_tip ? &spent.tips : &spent.wrong);
+        *(row->is_tip ? &spent.on_tips : &spent.on_wrong) += row->cost;
+    }
+    return spent;
+}
+
+/* Returns 0 if they are unlimited. */
+static uint32_t tries_of(const struct treasure *treasure)
+{
+    if (treasure->choice_count > 0 && treasure->tries == 0 && treasure->wrong_cost == 0)
+        return 1;
+    return treasure->tries;
+}
+
+/* --- Capacity --------------------------------------------------------------------------------- */
+
+/* Returns true if the share rule gives the hunt another row of 1/`part` of the capacity. */
+static bool has_space(const struct trial *trial, uint64_t part)
+{
+    const struct model *model = trial->model;
+    if (model->players_max == 0)
+        return true;
+    const uint64_t capacity = (8 * model_range_capacity(model, trial->place->range) + 4096) / part;
+    uint64_t used = 0, held = 0;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        if (record->range != trial->place->range)
+            continue;
+        used += record->tried_count;
+        held += record->hunt == trial->action->hunt ? record->tried_count : 0;
+    }
+    return used < capacity && held < 8 * (capacity - used);
+}
+
+static void add_row(struct trial *trial, const struct treasure *treasure, uint32_t cost)
+{
+    trial->adds_row = true;
+    trial->row = (struct tried){.treasure = treasure->number,
+                                .is_tip = trial->action->request == REQUEST_TIP,
+                                .cost = cost};
+    if (!trial->row.is_tip)
+        trial->row.answer = trial->action->answer;
+}
+
+/* --- Judging ---------------------------------------------------------------------------------- */
+
+static enum outcome decide(struct trial *trial, enum outcome outcome, enum model_path path)
+{
+    trial->asked = path;
+    return outcome;
+}
+
+static enum outcome judge_tip(struct trial *trial, const struct treasure *treasure)
+{
+    const uint32_t taken = model_spent(trial->record, treasure->number).tips;
+    const uint32_t tip = trial->action->tip;
+    if (tip > treasure->tip_count || tip > taken + 1)
+        return decide(trial, OUTCOME_NOTHING, MODEL_PATH_TIP_OUT_OF_ORDER);
+    if (tip > taken && !has_space(trial, 1))
+        return OUTCOME_FULL;
+    trial->treasure = treasure;
+    if (tip <= taken)
+        return decide(trial, OUTCOME_ALREADY, MODEL_PATH_TIP_AGAIN);
+    add_row(trial, treasure, treasure->tips[tip - 1].cost);
+    return decide(trial, OUTCOME_REVEALED, MODEL_PATH_TIP);
+}
+
+static enum outcome give_up(struct trial *trial, const struct treasure *treasure, enum how how,
+                            enum model_path path)
+{
+    trial->treasure = treasure;
+    trial->how = how;
+    return decide(trial, OUTCOME_FOUND, path);
+}
+
+/* A cut text may stand for many answers, but for only one choice. */
+static bool is_repeated(const struct trial *trial, const struct treasure *treasure)
+{
+    const struct answer_text *answer = &trial->action->answer;
+    if (answer->cut && treasure->choice_count == 0)
+        return false;
+    for (uint32_t i = 0; i < trial->record->tried_count; i++) {
+        const struct tried *row = &trial->record->tried[i];
+        if (row->treasure == treasure->number && !row->is_tip && row->answer.cut == answer->cut &&
+            strcmp(row->answer.text, answer->text) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if a new wrong answer would use a try or cost points, and so needs a row. */
+static bool would_count(const struct trial *trial, const struct treasure *treasure)
+{
+    const uint32_t wrong = model_spent(trial->record, treasure->number).wrong;
+    if (tries_of(treasure) > 0)
+        return wrong < tries_of(treasure);
+    return treasure->wrong_cost > 0 && wrong < 8;
+}
+
+static enum outcome judge_wrong(struct trial *trial, const struct treasure *treasure)
+{
+    const uint32_t wrong = model_spent(trial->record, treasure->number).wrong;
+    const bool counts = would_count(trial, treasure);
+    if (is_repeated(trial, treasure))
+        return decide(trial, OUTCOME_NOTHING, MODEL_PATH_REPEATED);
+    if (counts)
+        add_row(trial, treasure, treasure->wrong_cost);
+    if (tries_of(treasure) > 0 && wrong + 1 >= tries_of(treasure))
+        return give_up(trial, treasure, HOW_FAILED,
+                       counts ? MODEL_PATH_FAILED : MODEL_PATH_FAILED_SPARE_TRY);
+    if (counts) {
+        trial->treasure = treasure;
+        return decide(trial, OUTCOME_NOTHING, MODEL_PATH_COUNTED);
+    }
+    if (!trial->version->definition.keep_answers || wrong == 8 || !has_space(trial, 2))
+        return OUTCOME_NOTHING;
+    add_row(trial, treasure, 0);
+    return decide(trial, OUTCOME_NOTHING, MODEL_PATH_KEPT);
+}
+
+static enum outcome judge_answer(struct trial *trial, const struct treasure *treasure)
+{
+    if (would_count(trial, treasure) && !has_space(trial, 1))
+        return OUTCOME_FULL;
+    const enum model_verdict verdict = model_verdict(treasure, trial->action);
+    if (verdict == MODEL_NO_CHOICE)
+        return decide(trial, OUTCOME_NOTHING, MODEL_PATH_NO_CHOICE);
+    if (verdict == MODEL_WRONG)
+        return judge_wrong(trial, treasure);
+    trial->treasure = treasure;
+    return decide(trial, OUTCOME_NONE,
+                  treasure->choice_count > 0      ? MODEL_PATH_CHOSEN
+                  : treasure->match != MATCH_TEXT ? MODEL_PATH_MATCHED
+                                                  : MODEL_PATH_NONE);
+}
+
+bool model_offers(const struct treasure *treasure, const struct action *action)
+{
+    if (action->request == REQUEST_ANSWER)
+        return treasure->answer_count > 0;
+    return action->request == REQUEST_SKIP ? treasure->skip : treasure->tip_count > 0;
+}
+
+enum outcome model_judge_named(struct trial *trial, const struct treasure *treasure)
+{
+    if (trial->action->request == REQUEST_ANSWER)
+        return judge_answer(trial, treasure);
+    if (trial->action->request == REQUEST_TIP)
+        return judge_tip(trial, treasure);
+    return give_up(trial, treasure, HOW_SKIPPED, MODEL_PATH_SKIPPED);
+}
+
+/* --- Comparing with an engine ----------------------------------------------------------------- */
+
+static bool same_hows(const struct record *record, const struct player_page *page)
+{
+    for (uint32_t i = 0; i < record->judged_count; i++) {
+        const struct judged *judged = &record->judged[i];
+        if (judged->outcome == OUTCOME_FOUND && !judged->voided &&
+            page->how[judged->treasure] != judged->how)
+            return false;
+    }
+    return true;
+}
+
+static struct engine_offer expected_offer(const struct model *model,
+                                          const struct model_reading *reading,
+                                          const struct record *record, uint16_t place)
+{
+    const struct version *version =
+        model_version_active(model, reading->range, reading->hunt, reading->epoch);
+    const struct treasure *treasure = &version->definition.treasures[place];
+    const struct spent spent = model_spent(record, treasure->number);
+    const uint32_t tries = tries_of(treasure);
+    return (struct engine_offer){
+        .points =
+            model_value(model, version, treasure, reading->t_us, spent.on_tips + spent.on_wrong),
+        .tips = spent.tips,
+        .tries_left = tries == 0 ? 0 : (spent.wrong < tries ? tries - spent.wrong : 1),
+    };
+}
+
+static bool same_wrong_answers(const struct record *record, const struct engine *engine)
+{
+    static struct engine_scan_entry entries[8 * TREASURE_NUMBERS_MAX];
+    struct engine_scan scan = {.before = UINT64_MAX,
+                               .looks = UINT32_MAX,
+                               .capacity = sizeof entries / sizeof entries[0],
+                               .entries = entries};
+    engine_scan_wrong_answers(engine, record->hunt, &record->player, &scan);
+    const bool hidden = record->erased_in > 0 || model_score_current(record)->banned;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < record->tried_count && !hidden; i++) {
+        const struct tried *row = &record->tried[i];
+        struct engine_wrong_answer shown;
+        if (row->is_tip)
+            continue;
+        if (count == scan.count)
+            return false;
+        engine_read_wrong_answer(engine, entries[count++].at, &shown);
+        if (shown.treasure != row->treasure || shown.answer.cut != row->answer.cut ||
+            strcmp(shown.answer.text, row->answer.text) != 0)
+            return false;
+    }
+    return count == scan.count;
+}
+
+bool model_compare_attempts(const struct model *model, const struct model_reading *reading,
+                            const struct engine *engine, const struct player_page *page, char *why,
+                            size_t size)
+{
+    const struct record *record = model_record_find(model, reading->hunt, &reading->player);
+    if (record == NULL)
+        return true;
+    for (uint16_t i = 0; i < page->open_count; i++) {
+        const struct engine_offer right = expected_offer(model, reading, record, page->open[i]);
+        const struct engine_offer shown = engine_offer(engine, reading->hunt, &reading->player,
+                                                       page->open[i], hlc_from_us(reading->t_us));
+        if (shown.points == right.points && shown.tips == right.tips &&
+            shown.tries_left == right.tries_left)
+            continue;
+        (void)snprintf(
+            why, size,
+            "treasure %u has %u points, %u tips taken and %u tries; expected %u, %u and %u",
+            page->open[i], shown.points, shown.tips, shown.tries_left, right.points, right.tips,
+            right.tries_left);
+        return false;
+    }
+    const bool hows = same_hows(record, page);
+    (void)snprintf(why, size, hows ? "the wrong answers differ" : "a find has another `how`");
+    return hows && same_wrong_answers(record, engine);
+}
