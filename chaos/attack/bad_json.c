@@ -13,6 +13,7 @@
 #define CLAIM(m) "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[{" m "}]}"
 #define GEO(m)   "{\"hunt\":\"" BAD_GEO_HUNT "\",\"claims\":[{" m "}]}"
 #define REACT(m) "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"reactions\":[{" m "}]}"
+#define NAMED    PLAYER ",\"seq\":1,\"treasure\":\"a\"," TIME
 #define TO       "\"to\":\"" BAD_OTHER "\""
 
 #define MALFORMED(f)                                                                               \
@@ -100,6 +101,11 @@ static const struct {
     {GEO(PLAYER ",\"seq\":1,\"lat\":0,\"lon\":180.0000001," TIME), OUT("claims[0].lon")},
     {GEO(PLAYER ",\"seq\":1,\"lat\":0,\"lon\":-1e300," TIME), OUT("claims[0].lon")},
     {GEO(PLAYER ",\"seq\":1,\"lat\":\"0\",\"lon\":0," TIME), WRONG("claims[0].lat")},
+    {CLAIM(NAMED), MISSING("claims[0].answer")},
+    {CLAIM(NAMED ",\"tip\":0"), OUT("claims[0].tip")},
+    {CLAIM(NAMED ",\"tip\":4"), OUT("claims[0].tip")},
+    {CLAIM(NAMED ",\"skip\":1"), WRONG("claims[0].skip")},
+    {CLAIM(NAMED ",\"tip\":1,\"skip\":true"), MALFORMED("claims[0].skip")},
     /* Reactions. */
     {REACT(PLAYER ",\"seq\":1,\"emoji\":\"a\"," TIME), MISSING("reactions[0].to")},
     {REACT(PLAYER ",\"seq\":1," TO "," TIME), MISSING("reactions[0].emoji")},

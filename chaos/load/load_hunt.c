@@ -82,6 +82,27 @@ static enum status take_answers(struct definition *definition, struct treasure *
     return STATUS_OK;
 }
 
+static enum status take_choices(struct definition *definition, struct treasure *treasure,
+                                const json_t *list)
+{
+    const size_t count = json_array_size(list);
+    if (count == 0 || count > CHOICES_MAX)
+        return count == 0 ? STATUS_OK : STATUS_INVALID;
+    treasure->choices = definition_array(definition, (uint16_t)count, sizeof(const char *));
+    if (treasure->choices == NULL)
+        return STATUS_NO_MEMORY;
+    for (size_t i = 0; i < count; i++) {
+        const char *text = json_string_value(json_array_get(list, i));
+        struct code code;
+        if (text == NULL || answer_code(&code, &treasure->id, text, strlen(text)) != STATUS_OK)
+            return STATUS_INVALID;
+        treasure->choices[i] = definition_text(definition, text, strlen(text));
+        if (treasure->choices[treasure->choice_count++] == NULL)
+            return STATUS_NO_MEMORY;
+    }
+    return STATUS_OK;
+}
+
 static enum status take_group(struct definition *definition, struct treasure *treasure,
                               const json_t *one_of)
 {
@@ -193,6 +214,16 @@ static enum status hunt_end(struct load_hunt *hunt, enum status status)
     return status;
 }
 
+static bool needs_name(const json_t *item)
+{
+    static const char *const keys[] = {"match", "choices", "tries", "wrong_cost", "tips", "skip"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (json_object_get(item, keys[i]) != NULL)
+            return true;
+    }
+    return false;
+}
+
 static enum status take_treasures(struct load_hunt *hunt, const json_t *list)
 {
     struct definition *definition = hunt->definition;
@@ -204,10 +235,16 @@ static enum status take_treasures(struct load_hunt *hunt, const json_t *list)
         take_code(treasure, json_object_get(item, "code"));
         enum status status = take_answers(definition, treasure, json_object_get(item, "answers"));
         if (status == STATUS_OK)
+            status = take_choices(definition, treasure, json_object_get(item, "choices"));
+        if (status == STATUS_OK)
             status = take_group(definition, treasure, json_object_get(item, "one_of"));
         if (status != STATUS_OK)
             return status;
-        hunt->has_answers = hunt->has_answers || treasure->answer_count > 0;
+        const size_t tips = json_array_size(json_object_get(item, "tips"));
+        treasure->tip_count = (uint16_t)(tips < TIPS_MAX ? tips : TIPS_MAX);
+        treasure->skip = json_is_true(json_object_get(item, "skip"));
+        hunt->has_questions |= treasure->answer_count > 0 || tips > 0 || treasure->skip;
+        hunt->needs_names |= needs_name(item);
         treasure->placeless = treasure_needs_code(treasure) && json_object_get(item, "at") == NULL;
         if (!treasure->placeless) {
             take_place(treasure, json_object_get(item, "at"), definition->plane);

@@ -28,7 +28,8 @@ struct load_place {
 struct load_hunt {
     struct definition *definition; /* only what decides where, when and how to claim */
     struct stations *stations;     /* NULL: no route and no groups */
-    bool has_answers;
+    bool has_questions;            /* answers, tips or skips */
+    bool needs_names;              /* some claims must name their treasure, and not only its code */
     struct places *places;
     bool *sold_out; /* per treasure */
     uint32_t empty_count;

@@ -275,11 +275,11 @@ static void choose_for(struct load_players *players, struct load_claim *claim, i
 }
 
 /* Turns some misses into claims on a treasure that is not on the player's route, or that they do
- * not know the answer to. */
+ * not know the answer to: they ask for a tip, give up or guess. */
 static void stray(struct load_players *players, struct load_claim *claim)
 {
     const struct load_hunt *hunt = players->hunt;
-    if ((hunt->stations == NULL && !hunt->has_answers) ||
+    if ((hunt->stations == NULL && !hunt->has_questions) ||
         !rng_chance(&players->rng, 1, STRAY_ONE_IN))
         return;
     const uint16_t at = (uint16_t)rng_below(&players->rng, hunt->definition->treasure_count);
@@ -287,6 +287,15 @@ static void stray(struct load_players *players, struct load_claim *claim)
     struct load_itinerary itinerary = itinerary_of(players, claim->player);
     if (!holds(players, claim->player, at) && !load_itinerary_allows(&itinerary, at)) {
         claim->treasure = at;
+    } else if (treasure->tip_count > 0 && rng_chance(&players->rng, 1, 2)) {
+        claim->treasure = at;
+        claim->tip = (uint8_t)rng_between(&players->rng, 1, treasure->tip_count);
+    } else if (treasure->skip && rng_chance(&players->rng, 1, 4)) {
+        claim->treasure = at;
+        claim->skip = true;
+    } else if (treasure->choice_count > 0 && rng_chance(&players->rng, 3, 4)) {
+        claim->treasure = at;
+        claim->answer = treasure->choices[rng_below(&players->rng, treasure->choice_count)];
     } else if (treasure->answer_count > 0) {
         claim->treasure = at;
         claim->answer = WRONG_ANSWER;
@@ -297,6 +306,8 @@ static void stray(struct load_players *players, struct load_claim *claim)
 static void aim(struct load_players *players, struct load_claim *claim)
 {
     claim->answer = NULL;
+    claim->tip = 0;
+    claim->skip = false;
     if (claim->treasure == LOAD_NO_TREASURE)
         stray(players, claim);
     if (claim->treasure == LOAD_NO_TREASURE) {
@@ -373,7 +384,8 @@ bool load_players_react(struct load_players *players, uint32_t range, struct loa
 void load_players_learn(struct load_players *players, const struct load_claim *claim,
                         enum outcome outcome, int32_t treasure)
 {
-    if (treasure == LOAD_NO_TREASURE)
+    /* For a tip, `already` means that it was taken. */
+    if (treasure == LOAD_NO_TREASURE || claim->tip > 0)
         return;
     CHECK(treasure < players->hunt->definition->treasure_count);
     switch (outcome) {

@@ -4,8 +4,8 @@
  * The mix matches cairn-bench: 60% nothing (or a closed treasure), 30% already, 10% found or
  * pending. If no suitable player is available, a claim falls back to the previous kind in that
  * list. In a hunt with routes or answers, some of the misses are off the player's route or have a
- * wrong answer. After `closes_at` of a hunt with `late_ms`, most claims carry an earlier time, as
- * if the phone had been offline.
+ * wrong answer, and tips and skips replace some more. After `closes_at` of a hunt with `late_ms`,
+ * most claims carry an earlier time, as if the phone had been offline.
  *
  * A player has at most one request in flight. Their actions are therefore judged in seq order, and
  * a retry never falls outside their seq window.
@@ -39,6 +39,8 @@ struct load_claim {
     int64_t time_ms;
     int32_t treasure;          /* the one aimed at, or LOAD_NO_TREASURE */
     const char *answer;        /* to that treasure's question; NULL: it has none */
+    uint8_t tip;               /* the one that it asks for instead; 0: none */
+    bool skip;                 /* it gives the treasure up instead */
     uint32_t to;               /* recipient of the reaction */
     const struct emoji *emoji; /* of the hunt */
 };

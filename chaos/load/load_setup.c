@@ -119,7 +119,14 @@ static enum status hunt_from(struct load_hunt *ret_hunt, const struct asking *as
     if (status != STATUS_OK)
         load_problem(asking->report, "%s%s did not return a hunt with treasures", asking->url->text,
                      target);
-    return status;
+    if (status != STATUS_OK || !ret_hunt->needs_names ||
+        asking->options->format == LOAD_FORMAT_JSON)
+        return status;
+    load_problem(
+        asking->report,
+        "the hunt has tips, skips or questions that a code cannot answer; use --format json");
+    load_hunt_fini(ret_hunt);
+    return STATUS_INVALID;
 }
 
 enum status load_setup_hunt(struct load_hunt *ret_hunt, const struct load_options *options,

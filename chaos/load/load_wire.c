@@ -68,7 +68,7 @@ static void write_secret(struct json_text *text, const struct treasure *treasure
         return;
     }
     char typed[ANSWER_BYTES_MAX + 1];
-    load_spelling(typed, claim->answer, claim->seq);
+    load_spelling(typed, claim->answer, treasure->choice_count > 0 ? 0 : claim->seq);
     json_text_add_string(text, "treasure", treasure->id.text);
     json_text_add_string(text, "answer", typed);
 }
@@ -95,6 +95,13 @@ static void write_claim(struct json_text *text, const struct load_players *playe
         CHECK(claim->to < players->count);
         json_text_add_player(text, "to", &players->list[claim->to].id);
         json_text_add_string(text, "emoji", claim->emoji->text);
+    } else if (claim->tip > 0 || claim->skip) {
+        json_text_add_string(text, "treasure",
+                             players->hunt->definition->treasures[claim->treasure].id.text);
+        if (claim->skip)
+            json_text_add_bool(text, "skip", true);
+        else
+            json_text_add_number(text, "tip", claim->tip);
     } else {
         const struct treasure *treasure = coded(players, claim);
         if (treasure != NULL)
