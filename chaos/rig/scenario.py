@@ -10,6 +10,7 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `organiser 1`: somebody bans, corrects, names and pauses meanwhile.
 `editor 1`: instead, somebody publishes new versions and pauses (play/editor.py).
 `routes 1`: the hunt has routes, groups, typed answers and late claims.
+`questions 1`: the hunt has every kind of question, tips and skips.
 `zones 1`: the nodes are in three distant zones (stage/zones.py), each a target such as `zone-a`.
 `threads 3`: each node has so many HTTP worker threads.
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
@@ -31,7 +32,7 @@ from stage.zones import ZONES
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (20, 900), "rate": (10, 5000),
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
             "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1), "release": (1, 3),
-            "editor": (0, 1)}
+            "editor": (0, 1), "questions": (0, 1)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 NODES_MAX = 9
@@ -65,7 +66,7 @@ class Scenario:
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
         "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0, "release": 1,
-        "editor": 0})
+        "editor": 0, "questions": 0})
     lines: list[Line] = field(default_factory=list)
     after: str = ""
     prelude: "Scenario | None" = None

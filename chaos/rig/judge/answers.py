@@ -23,7 +23,7 @@ def check_repeated(action: Action, findings: Findings) -> None:
                          f"an action returned {first['outcome']}, and its retry was judged again as {again['outcome']}",
                          first=action.answers[0], again=line)
             continue
-        same = all(again.get(key) == first.get(key) for key in ("hlc", "range", "treasure", "epoch"))
+        same = all(again.get(key) == first.get(key) for key in ("hlc", "range", "treasure", "epoch", "how"))
         decided = first["outcome"] == "pending" and again["outcome"] in ("pending", "won", "lost")
         if same and again.get("voided") and not first.get("voided") and (decided or again["outcome"] == first["outcome"]):
             first = again  # by hand, which hand.py looks at

@@ -12,7 +12,10 @@ def check_team(rally: Json, team: Json, findings: Findings) -> None:
         found = sum(one == {"treasure": station, "outcome": "found"} for one in team["results"])
         if found != 1:
             findings.add("once", f"the phones of {where} found {station} {found} times", team=team)
-    score = sum(rally["stations"].values()) + rally["prize_points"] * len(team["page"]["won"])
+    granted = rally.get("granted", {})
+    if team["page"].get("how", {}) != dict.fromkeys(granted, "granted"):
+        findings.add("kept", f"{where} does not hold exactly the stations that were granted", team=team)
+    score = sum(rally["stations"].values()) + sum(granted.values()) + rally["prize_points"] * len(team["page"]["won"])
     if int(team["page"]["score"]) != score:
         findings.add("kept" if int(team["page"]["score"]) < score else "once",
                      f"{where} has {team['page']['score']} points instead of {score}", team=team)

@@ -102,6 +102,8 @@ class Replay:
         treasure = ruling.treasure.id if ruling.treasure else None
         if answer["outcome"] not in outcomes or answer.get("treasure") != treasure:
             return f"{ruling.outcome} {treasure or ''}".rstrip()
+        if answer.get("how", "") != ruling.how:
+            return f"how: {ruling.how or 'none'}"
         points = 0 if answer["outcome"] == "lost" or answer.get("voided") else ruling.points
         if answer["points"] != points:
             return f"{points} points"
@@ -149,7 +151,7 @@ class Replay:
         """What the player and the judge go on from after a wrong answer."""
         treasure = next((one for one in self.hunt.treasures if one.id == answer.get("treasure")),
                         None)
-        return Ruling(answer["outcome"], treasure, answer["points"], rule=9)
+        return Ruling(answer["outcome"], treasure, answer["points"], rule=9, how=answer.get("how", ""))
 
     def accept(self, epoch: int, player: Player, action: Action, ruling: Ruling) -> None:
         if player.id not in self.players:
@@ -372,7 +374,8 @@ class Replay:
                                    if self.state(claim, settled) == state and not claim.voided})
         # Who claimed it again has what became of that: a prize that was voided may have come to him.
         right["lost"] = sorted(set(right["lost"]) - set(right["pending"]) - set(right["won"]))
-        page = {"banned": False, **page}
+        right["how"] = {claim.treasure: claim.how for claim in player.claims if claim.how and not claim.voided}
+        page = {"banned": False, "how": {}, **page}
         told = {key: sorted(page[key]) if isinstance(page[key], list) else page[key]
                 for key in right}
         if told != right:

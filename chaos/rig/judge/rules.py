@@ -8,6 +8,7 @@ import datetime
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
+from judge.questions import Attempt, Question
 from judge.routes import Route, by_key
 from judge.typed import answer_code
 
@@ -48,6 +49,7 @@ class Treasure:
     decay: tuple[int, int, int] | None = None  # per_us, points, floor
     answers: frozenset[str] = frozenset()  # their codes
     one_of: str = ""
+    question: Question = Question()
 
     @staticmethod
     def read(page: dict[str, Any]) -> "Treasure":
@@ -63,7 +65,7 @@ class Treasure:
             unlock=page["unlock"]["reactions"] if page.get("unlock") else 0,
             decay=(decay["per_ms"] * 1000, decay["points"], decay["floor"]) if decay else None,
             answers=frozenset(answer_code(page["id"], answer) for answer in page.get("answers", ())),
-            one_of=page.get("one_of", ""))
+            one_of=page.get("one_of", ""), question=Question.read(page))
 
     @property
     def station(self) -> str:
@@ -91,6 +93,9 @@ class Hunt:
     route: Route | None = None
     late_us: int = 0
     version: int = field(default=1, compare=False)
+    keep_answers: bool = False
+    lobby: bool = False
+    has_join: bool = False
 
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
@@ -114,7 +119,8 @@ class Hunt:
             max_speed_misses=page.get("max_speed_misses", False),
             route=Route.read(page["route"]) if "route" in page else None,
             late_us=page.get("late_ms", 0) * 1000,
-            version=int(page.get("version", 1)))
+            version=int(page.get("version", 1)),
+            keep_answers=page.get("keep_answers", False), lobby=page.get("lobby", False), has_join="join" in page)
 
     def has_closed(self, t_us: int) -> bool:
         return self.closes_us is not None and t_us >= self.closes_us
@@ -133,6 +139,7 @@ class Claim:
     won: bool = False  # of a limited one, once its epoch is settled
     voided: bool = False  # by hand: it is not his, and brings nothing
     supply: int = 0  # in the version that judged it
+    how: str = ""
 
 
 @dataclass
@@ -150,6 +157,7 @@ class Player:
     position: tuple[tuple[int, int], int] | None = None  # where the speed limit counts from, and since when
     former_id: str = ""  # of an erased player: the id under which they played, and which chose their route
     joined_us: int | None = None  # of a player who joined for a token
+    attempts: dict[str, list[Attempt]] = field(default_factory=dict)  # by treasure
 
     def score(self, settled: int, more: int = 0) -> int:
         """more: what a claim brings that is being judged. The sum may be below 0, and stays so."""
@@ -184,7 +192,9 @@ class Ruling:
     treasure: Treasure | None = None
     points: int = 0
     rule: int = 0  # which one decided
-    paths: tuple[str, ...] = ()  # of PATHS
+    paths: tuple[str, ...] = ()  # of PATHS and QUESTION_PATHS
+    how: str = ""
+    attempt: Attempt | None = None  # at the treasure that the action names
 
 
 def bucket_units(hunt: Hunt, player: Player, t_us: int) -> int:
@@ -251,7 +261,7 @@ def points_at(hunt: Hunt, treasure: Treasure, t_us: int) -> int:
         start_us = treasure.window_us[0]
     elif hunt.opens_us is not None:
         start_us = hunt.opens_us
-    return max(floor, treasure.points - (t_us - start_us) // per_us * loss)
+    return max(floor, treasure.points - max(0, t_us - start_us) // per_us * loss)
 
 
 def place_of(action: dict[str, Any]) -> tuple[int, int] | None:
@@ -262,28 +272,39 @@ def way2(one: tuple[int, int], other: tuple[int, int]) -> int:
     return (one[0] - other[0]) ** 2 + (one[1] - other[1]) ** 2
 
 
-def code_of(action: dict[str, Any]) -> str:
-    return answer_code(action["treasure"], action["answer"]) if "answer" in action else plain(action.get("code", ""))
-
-
-def distance2(treasure: Treasure, code: str, place: tuple[int, int] | None) -> int | None:
-    """None: the claim does not come to this treasure."""
-    if code not in (treasure.answers or (treasure.code,)):
-        return None
+def distance2(treasure: Treasure, place: tuple[int, int] | None) -> int | None:
+    """None: the place is not at this treasure."""
     if treasure.radius == 0:
         return 0
     apart = way2((treasure.x, treasure.y), place) if place else None
     return apart if apart is not None and apart <= treasure.radius ** 2 else None
 
 
+def is_meant(treasure: Treasure, action: dict[str, Any]) -> bool:
+    if "treasure" in action:
+        return bool(action["treasure"] == treasure.id) and treasure.question.offers(action)
+    return not treasure.question.needs_name and plain(action.get("code", "")) in (treasure.answers or (treasure.code,))
+
+
+def judge_named(hunt: Hunt, player: Player, action: dict[str, Any], treasure: Treasure, there: Ruling) -> Ruling:
+    """there: the ruling by the treasure's class."""
+    question = treasure.question
+    if there.outcome:
+        hidden = "answer" in action and not question.needs_name and not question.accepts(action["answer"])
+        return Ruling("nothing", rule=7) if hidden else there
+    effect = question.judge(action, player.attempts.get(treasure.id, []), hunt.keep_answers)
+    return Ruling(effect.outcome, treasure if effect.names_treasure else None, rule=7,
+                  paths=(effect.path,) if effect.path else (), how=effect.how, attempt=effect.attempt)
+
+
 def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> Ruling:
     """Rule 7. Without an outcome, the claim goes on to rule 8."""
     order = ["", "sold_out", "closed", "already"]
-    code, place = code_of(action), place_of(action)
+    asks_for_help = "tip" in action or "skip" in action
     candidates, bars = [], []
     for at, treasure in enumerate(hunt.treasures):
-        apart = distance2(treasure, code, place)
-        if apart is None or not is_open(player, treasure, view):
+        apart = 0 if asks_for_help else distance2(treasure, place_of(action))
+        if apart is None or not is_meant(treasure, action) or not is_open(player, treasure, view):
             continue
         if bar := bar_of(hunt, player, treasure, view):
             bars.append(bar)
@@ -294,7 +315,8 @@ def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int,
     rank, _, at = min(candidates)
     outcome, treasure = order[rank], hunt.treasures[at]
     late_prize = outcome == "closed" and is_in_window(treasure, t_us)
-    return Ruling(outcome, treasure, rule=7, paths=("late_prize",) if late_prize else ())
+    there = Ruling(outcome, treasure, rule=7, paths=("late_prize",) if late_prize else ())
+    return judge_named(hunt, player, action, treasure, there) if "treasure" in action else there
 
 
 def paths_of_find(hunt: Hunt, treasure: Treasure, t_us: int) -> tuple[str, ...]:
@@ -324,6 +346,8 @@ def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: V
     """Of an action with a seq that is new. Changes nothing."""
     if hunt.opens_us is not None and t_us < hunt.opens_us:
         return Ruling("not_open", rule=2)
+    if hunt.lobby:
+        return Ruling("ended" if hunt.has_closed(t_us - hunt.late_us) else "not_open", rule=2, paths=("lobby",))
     if has_ended(hunt, action, t_us):
         return Ruling("ended", rule=2)
     if player.joined_us is not None and hunt.has_closed(player.joined_us):
@@ -350,8 +374,25 @@ def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: V
                   if t_us - (hlc >> 12) <= within_us]
         if len(clicks) + 1 < count:
             return Ruling("tap", treasure, rule=8)
+    costs = sum(one.cost for one in player.attempts.get(treasure.id, ()))
+    paths = (*there.paths, *paths_of_find(hunt, treasure, t_us), *(["costly_find"] if costs else []))
     return Ruling("pending" if treasure.supply else "found", treasure,
-                  points_at(hunt, treasure, t_us), rule=9, paths=paths_of_find(hunt, treasure, t_us))
+                  max(0, points_at(hunt, treasure, t_us) - costs), rule=9, paths=paths)
+
+
+def grant(hunt: Hunt, player: Player, name: str, skip: bool, hlc: int, view: View) -> Claim | None:
+    """Returns the find that the player then has, which may be an earlier one, or None if the hunt does not allow it."""
+    treasure = next((one for one in hunt.treasures if one.id == name), None)
+    if treasure is None or treasure.supply or not hunt.has_join or (
+            bar_of(hunt, player, treasure, view) in ("other_member", "group_held")):
+        return None
+    if held := next((claim for claim in player.claims if claim.treasure == name and not claim.voided), None):
+        return held
+    tips = sum(one.cost for one in player.attempts.get(name, ()) if not one.wrong)
+    points = 0 if skip else max(0, points_at(hunt, treasure, hlc >> 12) - tips)
+    write_down(hunt, player, {"seq": max(player.seqs, default=0) + 1}, hlc, 0,
+               Ruling("found", treasure, points, how="skipped" if skip else "granted"))
+    return player.claims[-1]
 
 
 def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epoch: int,
@@ -363,6 +404,8 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     place = place_of(action)
     if place is not None and (ruling.outcome in ACCEPTED or (hunt.max_speed_misses and ruling.rule > 6)):
         player.position = (place, hlc >> 12)
+    if ruling.attempt:
+        player.attempts.setdefault(action["treasure"], []).append(ruling.attempt)
     treasure = ruling.treasure
     if treasure is None:
         return
@@ -373,4 +416,4 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     if ruling.outcome in ACCEPTED:
         player.clicks.pop(treasure.id, None)
         player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0,
-                                   supply=treasure.supply))
+                                   supply=treasure.supply, how=ruling.how))

@@ -28,6 +28,9 @@ def fold_character(character: str) -> str:
     return "".join(map(fold_part, unicodedata.normalize("NFKD", unicodedata.normalize("NFKD", character).casefold())))
 
 
+def fold(text: str) -> str:
+    return "".join(map(fold_character, text))
+
+
 def answer_code(treasure: str, answer: str) -> str:
-    folded = "".join(map(fold_character, answer))
-    return base64.b32encode(hashlib.sha256(f"{treasure}\n{folded}".encode()).digest()[:15]).decode()
+    return base64.b32encode(hashlib.sha256(f"{treasure}\n{fold(answer)}".encode()).digest()[:15]).decode()

@@ -6,6 +6,7 @@ from judge import (answers, availability, containment, erasures, fairness, froze
                    views, zones)
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
+from judge.questions import QUESTION_PATHS
 from judge.replay import Replay
 from judge.rules import ACCEPTED, PATHS
 
@@ -58,7 +59,8 @@ def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
     reasons += replay.hand.proves_little() if evidence.run.get("organiser") else []
     reasons += replay.hand.versions.proves_little()
     reasons += [f"the archives are incomplete: {one['why']}" for one in evidence.run.get("replayed", {}).get("missing", [])]
-    if replay.hunt.route and (missed := [path for path in PATHS if not replay.paths[path]]):
+    wanted = (*(PATHS if replay.hunt.route else ()), *(QUESTION_PATHS if evidence.run.get("questions") else ()))
+    if missed := [path for path in wanted if not replay.paths[path]]:
         reasons.append(f"no claim took these paths through the rules: {', '.join(missed)}")
     won = sum(len(winners) for winners in replay.winners.values())
     if not replay.winners:

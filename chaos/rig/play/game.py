@@ -15,7 +15,7 @@ from judge.versions import VERSIONS_LEVEL
 from play.after import After
 from play.ageing import Facts, level_of
 from play.editor import Editor
-from play.hunt import ROUTES_LEVEL, make, with_routes
+from play.hunt import QUESTIONS_LEVEL, ROUTES_LEVEL, make, with_questions, with_routes
 from play.load import Load
 from play.organiser import Organiser
 from play.rally import RALLY_LEVEL, Rallies
@@ -69,6 +69,10 @@ class Game:
             if self.level < ROUTES_LEVEL:
                 raise Failure(f"'routes 1' needs level {ROUTES_LEVEL}, but the cluster is at level {self.level}")
             hunt = with_routes(hunt, begins_ms, seconds, chance)
+        if played and self.rules.settings.get("questions", 0):
+            if self.level < QUESTIONS_LEVEL:
+                raise Failure(f"'questions 1' needs level {QUESTIONS_LEVEL}, but the cluster is at level {self.level}")
+            hunt = with_questions(hunt)
         if self.rules.settings["teams"] and self.level < RALLY_LEVEL:
             raise Failure(f"'teams 1' needs level {RALLY_LEVEL}, but the cluster is at level {self.level}")
         if self.rules.settings["editor"] and self.level < VERSIONS_LEVEL:
@@ -123,7 +127,7 @@ class Game:
         load = Load(rules.load, rules.folder, self._running(), {
             "hunt": rules.hunt, "seed": rules.seed, **{key: rules.settings[key] for key in (
                 "players", "rate", "seconds", "reactions")}})
-        rallies = Rallies(self._running, rules.seed, self.facts)
+        rallies = Rallies(self._running, rules.seed, self.facts, self.level)
         beside = ThreadPoolExecutor(1)
         rallying = beside.submit(rallies.run) if rules.settings["teams"] else None
         try:

@@ -8,6 +8,7 @@ from typing import Any
 CODES_LEVEL = 4
 MISSES_LEVEL = 7
 ROUTES_LEVEL = 10
+QUESTIONS_LEVEL = 12
 SPACING = 1000
 RUSH_MS = 1200  # a limited treasure opens each so many ms
 OPEN_MS = 7200  # longer than pauses may postpone it, since players aim at its first window
@@ -94,3 +95,21 @@ def with_routes(hunt: dict[str, Any], begins_ms: int, seconds: int, chance: rand
     return {**hunt, "route": route, "closes_at": moment(closes_ms),
             "late_ms": closed_ms // 2, "rate": {"claims": 12, "per_ms": 2000},
             "treasures": [gate, *ROUTED, *others, *late]}
+
+
+TIPS = [{"text": "Look up", "cost": 3}, {"text": "Higher", "cost": 0}, {"text": "The sign", "cost": 9}]
+QUESTIONS = [
+    {"id": "height", "answers": ["3.14"], "match": "auto", "tolerance": 0.01, "tips": TIPS, "points": 30},
+    {"id": "note", "answers": ["C#"], "match": "exact", "tries": 3, "tips": TIPS[:1], "points": 20},
+    {"id": "animal", "answers": ["l'éléphant", "ゾウ"], "match": "typos", "wrong_cost": 4, "skip": True, "points": 25},
+    {"id": "river", "answers": ["Rhône"], "choices": ["Rhein", "Rhône", "Дунай"], "after": "Go south", "points": 15},
+    treasure("bridge", -6, 40, answers=["50"], choices=["5.0", "50", "-50"], wrong_cost=7, tips=TIPS),
+    treasure("statue", -7, 10, skip=True, tips=TIPS[:2]),
+]
+
+
+def with_questions(hunt: dict[str, Any]) -> dict[str, Any]:
+    """Adds every kind of question, tips and skips. The higher rate limit leaves enough claims for the prizes."""
+    gate, *others = hunt["treasures"]
+    return {**hunt, "keep_answers": True, "rate": {"claims": 12, "per_ms": 2000},
+            "treasures": [gate, *QUESTIONS, *others]}

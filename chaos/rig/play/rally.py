@@ -1,8 +1,9 @@
 """Short team hunts, one after another, beside the main hunt. judge/rallies.py checks what is recorded of each.
 
 The administrator creates the hunt and issues an organiser's link. The organiser uploads pictures and creates teams,
-whose phones play a route with the client that ships in docs/clients. One team is erased. The hunt is then deleted and
-created again under the same id, and the credentials of its predecessor are tried on it. The first hunt is kept."""
+whose phones play a route with the client that ships in docs/clients. Meanwhile the organiser grants each team a
+station, if the level allows it. One team is erased. The hunt is then deleted and created again under the same id, and
+the credentials of its predecessor are tried on it. The first hunt is kept."""
 
 import hashlib
 import random
@@ -22,6 +23,8 @@ from stage.server import Server
 Json = dict[str, Any]
 
 RALLY_LEVEL = 11
+GRANTS_LEVEL = 12
+GRANTED = {"attic": 80}  # no phone claims it
 STATIONS = {"mill": 10, "pond": 20, "gate": 40}  # with their points
 PRIZE, PRIZE_POINTS = "cup", 1000
 TEAMS = ("Foxes", "Les Éléphants", "=1+1")
@@ -39,7 +42,8 @@ def digest(content: bytes) -> str:
 
 
 def definition(name: str, picture: str) -> Json:
-    treasures: list[Json] = [{"id": one, "answers": [one], "points": points} for one, points in STATIONS.items()]
+    treasures: list[Json] = [{"id": one, "answers": [one], "points": points}
+                             for one, points in (STATIONS | GRANTED).items()]
     treasures[0]["picture"] = picture
     return {"hunt": name, "plane": "flat", "look": {"teams": True}, "rate": {"claims": 1000, "per_ms": 1000},
             "join": {"code": "K7QXM2PLRA9T", "max": QUOTA, "closed": True},
@@ -75,9 +79,10 @@ class Round:
 
 
 class Rallies:
-    def __init__(self, nodes: Callable[[], list[Server]], seed: int, facts: Facts) -> None:
+    def __init__(self, nodes: Callable[[], list[Server]], seed: int, facts: Facts, level: int) -> None:
         """nodes: those that run. facts: gets those of the hunt that is kept."""
         self.nodes, self.facts = nodes, facts
+        self.granted = GRANTED if level >= GRANTS_LEVEL else {}
         self.chance = random.Random(f"rallies {seed}")
         self.records: list[Json] = []
         self.over = Event()
@@ -116,7 +121,7 @@ class Rallies:
             "hunt": this.hunt, "recreated": before is not None, "teams": teams, "probes": probes, "picture": picture,
             "downloads": [poll(partial(self._download, this, picture), picture)], "uploaded": sorted((picture, spare)),
             "listed": poll(partial(self._files, this), sorted((picture, spare))),
-            "stations": STATIONS, "prize_points": PRIZE_POINTS,
+            "stations": STATIONS, "granted": self.granted, "prize_points": PRIZE_POINTS,
             "erased_name": self._page(this, this.teams[0]).get("name")})
         return self.records[-1]
 
@@ -194,6 +199,9 @@ class Rallies:
         with ThreadPoolExecutor(len(TEAMS) * PHONES) as pool:
             phones = [[pool.submit(self._phone, this, team, number, self.chance.sample(urls, len(urls)))
                        for number in range(PHONES)] for team in this.teams]
+            for team in this.teams:
+                for station in self.granted:
+                    self._organise(this, "PUT", f"/players/{team['player']}/finds/{station}")
         return [{"player": team["player"], "name": name, "first_seq": int(team["last_seq"]) + 1,
                  "results": [result for phone in own for result in phone.result()],
                  "page": wait_until("a team's claims to settle", partial(self._settled_page, this, team), PATIENCE_S)}

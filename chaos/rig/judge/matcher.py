@@ -1,0 +1,210 @@
+"""The comparison of a typed answer with a key. It is written from docs/answers.md alone, with regular expressions and
+exact fractions, and tests/chaos/test_matcher.py compares it with Cairn's."""
+
+import math
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from fractions import Fraction
+
+from judge.typed import fold, fold_character
+
+LOGGED_BYTES = 64
+MILLION = 10 ** 6
+NUMBER_LIMIT = 10 ** 12
+
+
+# --- Normalising ----------------------------------------------------------------------------------
+
+def characters(points: str) -> Iterator[str]:
+    """Expands a list such as "0060 2018-201B"."""
+    for span in points.split():
+        first, _, last = span.partition("-")
+        yield from map(chr, range(int(first, 16), int(last or first, 16) + 1))
+
+
+REPLACED = {character: by for points, by in {
+    "0001-0020 007F-00A0 1680 2000-200A 2028 2029 202F 205F 3000": " ", "2010-2015 2212": "-",
+    "0060 00B4 02B9 02BB-02BF 066C 2018-201B 2032": "'", "00AB 00BB 201C-201F 2033": '"', "00B7 066B 3002 30FB": ".",
+    "060C 3001": ",", "2044 2215": "/", "00D7": "x", "02DA": "°", "066A": "%", "2236": ":", "266D": "b", "266F": "#",
+    "00F0": "d", "00FE": "th", "0127": "h", "0167": "t", "0419 0439": "й", "0407 0457": "ї", "040E 045E": "ў",
+    "0629": "\u0647", "0649": "\u064a", "0671": "\u0627", "0901": "\u0902",
+    "093C 09BC 0A3C 0ABC 0B3C 20E3 1F3FB-1F3FF": "",
+}.items() for character in characters(points)}
+COMPOSED = {"и\u0306": "й", "у\u0306": "ў", "і\u0308": "ї"}
+FRACTIONS = set(characters("00BC-00BE 2150-215E"))
+SUPERSCRIPTS = set(characters("00B2 00B3 00B9 2070 2074-207B"))
+DIGITS = set("0123456789")
+PUNCTUATION = r"""!"#%&'()*,\-./:;?@\[\\\]^_{}"""
+EMOJI = "\u2600-\u2653\u2670-\u27bf\u2b00-\u2bff\U0001f000-\U0001faff\U000e0020-\U000e007f"
+
+
+def replacement(character: str) -> str:
+    if "\uff01" <= character <= "\uff5e":
+        character = chr(ord(character) - 0xFEE0)
+    if character in REPLACED:
+        return REPLACED[character]
+    if character.isascii():
+        return character.lower()
+    return "".join(REPLACED.get(part, part) for part in fold_character(character))
+
+
+def normalise(text: str) -> str:
+    result = ""
+    for before, character in zip(" " + text, text):
+        after_digit = result[-1:] in DIGITS
+        if result[-1:] + character in COMPOSED:
+            result = result[:-1] + COMPOSED[result[-1] + character]
+            continue
+        if after_digit and character in FRACTIONS:
+            result += " "
+        if after_digit and character in SUPERSCRIPTS and before not in SUPERSCRIPTS:
+            result += "^"
+        result += "°" if after_digit and character == "º" else replacement(character)
+    return re.sub(" +", " ", result).lstrip(" ").rstrip(" .")
+
+
+def undecorated(text: str) -> str:
+    return re.sub(f"[ .!]*[{EMOJI}][ .!{EMOJI}]*$", "", text)
+
+
+# --- Numbers --------------------------------------------------------------------------------------
+
+CURRENCIES = "€$£¥₹"
+UNITS = {"", *CURRENCIES, *"mm cm m km mm2 cm2 m2 km2 mm3 cm3 m3 km3 g kg ml l s min h km/h ° °c %".split()}
+PREFIX = re.compile(f"[{CURRENCIES}] ?(?:[+-] ?)?|[+-] ?(?:[{CURRENCIES}] ?)?|")
+GROUPED = re.compile(r"[1-9][0-9]{0,2}([,.' ])[0-9]{3}(?:\1[0-9]{3})*|[1-9][0-9]?(?:,[0-9]{2})*,[0-9]{3}")
+
+
+@dataclass(frozen=True)
+class Reading:
+    value: Fraction
+    fits_key: bool  # it has at most six decimals, and no leading zero
+
+
+def has_leading_zero(digits: str) -> bool:
+    return len(digits) > 1 and digits[0] == "0"
+
+
+def readings_of(body: str) -> Iterator[Reading]:
+    """The one with a decimal point comes before the one with a comma."""
+    if fraction := re.fullmatch("(?:([0-9]+) )?([0-9]+) ?/ ?([0-9]+)", body):
+        terms = fraction.groups("0")
+        whole, above, below = map(int, terms)
+        if below != 0 and max(whole, above, below) < NUMBER_LIMIT:
+            yield Reading(whole + Fraction(above, below), not any(map(has_leading_zero, terms)))
+    for mark in ".,":
+        before, marked, decimals = body.partition(mark)
+        if (marked and not re.fullmatch("[0-9]+", decimals)) or not body:
+            continue
+        if re.fullmatch("[0-9]*", before) or GROUPED.fullmatch(before):
+            yield Reading(Fraction(int(re.sub("[^0-9]", "", before) + decimals), 10 ** len(decimals)),
+                          len(decimals) <= 6 and not has_leading_zero(before))
+
+
+def read_number(text: str) -> tuple[list[tuple[int, bool]], str]:
+    """Returns each reading in millionths, with whether a key may have it, and the unit."""
+    prefix = PREFIX.findall(text)[0]
+    rest = text[len(prefix):]
+    body = re.sub("[^0-9]*$", "", re.sub("m[23]$", "", rest))
+    rounded = ((math.floor(one.value * MILLION + Fraction(1, 2)), one.fits_key) for one in readings_of(body))
+    sign = -1 if "-" in prefix else 1
+    return ([(sign * value, fits) for value, fits in rounded if value < NUMBER_LIMIT * MILLION],
+            (prefix.strip("+- ") + rest[len(body):]).replace(" ", ""))
+
+
+def number_key(key: str) -> tuple[int, str] | None:
+    readings, unit = read_number(key)
+    return (readings[0][0], unit) if readings and readings[0][1] and unit in UNITS else None
+
+
+def is_same_number(number: int, unit: str, typed: str, tolerance: int) -> bool:
+    bare = typed.replace(" ", "") if re.fullmatch("[0-9 ]*", typed) else typed.lstrip(" \"'(=")
+    readings, typed_unit = read_number(bare)
+    passing = {"", unit, *(("°", "c") if unit == "°c" else ())}
+    return (any(abs(value - number) <= tolerance for value, _ in readings)
+            and (not unit or re.sub("[.,\\-!?\"')]", "", typed_unit) in passing))
+
+
+# --- Exact ----------------------------------------------------------------------------------------
+
+CHAIN = re.compile(f"[0-9]+(?:[{PUNCTUATION}][0-9]+)+")
+
+
+def needs_exact(text: str) -> bool:
+    return (any(not GROUPED.fullmatch(chain) for chain in CHAIN.findall(text))
+            or re.search(r"[a-z]#|[-*]$|(^|[ (=])[-.][0-9]", text) is not None)
+
+
+def rewritten(chain: re.Match[str]) -> str:
+    if date := re.fullmatch("([0-9]+)[.,/-]([0-9]{1,2})[.,/-]([0-9]+)", chain[0]):
+        return ".".join(str(int(run)) for run in date.groups())
+    return re.sub("(?<![.0-9])0+(?=[0-9])", "", chain[0].replace(",", "."))
+
+
+def exact_form(text: str) -> str:
+    return CHAIN.sub(rewritten, text.replace(" ", ""))
+
+
+# --- Words ----------------------------------------------------------------------------------------
+
+ARTICLES = "the a an le la les un une der die das ein eine el los las una".split()
+ARTICLE = re.compile(f"^[ {PUNCTUATION}]*(?:l'|(?:{'|'.join(ARTICLES)}) )")
+
+
+def forms_of(text: str) -> list[str]:
+    """The whole form, then the bare one."""
+    whole, bare = (re.sub(f"[ {PUNCTUATION}]", "", one) for one in (text, ARTICLE.sub("", text)))
+    return [whole, bare or whole]
+
+
+def is_plural(word: str, singular: str) -> bool:
+    return len(singular) >= 3 and (
+        (word == singular + "s" and not singular.endswith("s"))
+        or (word == singular + "es" and singular.endswith(("s", "x", "z", "ch", "sh", "o"))))
+
+
+def is_one_error(key: str, typed: str) -> bool:
+    """The first character must be right."""
+    return any(key[:at] == typed[:at] and (
+        key[at + 1:] in (typed[at:], typed[at + 1:]) or key[at:] == typed[at + 1:]
+        or key[at:at + 2][::-1] + key[at + 2:] == typed[at:]) for at in range(1, len(key) + 1))
+
+
+def are_same_words(key: str, typed: str, typos: bool) -> bool:
+    key_runs, typed_runs = ([len(run) for run in re.findall("[0-9]+", text)] for text in (key, typed))
+    if len(key_runs) == len(typed_runs) and key_runs != typed_runs:
+        return False
+    keys, answers = forms_of(key), forms_of(typed)
+    if set(keys) & set(answers):
+        return True
+    if key_runs or typed_runs:
+        return False
+    return (any(is_plural(one, other) or is_plural(other, one) for one in keys for other in answers)
+            or (typos and len(keys[1]) >= 6 and any(is_one_error(keys[1], one) for one in answers)))
+
+
+# --- Answers --------------------------------------------------------------------------------------
+
+def logged(typed: str) -> tuple[str, bool]:
+    """Returns what the log holds of an answer, and whether that was cut."""
+    data = re.sub("[\x00-\x1f\x7f-\x9f]", " ", typed).strip(" ").encode()
+    return data[:LOGGED_BYTES].decode(errors="ignore").rstrip(" "), len(data) > LOGGED_BYTES
+
+
+def matches(match: str, key: str, typed: str, tolerance: int = 0) -> bool:
+    """tolerance: in millionths."""
+    if match == "text":
+        return fold(key) == fold(typed)
+    normal, answer = normalise(key), normalise(typed)
+    number = number_key(normal) if match != "exact" else None
+    if logged(typed)[1]:
+        by_words = match != "exact" and number is None and not needs_exact(normal)
+        return fold(key) == fold(typed) and (by_words or logged(key)[1])
+    if (undecorated(normal) == normal) != (undecorated(answer) == answer):
+        normal, answer = undecorated(normal), undecorated(answer)
+    if number is not None:
+        return is_same_number(*number, answer, tolerance)
+    if match == "exact" or needs_exact(normal) or needs_exact(answer):
+        return exact_form(normal) == exact_form(answer)
+    return are_same_words(normal, answer, match == "typos")
