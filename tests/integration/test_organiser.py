@@ -85,6 +85,8 @@ def test_the_dry_run_shows_the_keys_for_joining(node):
     assert "speed     misses count for max_speed\n" in done.stdout, done
     assert "settings  changed: max_speed, max_speed_misses, join.code, join.reuse\n" in done.stdout, done
     assert "standard input:3: join.code: can be guessed" in done.stderr, done
+    done = put(node, "gate", "join: { code: HAFEN, max: 500, open: true }\nlobby: true\n", "--dry-run")
+    assert "at most 500 players; the code is public\n" in done.stdout and "lobby     players wait" in done.stdout, done
     late, closes = "finds made offline count only if they arrive before closes_at", "closes_at: 2036-01-01T00:00:00Z\n"
     for keys, expected in ((JOIN + closes, True), (JOIN, False), (closes, False)):
         done = put(node, "late", keys, "--dry-run")

@@ -258,6 +258,25 @@ TEST(a_preview_ignores_the_lobby_and_shows_tips_and_vouchers)
     assert_false(body_has("lobby") || body_has("Carry"));
 }
 
+#define FIFTY(more) HEAD JOIN "treasures: [{ id: sum, answers: 50, points: 1" more " }]\n"
+
+TEST(the_dry_run_recommends_auto_only_at_a_level_that_has_it)
+{
+    put_hunt(*state, PATH "?dry_run=true", FIFTY(""));
+    assert_body_has("\"code\":\"match_recommended\"");
+
+    (void)close_stage(state);
+    stage_level = stage_level_known = LEVEL_QUESTIONS - 1;
+    (void)open_harbour_as(state, FIFTY(""));
+    stage_level = stage_level_known = 0;
+    put_hunt(*state, PATH "?dry_run=true", FIFTY(""));
+    assert_status(200);
+    assert_false(body_has("match_recommended"));
+    put_hunt(*state, PATH, FIFTY(", match: auto"));
+    assert_problem(501, "not_supported", "treasures");
+    assert_body_has("`match` requires cluster level 12");
+}
+
 TEST(below_its_level_an_answer_is_judged_by_its_code_and_the_rest_is_not_supported)
 {
     (void)close_stage(state);
