@@ -51,24 +51,27 @@ treasures:
     shown: true
     points: 10
 
-  # Typed answers. Case, accents, spaces and punctuation do not matter.
+  # Typed answers. Numbers are compared by value, and words without case, accents or a leading article.
   - id: signal
     title: The signal
     question: The lighthouse keeper has hoisted four flags. Which word do they spell?
     picture: a18b7cf8ad171d57abdbb267c6cf8d2be3354082f771e766d1950dff44316bbb # flags.webp
     answers: [faro, el faro]
+    match: auto
     points: 30
   - id: ship
     title: The wreck
     question: The captain's ship capsized on the reef. What was its name?
     picture: 415a922a5508053922856048cc87fb0ee79060af88c96ff1f26089da0d2e7b62 # ship.webp
     answers: [Doña Inés, La Doña Inés, The Doña Inés]
+    match: auto
     points: 20
   - id: beach
     title: Babies on the beach
     question: How many turtles are on their way to the sea?
     picture: f0e09e1a9595a0e48494f21c404b429c4be59fe9ea3c3136bf8824b045220512 # beach.webp
     answers: ["7", seven, 7 turtles, seven turtles, siete, sept, sieben, 七]
+    match: auto
     points: 20
 
   # A hidden place. The map shows its search area, whose centre is somewhere else.
