@@ -114,16 +114,18 @@ static struct claim_feature feature_of(const struct action *action)
 static bool admit_features(const struct call *call, const struct request_actions *actions)
 {
     struct claim_feature newest = {.level = cluster_level(node_cluster(call->routes->node))};
-    char field[32], what[16];
+    uint32_t at = 0;
     for (uint32_t i = 0; i < actions->count && newest.level < LEVEL_QUESTIONS; i++) {
         const struct claim_feature feature = feature_of(&actions->list[i]);
         if (feature.level <= newest.level)
             continue;
         newest = feature;
-        (void)snprintf(field, sizeof field, "claims[%u].%s", (unsigned)i, feature.member);
+        at = i;
     }
     if (newest.member == NULL)
         return true;
+    char field[32], what[16];
+    (void)snprintf(field, sizeof field, "claims[%u].%s", (unsigned)at, newest.member);
     (void)snprintf(what, sizeof what, "`%s`", newest.member);
     routes_refuse_level(call, field, what, newest.level);
     return false;
