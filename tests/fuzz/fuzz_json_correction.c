@@ -1,5 +1,5 @@
-/* Fuzzes the JSON bodies of a ban, an adjustment and a bulk ban. Whatever is accepted must survive
- * the encoding of its log record. */
+/* Fuzzes the JSON bodies of a ban, an adjustment, a grant and a bulk ban. Whatever is accepted must
+ * survive the encoding of its log record. */
 #include "cluster/hunt/definition.h"
 #include "cluster/values/record.h"
 #include "node/routes/codec/json_correction.h"
@@ -31,7 +31,7 @@ static void read_correction(enum correction_kind kind, const uint8_t *data, size
         return;
     correction_write(&correction, body, &record);
     CHECK(correction_read(&again, &record));
-    CHECK(again.points == correction.points);
+    CHECK(again.points == correction.points && again.skip == correction.skip);
     check_same(&again.reason, &correction.reason);
 }
 
@@ -53,6 +53,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     read_correction(CORRECTION_BAN, data, size);
     read_correction(CORRECTION_ADJUST, data, size);
+    read_correction(CORRECTION_GRANT, data, size);
     read_period(data, size);
     return 0;
 }

@@ -521,13 +521,16 @@ static void write_peer_queries(void)
     static const struct neighbour neighbours[2] = {{.counted = true, .score = 1},
                                                    {.score = 2, .name = {"Anna"}}};
     static const uint16_t treasures[2] = {1, 2};
-    static const struct list_line lines[2] = {
-        {.place = {.hlc = 1},
-         .outcome = OUTCOME_LOST,
-         .found = 1,
-         .won = 1,
-         .treasures = treasures},
-        {.place = {.hlc = 2}, .outcome = OUTCOME_FOUND, .counted = true}};
+    static const struct list_line lines[2] = {{.place = {.hlc = 1},
+                                               .outcome = OUTCOME_LOST,
+                                               .found = 1,
+                                               .won = 1,
+                                               .treasures = treasures},
+                                              {.place = {.hlc = 2},
+                                               .outcome = OUTCOME_FOUND,
+                                               .how = HOW_FAILED,
+                                               .counted = true,
+                                               .answer = {.length = 3, .text = "5.0"}}};
     static const struct event_positions positions = {.through = {5}};
     static const struct hunt_event_texts texts = {.key = {"dog"}};
     static const struct hunt_event events[3] = {
@@ -555,12 +558,13 @@ static void write_peer_queries(void)
         .usage = &(struct hunt_usage){.players = 1},
     };
     begin();
-    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_USAGE; kind++) {
+    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_WRONG_ANSWERS; kind++) {
         const struct query_message ask = {.number = 1,
                                           .kind = kind,
                                           .ranges = {{1}},
                                           .limit = 1,
                                           .order = PLAYERS_MISSES,
+                                          .one_player = true,
                                           .until = 1,
                                           .cursor = &positions};
         struct query_reply_message answer = told;

@@ -93,6 +93,7 @@ cairn_python_test(integration_rescue_commands integration 240 integration/test_r
     NEEDS cairnd cairnctl)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_rescue integration 240 integration/test_rescue.py NEEDS cairnd)
 cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_import_route integration 240 integration/test_import_route.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)
@@ -231,7 +232,8 @@ else()
 
     set(browser "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js")
     cairn_test(integration_upgrade_page integration 300
-        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade NEEDS cairnd)
+        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade upgrade_answers
+        NEEDS cairnd cairnctl cairn-replay)
     set_tests_properties(integration_upgrade_page PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_test(integration_upgrade_page_long integration 300
         COMMAND ${browser} "--earlier=${level_5}/bin/cairnd" upgrade NEEDS cairnd cairnctl)

@@ -18,7 +18,7 @@ from harness.cases import fixture, main, needs
 from integration.contract import (steps_actions, steps_answers, steps_codes, steps_corrections, steps_events,
                                   steps_fair_play, steps_files, steps_hunts, steps_import, steps_join, steps_names,
                                   steps_orders, steps_organisers, steps_pages, steps_paths, steps_preview, steps_proof,
-                                  steps_rest, steps_runs, steps_teams, steps_throttling)
+                                  steps_questions, steps_rest, steps_runs, steps_teams, steps_throttling)
 from integration.contract.asking import BACKEND, TOKEN, Contract
 
 STEPS = [
@@ -117,6 +117,13 @@ STEPS = [
     steps_throttling.overbooked_quotas_get_a_warning,
     steps_runs.a_hunt_runs_again_once,
     steps_runs.bad_requests_start_no_run,
+    steps_questions.tips_and_skips_are_judged_in_both_encodings,
+    steps_questions.bad_tips_and_skips_are_rejected_by_the_node_and_the_description,
+    steps_questions.a_grant_is_a_find_with_an_audit_entry,
+    steps_questions.impossible_grants_are_rejected,
+    steps_questions.wrong_answers_are_listed,
+    steps_questions.a_winner_has_a_voucher_until_they_are_erased,
+    steps_questions.a_lobby_is_described,
     steps_paths.broken_requests_are_refused_on_every_path,
     steps_paths.each_kind_of_malformed_http_has_its_code,
     steps_paths.slow_requests_are_given_up_on_every_path,
@@ -133,7 +140,7 @@ if "CAIRN_HTTP_THREADS" not in os.environ:
 
 # A step of these modules needs only `hunts_are_put` and the earlier steps of its module. Others need all earlier steps.
 SELF_CONTAINED = {steps_codes, steps_corrections, steps_fair_play, steps_import, steps_orders, steps_organisers,
-                  steps_preview, steps_runs, steps_teams, steps_throttling}
+                  steps_preview, steps_questions, steps_runs, steps_teams, steps_throttling}
 
 
 def compile_messages(folder):

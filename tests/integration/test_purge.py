@@ -6,23 +6,20 @@ to contain what is later missing, so a format that the search cannot read fails 
 With --long, it waits out the two limits of several minutes instead.
 """
 
-import contextlib
-import ctypes
 import datetime
 import glob
 import json
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 import uuid
 
-from harness import BIN, Cluster, cairnctl, insist, is_replicated, metric, reserve_port, run, wait_until
+from harness import BIN, Cluster, cairnctl, insist, is_replicated, reserve_port, run, wait_until
 from harness.cases import ARGUMENTS, main, only_if
+from integration.data_files import await_purge, found_in, in_files_ending, search
 
 EPOCH_MS = 200
-PURGE_S = 17 * EPOCH_MS / 1000 + 120  # the manual's bound; a recent backup can defer a replica's purge by a minute
 
 HUNT = """
 hunt: %s
@@ -35,50 +32,6 @@ treasures:
   - { id: elm, at: { x: 200, y: 0 }, radius: 10, points: 1 }
 """
 
-# --- Searching -----------------------------------------------------------------------------------
-
-LZ4 = ctypes.CDLL("liblz4.so.1")
-LZ4.LZ4F_decompress.restype = ctypes.c_size_t
-LZ4_MAGIC = b"\x04\x22\x4d\x18"
-LZ4_VERSION = 100
-
-
-def expand(frame):
-    """The content of the LZ4 frame that these bytes begin with, as far as it is intact."""
-    context, out = ctypes.c_void_p(), ctypes.create_string_buffer(4 << 20)
-    made, taken = ctypes.c_size_t(len(out)), ctypes.c_size_t(len(frame))
-    assert LZ4.LZ4F_createDecompressionContext(ctypes.byref(context), LZ4_VERSION) == 0
-    LZ4.LZ4F_decompress(context, out, ctypes.byref(made), frame, ctypes.byref(taken), None)
-    LZ4.LZ4F_freeDecompressionContext(context)
-    return out[:made.value]
-
-
-def contents(path):
-    """The file's bytes, and the content of its frames."""
-    with open(path, "rb") as file:
-        data = file.read()
-    return data, b"".join(expand(data[found.start():]) for found in re.finditer(re.escape(LZ4_MAGIC), data))
-
-
-def found_in(path, needles):
-    """The needles that the file contains."""
-    data, expanded = contents(path)
-    return {needle for needle in needles if needle in data or needle in expanded}
-
-
-def search(folder, needles):
-    """For each file below the folder that has any, the needles that it contains. Starts again if a file is replaced."""
-    while True:
-        paths = [os.path.join(parent, name) for parent, _, names in os.walk(folder) for name in names]
-        assert paths, folder
-        with contextlib.suppress(FileNotFoundError):
-            hits = {path: found_in(path, needles) for path in paths}
-            return {path: found for path, found in hits.items() if found}
-
-
-def in_files_ending(node, ending, needles):
-    return set().union(*(found for path, found in search(node.data, needles).items() if path.endswith(ending)))
-
 
 # --- Nodes ---------------------------------------------------------------------------------------
 
@@ -88,13 +41,6 @@ def ask(node, method, target, body=None, media="application/json"):
                     retry=lambda answer: answer.status in (404, 409, 503))
     assert answer.status in (200, 201), answer.body
     return answer.value
-
-
-def await_purge(node, needles):
-    """Once the node reports that it has finished, the needles must be gone."""
-    wait_until("the purge", lambda: metric(node, "cairn_purges_total") > 0
-               and metric(node, "cairn_purge_pending") == 0, PURGE_S)
-    assert not search(node.data, needles), search(node.data, needles)
 
 
 def start_cluster(stack, **first):

@@ -175,6 +175,8 @@ class Description:
         }
         if one.treasure:
             value["treasure"] = one.treasure
+        if one.how:
+            value["how"] = self.messages.How.Name(one.how).lower()
         if outcome not in ("full", "unavailable"):
             value.update(score=str(one.score), epoch=str(one.epoch), hlc=str(one.hlc), range=one.range)
         for name in ("log_index", "final_epoch"):

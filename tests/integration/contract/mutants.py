@@ -33,7 +33,8 @@ OPTIONAL = {
 # Further ones, by operation.
 OPTIONAL_IN = {"getUsage": {"players_max", "throttled_changes"}, "getPlayers": {"own_name"},
                "importPlaces": {"shown", "requires", "name", "description"},
-               "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"}}
+               "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"},
+               "grantFind": {"how"}, "getWrongAnswers": {"cut"}}
 
 # Whose members have names of the players' or the organiser's choice.
 FREE = {"reactions", "titles", "places", "starts"}
@@ -90,6 +91,8 @@ def mutants(value, operation=None):
             yield "%s/%s of another type" % (place, key), changed(value, path, retype)
             if key == "name" and "player" in at(value, path):
                 continue  # few players have one
+            if key == "seq" and "status" in at(value, path):
+                continue  # only the conflict of a grant has one
             if path[-1:] == ("args",) and len(path) > 1:
                 continue  # they depend on the fault's code
             if key not in optional or (key in ("hunt", "version") and not path):

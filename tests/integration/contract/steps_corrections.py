@@ -9,7 +9,7 @@ from integration.contract.steps_teams import bearer
 LONGEST_TEXTS = {"reason": "x" * 200, "by": "\U0001F525" * 40}
 PLAYERS = "/v1/hunts/hand/players/"
 PATHS = [("PUT", "/ban"), ("DELETE", "/ban"), ("PUT", "/adjustments/dog"),
-         ("DELETE", "/adjustments/dog"), ("PUT", "/actions/1/void")]
+         ("DELETE", "/adjustments/dog"), ("PUT", "/actions/1/void"), ("PUT", "/finds/a")]
 
 
 def order(contract, method, target, status=200, said=None, node=None):
@@ -103,6 +103,7 @@ def older_nodes_hold_it_back(contract):
     for method, path in PATHS:
         said = b'{"points":1}' if path.startswith("/adj") and method == "PUT" else b"{}"
         contract.refused(method, PLAYERS + player(1) + path, 501, "not_supported", [JSON], said, node)
+    contract.refused("GET", "/v1/hunts/hand/wrong-answers", 501, "not_supported", node=node)
 
 
 def ban_until_refused(contract, target, headers, node):
@@ -125,7 +126,7 @@ def an_organiser_runs_out_of_corrections(contract):
         # Of 128 + 32 units, each request takes 6. The ban that exceeds them passes.
         expect(ban_until_refused(contract, target + "/ban", [organiser], node), 27)
         for method, path in (("DELETE", "/ban"), ("PUT", "/adjustments/dog"), ("DELETE", "/adjustments/cat"),
-                             ("PUT", "/actions/1/void")):
+                             ("PUT", "/actions/1/void"), ("PUT", "/finds/a")):
             said = b'{"points":1}' if "dog" in path else b"{}"
             problem = contract.ask(method, target + path, 409, [JSON, organiser], said, node).value
             expect((problem["code"], problem["why"]), ("full", "organiser_limit"))

@@ -130,6 +130,7 @@ def writes_to_players_have_a_rate(contract):
             ("PUT", PLAYER + "/name", b"{}"), ("PUT", PLAYER + "/token", b""), ("PUT", PLAYER + "/ban", b"{}"),
             ("DELETE", PLAYER + "/ban", None), ("PUT", PLAYER + "/adjustments/a", b'{"points":1}'),
             ("DELETE", PLAYER + "/adjustments/a", None), ("PUT", PLAYER + "/actions/1/void", b"{}"),
+            ("PUT", PLAYER + "/finds/a", b"{}"),
         ]:
             request = (method, target, own, body)
             assert_throttled(contract, node, "players", use_up, lambda request=request: request)

@@ -520,7 +520,7 @@ TEST(an_answer_has_these_bytes)
 TEST(what_does_not_apply_is_absent_and_the_rest_reads_back)
 {
     struct result results[3] = {pending, pending, pending};
-    results[1].outcome = OUTCOME_NOTHING;
+    results[1].outcome = OUTCOME_TOO_FAST;
     results[1].final = true;
     results[1].replayed = true;
     results[2].outcome = OUTCOME_FULL;
@@ -540,6 +540,24 @@ TEST(what_does_not_apply_is_absent_and_the_rest_reads_back)
     assert_int_equal(read.list[2].score, 0);
     assert_int_equal(read.list[2].hlc, 0);
     arena_reset(&arena, CAPACITY);
+}
+
+TEST(how_has_the_numbers_of_the_schema_and_reads_back)
+{
+    static const char *const names[HOW_COUNT] = {
+        "HOW_UNSPECIFIED", [HOW_SKIPPED] = "SKIPPED", [HOW_FAILED] = "FAILED",
+        [HOW_GRANTED] = "GRANTED"};
+    for (int how = 0; how < HOW_COUNT; how++) {
+        const struct result found = {.outcome = OUTCOME_FOUND, .how = (uint8_t)how};
+        struct actions_results read;
+        assert_string_equal(
+            protobuf_c_enum_descriptor_get_value(&cairn__v1__how__descriptor, how)->name,
+            names[how]);
+        assert_int_equal(actions_reply_read(&read, &arena, actions_reply_write(&arena, &found, 1)),
+                         STATUS_OK);
+        assert_int_equal(read.list[0].how, how);
+        arena_reset(&arena, CAPACITY);
+    }
 }
 
 TEST(a_seq_that_was_not_taken_tells_how_to_go_on)

@@ -680,8 +680,9 @@ TEST(each_outcome_tells_what_belongs_to_it)
 {
     for (enum outcome outcome = OUTCOME_TAP; outcome <= OUTCOME_CONFLICT; outcome++) {
         char expected[512];
-        const bool tells = outcome == OUTCOME_TAP || outcome == OUTCOME_ALREADY ||
-                           outcome == OUTCOME_SOLD_OUT || outcome == OUTCOME_CLOSED;
+        const bool tells = outcome == OUTCOME_TAP || outcome == OUTCOME_NOTHING ||
+                           outcome == OUTCOME_ALREADY || outcome == OUTCOME_SOLD_OUT ||
+                           outcome == OUTCOME_CLOSED;
         const struct result result = result_of(outcome);
         (void)snprintf(expected, sizeof expected,
                        "\"outcome\":\"%s\",%s\"points\":0,\"score\":\"300\",\"state\":\"final\",%s",
@@ -757,6 +758,7 @@ TEST(what_was_not_judged_has_no_origin_and_is_final)
 TEST(a_replay_of_what_was_not_accepted_has_no_place_in_the_log)
 {
     struct result result = result_of(OUTCOME_NOTHING);
+    result.treasure_id = NULL;
     result.replayed = true;
     result.log_index = 0;
     result.definition_version = 0;

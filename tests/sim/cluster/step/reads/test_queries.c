@@ -388,6 +388,7 @@ TEST(ranges_without_a_live_replica_are_named)
         around_query(3, 0, 10),
         {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 10},
         {.kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 10},
+        {.kind = QUERY_WRONG_ANSWERS, .hunt = PLAY_HUNT, .limit = 10},
     };
     for (uint32_t i = 0; i < sizeof queries / sizeof queries[0]; i++) {
         const uint32_t ms = ask(left, &queries[i]);

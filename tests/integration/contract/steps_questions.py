@@ -1,0 +1,151 @@
+"""Tips, skips, choices, grants, wrong answers and vouchers."""
+
+import json
+import uuid
+
+from harness import wait_until
+from integration.contract.asking import (BACKEND, GZIP, JSON, PROTOBUF, SIMPLE, YAML, claim, expect, now_ms, player,
+                                         tag_of)
+from integration.contract.steps_answers import answered
+from integration.contract.steps_teams import bearer
+
+BASE = "/v1/hunts/exam/"
+PUBLICLY = [("X-Forwarded-For", "192.0.2.7")]
+EXAM = """
+hunt: exam
+plane: flat
+join: { code: HAFEN, max: 50, open: true }
+keep_answers: true
+public: [finds]
+treasures:
+  - { id: sum, answers: ["50"], match: auto, points: 10, wrong_cost: 1, skip: true, after: Carry,
+      tips: [{ text: Halve, cost: 3 }, { text: Round }] }
+  - { id: pet, choices: [Cat, Dog], answers: [Dog], points: 5 }
+  - { id: zoo, answers: [lion], points: 1 }
+  - { id: cup, code: K7QXM2PLRA, points: 1, supply: 2, voucher: true }
+  - { id: oak, one_of: trees, answers: [a], points: 1 }
+  - { id: elm, one_of: trees, answers: [a], points: 1 }
+"""
+# Each claim, and its outcome, `treasure` and `how`.
+GAME = [({"treasure": "sum", "tip": 2}, ("nothing", None, None)),
+        ({"treasure": "sum", "tip": 1}, ("revealed", "sum", None)),
+        ({"treasure": "sum", "tip": 1}, ("already", "sum", None)),
+        ({"treasure": "sum", "answer": "5.0"}, ("nothing", "sum", None)),
+        ({"treasure": "zoo", "answer": "tiger"}, ("nothing", None, None)),
+        ({"treasure": "sum", "skip": True}, ("found", "sum", "skipped")),
+        ({"treasure": "pet", "answer": "Cat"}, ("found", "pet", "failed"))]
+
+
+def page(number):
+    return f"{BASE}players/{player(number)}"
+
+
+def grant(contract, number, treasure, status=200, **members):
+    return contract.ask("PUT", f"{page(number)}/finds/{treasure}", status, [JSON], json.dumps(members).encode()).value
+
+
+def tips_and_skips_are_judged_in_both_encodings(contract):
+    contract.put(EXAM)
+    request = contract.messages.HuntRequest(hunt="exam")
+    for seq, (members, _) in enumerate(GAME, 1):
+        request.claims.add(player=uuid.UUID(player(2)).bytes, seq=seq, time_ms=now_ms(), **members)
+    for results in (contract.post("exam", [answered(1, seq, **members) for seq, (members, _) in enumerate(GAME, 1)]),
+                    contract.ask("POST", "/hunt", 200, [PROTOBUF], request.SerializeToString()).value["results"]):
+        expect([(one["outcome"], one.get("treasure"), one.get("how")) for one in results], [told for _, told in GAME])
+    expect(contract.get(page(1)).value["how"], {"sum": "skipped", "pet": "failed"})
+    for seq in (6, 7):
+        contract.refused("GET", f"{page(1)}/actions/{seq}/proof", 409, "nothing_to_prove")
+    expect(contract.get(BASE + "info").value["keep_answers"], True)
+
+
+def bad_tips_and_skips_are_rejected_by_the_node_and_the_description(contract):
+    for status, code, members in ((400, "missing_field", {"tip": 1}),
+                                  (400, "missing_field", {"skip": True, "x": 0, "y": 0}),
+                                  (400, "missing_field", {"treasure": "sum", "skip": False}),
+                                  (400, "malformed", {"treasure": "sum", "tip": 1, "skip": True}),
+                                  (400, "malformed", {"treasure": "sum", "tip": 1, "code": "A"}),
+                                  (400, "malformed", {"treasure": "sum", "skip": True, "x": 0, "y": 0}),
+                                  (422, "out_of_range", {"treasure": "sum", "tip": 4})):
+        body = {"hunt": "exam", "claims": [answered(3, 1, **members)]}
+        contract.refused("POST", "/hunt", status, code, [JSON], json.dumps(body).encode())
+        assert contract.description.faults({"$ref": "#/components/schemas/HuntRequest"}, body), members
+
+
+def a_grant_is_a_find_with_an_audit_entry(contract):
+    held = grant(contract, 1, "sum", 409)
+    expect((held["code"], held["seq"]), ("conflict", "6"))
+    contract.ask("PUT", f"{page(1)}/actions/6/void", 200, body=b"")
+    granted = grant(contract, 1, "sum", reason="typo in the key", by="desk")
+    expect([granted[name] for name in ("seq", "how", "points", "replayed")], ["8", "granted", 7, False])
+    expect(grant(contract, 1, "sum"), {**granted, "replayed": True})
+    contract.get(f"{page(1)}/actions/8/proof")
+    expect(contract.outcome("exam", answered(1, 8, treasure="zoo", answer="lion")), "conflict")
+    expect(grant(contract, 1, "zoo", skip=True)["how"], "skipped")
+    trail = contract.get(page(1) + "/corrections").value["corrections"]
+    expect([(one["type"], one.get("how"), one["treasure"], one["points"], one.get("by")) for one in trail],
+           [("voided", None, "sum", 0, None), ("granted", "granted", "sum", 7, "desk"),
+            ("granted", "skipped", "zoo", 0, None)])
+    expect(sorted(one["how"] for one in contract.get(BASE + "treasures/sum/finders").value["finders"]),
+           ["granted", "skipped", "skipped"])
+
+    def ways(headers):
+        events = contract.get(BASE + "events?types=found", headers=headers).value["events"]
+        return sorted(one["how"] for one in events)
+
+    for headers in ([], PUBLICLY):
+        wait_until("the events", lambda headers=headers: ways(headers) == [
+            "failed", "failed", "granted", "skipped", "skipped", "skipped"])
+
+
+def impossible_grants_are_rejected(contract):
+    expect(grant(contract, 1, "cup", 422)["code"], "limited")
+    expect(grant(contract, 1, "fir", 404)["code"], "unknown_treasure")
+    expect(grant(contract, 1, "Fir", 400)["field"], "treasure")
+    expect(grant(contract, 1, "zoo", 400, skip="yes")["code"], "wrong_type")
+    other, = {"oak", "elm"} - {one["id"] for one in contract.get(page(1)).value["open"]}
+    expect(grant(contract, 1, other, 422)["code"], "not_assigned")
+    contract.put(SIMPLE % ("backed", ""))
+    expect(contract.outcome("backed", claim(1, 1, 5)), "nothing")
+    contract.refused("PUT", f"/v1/hunts/backed/players/{player(1)}/finds/a", 403, "no_join", body=b"")
+
+
+def wrong_answers_are_listed(contract):
+    target = BASE + "wrong-answers"
+    contract.post("exam", [answered(4, seq, treasure="zoo", answer=f" {seq}\t" + "é" * 40) for seq in range(1, 9)])
+    own = contract.get(f"{target}?player={player(1)}").value["wrong_answers"]
+    expect([(one["treasure"], one["answer"]) for one in own], [("sum", "5.0"), ("zoo", "tiger"), ("pet", "Cat")])
+    whole = contract.get(target, headers=[GZIP])
+    last = whole.value["wrong_answers"][-1]
+    expect((len(whole.value["wrong_answers"]), last["answer"], last["cut"]), (14, "8 " + "é" * 31, True))
+    expect(whole.header("Cache-Control"), "private, no-cache")
+    contract.get(target, 304, [GZIP, tag_of(whole)])
+    cursor = contract.get(target + "?limit=10").value["next_cursor"]
+    expect(contract.get(f"{target}?cursor={cursor}").value, {"wrong_answers": whole.value["wrong_answers"][10:]})
+    contract.refused("GET", f"{BASE}players?cursor={cursor}", 400, "malformed")
+    contract.refused("GET", target + "?player=anna", 400, "malformed")
+    contract.refused("GET", target + "?limit=1001", 422, "out_of_range")
+    contract.refused("GET", target.replace("exam", "none"), 404, "unknown_hunt")
+    contract.refused("GET", target, 401, "unauthorized", node=contract.small)
+    contract.refused("GET", target, 403, "admin_only", [bearer(BACKEND)], node=contract.small)
+
+
+def a_winner_has_a_voucher_until_they_are_erased(contract):
+    expect(contract.outcome("exam", answered(5, 1, code="K7QXM2PLRA")), "pending")
+    wait_until("the win", lambda: contract.get(page(5)).value["won"])
+    contract.ask("PUT", page(5) + "/adjustments/handed-cup", 200, [JSON], b'{"points":0}')
+    voucher, = contract.get(page(5)).value["vouchers"]
+    assert voucher["collected_ms"] > 0, voucher
+
+    def codes():
+        return [one["voucher"] for one in contract.get(BASE + "awards").value["awards"][0]["winners"]]
+
+    expect(wait_until("the award", codes), [voucher["code"]])
+    contract.ask("DELETE", page(5), 200)
+    assert codes() not in ([], [voucher["code"]])
+    wait_until("the erased player", lambda: [
+        one["won"] for one in contract.get(BASE + "players").value["players"] if one.get("erased")] == [["cup"]])
+
+
+def a_lobby_is_described(contract):
+    contract.ask("PUT", "/v1/hunts/lobby", 200, [YAML], (SIMPLE % ("lobby", "lobby: true\n")).encode())
+    expect(contract.get("/v1/hunts/lobby/info").value["lobby"], True)
