@@ -132,7 +132,7 @@ groups:
           runbook: docs/troubleshoot.md#membership-and-data-directories
 
       # --- Capacity ---
-      # Each node reports its fullest replica. The resource is players, finds or corrections.
+      # Each node reports its fullest replica. The resource is players, finds, corrections or attempts.
       - alert: CairnCapacityLow
         expr: max by (job, resource) (cairn_range_used / cairn_range_capacity) >= 0.8 < 1
         for: 1m

@@ -64,7 +64,23 @@ class GeoAnswerClaim(AnswerClaim):
     lon: float
 
 
-Claim = Union[FlatClaim, GeoClaim, CodeClaim, AnswerClaim, FlatAnswerClaim, GeoAnswerClaim]
+class TipClaim(TypedDict):
+    player: str
+    seq: int
+    treasure: str
+    tip: int  # from 1; after `revealed`, its text is on the player's page
+    time_ms: int
+
+
+class SkipClaim(TypedDict):
+    player: str
+    seq: int
+    treasure: str
+    skip: bool  # True; the result is `found` for no points, with `how`: "skipped"
+    time_ms: int
+
+
+Claim = Union[FlatClaim, GeoClaim, CodeClaim, AnswerClaim, FlatAnswerClaim, GeoAnswerClaim, TipClaim, SkipClaim]
 
 # As in the description that every node serves (/v1/openapi.yaml). Later versions may add members.
 Result = Dict[str, Any]

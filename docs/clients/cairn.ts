@@ -20,9 +20,16 @@
 export type Attempt = {
   time_ms: number; // when it was made, by the player's clock; stays as it is, too
   code?: string; // what the card at the treasure says, as the player typed it
-  treasure?: string; // with `answer`, instead of `code`: the id of the treasure whose question it answers
-  answer?: string; // as the player typed it
-} & ({ x: number; y: number } | { lat: number; lon: number } | { code: string } | { treasure: string; answer: string });
+  treasure?: string; // with `answer`, `tip` or `skip`, instead of `code`: the id of the treasure
+  answer?: string; // as the player typed it, or one of the treasure's `choices`
+} & (
+  | { x: number; y: number }
+  | { lat: number; lon: number }
+  | { code: string }
+  | { treasure: string; answer: string }
+  | { treasure: string; tip: number } // from 1; after `revealed`, its text is on the player's page
+  | { treasure: string; skip: true }
+);
 
 export type Claim = Attempt & {
   player: string; // a UUID
@@ -31,7 +38,11 @@ export type Claim = Attempt & {
 
 export type Outcome =
   | "found" | "pending" | "won" | "lost" | "tap" | "nothing" | "already" | "sold_out" | "closed" | "not_open"
-  | "ended" | "too_fast" | "rate_limited" | "clock_skew" | "expired" | "stale" | "conflict" | "full" | "unavailable";
+  | "ended" | "too_fast" | "rate_limited" | "clock_skew" | "expired" | "stale" | "conflict" | "full" | "unavailable"
+  | "revealed";
+
+/** How a treasure came to be `found`, if not by finding it. The first two earn no points. */
+export type How = "skipped" | "failed" | "granted";
 
 /** The members that most need; the description that every node serves (/v1/openapi.yaml) has all. */
 export interface Result {
@@ -39,6 +50,7 @@ export interface Result {
   seq: string;
   outcome: Outcome;
   why?: "paused" | "banned"; // paused: send it again, with the same `seq`, when the hunt goes on
+  how?: How;
   treasure?: string;
   points?: number;
   score?: string;
@@ -63,7 +75,15 @@ export interface Player {
     by_answer?: true; // claim it with `treasure` and `answer`, and with a position unless it is `placeless`
     placeless?: true;
     display?: { question?: string; picture?: string };
+    choices?: string[];
+    tries_left?: number;
+    wrong_cost?: number;
+    tips?: { cost: number; text?: string }[];
+    skip?: true;
   }[];
+  how?: Record<string, How>; // by treasure id
+  after?: Record<string, string>;
+  vouchers?: { treasure: string; code: string; collected_ms?: number }[];
   last_seq: string; // the next `seq` is one more
 }
 
@@ -93,6 +113,7 @@ export interface HuntEvent {
   was_hash?: string; // of `erased`: the first 32 hex digits of the SHA-256 of the old id
   name?: string; // text from a stranger: escape it
   treasure?: string;
+  how?: How; // of `found`
   points?: number; // what it changes: below 0 when something is taken back
 }
 
