@@ -5,7 +5,7 @@ import { Cluster, waitUntil } from "./harness/nodes.js";
 import { goTo, press, said, visitAdmin } from "./harness/steps.js";
 
 const LAPTOP = { viewport: { width: 1400, height: 900 } };
-const LEVEL_12_KEYS = /"(match|choices|tips|skip|after|voucher|keep_answers|lobby|open|retired)"|"closed":true/;
+const LEVEL_12_KEYS = /"(match|choices|tips|skip|after|voucher|keep_answers|lobby|open|retired)":|"closed":true/;
 
 const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();

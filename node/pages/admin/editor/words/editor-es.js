@@ -58,7 +58,7 @@ export default {
   isPublished: "Búsqueda publicada.",
   versionPublished: (version) => `La versión ${version} está publicada.`,
   startsAt: (time) => `Inicio: ${time}.`,
-  startsOnCue: "La búsqueda empieza cuando pulses «Empezar ahora».",
+  startsOnCue: "La búsqueda empieza cuando pulses «Empezar ya».",
   startsIn: (seconds) => (seconds > 0 ? `Se podrá empezar en ${count(seconds)} s.` : "Ya se puede empezar."),
   isPut: (version, seconds) =>
     seconds > 0
@@ -126,7 +126,7 @@ export default {
   times: "Horario",
   zone: (zone) => `Las horas son las de la zona de este dispositivo: ${zone}.`,
   start: "La búsqueda empieza",
-  starts: { published: "De inmediato", timed: "A una hora", lobby: "Cuando pulse «Empezar ahora»" },
+  starts: { published: "De inmediato", timed: "A una hora", lobby: "Cuando pulse «Empezar ya»" },
   rules: "Reglas",
   ratePer: (seconds) => `Intentos cada ${count(seconds)} s`,
   timings: {

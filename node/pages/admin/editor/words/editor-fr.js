@@ -58,7 +58,7 @@ export default {
   isPublished: "Chasse publiée.",
   versionPublished: (version) => `La version ${version} est publiée.`,
   startsAt: (time) => `Début\u00a0: ${time}.`,
-  startsOnCue: "Elle commence quand vous appuyez sur «\u00a0Démarrer maintenant\u00a0».",
+  startsOnCue: "Elle commence quand vous appuyez sur «\u00a0Démarrer\u00a0».",
   startsIn: (seconds) =>
     seconds > 0 ? `Les joueurs peuvent commencer dans ${count(seconds)}\u00a0s.` : "Les joueurs peuvent commencer.",
   isPut: (version, seconds) =>
@@ -132,7 +132,7 @@ export default {
   starts: {
     published: "Tout de suite",
     timed: "À une heure fixée",
-    lobby: "Quand j’appuie sur «\u00a0Démarrer maintenant\u00a0»",
+    lobby: "Quand j’appuie sur «\u00a0Démarrer\u00a0»",
   },
   rules: "Règles",
   ratePer: (seconds) => `Essais en ${count(seconds)} s`,
