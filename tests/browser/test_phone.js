@@ -92,7 +92,7 @@ export const tests = {
 
     const opens = Date.now() + 7000;
     await stage.cluster.play({ ...rally, opens_at: new Date(opens).toISOString() });
-    await page.getByRole("timer").getByText("Starts in 0:0").waitFor();
+    await eventually(page, page.getByRole("timer").getByText("Starts in 0:0"));
     await page.locator(".treasure img").first().waitFor();
     assert.ok(Date.now() >= opens);
     assert.ok(await isOnScreen(page.getByRole("textbox")));

@@ -116,7 +116,7 @@ export const tests = {
     const second = await tappedPhone(stage, `/play/quiz#t=${(await storedMe(page, "quiz")).token}`);
     const assertUntold = async (...secrets) => {
       for (const { heard } of [first, second]) {
-        const text = await heard();
+        const text = (await heard()).replace(/seq":"\d+"/g, "");
         assert.match(text, /How many states/);
         for (const secret of ['"answers"', '"50"', "C#", SECOND_TIP, ...secrets])
           assert.ok(!text.includes(secret), secret);
@@ -159,7 +159,8 @@ export const tests = {
   async "a counted answer and a skip wait offline, and only a solved station is celebrated"(stage) {
     const lake = { ...GATE, id: "lake", title: "Lake", requires: ["gate"] };
     await stage.cluster.play(huntOf("help", { plane: "geo", keep_answers: true, treasures: [TREES, GATE, lake] }));
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" }); // its requests would bypass the routes
+    await context.addInitScript("Math.random = () => 0"); // each seq follows the last
     const framesOf = await recordFrames(context, () => document.querySelector(".celebration p")?.dataset.title ?? "");
     const page = await visit(stage, context, "/play/help");
     await join(page, "Anna", "TENT");
@@ -207,16 +208,16 @@ export const tests = {
     await page.locator(".collected").getByText(TREES.after).waitFor();
     assert.equal(await page.locator(".story").count(), 0);
 
-    // The grant takes the seq that this phone would use next.
-    await page.evaluate(() => (Math.random = () => 0));
-    await context.setOffline(true);
+    // The grant takes the seq of an answer that is on its way.
+    const held = new Promise((resolve) => context.route("**/claims", resolve, { times: 1 }));
     await answer(cardOf(page, "Lake"), "1789");
+    const route = await held;
     const { player } = await storedMe(page, "help");
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/help/players/${player}/finds/lake`, {});
     const conflict = page.waitForResponse(
       async (one) => one.url().endsWith("/claims") && /conflict/.test(await one.text()),
     );
-    await Promise.all([conflict, context.setOffline(false)]);
+    await Promise.all([conflict, route.continue()]);
     await page.locator(".collected").getByText("counted by the organiser").waitFor();
     await page.getByText(/to send/).waitFor({ state: "detached" });
     await scoreIs(page, "10");

@@ -7,6 +7,9 @@ import { Dropped, Notices } from "./notices.js";
 import { game, isTeam, look, phase, say, view, wording, words } from "./session.js";
 import { html, useState } from "../vendor/preact.js";
 
+// The page of release 0.3.0 imports it from here.
+export { Greeting };
+
 /** Only iOS has this member. */
 const isHomeScreenApp = /** @type {{ standalone?: boolean }} */ (navigator).standalone === true;
 
