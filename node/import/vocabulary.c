@@ -120,9 +120,10 @@ static const struct {
     enum quiz_word meaning;
     const char *words;
 } quiz[] = {
-    {QUIZ_FILLER, " s n a an text texte texto testo tekst possible possibles mogliche moegliche "
-                  "posible posibles multiple find finding fund dem nachricht message trouvaille "
-                  "decouverte hallazgo el un une for fur pour para "},
+    {QUIZ_FILLER,
+     " s n a an text texte texto testo tekst possible possibles mogliche moegliche "
+     "posible posibles multiple find finding fund dem nachricht message trouvaille coup "
+     "decouverte hallazgo el un une for fur pour para "},
     {QUIZ_SOLUTION,
      " solution solutions losung losungen loesung loesungen musterlosung solucion soluciones "
      "soluzione soluzioni solucao gabarito oplossing losning løsning facit fasit ratkaisu "
@@ -157,9 +158,10 @@ static const struct {
      "tolerancja toleransi toleranta tolerancija допуск погрешность похибка ανοχη 許容誤差 誤差 "
      "误差 "
      "容差 오차 "},
-    {QUIZ_TIP, " tip tips tipps hilfe astuce astuces conseil aide ayuda consejo suggerimento aiuto "
-               "ajuda vinkki podpowiedz napoveda segitseg ipucu petunjuk indiciu совет порада "
-               "υποδειξη רמז تلميح คำใบ้ संकेत "},
+    {QUIZ_TIP,
+     " tip tips tipps hilfe astuce astuces pouce conseil aide ayuda consejo suggerimento aiuto "
+     "ajuda vinkki podpowiedz napoveda segitseg ipucu petunjuk indiciu совет порада "
+     "υποδειξη רמז تلميح คำใบ้ संकेत "},
     {QUIZ_COST,
      " cost costs price penalty kosten preis abzug cout prix penalite coste costo precio "
      "custo kostnad hinta koszt cena стоимость штраф コスト 费用 비용 "},

@@ -26,6 +26,7 @@ struct xlsx_reading {
     struct xlsx_styles styles;
     uint32_t *strings; /* offsets into the workbook's texts */
     size_t string_count;
+    bool uncalculated; /* its writer left the formulas to the next program, and stored 0 for each */
 
     struct worksheet_cell cell; /* the current one */
     char type[16];
@@ -38,6 +39,11 @@ static bool is(const char *name, const char *wanted)
     return strcmp(name, wanted) == 0;
 }
 
+static bool is_true(const char *value)
+{
+    return is(value, "1") || is(value, "true");
+}
+
 /* --- The list of sheets ----------------------------------------------------------------------- */
 
 static void on_workbook(void *context, const char *name, const char **attributes)
@@ -45,6 +51,8 @@ static void on_workbook(void *context, const char *name, const char **attributes
     struct xlsx_reading *reading = context;
     struct workbook *workbook = reading->workbook;
     const char *state = xml_attribute(attributes, "state");
+    if (is(name, "calcPr"))
+        reading->uncalculated = is_true(xml_attribute(attributes, "fullCalcOnLoad"));
     if (!is(name, "sheet") || is(state, "hidden") || is(state, "veryHidden"))
         return;
     if (workbook->visible == WORKBOOK_SHEETS_MAX) {
@@ -228,11 +236,13 @@ static void end_cell(struct xlsx_reading *reading)
         cell.text = keep_string(workbook);
     } else if (workbook->length == 0) {
         cell.kind = reading->formula ? CELL_FORMULA : CELL_TEXT;
+    } else if (reading->formula && reading->uncalculated && is(workbook->text, "0")) {
+        cell.kind = CELL_FORMULA;
     } else if (is(type, "s")) {
         cell.text = shared_string(reading);
     } else if (is(type, "b")) {
         cell.kind = CELL_BOOLEAN;
-        cell.text = is(workbook->text, "0") || is(workbook->text, "false") ? "FALSE" : "TRUE";
+        cell.text = is_true(workbook->text) ? "TRUE" : "FALSE";
     } else if (is(type, "d") || is(type, "e")) {
         cell.kind = is(type, "d") ? CELL_DATE : CELL_ERROR;
     } else {
@@ -270,10 +280,9 @@ static void on_sheet_start(void *context, const char *name, const char **attribu
     const unsigned depth = workbook->parser.depth;
     start_run(reading, name);
     if (depth == ROW_DEPTH && is(name, "row")) {
-        const char *hidden = xml_attribute(attributes, "hidden");
         reading->cell = (struct worksheet_cell){
             .row = workbook_count(workbook, xml_attribute(attributes, "r"), reading->cell.row + 1),
-            .hidden = is(hidden, "1") || is(hidden, "true")};
+            .hidden = is_true(xml_attribute(attributes, "hidden"))};
     } else if (depth == ROW_DEPTH && is(name, "mergeCell")) {
         add_merged(workbook, xml_attribute(attributes, "ref"));
     } else if (depth == CELL_DEPTH && is(name, "c")) {

@@ -74,8 +74,10 @@ export function Start({ id, base, done }) {
   const fromFile = (/** @type {Tree[]} */ stations) => {
     const stem = (file?.name ?? "").replace(/\.\w+$/, "");
     const name = title || stem.slice(0, TITLE_LENGTH_MAX).replace(/\p{Surrogate}/u, "");
-    const settings = { ...(!stations.some((one) => one.answers) && OFFLINE_FINDS), map: { tiles: true } };
-    done(addStations(newHunt(name || w.untitled, settings, base), stations), "place");
+    const [asks, placed] = [stations.some((one) => one.answers), stations.some((one) => one.at)];
+    const settings = { ...(!asks && OFFLINE_FINDS), ...(placed && { map: { tiles: true } }) };
+    const kind = placed ? "place" : asks ? "question" : "code";
+    done(addStations(newHunt(name || w.untitled, settings, base), stations), kind);
   };
 
   const choose = (/** @type {(typeof TEMPLATES)[number]} */ template) => {

@@ -225,7 +225,7 @@ TEST(tips_and_the_text_after_a_find_are_read)
                "<oak> tip a for 0 tip c for 0 then Well done");
     assert_row("Antwort\tTipp 1\tTipp 2\tTipp Kosten\tKosten Tipp 2\tText nach dem Fund",
                "oak\ta\tb\t2\t-10\tGut", "<oak> tip a for 2 tip b for 10 then Gut");
-    assert_row("Réponse\tIndice 1\tAstuce 2\tAprès", "oak\ta\tb\tBravo",
+    assert_row("Réponse\tIndice 1\tCoup de pouce 2\tTexte après la trouvaille", "oak\ta\tb\tBravo",
                "<oak> tip a for 0 tip b for 0 then Bravo");
     assert_says("Antwort;Tipp\noak;Oben", "\"Oben\" <oak>");
     assert_rejected("answer,tip,tip cost\noak,a,11", "from 0 to the place's 10 points, got '11'");

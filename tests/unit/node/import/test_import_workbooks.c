@@ -163,6 +163,14 @@ TEST(xlsx_cells_whose_content_is_lost_are_named)
         "3 : the cell under 'Lon' is a date");
 }
 
+TEST(xlsx_zero_is_no_result_if_the_formulas_were_never_calculated)
+{
+    struct xlsx_parts parts = {.rows = HEAD ROW(TEXT("What?") "<c><f>A9</f><v>0</v></c>")};
+    assert_xlsx(parts, "<0>");
+    parts.sheets = "<sheet r:id='r1'/><calcPr fullCalcOnLoad='1'/>";
+    assert_xlsx(parts, "under 'Answer' has no stored result");
+}
+
 TEST(xlsx_messages_name_the_row)
 {
     char *rows = repeating(
@@ -425,13 +433,11 @@ TEST(ods_has_limits)
         free(styles);
         free(tables);
     }
-    /* The texts of all sheets count, although each sheet is within the limit. */
-    char *table =
-        repeating("<table:table><table:table-row>", CELL("", P("a<text:s text:c='8000'/>b")), 250,
-                  "</table:table-row></table:table>");
-    char *tables = repeating("", table, 9, "");
-    assert_ods(tables, TOO_LARGE);
-    free(tables);
+    /* Texts count even where no sheet uses them. */
+    char *table = repeating("<table:table><table:table-row>" PADDING,
+                            CELL("", P("a<text:s text:c='8000'/>b")), 2100,
+                            "</table:table-row></table:table>");
+    assert_ods(table, TOO_LARGE);
     free(table);
 }
 

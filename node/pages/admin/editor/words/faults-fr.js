@@ -147,7 +147,7 @@ export default {
     invalid_points: "Les points doivent être un nombre entier de {low} à {high}.",
     invalid_supply: "Le nombre de lots doit être un entier de {low} à {high}.",
     text_too_long:
-      "Un texte de cette ligne est trop long\u00a0: indice, question, réponse, choix, astuce ou texte après la découverte. Raccourcissez-le.",
+      "Un texte de cette ligne est trop long\u00a0: indice, question, réponse, proposition, coup de pouce ou texte après la trouvaille. Raccourcissez-le.",
     repeated_code: "Les lignes {first_line} et {line} ont le même code. Modifiez-en un.",
     code_required:
       "À une étape avec un code, les joueurs doivent aussi saisir ce code. Si ce ne sont que des références, renommez leur colonne.",
@@ -170,19 +170,19 @@ export default {
     several_answers:
       "Les joueurs devront saisir «\u00a0{got}\u00a0» en entier. S’il s’agit de plusieurs réponses, séparez-les par des points-virgules.",
     answers_merged:
-      "Toutes les réponses jusqu’à «\u00a0{column}\u00a0» sont acceptées. Si ce sont des choix, ajoutez une colonne «\u00a0Bonne réponse\u00a0».",
+      "Toutes les réponses jusqu’à «\u00a0{column}\u00a0» sont acceptées. Si ce sont des propositions, ajoutez une colonne «\u00a0Bonne réponse\u00a0».",
     precise_answer: "La réponse enregistrée est {got}, et les joueurs devront saisir chaque décimale. Arrondissez-la.",
     boolean_answer:
       "La réponse est une valeur logique\u00a0: les joueurs devront saisir {got}. Pour un autre mot, mettez la cellule au format texte.",
     title_is_answer: "Le nom est aussi la réponse, et les joueurs le voient. Renommez l’étape.",
-    choice_count: "Saisissez de {low} à {high} choix.",
+    choice_count: "Saisissez de {low} à {high} propositions.",
     repeated_choice:
-      "Le choix «\u00a0{got}\u00a0» figure deux fois, ou un autre commence par les mêmes {bytes} caractères.",
+      "La proposition «\u00a0{got}\u00a0» figure deux fois, ou une autre commence par les mêmes {bytes} caractères.",
     unclear_choice:
-      "«\u00a0{got}\u00a0» est lu comme le texte d’un choix, mais c’est aussi le numéro ou la lettre d’un autre. Vérifiez lequel est le bon.",
+      "«\u00a0{got}\u00a0» est lu comme le texte d’une proposition, mais c’est aussi le numéro ou la lettre d’une autre. Vérifiez laquelle est la bonne.",
     invalid_tolerance: "La tolérance doit être un nombre sans unité, par exemple 0,5.",
-    too_many_tips: "Une étape peut avoir {max} astuces. Retirez-en.",
-    invalid_cost: "Le coût d’une astuce doit être un entier entre 0 et les {high} points de l’étape.",
+    too_many_tips: "Une étape peut avoir {max} coups de pouce. Retirez-en.",
+    invalid_cost: "Le coût d’un coup de pouce doit être un entier entre 0 et les {high} points de l’étape.",
     column_needs_level:
       "La colonne «\u00a0{column}\u00a0» et celles du même type sont ignorées tant que le serveur n’a pas été mis à jour.",
   },

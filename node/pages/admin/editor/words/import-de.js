@@ -19,7 +19,7 @@ export default {
     stations > 0 ? `${counted(stations, "Station", "Stationen")} gefunden.` : "Keine Stationen gefunden.",
   kinds: {
     typed: "Antwort zum Eintippen",
-    choices: "Multiple Choice",
+    choices: "Auswahlfragen",
     tips: "Mit Tipps",
     after: "Mit Text nach dem Fund",
   },

@@ -19,8 +19,8 @@ export default {
   kinds: {
     typed: "Réponses à saisir",
     choices: "Choix multiple",
-    tips: "Avec astuces",
-    after: "Avec un texte après la découverte",
+    tips: "Avec coup de pouce",
+    after: "Avec un texte après la trouvaille",
   },
   kindCount: (kind, stations) => `${kind}\u00a0: ${count(stations)}`,
   add: "Ajouter",
