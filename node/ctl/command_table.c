@@ -24,6 +24,8 @@ const struct argp_option ctl_options[] = {
          "Number the places instead of deriving their ids, which players see, from their names"),
     LONG(NO_TITLES, "no-titles", NULL,
          "Leave out titles, questions and answers, which need level 10"),
+    LONG(LEVEL, "level", "N",
+         "Leave out what a cluster at this level cannot use (default: the newest)"),
     LONG(NEW, "new", NULL, "Print the hunt as JSON, with new codes for treasures that have none"),
     LONG(URL, "url", "URL",
          "The players' address of the cluster, such as https://play.example.org, for links. With "
@@ -122,9 +124,11 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "FILE is read as JSON if its name ends in .json, and as YAML otherwise. If FILE "
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
-     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS) | TAKES(NO_TITLES),
+     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS) | TAKES(NO_TITLES) |
+         TAKES(LEVEL),
      .details =
-         "Reads CSV, GPX, KML, KMZ or GeoJSON, and prints the hunt for review. Works "
+         "Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML), and "
+         "prints the hunt for review. Works "
          "offline. A table needs the columns lat and lon, a column of coordinates, map "
          "links or plus codes, or a column of codes or answers. A place that cannot be read is "
          "reported with its line and left out, and the exit code is then 1. "

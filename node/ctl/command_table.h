@@ -23,6 +23,7 @@ enum ctl_option {
     CTL_POINTS,
     CTL_NEUTRAL_IDS,
     CTL_NO_TITLES,
+    CTL_LEVEL,
     CTL_NEW,
     CTL_URL,
     CTL_EXTEND,

@@ -31,6 +31,7 @@ struct ctl_arguments {
     uint32_t radius, points;
     bool neutral_ids;
     bool no_titles;
+    uint32_t level;  /* 0 for the newest */
     const char *out; /* export: the folder */
     char separator;  /* export */
 

@@ -7,6 +7,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "cluster/values/levels.h"
 #include "node/base/exit_code.h"
 #include "node/base/option.h"
 #include "node/base/token_file.h"
@@ -142,6 +143,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
     } numbers[CTL_OPTIONS] = {
         [CTL_RADIUS] = {&arguments->radius, RADIUS_MIN, RADIUS_MAX},
         [CTL_POINTS] = {&arguments->points, 0, POINTS_MAX},
+        [CTL_LEVEL] = {&arguments->level, 1, RULES_NEWEST},
         [CTL_LIMIT] = {&arguments->limit, 1, LIMIT_MAX},
         [CTL_RATE] = {&arguments->rate, 1, RATE_MAX},
         [CTL_KEEP] = {&arguments->keep, 1, COUNT_MAX},

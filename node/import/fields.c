@@ -4,6 +4,7 @@
 
 #include "cluster/hunt/definition.h"
 #include "node/import/plain.h"
+#include "node/import/words.h"
 
 void fields_begin(struct place_fields *fields, uint32_t line, struct ignored *ignored)
 {
@@ -66,7 +67,9 @@ static enum place_field choose_field(const struct heading *heading, const char *
 bool fields_is_given(const char *text)
 {
     char plain[PLAIN_BYTES];
-    return !plain_is_blank(text) && !(plain_text(plain, text) && strcmp(plain, "-") == 0);
+    size_t length;
+    (void)words_visible(text, &length);
+    return length > 0 && !(plain_text(plain, text) && strcmp(plain, "-") == 0);
 }
 
 static void add_listed(struct place_fields *fields, const struct heading *heading, const char *text,

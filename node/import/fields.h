@@ -47,7 +47,8 @@ void fields_offer(struct place_fields *fields, const struct heading *heading, co
 /* Sets a single field directly, overriding any heading. */
 void fields_set(struct place_fields *fields, enum place_field field, const char *text);
 
-/* Returns false for an empty text, and for the dash that people write into an unused cell. */
+/* Returns false for an empty or invisible text, and for the dash that people write into an unused
+ * cell. */
 bool fields_is_given(const char *text);
 
 struct field_list {

@@ -10,6 +10,7 @@
 #include "node/hunts/answer_doubts.h"
 #include "node/import/place_reading.h"
 #include "node/import/plain.h"
+#include "node/import/words.h"
 #include "proto/answer_code.h"
 
 /* Nobody types more. A spreadsheet hides them behind the format of a cell. */
@@ -50,9 +51,9 @@ static bool check_text(const struct place_reading *reading, const char *text)
 
 static char *trim(char *text)
 {
-    text += strspn(text, " ");
-    for (size_t end = strlen(text); end > 0 && text[end - 1] == ' '; end--)
-        text[end - 1] = '\0';
+    size_t length;
+    text += words_visible(text, &length) - text;
+    text[length] = '\0';
     return text;
 }
 
@@ -312,9 +313,11 @@ static bool check_choices(const struct place_reading *reading, const struct cell
         place_reject(reading, fault_choice_count(CHOICES_MIN, CHOICES_MAX));
         return false;
     }
+    struct answer_text logged[CHOICES_MAX];
     for (unsigned i = 0; i < choices->count; i++) {
+        answer_text_set(&logged[i], choices->list[i].text, strlen(choices->list[i].text));
         for (unsigned j = 0; j < i; j++) {
-            if (strncmp(choices->list[i].text, choices->list[j].text, CHOICE_DISTINCT_BYTES) != 0)
+            if (strncmp(logged[i].text, logged[j].text, CHOICE_DISTINCT_BYTES) != 0)
                 continue;
             place_reject(reading, fault_repeated_choice(quoted(shown, choices->list[i].text),
                                                         CHOICE_DISTINCT_BYTES));

@@ -85,3 +85,23 @@ bool words_split(struct words *ret_words, const char *text, bool camel_case)
     }
     return true;
 }
+
+/* Format characters above U+FFFF are parts of flags. */
+static bool is_visible(utf8proc_int32_t character)
+{
+    const utf8proc_category_t category = utf8proc_category(character);
+    return character > 0xffff || category < UTF8PROC_CATEGORY_ZS || category > UTF8PROC_CATEGORY_CF;
+}
+
+const char *words_visible(const char *text, size_t *ret_length)
+{
+    const char *first = text, *end = text;
+    while (*text != '\0') {
+        if (is_visible(next_character(&text)))
+            end = text;
+        else if (first == end)
+            first = end = text;
+    }
+    *ret_length = (size_t)(end - first);
+    return first;
+}

@@ -4,6 +4,7 @@
 #define CAIRN_NODE_IMPORT_WORDS_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #define WORDS_MAX  16
 #define WORD_BYTES 48
@@ -16,5 +17,8 @@ struct words {
 /* Splits at spaces and punctuation, and between letters and digits. With `camel_case`, GPSLatitude
  * is two words too. Returns false if a limit is exceeded; the words before it are kept. */
 bool words_split(struct words *ret_words, const char *text, bool camel_case);
+
+/* Returns the text from its first visible character, and its length up to the last. */
+const char *words_visible(const char *text, size_t *ret_length);
 
 #endif

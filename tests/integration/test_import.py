@@ -57,6 +57,16 @@ def test_titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
     expect("ignored", "ignored: the columns Question, Answer" in err, True)
 
 
+def test_the_level_decides_what_a_quiz_keeps() -> None:
+    table = b"Lat,Lon,Answer,Tip 1\n52.5163,13.3777,50,Count\n"
+    for options, keys in (((), {"answers", "match", "tips"}), (("--level=11",), {"answers"}), (("--level=9",), set()),
+                          (("--no-titles",), set())):
+        code, out, err = run("-", *options, text=table)
+        expect("keys", set(yaml.safe_load(out)["treasures"][0]) - {"id", "at", "radius", "points"}, keys)
+        expect("advice", "--level=11" in out, not options)
+        expect("warning", (code, "the column 'Tip 1'" in err), (0, bool(options)))
+
+
 def test_standard_input_and_json_work_too() -> None:
     whole = TABLE.replace("Alte Schmiede;52,5170;\n", "").encode()
     code, out, err = run("-", "--json", text=whole)

@@ -280,7 +280,7 @@ def test_the_output_of_get_changes_nothing_when_published(node):
 def test_an_import_without_titles_suits_an_older_cluster():
     table = "Name,Lat,Lon,Answer\nUn año de café,52.5,13.4,sí\n"
     with Node(level=9) as node:
-        titled = run(node, "hunts", "import", "-", typed=table).stdout
+        titled = run(node, "hunts", "import", "-", "--level=10", typed=table).stdout
         done = run(node, "hunts", "put", "-", typed=titled, code=1)
         assert "level 10" in done.stderr, done
         run(node, "hunts", "put", "-", typed=run(node, "hunts", "import", "-", "--no-titles", typed=table).stdout)

@@ -199,6 +199,12 @@ TEST(choices_that_cannot_be_played_are_rejected)
     assert_says("lat,lon,Options\n52.5163,13.3777,step-free", "ignored: the column Options");
 }
 
+TEST(invisible_characters_make_no_choice_and_no_tip)
+{
+    assert_rejected(NUMBERED "\noak\t\u3000oak\u200b\tash\toak", "'oak' is there twice");
+    assert_row("Answer\tTip 1\tTip 2", "oak\t\x7f\t\u2003", "<oak>");
+}
+
 TEST(a_map_may_have_choices_too)
 {
     assert_says("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[1.5,1.5]},"
