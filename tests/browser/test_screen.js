@@ -109,6 +109,51 @@ export const tests = {
     await showsQrCodeOf(admin, `${play}#j=CHANGED`);
   },
 
+  async "a lobby counts the teams, and the game's finds leave out skipped stations"(stage) {
+    const [home] = stage.cluster.nodes;
+    const hunt = huntOf("rally", { lobby: true, look: { teams: true } });
+    hunt.treasures[0].skip = true;
+    await stage.cluster.play(hunt);
+    const teams = await Promise.all(["Foxes", "Owls", "Otters"].map((name) => Player.join(home, "rally", name)));
+    const screen = await visit(stage, await stage.screen(), "/screen/rally");
+    await screen.getByText("Starting soon").waitFor();
+    await screen.getByText("3 teams joined").waitFor();
+    assert.equal(await screen.getByText("Foxes").count(), 0);
+    await stage.picture(screen, "screen-lobby");
+
+    await stage.cluster.play({ ...hunt, lobby: false });
+    await waitUntil("the start", async () => (await teams[0].claim({ treasure: "crane", skip: true })) === "found");
+    await teams[1].find("lighthouse");
+    await teams[2].find("old-mill");
+    await screen.locator(".finds li", { hasText: /Otters\s*found Old mill/ }).waitFor();
+    assert.deepEqual((await screen.locator(".finds .name").allTextContents()).sort(), ["Otters", "Owls"]);
+    const bar = screen.locator(".board li", { hasText: "Otters" });
+    assert.match(await bar.evaluate((row) => getComputedStyle(row).backgroundSize), /^66\.6/);
+
+    const opacity = () =>
+      screen.getByRole("button", { name: "Full screen" }).evaluate((it) => getComputedStyle(it).opacity);
+    await waitUntil("the controls to hide", async () => (await opacity()) === "0");
+    await stage.accessible(screen);
+    await stage.picture(screen, "screen-game");
+    await screen.mouse.move(100, 100);
+    assert.equal(await opacity(), "1");
+  },
+
+  async "a prize rush shows its prizes and a large QR code without the hunt code"(stage) {
+    const [home] = stage.cluster.nodes;
+    const hunt = huntOf("rush", { join: { code: "TENT", open: true, max: 100 } });
+    hunt.treasures = [...hunt.treasures.slice(2), { ...hunt.treasures[0], title: "Cinema tickets", supply: 20 }];
+    await stage.cluster.play(hunt);
+    await (await Player.join(home, "rush", "Sam")).find("golden-frog");
+    const screen = await visit(stage, await stage.screen(), "/screen/rush#j=TENT");
+    await screen.locator(".awards .gone", { hasText: "Sam" }).waitFor();
+    await showsQrCodeOf(screen, `${home.url}/play/rush`);
+    assert.equal(await screen.getByText(/Code:|Leaderboard/).count(), 0);
+    assert.ok((await screen.locator(".qr").boundingBox()).width > screen.viewportSize().width / 4);
+    await stage.accessible(screen);
+    await stage.picture(screen, "screen-rush");
+  },
+
   async "a screen keeps its display on, and works where it may not"(stage) {
     await stage.cluster.play(huntOf("awake"));
     const context = await stage.screen();

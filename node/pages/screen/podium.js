@@ -12,7 +12,10 @@ const OPENING_MS = 700;
 /** Time to read out a name. */
 const STEP_MS = 3000;
 const PLACES = ["first", "second", "third"];
-const CONFETTI = 36;
+/** Each piece has its own place, delay, speed and drift, from 0 to 1. */
+const CONFETTI = Array.from({ length: 70 }, () =>
+  Object.fromEntries(["--x", "--delay", "--speed", "--drift"].map((name) => [name, String(Math.random())])),
+);
 /** More names than this on one step run on in lines. */
 const LISTED_MAX = 4;
 /** Shares of the largest size of names, to be tried in turn. */
@@ -86,6 +89,6 @@ export function Podium({ board }) {
     ${tieBroken && html`<p class="tie-rule">${w.tieRule}</p>`}
     ${
       shown === Infinity &&
-      html`<div class="confetti" aria-hidden="true">${Array.from({ length: CONFETTI }, () => html`<i></i>`)}</div>`
+      html`<div class="confetti" aria-hidden="true">${CONFETTI.map((style) => html`<i style=${style}></i>`)}</div>`
     }`;
 }

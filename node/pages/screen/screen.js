@@ -3,15 +3,15 @@ import { html, render, useEffect, useLayoutEffect, useRef, useState } from "../v
 import { BASE_PATH, BASE_URL, huntOfPage } from "../shared/base.js";
 import { applyColour } from "../shared/colour.js";
 import { Languages } from "../shared/languages.js";
-import { namesOf, titleOf } from "../shared/names.js";
-import { Picture } from "../shared/picture.js";
+import { Emblem } from "../shared/logo.js";
+import { namesOf, stationTitle, titleOf } from "../shared/names.js";
 import { QrCode } from "../shared/qr.js";
-import { keepAwake } from "./awake.js";
+import { keepAwake, noteRestingMouse } from "./awake.js";
 import { givenJoinCode, isThisMachine, readableCode, withJoinCode } from "../shared/join-link.js";
 import { Podium } from "./podium.js";
 import { duration, isLate, isPartial, phaseOf, standingOf } from "../shared/hunt-model.js";
 import { NOTHING, watch } from "./watch.js";
-import { count, language, loadWords, wordsOf } from "../shared/words.js";
+import { count, formatTime, loadWords, wordsOf } from "../shared/words.js";
 
 /**
  * @typedef {import("./watch.js").View} View
@@ -27,15 +27,14 @@ const GLIDE_MS = 900;
 const ROWS = 20;
 const DAY_MS = 86_400_000;
 
-const clockTime = (/** @type {number | string} */ time) =>
-  new Date(time).toLocaleTimeString(language, { timeStyle: "short", hourCycle: "h23" });
+const clockTime = (/** @type {number | string} */ time) => formatTime(time, { timeStyle: "short" });
 
 /**
  * The id of a treasure with a title is not meant to be read, even while that title is secret.
  * @param {{ treasure?: string, title?: string, title_hidden?: true }} about An event, an award or a cheer.
  */
 const treasureName = ({ treasure = "", title, title_hidden }) =>
-  title || (title_hidden ? w.mystery : titleOf(treasure));
+  title || (title_hidden ? w.mystery : stationTitle(treasure));
 
 /** @param {View} view */
 const hasTeams = (view) => view.hunt?.display?.look?.teams === true;
@@ -85,7 +84,12 @@ function Board({ view, gold = false, from = 0 }) {
     ${entries.map((entry, i) => {
       const before = view.before.get(entry.player);
       const rose = before && !view.board?.final ? before.rank - entry.rank : 0;
-      return html`<li key=${entry.player} data-player=${entry.player} class=${gold && entry.rank === 1 ? "first" : ""}>
+      return html`<li
+        key=${entry.player}
+        data-player=${entry.player}
+        class=${gold && entry.rank === 1 ? "first" : ""}
+        style=${{ "--share": `${(100 * Number(entry.score)) / (Number(known[0].score) || 1)}%` }}
+      >
         <span class="rank">${count(entry.rank)}</span>
         <span class="name">${names[i]}</span>
         ${rose > 0 && html`<span class="rose" role="img" aria-label=${w.rose(rose)}>▲${count(rose)}</span>`}
@@ -104,7 +108,7 @@ function Finds(/** @type {{ view: View, finds: View["finds"] }} */ { view, finds
           html`<li key=${find.id} class=${find.type}>
             <p>
               <span class="name">${find.name || somebody(view)}</span>
-              <span class="what">${find.type === "won" && "★ "}${treasureName(find)}</span>
+              <span class="what">${(find.type === "won" ? w.hasWon : w.hasFound)(treasureName(find))}</span>
             </p>
             ${find.points !== undefined && html`<span class="score">+${count(find.points)}</span>`}
           </li>`,
@@ -112,6 +116,8 @@ function Finds(/** @type {{ view: View, finds: View["finds"] }} */ { view, finds
     </ul>
   </section>`;
 }
+
+const isLeft = (/** @type {View["awards"][number]} */ { supply = 0, awarded }) => supply > awarded;
 
 /** How many there are left, and the last ones who have won one. */
 function Winners(/** @type {{ award: import("../shared/hunt-model.js").Award }} */ { award }) {
@@ -128,7 +134,7 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
     <ul class="rows awards" role="list">
       ${awards.map(
         (award) =>
-          html`<li key=${award.treasure}>
+          html`<li key=${award.treasure} class=${isLeft(award) ? "" : "gone"}>
             <span class="what">${treasureName(award)}</span>
             <${Winners} award=${award} />
           </li>`,
@@ -163,14 +169,14 @@ function Result(/** @type {{ view: View, awards: View["awards"] }} */ { view, aw
 }
 
 /** The way in for phones; those cannot reach an address that means this machine itself. */
-function Join(/** @type {{ id: string, teams: boolean }} */ { id, teams }) {
-  const code = givenJoinCode();
+function Join(/** @type {{ id: string, teams: boolean, open: boolean }} */ { id, teams, open }) {
+  const code = open ? "" : givenJoinCode();
   const address = withJoinCode(`${BASE_URL}/play/${id}`, code);
   return html`<section class="join" aria-labelledby="join">
     <${QrCode} text=${address} label=${w.code} />
     <div>
       <h2 id="join">${teams ? w.joinAsTeam : w.join}</h2>
-      <p>${location.host}<wbr />${BASE_PATH}/<wbr />play/<wbr />${id}</p>
+      <p class="address">${location.host}<wbr />${BASE_PATH}/<wbr />play/<wbr />${id}</p>
     </div>
     ${code && html`<p class="code">${w.huntCode} <b>${readableCode(code)}</b></p>`}
   </section>`;
@@ -216,9 +222,10 @@ function Cheer(/** @type {{ view: View }} */ { view }) {
 }
 
 /** Until when: the beginning in large figures, the next board as a bar that fills. */
-function Foot(/** @type {{ view: View, live: boolean, redraw: () => void }} */ { view, live, redraw }) {
+function Foot(/** @type {{ view: View, live: boolean, early: boolean, redraw: () => void }} */ props) {
+  const { view, live, early, redraw } = props;
   const left = view.due - performance.now();
-  const players = view.board?.players ?? 0;
+  const players = early ? 0 : (view.board?.players ?? 0);
   return html`<footer>
     ${
       live &&
@@ -229,7 +236,7 @@ function Foot(/** @type {{ view: View, live: boolean, redraw: () => void }} */ {
       </span>`
     }
     ${isPartial(view.board) && html`<span class="partial" role="status">${w.partial}</span>`}
-    ${!isPartial(view.board) && players > 0 && html`<span>${hasTeams(view) ? w.teams(players) : w.players(players)}</span>`}
+    ${!isPartial(view.board) && players > 0 && html`<span class="count">${hasTeams(view) ? w.teams(players) : w.players(players)}</span>`}
     ${!document.fullscreenElement && html`<${Languages} onChange=${redraw} />`}
     ${
       document.fullscreenEnabled &&
@@ -250,10 +257,25 @@ const frozenAt = (/** @type {View} */ view) => view.frozenAt ?? (Number(view.boa
  */
 function shownAwards(view, phase, standing) {
   if (view.awardsFrozen && standing !== "frozen") return []; // they may name a winner whose find was voided since
-  return view.awards.filter(
-    ({ winners, supply = 0, awarded }) => winners.length > 0 || (phase !== "over" && supply > awarded),
-  );
+  return view.awards.filter((award) => award.winners.length > 0 || (phase !== "over" && isLeft(award)));
 }
+
+/** Before the start. Names are not public until they have points, so it only counts who has joined. */
+function Lobby(/** @type {{ view: View, hunt: Hunt, now: number }} */ { view, hunt, now }) {
+  const joined = isPartial(view.board) ? 0 : (view.board?.players ?? 0);
+  return html`<div class="lobby">
+    ${
+      hunt.opens_at_ms
+        ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
+        : html`<p class="countdown"><strong>${w.soon}</strong></p>`
+    }
+    ${joined > 0 && html`<p class="joined">${w.joined(hasTeams(view) ? w.teams(joined) : w.players(joined))}</p>`}
+  </div>`;
+}
+
+/** A hunt that is mostly prizes, of which some are left: the audience wants those and the way in, not a ranking. */
+const isRush = (/** @type {Hunt} */ hunt, /** @type {View["awards"]} */ awards) =>
+  awards.some(isLeft) && 2 * awards.length > (hunt.treasures ?? Infinity);
 
 /** Everything before the result: the countdown or the board, and beside it finds, prizes and the way in. */
 function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["awards"] }} */ props) {
@@ -267,11 +289,19 @@ function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["aw
   const aside = finds.length > 0 || awards.length > 0 || join;
   const entrance = hunt.join_closed
     ? html`<p class="closed">${w.joinClosed}</p>`
-    : html`<${Join} id=${hunt.hunt} teams=${hasTeams(view)} />`;
+    : html`<${Join} id=${hunt.hunt} teams=${hasTeams(view)} open=${hunt.join_code !== undefined} />`;
+  if (join && !hunt.join_closed && phase !== "early" && isRush(hunt, awards))
+    return html`<main class="two rush">
+      <div class="aside">
+        <${Awards} awards=${awards} />
+        ${finds.length > 0 && html`<${Finds} view=${view} finds=${finds} />`}
+      </div>
+      <div class="aside">${entrance}</div>
+    </main>`;
   return html`<main class=${aside ? "two" : "one"}>
     ${
-      phase === "early" && hunt.opens_at_ms
-        ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
+      phase === "early"
+        ? html`<${Lobby} view=${view} hunt=${hunt} now=${now} />`
         : html`<section aria-labelledby="board">
             <h2 id="board">${w.board}</h2>
             ${waiting ? html`<${Waiting} hunt=${hunt} now=${now} />` : html`<${Board} view=${view} gold=${phase !== "over" && !isPartial(view.board)} />`}
@@ -309,8 +339,8 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   }, [id]);
 
   const { hunt } = view;
-  const { colour, logo } = hunt?.display?.look ?? {};
-  applyColour(colour);
+  const look = hunt?.display?.look ?? {};
+  applyColour(look.colour);
   if (!useWords(hunt)) return html`<main aria-busy="true"></main>`;
   if (view.missing) return html`<${Missing} id=${id} />`;
   if (!hunt) return html`<main aria-busy="true"><p class="wait">${view.silent ? w.silent : ""}</p></main>`;
@@ -321,8 +351,8 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   const standing = standingOf(hunt, view.board, now);
   const awards = shownAwards(view, phase, standing);
   const final = standing === "final";
-  return html`<header class=${colour ? "branded" : ""}>
-      <${Picture} hunt=${id} file=${logo} class="emblem" />
+  return html`<header class=${look.colour ? "branded" : ""}>
+      <${Emblem} hunt=${id} look=${look} />
       <h1>${title}</h1>
       ${phase === "open" && hunt.closes_at_ms && html`<${Ends} leftMs=${hunt.closes_at_ms - now} />`}
     </header>
@@ -330,8 +360,9 @@ function Screen(/** @type {{ id: string }} */ { id }) {
     ${final ? html`<${Result} ...${{ view, awards }} />` : html`<${Play} ...${{ view, hunt, now, awards }} />`}
     ${phase !== "over" && html`<${Cheer} view=${view} />`}
     ${view.silent && html`<p class="silent" role="alert">${w.silent}</p>`}
-    <${Foot} view=${view} live=${standing === "live"} redraw=${redraw} />`;
+    <${Foot} view=${view} live=${standing === "live"} early=${phase === "early"} redraw=${redraw} />`;
 }
 
 keepAwake();
+noteRestingMouse();
 render(html`<${Screen} id=${huntOfPage()} />`, document.body);

@@ -11,6 +11,7 @@
  * @property {string} active_from_epoch Of this version, which is listed before it takes effect.
  * @property {string} [first_epoch] Of this run. Not in the list.
  * @property {true} [join] Players let themselves in.
+ * @property {number} [treasures] How many there are.
  * @property {true} [join_closed]
  * @property {string} [join_code] Present if anyone may join.
  * @property {true} [lobby] It waits for the organiser to start it, and has no `opens_at_ms`.
@@ -175,13 +176,16 @@ export function standingOf(hunt, board, now) {
 }
 
 /**
- * The newest finds with one more, the newest first: those of a moment come in any order.
+ * The newest finds with one more, the newest first: those of a moment come in any order. A station that was skipped or
+ * failed is no news.
  * @param {HuntEvent[]} finds
  * @param {HuntEvent} event
  * @returns {HuntEvent[]}
  */
 export const addFind = (finds, event) =>
-  [event, ...finds.filter(({ id }) => id !== event.id)].sort((a, b) => b.time_ms - a.time_ms).slice(0, FINDS);
+  event.how === "skipped" || event.how === "failed"
+    ? finds
+    : [event, ...finds.filter(({ id }) => id !== event.id)].sort((a, b) => b.time_ms - a.time_ms).slice(0, FINDS);
 
 /**
  * The finds and wins among some events. Public events omit banned players; those of a node that trusts its own machine
