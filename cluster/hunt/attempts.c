@@ -39,6 +39,11 @@ bool attempts_admit(const struct attempts *attempts, uint16_t hunt, bool needs)
                         needs ? attempts->capacity : attempts->capacity / 2);
 }
 
+uint32_t attempts_hunt_max(const struct attempts *attempts)
+{
+    return attempts->capacity - attempts->capacity / (SHARE_RATIO + 1);
+}
+
 static uint64_t index_hash(uint32_t player, uint16_t treasure)
 {
     const uint64_t key = (uint64_t)player << 16 | treasure;

@@ -48,6 +48,10 @@ void attempts_raise_capacity(struct attempts *attempts, uint32_t players);
  * `needs` may fill only half of the capacity. */
 bool attempts_admit(const struct attempts *attempts, uint16_t hunt, bool needs);
 
+/* Returns the rows that a single hunt can have. Below this many, no hunt is refused one it needs.
+ */
+uint32_t attempts_hunt_max(const struct attempts *attempts);
+
 /* Adds a copy. The array must not be full. */
 void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint16_t hunt);
 

@@ -40,7 +40,7 @@ struct usage engine_usage(const struct engine *engine, enum resource resource)
         return (struct usage){corrections_used(&engine->corrections, engine->rules),
                               corrections_adjustments_max(&engine->corrections)};
     case RESOURCE_ATTEMPTS:
-        return (struct usage){engine->attempts.count, engine->attempts.capacity};
+        return (struct usage){engine->attempts.count, attempts_hunt_max(&engine->attempts)};
     case RESOURCE_COUNT:
         break;
     }

@@ -3955,7 +3955,7 @@ components:
             required: [treasure, awarded, winners]
             properties:
               treasure: { $ref: "#/components/schemas/Id" }
-              title: { $ref: "#/components/schemas/TreasureTitle", description: Present only with `winners`. }
+              title: { $ref: "#/components/schemas/TreasureTitle", description: "Present only with `winners`, or for a `voucher` in a hunt with `join.open`." }
               title_hidden: { const: true, description: "The treasure has a title, which is withheld because `winners` is empty. Show a neutral label instead of its id." }
               supply: { type: integer, description: Absent if the treasure has been removed from the hunt., minimum: 1, maximum: 1000000 }
               awarded: { $ref: "#/components/schemas/Count" }

@@ -142,11 +142,15 @@ export const tests = {
   async "a prize rush shows its prizes and a large QR code without the hunt code"(stage) {
     const [home] = stage.cluster.nodes;
     const hunt = huntOf("rush", { join: { code: "TENT", open: true, max: 100 } });
-    hunt.treasures = [...hunt.treasures.slice(2), { ...hunt.treasures[0], title: "Cinema tickets", supply: 20 }];
+    hunt.treasures = [
+      ...hunt.treasures.slice(2),
+      { ...hunt.treasures[0], title: "Cinema tickets", supply: 20, voucher: true },
+    ];
     await stage.cluster.play(hunt);
     await (await Player.join(home, "rush", "Sam")).find("golden-frog");
     const screen = await visit(stage, await stage.screen(), "/screen/rush#j=TENT");
     await screen.locator(".awards .gone", { hasText: "Sam" }).waitFor();
+    await screen.locator(".awards li", { hasText: /Cinema tickets\s*20 of 20 left/ }).waitFor();
     await showsQrCodeOf(screen, `${home.url}/play/rush`);
     assert.equal(await screen.getByText(/Code:|Leaderboard/).count(), 0);
     assert.ok((await screen.locator(".qr").boundingBox()).width > screen.viewportSize().width / 4);

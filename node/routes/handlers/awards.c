@@ -62,9 +62,10 @@ static void write_treasure(struct json_text *text, const struct awards_view *vie
     const struct definition_names *names = &view->hunt->names;
     json_text_object(text);
     json_text_add_string(text, "treasure", names->names[won->treasure].text);
-    /* The title of a treasure that nobody has won can give its place away. */
+    /* The title of a treasure that nobody has won can give its place away. That of a voucher in an
+     * open hunt is the advertised prize. */
     const struct treasure *treasure = display_treasure(view->definition, won->treasure);
-    if (won->winners > 0)
+    if (won->winners > 0 || (treasure != NULL && treasure->voucher && view->definition->join.open))
         display_write_title(text, view->definition, names, won->treasure);
     else
         routes_write_flag(text, "title_hidden", treasure != NULL && treasure->title != NULL);

@@ -695,7 +695,7 @@ TEST(the_engine_matches_the_model_while_the_attempts_fill_up)
         play_entry(&game, 0);
         usage = engine_usage(game.engine, RESOURCE_ATTEMPTS);
         assert_in_range(game.played, 0, 100000);
-    } while (usage.used < usage.capacity * 8 / 9);
+    } while (usage.used < usage.capacity);
     const uint32_t before = game.outcomes[OUTCOME_FULL];
     for (uint32_t i = 0; i < 100; i++)
         play_entry(&game, 0);

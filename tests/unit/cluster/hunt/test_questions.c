@@ -289,11 +289,12 @@ TEST(a_greedy_hunt_leaves_attempts_to_its_neighbour)
 {
     quiz_init(&quiz)->tries = 2;
     stage_activate(&quiz.stage);
-    const uint32_t capacity = engine_usage(quiz.stage.engine, RESOURCE_ATTEMPTS).capacity;
+    const uint32_t capacity = quiz.stage.engine->attempts.capacity;
     fill_attempts(STAGE_HUNT + 1, false);
     assert_in_range(rows(), capacity * 4 / 9, capacity / 2);
     fill_attempts(STAGE_HUNT + 1, true);
     assert_in_range(rows(), capacity * 8 / 9, capacity * 9 / 10);
+    assert_int_equal(rows(), engine_usage(quiz.stage.engine, RESOURCE_ATTEMPTS).capacity);
     assert_miss(quiz_answer(&quiz, 1, 0, "51"), true);
     stage_fini(&quiz.stage);
 }
