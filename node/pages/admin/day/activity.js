@@ -36,6 +36,9 @@ export function useEvents(hunt) {
 
 /** @param {{ hunt: string, file?: Tree, events: HuntEvent[] }} props */
 export function Activity({ hunt, file, events }) {
+  const erased = new Set(events.filter((one) => one.type === "erased").map((one) => one.player));
+  const nameOf = (/** @type {HuntEvent} */ { name, player }) =>
+    name || (erased.has(player) ? w.erasedPlayer : player?.slice(0, 8));
   return html`<section class="card" aria-labelledby="events">
     <h2 id="events">${w.events}</h2>
     ${events.length === 0 && html`<p class="quiet">${w.noEvents}</p>`}
@@ -44,7 +47,7 @@ export function Activity({ hunt, file, events }) {
         (event) =>
           html`<li key=${event.id}>
             <time>${clock(event.time_ms)}</time>
-            <a href=${`#/hunt/${hunt}/${event.player}`}>${event.name || event.player?.slice(0, 8)}</a>
+            <a href=${`#/hunt/${hunt}/${event.player}`}>${nameOf(event)}</a>
             <span>${whatHappened(event, file)}</span>
             <b>${signed(event.points)}</b>
           </li>`,

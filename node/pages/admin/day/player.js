@@ -6,7 +6,7 @@ import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
 import { tallyOf } from "./progress-rules.js";
 import { titlesOf } from "../publish.js";
 import { RemoveTeam } from "./remove-team.js";
-import { OtherStations, StationHelp, nounOf, useRescue } from "./rescue.js";
+import { OtherStations, StationHelp, describeFinds, nounOf, useRescue } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
 import { Card } from "./team-list.js";
 import { t } from "../team-rules.js";
@@ -335,8 +335,8 @@ function Details({ day, page, again }) {
   const { total, held } = tallyOf(file.treasures);
   const facts = [
     w.hasPoints(Number(player.score)),
-    player.rank && w.hasRank(player.rank),
-    t.foundOf(held(page), total),
+    player.rank && Number(player.score) > 0 && w.hasRank(player.rank),
+    describeFinds(held(page), total, player.how),
   ];
   return html`<p>${facts.filter(Boolean).join(" · ")}</p>
     <div class="columns">

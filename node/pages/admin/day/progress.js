@@ -7,8 +7,7 @@ import { Misses } from "./misses.js";
 import { usePager } from "./pager.js";
 import { Badge, Trouble } from "../parts.js";
 import { STUCK_MINUTES, isStuck, rowsOf, tallyOf } from "./progress-rules.js";
-import { nounOf } from "./rescue.js";
-import { isGivenUp } from "./rescue-rules.js";
+import { describeFinds, nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
 import { matching, search, usePages, useRoster } from "./roster.js";
 import { t } from "../team-rules.js";
@@ -43,9 +42,8 @@ function describeOpen({ open, remaining }, file) {
 function Standing({ hunt, file, row, name, held, total, playing }) {
   const stuck = playing && isStuck(row, Date.now());
   const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0);
-  const givenUp = Object.values(row.how ?? {}).filter(isGivenUp).length;
   const facts = [
-    row.found && t.foundOf(held, total) + (givenUp > 0 ? ` ${rescueWords.givenUp(givenUp)}` : ""),
+    row.found && describeFinds(held, total, row.how),
     row.lastFind && t.lastFind(Date.now() - row.lastFind < 60_000 ? t.justNow : age(row.lastFind)),
     wrong > 0 && t.wrongTries(wrong),
   ];

@@ -6,6 +6,7 @@ import { grant, readWrongAnswers } from "./grants.js";
 import { Dialog, Reason } from "../parts.js";
 import { canGrant, groupsOf, isGivenUp } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
+import { t } from "../team-rules.js";
 import { stationTitle } from "../../shared/names.js";
 
 /**
@@ -29,6 +30,18 @@ export function useRescue(day, player, again) {
 
 /** A hunt's words for those who play it. */
 export const nounOf = (/** @type {Tree} */ file) => (file.look?.teams ? "team" : "player");
+
+/**
+ * Such as "3 of 7 found (1 skipped or failed)".
+ *
+ * @param {number} held
+ * @param {number} total
+ * @param {Record<string, string>} [how] From the player's page.
+ */
+export function describeFinds(held, total, how = {}) {
+  const givenUp = Object.values(how).filter(isGivenUp).length;
+  return t.foundOf(held, total) + (givenUp > 0 ? ` ${w.givenUp(givenUp)}` : "");
+}
 
 /** @param {Rescue & { station: Tree, kind: "count" | "skip", close: () => void }} props */
 function Grant({ day: { hunt, file, doer }, player, again, station, kind, close }) {

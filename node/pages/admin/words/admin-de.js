@@ -148,7 +148,7 @@ export default {
 
   hasPoints: (points) => counted(points, "Punkt", "Punkte"),
   hasRank: (rank) => `Platz ${count(rank)}`,
-  finds: "Schätze",
+  finds: "Funde",
   noFinds: "Noch keine.",
   has: {
     won: "gewonnen",

@@ -148,7 +148,7 @@ export default {
 
   hasPoints: (/** @type {number} */ points) => counted(points, "point", "points"),
   hasRank: (/** @type {number} */ rank) => `rank ${count(rank)}`,
-  finds: "Treasures",
+  finds: "Finds",
   noFinds: "None yet.",
   has: /** @type {Names} */ ({
     won: "won",

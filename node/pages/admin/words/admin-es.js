@@ -148,7 +148,7 @@ export default {
 
   hasPoints: (points) => counted(points, "punto", "puntos"),
   hasRank: (rank) => `puesto ${count(rank)}`,
-  finds: "Tesoros",
+  finds: "Hallazgos",
   noFinds: "Todavía ninguno.",
   has: {
     won: "ganado",

@@ -148,7 +148,7 @@ export default {
 
   hasPoints: (points) => counted(points, "point", "points"),
   hasRank: (rank) => `rang ${count(rank)}`,
-  finds: "Trésors",
+  finds: "Trouvailles",
   noFinds: "Aucun pour le moment.",
   has: {
     won: "remporté",

@@ -61,7 +61,7 @@ export default {
   lobby: "wartet",
   startsAt: (time) => `Start ${time}`,
   startsIn: (time) => `Start in ${time}`,
-  start: "Jetzt starten",
+  start: "Starten",
   startTitle: "Die Suche jetzt starten?",
   startHelp: "Nach einem kurzen Countdown beginnt die Suche auf allen Handys zugleich.",
   wasPlanned: (time) => `Geplant war ein späterer Start (${time}).`,
@@ -69,7 +69,7 @@ export default {
   endStays: (time) => `Ende: ${time}, wie bisher.`,
   endMoves: (time) => `Ende: etwa ${time}.`,
   isStarting: "Der Countdown läuft.",
-  waitAgain: "Die neuen Spieler warten, bis ich „Jetzt starten“ drücke",
-  isWaiting: "Die Suche ist bereit für neue Spieler und wartet auf „Jetzt starten“.",
+  waitAgain: "Die neuen Spieler warten, bis ich „Starten“ drücke",
+  isWaiting: "Die Suche ist bereit für neue Spieler und wartet auf „Starten“.",
   noLobby: "Die Ergebnisse sind gelöscht, aber das Warten ließ sich nicht einstellen. Lege den Start im Editor fest.",
 };

@@ -60,7 +60,7 @@ export default {
   lobby: "en espera",
   startsAt: (time) => `inicio: ${time}`,
   startsIn: (time) => `empieza en ${time}`,
-  start: "Empezar ya",
+  start: "Empezar",
   startTitle: "¿Empezar la búsqueda ahora?",
   startHelp: "Tras una breve cuenta atrás, la búsqueda se abre a la vez en todos los móviles.",
   wasPlanned: (time) => `Estaba previsto empezar más tarde (${time}).`,
@@ -68,7 +68,7 @@ export default {
   endStays: (time) => `Final: ${time}, como antes.`,
   endMoves: (time) => `Final: ${time}, aproximadamente.`,
   isStarting: "Ha empezado la cuenta atrás.",
-  waitAgain: "Que el nuevo grupo espere hasta que yo pulse Empezar ya",
-  isWaiting: "La búsqueda está lista para un nuevo grupo, y espera a que pulses Empezar ya.",
+  waitAgain: "Que el nuevo grupo espere hasta que yo pulse Empezar",
+  isWaiting: "La búsqueda está lista para un nuevo grupo, y espera a que pulses Empezar.",
   noLobby: "Los resultados se han borrado, pero no se ha podido activar la espera. Fija el inicio en el editor.",
 };
