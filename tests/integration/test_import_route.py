@@ -29,8 +29,8 @@ TRACK = b"".join(b'<trkpt lat="45.%06d" lon="4.%06d"><ele>170.5</ele></trkpt>\n'
 GPX = b'<gpx><trk><trkseg>%s</trkseg></trk><wpt lat="45.7800" lon="4.85"><name>Oak</name></wpt></gpx>' % TRACK
 GEOJSON = b'{"type":"Feature","properties":{"name":"Oak"},"geometry":{"type":"Point","coordinates":[4.85,45.7800]}}'
 QUIZ = b"Question,Choice 1,Choice 2,Answer,Tip 1\nTree?,oak,elm,B,Look up\nHow many?,,,50,\n"
-SHEET = "".join("<table-row>%s</table-row>" % "".join("<table-cell><p>%s</p></table-cell>" % one for one in row.split(","))
-                for row in QUIZ.decode().splitlines())
+SHEET = "".join("<table-row><table-cell><p>%s</p></table-cell></table-row>"
+                % row.replace(",", "</p></table-cell><table-cell><p>") for row in QUIZ.decode().splitlines())
 ODS = {"content.xml": "<document><body><spreadsheet><table>%s</table></spreadsheet></body></document>" % SHEET}
 # Each row is a header, and is looked up in every language. That exceeds the limit many times over.
 SLOW = gzip.compress(b"name,lat,lon\n" * (TEXT_BYTES_MAX // 13))
