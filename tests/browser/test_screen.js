@@ -286,7 +286,7 @@ export const tests = {
     const link = await page.getByRole("textbox", { name: "The card's link" }).inputValue();
     if (!link.startsWith(`${second.url}/play/fair#t=p1.`)) throw new Error(`the link is ${link}`);
     await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
-    await page.getByRole("button", { name: "Ban" }).click();
+    await page.getByRole("button", { name: "Ban…" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Ban" }).click();
     await page.getByText("Yusuf is banned.").waitFor();
     await screen.locator(".board").getByText("Yusuf").waitFor({ state: "detached" });
