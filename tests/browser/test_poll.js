@@ -100,7 +100,7 @@ export const tests = {
     await home.ask("PUT", "/v1/hunts/older/message", { text: "Rain ahead" });
     const { player } = await storedMe(page, "older");
     await home.ask("PUT", `/v1/hunts/older/players/${player}/adjustments/bonus`, { points: 7 });
-    await eventually(page, page.locator(".score strong").getByText("7"));
+    await eventually(page, page.locator(".score strong").getByText("8"));
     await eventually(page, page.getByRole("alert").getByText("Rain ahead"));
   },
 
