@@ -1,5 +1,5 @@
 /* node/ctl/roster.h -- Parser of a list of teams: one name per line, or a table from a spreadsheet.
- * The pages follow the same rules (node/pages/admin/team-rules.js). No I/O. */
+ * The pages follow the same rules (node/pages/admin/team-names.js). No I/O. */
 #ifndef CAIRN_NODE_CTL_ROSTER_H
 #define CAIRN_NODE_CTL_ROSTER_H
 
