@@ -282,6 +282,9 @@ export const tests = {
     const treasures = [{ id: "well", at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 1 }];
     await stage.cluster.play(huntOf("plain-geo", { plane: "geo", treasures }));
     await stage.cluster.play(huntOf("plain-flat"));
+    await stage.cluster.play(
+      huntOf("plain-quiz", { plane: "geo", treasures: [{ id: "sum", answers: ["7"], points: 1 }] }),
+    );
     const server = await servePlain(home);
     try {
       const origin = `http://${home.host}:${server.address().port}`;
@@ -293,9 +296,11 @@ export const tests = {
       const warning = page.getByText("Serve Cairn over HTTPS.");
       await warning.waitFor();
       await stage.picture(page, "admin-plain", { fullPage: true });
-      await goTo(page, "/hunt/plain-flat/invite");
-      await page.locator(`a[href="${origin}/play/plain-flat#j=TENT"]`).waitFor();
-      assert.equal(await warning.count(), 0);
+      for (const id of ["plain-flat", "plain-quiz"]) {
+        await goTo(page, `/hunt/${id}/invite`);
+        await page.locator(`a[href="${origin}/play/${id}#j=TENT"]`).waitFor();
+        assert.equal(await warning.count(), 0);
+      }
       await goTo(page, "/new/yaml");
       await warning.waitFor();
       await page.goto("about:blank");

@@ -17,6 +17,13 @@ export const playLink = (hunt, key, secret = "") =>
   `${BASE_URL}/play/${hunt}${key ? `#${key}=${encodeURIComponent(secret)}` : ""}`;
 
 /**
+ * The link that lets anyone join. An open hunt needs no code.
+ *
+ * @param {Tree} file
+ */
+export const joinLink = ({ hunt, join }) => (join.open ? playLink(hunt) : playLink(hunt, "j", join.code));
+
+/**
  * Browsers give a position only to a secure context, and players get the same origin as this page.
  *
  * @param {{ plane: string }} props

@@ -1,5 +1,6 @@
 /** The rules for teams' names and starting stations. No I/O. */
 import { sha256 } from "./picture-hash.js";
+import { collapseSpaces, readPastedRoster } from "./team-names.js";
 import { wordsOf } from "../shared/words.js";
 
 /** @typedef {import("./teams.js").Team} Team */
@@ -13,19 +14,25 @@ export const TEAMS_MAX = 1000;
 export const STARTS_MAX = 256;
 const NAME_CHARACTERS_MAX = 40;
 
-/** A node removes most invisible characters from a name, so names are compared without them. */
+/** A node removes most invisible characters from a name, and a page shows all spaces alike. Neither tells names apart. */
 export const nameKey = (/** @type {string} */ name) =>
-  name
-    .replace(/[\p{Default_Ignorable_Code_Point}\ufff0-\ufffc]/gu, "")
-    .normalize()
-    .trim();
+  collapseSpaces(name.replace(/[\p{Default_Ignorable_Code_Point}\ufff0-\ufffc]/gu, "").normalize());
 
-/** One name per line. Blank lines and the tabs of cells that were copied from a spreadsheet are skipped. */
-export const splitTeamNames = (/** @type {string} */ text) =>
-  text
-    .split(/[\n\r\u2028\u2029]/)
-    .map((line) => line.replace(/\t+/g, " ").trim())
-    .filter((line) => nameKey(line) !== "");
+/**
+ * The names in a pasted list or table. `fault` says why there are none, and `note` how a table was read.
+ *
+ * @param {string} text
+ */
+export function readTeamNames(text) {
+  const { names, headingLine, joined, refusal } = readPastedRoster(text);
+  return {
+    names: names.filter(nameKey),
+    fault: refusal ? t.roster[refusal.why](refusal.line) : "",
+    note: headingLine ? t.roster.heading(headingLine) : joined ? t.roster.joined : "",
+  };
+}
+
+export const splitTeamNames = (/** @type {string} */ text) => readTeamNames(text).names;
 
 /**
  * The first problem with the names, for the organiser, or "". It finds what a node would reject, before any team exists.
@@ -68,6 +75,38 @@ export function startOf(starts, player) {
   return starts[`a11a5000-0000-${digest.slice(0, 4)}-${digest.slice(4, 8)}-${digest.slice(8, 20)}`];
 }
 
+/** @param {bigint} value */
+function mix(value) {
+  const first = BigInt.asUintN(64, (value ^ (value >> 30n)) * 0xbf58476d1ce4e5b9n);
+  const second = BigInt.asUintN(64, (first ^ (first >> 27n)) * 0x94d049bb133111ebn);
+  return second ^ (second >> 31n);
+}
+
+/**
+ * The treasure with which the player's route begins, by "The order" in docs/hunts.md. A node does not reveal it before
+ * the hunt opens, which is when cards are printed.
+ *
+ * @param {Tree} file
+ * @param {string} player
+ * @returns {Tree | undefined} Undefined without a route.
+ */
+export function firstStationOf({ route, treasures }, player) {
+  if (!route) return undefined;
+  const id = BigInt(`0x${player.replaceAll("-", "")}`);
+  const seed = mix(mix(id >> 64n) ^ BigInt.asUintN(64, id));
+  const keyOf = (/** @type {string} */ name) =>
+    [...name].reduce((key, one) => mix(key ^ BigInt(one.charCodeAt(0))), seed);
+  const lowest = (/** @type {string[]} */ names) =>
+    names.reduce((best, name) => (keyOf(name) < keyOf(best) ? name : best));
+  const station = startOf(route.starts, player) ?? lowest(route.stations);
+  /** @type {Tree[]} */
+  const members = treasures.filter((/** @type {Tree} */ one) => one.id === station || one.one_of === station);
+  const assigned = lowest(members.map((one) => one.id));
+  return members.find((one) => one.id === assigned);
+}
+
+const hasFound = (/** @type {Team} */ team) => team.found.length + team.won.length > 0;
+
 /**
  * The teams that can be given a start. One that has found something is on its way, and would be sent elsewhere.
  *
@@ -77,8 +116,20 @@ export function startOf(starts, player) {
 export function withoutStart(route, teams) {
   if (route?.order !== "rotate") return [];
   return teams
-    .filter((team) => team.found.length + team.won.length === 0 && !startOf(route.starts, team.player))
+    .filter((team) => !hasFound(team) && !startOf(route.starts, team.player))
     .slice(0, STARTS_MAX - Object.keys(route.starts ?? {}).length);
+}
+
+/**
+ * Those of `teams` that should wait for a start. A single latecomer need not: the others have left their starts.
+ *
+ * @param {Tree | undefined} route
+ * @param {Team[]} teams
+ * @param {Team[]} all
+ */
+export function needingStart(route, teams, all) {
+  const waiting = withoutStart(route, teams);
+  return waiting.length === 1 && all.some(hasFound) ? [] : waiting;
 }
 
 /**

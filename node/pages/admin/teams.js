@@ -4,14 +4,15 @@
  */
 import { useEffect, useState } from "../vendor/preact.js";
 import { send } from "./api.js";
-import { publish, read } from "./publish.js";
-import { checkTeamNames, nameKey, spreadStarts, t } from "./team-rules.js";
+import { publish, read, readAtLeast } from "./publish.js";
+import { collapseSpaces } from "./team-names.js";
+import { checkTeamNames, nameKey, needingStart, spreadStarts, t } from "./team-rules.js";
 import { toYaml } from "./yaml.js";
 import { Silence, sleep } from "../shared/cluster.js";
 
 /**
  * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
- *             banned?: true, own_name?: true, joined_ms?: number }} Team
+ *             banned?: true, erased?: true, own_name?: true, joined_ms?: number }} Team
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
  */
 
@@ -23,6 +24,35 @@ const EPOCH_WAIT_MS = 1_800_000;
 const KEYS_MAX = 512;
 /** The page of a player who does not exist still has the current epoch. */
 const NOBODY = "00000000-0000-4000-8000-000000000000";
+
+/**
+ * The list of players is an epoch behind, so this page remembers its own changes: by hunt, the teams after its last job
+ * with the first epoch whose list has them all, and the ids of those that it has removed.
+ *
+ * @type {Map<string, { teams: Team[], epoch: number }>}
+ */
+const afterJob = new Map();
+/** @type {Set<string>} */
+const removed = new Set();
+
+export const noteRemoved = (/** @type {string} */ player) => void removed.add(player);
+export const isRemoved = (/** @type {string} */ player) => removed.has(player);
+
+const isTeam = (/** @type {Team} */ one) => !one.banned && !one.erased && !removed.has(one.player);
+
+/**
+ * The teams in a list of players, after this page's changes.
+ *
+ * @param {string} id
+ * @param {Team[]} players
+ * @param {number} epoch The list's.
+ */
+export function currentTeams(id, players, epoch) {
+  const known = afterJob.get(id);
+  const listed = new Set(players.map((one) => one.player));
+  const unlisted = known && epoch < known.epoch ? known.teams.filter((one) => !listed.has(one.player)) : [];
+  return [...players, ...unlisted].filter(isTeam);
+}
 
 /**
  * Repeats an idempotent step while the cluster is unavailable, or another version of the hunt gets in its way.
@@ -70,8 +100,8 @@ const currentEpoch = async (/** @type {string} */ id) =>
   Number((await get(`/v1/hunts/${id}/players/${NOBODY}?consistent=true`)).epoch);
 
 /**
- * All players who have joined until now and are not banned. The list follows the leaderboards, so this waits for the
- * next one: an earlier list would let a team be created twice.
+ * All players who have joined until now and are neither banned nor erased. The list follows the leaderboards, so
+ * this waits for the next one: an earlier list would let a team be created twice.
  *
  * @param {string} id
  * @param {number} earliest The list is of this epoch or a later one.
@@ -87,7 +117,7 @@ async function listTeams(id, earliest) {
     const page = await get(`/v1/hunts/${id}/players?limit=1000${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
     // A failover may have reached a node that lags.
     if (Number(page.epoch) < epoch) return listTeams(id, epoch);
-    teams.push(...page.players.filter((/** @type {Team} */ one) => !one.banned));
+    teams.push(...page.players.filter(isTeam));
     cursor = page.next_cursor ?? "";
   } while (cursor);
   return teams;
@@ -121,21 +151,20 @@ async function createTeam(id, name) {
 }
 
 /**
- * Publishes the hunt's newest version with a start for each of `teams` that needs one. Resolves to the version.
+ * Publishes the hunt's newest version with a start for each of `teams` that needs one.
  *
  * @param {string} id
  * @param {Team[]} teams
  * @param {Team[]} all
- * @returns {Promise<{ active_from_epoch?: string }>}
  */
 async function publishStarts(id, teams, all) {
   const stored = await read(id);
   if (!stored.hunt) throw new Error(t.noHunt);
-  const starts = spreadStarts(stored.hunt.route, teams, all);
-  if (!starts) return stored.hunt;
-  return /** @type {Tree} */ (
-    await publish(toYaml({ ...stored.hunt, route: { ...stored.hunt.route, starts } }), stored)
-  );
+  const { route } = stored.hunt;
+  const starts = spreadStarts(route, needingStart(route, teams, all), all);
+  if (!starts) return;
+  const { version } = await publish(toYaml({ ...stored.hunt, route: { ...route, starts } }), stored);
+  await readAtLeast(id, version);
 }
 
 /**
@@ -176,9 +205,8 @@ async function run(id, names, report) {
   }
   report({ step: "starting" });
   const created = teams.filter((_, i) => !found[i]);
-  const listed = created.length > 0 ? await currentEpoch(id) : 0;
-  const version = await persist(() => publishStarts(id, teams, [...all, ...created]));
-  await awaitList(id, Math.max(listed, epochBefore(version)));
+  afterJob.set(id, { teams: [...all, ...created], epoch: await currentEpoch(id) });
+  await persist(() => publishStarts(id, teams, [...all, ...created]));
   return teams;
 }
 
@@ -209,8 +237,8 @@ function enqueue(id, names) {
 
 /**
  * Creates the teams that do not exist yet, and spreads them over the stations of a rotating route, for which it
- * publishes a new version. Idempotent. Resolves to the teams of `names` once their cards can be used, which takes up to
- * five epochs. Rejects with a message for the organiser.
+ * publishes a new version. Idempotent. Resolves to the teams of `names` after about an epoch; their starts take effect
+ * with that version. Rejects with a message for the organiser.
  *
  * @param {string} id
  * @param {string[]} names
@@ -219,8 +247,7 @@ function enqueue(id, names) {
 export async function addTeams(id, names) {
   const fault = checkTeamNames(names);
   if (fault) throw new Error(fault);
-  const trimmed = names.map((name) => name.trim());
-  return names.length === 0 ? [] : enqueue(id, trimmed);
+  return names.length === 0 ? [] : enqueue(id, names.map(collapseSpaces));
 }
 
 /** Gives a start to every team that needs one, whoever created it. */

@@ -1,12 +1,14 @@
 /** The rules of the event-day screen: teams' names, their starting stations, and who is stuck. */
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 const PAGES = new URL("../../../node/pages/", import.meta.url);
 
 Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
 globalThis.document = { documentElement: {} };
-const { checkTeamNames, nameKey, splitTeamNames, spreadStarts } = await import(new URL("admin/team-rules.js", PAGES));
+const { checkTeamNames, firstStationOf, nameKey, needingStart, readTeamNames, splitTeamNames, spreadStarts } =
+  await import(new URL("admin/team-rules.js", PAGES));
 const { isStuck, rowsOf, tallyOf } = await import(new URL("admin/day/progress-rules.js", PAGES));
 const { wordsOf } = await import(new URL("shared/words.js", PAGES));
 Object.assign(wordsOf("invite"), (await import(new URL("admin/words/invite-en.js", PAGES))).default);
@@ -19,6 +21,47 @@ test("names are read as people paste them", () => {
   const pasted = "\ufeffFoxes\t\r\n\r\n \u200b\n\u00a04b\tOwls \rÉlans\u2028";
   assert.deepEqual(splitTeamNames(pasted), ["Foxes", "4b Owls", "Élans"]);
   assert.equal(nameKey("\u200eE\u0301lans"), "Élans");
+});
+
+for (const roster of JSON.parse(readFileSync(new URL("../../unit/node/ctl/rosters.json", import.meta.url), "utf8"))) {
+  test(`a roster is read as cairnctl reads it: ${roster.about}`, () => {
+    const { names, fault, note } = readTeamNames(roster.text);
+    assert.deepEqual(names, roster.names ?? []);
+    assert.match(fault, roster.refused ? new RegExp(`^${roster.refused}`, "i") : /^$/);
+    assert.match(note, { heading: /is a heading/, joined: /are joined/ }[roster.note] ?? /^$/);
+  });
+}
+
+test("any names survive a table as a spreadsheet writes it", () => {
+  let seed = 1;
+  const below = (limit) => (seed = (seed * 48271) % 2147483647) % limit;
+  const text = () =>
+    `x${range(below(8))
+      .map(() => [...'é",;\t\n 🦊'][below(8)])
+      .join("")}x`;
+  for (const round of range(600)) {
+    const separator = "\t;,"[round % 3];
+    const cell = (value) =>
+      /["\n]/.test(value) || value.includes(separator) ? `"${value.replaceAll('"', '""')}"` : value;
+    const rows = range(1 + below(4)).map(() => [text(), text()]);
+    const table = [["Class", "Team"], ...rows].map((row) => row.map(cell).join(separator)).join("\r\n");
+    assert.deepEqual(
+      splitTeamNames(table),
+      rows.map(([, name]) => name.replace(/\s+/g, " ")),
+      JSON.stringify(table),
+    );
+  }
+});
+
+test("a quoted cell has at most 32 lines", () => {
+  const cellOf = (lines) => `Team,Members\nFoxes,"${"Ana\n".repeat(lines - 1)}Eva"`;
+  assert.deepEqual(splitTeamNames(cellOf(32)), ["Foxes"]);
+  assert.match(readTeamNames(cellOf(33)).fault, /^Line 2 has a quotation mark/);
+});
+
+test("names that differ only in their spaces are listed twice", () => {
+  for (const name of ["Red  Team", "Red\u00a0Team", "Red \u200b Team"])
+    assert.match(checkTeamNames(["Red Team", name]), /“Red Team” is listed twice/);
 });
 
 test("a name that a node would reject is named", () => {
@@ -59,6 +102,24 @@ test("a team on its way gets no start, and a banned team's station is free", () 
   assert.deepEqual(spreadStarts(routeOf(2, { banned: "0" }), teams, teams), { banned: "0", team1: "0" });
   assert.equal(spreadStarts({ ...routeOf(2), order: "shuffle" }, teams, teams), undefined);
   assert.equal(spreadStarts(undefined, teams, teams), undefined);
+});
+
+test("only a single latecomer goes without a start", () => {
+  const [playing, ...fresh] = teamsOf(3);
+  const waiting = (teams) => needingStart(routeOf(4), teams, [playing, ...teams]).length;
+  assert.equal(waiting(fresh.slice(1)), 1);
+  playing.found = ["1"];
+  assert.deepEqual([waiting(fresh.slice(1)), waiting(fresh)], [0, 2]);
+});
+
+test("a team's first station is that of the manual's example, unless it is given a start", () => {
+  const player = "4be0643f-1d98-573b-97cd-ca98a65347dd";
+  const trees = ["oak", "elm"].map((id) => ({ id, one_of: "trees" }));
+  const treasures = [...trees, ...["gate", "zoo", "pond"].map((id) => ({ id }))];
+  const route = { order: "rotate", stations: ["gate", "zoo", "pond", "trees"] };
+  assert.equal(firstStationOf({ route, treasures }, player).id, "pond");
+  assert.equal(firstStationOf({ route: { ...route, starts: { [player]: "trees" } }, treasures }, player).id, "elm");
+  assert.equal(firstStationOf({ treasures }, player), undefined);
 });
 
 test("a team with a hashed id keeps its start, and occupies that station", () => {

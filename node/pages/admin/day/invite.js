@@ -1,8 +1,10 @@
-/** The Invite section: the link for joining, the teams' cards and the stations' cards. */
+/** The Invite section: the link for joining, who is waiting, and all that can be printed. */
 import { html } from "../../vendor/preact.js";
 import { isPlaceholder } from "../api.js";
 import { Joining } from "./joining.js";
 import { OnlyThisMachine, PositionNeedsHttps } from "../links.js";
+import { Lobby } from "./lobby.js";
+import { codedOf } from "./sheets.js";
 import { Teams } from "./team-list.js";
 import { t } from "../team-rules.js";
 import { epochBefore } from "../teams.js";
@@ -10,13 +12,15 @@ import { moment } from "../words.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
 /** @param {Day} day */
-function Codes({ hunt, file }) {
-  const coded = file.treasures.filter((/** @type {{ code?: string }} */ one) => one.code).length;
-  if (coded === 0) return null;
+function Stations({ hunt, file }) {
+  const coded = codedOf(file).length;
   return html`<section class="card" aria-labelledby="codes">
-    <h2 id="codes">${t.codeCards}</h2>
-    <p>${t.codeCardsHelp(coded)}</p>
-    <p class="buttons"><a class="button main" href=${`#/hunt/${hunt.hunt}/code-cards`}>${t.printCodeCards}</a></p>
+    <h2 id="codes">${t.stations}</h2>
+    <p>${coded > 0 && t.codeCardsHelp(coded)} ${t.answerSheet.help}</p>
+    <p class="buttons">
+      ${coded > 0 && html`<a class="button main" href=${`#/hunt/${hunt.hunt}/code-cards`}>${t.printCodeCards}</a>`}
+      <a class="button" href=${`#/hunt/${hunt.hunt}/answer-sheet`}>${t.answerSheet.print}</a>
+    </p>
   </section>`;
 }
 
@@ -31,15 +35,20 @@ export function Invite(day) {
   if (isPlaceholder(file)) return toEditor(t.placeholder);
   const joining = html`<${Joining} key="joining" ...${day} />`;
   const teams = file.join && html`<${Teams} key="teams" ...${day} />`;
-  const codes = html`<${Codes} key="codes" ...${day} />`;
+  const stations = html`<${Stations} key="stations" ...${day} />`;
+  const phase = phaseOf(hunt, Date.now());
+  const forTeams = file.look?.teams && file.join;
+  // With cards only, the list of teams has everyone.
+  const hasArrivals = phase === "early" && file.join && !(forTeams && file.join.closed);
+  const lobby = hasArrivals && html`<${Lobby} key="lobby" ...${day} />`;
   return html`<div class="notices">
-      ${phaseOf(hunt, Date.now()) === "over" && toEditor(t.over(moment(hunt.closes_at_ms ?? 0)))}
+      ${phase === "over" && toEditor(t.over(moment(hunt.closes_at_ms ?? 0)))}
       <${OnlyThisMachine} />
-      <${PositionNeedsHttps} plane=${hunt.plane} />
+      ${file.treasures.some((/** @type {Tree} */ one) => one.at) && html`<${PositionNeedsHttps} plane=${hunt.plane} />`}
       ${Number(board?.epoch) < epochBefore(hunt) && html`<p class="advice">${t.notActive}</p>`}
     </div>
     <div class="columns">
-      <div>${file.look?.teams && file.join ? teams : joining}</div>
-      <div>${file.look?.teams && file.join ? [codes, joining] : [codes, teams]}</div>
+      <div>${forTeams ? teams : [joining, lobby]}</div>
+      <div>${forTeams ? [lobby, stations, joining] : [stations, teams]}</div>
     </div>`;
 }

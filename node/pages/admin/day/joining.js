@@ -1,7 +1,7 @@
 /** The Joining card: the link with which players join, or why they cannot and how to change that. */
 import { html, useState } from "../../vendor/preact.js";
 import { amend } from "./ending.js";
-import { SharedLink, playLink } from "../links.js";
+import { SharedLink, joinLink } from "../links.js";
 import { Dialog } from "../parts.js";
 import { t } from "../team-rules.js";
 import { randomCode } from "../tree.js";
@@ -63,24 +63,38 @@ export function Places(day) {
 }
 
 /** @param {Day} day */
+const closeJoining = (day) => day.doer.run(() => setJoin(day, { closed: true }), w.isClosed);
+
+/**
+ * For teams that the organiser has prepared: a phone without a card would become one more team.
+ *
+ * @param {Day} day
+ */
+export const StillOpen = (day) =>
+  html`<div class="advice obstacle">
+    <p>${t.stillOpen}</p>
+    <button onClick=${() => closeJoining(day)}>${w.closeJoining}</button>
+  </div>`;
+
+/** @param {Day} day */
 function Link({ hunt, file }) {
-  const { code } = file.join;
+  const { code, open } = file.join;
   const screen = withJoinCode(`${BASE_PATH}/screen/${hunt.hunt}`, code);
-  return html`<${SharedLink}
-      link=${playLink(hunt.hunt, "j", code)}
-      label=${w.playLink}
-      title=${hunt.title ?? hunt.hunt}
-    >
+  const early = hunt.lobby ? t.inLobby : t.early(moment(hunt.opens_at_ms ?? 0));
+  return html`<${SharedLink} link=${joinLink(file)} label=${w.playLink} title=${hunt.title ?? hunt.hunt}>
       <a class="button" href=${`#/hunt/${hunt.hunt}/poster`}>${t.printPoster}</a>
     <//>
-    <p>
-      ${t.huntCode} <b><code>${readableCode(code)}</code></b>
-    </p>
+    ${
+      !open &&
+      html`<p>
+        ${t.huntCode} <b><code>${readableCode(code)}</code></b>
+      </p>`
+    }
     <p class="links">
-      <a href=${playLink(hunt.hunt, "j", code)} target="_blank" rel="noopener">${w.play}</a>
-      <a href=${screen} target="_blank" rel="noopener">${w.screenWithCode}</a>
+      <a href=${joinLink(file)} target="_blank" rel="noopener">${w.play}</a>
+      ${!open && html`<a href=${screen} target="_blank" rel="noopener">${w.screenWithCode}</a>`}
     </p>
-    ${phaseOf(hunt, Date.now()) === "early" && html`<p>${t.early(moment(hunt.opens_at_ms ?? 0))}</p>`}`;
+    ${phaseOf(hunt, Date.now()) === "early" && html`<p>${early}</p>`}`;
 }
 
 /** @param {Day} day */
@@ -90,7 +104,7 @@ export function Joining(day) {
   const [text, label, act] = !file.join
     ? [t.noJoin, t.turnOn, () => doer.run(() => setJoin(day, quota ? { max: quota } : {}), t.isOn)]
     : open
-      ? [t.joinOpen, w.closeJoining, () => doer.run(() => setJoin(day, { closed: true }), w.isClosed)]
+      ? [file.join.open ? t.joinWithoutCode : t.joinOpen, w.closeJoining, () => closeJoining(day)]
       : [
           file.look?.teams ? t.cardsOnly : w.joinClosedHelp,
           w.reopenJoining,

@@ -6,7 +6,7 @@ import { Dialog } from "../parts.js";
 import { read } from "../publish.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { startOf } from "../team-rules.js";
-import { persist } from "../teams.js";
+import { noteRemoved, persist } from "../teams.js";
 import { w as admin } from "../words.js";
 
 /**
@@ -34,6 +34,7 @@ export async function removeTeam(hunt, player) {
     if (refusal.code !== "unknown_player") throw refusal;
   });
   await persist(() => send("DELETE", path));
+  noteRemoved(player);
   if (!startOf((await read(hunt)).hunt?.route?.starts, player)) return undefined;
   return amend(hunt, ({ route }) => ({ route: route && withoutStartOf(route, player) }));
 }

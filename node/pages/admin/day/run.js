@@ -1,5 +1,6 @@
 /** The event-day screen: the section of a hunt that the address names. */
 import { html, useEffect } from "../../vendor/preact.js";
+import { AnswerSheet } from "./answer-sheet.js";
 import { Frame } from "./day.js";
 import { Export } from "./export.js";
 import { Invite } from "./invite.js";
@@ -23,6 +24,7 @@ const SECTIONS = new Map(
     ["poster", [Poster, "invite"]],
     ["team-cards", [TeamCards, "invite"]],
     ["code-cards", [CodeCards, "invite"]],
+    ["answer-sheet", [AnswerSheet, "invite"]],
     ["reveal", [Reveal, "reveal"]],
     ["winners", [Winners, "winners"]],
     ["export", [ExportAndRunAgain, "export"]],

@@ -2,14 +2,14 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { Joining } from "./joining.js";
-import { OnlyThisMachine, playLink } from "../links.js";
+import { OnlyThisMachine, joinLink, playLink } from "../links.js";
 import { Trouble } from "../parts.js";
-import { TeamStatus, readToken, useTeams } from "./team-list.js";
+import { TeamStatus, firstTitleOf, readToken, useTeams } from "./team-list.js";
 import { t } from "../team-rules.js";
 import { w } from "../words.js";
 import { paletteOf } from "../../shared/colour.js";
 import { Logo } from "../../shared/logo.js";
-import { titleOf } from "../../shared/names.js";
+import { stationTitle } from "../../shared/names.js";
 import { usePicture } from "../../shared/picture.js";
 import { QrCode } from "../../shared/qr.js";
 import { readableCode } from "../../shared/join-link.js";
@@ -51,7 +51,7 @@ function useLoaded(load, inputs) {
  *
  * @param {Day & { title: string, help: string, pages?: Pages, children?: unknown }} props No `pages`: not ready.
  */
-function Sheet({ hunt, file, title, help, pages, children }) {
+export function Sheet({ hunt, file, title, help, pages, children }) {
   const wanted = String(file.language).toLowerCase().split("-")[0];
   const lang = Object.hasOwn(LANGUAGES, wanted) ? wanted : language;
   const { value: words, trouble } = useLoaded(async () => (await import(`./words/sheets-${lang}.js`)).default, [lang]);
@@ -83,10 +83,10 @@ function Sheet({ hunt, file, title, help, pages, children }) {
 }
 
 /** @param {unknown[]} cards */
-const paginate = (cards) =>
+const paginate = (cards, perPage = PAGE_CARDS) =>
   Array.from(
-    { length: Math.ceil(cards.length / PAGE_CARDS) },
-    (_, page) => html`<div class="paper">${cards.slice(page * PAGE_CARDS, (page + 1) * PAGE_CARDS)}</div>`,
+    { length: Math.ceil(cards.length / perPage) },
+    (_, page) => html`<div class="paper">${cards.slice(page * perPage, (page + 1) * perPage)}</div>`,
   );
 
 const addressOf = (/** @type {string} */ hunt) => playLink(hunt).replace(/^https:\/\//, "");
@@ -102,9 +102,9 @@ export function Poster(day) {
         ${head()}
         <p class="welcome" dir="auto">${file.look?.welcome}</p>
         <h3>${file.look?.teams ? words.joinAsTeam : words.join}</h3>
-        <${QrCode} text=${playLink(hunt.hunt, "j", file.join.code)} label=${words.qrCode} />
+        <${QrCode} text=${joinLink(file)} label=${words.qrCode} />
         <p>${words.orOpen} <b>${addressOf(hunt.hunt)}</b></p>
-        <p>${words.andEnter} <code>${readableCode(file.join.code)}</code></p>
+        ${!file.join.open && html`<p>${words.andEnter} <code>${readableCode(file.join.code)}</code></p>`}
       </article>
     </div>`;
   return html`<${Sheet} ...${day} title=${t.poster} help=${t.posterHelp} pages=${pages} />`;
@@ -126,9 +126,42 @@ async function readTokens(hunt, players, isStale) {
   return tokens;
 }
 
+/**
+ * A card's link for typing. Every other group of the token is bold: gaps would be typed as spaces.
+ *
+ * @param {{ hunt: string, token: string }} props
+ */
+const TypedLink = ({ hunt, token }) =>
+  html`<p class="link-text">
+    <span>${playLink(hunt, "t")}</span
+    ><span>${token.match(/.{1,4}/g)?.map((group, i) => (i % 2 ? group : html`<b>${group}</b>`))}</span>
+  </p>`;
+
+/**
+ * @param {{ file: Tree, team: { player: string, name?: string }, token: string, words: Words, head: () => unknown }} props
+ */
+function TeamCard({ file, team: { player, name = player.slice(0, 4) }, token, words, head }) {
+  const first = firstTitleOf(file, player);
+  return html`<article>
+    ${head()}
+    <h3 class=${name.length > 22 ? "long" : ""} dir="auto">${name}</h3>
+    <div class="scan">
+      <${QrCode} text=${playLink(file.hunt, "t", token)} label=${words.qrCode} />
+      <div>
+        ${first && html`<p class="first">${words.firstStation} <bdi>${first}</bdi></p>`}
+        <p>${words.scanTeam}</p>
+      </div>
+    </div>
+    <div>
+      <p class="fine">${words.orType}</p>
+      <${TypedLink} hunt=${file.hunt} token=${token} />
+    </div>
+  </article>`;
+}
+
 /** @param {Day & { only?: string }} day `only` is the id of the one team to print. */
 export function TeamCards(day) {
-  const { hunt, only } = day;
+  const { hunt, file, only } = day;
   const id = hunt.hunt;
   const state = useTeams(day);
   const ready = only ? state.roster !== undefined && !state.waiting : state.ready;
@@ -142,13 +175,8 @@ export function TeamCards(day) {
   const pages = (words, head) =>
     paginate(
       teams.map(
-        ({ player, name = player.slice(0, 4) }) =>
-          html`<article key=${player}>
-            ${head()}
-            <h3 class=${name.length > 22 ? "long" : ""} dir="auto">${name}</h3>
-            <${QrCode} text=${playLink(id, "t", tokens?.get(player))} label=${words.qrCode} />
-            <p>${words.scanTeam}</p>
-          </article>`,
+        (team) =>
+          html`<${TeamCard} key=${team.player} ...${{ file, team, words, head }} token=${tokens?.get(team.player)} />`,
       ),
     );
   const failed = trouble ?? one.trouble;
@@ -173,41 +201,63 @@ export function TeamCards(day) {
 const isPublic = ({ route }, { id, one_of, requires = [] }) =>
   !route?.stations.includes(id) && route?.last !== id && !one_of && requires.length === 0;
 
+/**
+ * The treasures that have a card, in the order of the cards' numbers.
+ *
+ * @param {Tree} file
+ * @returns {Tree[]}
+ */
+export const codedOf = (file) => file.treasures.filter((/** @type {Tree} */ one) => one.code);
+
+export const groupedCode = (/** @type {string} */ code) => code.replace(/.{4}(?!$)/g, "$& ");
+
+/** @param {{ file: Tree }} props */
+const CardKey = ({ file }) =>
+  html`<div class="paper key" lang=${language}>
+    <h3>${t.keyTitle}</h3>
+    <p>${t.keyHelp}</p>
+    <ol role="list">
+      ${codedOf(file).map(
+        ({ id, title, hint, code }, i) =>
+          html`<li>
+            <b>${i + 1}</b><bdi>${stationTitle(id, title ?? hint, file)}</bdi><code>${groupedCode(code)}</code>
+          </li>`,
+      )}
+    </ol>
+  </div>`;
+
 /** @param {Day} day */
 export function CodeCards(day) {
   const { hunt, file } = day;
-  /** @type {Tree[]} */
-  const coded = file.treasures.filter((/** @type {Tree} */ one) => one.code);
+  const [large, setLarge] = useState(false);
+  const coded = codedOf(file);
   const titleOn = (/** @type {Tree} */ one) => (isPublic(file, one) ? one.title : undefined);
-  const grouped = (/** @type {string} */ code) => code.replace(/.{4}(?!$)/g, "$& ");
   /** @type {Pages} */
   const pages = (words, head) => [
     paginate(
       coded.map(
         (one, i) =>
-          html`<article key=${one.id} class="coded">
+          html`<article key=${one.id} class=${large ? "coded poster" : "coded"}>
             ${head()}
             <h3 class="long" dir="auto">${titleOn(one) ?? words.numbered(i + 1)}</h3>
             <${QrCode} text=${playLink(hunt.hunt, "c", one.code)} label=${words.qrCode} level="Q" />
-            <code class=${one.code.length > 16 ? "long" : ""}>${grouped(one.code)}</code>
-            <p>${words.scanCode}</p>
+            <code class=${one.code.length > 16 ? "long" : ""}>${groupedCode(one.code)}</code>
+            <p>${words.scanCode} ${file.join?.open && html`<b class="address">${addressOf(hunt.hunt)}</b>`}</p>
           </article>`,
       ),
+      large ? 1 : PAGE_CARDS,
     ),
-    !coded.every(titleOn) &&
-      html`<div class="paper key" lang=${language}>
-        <h3>${t.keyTitle}</h3>
-        <p>${t.keyHelp}</p>
-        <ol role="list">
-          ${coded.map(
-            (one, i) =>
-              html`<li>
-                <b>${i + 1}</b><bdi>${one.title ?? one.hint ?? titleOf(one.id)}</bdi><code>${grouped(one.code)}</code>
-              </li>`,
-          )}
-        </ol>
-      </div>`,
+    !coded.every(titleOn) && html`<${CardKey} file=${file} />`,
   ];
-  const help = coded.length > 0 ? t.codeSheetHelp : t.codeCardsHelp(0);
-  return html`<${Sheet} ...${day} title=${t.codeCards} help=${help} pages=${coded.length > 0 ? pages : undefined} />`;
+  if (coded.length === 0) return html`<${Sheet} ...${day} title=${t.codeCards} help=${t.codeCardsHelp(0)} />`;
+  return html`<${Sheet}
+    ...${day}
+    title=${t.codeCards}
+    help=${large ? t.codeSheetHelp : `${t.cut} ${t.codeSheetHelp}`}
+    pages=${pages}
+  >
+    <label class="tick"
+      ><input type="checkbox" checked=${large} onChange=${() => setLarge(!large)} />${t.onePerPage}</label
+    >
+  <//>`;
 }

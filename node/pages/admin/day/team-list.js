@@ -1,23 +1,27 @@
 /** The Teams card: the teams with their starting stations, adding more, and each team's card. */
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
-import { Places } from "./joining.js";
+import { Places, StillOpen } from "./joining.js";
 import { SharedLink, playLink } from "../links.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
+import { RemoveTeam } from "./remove-team.js";
+import { nounOf } from "./rescue.js";
+import { rescueWords } from "./rescue-words.js";
 import { useRoster } from "./roster.js";
 import {
   STARTS_MAX,
   TEAMS_MAX,
   checkTeamNames,
+  firstStationOf,
   namesakesOf,
-  splitTeamNames,
-  startOf,
+  needingStart,
+  readTeamNames,
   t,
-  withoutStart,
 } from "../team-rules.js";
-import { addTeams, epochBefore, persist, spreadTeams, useTeamJob } from "../teams.js";
+import { addTeams, currentTeams, epochBefore, persist, spreadTeams, useTeamJob } from "../teams.js";
 import { number } from "../words.js";
-import { namesOf, titleOf } from "../../shared/names.js";
+import { phaseOf } from "../../shared/hunt-model.js";
+import { namesOf, stationTitle } from "../../shared/names.js";
 import { language } from "../../shared/words.js";
 
 /** @typedef {import("../teams.js").Team} Team */
@@ -38,8 +42,8 @@ export const readToken = async (hunt, player) =>
   (await persist(() => send("PUT", `/v1/hunts/${hunt}/players/${player}/token?keep=true`, {}))).value.token;
 
 /**
- * The teams by name, and whether their cards may be handed out: a team that scans its card before its start is active
- * is sent to another station.
+ * The teams by name, and whether their cards may be handed out: once the hunt is open, a team that scans its card before
+ * its start is active is sent to another station.
  *
  * @param {Day} day
  */
@@ -54,19 +58,20 @@ export function useTeams(day) {
     else if (outdated) void Promise.all([again(), day.again()]).then(() => setOutdated(false));
   }, [job.step === undefined]);
 
-  // An erased team stays on the list of players, without its name.
-  const named = /** @type {Team[]} */ (roster?.complete ? roster.people.filter((one) => one.name && !one.banned) : []);
+  const listed = roster?.complete ? currentTeams(hunt.hunt, /** @type {Team[]} */ (roster.people), roster.epoch) : [];
+  const named = listed.filter((one) => one.name);
   // Two cards with one name could be mixed up.
   const namesakes = namesakesOf(named);
   const people = named.filter((one) => !namesakes.includes(one));
   const { compare } = new Intl.Collator(language, { numeric: true });
   const names = namesOf(people);
   const teams = people.map((one, i) => ({ ...one, name: names[i] })).sort((a, b) => compare(a.name, b.name));
-  const starting = file.route?.order === "rotate" && (roster?.epoch ?? Infinity) < epochBefore(hunt);
+  const isPending = (roster?.epoch ?? Infinity) < Math.max(epochBefore(hunt), epochBefore(file));
+  const starting = file.route?.order === "rotate" && isPending && phaseOf(hunt, Date.now()) !== "early";
   const step = job.step ?? (starting || outdated ? "starting" : undefined);
   const waiting = step === "creating" ? t.creating(job.done ?? 0, job.of ?? 0) : step ? t[step] : "";
   // Players who join by themselves get their starts at random.
-  const unspread = file.look?.teams || file.join?.closed ? withoutStart(file.route, teams).length : 0;
+  const unspread = file.look?.teams || file.join?.closed ? needingStart(file.route, teams, teams).length : 0;
   const ready = roster !== undefined && !waiting && !(unspread > 0 && file.join?.closed);
   return { roster, teams, namesakes, waiting, unspread, ready, trouble, failure: job.trouble };
 }
@@ -74,9 +79,13 @@ export function useTeams(day) {
 /** @param {{ hunt: string, kept: string, keep: (text: string) => void, close: () => void }} props */
 function AddTeams({ hunt, kept, keep, close }) {
   const [fault, setFault] = useState("");
+  const { names, fault: refusal, note } = readTeamNames(kept);
+  const edit = (/** @type {any} */ event) => {
+    keep(event.target.value);
+    setFault("");
+  };
   const act = async () => {
-    const names = splitTeamNames(kept);
-    const found = names.length === 0 ? t.emptyName : checkTeamNames(names);
+    const found = refusal || (names.length === 0 ? t.emptyName : checkTeamNames(names));
     setFault(found);
     // The card shows the job's progress and failure. The names are kept for another try.
     if (!found)
@@ -89,14 +98,12 @@ function AddTeams({ hunt, kept, keep, close }) {
   return html`<${Dialog} title=${t.addTeams} label=${t.addTeams} ...${{ close, act }}>
     <label>
       ${t.teamNames}
-      <textarea
-        rows="6"
-        required
-        value=${kept}
-        onInput=${(/** @type {any} */ event) => keep(event.target.value)}
-      ></textarea>
+      <textarea rows="6" required value=${kept} onInput=${edit}></textarea>
     </label>
     <p class="quiet">${t.addTeamsHelp}</p>
+    <div role="status">
+      ${note && html`<p class="advice">${note} ${names.length > 0 && t.roster.first(names[0])}</p>`}
+    </div>
     ${fault && html`<p class="trouble" role="alert">${fault}</p>`}
   <//>`;
 }
@@ -143,39 +150,43 @@ export function Card({ hunt, team, close }) {
 }
 
 /**
- * A group is called by its treasures.
+ * The title of the team's first station, if the hunt has a route.
  *
  * @param {Tree} file
- * @param {string} station
+ * @param {string} player
  */
-const stationName = (file, station) =>
-  file.treasures
-    .filter((/** @type {any} */ one) => one.id === station || one.one_of === station)
-    .map((/** @type {any} */ one) => one.title ?? titleOf(one.id))
-    .join(" / ");
+export function firstTitleOf(file, player) {
+  const station = firstStationOf(file, player);
+  return station && stationTitle(station.id, station.title, file);
+}
 
 /** @param {Day & { teams: Team[], usable: boolean }} props */
-function List({ hunt, file, teams, usable }) {
+function List({ hunt, file, again, doer, teams, usable }) {
   const [all, setAll] = useState(false);
   const [shown, show] = useState(/** @type {Team | undefined} */ (undefined));
-  const startNote = (/** @type {Team} */ team) => {
-    const station = startOf(file.route?.starts, team.player);
-    return station && html`<small>${t.startsAt(stationName(file, station))}</small>`;
+  const [unwanted, askToRemove] = useState(/** @type {Team | undefined} */ (undefined));
+  const noun = nounOf(file);
+  const row = (/** @type {Team} */ team) => {
+    const first = firstTitleOf(file, team.player);
+    return html`<li key=${team.player}>
+      <p>
+        <a href=${`#/hunt/${hunt.hunt}/${team.player}`}><bdi>${team.name}</bdi></a>
+        ${first && html`<small>${t.startsAt(first)}</small>`}
+      </p>
+      <button
+        class="plain"
+        aria-label=${`${rescueWords.remove[noun]}: ${team.name}`}
+        onClick=${() => askToRemove(team)}
+      >
+        ${t.remove}
+      </button>
+      <button disabled=${!usable} aria-label=${t.cardOf(team.name ?? "")} onClick=${() => show(team)}>${t.card}</button>
+    </li>`;
   };
   return html`<ul class="teams" role="list">
-      ${(all ? teams : teams.slice(0, SHOWN)).map(
-        (team) =>
-          html`<li key=${team.player}>
-            <p>
-              <a href=${`#/hunt/${hunt.hunt}/${team.player}`}><bdi>${team.name}</bdi></a>
-              ${startNote(team)}
-            </p>
-            <button disabled=${!usable} aria-label=${t.cardOf(team.name ?? "")} onClick=${() => show(team)}>
-              ${t.card}
-            </button>
-          </li>`,
-      )}
+      ${(all ? teams : teams.slice(0, SHOWN)).map(row)}
     </ul>
+    ${unwanted && html`<${RemoveTeam} hunt=${hunt.hunt} team=${unwanted} ...${{ noun, again, doer }} close=${() => askToRemove(undefined)} />`}
     ${teams.length > SHOWN && html`<button class="plain" aria-expanded=${all} onClick=${() => setAll(!all)}>${all ? t.showFewer : t.showAll(teams.length)}</button>`}
     ${shown && html`<${Card} hunt=${hunt} team=${shown} close=${() => show(undefined)} />`}`;
 }
@@ -206,10 +217,12 @@ export function Teams(day) {
   const [adding, setAdding] = useState(false);
   const [kept, keep] = useState("");
   const rotates = file.route?.order === "rotate";
+  const arePrepared = file.look?.teams && teams.some((team) => !team.own_name);
   return html`<section class="card" aria-labelledby="teams">
     <h2 id="teams">${t.teamCards} ${teams.length > 0 && html`<span class="quiet">${number(teams.length)}</span>`}</h2>
     <p>${roster?.complete === false ? t.tooManyTeams(TEAMS_MAX) : t.teamsHelp}</p>
     <${TeamStatus} hunt=${hunt.hunt} ...${state} />
+    ${arePrepared && !file.join.closed && !file.join.open && html`<${StillOpen} ...${day} />`}
     ${namesakes.slice(0, SHOWN).map(
       ({ player, name = "" }) =>
         html`<div class="advice obstacle" key=${player}>

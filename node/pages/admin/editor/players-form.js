@@ -4,7 +4,7 @@ import { organiserOf, readQuota } from "../api.js";
 import { e } from "./words.js";
 import { CheckField, Field, faultsAt, Group, Messages, NumberField, TextField } from "./fields.js";
 import { supports } from "./support.js";
-import { checkTeamNames, splitTeamNames, t, TEAMS_MAX } from "../team-rules.js";
+import { checkTeamNames, readTeamNames, splitTeamNames, t, TEAMS_MAX } from "../team-rules.js";
 import { randomCode, setAt } from "../tree.js";
 import { parseNumber } from "./typed.js";
 
@@ -16,18 +16,19 @@ import { parseNumber } from "./typed.js";
 const PLAYERS_DEFAULT = 500;
 
 /**
- * Why the teams cannot be created, as a fault of the field `team_names`.
+ * Why the teams cannot be created, or how their table was read, as a fault of the field `team_names`.
  *
  * @param {Tree | undefined} hunt
  * @param {string} teams
  * @returns {Fault[]}
  */
 export function teamFaults(hunt, teams) {
-  const names = splitTeamNames(teams);
-  if (!hunt || names.length === 0) return [];
+  const { names, fault, note } = readTeamNames(teams);
+  if (!hunt || (names.length === 0 && !fault)) return [];
   const full = names.length > hunt.join?.max ? e.tooManyTeams(names.length, hunt.join.max) : "";
-  const detail = hunt.join ? checkTeamNames(names) || full : t.needsJoin;
-  return detail ? [{ field: "team_names", detail }] : [];
+  const detail = hunt.join ? fault || checkTeamNames(names) || full : t.needsJoin;
+  if (detail) return [{ field: "team_names", detail }];
+  return note ? [{ field: "team_names", detail: note, note: true }] : [];
 }
 
 /**

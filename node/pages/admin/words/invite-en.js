@@ -44,6 +44,11 @@ export default {
   turnOn: "Turn on joining",
   isOn: "Joining turned on.",
   joinOpen: "Anyone who has this link or scans its QR code can join.",
+  inLobby: "Players can join now. Play begins when you press Start now.",
+  joinWithoutCode: "Anyone can join without a code: with this link, the poster or a station's card.",
+  stillOpen: "Your teams have cards, but anyone with the link can still join as a new team.",
+  arrivals: "Waiting for the start",
+  arrivalsHelp: "Names appear a few seconds after joining, the latest first.",
   cardsOnly: "Only teams with a card can play. Nobody can join with a link.",
   placesTaken: (/** @type {number} */ taken, /** @type {number} */ max) =>
     `Places taken: ${count(taken)} of ${count(max)}.`,
@@ -71,8 +76,18 @@ export default {
   showNamesake: "Rename or ban this player",
   addTeams: "Add teams",
   teamNames: "Team names, one per line",
-  addTeamsHelp: "You can paste a column from a spreadsheet. Teams that exist already keep their cards.",
-  listing: "Checking which teams exist. This can take a minute; keep this page open.",
+  addTeamsHelp:
+    "You can paste a list, or a table with a column headed Team. Teams that exist already keep their cards.",
+  roster: {
+    heading: (/** @type {number} */ line) => `Line ${line} is a heading; the names are those below it.`,
+    joined: "No column has a heading such as Team, so the cells of each row are joined.",
+    first: (/** @type {string} */ name) => `The first team is “${name}”.`,
+    quote: (/** @type {number} */ line) => `Line ${line} has a quotation mark that does not enclose its cell.`,
+    columns: (/** @type {number} */ line) =>
+      `Line ${line} has several columns, but none has a heading such as Team. Add one, or put each name in double quotes.`,
+    total: (/** @type {number} */ line) => `Line ${line} is a total, not a team. Delete it.`,
+  },
+  listing: "Checking which teams exist. This takes a few seconds; keep this page open.",
   creating: (/** @type {number} */ done, /** @type {number} */ all) =>
     `Creating teams: ${count(done)} of ${count(all)}. Keep this page open.`,
   starting: "The cards are ready in a moment, once the changes have taken effect.",
@@ -84,6 +99,7 @@ export default {
   startsAt: (/** @type {string} */ station) => `Starts at: ${station}`,
   showAll: (/** @type {number} */ teams) => `Show all ${count(teams)}`,
   showFewer: "Show fewer",
+  remove: "Remove",
   card: "Card",
   cardOf: (/** @type {string} */ name) => `Card: ${name}`,
   cardOrPhone: "Card or lost phone",
@@ -105,14 +121,32 @@ export default {
   teamSheetHelp:
     "Cut along the dashed lines. Anyone who sees a card can play for its team. Printing again gives the same cards.",
   preparing: "Preparing the cards…",
+  stations: "Stations",
   codeCards: "Station cards",
   codeCardsHelp: (/** @type {number} */ stations) =>
     `Stations with a code: ${count(stations)}. Put up a card at each, for players to scan.`,
   printCodeCards: "Print station cards",
-  codeSheetHelp:
-    "Cut along the dashed lines. A card has a number instead of its station's name if not all players know that name from the start.",
+  cut: "Cut along the dashed lines.",
+  codeSheetHelp: "A card has a number instead of its station's name if not all players know that name from the start.",
+  onePerPage: "One card to a page",
   keyTitle: "Where each card goes",
   keyHelp: "Keep this page to yourself: it has all the codes.",
+  answerSheet: {
+    title: "Answer sheet",
+    print: "Print answer sheet",
+    help: "The answer sheet has every station's solution and tips, for you and your helpers.",
+    secret: "Keep this sheet away from the players.",
+    points: (/** @type {number} */ points) => counted(points, "point", "points"),
+    labels: {
+      hint: "Hint",
+      place: "Place",
+      question: "Question",
+      answer: "Answer",
+      card: (/** @type {number} */ number) => `Code on card ${number}`,
+      tip: (/** @type {number} */ number, cost = 0) => `Tip ${number}${cost > 0 ? ` (−${count(cost)})` : ""}`,
+      after: "After the find",
+    },
+  },
 
   nobodyYet: "Nobody has joined yet.",
   invitePlayers: "Invite players",

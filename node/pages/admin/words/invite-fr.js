@@ -46,6 +46,11 @@ export default {
   turnOn: "Activer les inscriptions",
   isOn: "Inscriptions activées.",
   joinOpen: "Toute personne qui a ce lien ou scanne son QR code peut s’inscrire.",
+  inLobby: "Les inscriptions sont déjà possibles. Le jeu commence quand vous appuyez sur «\u00a0Démarrer\u00a0».",
+  joinWithoutCode: "Tout le monde peut s’inscrire sans code\u00a0: avec ce lien, l’affiche ou la carte d’une étape.",
+  stillOpen: "Vos équipes ont leur carte, mais toute personne qui a le lien peut encore inscrire une nouvelle équipe.",
+  arrivals: "En attente du départ",
+  arrivalsHelp: "Les noms apparaissent quelques secondes après l’inscription, les plus récents en premier.",
   cardsOnly: "Seules les équipes qui ont une carte peuvent jouer. Personne ne peut s’inscrire avec un lien.",
   placesTaken: (taken, max) => `Places prises\u00a0: ${count(taken)} sur ${count(max)}.`,
   full: (max) => `La chasse est complète (${counted(max, "place", "places")})\u00a0: plus personne ne peut s’inscrire.`,
@@ -71,8 +76,19 @@ export default {
   showNamesake: "Renommer ou exclure cette personne",
   addTeams: "Ajouter des équipes",
   teamNames: "Noms des équipes, un par ligne",
-  addTeamsHelp: "Vous pouvez coller une colonne d’un tableur. Les équipes existantes gardent leur carte.",
-  listing: "Vérification des équipes existantes. Cela peut prendre une minute\u00a0; gardez cette page ouverte.",
+  addTeamsHelp:
+    "Vous pouvez coller une liste, ou un tableau avec une colonne «\u00a0Équipe\u00a0». Les équipes existantes gardent leur carte.",
+  roster: {
+    heading: (line) => `La ligne ${line} est un en-tête\u00a0; les noms sont ceux qui suivent.`,
+    joined:
+      "Aucune colonne n’a d’en-tête comme «\u00a0Équipe\u00a0»\u00a0: les cellules de chaque ligne sont donc réunies.",
+    first: (name) => `La première équipe est «\u00a0${name}\u00a0».`,
+    quote: (line) => `La ligne ${line} contient un guillemet qui n’encadre pas sa cellule.`,
+    columns: (line) =>
+      `La ligne ${line} a plusieurs colonnes, mais aucune n’a d’en-tête comme «\u00a0Équipe\u00a0». Ajoutez-en un, ou mettez chaque nom entre guillemets droits.`,
+    total: (line) => `La ligne ${line} est un total, pas une équipe. Supprimez-la.`,
+  },
+  listing: "Vérification des équipes existantes. Cela prend quelques secondes\u00a0; gardez cette page ouverte.",
   creating: (done, all) => `Création des équipes\u00a0: ${count(done)} sur ${count(all)}. Gardez cette page ouverte.`,
   starting: "Les cartes seront prêtes dans un instant, dès que les modifications auront pris effet.",
   unspread: (teams) =>
@@ -83,6 +99,7 @@ export default {
   startsAt: (station) => `Départ\u00a0: ${station}`,
   showAll: (teams) => `Afficher les ${count(teams)}`,
   showFewer: "Afficher moins",
+  remove: "Retirer",
   card: "Carte",
   cardOf: (name) => `Carte\u00a0: ${name}`,
   cardOrPhone: "Carte ou téléphone perdu",
@@ -104,14 +121,33 @@ export default {
   teamSheetHelp:
     "Découpez le long des pointillés. Quiconque voit une carte peut jouer pour son équipe. Une nouvelle impression donne les mêmes cartes.",
   preparing: "Préparation des cartes…",
+  stations: "Étapes",
   codeCards: "Cartes d’étape",
   codeCardsHelp: (stations) =>
     `Étapes à code\u00a0: ${count(stations)}. Placez à chacune une carte que les joueurs scanneront.`,
   printCodeCards: "Imprimer les cartes d’étape",
+  cut: "Découpez le long des pointillés.",
   codeSheetHelp:
-    "Découpez le long des pointillés. Une carte porte un numéro au lieu du nom de son étape si tous les joueurs ne connaissent pas ce nom dès le départ.",
+    "Une carte porte un numéro au lieu du nom de son étape si tous les joueurs ne connaissent pas ce nom dès le départ.",
+  onePerPage: "Une carte par page",
   keyTitle: "Où placer chaque carte",
   keyHelp: "Gardez cette page pour vous\u00a0: elle contient tous les codes.",
+  answerSheet: {
+    title: "Corrigé",
+    print: "Imprimer le corrigé",
+    help: "Le corrigé donne la solution et les coups de pouce de chaque étape, pour vous et vos accompagnateurs.",
+    secret: "Ne montrez pas cette feuille aux joueurs.",
+    points: (points) => counted(points, "point", "points"),
+    labels: {
+      hint: "Indice",
+      place: "Lieu",
+      question: "Question",
+      answer: "Réponse",
+      card: (number) => `Code de la carte ${number}`,
+      tip: (number, cost = 0) => `Coup de pouce ${number}${cost > 0 ? ` (−${count(cost)})` : ""}`,
+      after: "Après la trouvaille",
+    },
+  },
 
   nobodyYet: "Personne n’est encore inscrit.",
   invitePlayers: "Inviter des joueurs",

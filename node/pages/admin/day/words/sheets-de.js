@@ -8,6 +8,8 @@ export default {
   andEnter: "und gib diesen Code ein",
   qrCode: "QR-Code",
   scanTeam: "Scannt die Karte mit jedem Telefon eures Teams. Zeigt sie keinem anderen Team.",
+  firstStation: "Erste Station:",
+  orType: "Keine Kamera? Tippt diese Adresse genau so ein:",
   scanCode: "Scanne die Karte oder gib den Code im Spiel ein. Bitte lass sie hier.",
   numbered: (number) => `Karte ${number}`,
 };

@@ -7,6 +7,8 @@ export default {
   andEnter: "and enter the code",
   qrCode: "QR code",
   scanTeam: "Scan this with each of your team's phones. Do not show it to other teams.",
+  firstStation: "First station:",
+  orType: "No camera? Type this address, with its capitals:",
   scanCode: "Scan this, or enter the code in the game. Please leave the card here.",
   numbered: (/** @type {number} */ number) => `Card ${number}`,
 };

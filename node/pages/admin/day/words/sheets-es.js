@@ -8,6 +8,8 @@ export default {
   andEnter: "y escribe el código",
   qrCode: "Código QR",
   scanTeam: "Escanea la tarjeta con cada teléfono de tu equipo. No se la enseñes a otros equipos.",
+  firstStation: "Primera estación:",
+  orType: "¿Sin cámara? Escribe esta dirección, con sus mayúsculas:",
   scanCode: "Escanea la tarjeta o escribe el código en el juego. Por favor, déjala aquí.",
   numbered: (number) => `Tarjeta ${number}`,
 };

@@ -8,6 +8,8 @@ export default {
   andEnter: "et saisissez le code",
   qrCode: "QR code",
   scanTeam: "Scannez cette carte avec chaque téléphone de l’équipe. Ne la montrez pas aux autres équipes.",
+  firstStation: "Première étape\u00a0:",
+  orType: "Sans caméra, tapez cette adresse, majuscules comprises\u00a0:",
   scanCode: "Scannez la carte ou saisissez le code dans le jeu. Merci de la laisser ici.",
   numbered: (number) => `Carte ${number}`,
 };

@@ -98,7 +98,7 @@ export default {
     hunt: "Wird veröffentlicht…",
     pictures: "Bilder werden hochgeladen…",
     cleaning: "Ersetzte Bilder werden gelöscht…",
-    teams: "Die Teams werden angelegt. Das kann eine Minute dauern…",
+    teams: "Die Teams werden angelegt…",
   },
   failed: {
     pictures: "Die Suche ist veröffentlicht, aber nicht alle ihre Bilder.",

@@ -102,7 +102,7 @@ export default {
     hunt: "Publishing…",
     pictures: "Uploading pictures…",
     cleaning: "Deleting replaced pictures…",
-    teams: "Creating the teams. This can take a minute…",
+    teams: "Creating the teams…",
   },
   failed: {
     pictures: "The hunt is published, but not all of its pictures are.",

@@ -101,7 +101,7 @@ export default {
     hunt: "Publicando…",
     pictures: "Subiendo las imágenes…",
     cleaning: "Eliminando las imágenes sustituidas…",
-    teams: "Creando los equipos. Puede tardar un minuto…",
+    teams: "Creando los equipos…",
   },
   failed: {
     pictures: "La búsqueda está publicada, pero no todas sus imágenes.",

@@ -102,7 +102,7 @@ export default {
     hunt: "Publication…",
     pictures: "Envoi des images…",
     cleaning: "Suppression des images remplacées…",
-    teams: "Création des équipes. Cela peut prendre une minute…",
+    teams: "Création des équipes…",
   },
   failed: {
     pictures: "La chasse est publiée, mais pas toutes ses images.",

@@ -1,0 +1,81 @@
+/** The answer sheet: each station with all that solves it. It is for the organiser, so it is in the page's language. */
+import { html } from "../../vendor/preact.js";
+import { Sheet, codedOf, groupedCode } from "./sheets.js";
+import { t } from "../team-rules.js";
+import { stationTitle } from "../../shared/names.js";
+import { language } from "../../shared/words.js";
+
+/** @param {{ station: Tree }} props */
+const Choices = ({ station: { choices, answers } }) =>
+  choices.map((/** @type {string} */ choice) =>
+    answers.includes(choice)
+      ? html`<p>
+          <b>☑ <bdi>${choice}</bdi></b>
+        </p>`
+      : html`<p>☐ <bdi>${choice}</bdi></p>`,
+  );
+
+/** @param {{ station: Tree }} props */
+const Answers = ({ station: { answers, tolerance } }) =>
+  answers.map(
+    (/** @type {string} */ answer) =>
+      html`<p>
+        <b><bdi>${answer}</bdi></b
+        >${tolerance > 0 && /\d/.test(answer) && ` ± ${tolerance}`}
+      </p>`,
+  );
+
+/**
+ * The labels and values of what the station has.
+ *
+ * @param {Tree} station
+ * @param {number} card Its number among the station cards.
+ * @returns {[string, unknown][]}
+ */
+function factsOf(station, card) {
+  const { hint, question, choices, answers, code, at, tips = [], after } = station;
+  const { labels } = t.answerSheet;
+  const tipFacts = tips.map((/** @type {Tree} */ tip, /** @type {number} */ i) => [
+    labels.tip(i + 1, tip.cost),
+    tip.text,
+  ]);
+  return [
+    [labels.hint, hint],
+    [labels.place, at?.lat !== undefined && `${at.lat}, ${at.lon}`],
+    [labels.question, question],
+    [labels.answer, answers && html`<${choices ? Choices : Answers} station=${station} />`],
+    [labels.card(card), code && html`<code>${groupedCode(code)}</code>`],
+    ...tipFacts,
+    [labels.after, after],
+  ].filter(([, value]) => value);
+}
+
+/** @param {Day} day */
+export function AnswerSheet(day) {
+  const { file } = day;
+  const coded = codedOf(file);
+  const entry = (/** @type {Tree} */ station) =>
+    html`<li key=${station.id}>
+      <h4>
+        <bdi>${stationTitle(station.id, station.title, file)}</bdi><span>${t.answerSheet.points(station.points)}</span>
+      </h4>
+      <dl>
+        ${factsOf(station, coded.indexOf(station) + 1).map(
+          ([label, value]) =>
+            html`<dt>${label}</dt>
+              <dd dir="auto">${value}</dd>`,
+        )}
+      </dl>
+    </li>`;
+  /** @type {import("./sheets.js").Pages} */
+  const pages = (_, head) =>
+    html`<div class="paper solutions" lang=${language}>
+      ${head()}
+      <h3>${t.answerSheet.title}</h3>
+      <p>${t.answerSheet.secret}</p>
+      <ol role="list">
+        ${file.treasures.map(entry)}
+      </ol>
+    </div>`;
+  return html`<${Sheet} ...${day} title=${t.answerSheet.title} help=${t.answerSheet.help} pages=${pages} />`;
+}
