@@ -120,6 +120,15 @@ const FAULTY = [
   },
 ].map((more) => ({ hunt: "faulty", plane: "geo", treasures: [station("z")], ...more }));
 
+/** All who have joined until now. The list is an epoch behind. */
+async function listedPlayers(node, hunt) {
+  const { epoch } = await node.ask("GET", "/v1/cluster");
+  return waitUntil("the next list of players", async () => {
+    const list = await node.ask("GET", `/v1/hunts/${hunt}/players`);
+    return Number(list.epoch) >= Number(epoch) && list.players;
+  });
+}
+
 export const tests = {
   async "the forms explain faults at their fields, and change nothing else"(stage) {
     const [first, ...others] = huntOf("").treasures;
@@ -317,7 +326,7 @@ export const longTests = {
     await page.waitForURL(/#\/hunt\/class\/invite$/);
     assert.equal(await hasDraft(page), false);
     const hunt = await read(stage, "class");
-    const { players } = await home.ask("GET", "/v1/hunts/class/players");
+    const players = await listedPlayers(home, "class");
     assert.deepEqual(players.map(({ name }) => name).sort(), ["Foxes", "Team 2", "Team 3"]);
     assert.deepEqual([hunt.title, hunt.join.closed], ["Class 4b", true]);
     assert.equal(new Set(Object.values(hunt.route.starts)).size, 3);
@@ -398,7 +407,7 @@ export const longTests = {
     await page.waitForURL(/#\/edit\/moved$/);
     await publish(page, "Try again");
     await page.waitForURL(/#\/hunt\/moved\/invite$/);
-    assert.equal((await stage.cluster.nodes[0].ask("GET", "/v1/hunts/moved/players")).players.length, 2);
+    assert.equal((await listedPlayers(stage.cluster.nodes[0], "moved")).length, 2);
 
     await page.evaluate(() => (location.hash = "#/edit/moved"));
     await press(page, "Delete hunt…");

@@ -36,7 +36,6 @@ const afterJob = new Map();
 const removed = new Set();
 
 export const noteRemoved = (/** @type {string} */ player) => void removed.add(player);
-export const isRemoved = (/** @type {string} */ player) => removed.has(player);
 
 const isTeam = (/** @type {Team} */ one) => !one.banned && !one.erased && !removed.has(one.player);
 

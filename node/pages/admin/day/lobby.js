@@ -3,7 +3,7 @@ import { html } from "../../vendor/preact.js";
 import { Trouble } from "../parts.js";
 import { useRoster } from "./roster.js";
 import { t } from "../team-rules.js";
-import { isRemoved } from "../teams.js";
+import { currentTeams } from "../teams.js";
 import { number } from "../words.js";
 import { namesOf } from "../../shared/names.js";
 
@@ -14,9 +14,8 @@ const NAMES_MAX = 60;
 export function Lobby(day) {
   const { hunt, board } = day;
   const { value: roster, trouble } = useRoster(day);
-  const people = (roster?.complete ? roster.people : [])
-    .filter((one) => !one.banned && !one.erased && !isRemoved(one.player))
-    .reverse();
+  const listed = /** @type {import("../teams.js").Team[]} */ (roster?.people);
+  const people = roster?.complete ? currentTeams(hunt.hunt, listed, roster.epoch).reverse() : [];
   const joined = roster?.complete ? people.length : (board?.players ?? 0);
   const shown = people.slice(0, NAMES_MAX);
   const entry = (/** @type {string} */ name, /** @type {number} */ i) =>
