@@ -32,9 +32,17 @@ static struct digit_chain read_chain(const char *text)
     return chain;
 }
 
+/* Returns true if the first bytes of the text have more than spaces and punctuation. */
+static bool has_words(const char *text, size_t bytes)
+{
+    return strspn(text, " " NORMAL_PUNCTUATION) < bytes;
+}
+
 /* Returns true if the punctuation of the text has a meaning, which words would lose. */
 static bool needs_exact(const char *text)
 {
+    if (!has_words(text, strlen(text)))
+        return true;
     for (size_t at = 0; text[at] != '\0';) {
         if (normal_is_in(text[at], NORMAL_DIGITS)) {
             const struct digit_chain chain = read_chain(text + at);
@@ -95,10 +103,11 @@ static bool matches_exactly(const char *key, const char *typed)
     return strcmp(of_key, of_typed) == 0;
 }
 
-/* Emoji at the end count only if both texts have some. */
+/* Emoji at the end count if both texts have some, or if they are all that there is to compare. */
 static void drop_decoration(struct normal_answer *a, struct normal_answer *b)
 {
-    if (a->plain_bytes < a->bytes && b->plain_bytes < b->bytes)
+    if ((a->plain_bytes < a->bytes && b->plain_bytes < b->bytes) ||
+        !has_words(a->text, a->plain_bytes) || !has_words(b->text, b->plain_bytes))
         return;
     a->text[a->bytes = a->plain_bytes] = '\0';
     b->text[b->bytes = b->plain_bytes] = '\0';

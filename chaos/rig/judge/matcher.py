@@ -68,6 +68,10 @@ def undecorated(text: str) -> str:
     return re.sub(f"[ .!]*[{EMOJI}][ .!{EMOJI}]*$", "", text)
 
 
+def has_words(text: str) -> bool:
+    return re.search(f"[^ {PUNCTUATION}]", text) is not None
+
+
 # --- Numbers --------------------------------------------------------------------------------------
 
 CURRENCIES = "€$£¥₹"
@@ -132,7 +136,7 @@ CHAIN = re.compile(f"[0-9]+(?:[{PUNCTUATION}][0-9]+)+")
 
 
 def needs_exact(text: str) -> bool:
-    return (any(not GROUPED.fullmatch(chain) for chain in CHAIN.findall(text))
+    return (not has_words(text) or any(not GROUPED.fullmatch(chain) for chain in CHAIN.findall(text))
             or re.search(r"[a-z]#|[-*]$|(^|[ (=])[-.][0-9]", text) is not None)
 
 
@@ -201,8 +205,9 @@ def matches(match: str, key: str, typed: str, tolerance: int = 0) -> bool:
     if logged(typed)[1]:
         by_words = match != "exact" and number is None and not needs_exact(normal)
         return fold(key) == fold(typed) and (by_words or logged(key)[1])
-    if (undecorated(normal) == normal) != (undecorated(answer) == answer):
-        normal, answer = undecorated(normal), undecorated(answer)
+    plain = undecorated(normal), undecorated(answer)
+    if (plain[0] == normal) != (plain[1] == answer) and all(map(has_words, plain)):
+        normal, answer = plain
     if number is not None:
         return is_same_number(*number, answer, tolerance)
     if match == "exact" or needs_exact(normal) or needs_exact(answer):
