@@ -19,6 +19,9 @@
 #define PICTURE_HASH_LENGTH   64 /* a file's SHA-256, in lower-case hex */
 #define COLOUR_LENGTH         7  /* #rrggbb */
 
+/* With six decimals, it has the 15 digits that a JSON number holds exactly. */
+#define TOLERANCE_KEY_MAX (INT64_C(1000000000) * HUNT_KEY_DECIMAL_UNIT)
+
 enum hunt_key_type {
     KEY_FLAG,    /* a bool, which is true if the key differs from `fallback` */
     KEY_NUMBER,  /* a uint32_t or an int64_t, from `min` to `max` */

@@ -7,8 +7,6 @@
 #define MARKER(name)    .marker = {offsetof(OWNER, name), sizeof((OWNER *)0)->name}
 #define RANGE(from, to) .min = (from), .max = (to)
 
-/* With six decimals, it has the 15 digits that a JSON number holds exactly. */
-#define TOLERANCE_KEY_MAX (INT64_C(1000000000) * HUNT_KEY_DECIMAL_UNIT)
 _Static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
 
 /* The row with MARKER(display) stands for all of its owner's display keys in level errors. */

@@ -134,7 +134,7 @@ FAULT_1(not_a_choice__cell, text, "the answer '{got}' is none of the choices: en
 FAULT_2(choice_count, number, number, "needs {low} to {high} choices")
 FAULT_2(repeated_choice, text, number, "the choice '{got}' is there twice: choices must differ within their first {bytes} bytes")
 FAULT_0(not_for_prizes__choices, "is a prize, so it cannot have choices: remove them, or its supply")
-FAULT_1(invalid_tolerance, text, "the tolerance must be a number such as 0.5, without a unit or digit grouping, got '{got}'")
+FAULT_1(invalid_tolerance, text, "the tolerance must be a number such as 0.5, up to a billion, without a unit or digit grouping, got '{got}'")
 FAULT_0(tolerance_needs_number__cell, "has a tolerance, so its answer must be a number with at most 6 decimals")
 FAULT_1(too_many_tips, number, "has more than {max} tips: remove some")
 FAULT_2(invalid_cost, number, text, "a tip's cost must be a whole number from 0 to the place's {high} points, got '{got}'")

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cluster/hunt/answer_match.h"
+#include "cluster/hunt/hunt_key.h"
 #include "node/hunts/answer_doubts.h"
 #include "node/import/place_reading.h"
 #include "node/import/plain.h"
@@ -217,7 +218,7 @@ static void read_tolerance(struct place_reading *reading, const struct cell_text
     bool numeric = false;
     for (unsigned i = 0; i < answers->count; i++)
         numeric |= answer_read_key(answers->list[i].text).number;
-    if (!key.number || key.has_unit || key.millionths < 0 || key.millionths > TOLERANCE_MAX ||
+    if (!key.number || key.has_unit || key.millionths < 0 || key.millionths > TOLERANCE_KEY_MAX ||
         (key.ambiguous && raw->kind != CELL_NUMBER))
         place_reject(reading, fault_invalid_tolerance(quoted(shown, raw->text)));
     else if (key.millionths > 0 && !numeric)

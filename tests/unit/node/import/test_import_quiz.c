@@ -122,6 +122,8 @@ TEST(a_tolerance_is_a_plain_number)
     assert_rejected("answer;tolerance\n5;10%", "without a unit");
     assert_rejected("answer;tolerance\n5;1.000", "digit grouping");
     assert_rejected("answer;tolerance\n5;-1", "must be a number such as");
+    assert_row("Answer\tTolerance", "5\t1000000000", "<5> within 1e+09");
+    assert_rejected("answer;tolerance\n5;1000000001", "up to a billion");
     assert_says("lat,lon,tolerance\n52.5163,13.3777,5 m", "ignored: the column tolerance");
 }
 
