@@ -133,6 +133,8 @@ static enum status survey(struct roster_layout *ret_layout, const char *text, ch
     csv_rows_close(&rows);
     if (layout.rows == 1 && layout.wide_rows == 0)
         layout.heading_line = 0; /* the only team is called Team */
+    if (separator != '\t' && layout.wide_rows == 1 && layout.tight_rows == 0)
+        layout.heading_line = 0; /* one team of a list is called "Go, Team!" */
     *ret_layout = layout;
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }

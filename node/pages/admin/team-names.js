@@ -84,8 +84,18 @@ function readRows(lines, separator) {
   return rows;
 }
 
-/** @param {Row[]} rows */
-function findHeading(rows) {
+/** Spreadsheets put no space after a separator, and people do. */
+const isTight = (/** @type {Row} */ { text, cells = [] }, /** @type {string} */ separator) =>
+  cells.length > 1 && new RegExp(`${separator}(?! )`).test(text);
+
+/**
+ * @param {Row[]} rows
+ * @param {string} separator
+ */
+function findHeading(rows, separator) {
+  // One team of a list may be called "Go, Team!".
+  const hasOneWideRow = rows.filter((row) => row.filled > 1).length === 1;
+  if (separator !== "\t" && hasOneWideRow && !rows.some((row) => isTight(row, separator))) return undefined;
   // The only team may be called Team.
   const candidates = rows.slice(0, HEADING_ROWS_MAX).filter((row, i) => row.filled > 1 || (i === 0 && rows.length > 1));
   for (const { line, cells = [] } of candidates) {
@@ -97,15 +107,8 @@ function findHeading(rows) {
   return undefined;
 }
 
-/**
- * Spreadsheets put no space after a separator, and people do.
- *
- * @param {Table} table
- */
-function isFromSpreadsheet({ rows, separator }) {
-  const tight = new RegExp(`${separator}(?! )`);
-  return rows.length > 1 && rows.every(({ text, cells = [] }) => cells.length > 1 && tight.test(text));
-}
+/** @param {Table} table */
+const isFromSpreadsheet = ({ rows, separator }) => rows.length > 1 && rows.every((row) => isTight(row, separator));
 
 /**
  * A comma or a semicolon may be part of a name, so it separates only what is clearly a table.
@@ -116,7 +119,7 @@ function isFromSpreadsheet({ rows, separator }) {
 function chooseTable(lines) {
   const tables = ["\t", ";", ","].map((separator) => {
     const rows = readRows(lines, separator);
-    return { separator, rows, wide: rows.some((row) => row.filled > 1), heading: findHeading(rows) };
+    return { separator, rows, wide: rows.some((row) => row.filled > 1), heading: findHeading(rows, separator) };
   });
   const [tabs, ...others] = tables;
   return tables.find((table) => table.heading) ?? (tabs.wide ? tabs : (others.find(isFromSpreadsheet) ?? tabs));
