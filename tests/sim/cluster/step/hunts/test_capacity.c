@@ -319,7 +319,8 @@ TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
     await_all_follow(PLAYERS_MAX_LIMIT - 1);
     rig_run(rig, 200);
     alarms_add_stalls(&alarms, cluster_system(core(0)), &stalls);
-    assert_non_null(strstr(alarms.text[ALARM_CAPACITY_LOW], "for finds and corrections: "));
+    assert_non_null(
+        strstr(alarms.text[ALARM_CAPACITY_LOW], "for finds, corrections and attempts: "));
     assert_non_null(strstr(alarms.text[ALARM_CAPACITY_LOW], "set players_max 100000000`"));
     set_players_max(PLAYERS_MAX_LIMIT);
     rig_run(rig, 200);
