@@ -157,6 +157,21 @@ export const tests = {
   "three teams start together, a typo in the key is put right, and an erased answer is gone": (stage) =>
     playRescue(stage, "rescue"),
 
+  async "a team that paid for the accepted answer and then solved the station gets that back, but not its tip"(stage) {
+    const [home] = stage.cluster.nodes;
+    const zoo = question(ZOO, "Zoo", ["okapi"], { wrong_cost: 3, tips: [{ text: "Stripes", cost: 2 }] });
+    await stage.cluster.play(rallyOf("refund", [zoo]));
+    const [paid, other] = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "refund", name)));
+    for (const action of [{ tip: 1 }, { answer: "zebra" }, { answer: "okapi" }])
+      await paid.claim({ treasure: ZOO, ...action });
+    for (const text of ["lion", "okapi"]) await other.claim({ treasure: ZOO, answer: text });
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "refund"), "/hunt/refund/stations");
+    await stationOf(page, "Zoo").getByText("2 found").waitFor();
+    await accept(page, "Accept this answer", "zebra");
+    await said(page, "1 find counted.");
+    assert.deepEqual([(await pageOf(paid)).score, (await pageOf(other)).score], ["8", "7"]);
+  },
+
   async "a team is moved on, a removed station keeps its name, and a team that was a mistake is removed"(stage) {
     const [home] = stage.cluster.nodes;
     const treasures = [

@@ -5,7 +5,7 @@ import { amend } from "./ending.js";
 import { WRONG_ANSWERS_MAX, addAnswer, grantAll, readWrongAnswers } from "./grants.js";
 import { ROWS, usePager } from "./pager.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
-import { ANSWERS_MAX, canGrant, groupsOf, holdersOf, obstacleTo } from "./rescue-rules.js";
+import { ANSWERS_MAX, canGrant, creditedAt, groupsOf, holdersOf, obstacleTo } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { usePages } from "./roster.js";
 import { t } from "../team-rules.js";
@@ -41,7 +41,7 @@ function Accept({ day, station, group, lacking, settle, close }) {
   const adding = !obstacle && (adds || lacking.length === 0);
   const act = async () => {
     const response = adding ? await addAnswer(hunt.hunt, station.id, group).finally(again) : undefined;
-    const granted = await grantAll(hunt.hunt, lacking, station.id, settle);
+    const granted = await grantAll(hunt.hunt, lacking, station, settle);
     doer.tell(
       [adding && w.isAccepted, (granted > 0 || !adding) && w.areGranted(granted)].filter(Boolean).join(" "),
       undefined,
@@ -67,19 +67,19 @@ function Accept({ day, station, group, lacking, settle, close }) {
   <//>`;
 }
 
-/** @param {Answer & { found?: Set<string> }} props `found` is undefined until the station's finders are read. */
-function WrongAnswer({ found, ...answer }) {
+/** @param {Answer & { credited?: Set<string> }} props `credited` is undefined until the station's finders are read. */
+function WrongAnswer({ credited, ...answer }) {
   const { day, station, group } = answer;
   const [asked, ask] = useState(false);
   // The finders follow only with the next leaderboard, and may be too many to read.
   const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
   const settle = (/** @type {string} */ player) => setSettled((before) => new Set(before).add(player));
   const lacking = canGrant(day.file, station)
-    ? group.players.map(({ player }) => player).filter((player) => !found?.has(player) && !settled.has(player))
+    ? group.players.map(({ player }) => player).filter((player) => !credited?.has(player) && !settled.has(player))
     : [];
   const obstacle = obstacleTo(station, group);
   const label = obstacle ? w.count : w.accept;
-  const isActionable = !obstacle || (found !== undefined && lacking.length > 0);
+  const isActionable = !obstacle || (credited !== undefined && lacking.length > 0);
   const isStuck = station.supply && obstacle && obstacle !== "accepted";
   return html`<li>
     <div>
@@ -99,6 +99,7 @@ function WrongAnswer({ found, ...answer }) {
 function Station({ day, station, groups, page, players }) {
   const [shown, setShown] = useState(SHOWN);
   const holders = page && holdersOf(page.finders);
+  const credited = page && creditedAt(station, page.finders);
   const facts = Object.entries(holders ?? {}).flatMap(([kind, set]) => {
     const size = [...set].filter((player) => players?.has(player) ?? true).length;
     const text = w.held[/** @type {keyof typeof w.held} */ (kind)](`${number(size)}${page?.next_cursor ? "+" : ""}`);
@@ -119,10 +120,7 @@ function Station({ day, station, groups, page, players }) {
         <ul class="wrong-answers" role="list" aria-label=${w.wrongAnswers}>
           ${groups
             .slice(0, shown)
-            .map(
-              (group) =>
-                html`<${WrongAnswer} key=${group.key} ...${{ day, station, group }} found=${holders?.found} />`,
-            )}
+            .map((group) => html`<${WrongAnswer} key=${group.key} ...${{ day, station, group, credited }} />`)}
         </ul>`
     }
     ${

@@ -2,7 +2,7 @@
 import { correct } from "../api.js";
 import { amend } from "./ending.js";
 import { pagesOf, withRetries } from "../lists.js";
-import { ANSWERS_MAX, obstacleTo } from "./rescue-rules.js";
+import { ANSWERS_MAX, isPenalised, obstacleTo } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 
 /** @typedef {import("./rescue-rules.js").WrongAnswer} WrongAnswer */
@@ -35,6 +35,10 @@ export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, 
   return { list, complete: true };
 }
 
+/** @type {(hunt: string, player: string, seq: string, reason: unknown) => Promise<unknown>} */
+const voidFind = (hunt, player, seq, reason) =>
+  correct("PUT", `/v1/hunts/${hunt}/players/${player}/actions/${seq}/void`, { reason });
+
 /**
  * Counts a station as found, or skips it. A find replaces a skip or a failure, which is voided first.
  *
@@ -42,27 +46,41 @@ export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, 
  * @param {string} player
  * @param {string} station
  * @param {{ skip?: true, reason?: unknown }} body
- * @returns {Promise<{ points: number, how?: string }>} The receipt, which may be an earlier one.
+ * @returns {Promise<{ seq: string, points: number, how?: string }>} The receipt, which may be an earlier one.
  */
 export function grant(hunt, player, station, body) {
-  const path = `/v1/hunts/${hunt}/players/${player}`;
-  const put = async () => (await correct("PUT", `${path}/finds/${station}`, body)).value;
+  const put = async () => (await correct("PUT", `/v1/hunts/${hunt}/players/${player}/finds/${station}`, body)).value;
   return withRetries(() =>
     put().catch(async (/** @type {Refusal} */ refusal) => {
       if (refusal.code !== "conflict" || refusal.told?.seq === undefined) throw refusal;
-      await correct("PUT", `${path}/actions/${refusal.told.seq}/void`, { reason: body.reason });
+      await voidFind(hunt, player, refusal.told.seq, body.reason);
       return put();
     }),
   );
 }
 
 /**
- * Grants a station to each player, except those who have been erased or now have another member of its group. The
- * reason never quotes their answer, because corrections outlive an erasure.
+ * Gives a station's points to a player whose answer was right after all, even if they have since solved it for fewer.
+ * The reason never quotes their answer, because corrections outlive an erasure.
+ *
+ * @param {string} hunt
+ * @param {string} player
+ * @param {Tree} station
+ */
+async function credit(hunt, player, station) {
+  const reason = w.acceptedReason;
+  const find = await grant(hunt, player, station.id, { reason });
+  if (!isPenalised(station, find)) return;
+  await withRetries(() => voidFind(hunt, player, find.seq, reason));
+  await grant(hunt, player, station.id, { reason });
+}
+
+/**
+ * Credits each player, except those who have been erased or now have another member of the station's group.
  *
  * @param {string} hunt
  * @param {string[]} players
- * @param {string} station
+ * @param {Tree} station
  * @param {(player: string) => void} settled Called for each player who needs no further request.
  * @returns {Promise<number>} How many have the station now.
  */
@@ -72,7 +90,7 @@ export async function grantAll(hunt, players, station, settled) {
   const work = async () => {
     for (let player; (player = waiting.shift());) {
       try {
-        await grant(hunt, player, station, { reason: w.acceptedReason });
+        await credit(hunt, player, station);
         granted++;
       } catch (error) {
         const { code } = /** @type {Refusal} */ (error);

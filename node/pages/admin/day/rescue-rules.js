@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ player: string, name?: string, treasure: string, answer: string, cut?: boolean, time_ms: number }} WrongAnswer
- * @typedef {{ player: string, outcome: string, how?: string, voided?: true }} Finder
+ * @typedef {{ player: string, outcome: string, points: number, how?: string, voided?: true }} Finder
  *
  * @typedef {object} Group Those who gave one wrong answer at one station.
  * @property {string} key
@@ -92,6 +92,22 @@ export function holdersOf(finders) {
     failed: having((how) => how === "failed"),
   };
 }
+
+/**
+ * Whether wrong answers may have lowered a find's points. A grant, which ignores them, can then replace it.
+ *
+ * @param {Tree} station
+ * @param {{ points: number, how?: string }} find
+ */
+export const isPenalised = (station, { points, how }) => station.wrong_cost > 0 && !how && points < station.points;
+
+/**
+ * The players for whom accepting an answer changes nothing, because they have the station's points.
+ *
+ * @param {Tree} station
+ * @param {Finder[]} finders
+ */
+export const creditedAt = (station, finders) => holdersOf(finders.filter((one) => !isPenalised(station, one))).found;
 
 /** A prize goes only to a claim, and a back end claims for its own players. */
 export const canGrant = (/** @type {Tree} */ file, /** @type {Tree} */ station) =>

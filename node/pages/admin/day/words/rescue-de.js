@@ -24,7 +24,7 @@ export default {
   accept: "Antwort gelten lassen",
   accepted: "gilt",
   willGrant: (players) =>
-    `Wer so geantwortet und keine Punkte bekommen hat (${count(players)}), erhält die Station als gefunden, auch nach dem Überspringen.`,
+    `Wer so geantwortet hat, bekommt jetzt die Punkte der Station, auch nach dem Überspringen. Betroffen: ${count(players)}.`,
   alsoAdd: "Auch für alle anderen gelten lassen",
   addHelp: "Sie kommt zu den Antworten der Station hinzu. Dafür wird die Suche neu veröffentlicht.",
   prizeHelp: "Einen Preis bekommt nur, wer ihn beansprucht. Die Antwort muss also noch einmal gesendet werden.",

@@ -22,7 +22,7 @@ export default {
   accept: "Accept this answer",
   accepted: "accepted",
   willGrant: (/** @type {number} */ players) =>
-    `Those who gave this answer and lack the station's points (${count(players)}) get them now, even after a skip.`,
+    `Those who gave it get the station's points now, even after a skip. This affects ${counted(players, "team or player", "teams or players")}.`,
   alsoAdd: "Also accept it from everyone else",
   addHelp: "It is added to the station's answers, which publishes the hunt again.",
   prizeHelp: "A prize goes only to those who claim it, so they have to send this answer again.",

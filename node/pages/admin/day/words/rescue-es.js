@@ -24,7 +24,7 @@ export default {
   accept: "Aceptar esta respuesta",
   accepted: "aceptada",
   willGrant: (players) =>
-    `La estación se da por encontrada a quienes respondieron así sin ganar puntos (${count(players)}), aunque la hayan saltado.`,
+    `Quienes respondieron así reciben los puntos de la estación, aunque la hayan saltado. Afectados: ${count(players)}.`,
   alsoAdd: "Aceptarla también de los demás",
   addHelp: "Se añade a las respuestas de la estación, y la búsqueda se publica de nuevo.",
   prizeHelp: "Un premio es solo para quien lo reclama, así que deben enviar esta respuesta otra vez.",

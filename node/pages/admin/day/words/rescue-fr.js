@@ -24,7 +24,7 @@ export default {
   accept: "Accepter cette réponse",
   accepted: "acceptée",
   willGrant: (players) =>
-    `L’étape est validée pour ceux qui ont donné cette réponse sans marquer de points (${count(players)}), même s’ils l’ont passée.`,
+    `Ceux qui l’ont donnée reçoivent les points de l’étape, même s’ils l’ont passée. Concernés\u00a0: ${count(players)}.`,
   alsoAdd: "L’accepter aussi de tous les autres",
   addHelp: "Elle s’ajoute aux réponses de l’étape, ce qui publie de nouveau la chasse.",
   prizeHelp: "Un lot ne va qu’à ceux qui le réclament\u00a0: ils doivent donc renvoyer cette réponse.",
