@@ -43,7 +43,7 @@ async function reconnect({ context, page }, id, { finds, misses }) {
   await scoreIs(page, `${10 * finds}`);
   console.log(`        ${id}: all points ${Date.now() - began} ms after reconnecting`);
   await said(page, `${finds} of ${finds + misses + 1} were finds`);
-  await page.getByRole("region", { name: "Sent later" }).getByText("prizes and timed treasures").waitFor();
+  await page.getByRole("region", { name: "Sent later" }).getByText("prizes and timed stations").waitFor();
   const outcomes = await page.evaluate(async () => {
     const { game } = await import("/pages/play-session.js");
     return game.outbox.entries.map(({ result }) => result.outcome);

@@ -150,6 +150,8 @@ export const tests = {
     await assertUntold(OTHER_AFTER);
     await answer(cardOf(page, "Note"), "c#");
     await scoreIs(page, "17");
+    await page.locator(".story").getByText(OTHER_AFTER).waitFor();
+    assert.equal(await page.locator(".story").count(), 1, "the new text replaces the last one");
     await assertUntold();
     assert.ok((await first.heard()).includes(TIP), "the recording has the responses");
     // A question without the new keys is found by its code, so the code above was the right one.
@@ -271,6 +273,20 @@ export const longTests = {
     await said(page, "Found: Pond. 5 points! Your team had already found Old oak.");
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/mates/players/${player}/finds/s2`, {});
     await eventually(page, page.getByRole("status").getByText("The organiser has counted Mill as found."));
+  },
+
+  async "a wrong answer that waited while its station was granted does not ask for another"(stage) {
+    await stage.cluster.play(huntOf("overtaken", { plane: "geo", treasures: [GATE, TREES] }));
+    const { context, page } = await phoneIn(stage, "overtaken", "Mia");
+    await cardOf(page, "Gate").waitFor();
+    await context.setOffline(true);
+    await answer(cardOf(page, "Gate"), "1798");
+    await waiting(page, 1);
+    const { player } = await storedMe(page, "overtaken");
+    await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/overtaken/players/${player}/finds/gate`, {});
+    await context.setOffline(false);
+    await page.locator(".late").getByText("The organiser has counted Gate as found.").waitFor();
+    assert.equal(await page.getByText("Have another go").count(), 0);
   },
 
   async "a hunt without places needs no HTTPS"(stage) {

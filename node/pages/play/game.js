@@ -58,7 +58,7 @@ export class Game {
      */
     this.places = readLocal(hunt, "places") ?? {};
     /**
-     * Treasures whose text after the find the player has not dismissed.
+     * The latest treasures whose text after the find the player has not dismissed.
      *
      * @type {string[]}
      */
@@ -486,9 +486,9 @@ export class Game {
     }
     this.identity.update({ name: page.name, cluster: this.cluster, instance });
     const before = this.page ?? page;
-    // A phone that joins its team late is spared all texts but one.
+    // New texts replace older ones, which stay under the finds. A phone that joins its team late gets only one.
     const texts = Object.keys(page.after ?? {}).filter((id) => this.about("after", id) === undefined);
-    if (texts.length > 0) this.setUnread([...new Set([...this.unread, ...texts.slice(this.page ? 0 : -1)])]);
+    if (texts.length > 0) this.setUnread(texts.slice(this.page ? 0 : -1));
     this.page = page;
     this.tellChanges(before, page);
     this.around = around;
