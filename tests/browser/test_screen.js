@@ -121,12 +121,14 @@ export const tests = {
     assert.equal(await screen.getByText("Foxes").count(), 0);
     await stage.picture(screen, "screen-lobby");
 
-    await stage.cluster.play({ ...hunt, lobby: false });
+    await stage.cluster.play({ ...hunt, lobby: false, join: { ...hunt.join, closed: true } });
     await waitUntil("the start", async () => (await teams[0].claim({ treasure: "crane", skip: true })) === "found");
     await teams[1].find("lighthouse");
     await teams[2].find("old-mill");
     await screen.locator(".finds li", { hasText: /Otters\s*found Old mill/ }).waitFor();
     assert.deepEqual((await screen.locator(".finds .name").allTextContents()).sort(), ["Otters", "Owls"]);
+    await screen.getByRole("img", { name: "QR code" }).waitFor({ state: "detached" });
+    assert.equal(await screen.getByText("Joining is closed").count(), 0, "team cards still work");
     const bar = screen.locator(".board li", { hasText: "Otters" });
     assert.match(await bar.evaluate((row) => getComputedStyle(row).backgroundSize), /^66\.6/);
 

@@ -285,7 +285,8 @@ function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["aw
   const waiting = standing === "late" || standing === "counting";
   // Events do not say which wins were voided, so after the end only the awards name winners.
   const finds = view.told ? view.finds.filter(({ type }) => !waiting || type !== "won") : [];
-  const join = hunt.join && phase !== "over" && (hunt.join_closed || !isThisMachine);
+  // A team's card works although joining is closed, so teams are not told that it is.
+  const join = hunt.join && phase !== "over" && (hunt.join_closed ? !hasTeams(view) : !isThisMachine);
   const aside = finds.length > 0 || awards.length > 0 || join;
   const entrance = hunt.join_closed
     ? html`<p class="closed">${w.joinClosed}</p>`
