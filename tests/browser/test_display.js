@@ -173,11 +173,11 @@ export const longTests = {
     const languages = {
       fr: {
         opens: "Ouvre le samedi 1 juin 2999 à 12:00",
-        pages: ["5 trésors", "Inscriptions", "Aucune modif", "Plages"],
+        pages: ["5 étapes", "Inscriptions", "Aucune modif", "Plages"],
       },
       es: {
         opens: "Empieza el sábado, 1 de junio de 2999",
-        pages: ["5 tesoros", "Inscripción", "No hay cambios", "Rangos"],
+        pages: ["5 estaciones", "Inscripción", "No hay cambios", "Rangos"],
       },
     };
     for (const [locale, { opens, pages }] of Object.entries(languages)) {
@@ -189,6 +189,7 @@ export const longTests = {
         await stage.accessible(page);
         await stage.picture(page, `admin-${locale}-${i}`);
       }
+      assert.ok((await page.locator("header.top").boundingBox()).height < 70, `${locale}: the header has one row`);
       await page.getByRole("link", { name: "Cairn" }).click();
       await shows(page, "li", opens);
       assert.ok(await fits(page), locale);

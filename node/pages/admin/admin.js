@@ -74,9 +74,10 @@ function Page({ doer, again }) {
 function Header({ signedIn, leave }) {
   const hunt = organiserOf();
   const logo = html`<img src="${BASE_PATH}/pages/icon.svg" alt="" width="28" height="28" /> Cairn`;
-  return html`<header class="top">
+  const hasNav = signedIn && !hunt;
+  return html`<header class="top ${hasNav ? "with-nav" : ""}">
     ${hunt ? html`<span class="home">${logo}</span>` : html`<a class="home" href="${BASE_PATH}/">${logo}</a>`}
-    ${signedIn && !hunt && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
+    ${hasNav && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
     <span class="end"><${Help} page=${["edit", "new"].includes(readRoute()[0]) ? "editor" : "event-day"} /></span>
     ${leave && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}
   </header>`;

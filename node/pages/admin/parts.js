@@ -88,10 +88,12 @@ export function Dialog({ title, label, danger = false, ready = true, close, act,
     <form onSubmit=${submit}>
       <h2 id="dialog-title">${title}</h2>
       ${children}
-      <${Trouble} trouble=${trouble} />
-      <div class="buttons">
-        ${act && html`<button type="button" onClick=${close}>${w.cancel}</button>`}
-        <button class=${danger ? "danger" : "main"} disabled=${busy || !ready}>${label}</button>
+      <div class="dialog-end">
+        <${Trouble} trouble=${trouble} />
+        <div class="buttons">
+          ${act && html`<button type="button" onClick=${close}>${w.cancel}</button>`}
+          <button class=${danger ? "danger" : "main"} disabled=${busy || !ready}>${label}</button>
+        </div>
       </div>
     </form>
   </dialog>`;

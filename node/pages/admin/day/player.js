@@ -219,8 +219,10 @@ function Finds({ player, rescue, ask }) {
         player[list].map(
           (treasure) =>
             html`<li key=${list + treasure}>
-              <span>${list === "won" ? "★ " : ""}${nameFor(player, treasure)}</span>
-              <span class="quiet">${w.has[player.how?.[treasure] ?? list]}</span>
+              <div>
+                <b>${list === "won" ? "★ " : ""}${nameFor(player, treasure)}</b>
+                <span class="quiet">${w.has[player.how?.[treasure] ?? list]}</span>
+              </div>
               ${
                 (list === "found" || list === "won") &&
                 html`<button onClick=${() => ask(treasure)} aria-label=${w.voidTitle(nameFor(player, treasure))}>

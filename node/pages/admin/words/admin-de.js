@@ -45,7 +45,7 @@ export default {
   freezes: (time) => `Ranglisten stehen ab ${time}`,
   closes: (time) => `endet ${time}`,
   lateUntil: (time) => `verspätete Funde zählen bis ${time}`,
-  treasureCount: (treasures) => counted(treasures, "Schatz", "Schätze"),
+  treasureCount: (treasures) => counted(treasures, "Station", "Stationen"),
   noHunts: "Es gibt noch keine Suche.",
   newHunt: "Neue Suche",
   edit: "Bearbeiten",
@@ -179,7 +179,7 @@ export default {
   void: "Annullieren",
   voidTitle: (treasure) => `Fund annullieren: ${treasure}`,
   voidHelp:
-    "Die Punkte sind weg, und der Schatz lässt sich wieder finden. Ist er begrenzt, kann ihn jetzt jemand anders bekommen.",
+    "Die Punkte sind weg, und die Station lässt sich wieder finden. Hat sie einen Preis, kann ihn jetzt jemand anders bekommen.",
   noClaim: "Der Fund existiert nicht oder ist schon annulliert.",
   claimedAt: (time, points) => `Gefunden um ${time}, für ${counted(points, "Punkt", "Punkte")}.`,
   isVoided: (treasure, name) => `${name} hat ${treasure} nicht mehr.`,

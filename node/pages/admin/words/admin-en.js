@@ -45,7 +45,7 @@ export default {
   freezes: (/** @type {string} */ time) => `leaderboard freezes ${time}`,
   closes: (/** @type {string} */ time) => `closes ${time}`,
   lateUntil: (/** @type {string} */ time) => `late finds count until ${time}`,
-  treasureCount: (/** @type {number} */ treasures) => counted(treasures, "treasure", "treasures"),
+  treasureCount: (/** @type {number} */ treasures) => counted(treasures, "station", "stations"),
   noHunts: "No hunts yet.",
   newHunt: "New hunt",
   edit: "Edit",
@@ -179,7 +179,7 @@ export default {
   isUnbanned: (/** @type {string} */ name) => `${name} is unbanned.`,
   void: "Void",
   voidTitle: (/** @type {string} */ treasure) => `Void find: ${treasure}`,
-  voidHelp: "The points are removed and the treasure can be found again. If it is limited, another player can win it.",
+  voidHelp: "The points are removed and the station can be found again. If it is a prize, another player can win it.",
   noClaim: "The claim was not found, or is already voided.",
   claimedAt: (/** @type {string} */ time, /** @type {number} */ points) =>
     `Claimed at ${time}, for ${counted(points, "point", "points")}.`,

@@ -45,7 +45,7 @@ export default {
   freezes: (time) => `congelación de la clasificación: ${time}`,
   closes: (time) => `fin: ${time}`,
   lateUntil: (time) => `límite para hallazgos tardíos: ${time}`,
-  treasureCount: (treasures) => counted(treasures, "tesoro", "tesoros"),
+  treasureCount: (treasures) => counted(treasures, "estación", "estaciones"),
   noHunts: "Todavía no hay búsquedas.",
   newHunt: "Nueva búsqueda",
   edit: "Editar",
@@ -178,7 +178,8 @@ export default {
   isUnbanned: (name) => `Se ha readmitido a ${name}.`,
   void: "Anular",
   voidTitle: (treasure) => `Anular el hallazgo: ${treasure}`,
-  voidHelp: "Se restan los puntos y el tesoro se puede volver a encontrar. Si es limitado, otra persona puede ganarlo.",
+  voidHelp:
+    "Se restan los puntos y la estación se puede volver a encontrar. Si tiene premio, otra persona puede ganarlo.",
   noClaim: "El hallazgo no existe o ya está anulado.",
   claimedAt: (time, points) => `Hora del hallazgo: ${time}. Vale ${counted(points, "punto", "puntos")}.`,
   isVoided: (treasure, name) => `Se ha anulado el hallazgo «${treasure}» de ${name}.`,

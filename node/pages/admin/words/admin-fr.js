@@ -45,7 +45,7 @@ export default {
   freezes: (time) => `gel du classement\u00a0: ${time}`,
   closes: (time) => `fin\u00a0: ${time}`,
   lateUntil: (time) => `limite des trouvailles tardives\u00a0: ${time}`,
-  treasureCount: (treasures) => counted(treasures, "trésor", "trésors"),
+  treasureCount: (treasures) => counted(treasures, "étape", "étapes"),
   noHunts: "Aucune chasse pour le moment.",
   newHunt: "Nouvelle chasse",
   edit: "Modifier",
@@ -179,7 +179,7 @@ export default {
   void: "Invalider",
   voidTitle: (treasure) => `Invalider la trouvaille\u00a0: ${treasure}`,
   voidHelp:
-    "Les points sont retirés, et le trésor peut être trouvé de nouveau. S’il est en nombre limité, quelqu’un d’autre peut le remporter.",
+    "Les points sont retirés, et l’étape peut être trouvée de nouveau. Si elle a un lot, quelqu’un d’autre peut le remporter.",
   noClaim: "Cette trouvaille n’existe pas ou a déjà été invalidée.",
   claimedAt: (time, points) => `Trouvé à ${time}, pour ${counted(points, "point", "points")}.`,
   isVoided: (treasure, name) => `Trouvaille «\u00a0${treasure}\u00a0» invalidée pour ${name}.`,

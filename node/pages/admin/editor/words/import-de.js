@@ -7,7 +7,7 @@ export default {
   nameHelp: "Diesen Namen sehen alle, die mitspielen. Du kannst ihn und alles andere später ändern.",
   untitled: "Schatzsuche",
   chooseTemplate: "Wähle eine Vorlage",
-  orFile: "Oder beginne mit einer Liste von Orten",
+  orFile: "Oder beginne mit einer Liste von Fragen oder Orten",
   fileHelp:
     "Wähle eine Tabelle (Excel, OpenDocument, CSV) oder eine Karte (GPX, KML, KMZ, GeoJSON), oder ziehe sie hierher.",
   fileLimits:
@@ -26,7 +26,7 @@ export default {
   kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   add: "Hinzufügen",
   addStations: (stations) => `${counted(stations, "Station", "Stationen")} hinzufügen`,
-  noRoom: (room) => `In dieser Suche ist nur noch Platz für ${count(room)}. Entferne Orte aus der Datei.`,
+  noRoom: (room) => `In dieser Suche ist nur noch Platz für ${count(room)}. Entferne Stationen aus der Datei.`,
   leftOut: "Ausgelassen",
   whatToDo: "Was zu tun ist",
   pleaseCheck: "Bitte prüfen",

@@ -6,7 +6,7 @@ export default {
   nameHelp: "Players see this name. You can change it, and everything else, later.",
   untitled: "Treasure hunt",
   chooseTemplate: "Choose a template",
-  orFile: "Or start from a list of places",
+  orFile: "Or start from a list of questions or places",
   fileHelp: "Choose or drop a spreadsheet (Excel, OpenDocument or CSV), or a map saved as GPX, KML, KMZ or GeoJSON.",
   fileLimits:
     "A spreadsheet needs a name column, and coordinates or answers. Tracks and photos are left out. Up to about 6 MB, not counting photos.",
@@ -19,8 +19,7 @@ export default {
   kindCount: (/** @type {string} */ kind, /** @type {number} */ stations) => `${kind}: ${count(stations)}`,
   add: "Add",
   addStations: (/** @type {number} */ stations) => `Add ${counted(stations, "station", "stations")}`,
-  noRoom: (/** @type {number} */ room) =>
-    `This hunt has room for only ${count(room)} more. Remove places from the file.`,
+  noRoom: (/** @type {number} */ room) => `This hunt has room for only ${count(room)} more. Remove some from the file.`,
   leftOut: "Left out",
   whatToDo: "What to do",
   pleaseCheck: "Please check",

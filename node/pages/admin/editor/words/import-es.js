@@ -7,7 +7,7 @@ export default {
   nameHelp: "Es el nombre que verá quien juegue. Podrás cambiarlo más tarde, como todo lo demás.",
   untitled: "Búsqueda del tesoro",
   chooseTemplate: "Elige una plantilla",
-  orFile: "O empieza con una lista de lugares",
+  orFile: "O empieza con una lista de preguntas o lugares",
   fileHelp: "Elige o arrastra una hoja de cálculo (Excel, OpenDocument o CSV), o un mapa en GPX, KML, KMZ o GeoJSON.",
   fileLimits:
     "La hoja necesita una columna «nombre», y coordenadas o respuestas. Se omiten los recorridos y las fotos. Hasta unos 6 MB, sin contar las fotos.",
@@ -27,7 +27,7 @@ export default {
   kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   add: "Añadir",
   addStations: (stations) => `Añadir ${counted(stations, "estación", "estaciones")}`,
-  noRoom: (room) => `En esta búsqueda solo queda sitio para ${count(room)}. Quita lugares del archivo.`,
+  noRoom: (room) => `En esta búsqueda solo queda sitio para ${count(room)}. Quita estaciones del archivo.`,
   leftOut: "Omitido",
   whatToDo: "Qué hacer",
   pleaseCheck: "Conviene revisar",

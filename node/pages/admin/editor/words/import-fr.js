@@ -7,7 +7,7 @@ export default {
   nameHelp: "Les joueurs voient ce nom. Vous pourrez le modifier plus tard, comme tout le reste.",
   untitled: "Chasse au trésor",
   chooseTemplate: "Choisissez un modèle",
-  orFile: "Ou partez d’une liste de lieux",
+  orFile: "Ou partez d’une liste de questions ou de lieux",
   fileHelp: "Choisissez ou déposez un tableau (Excel, OpenDocument ou CSV), ou une carte en GPX, KML, KMZ ou GeoJSON.",
   fileLimits:
     "Un tableau doit avoir une colonne «\u00a0nom\u00a0», et des coordonnées ou des réponses. Les traces et les photos sont ignorées. Jusqu’à 6 Mo environ, hors photos.",
@@ -25,7 +25,7 @@ export default {
   kindCount: (kind, stations) => `${kind}\u00a0: ${count(stations)}`,
   add: "Ajouter",
   addStations: (stations) => `Ajouter ${counted(stations, "étape", "étapes")}`,
-  noRoom: (room) => `Il ne reste de la place que pour ${count(room)} dans cette chasse. Retirez des lieux du fichier.`,
+  noRoom: (room) => `Il ne reste de la place que pour ${count(room)} dans cette chasse. Retirez des étapes du fichier.`,
   leftOut: "Non importé",
   whatToDo: "Que faire",
   pleaseCheck: "À vérifier",
