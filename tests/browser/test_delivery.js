@@ -76,6 +76,7 @@ export const tests = {
     });
     await asleep.goto(first.url());
     const scanned = await visit(stage, context, "/play/tabs#c=C1&j=TENT");
+    await scanned.getByText("Playing already?", { exact: true }).tap();
     await scanned.getByText("Type this code there").waitFor();
     await scanned.getByText("C1", { exact: true }).waitFor();
     await stage.picture(scanned, "play-scanned", { fullPage: true });

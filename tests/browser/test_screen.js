@@ -207,6 +207,7 @@ export const tests = {
     await shows(admin, ".events li", /Nora.*gewonnen.*\+12\.000/);
     await shows(admin, ".events li", /Nora.*Punkte angepasst/);
     assert.deepEqual(new Set(await admin.locator(".events a").allTextContents()), new Set(["Nora"]));
+    await admin.getByText("Schummeln und Missbrauch").click();
     await admin.getByRole("button", { name: "Meiste falsche Orte" }).click();
     await shows(admin, ".misses tr", "Nora");
     await stage.picture(admin, "admin-german", { fullPage: true });

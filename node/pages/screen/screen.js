@@ -273,9 +273,9 @@ function Lobby(/** @type {{ view: View, hunt: Hunt, now: number }} */ { view, hu
   </div>`;
 }
 
-/** A hunt that is mostly prizes, of which some are left: the audience wants those and the way in, not a ranking. */
+/** An open hunt that is mostly prizes, some of them left: passers-by want those and the way in, not a ranking. */
 const isRush = (/** @type {Hunt} */ hunt, /** @type {View["awards"]} */ awards) =>
-  awards.some(isLeft) && 2 * awards.length > (hunt.treasures ?? Infinity);
+  hunt.join_code !== undefined && awards.some(isLeft) && 2 * awards.length > (hunt.treasures ?? Infinity);
 
 /** Everything before the result: the countdown or the board, and beside it finds, prizes and the way in. */
 function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["awards"] }} */ props) {
