@@ -73,7 +73,7 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
 export const changeHunt = (method, path, file, headers) => send(method, path, file, headers, CHANGE_PATIENCE_MS);
 
 /** @returns {Promise<number>} */
-export const readLevel = async () => (await send("GET", "/v1/cluster/level")).value.level;
+export const readLevel = async () => (await send("GET", "/v1/cluster")).value.level.level;
 
 export const canAllowMissing = async () => (await readLevel()) >= LEVEL_ALLOW_MISSING;
 
