@@ -124,17 +124,13 @@ function describeRejection({ code, field, detail }) {
   return field?.endsWith(".code") ? words.badCode : words.refused(detail ?? code);
 }
 
-/** @param {string} id of a treasure that the player has got while an answer to it was waiting */
-function describeHeld(id) {
-  const how = game.about("how", id);
-  if (isUnsolved(how)) return words.said.closed;
-  return (how === "granted" ? words.saidGranted : wording().hadFound)(titleOfTreasure(id));
-}
-
 /** @param {Entry} entry */
 function describeMiss({ action, accuracy = 0, unplaced, result }) {
   if (action.tip !== undefined || action.skip) return words.said.closed;
-  if (action.treasure && game.page?.found.includes(action.treasure)) return describeHeld(action.treasure);
+  // The station may have been closed or granted while the answer was waiting.
+  const how = game.about("how", action.treasure ?? "");
+  if (isUnsolved(how)) return words.said.closed;
+  if (how === "granted") return words.saidGranted(titleOfTreasure(action.treasure ?? ""));
   // An answer is counted only at the right place.
   if (action.answer !== undefined && result?.treasure !== undefined) return words.wrongAnswer(isolated(action.answer));
   if (unplaced) return words.codeWithoutPlace;
