@@ -479,6 +479,7 @@ export const longTests = {
     await goTo(phone, "/hunt/rush/export");
     await button(phone, "Prepare files").tap();
     await said(phone, "These results are not final.");
+    await phone.getByText("For audits").tap();
     await phone.getByLabel("Column separator").selectOption("Semicolon");
     const { finds } = await assertSameExport(stage, phone, "rush", ";");
     assert.equal(finds.split("\r\n").length, 1 + 2402 + 1);
