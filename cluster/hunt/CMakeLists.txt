@@ -54,6 +54,7 @@ cairn_sources(cairn_cluster
     places.c
     players.c
     question.c
+    question_codec.c
     rank_index.c
     receipts.c
     received.c

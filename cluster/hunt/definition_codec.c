@@ -30,9 +30,7 @@
  *               from level 12: 16 question
  *     text title, display, one_of               each only with its flag
  *     u8 answer_count, each: text, code         only with its flag
- *     question, only with its flag and never all zeros: u8 match, u8 skip, u8 voucher, u32 tries,
- *               u32 wrong_cost, i64 tolerance, text after, u8 choice_count, each: text,
- *               u8 tip_count, each: text, u32 cost
+ *     question (question_codec.h)               only with its flag
  *
  * A name is a u8 length and its bytes; a text is a u16 length (0 for none) and its bytes. Every
  * field has exactly one encoding, so decoding and encoding again gives the same bytes. */
@@ -42,7 +40,8 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/question.h"
+#include "cluster/hunt/field_codec.h"
+#include "cluster/hunt/question_codec.h"
 #include "cluster/hunt/route_codec.h"
 
 #define DEFINITION_FORMAT 1
@@ -89,33 +88,11 @@
 /* Sizes without the variable-length texts, names and lists. */
 #define DEFINITION_FIXED_BYTES (4 + 1 + 2 + 5 * 4 + 1 + 2)
 #define TREASURE_FIXED_BYTES   (1 + 1 + 2 + 2 * 4 + 3 * 4 + 2 + 1 + 6 * 4)
-#define QUESTION_FIXED_BYTES   (3 + 2 * 4 + 8 + 2 + 1 + 1)
-
-static size_t text_length(const char *text)
-{
-    return text != NULL ? strlen(text) : 0;
-}
 
 /* The size of a text that is encoded only if it is present. */
 static size_t flagged_text_bytes(const char *text)
 {
     return text != NULL ? 2 + strlen(text) : 0;
-}
-
-static bool has_question(const struct treasure *treasure)
-{
-    return question_needs_name(treasure) || treasure->tolerance != 0 || treasure->tip_count > 0 ||
-           treasure->skip || treasure->voucher || treasure->after != NULL;
-}
-
-static size_t question_bytes(const struct treasure *treasure)
-{
-    size_t size = QUESTION_FIXED_BYTES + text_length(treasure->after);
-    for (uint16_t i = 0; i < treasure->choice_count; i++)
-        size += 2 + text_length(treasure->choices[i]);
-    for (uint16_t i = 0; i < treasure->tip_count; i++)
-        size += 2 + text_length(treasure->tips[i].text) + 4;
-    return size;
 }
 
 static uint8_t game_flags(const struct treasure *treasure)
@@ -124,7 +101,7 @@ static uint8_t game_flags(const struct treasure *treasure)
                      (treasure->display != NULL ? FLAG_DISPLAY : 0u) |
                      (treasure->one_of != NULL ? FLAG_ONE_OF : 0u) |
                      (treasure->answer_count > 0 ? FLAG_ANSWERS : 0u) |
-                     (has_question(treasure) ? FLAG_QUESTION : 0u));
+                     (question_codec_applies(treasure) ? FLAG_QUESTION : 0u));
 }
 
 static size_t game_bytes(const struct treasure *treasure)
@@ -135,7 +112,7 @@ static size_t game_bytes(const struct treasure *treasure)
                   flagged_text_bytes(treasure->one_of) + (treasure->answer_count > 0 ? 1 : 0);
     for (uint16_t i = 0; i < treasure->answer_count; i++)
         size += 2 + text_length(treasure->answers[i].text) + code_bytes(&treasure->answers[i].code);
-    return size + (has_question(treasure) ? question_bytes(treasure) : 0);
+    return size + (question_codec_applies(treasure) ? question_codec_bytes(treasure) : 0);
 }
 
 static size_t treasure_bytes(const struct treasure *treasure)
@@ -209,38 +186,10 @@ size_t definition_bytes(const struct definition *definition)
     return size + retired_bytes(definition);
 }
 
-static void put_text(struct writer *writer, const char *text)
-{
-    const size_t length = text_length(text);
-    CHECK(length <= UINT16_MAX);
-    put_u16(writer, (uint16_t)length);
-    put_bytes(writer, text, length);
-}
-
 static void put_flagged_text(struct writer *writer, const char *text)
 {
     if (text != NULL)
         put_text(writer, text);
-}
-
-static void put_question(struct writer *writer, const struct treasure *treasure)
-{
-    CHECK(treasure->choice_count <= UINT8_MAX && treasure->tip_count <= UINT8_MAX);
-    put_u8(writer, (uint8_t)treasure->match);
-    put_u8(writer, treasure->skip);
-    put_u8(writer, treasure->voucher);
-    put_u32(writer, treasure->tries);
-    put_u32(writer, treasure->wrong_cost);
-    put_i64(writer, treasure->tolerance);
-    put_text(writer, treasure->after);
-    put_u8(writer, (uint8_t)treasure->choice_count);
-    for (uint16_t i = 0; i < treasure->choice_count; i++)
-        put_text(writer, treasure->choices[i]);
-    put_u8(writer, (uint8_t)treasure->tip_count);
-    for (uint16_t i = 0; i < treasure->tip_count; i++) {
-        put_text(writer, treasure->tips[i].text);
-        put_u32(writer, treasure->tips[i].cost);
-    }
 }
 
 static void put_game(struct writer *writer, const struct treasure *treasure)
@@ -256,8 +205,8 @@ static void put_game(struct writer *writer, const struct treasure *treasure)
         put_text(writer, treasure->answers[i].text);
         code_encode(&treasure->answers[i].code, writer);
     }
-    if (has_question(treasure))
-        put_question(writer, treasure);
+    if (question_codec_applies(treasure))
+        question_codec_encode(writer, treasure);
 }
 
 static void put_treasure(struct writer *writer, const struct treasure *treasure)
@@ -401,43 +350,6 @@ static void take_name(struct reader *reader, struct name *name)
         reader->failed = true;
 }
 
-static uint8_t take_flags(struct reader *reader, uint8_t known)
-{
-    const uint8_t flags = take_u8(reader);
-    if ((flags & ~known) != 0)
-        reader->failed = true;
-    return flags;
-}
-
-/* A malformed text fails the reader, and returns STATUS_OK. */
-static enum status take_text(struct reader *reader, struct definition *definition,
-                             const char **ret_text)
-{
-    const size_t length = take_u16(reader);
-    const uint8_t *bytes = take_bytes(reader, length);
-    if (bytes == NULL || length == 0)
-        return STATUS_OK;
-    if (memchr(bytes, 0, length) != NULL) {
-        reader->failed = true;
-        return STATUS_OK;
-    }
-    const char *text = definition_text(definition, (const char *)bytes, length);
-    if (text == NULL)
-        return STATUS_NO_MEMORY;
-    *ret_text = text;
-    return STATUS_OK;
-}
-
-/* Reads a text that is encoded only if it is present, and so must not be empty. */
-static enum status take_flagged_text(struct reader *reader, struct definition *definition,
-                                     bool present, const char **ret_text)
-{
-    if (!present)
-        return STATUS_OK;
-    const enum status status = take_text(reader, definition, ret_text);
-    return status == STATUS_OK && *ret_text == NULL ? STATUS_INVALID : status;
-}
-
 static enum status take_answers(struct reader *reader, struct definition *definition,
                                 struct treasure *treasure)
 {
@@ -458,60 +370,6 @@ static enum status take_answers(struct reader *reader, struct definition *defini
     return STATUS_OK;
 }
 
-static enum status take_choices(struct reader *reader, struct definition *definition,
-                                struct treasure *treasure)
-{
-    const uint8_t count = take_u8(reader);
-    if (count == 0 || count > CHOICES_MAX)
-        return count == 0 ? STATUS_OK : STATUS_INVALID;
-    treasure->choices = (const char **)definition_array(definition, count, sizeof(const char *));
-    if (treasure->choices == NULL)
-        return STATUS_NO_MEMORY;
-    treasure->choice_count = count;
-    enum status status = STATUS_OK;
-    for (uint16_t i = 0; i < count && status == STATUS_OK; i++)
-        status = take_flagged_text(reader, definition, true, &treasure->choices[i]);
-    return status;
-}
-
-static enum status take_tips(struct reader *reader, struct definition *definition,
-                             struct treasure *treasure)
-{
-    const uint8_t count = take_u8(reader);
-    if (count == 0 || count > TIPS_MAX)
-        return count == 0 ? STATUS_OK : STATUS_INVALID;
-    treasure->tips = definition_array(definition, count, sizeof treasure->tips[0]);
-    if (treasure->tips == NULL)
-        return STATUS_NO_MEMORY;
-    treasure->tip_count = count;
-    enum status status = STATUS_OK;
-    for (uint16_t i = 0; i < count && status == STATUS_OK; i++) {
-        status = take_flagged_text(reader, definition, true, &treasure->tips[i].text);
-        treasure->tips[i].cost = take_u32(reader);
-    }
-    return status;
-}
-
-static enum status take_question(struct reader *reader, struct definition *definition,
-                                 struct treasure *treasure)
-{
-    const uint8_t match = take_u8(reader);
-    if (match > MATCH_EXACT)
-        return STATUS_INVALID;
-    treasure->match = (enum answer_match)match;
-    treasure->skip = take_flags(reader, 1) != 0;
-    treasure->voucher = take_flags(reader, 1) != 0;
-    treasure->tries = take_u32(reader);
-    treasure->wrong_cost = take_u32(reader);
-    treasure->tolerance = take_i64(reader);
-    enum status status = take_text(reader, definition, &treasure->after);
-    if (status == STATUS_OK)
-        status = take_choices(reader, definition, treasure);
-    if (status == STATUS_OK)
-        status = take_tips(reader, definition, treasure);
-    return status == STATUS_OK && !has_question(treasure) ? STATUS_INVALID : status;
-}
-
 static enum status take_game(struct reader *reader, struct definition *definition,
                              struct treasure *treasure)
 {
@@ -530,7 +388,7 @@ static enum status take_game(struct reader *reader, struct definition *definitio
     if (status == STATUS_OK && (flags & FLAG_ANSWERS) != 0)
         status = take_answers(reader, definition, treasure);
     if (status == STATUS_OK && (flags & FLAG_QUESTION) != 0)
-        status = take_question(reader, definition, treasure);
+        status = question_codec_decode(reader, definition, treasure);
     return status;
 }
 
