@@ -82,7 +82,11 @@ export const tests = {
     const kept = names.filter((name) => name !== "Mistake");
     assert.deepEqual(await namesIn(page), kept);
     const list = () => home.ask("GET", "/v1/hunts/table/players");
-    await waitUntil("the erasure on the list", async () => (await list()).players.some((one) => one.erased));
+    // A banned player is listed, as erased, only until the next board.
+    await waitUntil("the list without the team", async () => {
+      const listed = (await list()).players.map(({ name }) => name);
+      return String(listed.sort()) === String([...kept].sort());
+    });
     await page.reload();
 
     await press(page, "Print team cards");
