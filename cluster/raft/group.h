@@ -14,6 +14,11 @@
  * the voter's disk could otherwise be replaced by another with the same index and term. For the
  * same reason a sole voter starts by incrementing its term and voting for itself.
  *
+ * Slow disks. A leader steps down if a quorum is silent for an election timeout, and replies wait
+ * for the disk. So while a write takes longer than a heartbeat interval, a follower also answers
+ * each AppendEntries at once, with an acknowledgement of index 0, which promises nothing. It stops
+ * once the write has taken GROUP_LAGGING_MS, and then counts as unreachable.
+ *
  * Truncation. When an AppendEntries replaces entries, TRUNCATE precedes APPEND, and the truncated
  * part of an unfinished write is never reported as persisted.
  *

@@ -102,6 +102,7 @@ void group_persisted(struct group *group, const struct group_turn *turn, uint64_
         return;
     if (ticket > group->durable_ticket) {
         group->durable_ticket = ticket;
+        group->disk_ms = group->now_ms;
         collect(group, ticket);
     }
     group_leave(group, turn);

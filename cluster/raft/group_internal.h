@@ -107,6 +107,7 @@ struct group {
     uint64_t durable_ticket; /* all writes through it are durable */
     uint64_t state_ticket;   /* the newest write of term and vote */
     uint64_t write_ticket;   /* the newest write */
+    uint64_t disk_ms;        /* since when we have waited for the disk without any progress */
     struct written *writes;  /* pending, oldest first */
     uint32_t writes_count, writes_capacity;
     uint64_t durable_index;
@@ -207,6 +208,8 @@ bool durable_has_capacity(const struct group *group, uint64_t bytes, uint64_t en
 
 /* group_send.c */
 void send_hold(struct group *group, const struct group_message *message, uint64_t node);
+/* Call on an AppendEntries from the current leader: see "Slow disks" in group.h. */
+void send_sign_of_life(struct group *group);
 void send_flush(struct group *group, const struct group_turn *turn);
 /* Handles a follower's reply. It must be of the current term and not stale. */
 void send_answered(struct group *group, const struct group_message *result, uint64_t node);

@@ -59,6 +59,8 @@ bool group_enter(struct group *group, const struct group_turn *turn)
     }
     if (turn->now_ms > group->now_ms)
         group->now_ms = turn->now_ms;
+    if (!group_awaits_disk(group))
+        group->disk_ms = group->now_ms;
     follow_timeouts(group);
     group->effects_limit = turn->effects->count + GROUP_EFFECTS_MAX;
     return group->started && !group->broken;

@@ -255,6 +255,8 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
         at += stepped;
         parts++;
     } while (at < taken.append.count && parts < GROUP_PARTS_MAX);
+    if (!group->broken)
+        send_sign_of_life(group);
     return true;
 }
 

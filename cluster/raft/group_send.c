@@ -46,6 +46,24 @@ void send_hold(struct group *group, const struct group_message *message, uint64_
     outbox_add(&group->outbox, &held);
 }
 
+void send_sign_of_life(struct group *group)
+{
+    const uint64_t waited_ms = group->now_ms - group->disk_ms;
+    if (waited_ms < group->timeouts.heartbeat_ms || waited_ms >= GROUP_LAGGING_MS)
+        return;
+    const struct held_message held = {
+        .message = {.group = group->config.group,
+                    .type = GROUP_APPEND_RESULT,
+                    .from = group->config.replica,
+                    .from_node = send_own_node(group),
+                    .to = group->leader,
+                    .term = libraft_term(group)},
+        .node = group->leader_node,
+        .after_ticket = group->state_ticket,
+    };
+    outbox_add(&group->outbox, &held);
+}
+
 /* A leader's or candidate's message is obsolete once its term or role has changed. */
 static bool expired(const struct group *group, const struct group_message *message)
 {
