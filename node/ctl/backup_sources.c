@@ -16,6 +16,10 @@
 /* How long a purge may take, in addition to the epochs for which the data is retained. */
 #define PURGE_TIMEOUT_S 300
 
+/* A group's place is its range's number, or RANGES_MAX for the system group. */
+#define PLACES       (RANGES_MAX + 1)
+#define NONE_MISSING PLACES
+
 /* --- Inventory -------------------------------------------------------------------------------- */
 
 /* Numbers too large for JSON arrive as strings, and ids in hexadecimal. */
@@ -160,15 +164,16 @@ static void poll_nodes(struct backup_download *backup, uint64_t epoch)
     }
 }
 
-/* Returns the first range without a source, or the number of ranges if every group has one. */
-static uint32_t first_missing(const struct backup_download *backup)
+/* Returns the place of the first group that is not listed, or NONE_MISSING. */
+static uint32_t first_missing(const struct backup_download *backup, const bool listed[PLACES])
 {
-    if (backup->sources[RANGES_MAX].node == NULL)
-        return 0;
-    uint32_t range = 0;
-    while (range < backup->head.ranges && backup->sources[range].node != NULL)
-        range++;
-    return range;
+    if (!listed[RANGES_MAX])
+        return RANGES_MAX;
+    for (uint32_t range = 0; range < backup->head.ranges; range++) {
+        if (!listed[range])
+            return range;
+    }
+    return NONE_MISSING;
 }
 
 /* Returns true if every range has closed the backup's epoch. */
@@ -181,16 +186,16 @@ static bool epoch_is_complete(struct backup_download *backup)
 }
 
 /* Fails because no node has the group as of the end of the epoch. */
-static bool fail_missing(struct backup_download *backup, uint32_t range)
+static bool fail_missing(struct backup_download *backup, uint32_t place)
 {
-    if (backup->sources[RANGES_MAX].node == NULL)
+    if (place == RANGES_MAX)
         return give_up(backup, "no reachable node holds the system group");
     /* A lost range also keeps purges pending, but starting over would only repeat the wait. */
     backup->overtaken = backup->saw_purge && epoch_is_complete(backup);
     (void)snprintf(backup->why, sizeof backup->why,
                    "no replica of range %u has closed epoch %" PRIu64
                    ": the range has no leader, or its nodes are unreachable",
-                   (unsigned)range, backup->head.epoch);
+                   (unsigned)place, backup->head.epoch);
     return give_up(backup, backup->why);
 }
 
@@ -229,24 +234,32 @@ void backup_sources_renew_pins(struct backup_download *backup)
     }
 }
 
-/* Waits until every group has a source. Then polls once more, because followers lag slightly. */
+/* Waits until every group has a source. Then polls once more, because followers lag slightly.
+ *
+ * A node omits a healthy replica while it waits for its disk, or once a snapshot has overtaken the
+ * epoch. So a failure names a group that no poll has listed, if there is one. */
 static bool await_epoch(struct backup_download *backup)
 {
     const uint64_t wait_us =
         2 * UINT64_C(1000) * backup->head.epoch_ms + TIMEOUT_S * UINT64_C(1000000);
     const uint64_t start_us = clock_system_us(CLOCK_MONOTONIC);
-    bool seen = false;
+    bool seen = false, listed[PLACES], ever_listed[PLACES] = {false};
     for (;; sleep_before_retry()) {
         poll_nodes(backup, backup->head.epoch);
-        const uint32_t missing = first_missing(backup);
-        if (missing == backup->head.ranges && seen)
+        for (uint32_t place = 0; place < PLACES; place++) {
+            listed[place] = backup->sources[place].node != NULL;
+            ever_listed[place] |= listed[place];
+        }
+        const uint32_t missing = first_missing(backup, listed);
+        if (missing == NONE_MISSING && seen)
             return true;
-        seen = missing == backup->head.ranges;
+        seen = missing == NONE_MISSING;
         if (backup->shows_progress)
             (void)fprintf(stderr, "\rwaiting for epoch %" PRIu64 " to end ", backup->head.epoch);
         if (seen || clock_system_us(CLOCK_MONOTONIC) - start_us < wait_us)
             continue;
-        return fail_missing(backup, missing);
+        const uint32_t lost = first_missing(backup, ever_listed);
+        return fail_missing(backup, lost != NONE_MISSING ? lost : missing);
     }
 }
 

@@ -16,7 +16,7 @@ import threading
 import urllib.parse
 
 from harness import BIN, wait_until
-from harness.cases import main, unshared_fixture
+from harness.cases import ARGUMENTS, main, only_if, unshared_fixture
 
 EPOCH = 900
 SNAPSHOT_BYTES = 12
@@ -34,8 +34,8 @@ def group(name, log_index, leads=False, size=SNAPSHOT_BYTES):
 class FakeCluster:
     """Whoever asks speaks to n1. `groups`: what each node has."""
 
-    def __init__(self, groups, stays_ms=60000):
-        self.groups, self.stays_ms = groups, stays_ms
+    def __init__(self, groups, stays_ms=60000, ranges=1):
+        self.groups, self.stays_ms, self.ranges = groups, stays_ms, ranges
         self.dead_when_copied = set()  # nodes that answer nothing more once they are to give a piece
         self.dead = set()
         self.copying, self.goes_on = threading.Event(), threading.Event()
@@ -95,7 +95,7 @@ class FakeCluster:
             return 200, self.chunk or bytes(min(PIECE_BYTES, SNAPSHOT_BYTES - int(query["at"])))
         return 200, {
             "node": query["node"], "id": "%016x" % int(query["node"][1:]), "cluster_id": "%016x" % 7,
-            "level": 3, "ranges": 1, "epoch_ms": 1000, "epoch": str(EPOCH), "stays_ms": self.stays_ms,
+            "level": 3, "ranges": self.ranges, "epoch_ms": 1000, "epoch": str(EPOCH), "stays_ms": self.stays_ms,
             "groups": self.groups[query["node"]]}
 
     def __enter__(self):
@@ -166,6 +166,17 @@ def test_a_busy_node_is_asked_again(file):
         cluster.busy = 3
         code, said = finish(cluster.back_up(file))
         assert code == 0, said
+
+
+@only_if("--long" in ARGUMENTS)
+def test_a_failure_names_the_lost_range_and_not_a_busy_one(file):
+    with FakeCluster({"n1": [group("system", 5), group("0", 8)]}, ranges=2) as cluster:
+        process = cluster.back_up(file)
+        wait_until("two polls", lambda: cluster.asked.count(f"/v1/backup?node=n1&epoch={EPOCH}") >= 2)
+        cluster.groups["n1"] = []
+        messages = process.communicate(timeout=120)[1].decode()
+        assert process.returncode == 1 and "no replica of range 1 " in messages, messages
+        assert not os.path.exists(file)
 
 
 def test_the_cluster_hears_of_a_whole_one(file):
