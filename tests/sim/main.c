@@ -30,15 +30,12 @@ struct options {
     struct exchange_options exchange; /* unused if its `nodes` is 0 */
 };
 
-/* Memory shared by the workers. Each takes every n-th seed and records the current one, so that a
- * seed that crashes its worker can be reported. */
-struct board {
-    struct {
-        uint64_t seed; /* in progress */
-        bool running;
-    } at[WORKERS_MAX];
-    uint64_t done;
-    struct world_report total; /* sums; `digest` is the XOR of all seeds' digests */
+/* A process that runs one seed. No two seeds share one, because the memory that a world is measured
+ * to take depends on the earlier use of the heap. */
+struct worker {
+    pid_t pid; /* 0: none is running */
+    uint64_t seed;
+    struct world_report report;
 };
 
 static const struct argp_option choices[] = {
@@ -244,39 +241,29 @@ static void add_report(struct world_report *total, const struct world_report *re
         total->outcomes[i] += report->outcomes[i];
 }
 
-/* Runs one worker's seeds and adds their reports to `sums`. Returns the exit code. */
-static int work(const struct options *options, struct board *board, uint32_t worker,
-                uint32_t workers, struct world_report *sums)
+/* Returns the worker's exit code. */
+static int work(const struct options *options, uint64_t seed, struct world_report *ret_report)
 {
-    for (uint64_t i = worker; i < options->seeds; i += workers) {
-        const struct world_options world = {
-            .seed = options->seed + i,
-            .nodes = options->nodes,
-            .seconds = options->seconds,
-            .trace = options->trace,
-            .plain = options->plain,
-            .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
-            .routes = options->routes,
-            .questions = options->questions,
-            .noisy = options->noisy,
-            .level = options->level,
-            .outage = options->outage,
-        };
-        board->at[worker].seed = world.seed;
-        board->at[worker].running = true;
-        struct world_report report;
-        world_run(&world, &report);
-        board->at[worker].running = false;
-        if (report.failed) {
-            (void)fprintf(stderr, "seed=%llu: %s\n", (unsigned long long)world.seed,
-                          report.failure);
-            return 1;
-        }
-        const uint64_t mixed[2] = {world.seed, report.digest};
-        report.digest = hash_bytes(mixed, sizeof mixed);
-        add_report(sums, &report);
-        __atomic_add_fetch(&board->done, 1, __ATOMIC_RELAXED);
+    const struct world_options world = {
+        .seed = seed,
+        .nodes = options->nodes,
+        .seconds = options->seconds,
+        .trace = options->trace,
+        .plain = options->plain,
+        .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
+        .routes = options->routes,
+        .questions = options->questions,
+        .noisy = options->noisy,
+        .level = options->level,
+        .outage = options->outage,
+    };
+    world_run(&world, ret_report);
+    if (ret_report->failed) {
+        (void)fprintf(stderr, "seed=%llu: %s\n", (unsigned long long)seed, ret_report->failure);
+        return 1;
     }
+    const uint64_t mixed[2] = {seed, ret_report->digest};
+    ret_report->digest = hash_bytes(mixed, sizeof mixed);
     return 0;
 }
 
@@ -296,48 +283,38 @@ static void *shared_memory(size_t size)
     return place;
 }
 
-static void show_progress(const struct options *options, const struct board *board)
+static void start_worker(const struct options *options, struct worker *worker, uint64_t seed)
 {
-    if (!options->json && isatty(STDERR_FILENO) && options->seeds > 1)
-        (void)fprintf(stderr, "\r%llu of %llu seeds", (unsigned long long)board->done,
-                      (unsigned long long)options->seeds);
+    const pid_t pid = fork();
+    CHECK(pid >= 0);
+    if (pid == 0)
+        _exit(work(options, seed, &worker->report));
+    worker->pid = pid;
+    worker->seed = seed;
 }
 
-/* Waits for the workers. When one fails, the others are stopped. */
-static bool wait_for(const struct options *options, const struct board *board, pid_t *pids,
-                     uint32_t workers)
+/* Waits until a worker ends. Returns it, or NULL if its seed has failed. */
+static struct worker *await_worker(struct worker *workers)
 {
-    bool passed = true;
-    uint32_t left = workers;
-    while (left > 0) {
-        int status;
-        const pid_t pid = waitpid(-1, &status, WNOHANG);
-        if (pid == 0) {
-            show_progress(options, board);
-            (void)usleep(100000);
-            continue;
-        }
-        CHECK(pid > 0);
-        left--;
-        for (uint32_t i = 0; i < workers; i++) {
-            if (pids[i] != pid)
-                continue;
-            pids[i] = 0;
-            if (WIFSIGNALED(status) && passed)
-                (void)fprintf(stderr, "seed=%llu: killed by signal %d\n",
-                              (unsigned long long)board->at[i].seed, WTERMSIG(status));
-        }
-        if (WIFEXITED(status) && WEXITSTATUS(status) == 0)
-            continue;
-        if (passed) {
-            for (uint32_t i = 0; i < workers; i++) {
-                if (pids[i] != 0)
-                    (void)kill(pids[i], SIGTERM);
-            }
-        }
-        passed = false;
+    int status;
+    const pid_t pid = wait(&status);
+    CHECK(pid > 0);
+    struct worker *worker = workers;
+    while (worker->pid != pid)
+        worker++;
+    worker->pid = 0;
+    if (WIFSIGNALED(status))
+        (void)fprintf(stderr, "seed=%llu: killed by signal %d\n", (unsigned long long)worker->seed,
+                      WTERMSIG(status));
+    return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? worker : NULL;
+}
+
+static void stop_workers(const struct worker *workers, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (workers[i].pid != 0 && kill(workers[i].pid, SIGTERM) == 0)
+            (void)waitpid(workers[i].pid, NULL, 0);
     }
-    return passed;
 }
 
 static void print_outcomes(const struct world_report *total)
@@ -433,24 +410,30 @@ static void print_json(const struct options *options, const struct world_report 
         (unsigned long long)(total->waited_us / 1000), (unsigned long long)total->digest);
 }
 
+/* Stops at the first failure. The total's `digest` is the XOR of all seeds' digests. */
 static bool run(const struct options *options, struct world_report *ret_total)
 {
-    const uint32_t workers = worker_count(options);
-    struct board *board = shared_memory(sizeof *board);
-    struct world_report *sums = shared_memory(workers * sizeof *sums);
-    pid_t pids[WORKERS_MAX] = {0};
-    for (uint32_t i = 0; i < workers; i++) {
-        pids[i] = fork();
-        CHECK(pids[i] >= 0);
-        if (pids[i] == 0)
-            _exit(work(options, board, i, workers, &sums[i]));
+    const uint32_t count = worker_count(options);
+    const bool shows_progress = !options->json && isatty(STDERR_FILENO) && options->seeds > 1;
+    struct worker *workers = shared_memory(count * sizeof *workers);
+    for (uint32_t i = 0; i < count; i++)
+        start_worker(options, &workers[i], options->seed + i);
+    uint64_t done = 0;
+    for (; done < options->seeds; done++) {
+        if (shows_progress)
+            (void)fprintf(stderr, "\r%llu of %llu seeds", (unsigned long long)done,
+                          (unsigned long long)options->seeds);
+        struct worker *worker = await_worker(workers);
+        if (worker == NULL)
+            break;
+        add_report(ret_total, &worker->report);
+        if (done + count < options->seeds)
+            start_worker(options, worker, options->seed + done + count);
     }
-    const bool passed = wait_for(options, board, pids, workers);
-    if (!options->json && isatty(STDERR_FILENO) && options->seeds > 1)
+    stop_workers(workers, count);
+    if (shows_progress)
         (void)fprintf(stderr, "\r\033[K");
-    for (uint32_t i = 0; i < workers; i++)
-        add_report(ret_total, &sums[i]);
-    return passed;
+    return done == options->seeds;
 }
 
 /* Runs --members or --exchange, which simulate only one component. */
