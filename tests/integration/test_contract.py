@@ -113,6 +113,7 @@ STEPS = [
     steps_organisers.the_tile_server_is_for_those_who_edit,
     steps_organisers.organisers_need_level_11,
     steps_throttling.changes_to_the_hunt_have_a_rate,
+    steps_throttling.running_again_counts_as_a_change,
     steps_throttling.pictures_have_a_rate_and_repeats_are_free,
     steps_throttling.writes_to_players_have_a_rate,
     steps_throttling.overbooked_quotas_get_a_warning,

@@ -19,9 +19,9 @@ def ctl(node, *words, token=None, typed=b""):
     return done.returncode, done.stderr
 
 
-def invite(contract, node):
-    contract.put(SIMPLE % ("club", JOIN), node)
-    return contract.ask("PUT", HUNT + "/organiser", 200, [JSON], b'{"players_max":5}', node).value["token"]
+def invite(contract, node, hunt="club"):
+    contract.put(SIMPLE % (hunt, JOIN), node)
+    return contract.ask("PUT", f"/v1/hunts/{hunt}/organiser", 200, [JSON], b'{"players_max":5}', node).value["token"]
 
 
 def new_picture(size=100):
@@ -77,10 +77,7 @@ def changes_to_the_hunt_have_a_rate(contract):
         def publish():
             return "PUT", HUNT, [YAML, *own], (SIMPLE % ("club", f"{JOIN}title: t{next(serial)}\n")).encode()
 
-        def rerun():
-            return "POST", HUNT + "/runs", [("If-Match", contract.get(HUNT, node=node).header("ETag")), *own], b""
-
-        for prepare in (resume, upload, clear, publish, rerun, lambda: ("DELETE", new_picture()[0], own, None),
+        for prepare in (resume, upload, clear, publish, lambda: ("DELETE", new_picture()[0], own, None),
                         lambda: ("PUT", HUNT + "/message", [JSON, *own], new_message())):
             assert_throttled(contract, node, "changes", use_up, prepare)
         for attempt in itertools.count():
@@ -89,6 +86,24 @@ def changes_to_the_hunt_have_a_rate(contract):
             assert code == 0 and attempt < 20, told
             if "slowing down" in told:
                 break
+
+
+def running_again_counts_as_a_change(contract):
+    """Each attempt has a new hunt, because after one that succeeds, the next is a conflict."""
+    with Node(ranges=1) as node:
+        path, own = "", []
+
+        def use_up():
+            return send(node, "PUT", path + "/message", [JSON, *own], new_message())
+
+        def rerun():
+            nonlocal path, own
+            hunt = f"club{next(serial)}"
+            path, own = f"/v1/hunts/{hunt}", [bearer(invite(contract, node, hunt))]
+            repeat_until_throttled(use_up)  # each message changes the ETag
+            return "POST", path + "/runs", [("If-Match", contract.get(path, node=node).header("ETag")), *own], b""
+
+        assert_throttled(contract, node, "changes", use_up, rerun)
 
 
 def pictures_have_a_rate_and_repeats_are_free(contract):
