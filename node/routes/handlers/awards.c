@@ -26,9 +26,10 @@ struct awards_view {
 static void write_voucher(struct json_text *text, const struct awards_view *view,
                           const struct engine_award *award)
 {
-    const struct treasure *treasure =
-        view->keys != NULL ? display_treasure(view->definition, award->treasure) : NULL;
-    if (treasure == NULL || !treasure->voucher || award->voided)
+    if (view->keys == NULL || view->definition == NULL || award->voided)
+        return;
+    const struct treasure *treasure = display_treasure(view->definition, award->treasure);
+    if (treasure == NULL || !treasure->voucher)
         return;
     char code[VOUCHER_CODE_BYTES];
     voucher_code(code, view->keys,
@@ -65,7 +66,8 @@ static void write_treasure(struct json_text *text, const struct awards_view *vie
     /* The title of a treasure that nobody has won can give its place away. That of a voucher in an
      * open hunt is the advertised prize. */
     const struct treasure *treasure = display_treasure(view->definition, won->treasure);
-    if (won->winners > 0 || (treasure != NULL && treasure->voucher && view->definition->join.open))
+    const bool is_open = view->definition != NULL && view->definition->join.open;
+    if (won->winners > 0 || (is_open && treasure != NULL && treasure->voucher))
         display_write_title(text, view->definition, names, won->treasure);
     else
         routes_write_flag(text, "title_hidden", treasure != NULL && treasure->title != NULL);
