@@ -1,5 +1,6 @@
 /** Nodes of one cluster, behind names and a certificate of their own, for browsers on this machine. */
 import { execFileSync, spawn } from "node:child_process";
+import { createSocket } from "node:dgram";
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { createServer } from "node:net";
@@ -33,20 +34,27 @@ export function makeCertificate(folder) {
   return { cert, key };
 }
 
-function listenAt(...address) {
+function listenAt(port) {
   return new Promise((resolve) => {
     const server = createServer().once("error", () => resolve(undefined));
-    server.listen(...address, () => resolve(server.unref()));
+    server.listen(port, "127.0.0.1", () => resolve(server));
+  });
+}
+
+function bindUdp(port) {
+  return new Promise((resolve) => {
+    const socket = createSocket("udp4").once("error", () => socket.close(() => resolve(undefined)));
+    socket.bind(port, "127.0.0.1", () => resolve(socket.unref()));
   });
 }
 
 /**
  * A node's configuration names its own URL, so it cannot listen on port 0. These ports lie below those that the kernel
- * hands out, and an abstract socket reserves each against other tests until this process ends.
+ * hands out, and the UDP port of the same number reserves each against other tests until this process ends.
  */
 async function reservePort() {
   for (let port = 21000; port < 22000; port++) {
-    const probe = (await listenAt(`\0cairn-test-port-${port}`)) && (await listenAt(port, "127.0.0.1"));
+    const probe = (await bindUdp(port)) && (await listenAt(port));
     if (probe) return new Promise((resolve) => probe.close(() => resolve(port)));
   }
   throw new Error("no free port from 21000 to 21999");
