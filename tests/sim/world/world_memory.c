@@ -1,6 +1,6 @@
 /* The memory of the nodes' cores, against the allowances in docs/sizing.md. All nodes share one
- * heap, so a forked process frees one core after another, and measures what each returns. Under a
- * sanitizer, which replaces the allocator, that is little. */
+ * heap, so a forked process frees one core after another, and measures what each returns. A
+ * sanitizer replaces the allocator and adds memory of its own, so nothing is measured under one. */
 #include <fcntl.h>
 #include <malloc.h>
 #include <stdlib.h>
@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cluster/base/check.h"
+#include "node/base/sanitized.h"
 #include "tests/sim/world/world_internal.h"
 
 #define MIB (UINT64_C(1) << 20)
@@ -54,7 +55,7 @@ static uint64_t allowance(const struct node *node)
 void memory_check(struct world *world)
 {
     uint64_t bytes[WORLD_NODES_MAX] = {0};
-    if (world->report->failed)
+    if (SANITIZED || world->report->failed)
         return;
     measure(world, bytes);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
