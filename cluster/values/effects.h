@@ -108,6 +108,7 @@ struct effect {
              * treasure numbers; INVALID: a forbidden change; NOT_FOUND: nothing has changed,
              * because not all ranges took part. */
             enum status status;
+            uint16_t hunt; /* of `version`; by now its name may be free, or another run's */
             uint32_t version;
             uint64_t active_from_epoch;
             /* NOT_FOUND: those ranges. OK: those that may not have had the version or the pause in

@@ -1566,7 +1566,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: Another version of the hunt is still being committed (`conflict`).
+          description: Another version of the hunt is still being committed, or has already replaced this one (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:

@@ -19,6 +19,7 @@ static void reply_defined(struct cluster *cluster, struct system_request *system
     struct effect *effect = effects_add(cluster->effects, EFFECT_DEFINED);
     effect->defined = what->defined;
     effect->defined.token = system_request->token;
+    effect->defined.hunt = system_request->hunt;
     effect->defined.version = system_request->version;
     system_request->in_use = false;
 }

@@ -62,7 +62,7 @@ struct outcome_of_put {
     uint64_t active_from_epoch;
     const uint32_t *missing;
     uint32_t missing_count;
-    const struct definition *before, *after; /* `after` is NULL if it was discarded */
+    const struct definition *before, *after;
     bool kept_unlisted;
 };
 
@@ -120,8 +120,7 @@ static void reply_defined(struct http_request *request, const struct node *node,
     json_text_add_number(&text, "version", put->version);
     routes_write_start(&text, node, put->active_from_epoch);
     routes_write_numbers(&text, "missing_ranges", put->missing, put->missing_count);
-    if (put->after != NULL)
-        write_change(&text, node, put);
+    write_change(&text, node, put);
     json_text_object_end(&text);
     routes_reply(request, &text);
 }
@@ -131,25 +130,30 @@ struct publication {
     bool allow_missing, kept_unlisted;
 };
 
+/* While the ranges confirm a version, the hunt can be deleted, run again or changed once more. */
 static void reply_new_version(const struct call *call, const struct publication *publication,
                               const struct effect *defined)
 {
-    const struct node *node = call->routes->node;
     const uint32_t number = defined->defined.version;
-    const struct hunt *hunt =
-        system_state_find_hunt(cluster_system(node_cluster(node)), publication->name.text);
-    const struct hunt_version *version = hunt != NULL ? hunt_version(hunt, number) : NULL;
+    const struct hunt *hunt = routes_hunt(call, defined->defined.hunt);
+    const struct hunt_version *version = hunt_version(hunt, number);
+    if (version == NULL || version->definition == NULL ||
+        strcmp(hunt->name.text, publication->name.text) != 0) {
+        routes_refuse(call->request, 409, "conflict", NULL,
+                      "a later change has already replaced this version");
+        return;
+    }
     const struct outcome_of_put put = {
         .hunt = publication->name.text,
         .version = number,
         .active_from_epoch = defined->defined.active_from_epoch,
         .missing = defined->defined.missing,
         .missing_count = defined->defined.missing_count,
-        .before = version != NULL ? definition_before(hunt, number) : NULL,
-        .after = version != NULL ? version->definition : NULL,
+        .before = definition_before(hunt, number),
+        .after = version->definition,
         .kept_unlisted = publication->kept_unlisted,
     };
-    reply_defined(call->request, node, &put);
+    reply_defined(call->request, call->routes->node, &put);
 }
 
 static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)

@@ -317,32 +317,60 @@ TEST(a_version_that_a_range_lacks_succeeds_only_with_allow_missing)
     static const uint32_t missing[] = {1};
     const struct effect defined = {
         .kind = EFFECT_DEFINED,
-        .defined = {.status = STATUS_OK, .version = 7, .missing = missing, .missing_count = 1}};
+        .defined = {.status = STATUS_OK, .version = 1, .missing = missing, .missing_count = 1}};
+    put_hunt(stage, "/v1/hunts/quay", HUNT "title: Earlier\n");
     stage->node.defined = &defined;
     put_hunt(stage, "/v1/hunts/quay", HUNT);
     assert_problem(504, "unknown", "");
-    assert_non_null(strstr(reply.body, "\"version\":7"));
+    assert_non_null(strstr(reply.body, "\"version\":1"));
     assert_non_null(strstr(reply.body, "\"missing_ranges\":[1]"));
     put_hunt(stage, "/v1/hunts/quay?allow_missing=true", HUNT);
     assert_status(200);
-    assert_non_null(strstr(reply.body, "\"version\":7"));
+    assert_non_null(strstr(reply.body, "\"version\":1"));
     assert_non_null(strstr(reply.body, "\"missing_ranges\":[1]"));
     stage->node.defined = NULL;
 }
 
-static void ignore_reply(void *context, const struct effect *defined)
+static void keep_reply(void *context, const struct effect *defined)
 {
-    (void)context;
-    (void)defined;
+    *(struct effect *)context = *defined;
+}
+
+/* Has the core publish "quay". `ret_defined` later gets the reply that an upload waits for. */
+static void define_quay(struct stage *stage, struct effect *ret_defined)
+{
+    struct treasure treasure = {.id = {"t"}, .radius = RADIUS_MIN};
+    const struct definition hunt = {.hunt = {"quay"}, .treasure_count = 1, .treasures = &treasure};
+    node_define(&stage->node, &(struct define_command){.definition = &hunt}, keep_reply,
+                ret_defined);
+}
+
+TEST(an_upload_lists_its_changes_although_the_hunt_was_deleted_meanwhile)
+{
+    struct stage *stage = *state;
+    struct effect defined = {0};
+    play_harbour(stage, "hunt: harbour\nplane: flat\n"
+                        "treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 1, points: 1 }]\n");
+    define_quay(stage, &defined);
+    pass_epochs(stage, 3);
+    call(stage, "DELETE", "/v1/hunts/quay");
+    assert_status(200);
+    stage->node.defined = &defined;
+    put_hunt(stage, "/v1/hunts/quay", HUNT);
+    assert_status(200);
+    assert_true(body_has("\"added\":[\"t\"],\"changed\":[],\"removed\":[]"));
+    defined.defined.version = 7; /* as if it had been discarded */
+    put_hunt(stage, "/v1/hunts/quay", HUNT);
+    assert_problem(409, "conflict", "");
+    stage->node.defined = NULL;
 }
 
 TEST(an_upload_that_expires_during_its_rollout_has_an_unknown_outcome)
 {
     struct stage *stage = *state;
-    struct treasure treasure = {.id = {"t"}, .radius = RADIUS_MIN};
-    const struct definition hunt = {.hunt = {"quay"}, .treasure_count = 1, .treasures = &treasure};
+    static struct effect unused;
     stage->node.frozen = true; /* without ticks the rollout stays in progress */
-    node_define(&stage->node, &(struct define_command){.definition = &hunt}, ignore_reply, NULL);
+    define_quay(stage, &unused);
     put_and_become(stage, STATUS_NOT_LEADER);
     assert_problem(504, "unknown", "");
 }
