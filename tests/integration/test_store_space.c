@@ -1,8 +1,9 @@
 /* tests/integration/test_store_space.c -- Compacting the log frees disk space. RocksDB only marks a
- * deleted range, and removes it when it merges the tables that hold it. Groups append after their
- * deleted ranges and never overwrite them, so that alone would let the directory grow without
- * limit. Memtables, levels and the retained log are scaled to 1/64 of a node's. */
+ * deleted range, and removes it when it merges the tables that hold it. The directory must stay
+ * within a bound that does not depend on how much was written. Memtables, levels and the retained
+ * log are scaled to 1/64 of a node's. */
 #include <dirent.h>
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -84,8 +85,19 @@ static uint32_t compact_one(struct fixture *fixture)
     return GROUPS;
 }
 
+/* Merges get only spare CPU time. Without this wait, the space would depend on how busy the machine
+ * is. */
+static void await_merges(struct store *store)
+{
+    struct store_measures measures;
+    do
+        store_measure(store, &measures);
+    while (measures.level0_files > STORE_LEVEL0_COMPACT && poll(NULL, 0, 10) == 0);
+}
+
 static void write_turn(struct fixture *fixture)
 {
+    await_merges(fixture->scratch.store);
     for (uint32_t i = 0; i < GROUPS; i++)
         append_random(fixture, i);
     const uint32_t compacted = compact_one(fixture);
