@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/pidfd.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -143,6 +144,9 @@ static void become_node(const struct process *process, int out, char *const *arg
 {
     const int err = open(process_path(process, "err"), O_WRONLY | O_CREAT | O_APPEND, 0600);
     if (err < 0 || dup2(out, STDOUT_FILENO) < 0 || dup2(err, STDERR_FILENO) < 0)
+        _exit(99);
+    /* A case that fails does not reach its own clean-up. */
+    if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0)
         _exit(99);
     if (process->network > 0 && setns(process->network, CLONE_NEWNET) != 0)
         _exit(99);
