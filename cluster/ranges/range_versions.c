@@ -140,6 +140,11 @@ bool range_state_defers_version(const struct range_state *state, uint16_t hunt)
 bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
                            const struct definition *definition)
 {
+    /* Entries in flight may activate a waiting version, and its supplies, before this one. */
+    for (uint32_t i = 0; i < state->coming_count; i++) {
+        if (state->coming[i].hunt == hunt)
+            return true;
+    }
     return definition->ends || engine_changes_supply(state->engine, hunt, definition);
 }
 
@@ -147,8 +152,8 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
 static bool must_defer(const struct range_state *state, uint16_t hunt,
                        const struct definition *definition)
 {
-    return range_state_may_defer(state, hunt, definition) &&
-           (definition->ends || engine_has_pending(state->engine, hunt, state->open_epoch));
+    return definition->ends || (engine_changes_supply(state->engine, hunt, definition) &&
+                                engine_has_pending(state->engine, hunt, state->open_epoch));
 }
 
 static enum status make_definition(struct range_state *state, const struct record *record,

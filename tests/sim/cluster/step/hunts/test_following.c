@@ -377,6 +377,50 @@ TEST(a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims)
     assert_int_equal(1, play_assert_earliest_won(&play, PLAY_RARE, 1));
 }
 
+static void set_followers_deaf_to(uint32_t group)
+{
+    for (uint32_t node = 0; node < 3; node++) {
+        if (node != late_node)
+            rig->nodes[node].deaf_to = group;
+    }
+}
+
+/* The third version has the supplies of the first, which is active as far as the leader has applied
+ * its log. But the entries in flight activate the second, and add a pending claim. */
+TEST(a_late_version_may_be_deferred_by_entries_that_are_not_yet_applied)
+{
+    begin_at(0, play_hunt(3));
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    const uint64_t epoch = rig_epoch(rig) + 1;
+    start_publishing(play_hunt(1), true);
+    rig_run(rig, 200);
+    cut_a_leader_off_from_the_system();
+    start_publishing(play_hunt(3), true);
+    while ((rig->now_us / 1000 + 10) % EPOCH_MS != 0)
+        rig_run(rig, 1);
+    assert_int_equal(epoch, hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch);
+
+    set_followers_deaf_to(late_range);
+    rig_run(rig, 30);
+    struct play_sent *early = play_next_claim(&play, late_range, 0, PLAY_RARE);
+    (void)play_send(&play, early);
+    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
+    rig->fate = NULL;
+    const struct range_replica *leader = cluster_range_replica(core(late_node), late_range);
+    RIG_AWAIT(rig, leader->logged.learning.versions[PLAY_HUNT] == 3, 200);
+    assert_int_equal(epoch - 1, range_state_open_epoch(leader->state));
+    struct play_sent *late = play_next_claim(&play, late_range, 1, PLAY_OWN);
+    (void)play_send(&play, late);
+
+    set_followers_deaf_to(RIG_NO_GROUP);
+    RIG_AWAIT(rig, range_state_defers_version(leader->state, PLAY_HUNT), 300);
+    rig_run(rig, 100);
+    assert_int_equal(2, play_answer(&play, early)->definition_version);
+    assert_int_equal(OUTCOME_UNAVAILABLE, play_answer(&play, late)->outcome);
+    play_run_to_epoch(&play, epoch + 1);
+    assert_int_equal(3, claim_in(PLAY_HUNT, late_range, 2, PLAY_OWN).definition_version);
+}
+
 /* Awards one of the other hunt's two prizes while the late range knows nothing of that hunt. */
 static void award_behind_the_late_range(void)
 {
