@@ -404,15 +404,30 @@ enum status system_hunts_confirm(struct system_state *state, const struct record
     return STATUS_INVALID;
 }
 
+/* Returns the version's definition for changing. A snapshot in progress keeps the original. */
+static struct definition *writable_definition(struct system_state *state,
+                                              struct hunt_version *version)
+{
+    if (state->graveyard.open && version->in_snapshot) {
+        struct definition *copy = definition_copy(version->definition);
+        CHECK(copy != NULL);
+        graveyard_take(&state->graveyard, version->definition);
+        version->definition = copy;
+        version->in_snapshot = false;
+    }
+    return version->definition;
+}
+
 /* The only change to a stored version. It alters no player's route. */
 enum status system_hunts_hash_start(struct system_state *state, const struct record *record)
 {
     if (record->hunt >= state->hunt_count)
         return STATUS_INVALID;
-    const struct hunt *hunt = state->hunts[record->hunt];
+    struct hunt *hunt = state->hunts[record->hunt];
     for (uint32_t i = 0; i < hunt->version_count; i++) {
-        if (hunt->versions[i].definition != NULL)
-            route_starts_hash(&hunt->versions[i].definition->route, &record->player);
+        struct hunt_version *version = &hunt->versions[i];
+        if (version->definition != NULL)
+            route_starts_hash(&writable_definition(state, version)->route, &record->player);
     }
     return STATUS_OK;
 }

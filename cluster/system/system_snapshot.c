@@ -239,7 +239,7 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
     return snapshot_add(snapshot, SECTION_HUNT, bytes, writer.used, NULL);
 }
 
-static enum status add_version(const struct hunt *hunt, const struct hunt_version *version,
+static enum status add_version(const struct hunt *hunt, struct hunt_version *version,
                                struct snapshot_writer *snapshot)
 {
     enum { PREFIX_BYTES = 2 + 4 };
@@ -250,17 +250,18 @@ static enum status add_version(const struct hunt *hunt, const struct hunt_versio
     writer_init(&writer, bytes, PREFIX_BYTES);
     put_u16(&writer, hunt->number);
     put_u32(&writer, version->version);
+    version->in_snapshot = true;
     return snapshot_add(snapshot, SECTION_DEFINITION, bytes, writer.used, version->definition);
 }
 
-static enum status add_all(const struct system_state *state, const struct snapshot_head *head,
+static enum status add_all(struct system_state *state, const struct snapshot_head *head,
                            struct snapshot_writer *snapshot)
 {
     enum status status = add_head(state, head, snapshot);
     for (uint32_t i = 0; i < state->hunt_count && status == STATUS_OK; i++)
         status = add_hunt(state, state->hunts[i], snapshot);
     for (uint32_t i = 0; i < state->hunt_count; i++) {
-        const struct hunt *hunt = state->hunts[i];
+        struct hunt *hunt = state->hunts[i];
         for (uint32_t j = 0; j < hunt->version_count && status == STATUS_OK; j++)
             status = add_version(hunt, &hunt->versions[j], snapshot);
     }

@@ -41,6 +41,7 @@ struct hunt_version {
     enum version_state state;
     uint64_t active_from_epoch;
     struct definition *definition; /* with treasure numbers; NULL once discarded */
+    bool in_snapshot;              /* the newest snapshot was given this definition; not stored */
     /* The rest is zero unless the version was added or activated from LEVEL_VERSIONS on. */
     struct amendment amendment; /* that makes it from an earlier version; base 0: none */
     uint32_t resumed;           /* the newest pause that it or an earlier version has ended */

@@ -6,6 +6,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/base/rng.h"
+#include "cluster/hunt/route_starts.h"
 #include "cluster/system/system_recover.h"
 #include "cluster/system/system_snapshot.h"
 #include "cluster/system/system_state.h"
@@ -673,17 +674,24 @@ TEST(a_malformed_list_of_those_left_out_is_void)
     }
 }
 
-/* Writes a snapshot and restores it. Returns the total size of its chunks. */
-static size_t write_and_read(struct system_state *system, struct system_state **ret_again)
+static const struct group_base base = {
+    .index = 9,
+    .term = 2,
+    .replicas_index = 1,
+    .replicas = {.count = 1, .list = {{.number = 1, .node = 100, .role = REPLICA_VOTER}}}};
+
+static struct snapshot_writer *begin_snapshot(struct system_state *system)
 {
-    static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
-    const struct group_base base = {
-        .index = 9,
-        .term = 2,
-        .replicas_index = 1,
-        .replicas = {.count = 1, .list = {{.number = 1, .node = 100, .role = REPLICA_VOTER}}}};
     struct snapshot_writer *writer;
     assert_int_equal(system_snapshot_begin(system, UINT32_MAX, &base, &writer), STATUS_OK);
+    return writer;
+}
+
+/* Writes the snapshot and restores it. Returns the total size of its chunks. */
+static size_t finish_and_read(struct system_state *system, struct snapshot_writer *writer,
+                              struct system_state **ret_again)
+{
+    static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
     struct snapshot_reader reader;
     snapshot_reader_init(&reader);
     struct system_restore *restore = system_restore_new(UINT32_MAX);
@@ -704,6 +712,11 @@ static size_t write_and_read(struct system_state *system, struct system_state **
     system_restore_free(restore);
     snapshot_reader_fini(&reader);
     return all;
+}
+
+static size_t write_and_read(struct system_state *system, struct system_state **ret_again)
+{
+    return finish_and_read(system, begin_snapshot(system), ret_again);
 }
 
 /* --- Placement -------------------------------------------------------------------------------- */
@@ -877,6 +890,77 @@ TEST(a_hunts_pause_and_rollouts_are_in_the_snapshot_at_each_step)
     const struct hunt *hunt = system_state_hunt(system, 0);
     assert_int_equal(hunt->versions[1].resumed, 1);
     assert_true(hunt->first_epochs[1] != 0 && hunt->deleted_in != 0);
+    system_state_free(system);
+}
+
+static const struct route_start starts[] = {{{{1}}, {"a"}}, {{{2}}, {"b"}}, {{{3}}, {"a"}}};
+
+static struct definition *hunt_with_starts(void)
+{
+    struct definition *plain = hunt_of("harbour", "a b");
+    struct name stations[] = {{"a"}, {"b"}};
+    struct route_start own[3];
+    struct definition routed = *plain;
+    routed.route = (struct hunt_route){.order = ROUTE_ORDER_ROTATE,
+                                       .ahead = 1,
+                                       .station_count = 2,
+                                       .stations = stations,
+                                       .start_count = 3,
+                                       .starts = memcpy(own, starts, sizeof own)};
+    struct definition *definition = definition_copy(&routed);
+    assert_non_null(definition);
+    definition_free(plain);
+    return definition;
+}
+
+static void hash_start(struct system_state *system, uint32_t i)
+{
+    const struct record record = {.kind = RECORD_HASH_START,
+                                  .rules = RULES_NEWEST,
+                                  .player = route_starts_hashed_id(&starts[i].player)};
+    assert_int_equal(apply(system, &record).status, STATUS_OK);
+}
+
+/* In both versions, exactly the first `hashed` starts have hashed ids. */
+static void assert_hashed_starts(const struct system_state *system, uint32_t hashed)
+{
+    const struct hunt *hunt = system_state_hunt(system, 0);
+    assert_int_equal(hunt->version_count, 2);
+    for (uint32_t version = 0; version < 2; version++) {
+        for (uint32_t i = 0; i < 3; i++) {
+            const struct route_start *start =
+                route_starts_find(&hunt->versions[version].definition->route, &starts[i].player);
+            assert_non_null(start);
+            assert_true(name_equal(&start->station, &starts[i].station));
+            assert_int_equal(route_starts_is_hashed(&start->player), i < hashed);
+        }
+    }
+}
+
+TEST(a_snapshot_in_progress_does_not_show_later_erasures_of_starts)
+{
+    struct system_state *system = founded(), *again;
+    assert_int_equal(apply_level(system, RULES_NEWEST, &(struct left_out){0}), STATUS_OK);
+    define_and_activate(system, hunt_with_starts());
+    define_and_activate(system, hunt_with_starts());
+
+    struct snapshot_writer *writer = begin_snapshot(system);
+    hash_start(system, 0);
+    /* Only the first erasure copies a version, or many would fill the memory. */
+    const struct definition *copy = system_state_hunt(system, 0)->versions[0].definition;
+    hash_start(system, 1);
+    assert_ptr_equal(system_state_hunt(system, 0)->versions[0].definition, copy);
+    (void)finish_and_read(system, writer, &again);
+    assert_hashed_starts(again, 0);
+    assert_hashed_starts(system, 2);
+    system_state_free(again);
+
+    writer = begin_snapshot(system);
+    hash_start(system, 2);
+    (void)finish_and_read(system, writer, &again);
+    assert_hashed_starts(again, 2);
+    assert_hashed_starts(system, 3);
+    system_state_free(again);
     system_state_free(system);
 }
 
