@@ -6,6 +6,7 @@
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <inttypes.h>
 
+#include "cluster/ranges/range_state.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/world/world_internal.h"
 
@@ -30,6 +31,22 @@ void backups_hold(struct world *world)
         if (node_responds(world, node) && !world->report->failed)
             node_event(world, node, &(struct cluster_event){.kind = EVENT_BACKUP});
     }
+}
+
+uint64_t backups_epoch(const struct world *world, uint32_t nodes)
+{
+    uint64_t newest = 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct node *node = &world->nodes[i];
+        if ((nodes >> i & 1) == 0 || !node_responds(world, node))
+            continue;
+        for (uint32_t range = 0; range < world->settings.ranges; range++) {
+            const struct range_state *state = cluster_range_state(node->core, range);
+            if (state != NULL && range_state_open_epoch(state) > newest)
+                newest = range_state_open_epoch(state);
+        }
+    }
+    return newest;
 }
 
 /* A snapshot that was just installed is in its file before the log's write names it. */

@@ -685,6 +685,8 @@ void backups_draw(struct world *world);
 void backups_wake(struct world *world);
 /* Asks every responding node to defer compaction. */
 void backups_hold(struct world *world);
+/* Returns the epoch that `cairnctl backup` chooses: the newest that these nodes have begun. */
+uint64_t backups_epoch(const struct world *world, uint32_t nodes);
 /* Reads the groups that one of these nodes has up to the end of the epoch, and notes them in *read,
  * which starts as 0. Returns true once it has all. */
 bool backups_read(struct world *world, uint32_t nodes, uint64_t epoch, uint64_t *read);

@@ -426,10 +426,11 @@ enum service probe_frozen_board(struct outage *outage, struct node *node)
 enum service probe_backup(struct outage *outage, struct node *node)
 {
     struct world *world = outage->world;
-    const uint64_t epoch = world_epoch(world), until_us = world->now_us + probes_lag_us(world);
+    const uint64_t until_us = world->now_us + probes_lag_us(world);
     const uint32_t nodes =
         is_cut_off(outage, node) ? UINT32_C(1) << node->number : ~outage->victims;
     backups_hold(world);
+    const uint64_t epoch = backups_epoch(world, nodes);
     uint64_t read = 0;
     while (!backups_read(world, nodes, epoch, &read)) {
         if (world->now_us > until_us || world->report->failed)
