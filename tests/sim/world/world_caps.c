@@ -91,6 +91,8 @@ void caps_draw(struct world *world)
         /* With memory for one epoch's ledgers, settlement cannot keep up with a rush. */
         if (world->lasting.kind != OUTAGE_R)
             caps->core.ledgers_bytes = 0;
+        /* With one fill per pull interval, settlement catches up no faster than epochs pass. */
+        caps->core.ledger_fills *= 4;
     }
     trace(world);
 }
