@@ -62,13 +62,7 @@ bool system_state_removed(const struct system_state *state, uint64_t node)
 
 bool system_state_left_out(const struct system_state *state, uint64_t node)
 {
-    if (system_state_removed(state, node))
-        return true;
-    for (uint32_t i = 0; i < state->left_out.count; i++) {
-        if (state->left_out.list[i] == node)
-            return true;
-    }
-    return false;
+    return system_state_removed(state, node) || left_out_has(&state->left_out, node);
 }
 
 uint32_t system_state_members(const struct system_state *state)

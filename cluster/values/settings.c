@@ -107,6 +107,15 @@ bool place_decode(uint32_t *ret_group, uint64_t *ret_node, struct reader *reader
     return true;
 }
 
+bool left_out_has(const struct left_out *left_out, uint64_t node)
+{
+    for (uint32_t i = 0; i < left_out->count; i++) {
+        if (left_out->list[i] == node)
+            return true;
+    }
+    return false;
+}
+
 void left_out_encode(const struct left_out *left_out, struct writer *writer)
 {
     CHECK(left_out->count <= NODES_MAX);

@@ -88,6 +88,7 @@ struct left_out {
 #define LEFT_OUT_BYTES_MAX (2 + NODES_MAX * 8)
 void left_out_encode(const struct left_out *left_out, struct writer *writer);
 bool left_out_decode(struct left_out *left_out, struct reader *reader);
+bool left_out_has(const struct left_out *left_out, uint64_t node);
 
 /* Omits the zone, the member state and the public address. */
 void member_encode(const struct member *member, struct writer *writer);

@@ -321,6 +321,28 @@ static uint32_t level_needed(const struct cluster *cluster, const struct message
     return level;
 }
 
+/* Returns true if the message has a pending LEVEL record that excludes the node. Until that is
+ * applied, the node is still heard, and its program would skip the record. */
+static bool excludes(const struct cluster *cluster, const struct message *message, uint64_t node)
+{
+    if (message->kind != MESSAGE_GROUP || message->group.group != GROUP_SYSTEM)
+        return false;
+    for (uint32_t i = 0; i < message->group.append.count; i++) {
+        const struct log_entry *entry = &message->group.append.entries[i];
+        struct record record;
+        if (entry->type != ENTRY_COMMAND ||
+            record_decode(&record, entry->data, entry->bytes) != STATUS_OK ||
+            record.kind != RECORD_LEVEL || record.rules <= cluster_level(cluster))
+            continue;
+        struct reader reader;
+        struct left_out left_out;
+        reader_init(&reader, record.body, record.body_bytes);
+        if (left_out_decode(&left_out, &reader) && left_out_has(&left_out, node))
+            return true;
+    }
+    return false;
+}
+
 static bool is_held_back(const struct cluster *cluster, const struct effect *effect)
 {
     if (effect->kind != EFFECT_SEND)
@@ -330,16 +352,16 @@ static bool is_held_back(const struct cluster *cluster, const struct effect *eff
                          (message->kind == MESSAGE_GROUP && message->group.type == GROUP_APPEND);
     if (!changes)
         return false;
-    const uint32_t shared = level_shared(cluster, effect->send.node);
-    return !is_heard(cluster, effect->send.node) ||
+    const uint64_t node = effect->send.node;
+    const uint32_t shared = level_shared(cluster, node);
+    return (cluster_level(cluster) > RULES_FIRST && !is_heard(cluster, node)) ||
+           excludes(cluster, message, node) ||
            (shared < known_here(cluster) && shared < level_needed(cluster, message));
 }
 
 void level_hold_back(struct cluster *cluster)
 {
     struct effects *effects = cluster->effects;
-    if (cluster_level(cluster) == RULES_FIRST)
-        return;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < effects->count; i++) {
         if (is_held_back(cluster, &effects->list[i]))

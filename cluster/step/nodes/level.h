@@ -69,7 +69,8 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
 /* Returns false if the message must be ignored because of its sender's level. */
 bool level_accepts_message(struct cluster *cluster, const struct cluster_event *event);
-/* Removes this step's appends and snapshots for peers that are being ignored. */
+/* Removes this step's appends and snapshots for peers that are being ignored or excluded, or that
+ * do not support their records. */
 void level_hold_back(struct cluster *cluster);
 
 /* Checks whether a member may be added or updated. Returns OK, NOT_FOUND if it has not advertised a

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/nodes/test_level.c -- Rolling upgrades: the cluster's level rises only
  * when no node is left that would skip newer records. */
 #include "cluster/step/nodes/level.h"
+#include "cluster/step/state.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/play.h"
 #include "tests/sim/lib/recover_disks.h"
@@ -294,6 +295,68 @@ TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
     assert_non_null(strstr(play.rig.error, "empty data directory"));
     assert_true(applied(&play, 2) == before);
     play_on(&play);
+    play_fini(&play);
+}
+
+static uint64_t system_entries(const struct play *play, uint32_t node)
+{
+    return disk_find(&play->rig.nodes[node].disk, GROUP_SYSTEM)->count;
+}
+
+/* Runs until LEVEL is proposed without node 2, which is off. Returns the system group's leader. */
+static uint32_t propose_exclusion(struct play *play)
+{
+    begin(play);
+    rig_off(&play->rig, 2);
+    run_program(play, 0, 0);
+    run_program(play, 1, 0);
+    const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
+    raise_without(play, 2);
+    RIG_AWAIT(&play->rig, play->rig.nodes[leader].core->levels.index != 0, WAIT_MS);
+    return leader;
+}
+
+TEST(a_member_that_returns_during_its_exclusion_is_not_sent_the_level)
+{
+    struct play play;
+    const uint32_t leader = propose_exclusion(&play);
+    const uint64_t index = play.rig.nodes[leader].core->levels.index;
+    play.rig.nodes[1 - leader].stuck = true;
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, 1000);
+    assert_in_range(system_entries(&play, 2), 1, index - 1);
+    assert_int_equal(level_of(&play, leader), 1);
+
+    play.rig.nodes[1 - leader].stuck = false;
+    RIG_AWAIT(&play.rig, level_of(&play, 0) >= 2 && level_of(&play, 1) >= 2, WAIT_MS);
+    assert_int_equal(level_of(&play, 2), 1);
+    rig_run(&play.rig, START_MS);
+    play_on(&play);
+    play_fini(&play);
+}
+
+TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_records)
+{
+    struct play play;
+    const uint32_t leader = propose_exclusion(&play), behind = 1 - leader;
+    const uint64_t index = play.rig.nodes[leader].core->levels.index;
+    RIG_AWAIT(&play.rig, system_entries(&play, behind) >= index, 100);
+    play.rig.nodes[behind].deaf_to = GROUP_SYSTEM;
+    uint32_t range = 0;
+    while (rig_leader(&play.rig, range) != leader)
+        assert_true(++range < RANGES);
+    RIG_AWAIT(&play.rig,
+              range_state_rules(cluster_range_state(play.rig.nodes[behind].core, range)) > 1,
+              2 * EPOCH_MS);
+
+    rig_off(&play.rig, leader);
+    rig_restart(&play.rig, 2);
+    uint64_t term;
+    RIG_AWAIT(&play.rig, cluster_leads(play.rig.nodes[behind].core, range, &term), START_MS);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(level_of(&play, behind), 1);
+    assert_true(disk_find(&play.rig.nodes[2].disk, range)->count <
+                cluster_applied(play.rig.nodes[behind].core, range));
     play_fini(&play);
 }
 
