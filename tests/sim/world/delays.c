@@ -52,6 +52,8 @@ struct delays {
     uint32_t chunks[WORLD_RANGES_MAX]; /* the most that a voter has acknowledged since then */
     bool grown[WORLD_RANGES_MAX];
     uint32_t adopted[WORLD_NODES_MAX];        /* snapshots installed, at the last check */
+    uint32_t received[WORLD_NODES_MAX];       /* the most chunks acknowledged since the last one */
+    uint64_t received_us[WORLD_NODES_MAX];    /* when either of those rose */
     struct timed_query *queries[QUERY_LISTS]; /* by token */
 };
 
@@ -171,16 +173,28 @@ static uint32_t set_size(uint32_t set)
     return size;
 }
 
-/* Returns since when there has been a healthy majority of `voters`, of which the nodes in `among`
- * exist, that includes the nodes in `with`. */
+/* Like set_since. A leader can commit with a node only once that has received its snapshots, which
+ * is slow while the network reorders their chunks. */
+static uint64_t commits_since(const struct world *world, uint32_t set)
+{
+    uint64_t since = set_since(world, set);
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if ((set >> i & 1) != 0)
+            since = later(since, world->delays->received_us[i]);
+    }
+    return since;
+}
+
+/* Returns the earliest `since_of` any majority of `voters`, of which the nodes in `among` exist,
+ * that includes the nodes in `with`. */
 static uint64_t majority_since(const struct world *world, uint32_t among, uint32_t voters,
-                               uint32_t with)
+                               uint32_t with, uint64_t (*since_of)(const struct world *, uint32_t))
 {
     uint64_t since = NEVER;
     for (uint32_t set = among; set != 0; set = (set - 1) & among) {
         if ((set & with) != with || set_size(set) != voters / 2 + 1)
             continue;
-        const uint64_t set_us = set_since(world, set);
+        const uint64_t set_us = since_of(world, set);
         since = set_us < since ? set_us : since;
     }
     return since;
@@ -247,21 +261,48 @@ static struct electorate electorate_of(const struct world *world, uint32_t range
         }
         if (voters > 0)
             electorate.since_us =
-                later(electorate.since_us, majority_since(world, among, voters, 0));
+                later(electorate.since_us, majority_since(world, among, voters, 0, set_since));
         any = any || voters > 0;
     }
     electorate.since_us = any ? electorate.since_us : NEVER;
     return electorate;
 }
 
-static void look_at_leaders(struct world *world)
+/* The chunks that the node has acknowledged of the snapshot that it is being sent. */
+static uint32_t chunks_taken(const struct world *world, const struct node *receiver)
+{
+    uint32_t taken = 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct cluster *core = world->nodes[i].core;
+        if (core != NULL && core->snapshot_send.active && core->snapshot_send.node == receiver->id)
+            taken = (uint32_t)later(taken, core->snapshot_send.taken);
+    }
+    return taken;
+}
+
+/* Returns the nodes that have installed a snapshot since the last check. */
+static uint32_t look_at_transfers(struct world *world)
 {
     struct delays *delays = world->delays;
     uint32_t installed = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        installed |= (uint32_t)(world->nodes[i].disk.adopted > delays->adopted[i]) << i;
-        delays->adopted[i] = world->nodes[i].disk.adopted;
+        const struct node *node = &world->nodes[i];
+        const bool installs = node->disk.adopted > delays->adopted[i];
+        const uint32_t taken = installs ? 0 : chunks_taken(world, node);
+        installed |= (uint32_t)installs << i;
+        delays->adopted[i] = node->disk.adopted;
+        if (installs || taken > delays->received[i]) {
+            delays->received[i] = taken;
+            delays->received_us[i] = world->now_us;
+        }
     }
+    return installed;
+}
+
+static void look_at_leaders(struct world *world)
+{
+    struct delays *delays = world->delays;
+    const uint32_t installed = look_at_transfers(world);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (is_led(world, range)) {
             delays->led_us[range] = world->now_us;
@@ -303,8 +344,8 @@ static void note_wait(struct world *world, const struct timed_query *timed)
     if (!all_grown(world))
         return;
     const uint32_t nodes = world->options.nodes;
-    const uint64_t since_us =
-        majority_since(world, (UINT32_C(1) << nodes) - 1, nodes, UINT32_C(1) << timed->node);
+    const uint64_t since_us = majority_since(world, (UINT32_C(1) << nodes) - 1, nodes,
+                                             UINT32_C(1) << timed->node, commits_since);
     /* Below LEVEL_VERSIONS, a range that has promised holds its claims until it hears the decision.
      */
     const bool promises = world->levels.founding != 0 && world->levels.founding < LEVEL_VERSIONS;
