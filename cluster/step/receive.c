@@ -13,6 +13,7 @@
 #include "cluster/step/nodes/watermark.h"
 #include "cluster/step/reads/scatter.h"
 #include "cluster/step/replicas/dispatch.h"
+#include "cluster/step/replicas/grow.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/requests/forward.h"
 #include "cluster/step/requests/join_quota.h"
@@ -127,7 +128,8 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     const uint64_t from = event->received.node;
     switch (message->kind) {
     case MESSAGE_GROUP:
-        dispatch_message(cluster, &message->group);
+        if (!grow_gives_up(cluster, message->group.group))
+            dispatch_message(cluster, &message->group);
         break;
     case MESSAGE_LEARNED:
     case MESSAGE_PAUSED:

@@ -20,6 +20,9 @@
 /* How long a stopping node waits for its leadership transfers. */
 #define HAND_OVER_MS 2000
 
+/* This leaves time to step down and to reply before the process exits, after ten seconds. */
+#define GIVE_UP_MS 8000
+
 /* --- Local replicas --------------------------------------------------------------------------- */
 
 static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_t number)
@@ -370,6 +373,14 @@ bool grow_hand_over_due(const struct cluster *cluster, const struct range_replic
         return false;
     return actions_batched(&local->actions) == 0 ||
            cluster_now_ms(cluster) - cluster->stopping_ms >= hand_over_ms(cluster) / 2;
+}
+
+bool grow_gives_up(const struct cluster *cluster, uint32_t number)
+{
+    if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms < GIVE_UP_MS)
+        return false;
+    const struct group *group = replicas_group(cluster, number);
+    return group != NULL && group_role(group) == GROUP_LEADER;
 }
 
 bool grow_handing_over(const struct cluster *cluster)

@@ -40,6 +40,10 @@ void grow_transfer_leadership(struct cluster *cluster, struct group *group);
 /* Returns true once a stopping node should transfer the range's leadership. It finishes accepted
  * actions first, but waits only briefly for those that it cannot propose, as during a rollout. */
 bool grow_hand_over_due(const struct cluster *cluster, const struct range_replica *local);
+/* Returns true if a stopping node has led the group for too long, as when its only live follower
+ * needs a snapshot. It must then ignore the group's messages, so that it steps down and answers the
+ * requests that wait for a commit. */
+bool grow_gives_up(const struct cluster *cluster, uint32_t number);
 /* Returns true while a stopping node leads a group that has a possible successor. */
 bool grow_handing_over(const struct cluster *cluster);
 

@@ -525,3 +525,28 @@ TEST(a_replica_that_heard_nothing_is_there_after_a_restart)
     RIG_POLL(rig, votes_everywhere(3), CAUGHT_UP_MS, 10);
     play_fini(&play);
 }
+
+static enum rig_fate lose_chunks(const struct message *message)
+{
+    return message->kind == MESSAGE_SNAPSHOT ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* A stopping node sends no snapshot, so this leader can neither commit nor hand over. */
+TEST(a_stopping_leader_whose_only_follower_needs_a_snapshot_answers_and_finishes)
+{
+    const uint32_t away = leave_one_behind(), leader = rig_leader(rig, 0);
+    rig->fate = lose_chunks;
+    rig_restart(rig, away);
+    rig_run(rig, 2000);
+    rig_off(rig, 3 - away - leader);
+    assert_int_equal(rig_leader(rig, 0), leader);
+    const struct play_sent *sent = play_claim(&play, 0, 20, PLAY_OWN);
+    rig_run(rig, 10);
+    rig_event(rig, leader, &(struct cluster_event){.kind = EVENT_STOP});
+    rig_run(rig, 5000);
+    assert_null(rig_result(rig, sent->token, 0));
+
+    RIG_AWAIT(rig, !cluster_busy(core(leader)), 4500);
+    assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
+    play_fini(&play);
+}
