@@ -19,7 +19,7 @@ struct world_versions {
     struct node_knowledge {
         uint64_t digest, epoch; /* from which `now` was computed */
         struct in_force now;
-        struct in_force idle; /* when it last had no batched action */
+        struct in_force least; /* since it last had no batched action */
     } nodes[WORLD_NODES_MAX];
     struct range_acceptances {
         struct acceptance {
@@ -183,8 +183,11 @@ void versions_look(struct world *world, const struct node *node)
 {
     struct node_knowledge *knowledge = &world->versions->nodes[node->number];
     refresh(world, node);
-    if (!cluster_gathered(node->core))
-        knowledge->idle = knowledge->now;
+    const bool idle = !cluster_gathered(node->core);
+    for (uint32_t hunt = 0; hunt < WORLD_HUNTS_MAX; hunt++) {
+        if (idle || knowledge->now.versions[hunt] < knowledge->least.versions[hunt])
+            knowledge->least.versions[hunt] = knowledge->now.versions[hunt];
+    }
 }
 
 static struct acceptance *acceptance_at(struct range_acceptances *range, uint64_t index)
@@ -213,9 +216,9 @@ void versions_appended(struct world *world, const struct node *node, const struc
             continue;
         acceptance->term = term;
         for (uint32_t hunt = 0; hunt < WORLD_HUNTS_MAX; hunt++) {
-            const uint32_t idle = knowledge->idle.versions[hunt],
+            const uint32_t least = knowledge->least.versions[hunt],
                            now = knowledge->now.versions[hunt];
-            acceptance->known.versions[hunt] = idle < now ? idle : now;
+            acceptance->known.versions[hunt] = least < now ? least : now;
         }
     }
 }
