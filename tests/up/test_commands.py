@@ -64,13 +64,22 @@ def player_counts():
 
 
 def wait_for_load(node):
-    """Waits until a player of the background load has made another claim."""
-    def last_seqs():
-        return [insist(node, "GET", f"/v1/hunts/harbour/players/{one['player']}").value["last_seq"] for one in players]
+    """Waits until a player of the background load has made another claim. The players of the failover check have
+    stopped, and may have arrived before any of those, so it watches the whole list."""
+    first_seqs = {}
 
-    players = insist(node, "GET", "/v1/hunts/harbour/players?limit=100").value["players"]
-    before = last_seqs()
-    wait_until("the background load", lambda: last_seqs() != before, pause_s=0.1)
+    def players():
+        cursor = ""
+        while cursor is not None:
+            page = insist(node, "GET", f"/v1/hunts/harbour/players?limit=100{cursor}").value
+            yield from (one["player"] for one in page["players"])
+            cursor = f"&cursor={page['next_cursor']}" if "next_cursor" in page else None
+
+    def has_claimed(player):
+        last_seq = insist(node, "GET", f"/v1/hunts/harbour/players/{player}").value["last_seq"]
+        return first_seqs.setdefault(player, last_seq) != last_seq
+
+    wait_until("the background load", lambda: any(map(has_claimed, players())), pause_s=0.1)
     assert RIVALS.pid() and LOAD.pid()
 
 
