@@ -36,6 +36,9 @@
 /* The default of level_wait_ms: time to observe the last upgraded node and to roll it back. */
 #define LEVEL_WAIT_MS UINT32_C(600000)
 
+/* How long a graceful stop may take. The process then exits, even with requests unanswered. */
+#define CLUSTER_STOP_MS 10000
+
 /* Metadata read from the data directory, where EFFECT_REMEMBER stored it. */
 struct cluster_directory {
     uint64_t write; /* the last durable write at opening, or at the last start that peers verified

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cluster/base/check.h"
+#include "cluster/cluster.h"
 #include "node/base/certificate.h"
 #include "node/base/clock.h"
 #include "node/base/cpus.h"
@@ -30,8 +31,7 @@
 #define IDLE_MS  60000
 #define WRITE_MS 30000
 
-/* How long a graceful stop waits for responses to be sent. */
-#define STOP_MS       10000
+/* How often a graceful stop checks whether all responses have been sent. */
 #define STOP_CHECK_MS 10
 
 struct program {
@@ -110,7 +110,7 @@ static void on_stop_check(void *context)
 static void begin_to_stop(struct program *program)
 {
     program->stopping = true;
-    program->stop_deadline_us = clock_monotonic_us() + UINT64_C(1000) * STOP_MS;
+    program->stop_deadline_us = clock_monotonic_us() + UINT64_C(1000) * CLUSTER_STOP_MS;
     http_server_stop(program->http);
     routes_stop(program->routes);
     stop_node_when_read(program);
