@@ -1,6 +1,7 @@
 # cmake -D FOLDER=folder -D GUIDE=pages -D CMARK=program -D OUT=file.c -P embed_site.cmake
 # Writes C that defines site_files[]: those files below the folder that browsers are given. What else
 # lies there, such as types for a checker, stays out. The organiser's guide is added as help/.
+# Each file is also compressed here, which would otherwise take most of the CPU time of a node's start.
 cmake_minimum_required(VERSION 3.25)
 include("${CMAKE_CURRENT_LIST_DIR}/guide.cmake")
 set(given "\\.(html|css|js|svg|png|txt)$")
@@ -77,6 +78,7 @@ endfunction()
 set(arrays "")
 set(table "")
 set(number 0)
+set(site_digest "")
 
 # The assembler includes the files: writing their bytes as C, and compiling that, would take a quarter of a minute.
 # The digest is for the compiler cache, which does not see included bytes.
@@ -84,12 +86,22 @@ macro(embed name source)
     file(SIZE "${source}" bytes)
     file(SHA256 "${source}" digest)
     string(APPEND arrays "EMBED(file_${number}, \"${source}\"); /* ${digest} */\n")
-    string(APPEND table "    {\"${name}\", file_${number}, ${bytes}},\n")
+    set(compressed "NULL, 0")
+    if(NOT "${name}" MATCHES "[.]png$")
+        set(gzip "${generated}/${number}.gz")
+        execute_process(COMMAND gzip -9n INPUT_FILE "${source}" OUTPUT_FILE "${gzip}" COMMAND_ERROR_IS_FATAL ANY)
+        file(SIZE "${gzip}" gzip_bytes)
+        string(APPEND arrays "EMBED(gzip_${number}, \"${gzip}\");\n")
+        set(compressed "gzip_${number}, ${gzip_bytes}")
+    endif()
+    string(APPEND table "    {\"${name}\", file_${number}, ${bytes}, ${compressed}},\n")
+    string(SHA256 site_digest "${site_digest} ${name} ${digest}")
     math(EXPR number "${number} + 1")
 endmacro()
 
 cmake_path(REPLACE_FILENAME OUT site OUTPUT_VARIABLE generated)
 file(REMOVE_RECURSE "${generated}")
+file(MAKE_DIRECTORY "${generated}")
 
 foreach(path IN LISTS paths)
     name_of("${path}" name)
@@ -118,6 +130,7 @@ foreach(file IN LISTS GUIDE)
         embed("help/${picture}" "${docs}/${picture}")
     endforeach()
 endforeach()
+string(SUBSTRING "${site_digest}" 0 16 site_digest)
 file(WRITE "${OUT}" [[
 #include "node/routes/handlers/site_files.h"
 
@@ -127,4 +140,5 @@ file(WRITE "${OUT}" [[
 
 ]] "${arrays}\n"
     "const struct site_file site_files[] = {\n${table}};\n"
-    "const size_t site_files_count = ${number};\n")
+    "const size_t site_files_count = ${number};\n"
+    "const uint64_t site_digest = UINT64_C(0x${site_digest});\n")

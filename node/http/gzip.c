@@ -9,8 +9,7 @@
 #include "cluster/base/check.h"
 
 /* Boards are compressed on the event loop, where higher levels cost much time for little gain. */
-#define LEVEL       1
-#define LEVEL_SMALL 9
+#define LEVEL 1
 /* zlib's largest window; adding 16 selects the gzip header and checksum. */
 #define WINDOW_BITS (15 + 16)
 #define MEMORY      8
@@ -31,28 +30,17 @@ static enum status deflate_all(z_stream *stream, void **ret_data, size_t *ret_by
     return STATUS_OK;
 }
 
-static enum status encode(void **ret_data, size_t *ret_bytes, int level, const void *data,
-                          size_t bytes)
+enum status gzip_encode(void **ret_data, size_t *ret_bytes, const void *data, size_t bytes)
 {
     CHECK(data != NULL);
     CHECK(bytes < INT_MAX / 2);
     /* zlib's input pointer is not const, but is only read. */
     z_stream stream = {.next_in = (unsigned char *)(uintptr_t)data, .avail_in = (uInt)bytes};
-    if (deflateInit2(&stream, level, Z_DEFLATED, WINDOW_BITS, MEMORY, Z_DEFAULT_STRATEGY) != Z_OK)
+    if (deflateInit2(&stream, LEVEL, Z_DEFLATED, WINDOW_BITS, MEMORY, Z_DEFAULT_STRATEGY) != Z_OK)
         return STATUS_NO_MEMORY;
     const enum status status = deflate_all(&stream, ret_data, ret_bytes);
     (void)deflateEnd(&stream);
     return status;
-}
-
-enum status gzip_encode(void **ret_data, size_t *ret_bytes, const void *data, size_t bytes)
-{
-    return encode(ret_data, ret_bytes, LEVEL, data, bytes);
-}
-
-enum status gzip_encode_small(void **ret_data, size_t *ret_bytes, const void *data, size_t bytes)
-{
-    return encode(ret_data, ret_bytes, LEVEL_SMALL, data, bytes);
 }
 
 enum status gzip_decode(void **ret_data, size_t *ret_bytes, const void *data, size_t bytes,

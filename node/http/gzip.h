@@ -11,10 +11,6 @@
 MUST_USE enum status gzip_encode(void **ret_data, size_t *ret_bytes, const void *data,
                                  size_t bytes);
 
-/* Compresses for size, for bodies that are built once and sent often. */
-MUST_USE enum status gzip_encode_small(void **ret_data, size_t *ret_bytes, const void *data,
-                                       size_t bytes);
-
 /* Decompresses one complete stream. The caller frees *ret_data. STATUS_TOO_LARGE beyond
  * `bytes_max`, STATUS_INVALID, STATUS_NO_MEMORY. */
 MUST_USE enum status gzip_decode(void **ret_data, size_t *ret_bytes, const void *data, size_t bytes,

@@ -16,7 +16,6 @@
 #include "node/routes/cache/usage.h"
 #include "node/routes/handlers/file_writes.h"
 #include "node/routes/handlers/openapi_file.h"
-#include "node/routes/handlers/site.h"
 #include "node/routes/proof/proofs.h"
 #include "node/routes/request/body_reader.h"
 #include "node/routes/request/forward.h"
@@ -68,7 +67,6 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->player_writes = calloc(1, sizeof *routes->player_writes);
     routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
-    routes->site = site_get();
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
     routes->origins = origins_new();
@@ -78,12 +76,11 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->drafts = hunt_queue_new(node_base(node), &hunt_queue_drafts);
     routes->usage = usage_cache_new(node);
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
-        routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
-        routes->player_keys == NULL || routes->join_budget == NULL ||
-        routes->player_writes == NULL || routes->feeds == NULL || routes->proofs == NULL ||
-        routes->shares == NULL || routes->origins == NULL || routes->files == NULL ||
-        routes->file_uploads == NULL || routes->imports == NULL || routes->drafts == NULL ||
-        routes->usage == NULL)
+        routes->forwarder == NULL || routes->body_reader == NULL || routes->player_keys == NULL ||
+        routes->join_budget == NULL || routes->player_writes == NULL || routes->feeds == NULL ||
+        routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
+        routes->files == NULL || routes->file_uploads == NULL || routes->imports == NULL ||
+        routes->drafts == NULL || routes->usage == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,

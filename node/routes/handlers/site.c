@@ -11,12 +11,10 @@
  * A proxy may serve the pages below a path that the node does not know, so all their URLs are
  * relative (shared/base.js). */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "node/http/gzip.h"
 #include "node/routes/cache/origins.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/handlers/site.h"
@@ -25,47 +23,6 @@
 /* The only script that may control pages outside its own directory. The scope is relative to it. */
 #define WORKER       "play-worker.js"
 #define WORKER_SCOPE "../play/"
-
-struct packed {
-    void *data;
-    size_t bytes; /* 0 for a PNG, or if compression ran out of memory */
-};
-
-struct site {
-    uint64_t digest; /* of all files */
-    struct packed packed[];
-};
-
-static bool is_png(const struct site_file *file)
-{
-    return strstr(file->path, ".png") != NULL;
-}
-
-static struct site *site_new(void)
-{
-    struct site *site = calloc(1, sizeof *site + site_files_count * sizeof site->packed[0]);
-    if (site == NULL)
-        return NULL;
-    for (size_t i = 0; i < site_files_count; i++) {
-        const struct site_file *file = &site_files[i];
-        struct packed *packed = &site->packed[i];
-        const uint64_t digests[] = {site->digest, hash_bytes(file->path, strlen(file->path)),
-                                    hash_bytes(file->data, file->bytes)};
-        site->digest = hash_bytes(digests, sizeof digests);
-        if (is_png(file) ||
-            gzip_encode_small(&packed->data, &packed->bytes, file->data, file->bytes) != STATUS_OK)
-            packed->bytes = 0;
-    }
-    return site;
-}
-
-const struct site *site_get(void)
-{
-    static const struct site *site;
-    if (site == NULL)
-        site = site_new();
-    return site;
-}
 
 /* --- File lookup */
 
@@ -245,7 +202,6 @@ static void reply_file(const struct call *call)
     const size_t at = find_file(call->path);
     CHECK(at < site_files_count);
     const struct site_file *file = &site_files[at];
-    const struct site *site = call->routes->site;
     char policy[POLICY_BYTES];
     write_policy(call->routes, policy);
     struct http_header headers[4] = {
@@ -257,20 +213,19 @@ static void reply_file(const struct call *call)
         headers[count++] = (struct http_header){"Content-Security-Policy", policy};
     if (strcmp(file->path, WORKER) == 0)
         headers[count++] = (struct http_header){"Service-Worker-Allowed", WORKER_SCOPE};
-    routes_reply_body(call->request,
-                      &(struct routes_body){
-                          .type = type_of(file->path),
-                          .cache_control = ROUTES_CACHE_CHECKED,
-                          .data = file->data,
-                          .bytes = file->bytes,
-                          .tagged = true,
-                          .incompressible = is_png(file),
-                          .digest = site->digest ^ hash_bytes(policy, strlen(policy)),
-                          .gzip = site->packed[at].data,
-                          .gzip_bytes = site->packed[at].bytes,
-                          .headers = headers,
-                          .headers_count = count,
-                      });
+    routes_reply_body(call->request, &(struct routes_body){
+                                         .type = type_of(file->path),
+                                         .cache_control = ROUTES_CACHE_CHECKED,
+                                         .data = file->data,
+                                         .bytes = file->bytes,
+                                         .tagged = true,
+                                         .incompressible = file->gzip == NULL,
+                                         .digest = site_digest ^ hash_bytes(policy, strlen(policy)),
+                                         .gzip = file->gzip,
+                                         .gzip_bytes = file->gzip_bytes,
+                                         .headers = headers,
+                                         .headers_count = count,
+                                     });
 }
 
 void routes_get_site(const struct call *call)

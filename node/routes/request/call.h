@@ -37,7 +37,6 @@ struct routes {
     struct hunt_queue *imports;
     struct hunt_queue *drafts; /* hunt files, previews and pictures */
     struct usage_cache *usage;
-    const struct site *site;   /* the web pages */
     struct token_set *admin;   /* NULL if not configured: loopback is trusted */
     struct token_set *backend; /* NULL if not configured: anyone may claim */
     struct derived_keys {

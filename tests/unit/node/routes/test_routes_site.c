@@ -3,6 +3,7 @@
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
+#include "node/http/gzip.h"
 #include "node/routes/handlers/site_files.h"
 #include "tests/lib/test.h"
 
@@ -55,6 +56,30 @@ TEST(every_file_is_served_as_it_was_embedded)
         get(*state, path);
         assert_int_equal(reply.body_bytes, site_files[i].bytes);
         assert_memory_equal(reply.body, site_files[i].data, reply.body_bytes);
+    }
+}
+
+TEST(every_text_file_is_compressed_in_advance)
+{
+    for (size_t i = 0; i < site_files_count; i++) {
+        const struct site_file *file = &site_files[i];
+        assert_int_equal(file->gzip == NULL, strstr(file->path, ".png") != NULL);
+        if (file->gzip == NULL)
+            continue;
+        void *data;
+        size_t bytes;
+        assert_int_equal(gzip_decode(&data, &bytes, file->gzip, file->gzip_bytes, file->bytes),
+                         STATUS_OK);
+        assert_int_equal(bytes, file->bytes);
+        assert_memory_equal(data, file->data, bytes);
+        free(data);
+        if (file->bytes < 1024) /* sent as it is */
+            continue;
+        char path[128];
+        (void)snprintf(path, sizeof path, "/pages/%s", file->path);
+        ask(*state, path, "Accept-Encoding: gzip\r\n");
+        assert_int_equal(reply.body_bytes, file->gzip_bytes);
+        assert_memory_equal(reply.body, file->gzip, reply.body_bytes);
     }
 }
 
