@@ -153,9 +153,12 @@ static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct
         const struct snapshot_message *snapshot = &letter->mail.message.snapshot;
         ((uint8_t *)(uintptr_t)snapshot->data)[snapshot->bytes - 1] ^= 1;
     }
-    struct rig_letter **link = &rig->letters;
+    const bool appends = rig->letters != NULL && rig->last_letter->sent_us <= letter->sent_us;
+    struct rig_letter **link = appends ? &rig->last_letter->next : &rig->letters;
     while (*link != NULL && (*link)->sent_us <= letter->sent_us)
         link = &(*link)->next;
+    if (*link == NULL)
+        rig->last_letter = letter;
     letter->next = *link;
     *link = letter;
 }

@@ -112,6 +112,7 @@ struct rig {
     uint32_t turn_chunks;                                 /* snapshot chunks sent in this turn */
     uint32_t chunks;                                      /* snapshot chunks sent in total */
     struct rig_letter *letters;
+    struct rig_letter *last_letter; /* valid while `letters` is not NULL */
     struct effects effects;
 
     struct reply replies[RIG_REPLIES_MAX]; /* in order of arrival */

@@ -35,8 +35,10 @@ static size_t parse(struct load_wire *wire, const char *result, size_t count)
     for (size_t i = 0; i < count; i++)
         end = stpcpy(stpcpy(end, i > 0 ? "," : ""), result);
     end = stpcpy(end, "]}");
-    for (char *at = strchr(body, '\''); at != NULL; at = strchr(at, '\''))
-        *at = '"';
+    for (char *at = body; at < end; at++) {
+        if (*at == '\'')
+            *at = '"';
+    }
     const struct http_response response = {.body = body, .body_bytes = (size_t)(end - body)};
     const size_t parsed = load_wire_answer(wire, &response);
     free(body);

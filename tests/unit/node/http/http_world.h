@@ -465,8 +465,8 @@ static inline char *letters(size_t bytes)
 {
     char *text = malloc(bytes + 1);
     assert_non_null(text);
-    for (size_t i = 0; i < bytes; i++)
-        text[i] = (char)('a' + (int)(i % 26));
+    for (size_t at = 0; at < bytes; at += 26)
+        memcpy(text + at, "abcdefghijklmnopqrstuvwxyz", bytes - at < 26 ? bytes - at : 26);
     text[bytes] = '\0';
     return text;
 }
