@@ -123,11 +123,6 @@ test_some() { # name preset
 # Tests with real nodes mostly wait, so more of them run at once than there are cores.
 run_integration_tests() { run_ctest release -L '^integration$' -j $((2 * CORES)) "$@"; }
 
-build_sanitizers() {
-    build tsan full
-    build asan-quick full
-}
-
 test_fast() {
     step 'build' build release fast
     start_background_tests release -L '^(lint|sim)$' -L '^fast$'
@@ -142,11 +137,13 @@ build_slow_tests() {
 }
 
 test_thorough() { # tiers
-    start_background sanitizers build_sanitizers
+    start_background tsan-build build tsan full
+    start_background asan-build build asan-quick full
     step 'chaos' run_ctest release -L '^chaos$' -LE '^soak$'
     step 'slow tests with real clusters and browsers' run_integration_tests -L "$1"
-    step 'build with sanitizers' await_background sanitizers
+    step 'build with ThreadSanitizer' await_background tsan-build
     step 'ThreadSanitizer' run_ctest tsan -L '^full$'
+    step 'build with AddressSanitizer and UBSan' await_background asan-build
     step 'AddressSanitizer and UBSan' run_ctest asan-quick -L '^full$'
 }
 
@@ -186,7 +183,7 @@ dev_test() {
     full | all)
         [[ ${2---no-skips} == --no-skips ]] || die "test $1 takes --no-skips, or nothing"
         if (($# == 2)); then tally_forbid_skips; fi
-        STEP_COUNT=12
+        STEP_COUNT=13
         begin install_test_tools
         test_full
         ;;

@@ -57,7 +57,8 @@ endforeach()
 # --- Build time ---------------------------------------------------------------------------------
 
 # Hundreds of test programs dominate the build. They need no LTO and little debug information, and lld links them
-# several times faster than ld. The product's own objects are the ones that ship.
+# several times faster than ld. Links run side by side, so each has one thread. The product's own objects are the
+# ones that ship.
 include(CheckLinkerFlag)
 if(NOT CAIRN_HAVE_LLD)
     unset(CAIRN_HAVE_LLD CACHE) # ./dev test may have installed it since ./dev up
@@ -67,7 +68,8 @@ add_library(cairn_test_flags INTERFACE)
 target_link_libraries(cairn_test_flags INTERFACE cairn_flags)
 target_compile_options(cairn_test_flags INTERFACE "$<${CAIRN_LTO}:-fno-lto;-g1>")
 target_link_options(cairn_test_flags INTERFACE
-    "$<${CAIRN_LTO}:-fno-lto;-Wl,--strip-debug>" "$<$<BOOL:${CAIRN_HAVE_LLD}>:-fuse-ld=lld>")
+    -Wl,--build-id=none "$<${CAIRN_LTO}:-fno-lto;-Wl,--strip-debug>"
+    "$<$<BOOL:${CAIRN_HAVE_LLD}>:-fuse-ld=lld;-Wl,--threads=1>")
 
 # cairn_test_program(TARGET FILE LIBS...)
 function(cairn_test_program target file)
