@@ -9,16 +9,22 @@
 struct around_read {
     uint16_t hunt;
     struct player_id player;
+    uint32_t limit;
 };
 
-static void reply_frozen(const struct call *call, const struct hunt *hunt,
-                         const struct query *query)
+/* Replies and returns true if a freeze limits the caller. */
+static bool reply_frozen(const struct call *call, const struct around_read *read)
 {
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
+    uint64_t last;
+    if (!routes_frozen_now(call, hunt, &last))
+        return false;
     struct json_text text = {0};
-    if (routes_write_neighbours(&text, NULL, call, hunt, &query->player, query->limit))
+    if (routes_write_neighbours(&text, NULL, call, hunt, &read->player, read->limit))
         routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
     else
         routes_refuse_boardless(call->request);
+    return true;
 }
 
 static void reply_current(const struct call *call, const struct around_read *read,
@@ -48,6 +54,8 @@ static void reply_current(const struct call *call, const struct around_read *rea
 
 static void on_around(const struct call *call, void *state, const struct query_reply *reply)
 {
+    if (reply_frozen(call, state)) /* it began while the query waited */
+        return;
     if (reply->status == STATUS_OK)
         reply_current(call, state, reply);
     else if (reply->status == STATUS_NOT_FOUND)
@@ -62,16 +70,12 @@ void routes_get_around(const struct call *call)
     if (!routes_path_player(call, 5, &query.player) || !routes_limit_parameter(call, &query.limit))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    uint64_t last;
     if (hunt == NULL)
         return;
-    if (routes_frozen_now(call, hunt, &last)) {
-        reply_frozen(call, hunt, &query);
-        return;
-    }
-    if (routes_forward_to_owner(call) || !routes_admit_public_scatter(call))
+    const struct around_read read = {hunt->number, query.player, query.limit};
+    if (reply_frozen(call, &read) || routes_forward_to_owner(call) ||
+        !routes_admit_public_scatter(call))
         return;
     query.hunt = hunt->number;
-    const struct around_read read = {hunt->number, query.player};
     routes_query(call, &query, on_around, &read, sizeof read);
 }

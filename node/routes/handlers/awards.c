@@ -12,6 +12,7 @@ _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 struct awards_read {
     uint16_t hunt;
     const char *field; /* the parameter that pinned the epoch, or NULL */
+    uint64_t frozen_epoch;
     bool hides_voids, hides_treasures;
 };
 
@@ -117,7 +118,7 @@ static void reply_awards(const struct call *call, const struct awards_read *read
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
     routes_write_settled(&text, awards->settled, awards->settled_through);
-    routes_write_frozen(&text, routes_frozen_epoch(call->routes, hunt));
+    routes_write_frozen(&text, read->frozen_epoch);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "awards");
     for (uint32_t i = 0; i < awards->treasure_count && !read->hides_treasures; i++) {
@@ -223,6 +224,10 @@ void routes_get_awards(const struct call *call)
     /* Below that level, the ranges report the voids from after the freeze too. */
     const bool hides_voids =
         query.before != 0 && cluster_level(node_cluster(call->routes->node)) < LEVEL_FROZEN_FIXED;
-    const struct awards_read read = {hunt->number, field, hides_voids, hides_treasures(call, hunt)};
+    const struct awards_read read = {.hunt = hunt->number,
+                                     .field = field,
+                                     .frozen_epoch = routes_frozen_epoch(call->routes, hunt),
+                                     .hides_voids = hides_voids,
+                                     .hides_treasures = hides_treasures(call, hunt)};
     routes_query(call, &query, on_awards, &read, sizeof read);
 }

@@ -18,7 +18,8 @@ void routes_refuse_frozen(struct http_request *request);
 
 #define ROUTES_NOT_FROZEN UINT64_MAX
 
-/* Returns the last public epoch once a freeze has begun, whoever asks; or ROUTES_NOT_FROZEN. */
+/* Returns the last public epoch once a freeze has begun, whoever asks; or ROUTES_NOT_FROZEN.
+ * Call it when the data is chosen: the reveal can take effect while a query waits. */
 uint64_t routes_frozen_epoch(const struct routes *routes, const struct hunt *hunt);
 /* Writes that as `frozen_epoch`, if there is one. */
 void routes_write_frozen(struct json_text *text, uint64_t epoch);

@@ -17,11 +17,12 @@
     "  - { id: mast, at: { x: 100, y: 0 }, radius: 5, points: 10 }\n"                              \
     "  - { id: rare, at: { x: 200, y: 0 }, radius: 5, points: 100, supply: 2 }\n"
 
+#define PROXIED "X-Forwarded-For: 192.0.2.7\r\n"
+
 /* Sends the request as a public client: through a proxy, without a token. */
 static void get_publicly(struct stage *stage, const char *path)
 {
-    const struct asking asking = {
-        .method = "GET", .path = path, .headers = "X-Forwarded-For: 192.0.2.7\r\n"};
+    const struct asking asking = {.method = "GET", .path = path, .headers = PROXIED};
     stage_call(stage, &asking, &reply);
 }
 
@@ -495,6 +496,55 @@ TEST(every_caller_is_told_of_the_freeze)
         get_publicly(stage, paths[i]);
         assert_hides("frozen_epoch");
     }
+}
+
+/* Sends a public request whose query waits until finish_read(). Returns its socket. */
+static int start_read(struct stage *stage, const char *path)
+{
+    const uint64_t token = stage->node.last_token;
+    const int fd = stage_connect(stage);
+    stage->node.deaf = true;
+    stage_send(fd, &(struct asking){.method = "GET", .path = path, .headers = PROXIED});
+    for (unsigned i = 0; i < PATIENCE && stage->node.last_token == token; i++)
+        stage_turn(stage);
+    stage->node.deaf = false;
+    assert_int_equal(stage->node.kept.token, token + 1);
+    return fd;
+}
+
+static void finish_read(struct stage *stage, int fd)
+{
+    stage_step(&stage->node,
+               &(struct cluster_event){.kind = EVENT_QUERY, .query = stage->node.kept});
+    stage_receive(stage, fd, &reply);
+    (void)close(fd);
+}
+
+TEST(awards_that_were_asked_for_before_the_reveal_are_marked_as_frozen)
+{
+    struct stage *stage = *state;
+    const int fd = start_read(stage, PATH "/awards");
+    play_harbour(stage, HARBOUR);
+    finish_read(stage, fd);
+    assert_hides(PLAYER);
+    assert_tells("\"frozen_epoch\":\"1790000009\"");
+    get_publicly(stage, PATH "/awards");
+    assert_tells(PLAYER);
+    assert_hides("frozen_epoch");
+}
+
+TEST_WITH(neighbours_that_arrive_after_the_freeze_began_are_frozen, open_early, close_stage)
+{
+    struct stage *stage = *state;
+    claim_at(stage, PLAYER, 1, 0, 0);
+    pass_epochs(stage, 2);
+    const int fd = start_read(stage, PATH "/leaderboard/around/" PLAYER);
+    pass_epochs(stage, 10);
+    claim_at(stage, PLAYER, 2, 100, 0);
+    pass_epochs(stage, 2);
+    finish_read(stage, fd);
+    assert_tells("\"epoch\":\"1790000009\",\"frozen_epoch\":\"1790000009\"");
+    assert_tells("\"score\":\"1\"");
 }
 
 #define CLOSES "closes_at: 2026-09-21T14:13:34Z\n"
