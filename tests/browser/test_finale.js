@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { assertSameExport, codeHunt, Crowd, fits, past, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { goTo, inviteOrganiser, recordFrames, said, visit, visitOrganiser } from "./harness/steps.js";
+import { goTo, inviteOrganiser, recordFrames, said, setHidden, visit, visitOrganiser } from "./harness/steps.js";
 
 const AWKWARD = [
   ...["=1+1", "+49 30", "-x", "@home", 'Say "hi"', "a,b;c", "<b>Ole</b>", "'quoted", "007", "Zoë 🦜", "王小明"],
@@ -224,16 +224,12 @@ export const longTests = {
 
     // The winner is banned while the tab is hidden.
     const old = await screen.evaluate(async () => (await fetch("/v1/hunts/ties/leaderboard")).json());
-    const hide = (value) => {
-      Object.defineProperty(document, "hidden", { value, configurable: true });
-      document.dispatchEvent(new Event("visibilitychange"));
-    };
-    await screen.evaluate(hide, true);
+    await setHidden(screen, true);
     await crowd.ask("PUT", anna, "ban", {});
     const board = () => crowd.node.ask("GET", "/v1/hunts/ties/leaderboard");
     await waitUntil("the ban on a board", async () => Number((await board()).epoch) > Number(old.epoch) + 10);
     assert.equal((await framesOf(screen)).at(-1).podium, false);
-    await screen.evaluate(hide, false);
+    await setHidden(screen, false);
     await podiumIs(screen, "Ben |  | ");
 
     // A node from before the ban answers a page that knows nothing newer: first cut off, then without noticing it.

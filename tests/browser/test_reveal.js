@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, Player, recordFrames, visit, visitAdmin } from "./harness/steps.js";
+import { huntOf, Player, recordFrames, setHidden, visit, visitAdmin } from "./harness/steps.js";
 
 const INFO = /\/info$/;
 const RESULTS = /\/(leaderboard|awards)\?/;
@@ -105,6 +105,34 @@ export const tests = {
     await screen.waitForResponse(INFO);
     await digested(screen, /leaderboard/);
     for (const page of [screen, late]) assertOnlyWinner(await framesOf(page), "Ben", "Anna");
+  },
+
+  async "a screen that read no awards during the freeze does not show the earlier ones with the podium"(stage) {
+    const { cluster } = stage;
+    const [home] = cluster.nodes;
+    await cluster.play(huntOf("missed"));
+    const anna = await Player.join(home, "missed", "Anna");
+    await anna.find("silver-key");
+    await (await Player.join(home, "missed", "Ben")).find("crane");
+    const context = await stage.screen();
+    const framesOf = await recordFrames(context, describeScreen);
+    const screens = [await visit(stage, context, "/screen/missed"), await visit(stage, context, "/screen/missed")];
+    const [shown, hidden] = screens;
+    for (const page of screens) await page.locator(".awards .winner", { hasText: "Anna" }).waitFor();
+
+    await context.route(/awards\?/, (route) => route.fulfill({ status: 503, json: {} }));
+    await setHidden(hidden, true);
+    const frozen_at = soon();
+    await cluster.play(huntOf("missed", { frozen_at }));
+    await shown.getByText("Leaderboard frozen").waitFor();
+    await home.ask("PUT", `${anna.path}/actions/1/void`, {});
+    await cluster.play(huntOf("missed", { closes_at: frozen_at }));
+    await shown.locator(".podium").waitFor();
+    await setHidden(hidden, false);
+    for (const page of screens) {
+      await page.locator(".podium .first", { hasText: "Ben" }).waitFor();
+      assertOnlyWinner(await framesOf(page), "Ben", "Anna");
+    }
   },
 
   async "a paused hunt has no podium after its closing time, until the organiser ends it"(stage) {

@@ -263,7 +263,7 @@ const frozenAt = (/** @type {View} */ view) => view.frozenAt ?? (Number(view.boa
  * @param {string} standing
  */
 function shownAwards(view, phase, standing) {
-  if (view.awardsFrozen && standing !== "frozen") return []; // they may name a winner whose find was voided since
+  if (view.awardsDated && standing !== "frozen") return [];
   return view.awards.filter((award) => award.winners.length > 0 || (phase !== "over" && isLeft(award)));
 }
 

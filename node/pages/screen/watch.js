@@ -38,7 +38,7 @@ import {
  * @property {number} epochMs
  * @property {number} ahead Of this machine's clock, how far the cluster's is.
  * @property {Award[]} awards
- * @property {boolean} awardsFrozen
+ * @property {boolean} awardsDated They were held during a freeze or in a hidden tab, and may name a voided winner.
  * @property {HuntEvent[]} finds
  * @property {import("../shared/hunt-model.js").Cheer[]} cheers Who has just won.
  */
@@ -53,7 +53,7 @@ export const NOTHING = {
   epochMs: 10_000,
   ahead: 0,
   awards: [],
-  awardsFrozen: false,
+  awardsDated: false,
   finds: [],
   cheers: [],
 };
@@ -123,6 +123,7 @@ class Watcher {
   set(part) {
     const view = { ...this.view, ...part };
     this.view = { ...view, cheers: reviseCheers(view.cheers, view.finds, view.awards) };
+    this.view.awardsDated ||= document.hidden || this.standing() === "frozen";
     if (!this.stop.aborted) this.change(this.view);
   }
 
@@ -215,13 +216,13 @@ class Watcher {
     this.unsettled = SETTLING;
   }
 
-  /** A hidden page reads nothing, so it would come back with a podium that a correction has changed. */
-  forgetResult() {
+  /** A hidden page reads nothing, so it would come back with winners that a correction has changed. */
+  onVisibilityChange() {
+    if (!document.hidden) return this.look();
     const { board } = this.view;
-    if (!document.hidden || !board?.final) return;
     this.seen = false;
     this.lookedAt = -Infinity;
-    this.set({ board: { ...board, final: false }, awards: [] });
+    this.set({ board: board && { ...board, final: false } });
   }
 
   async readAwards() {
@@ -234,9 +235,9 @@ class Watcher {
       return this.set({ awards: [] });
     }
     const { awards, frozen_epoch } = page;
-    const awardsFrozen = frozen_epoch !== undefined;
-    if (awardsFrozen && this.view.board !== undefined && this.standing() !== "frozen") return; // the node lags
-    const settled = awardsFrozen ? 0 : Number(page.settled_through_epoch ?? 0);
+    const frozen = frozen_epoch !== undefined;
+    if (frozen && this.view.board !== undefined && this.standing() !== "frozen") return; // the node lags
+    const settled = frozen ? 0 : Number(page.settled_through_epoch ?? 0);
     const isResult = this.standing() === "counting" || this.standing() === "final";
     // An epoch is settled during the next one.
     if (isResult && (settled < this.settled || this.isStale(page, settled + 1))) return;
@@ -245,7 +246,11 @@ class Watcher {
     const until = performance.now() + CHEER_MS;
     const cheers = won.map(({ treasure, title, winner }) => ({ treasure, title, place: winner.place, until }));
     this.seen = true;
-    this.set({ awards: sortAwards(awards), awardsFrozen, cheers: cheers.length > 0 ? cheers : this.view.cheers });
+    this.set({
+      awards: sortAwards(awards),
+      awardsDated: frozen,
+      cheers: cheers.length > 0 ? cheers : this.view.cheers,
+    });
   }
 
   async readFinds() {
@@ -343,5 +348,5 @@ export function watch(id, stop, change) {
   void watcher.run(watcher.readHunt).then(() => watcher.listen());
   const timer = setInterval(() => watcher.look(), 1000);
   stop.addEventListener("abort", () => clearInterval(timer));
-  document.addEventListener("visibilitychange", () => watcher.forgetResult(), { signal: stop });
+  document.addEventListener("visibilitychange", () => watcher.onVisibilityChange(), { signal: stop });
 }

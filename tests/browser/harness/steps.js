@@ -175,3 +175,10 @@ export async function recordFrames(context, describe) {
     }).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });`);
   return (page) => page.evaluate(() => window.frameLog.map((frame) => JSON.parse(frame)));
 }
+
+/** Makes a page believe that its tab is hidden, or shown again. */
+export const setHidden = (page, hidden) =>
+  page.evaluate((value) => {
+    Object.defineProperty(document, "hidden", { value, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, hidden);
