@@ -146,8 +146,12 @@ ssize_t http_session_send(struct ssl_st *session, const void *bytes, size_t coun
 {
     CHECK(count > 0);
     ERR_clear_error();
-    return result_of(session,
-                     SSL_write(session, bytes, count < INT32_MAX ? (int)count : INT32_MAX));
+    const ssize_t sent =
+        result_of(session, SSL_write(session, bytes, count < INT32_MAX ? (int)count : INT32_MAX));
+    if (sent != 0)
+        return sent;
+    errno = ECONNRESET; /* the peer has closed, and send() never returns 0 */
+    return -1;
 }
 
 ssize_t http_session_receive(struct ssl_st *session, void *bytes, size_t count)

@@ -14,6 +14,7 @@
 #include <event2/listener.h>
 
 #include "node/http/http_client.h"
+#include "node/http/http_trust.h"
 #include "tests/lib/test.h"
 
 #define ANSWER_MS 5000
@@ -24,6 +25,7 @@ struct script {
     bool byte_by_byte; /* a turn of the loop for each */
     uint32_t pause_us; /* between those bytes */
     bool closes;       /* after the reply */
+    bool takes_any;    /* any bytes count as a request */
 };
 
 struct world {
@@ -91,7 +93,7 @@ static void on_request(struct bufferevent *stream, void *context)
     assert_true(bytes < sizeof world->received);
     (void)evbuffer_copyout(input, world->received, bytes);
     world->received[bytes] = '\0';
-    if (strstr(world->received, "\r\n\r\n") == NULL)
+    if (!world->script.takes_any && strstr(world->received, "\r\n\r\n") == NULL)
         return;
     (void)evbuffer_drain(input, bytes);
     if (world->script.reply != NULL)
@@ -348,6 +350,21 @@ TEST(a_cut_answer_is_a_broken_connection)
         world->script.reply = cuts[i];
         assert_int_equal(get(world).failure, HTTP_FAILURE_BROKEN);
     }
+}
+
+TEST(a_close_during_the_tls_handshake_fails_the_call)
+{
+    struct world *world = *state;
+    struct http_trust *trust;
+    struct certificate_fault fault;
+    assert_int_equal(http_trust_new(&trust, NULL, &fault), STATUS_OK);
+    world->url.secure = true;
+    world->url.trust = trust;
+    world->script = (struct script){.takes_any = true, .closes = true};
+    const struct http_response response = get(world);
+    assert_int_equal(response.failure, HTTP_FAILURE_SECURE);
+    assert_string_equal(response.problem, "TLS handshake failed: connection lost");
+    http_trust_free(trust);
 }
 
 TEST(what_is_no_http_is_malformed)
