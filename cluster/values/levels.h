@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 12
+#define RULES_NEWEST 13
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
@@ -90,5 +90,13 @@
 #define LEVEL_QUESTIONS       12 /* named claims; kinds of question, tips, skips, wrong answers */
 #define LEVEL_GRANTS          12 /* the organiser counts a treasure as found, or skips it */
 #define LEVEL_OPEN_JOIN       12 /* `join.open`, `lobby`, `voucher` */
+
+/* Level 13. */
+#define LEVEL_SUPPLY_TABLES  13 /* ledgers announce supplies, and list every pending claim */
+#define LEVEL_ENDED_LISTS    13 /* summaries list the hunts that have ended, which decides `final` */
+#define LEVEL_AS_OF          13 /* a grant is valued at an earlier attempt; prizes are passed on */
+#define LEVEL_PROMPT_CLOSING 13 /* a new closing time applies as soon as a range has logged it */
+#define LEVEL_CLOSED_ROSTER  13 /* players cannot join or rename themselves after the end */
+#define LEVEL_RERUN_DELAYS   13 /* a new run drops the decay delays that resumes added */
 
 #endif
