@@ -190,7 +190,8 @@ struct list_line {
     bool counted;              /* the order is not PLAYERS_PLAIN, and these three are set: */
     uint64_t joined;           /* the stamp of the first action */
     uint32_t misses, wrong_codes;
-    /* FINDERS. */
+    /* FINDERS. From LEVEL_AS_OF they also have `as_of`, and the current `banned` and `erased`. */
+    uint64_t as_of;
     uint32_t seq;
     uint32_t points; /* awarded or potential */
     enum outcome outcome;

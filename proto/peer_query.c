@@ -25,7 +25,8 @@
  *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
  *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
  *               u64 joined, u32 misses, u32 wrong codes
- *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index
+ *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index. From
+ *        LEVEL_AS_OF the byte also has 32: banned, 64: erased, and 128: u64 as_of follows
  *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
  *    EVENTS:  see peer_events.h
  *    USAGE:   u8 1 if the sender leads the system group, u32 hunts, each: u64 players, u64 finds,
@@ -452,8 +453,11 @@ static void write_finder_line(const struct list_line *line, struct writer *write
     put_u32(writer, line->seq);
     put_u32(writer, line->points);
     put_u8(writer, (uint8_t)line->outcome);
-    put_u8(writer, (uint8_t)(line->voided | line->how << 1));
+    put_u8(writer, (uint8_t)(line->voided | line->how << 1 | line->banned << 5 | line->erased << 6 |
+                             (line->as_of != 0) << 7));
     put_u64(writer, line->log_index);
+    if (line->as_of != 0)
+        put_u64(writer, line->as_of);
 }
 
 static bool read_finder_line(struct list_line *line, struct reader *reader)
@@ -464,9 +468,13 @@ static bool read_finder_line(struct list_line *line, struct reader *reader)
     line->outcome = (enum outcome)outcome;
     const uint8_t flags = take_u8(reader);
     line->voided = (flags & 1) != 0;
-    line->how = flags >> 1;
+    line->how = flags >> 1 & 15;
+    line->banned = (flags & 32) != 0;
+    line->erased = (flags & 64) != 0;
     line->log_index = take_u64(reader);
-    return line->how < (outcome == OUTCOME_FOUND ? HOW_COUNT : 1) && outcome < OUTCOME_COUNT &&
+    line->as_of = flags >= 128 ? take_u64(reader) : 0;
+    return (line->as_of != 0) == (flags >= 128) &&
+           line->how < (outcome == OUTCOME_FOUND ? HOW_COUNT : 1) && outcome < OUTCOME_COUNT &&
            outcome_accepted(line->outcome);
 }
 

@@ -60,25 +60,33 @@ void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint
     share_add(&attempts->by_hunt, hunt, 1);
 }
 
-/* Returns the index of the probe's next row of this player and treasure, or TABLE_NONE. */
-static uint32_t next_row(const struct attempts *attempts, struct table_probe *probe,
-                         uint32_t player, uint16_t treasure)
+struct attempts_walk attempts_of_player(const struct attempts *attempts, uint32_t player,
+                                        uint16_t treasure)
 {
-    for (;;) {
-        const uint32_t at = table_next(&attempts->index, probe);
-        if (at == TABLE_NONE ||
-            (attempts->list[at].player == player && attempts->list[at].treasure == treasure))
-            return at;
+    return (struct attempts_walk){
+        .attempts = attempts,
+        .probe = table_probe(&attempts->index, index_hash(player, treasure)),
+        .player = player,
+        .treasure = treasure,
+    };
+}
+
+const struct attempt *attempts_next(struct attempts_walk *walk)
+{
+    for (uint32_t at; (at = table_next(&walk->attempts->index, &walk->probe)) != TABLE_NONE;) {
+        const struct attempt *row = &walk->attempts->list[at];
+        if (row->player == walk->player && row->treasure == walk->treasure)
+            return row;
     }
+    return NULL;
 }
 
 struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,
                                    uint16_t treasure, const struct answer_text *answer)
 {
     struct attempts_made made = {0};
-    struct table_probe probe = table_probe(&attempts->index, index_hash(player, treasure));
-    for (uint32_t at; (at = next_row(attempts, &probe, player, treasure)) != TABLE_NONE;) {
-        const struct attempt *row = &attempts->list[at];
+    struct attempts_walk walk = attempts_of_player(attempts, player, treasure);
+    for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;) {
         if (row->kind == ATTEMPT_TIP) {
             made.tips++;
             made.tip_costs += row->cost;
@@ -93,8 +101,9 @@ struct attempts_made attempts_made(const struct attempts *attempts, uint32_t pla
 
 void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure)
 {
-    struct table_probe probe = table_probe(&attempts->index, index_hash(player, treasure));
-    for (uint32_t at; (at = next_row(attempts, &probe, player, treasure)) != TABLE_NONE;) {
+    struct attempts_walk walk = attempts_of_player(attempts, player, treasure);
+    for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;) {
+        const uint32_t at = (uint32_t)(row - attempts->list);
         cut_touch(&attempts->cut, at);
         attempts->list[at].answer = (struct answer_text){0};
     }

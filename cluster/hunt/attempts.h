@@ -55,6 +55,18 @@ uint32_t attempts_hunt_max(const struct attempts *attempts);
 /* Adds a copy. The array must not be full. */
 void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint16_t hunt);
 
+/* An iterator over a player's rows for one treasure, in no particular order. attempts_next returns
+ * NULL after the last. */
+struct attempts_walk {
+    const struct attempts *attempts;
+    struct table_probe probe;
+    uint32_t player;
+    uint16_t treasure;
+};
+struct attempts_walk attempts_of_player(const struct attempts *attempts, uint32_t player,
+                                        uint16_t treasure);
+const struct attempt *attempts_next(struct attempts_walk *walk);
+
 /* The sum of a player's rows for one treasure. */
 struct attempts_made {
     uint32_t tips, wrong;

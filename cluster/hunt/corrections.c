@@ -9,7 +9,7 @@
 #include "cluster/hunt/list.h"
 #include "cluster/values/levels.h"
 
-_Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no hidden padding");
+_Static_assert(sizeof(struct corrected) == 40, "a correction is small and has no hidden padding");
 
 /* The capacity is two corrections per player, plus a reserve for small ranges. */
 #define FOR_EACH_PLAYER 2
@@ -110,7 +110,7 @@ static bool has_space(const struct corrections *corrections, size_t bytes, uint3
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
                      uint32_t rules)
 {
-    const size_t bytes = text_bytes(correction);
+    const size_t bytes = text_bytes(correction) * correction_stamps(correction);
     const bool reserved = correction->kind == CORRECTION_BAN && rules >= LEVEL_HUNT_SHARES;
     return can_store(corrections, bytes) && (reserved || has_space(corrections, bytes, rules));
 }

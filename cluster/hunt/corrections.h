@@ -26,6 +26,8 @@
 /* A snapshot stores the role in two bits of the kind's byte. */
 #define CORRECTED_ROLE_SHIFT 4
 #define CORRECTED_ROLE_BITS  (3 << CORRECTED_ROLE_SHIFT)
+/* Another bit says that `as_of` follows. */
+#define CORRECTED_AS_OF_BIT 64
 
 /* The limits of the representation, reserves included. */
 #define CORRECTIONS_STORED_MAX (UINT32_C(1) << 30)
@@ -33,6 +35,7 @@
 
 struct corrected {
     uint64_t hlc;
+    uint64_t as_of;  /* GRANT: the stamp to which it is backdated; 0: none */
     uint32_t player; /* slot in the player array */
     uint32_t of;     /* VOID, GRANT: reference to the receipt; WITHDRAW: to the ADJUST; else 0 */
     int32_t points;  /* ADJUST */
@@ -65,7 +68,7 @@ void corrections_raise_capacity(struct corrections *corrections, uint32_t player
 /* A correction costs one unit, and one more for each 64 bytes of its texts. */
 uint32_t corrections_cost(const struct correction *correction);
 
-/* Returns true if the correction and its texts fit. */
+/* Returns true if the correction and its texts fit, with those of a void that it may add. */
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
                      uint32_t rules);
 

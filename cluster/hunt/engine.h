@@ -127,8 +127,11 @@ enum grant_refusal {
     GRANT_ALLOWED,
     GRANT_NO_JOIN,          /* a back end owns its players' seqs, and can claim for them */
     GRANT_UNKNOWN_TREASURE, /* in the active version */
-    GRANT_LIMITED,          /* prizes go only to claims */
+    GRANT_LIMITED,          /* a prize needs `as_of` */
     GRANT_NOT_ASSIGNED,     /* the player has, or was assigned, another member of its group */
+    GRANT_UNKNOWN_ATTEMPT,  /* `as_of` is no lost claim or, if it is unlimited, wrong answer */
+    GRANT_BANNED,           /* a prize does not go to a banned or erased player */
+    GRANT_SOLD_OUT,         /* no unit is free, as far as this range has settled */
 };
 
 struct engine_corrected {
@@ -147,7 +150,7 @@ struct engine_corrected {
     enum grant_refusal refusal;
 };
 
-/* Applies a correction logged at `moment`. */
+/* Applies a correction logged at `moment`, which takes correction_stamps() stamps of one epoch. */
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected);
 
@@ -155,6 +158,14 @@ void engine_correct(struct engine *engine, const struct correction *correction,
  * conflict. It is for the what-if analysis, and not part of any log. */
 void engine_reserve_seq(struct engine *engine, uint16_t hunt, const struct player_id *player,
                         const struct moment *moment);
+
+/* Returns the stamp that the attempt named by a grant's `as_of` in `from` has in `to`, or `as_of`
+ * if it has none. It is for the what-if analysis, in which the stamps can differ slightly. */
+uint64_t engine_translate_as_of(const struct engine *from, const struct engine *to,
+                                const struct correction *grant);
+
+/* Returns true if the correction may add a pending claim, and so add to a ledger. */
+bool engine_grant_needs_settling(const struct engine *engine, const struct correction *grant);
 
 /* Returns true if the correction is in effect already, so that applying it would store nothing. */
 bool engine_correction_in_effect(const struct engine *engine, const struct correction *correction);

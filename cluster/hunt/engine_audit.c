@@ -54,6 +54,7 @@ static void fill(const struct engine *engine, uint32_t reference, struct engine_
         .hlc = corrected->hlc,
         .log_index = log_index_of(&engine->decisions, corrected->hlc),
         .points = corrected->points,
+        .as_of = corrected->as_of,
         .undone = corrected->undone != 0,
     };
     corrections_texts(corrections, corrected, &ret_done->key, &ret_done->reason);

@@ -17,6 +17,7 @@ struct engine_audit {
     int64_t points;    /* the change in the player's total; WITHDRAW: the negated adjustment */
     uint32_t seq;      /* VOID, GRANT: of the find */
     uint16_t treasure; /* VOID, GRANT */
+    uint64_t as_of;    /* GRANT; 0: none */
     bool skipped;      /* GRANT */
     bool undone;       /* ADJUST: withdrawn since */
     struct reason reason;

@@ -3,22 +3,28 @@
  * A score is the sum of the finds and wins not voided, and the adjustments not withdrawn. It is
  * clamped to [0, BOARD_SCORE_MAX]; the unclamped sum is not stored but recomputed. Its tie-break
  * stamp is that of the latest valid claim that scored or, failing that, of the earliest positive
- * adjustment. A corrected player therefore ranks as if the correction had always been in effect. */
+ * adjustment. A backdated grant has the stamp of its `as_of`. A corrected player therefore ranks as
+ * if the correction had always been in effect. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
 /* --- Scores ----------------------------------------------------------------------------------- */
 
+static bool scores(const struct receipt *receipt)
+{
+    return receipt_counts(receipt) && receipt->points > 0;
+}
+
 static void add_claims(const struct engine *engine, const struct player *player,
                        struct engine_total *sum)
 {
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
-        if (!receipt_counts(receipt) || receipt->points == 0)
+        if (!scores(receipt))
             continue;
         sum->score += receipt->points;
-        if (receipt->hlc > sum->hlc)
+        if (!receipt->backdated && receipt->hlc > sum->hlc)
             sum->hlc = receipt->hlc;
     }
 }
@@ -32,6 +38,8 @@ struct engine_total engine_add_up(const struct engine *engine, const struct play
         corrections_of(&engine->corrections, players_slot(&engine->players, player));
     const struct corrected *corrected;
     while ((corrected = corrections_next(&walk)) != NULL) {
+        if (corrected->as_of > sum.hlc && scores(receipts_at(&engine->receipts, corrected->of)))
+            sum.hlc = corrected->as_of;
         if (corrected->kind != CORRECTION_ADJUST || corrected->undone != 0)
             continue;
         sum.score += corrected->points;
@@ -234,6 +242,17 @@ static enum status withdraw(const struct engine_correct_work *work)
     return STATUS_OK;
 }
 
+void engine_void(struct engine *engine, struct player *player, uint32_t receipt,
+                 const struct correction *texts, const struct moment *moment)
+{
+    const struct corrected corrected = {.kind = CORRECTION_VOID, .of = receipt};
+    (void)engine_add_correction(engine, player, &corrected, texts, moment);
+    struct receipt *voided = receipts_modify(&engine->receipts, receipt);
+    voided->voided = true;
+    player->own &= ~player_bit(voided->treasure);
+    engine_rescore(engine, player, moment->hlc);
+}
+
 static enum status void_claim(const struct engine_correct_work *work)
 {
     struct engine *engine = work->engine;
@@ -251,10 +270,7 @@ static enum status void_claim(const struct engine_correct_work *work)
         return STATUS_OK;
     if (!receipt_counts(receipt))
         return STATUS_CONFLICT;
-    (void)record_correction(work, &(struct corrected){.of = reference});
-    receipts_modify(&engine->receipts, reference)->voided = 1;
-    player->own &= ~player_bit(receipt->treasure);
-    engine_rescore(engine, player, work->moment->hlc);
+    engine_void(engine, player, reference, work->request, work->moment);
     return STATUS_OK;
 }
 
@@ -322,7 +338,7 @@ bool engine_correction_in_effect(const struct engine *engine, const struct corre
     if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
         return player->banned == (correction->kind == CORRECTION_BAN);
     if (correction->kind == CORRECTION_GRANT)
-        return engine_holds_granted(engine, player, correction);
+        return engine_holds_granted(engine, correction);
     if (correction->kind == CORRECTION_VOID) {
         const struct receipt *receipt =
             receipts_find(&engine->receipts, player->receipts, correction->seq);

@@ -70,7 +70,8 @@ void engine_gain(struct engine *engine, struct player *player, const struct gain
 /* Returns the seq that a grant can take, or 0 if there is none. */
 uint32_t engine_unused_seq(const struct engine *engine, const struct player *player);
 
-/* Records a find that the organiser grants, as the last receipt, for which there must be space. */
+/* Records a find that the organiser grants, or a pending claim if the treasure is limited, as the
+ * last receipt, for which there must be space. */
 struct granted_find {
     const struct treasure *treasure;
     uint32_t seq, points;
@@ -84,8 +85,14 @@ void engine_grant(struct engine *engine, struct player *player, const struct cor
                   const struct moment *moment, struct engine_corrected *corrected);
 
 /* Returns true if the grant would store nothing, because the player holds the treasure. */
-bool engine_holds_granted(const struct engine *engine, const struct player *player,
-                          const struct correction *grant);
+bool engine_holds_granted(const struct engine *engine, const struct correction *grant);
+
+/* Returns the stamp to which a grant has backdated the receipt, or 0. */
+uint64_t engine_as_of(const struct engine *engine, const struct receipt *receipt);
+
+/* Voids a receipt that counts, with a correction that has these texts and must fit. */
+void engine_void(struct engine *engine, struct player *player, uint32_t receipt,
+                 const struct correction *texts, const struct moment *moment);
 
 /* Returns the sum of a player's attempts at a treasure. NULL is a newcomer. */
 struct attempts_made engine_attempts_made(const struct engine *engine, const struct player *player,

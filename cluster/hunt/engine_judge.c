@@ -305,16 +305,18 @@ void engine_add_granted(struct engine *engine, struct player *player,
                         const struct granted_find *find, const struct moment *moment)
 {
     const struct action action = {.seq = find->seq};
+    const bool limited = find->treasure->supply > 0;
     const struct judgement judgement = {
         .action = &action,
         .moment = moment,
-        .verdict = {.outcome = OUTCOME_FOUND,
+        .verdict = {.outcome = limited ? OUTCOME_PENDING : OUTCOME_FOUND,
                     .treasure = find->treasure,
                     .points = find->points,
-                    .how = (uint8_t)find->how},
+                    .how = (uint8_t)(limited ? HOW_CLAIMED : find->how)},
     };
     record_action(engine, player, &judgement);
-    receipts_modify(&engine->receipts, engine->receipts.count)->final_after |= RECEIPT_BY_GRANT;
+    if (!limited)
+        receipts_modify(&engine->receipts, engine->receipts.count)->final_after |= RECEIPT_BY_GRANT;
 }
 
 void engine_reserve_seq(struct engine *engine, uint16_t hunt, const struct player_id *player,

@@ -26,8 +26,9 @@ static void add_claims(const struct engine *engine, const struct player *player,
             engine_voided_before(engine, receipt, before))
             continue;
         total->score += receipt->points;
-        if (receipt->hlc > total->hlc)
-            total->hlc = receipt->hlc;
+        const uint64_t hlc = receipt->backdated ? engine_as_of(engine, receipt) : receipt->hlc;
+        if (hlc > total->hlc)
+            total->hlc = hlc;
     }
 }
 

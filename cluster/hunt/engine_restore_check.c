@@ -6,6 +6,18 @@
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
+/* A backdated grant and its receipt share their stamp, so no two have the same receipt. */
+static bool marks_grant(struct engine *engine, const struct corrected *grant)
+{
+    if (grant->of == 0 || grant->of > engine->receipts.count)
+        return false;
+    struct receipt *receipt = receipts_modify(&engine->receipts, grant->of);
+    if (grant->as_of == 0)
+        return receipt_by_grant(receipt) && !receipt->backdated;
+    receipt->backdated = true;
+    return receipt->hlc == grant->hlc;
+}
+
 /* Checks that the correction is valid after the earlier ones, and sets the flags and counts that
  * the snapshot does not store separately. */
 static bool takes_effect(struct engine *engine, const struct corrected *corrected,
@@ -41,11 +53,10 @@ static bool takes_effect(struct engine *engine, const struct corrected *correcte
         if (corrected->of == 0 || corrected->of > engine->receipts.count ||
             !receipt_counts(receipts_at(&engine->receipts, corrected->of)))
             return false;
-        receipts_modify(&engine->receipts, corrected->of)->voided = 1;
+        receipts_modify(&engine->receipts, corrected->of)->voided = true;
         return true;
     case CORRECTION_GRANT:
-        return corrected->of > 0 && corrected->of <= engine->receipts.count &&
-               receipt_by_grant(receipts_at(&engine->receipts, corrected->of));
+        return marks_grant(engine, corrected);
     case CORRECTION_KINDS:
         break;
     }

@@ -202,13 +202,17 @@ void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_
 {
     CHECK(at < engine->receipts.count);
     const struct receipt *receipt = &engine->receipts.list[at];
+    const struct player *player = &engine->players.records[receipt->player];
     *ret_finder = (struct engine_finder){
-        .player = engine->players.records[receipt->player].id,
+        .player = player->id,
         .seq = receipt->seq,
         .points = receipt->voided != 0 ? 0 : receipt->points,
         .outcome = (enum outcome)receipt->outcome,
         .how = receipt_how(receipt),
         .voided = receipt->voided != 0,
+        .banned = player->banned,
+        .erased = player->erased,
+        .as_of = engine_as_of(engine, receipt),
         .log_index = receipt->log_index,
     };
     (void)engine_name_at(engine, receipt->player, &ret_finder->name);

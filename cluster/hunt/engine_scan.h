@@ -66,6 +66,8 @@ struct engine_finder {
     enum outcome outcome;
     enum how how;
     bool voided;
+    bool banned, erased; /* the player, currently */
+    uint64_t as_of;      /* of the grant that made it; 0: none */
     uint64_t log_index;
 };
 void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_finder *ret_finder);

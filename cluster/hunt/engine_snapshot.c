@@ -14,10 +14,12 @@ static const uint32_t block_elements[ENGINE_LISTS] = {
     [ENGINE_RECEIVED] = 16384,   /* 10 */
     [ENGINE_GIVEN] = 4096,       /* 55 */
     [ENGINE_DECISIONS] = 8192,   /* 21 */
-    [ENGINE_CORRECTIONS] = 8192, /* 29 */
+    [ENGINE_CORRECTIONS] = 8192, /* 29, or 37 with `as_of`, which can end a block early */
     [ENGINE_TEXTS] = 131072,     /* 1 */
     [ENGINE_ATTEMPTS] = 2048,    /* 84 */
 };
+
+#define CORRECTION_BYTES_MAX 37
 
 unsigned engine_lists(uint32_t rules)
 {
@@ -326,7 +328,10 @@ static void put_correction(struct writer *writer, const void *element)
     put_i32(writer, corrected->points);
     put_u32(writer, corrected->undone);
     put_u32(writer, corrected->text);
-    put_u8(writer, (uint8_t)(corrected->kind | corrected->role << CORRECTED_ROLE_SHIFT));
+    put_u8(writer, (uint8_t)(corrected->kind | corrected->role << CORRECTED_ROLE_SHIFT |
+                             (corrected->as_of != 0 ? CORRECTED_AS_OF_BIT : 0)));
+    if (corrected->as_of != 0)
+        put_u64(writer, corrected->as_of);
 }
 
 static void put_attempt(struct writer *writer, const void *element)
@@ -391,8 +396,9 @@ void engine_put_block(struct engine *engine, enum engine_list list, struct write
     struct cut *cut = open_cut(engine, list);
     CHECK(cut->left > 0);
     const uint32_t most = block_elements[list];
-    const uint32_t count = cut->left < most ? cut->left : most;
-    for (uint32_t i = 0; i < count; i++)
-        put_element(engine, list, writer, cut->next + i);
+    const size_t last_start = writer->used + ENGINE_BLOCK_BYTES_MAX - CORRECTION_BYTES_MAX;
+    uint32_t count = 0;
+    for (; count < cut->left && count < most && writer->used <= last_start; count++)
+        put_element(engine, list, writer, cut->next + count);
     cut_read(cut, count);
 }

@@ -36,7 +36,8 @@
  *
  *   decision    u64 hlc, u64 log index, u32 of, u8 kind
  *   correction  u64 hlc, u32 player, u32 of, i32 points, u32 undone, u32 text, u8 kind (from
- *               LEVEL_ROLES, plus 16 times the author's role)
+ *               LEVEL_ROLES, plus 16 times the author's role; from LEVEL_AS_OF, plus 64 if u64
+ *               as_of follows)
  *   text        one byte of the corrections' texts
  *
  * From level 12, and without a length in the head, so that a range without any has no trace of
@@ -93,7 +94,7 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
 /* Returns the number of a list's elements that have not been written yet. */
 uint32_t engine_cut_left(const struct engine *engine, enum engine_list list);
 
-/* engine_put_block writes a list's next block: a fixed number of elements, or the remainder. */
+/* engine_put_block writes a list's next block, whose end depends only on the elements. */
 #define ENGINE_BLOCK_BYTES_MAX (UINT32_C(240) << 10)
 void engine_put_block(struct engine *engine, enum engine_list list, struct writer *writer);
 

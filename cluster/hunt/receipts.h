@@ -27,11 +27,13 @@ struct receipt {
     uint32_t next;        /* reference to the next lower seq; 0: none */
     uint16_t treasure;
     uint8_t outcome; /* enum outcome: found, pending, won or lost */
-    uint8_t voided;  /* found, won: voided by a correction */
-    uint32_t player; /* the owner's slot */
+    /* A snapshot derives these two from the corrections. */
+    bool voided : 1;    /* found, won: voided by a correction */
+    bool backdated : 1; /* by a grant with `as_of`, which is its tie-break stamp */
+    uint32_t player;    /* the owner's slot */
 };
 
-/* Marks the receipt of a grant, to which no action of the player belongs. */
+/* Marks the find of a grant, to which no action of the player belongs. */
 #define RECEIPT_BY_GRANT UINT32_C(4)
 
 static inline enum how receipt_how(const struct receipt *receipt)
@@ -42,7 +44,8 @@ static inline enum how receipt_how(const struct receipt *receipt)
 
 static inline bool receipt_by_grant(const struct receipt *receipt)
 {
-    return receipt->outcome == OUTCOME_FOUND && (receipt->final_after & RECEIPT_BY_GRANT) != 0;
+    return receipt->backdated ||
+           (receipt->outcome == OUTCOME_FOUND && (receipt->final_after & RECEIPT_BY_GRANT) != 0);
 }
 
 /* Receipts per block, and bits in a block's filter. */

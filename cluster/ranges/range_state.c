@@ -283,19 +283,20 @@ static enum status apply_correction(struct range_state *state,
     struct correction correction;
     struct moment moment;
     if (!correction_read(&correction, record) ||
-        !find_moment(state, position, record, 1, &moment)) {
+        !find_moment(state, position, record, correction_stamps(&correction), &moment)) {
         applied->ignored = true;
         return STATUS_OK;
     }
     const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status != STATUS_OK)
         return status;
+    moment.paused = state->pauses.paused;
     struct engine_corrected *corrected = arena_take(position->arena, sizeof *corrected);
     engine_correct(state->engine, &correction, &moment, corrected);
     applied->corrected = corrected;
     if (corrected->known)
         state->judged_epoch[record->hunt] = moment.epoch;
-    state->last_hlc = moment.hlc;
+    state->last_hlc = moment.hlc + correction_stamps(&correction) - 1;
     const uint64_t folded[3] = {moment.hlc, (uint64_t)corrected->status,
                                 (uint64_t)corrected->score};
     state->digest = hash_chain(state->digest, folded, sizeof folded);

@@ -12,7 +12,8 @@
  * - Corrections and erasures are applied again, to claims whose outcome may differ. A void of a
  *   claim that is still pending is deferred until the claim is decided.
  * - A grant is repeated if it added a find in the real history. It then takes its seq even if it
- * adds none, because the player's later actions and the organiser's voids count on that.
+ *   adds none, because the player's later actions and the organiser's voids count on that. One with
+ *   `as_of` adds none unless the attempt that it names is lost or wrong there too.
  * - A deleted hunt is judged up to its deletion. An earlier hunt with the same number is unchanged.
  * Players might have acted differently under other rules, and such claims are in no log. The replay
  * therefore counts the claims that follow their player's first changed result.

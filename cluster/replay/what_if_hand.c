@@ -77,19 +77,31 @@ static bool added_find(const struct engine_corrected *corrected)
     return corrected != NULL && corrected->status == STATUS_OK && !corrected->receipt.replayed;
 }
 
-/* Applies a correction that only takes the grant's stamp: it leaves the player's ban as it is. */
-static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane, bool banned)
+/* Applies `correction` to the changed state instead of the lane's record. */
+static bool substitute(struct what_if *what_if, struct what_if_lane *lane,
+                       const struct correction *correction, struct range_applied *ret_applied)
 {
-    const struct correction neutral = {.kind = banned ? CORRECTION_BAN : CORRECTION_UNBAN,
-                                       .hunt = what_if->hunt,
-                                       .player = lane->record.player};
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
-    correction_write(&neutral, body, &record);
+    correction_write(correction, body, &record);
     record.rules = lane->record.rules;
     record.stamp = lane->record.stamp;
+    record.uncertainty_us = lane->record.uncertainty_us;
+    return lane_apply_record(what_if, lane, true, &record, ret_applied);
+}
+
+/* Applies a correction that only takes the grant's stamps. It leaves the player's ban as it is, or
+ * is backdated to a stamp that no attempt has. */
+static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane,
+                       const struct correction *grant, bool banned)
+{
+    const struct correction neutral = {.kind = banned ? CORRECTION_BAN : CORRECTION_UNBAN,
+                                       .hunt = grant->hunt,
+                                       .player = grant->player};
+    struct correction refused = *grant;
+    refused.as_of = UINT64_MAX;
     struct range_applied applied;
-    return lane_apply_record(what_if, lane, true, &record, &applied);
+    return substitute(what_if, lane, grant->as_of != 0 ? &refused : &neutral, &applied);
 }
 
 bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
@@ -99,9 +111,15 @@ bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
         return false;
     if (played.ignored)
         return true;
+    struct correction grant;
+    const bool read = correction_read(&grant, &lane->record);
+    CHECK(read); /* or it would have been ignored */
     if (!added_find(played.corrected))
-        return omit_grant(what_if, lane, played.corrected->since != 0);
-    if (!lane_apply_record(what_if, lane, true, &lane->record, &changed))
+        return omit_grant(what_if, lane, &grant, played.corrected->since != 0);
+    if (grant.as_of != 0)
+        grant.as_of = engine_translate_as_of(range_state_engine(lane->played),
+                                             range_state_engine(lane->changed), &grant);
+    if (!substitute(what_if, lane, &grant, &changed))
         return false;
     if (changed.ignored)
         return what_if_fail(what_if, WHAT_IF_CORRUPT);

@@ -39,6 +39,18 @@ enum status reason_set(struct reason *reason, const char *text, const char *by)
     return STATUS_OK;
 }
 
+uint32_t correction_level(const struct correction *correction)
+{
+    if (correction->kind != CORRECTION_GRANT)
+        return LEVEL_CORRECTIONS;
+    return correction->as_of != 0 ? LEVEL_AS_OF : LEVEL_GRANTS;
+}
+
+uint32_t correction_stamps(const struct correction *correction)
+{
+    return correction->as_of != 0 ? 2 : 1;
+}
+
 static enum record_kind record_kind_of(enum correction_kind kind)
 {
     switch (kind) {
@@ -76,6 +88,8 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     put_counted(&writer, correction->reason.by, correction->reason.by_bytes);
     if (correction->limited)
         put_u32(&writer, correction->places);
+    if (correction->as_of != 0)
+        put_u64(&writer, correction->as_of);
     CHECK(writer_ok(&writer));
     *ret_record = (struct record){
         .kind = record_kind_of(kind),
@@ -134,7 +148,11 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
                          record->rules >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
     if (correction.limited)
         correction.places = take_u32(&reader);
-    if (!reader_done(&reader))
+    const bool backdated = correction.kind == CORRECTION_GRANT && !correction.skip &&
+                           record->rules >= LEVEL_AS_OF && reader_left(&reader) > 0;
+    if (backdated)
+        correction.as_of = take_u64(&reader);
+    if (!reader_done(&reader) || (backdated && correction.as_of == 0))
         return false;
     *ret_correction = correction;
     return true;

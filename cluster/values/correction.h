@@ -9,7 +9,8 @@
  *   VOID: u32 seq
  *   GRANT: u8 length, the treasure's id
  *   u8 length, reason, u8 length, by
- *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 places */
+ *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 places
+ *   GRANT, from LEVEL_AS_OF, optional and not with skip: u64 as_of, which is not 0 */
 #ifndef CAIRN_CLUSTER_VALUES_CORRECTION_H
 #define CAIRN_CLUSTER_VALUES_CORRECTION_H
 
@@ -69,10 +70,18 @@ struct correction {
     int32_t points;  /* ADJUST: -ADJUSTMENT_MAX to ADJUSTMENT_MAX */
     struct name key; /* ADJUST, WITHDRAW; GRANT: the treasure's id */
     bool skip;       /* GRANT: as skipped, for no points */
+    uint64_t as_of;  /* GRANT: the stamp of the player's lost claim or wrong answer; 0: none */
     struct reason reason;
     bool limited;    /* UNBAN: the player needs a place; set by the range's leader */
     uint32_t places; /* with `limited`: the range's join quota */
 };
+
+/* Returns the level that the correction requires. */
+uint32_t correction_level(const struct correction *correction);
+
+/* Returns the number of stamps that it takes. A grant with `as_of` takes two: the first is for the
+ * void of a find that it replaces, and the second is its own. */
+uint32_t correction_stamps(const struct correction *correction);
 
 /* A ban of all players who joined a hunt at a stamp in [from, before). Each range applies it in
  * batches, as player commands (player_command.h). */
@@ -94,7 +103,7 @@ MUST_USE bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, s
 
 /* correction_write builds the record, whose body points into `body`. */
 #define CORRECTION_BODY_BYTES_MAX                                                                  \
-    (1 + 1 + NAME_LENGTH_MAX + 4 + 1 + REASON_BYTES_MAX + 1 + REASON_BY_BYTES_MAX)
+    (1 + 1 + NAME_LENGTH_MAX + 8 + 1 + REASON_BYTES_MAX + 1 + REASON_BY_BYTES_MAX)
 void correction_write(const struct correction *correction, uint8_t body[CORRECTION_BODY_BYTES_MAX],
                       struct record *ret_record);
 

@@ -866,12 +866,23 @@ paths:
     put:
       operationId: grantFind
       tags: [players]
-      summary: Count a treasure as found by a player, or skip it for them
+      summary: Count a treasure as found by a player, skip it for them, or pass a prize on to them
       description: |
         Adds a find under the player's next unused `seq`, whatever the route, `requires`, the place, the times and a
         pause say. It earns what the treasure is worth now, less the tips that the player took but not their wrong
         answers; with `skip`, nothing. A client that meets that `seq` gets `conflict`, and renumbers. A void undoes it.
         Idempotent: if the player holds the treasure, the response is that find, with `replayed`. Requires level 12.
+
+        With `as_of` (level 13), the grant stands for an earlier attempt of the player. It earns what the active version
+        gives at that time, less the tips and wrong answers before it, and breaks ties by that time. Leaderboards count
+        it only from now on.
+
+        - **A wrong answer** on a treasure without a `supply`. If the player has found the treasure since, that find is
+          voided and replaced in one step, but only for more points, or equal points and an earlier time. A skip or a
+          failure is always replaced.
+        - **A lost claim** on a treasure with a `supply`. The result is a new `pending` claim, which wins at settlement
+          unless an earlier one takes the unit. To pass a prize on, void the award, and retry the grant while it gets
+          `sold_out`. A player who has a pending claim or an award gets that receipt, with `replayed`.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -883,7 +894,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Grant" } }
       responses:
         "200":
-          description: The receipt of the find.
+          description: The receipt of the find, or of the claim on a prize.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -893,8 +904,8 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403":
           description: |
-            The hunt has no `join`, so its back end numbers the actions, and can claim for the player (`no_join`). The
-            codes of `Forbidden` can also occur.
+            The hunt has no `join`, so its back end numbers the actions, and can claim for the player (`no_join`). Such
+            a hunt accepts only grants with `as_of`, once it has ended. The codes of `Forbidden` can also occur.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -911,7 +922,8 @@ paths:
         "409":
           description: |
             A find is wanted for a treasure that the player has skipped or failed (`conflict`): void `seq`, and repeat.
-            Or the range or the organiser has no capacity for more finds or corrections (`full`).
+            A prize has no free unit until a void's epoch is settled (`sold_out`), or its player is banned or erased
+            (`banned`). Or the range or the organiser has no capacity for more finds or corrections (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -922,8 +934,9 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
           description: |
-            The treasure has a `supply`, and can be won only by a claim (`limited`); the player has, or was assigned,
-            another treasure of its group (`not_assigned`); or a text is too long (`out_of_range`).
+            The treasure has a `supply`, and needs `as_of` (`limited`); `as_of` names no such attempt of the player
+            (`unknown_attempt`); the player has, or was assigned, another treasure of its group (`not_assigned`); or a
+            text is too long, or `as_of` comes with `skip` (`out_of_range`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -3193,6 +3206,7 @@ components:
         - receipt_gone
         - repeated_header
         - request_timeout
+        - sold_out
         - too_few_nodes
         - too_large
         - too_many_actions
@@ -3203,6 +3217,7 @@ components:
         - unauthorized
         - unavailable
         - unknown
+        - unknown_attempt
         - unknown_epoch
         - unknown_field
         - unknown_file
@@ -3701,6 +3716,7 @@ components:
       additionalProperties: false
       properties:
         skip: { type: [boolean, "null"], default: false, description: "Count the treasure as skipped, for no points." }
+        as_of: { type: [string, "null"], pattern: "^[0-9]+$", description: "The `hlc` of the player's lost claim in `finders`, or of their entry in `wrong-answers`." }
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Reason:
@@ -3773,6 +3789,7 @@ components:
       properties:
         type: { enum: [banned, unbanned, adjusted, voided, granted] }
         how: { enum: [granted, skipped], description: With the type `granted`. }
+        as_of: { $ref: "#/components/schemas/Quoted", description: "The attempt that a grant stands for. A prize earns its `points` only if it is won." }
         key: { $ref: "#/components/schemas/Id" }
         points: { type: integer, description: "The change in the player's points: negated for the withdrawal of an adjustment, and negative for a voided claim.", minimum: -1000000, maximum: 1000000 }
         withdrawn: { const: true, description: The adjustment has since been withdrawn. }
@@ -4071,6 +4088,9 @@ components:
               outcome: { enum: [found, pending, won, lost] }
               how: { $ref: "#/components/schemas/How" }
               voided: { const: true, description: "An organiser has voided the claim, so it earns no points." }
+              banned: { const: true, description: The player is banned. From level 13. }
+              erased: { const: true, description: The player has been erased. From level 13. }
+              as_of: { $ref: "#/components/schemas/Quoted", description: "An organiser has granted it, for the player's attempt with this `hlc`." }
               points: { type: integer, description: "The points that the claim earns or, if pending, would earn.", minimum: 0, maximum: 1000000 }
               time_ms: { $ref: "#/components/schemas/Count", description: "The time of `hlc`, not of the player's clock." }
               hlc: { $ref: "#/components/schemas/Quoted" }
@@ -4089,7 +4109,7 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [player, treasure, answer, time_ms]
+            required: [player, treasure, answer, time_ms, hlc]
             properties:
               player: { $ref: "#/components/schemas/Player16" }
               name: { $ref: "#/components/schemas/PlayerName" }
@@ -4097,6 +4117,7 @@ components:
               answer: { type: string, maxLength: 64, description: "As typed, but trimmed, with spaces for control characters, and cut to 64 bytes. Show it as plain text." }
               cut: { const: true, description: The answer was longer. }
               time_ms: { $ref: "#/components/schemas/Count", description: "When it was judged." }
+              hlc: { $ref: "#/components/schemas/Quoted", description: "Its timestamp, for a grant's `as_of`." }
         next_cursor: { type: string, minLength: 1 }
     EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$", maxLength: 6143, description: A position in a hunt's event feed. }
     Events:

@@ -30,7 +30,9 @@ static void read_correction(enum correction_kind kind, const uint8_t *data, size
     if (!accepts(&correction, NULL, data, size))
         return;
     correction_write(&correction, body, &record);
+    record.rules = RULES_NEWEST;
     CHECK(correction_read(&again, &record));
+    CHECK(again.as_of == correction.as_of);
     CHECK(again.points == correction.points && again.skip == correction.skip);
     check_same(&again.reason, &correction.reason);
 }

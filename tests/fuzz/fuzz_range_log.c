@@ -315,6 +315,30 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
     free(raw);
 }
 
+/* A grant that is backdated to one of the player's claims, if that seq has a result. */
+static void step_grant(struct lab *lab, struct fuzz_input *input)
+{
+    const uint8_t how = fuzz_u8(input);
+    struct correction grant = {.kind = CORRECTION_GRANT,
+                               .hunt = how / 4 % FUZZ_HUNTS,
+                               .player = fuzz_player(how % 4),
+                               .key = {"none"},
+                               .as_of = 1};
+    struct result claim;
+    if (engine_receipt(range_state_engine(lab->states[0]), grant.hunt, &grant.player,
+                       1U + fuzz_u8(input) % 16, &claim) == STATUS_OK &&
+        claim.treasure_id != NULL) {
+        CHECK(name_set(&grant.key, claim.treasure_id, strlen(claim.treasure_id)) == STATUS_OK);
+        grant.as_of = claim.hlc;
+    }
+    uint8_t body[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&grant, body, &record);
+    record.rules = LEVEL_AS_OF;
+    record.stamp = stamp_after(lab, fuzz_u16(input));
+    apply_record(lab, &record);
+}
+
 /* The records of level 7, after which all others are applied by its rules. */
 static void step_fair_play(struct lab *lab, struct fuzz_input *input)
 {
@@ -413,6 +437,10 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
     }
     if (step >= 0xe4) {
         step_version(lab, input, step % 4);
+        return;
+    }
+    if (step == 0xe3) {
+        step_grant(lab, input);
         return;
     }
     switch (step % 8) {

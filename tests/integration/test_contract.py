@@ -125,6 +125,8 @@ STEPS = [
     steps_questions.impossible_grants_are_rejected,
     steps_questions.wrong_answers_are_listed,
     steps_questions.a_winner_has_a_voucher_until_they_are_erased,
+    steps_questions.an_accepted_answer_replaces_a_worse_find,
+    steps_questions.a_voided_prize_and_its_voucher_are_passed_on,
     steps_questions.a_lobby_is_described,
     steps_serialisers.a_retry_in_another_spelling_is_a_replay,
     steps_serialisers.the_description_allows_exactly_the_claims_that_are_accepted,

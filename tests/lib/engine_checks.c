@@ -159,7 +159,7 @@ static void put_receipt(struct writer *writer, const struct receipt *receipt)
     put_u32(writer, receipt->final_after);
     put_u16(writer, receipt->treasure);
     put_u8(writer, receipt->outcome);
-    put_u8(writer, receipt->voided);
+    put_u8(writer, (uint8_t)(receipt->voided | receipt->backdated << 1));
 }
 
 static uint64_t digest_chains(const struct engine *engine, uint64_t seed,
@@ -260,6 +260,8 @@ static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
         put_bytes(&chunk.writer, reason.by, reason.by_bytes);
         if (reason.role != AUTHOR_UNKNOWN)
             put_u8(&chunk.writer, reason.role);
+        if (corrected->as_of != 0)
+            put_u64(&chunk.writer, corrected->as_of);
         digest = chunk_digest(digest, &chunk);
     }
     return digest;

@@ -108,6 +108,21 @@ static struct backlog claims_backlog(const struct range_replica *local, uint16_t
     };
 }
 
+static struct backlog total_backlog(const struct range_replica *local, uint16_t hunt)
+{
+    const struct backlog reactions = reactions_backlog(local, hunt),
+                         claims = claims_backlog(local, hunt);
+    return (struct backlog){reactions.held + claims.held, reactions.used + claims.used};
+}
+
+bool settle_has_space(const struct cluster *cluster, const struct range_replica *local,
+                      uint16_t hunt)
+{
+    const struct backlog total = total_backlog(local, hunt);
+    return hunt_shares_admit(cluster, hunt, total.held, total.used,
+                             2 * cluster->settling.backlog_bytes_max);
+}
+
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action)
 {
@@ -115,15 +130,15 @@ bool settle_admits(struct cluster *cluster, const struct range_replica *local,
     const uint16_t hunt = action->hunt;
     const bool reaction = action->kind == ACTION_REACTION;
     const size_t budget = settling->backlog_bytes_max;
-    const struct backlog reactions = reactions_backlog(local, hunt),
-                         claims = claims_backlog(local, hunt);
-    const struct backlog total = {reactions.held + claims.held, reactions.used + claims.used};
+    const struct backlog reactions =
+        reaction ? reactions_backlog(local, hunt) : (struct backlog){0};
     /* Reactions get half of the space, so that a flood of them cannot block claims. */
     const bool fits =
-        hunt_shares_admit(cluster, hunt, total.held, total.used, 2 * budget) &&
+        settle_has_space(cluster, local, hunt) &&
         (!reaction || hunt_shares_admit(cluster, hunt, reactions.held, reactions.used, budget));
     if (fits || !engine_needs_settling(range_state_engine(local->state), action))
         return true;
+    const struct backlog total = total_backlog(local, hunt);
     const struct hunt *known = system_state_hunt(cluster->system, hunt);
     if (note_due(cluster, &settling->backlog_note_ms[reaction]))
         cluster_note(cluster, NOTE_WARNING,

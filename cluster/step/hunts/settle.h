@@ -47,6 +47,10 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local);
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action);
 
+/* Returns true if settle_admits would let a claim on one of the hunt's limited treasures pass. */
+bool settle_has_space(const struct cluster *cluster, const struct range_replica *local,
+                      uint16_t hunt);
+
 MUST_USE enum status settle_summary(struct cluster *cluster, const struct summary *summary);
 /* Like settle_summary, which stores a summary's ledger, for one that came without boards. */
 MUST_USE enum status settle_fill(struct cluster *cluster, const struct summary *summary);

@@ -215,6 +215,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
 
 static void read_finders(const struct cluster *cluster, struct lines *lines)
 {
+    const bool marks_players = cluster_level(cluster) >= LEVEL_AS_OF; /* older peers reject it */
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
         struct engine_finder finder;
@@ -227,6 +228,9 @@ static void read_finders(const struct cluster *cluster, struct lines *lines)
         line->how = (uint8_t)finder.how;
         line->voided = finder.voided;
         line->log_index = finder.log_index;
+        line->as_of = finder.as_of;
+        line->banned = marks_players && finder.banned;
+        line->erased = marks_players && finder.erased;
     }
 }
 

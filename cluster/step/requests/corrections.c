@@ -4,6 +4,7 @@
 
 #include "cluster/base/hash.h"
 #include "cluster/hunt/corrections.h"
+#include "cluster/step/hunts/settle.h"
 #include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/requests/join_quota.h"
 #include "cluster/step/requests/player_commands.h"
@@ -52,7 +53,7 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
         logged.reason.role = AUTHOR_UNKNOWN;
     correction_write(&logged, body, &record);
     const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    return !proposal_must_hold(cluster, local, stamp, 1) &&
+    return !proposal_must_hold(cluster, local, stamp, correction_stamps(&logged)) &&
            proposal_submit(cluster, local, &record, &waiting->waiter.proposal);
 }
 
@@ -122,6 +123,9 @@ static enum status admit(const struct cluster *cluster, const struct range_repli
     if (!hunt_shares_admit(cluster, correction->hunt, queue.hunt_count, queue.count,
                            CORRECTIONS_WAITING_MAX))
         return STATUS_FULL;
+    if (!*ret_exempt && engine_grant_needs_settling(range_state_engine(local->state), correction) &&
+        !settle_has_space(cluster, local, correction->hunt))
+        return STATUS_FULL;
     if (correction->reason.role != AUTHOR_ORGANISER || *ret_exempt ||
         hunt_shares_admit_correction(local, correction, &queue))
         return STATUS_OK;
@@ -133,8 +137,7 @@ static enum status admit(const struct cluster *cluster, const struct range_repli
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = led_replica(cluster, event->correct.correction);
-    const bool grants = event->correct.correction->kind == CORRECTION_GRANT;
-    if (cluster_level(cluster) < (grants ? LEVEL_GRANTS : LEVEL_CORRECTIONS) || local == NULL) {
+    if (cluster_level(cluster) < correction_level(event->correct.correction) || local == NULL) {
         query_reject(cluster, event->correct.token,
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;

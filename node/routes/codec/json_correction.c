@@ -1,5 +1,6 @@
 #include "node/routes/codec/json_correction.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -71,6 +72,23 @@ static bool take_skip(const struct request_reading *reading, const json_t *root,
            request_refuse_type(reading, "skip", "true or false");
 }
 
+/* A stamp is quoted, because it is too large for a JSON number. */
+static bool take_as_of(const struct request_reading *reading, const json_t *root,
+                       struct correction *grant)
+{
+    const json_t *value = json_member_optional(root, "as_of");
+    if (value == NULL)
+        return true;
+    const char *text = json_string_value(value);
+    if (text == NULL || text[0] == '\0' || strspn(text, "0123456789") != json_string_length(value))
+        return request_refuse_type(reading, "as_of", "an `hlc`, as a quoted decimal string");
+    grant->as_of = strtoull(text, NULL, 10);
+    if (grant->as_of == 0 || grant->as_of == UINT64_MAX)
+        return request_refuse_range(reading, "as_of",
+                                    "the `hlc` of a lost claim or a wrong answer");
+    return !grant->skip || request_refuse_range(reading, "as_of", "absent with `skip`");
+}
+
 static bool take_period(const struct request_reading *reading, const json_t *root,
                         struct joined_period *ret_period)
 {
@@ -89,7 +107,7 @@ static bool read_root(const struct request_reading *reading, json_t *root,
     static const char *const plain[] = {"reason", "by"};
     static const char *const adjustment[] = {"points", "reason", "by"};
     static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by"};
-    static const char *const grant[] = {"skip", "reason", "by"};
+    static const char *const grant[] = {"skip", "as_of", "reason", "by"};
     struct reason *reason = &correction->reason;
     if (ret_period != NULL)
         return json_object_check(reading, root, period, 4) && take_reason(reading, root, reason) &&
@@ -99,8 +117,8 @@ static bool read_root(const struct request_reading *reading, json_t *root,
                take_reason(reading, root, reason) &&
                take_points(reading, root, &correction->points);
     if (correction->kind == CORRECTION_GRANT)
-        return json_object_check(reading, root, grant, 3) && take_reason(reading, root, reason) &&
-               take_skip(reading, root, &correction->skip);
+        return json_object_check(reading, root, grant, 4) && take_reason(reading, root, reason) &&
+               take_skip(reading, root, &correction->skip) && take_as_of(reading, root, correction);
     return json_object_check(reading, root, plain, 2) && take_reason(reading, root, reason);
 }
 

@@ -13,7 +13,8 @@ struct joined_period {
     int64_t from_ms, to_ms;
 };
 
-/* Parses `{"reason":"...","by":"..."}`, plus `"points"` for an adjustment, `"skip"` for a grant, or
+/* Parses `{"reason":"...","by":"..."}`, plus `"points"` for an adjustment, `"skip"` and `"as_of"`
+ * for a grant, or
  * `"joined_from_ms"` and `"joined_to_ms"` if `ret_period` is not NULL. An empty body counts as an
  * empty object. Returns STATUS_INVALID with *ret_fault set, or STATUS_NO_MEMORY. */
 MUST_USE enum status json_correction_read(struct correction *correction,

@@ -44,6 +44,8 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
     }
     if (done->kind == CORRECTION_GRANT)
         json_text_add_string(text, "how", how_name(done->skipped ? HOW_SKIPPED : HOW_GRANTED));
+    if (done->as_of != 0)
+        json_text_add_quoted(text, "as_of", done->as_of);
     if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN)
         json_text_add_signed(text, "points", done->points);
     routes_write_flag(text, "withdrawn", done->undone);

@@ -10,7 +10,7 @@
 
 /* A correction that awaits the core's reply. */
 struct pending_correction {
-    const struct route_level *level;
+    const char *feature; /* for the error if the level is too low */
     struct correction correction;
 };
 
@@ -47,15 +47,28 @@ static void refuse_grant(struct http_request *request, const struct engine_corre
         [GRANT_NO_JOIN] = {403, "no_join",
                            .detail =
                                "this hunt has no `join`, so its back end numbers the actions; "
-                               "send a claim for the player instead"},
+                               "send a claim for the player instead, or use `as_of` after the end"},
         [GRANT_UNKNOWN_TREASURE] = {404, "unknown_treasure",
                                     "the hunt's active version does not have this treasure",
                                     .field = "treasure"},
-        [GRANT_LIMITED] = {422, "limited", "a treasure with a supply can be won only by a claim",
+        [GRANT_LIMITED] = {422, "limited",
+                           "a treasure with a supply can be won only by a claim; to pass it on, "
+                           "name the player's lost claim in `as_of`",
                            .field = "treasure"},
         [GRANT_NOT_ASSIGNED] = {422, "not_assigned",
                                 "the player has, or was assigned, another treasure of this group",
                                 .field = "treasure"},
+        [GRANT_UNKNOWN_ATTEMPT] = {422, "unknown_attempt",
+                                   "must be the `hlc` of the player's lost claim on this treasure "
+                                   "or, if it has no supply, of their stored wrong answer",
+                                   .field = "as_of"},
+        [GRANT_BANNED] = {409, "banned",
+                          "a prize cannot be passed on to a player who is banned or erased",
+                          .field = "player"},
+        [GRANT_SOLD_OUT] =
+            {409, "sold_out",
+             "no unit of this treasure is free; a voided award frees one once its epoch is settled",
+             .field = "treasure"},
     };
     if (corrected->refusal != GRANT_ALLOWED)
         routes_refuse_problem(request, &refusals[corrected->refusal]);
@@ -166,10 +179,11 @@ static void decided(const struct call *call, void *state, const struct query_rep
     if (answer->status == STATUS_OK && answer->corrected.status == STATUS_OK)
         log_correction(call, &pending->correction);
     if (answer->status == STATUS_UNSUPPORTED)
-        routes_refuse_level(call, NULL, pending->level->feature, pending->level->minimum);
+        routes_refuse_level(call, NULL, pending->feature, correction_level(&pending->correction));
     else if (answer->status == STATUS_FULL)
-        routes_refuse(call->request, 503, "overloaded", NULL,
-                      "too many corrections are pending for this player's range; retry shortly");
+        routes_refuse(
+            call->request, 503, "overloaded", NULL,
+            "too many corrections or claims are pending in this player's range; retry shortly");
     else if (answer->status == STATUS_TOO_LARGE)
         refuse_organiser(call->request);
     else if (answer->status != STATUS_OK)
@@ -192,7 +206,8 @@ static void command(const struct call *call, struct correction *correction)
         !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
-    const struct pending_correction pending = {&call->method->level, *correction};
+    const struct pending_correction pending = {
+        correction->as_of != 0 ? "a grant with `as_of`" : call->method->level.feature, *correction};
     struct waiting *waiting = routes_await_answer(call, decided, &pending, sizeof pending);
     if (waiting != NULL)
         node_correct(call->routes->node, correction, routes_on_answer, waiting);

@@ -44,6 +44,10 @@ static void write_finder(struct json_text *text, const struct list_line *line)
     json_text_add_string(text, "outcome", outcome_name(line->outcome));
     routes_write_text(text, "how", how_name((enum how)line->how));
     routes_write_flag(text, "voided", line->voided);
+    routes_write_flag(text, "banned", line->banned);
+    routes_write_flag(text, "erased", line->erased);
+    if (line->as_of != 0)
+        json_text_add_quoted(text, "as_of", line->as_of);
     json_text_add_number(text, "points", line->points);
     json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
     json_text_add_quoted(text, "hlc", line->place.hlc);
@@ -65,6 +69,7 @@ static void write_wrong_answer(struct json_text *text, const struct hunt *hunt,
     json_text_add_string(text, "answer", line->answer.text);
     routes_write_flag(text, "cut", line->answer.cut);
     json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
+    json_text_add_quoted(text, "hlc", line->place.hlc);
     json_text_object_end(text);
 }
 

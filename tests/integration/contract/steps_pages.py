@@ -192,7 +192,7 @@ def settings_are_shown_and_changed(contract):
 def the_level_rises_when_told_to(contract):
     """The crowded node founded its cluster with the first level."""
     level, node = "/v1/cluster/level", contract.crowded
-    expect(contract.get(level).value, {"level": 12, "known": 12, "held": False})
+    expect(contract.get(level).value, {"level": 13, "known": 13, "held": False})
     contract.refused("POST", level + "/raise", 409, "newest_level", body=b"")
     contract.refused("POST", level + "/hold?minutes=0", 422, "out_of_range", body=b"")
     contract.refused("POST", level + "/hold?minutes=x", 400, "malformed", body=b"")

@@ -146,6 +146,53 @@ def a_winner_has_a_voucher_until_they_are_erased(contract):
         one["won"] for one in contract.get(BASE + "players").value["players"] if one.get("erased")] == [["cup"]])
 
 
+def an_accepted_answer_replaces_a_worse_find(contract):
+    contract.post("exam", [answered(6, seq, treasure="sum", answer=text) for seq, text in ((1, "L"), (2, "50"))])
+    wrong, = contract.get(f"{BASE}wrong-answers?player={player(6)}").value["wrong_answers"]
+    find = grant(contract, 6, "sum", as_of=wrong["hlc"])
+    expect([find[name] for name in ("seq", "how", "points", "score")], ["3", "granted", 10, "10"])
+    expect(grant(contract, 6, "sum", as_of=wrong["hlc"]), {**find, "replayed": True})
+    trail = contract.get(page(6) + "/corrections").value["corrections"]
+    expect([(one["type"], one["points"], one.get("as_of")) for one in trail],
+           [("voided", -9, None), ("granted", 10, wrong["hlc"])])
+    for status, code, members in ((422, "unknown_attempt", {"as_of": find["hlc"]}),
+                                  (422, "out_of_range", {"as_of": "0"}),
+                                  (422, "out_of_range", {"as_of": "9" * 30}),
+                                  (422, "out_of_range", {"as_of": wrong["hlc"], "skip": True}),
+                                  (400, "wrong_type", {"as_of": 1}), (400, "wrong_type", {"as_of": "-1"})):
+        problem = grant(contract, 6, "sum", status, **members)
+        expect((problem["code"], problem["field"]), (code, "as_of"))
+
+
+def a_voided_prize_and_its_voucher_are_passed_on(contract):
+    contract.put(EXAM.replace("hunt: exam", "hunt: heirs").replace("supply: 2", "supply: 1"))
+    base = "/v1/hunts/heirs/"
+
+    def finders():
+        return contract.get(base + "treasures/cup/finders").value["finders"]
+
+    def pass_on(claim, status):
+        body = json.dumps({"as_of": claim["hlc"]}).encode()
+        return contract.ask("PUT", f"{base}players/{claim['player']}/finds/cup", status, [JSON], body).value
+
+    contract.post("heirs", [answered(number, 1, code="K7QXM2PLRA") for number in (1, 2, 3, 4)])
+    wait_until("the settlement", lambda: all(one["outcome"] != "pending" for one in finders()))
+    winner, banned, erased, heir = finders()
+    contract.ask("PUT", f"{base}players/{banned['player']}/ban", 200, body=b"")
+    contract.ask("DELETE", f"{base}players/{erased['player']}", 200)
+    expect((pass_on(banned, 409)["code"], pass_on(heir, 409)["code"]), ("banned", "sold_out"))
+    contract.ask("PUT", f"{base}players/{winner['player']}/actions/1/void", 200, body=b"")
+    wait_until("the unit to be free", lambda: contract.get(f"{base}players/{heir['player']}").value["sold_out"] == 0)
+    expect(pass_on(heir, 200)["outcome"], "pending")
+    wait_until("the award", lambda: pass_on(heir, 200)["outcome"] == "won")
+    expect([(one["outcome"], one.get("banned"), one.get("erased"), one.get("as_of")) for one in finders()],
+           [("won", None, None, None), ("lost", True, None, None), ("lost", None, True, None),
+            ("lost", None, None, None), ("won", None, None, heir["hlc"])])
+    voucher, = contract.get(f"{base}players/{heir['player']}").value["vouchers"]
+    wait_until("the voucher", lambda: [None, voucher["code"]] == [
+        one.get("voucher") for one in contract.get(base + "awards").value["awards"][0]["winners"]])
+
+
 def a_lobby_is_described(contract):
     contract.ask("PUT", "/v1/hunts/lobby", 200, [YAML], (SIMPLE % ("lobby", "lobby: true\n")).encode())
     expect(contract.get("/v1/hunts/lobby/info").value["lobby"], True)

@@ -217,9 +217,11 @@ struct model_corrected {
     enum status status; /* NOT_FOUND includes a claim that is no longer kept */
     uint16_t returned;  /* the limited treasure whose award can be won again, or TREASURE_NONE */
     uint32_t seq;       /* of the find that a grant has added or met; 0: none */
-    bool granted;       /* it has added one */
+    bool granted;       /* it has added one, or a pending claim */
+    bool replaced;      /* and has voided a find for it */
 };
 
+/* `place` has the first of the correction's stamps. A grant with `as_of` takes two. */
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
                                      const struct model_place *place);
 

@@ -72,11 +72,13 @@ void model_reserve_seq(struct model *model, const struct correction *grant,
     model_record_add(record, &judged);
 }
 
-static const struct judged *find_held(const struct record *record, uint16_t treasure)
+/* Returns the player's find, award or pending claim, or NULL. */
+static struct judged *find_held(const struct record *record, uint16_t treasure)
 {
     for (uint32_t i = 0; i < record->judged_count; i++) {
-        const struct judged *judged = &record->judged[i];
-        if (judged->outcome == OUTCOME_FOUND && judged->treasure == treasure && !judged->voided)
+        struct judged *judged = &record->judged[i];
+        if (outcome_accepted(judged->outcome) && judged->outcome != OUTCOME_LOST &&
+            judged->treasure == treasure && !judged->voided)
             return judged;
     }
     return NULL;
@@ -86,15 +88,90 @@ static const struct judged *find_held(const struct record *record, uint16_t trea
 static const struct treasure *find_grantable(const struct viewer *viewer, const struct name *id)
 {
     const struct definition *hunt = viewer->hunt;
-    for (uint32_t i = 0; i < hunt->treasure_count && hunt->join.code.text[0] != '\0'; i++) {
+    for (uint32_t i = 0; i < hunt->treasure_count; i++) {
         const struct treasure *treasure = &hunt->treasures[i];
-        if (strcmp(treasure->id.text, id->text) != 0 || treasure->supply != 0)
+        if (strcmp(treasure->id.text, id->text) != 0)
             continue;
         const enum model_path bar = model_route_bar(viewer, treasure);
         const bool assigned = bar != MODEL_PATH_OTHER_MEMBER && bar != MODEL_PATH_GROUP_HELD;
-        return assigned || model_holds(viewer->record, treasure->number) ? treasure : NULL;
+        return assigned || model_holds_or_awaits(viewer->record, treasure->number) ? treasure
+                                                                                   : NULL;
     }
     return NULL;
+}
+
+/* Returns true if the stamp is that of a lost claim or, without a supply, of a wrong answer. */
+static bool names_attempt(const struct record *record, const struct treasure *treasure,
+                          uint64_t hlc)
+{
+    bool named = false;
+    for (uint32_t i = 0; i < record->judged_count; i++) {
+        const struct judged *claim = &record->judged[i];
+        named |= claim->outcome == OUTCOME_LOST && claim->treasure == treasure->number &&
+                 claim->place.hlc == hlc;
+    }
+    for (uint32_t i = 0; i < record->tried_count && treasure->supply == 0; i++) {
+        const struct tried *row = &record->tried[i];
+        named |= !row->is_tip && row->treasure == treasure->number && row->hlc == hlc;
+    }
+    return named;
+}
+
+static uint32_t costs_before(const struct record *record, uint16_t treasure, uint64_t hlc)
+{
+    uint32_t costs = 0;
+    for (uint32_t i = 0; i < record->tried_count; i++) {
+        if (record->tried[i].treasure == treasure && record->tried[i].hlc < hlc)
+            costs += record->tried[i].cost;
+    }
+    return costs;
+}
+
+static bool has_ended(const struct model *model, const struct record *record,
+                      const struct definition *hunt, uint64_t hlc)
+{
+    return hunt->has_closes_at &&
+           (int64_t)(hlc >> 12) >= model_us_of_ms(hunt->closes_at_ms + hunt->late_ms) &&
+           !model_paused(model, record->range, record->hunt, model_epoch_of(hlc, model->epoch_ms));
+}
+
+static bool is_given_up(const struct judged *held)
+{
+    return held->how == HOW_SKIPPED || held->how == HOW_FAILED;
+}
+
+static bool is_better(const struct judged *find, const struct judged *held)
+{
+    if (find->as_of == 0 || held->outcome != OUTCOME_FOUND)
+        return false;
+    if (is_given_up(held))
+        return true;
+    const uint64_t held_hlc = held->as_of != 0 ? held->as_of : held->place.hlc;
+    return find->outcome == OUTCOME_FOUND &&
+           (find->points > held->points ||
+            (find->points == held->points && find->as_of < held_hlc));
+}
+
+static struct judged make_find(const struct model *model, const struct record *record,
+                               const struct version *version, const struct treasure *treasure,
+                               const struct correction *correction, const struct model_place *place)
+{
+    const uint64_t as_of = correction->as_of;
+    struct judged find = take_seq(model, record, place);
+    find.place.hlc += as_of != 0;
+    find.as_of = as_of;
+    find.treasure = treasure->number;
+    find.version = version->what.version;
+    find.outcome = treasure->supply == 0 ? OUTCOME_FOUND : OUTCOME_PENDING;
+    if (treasure->supply == 0)
+        find.how = correction->skip ? HOW_SKIPPED : HOW_GRANTED;
+    if (as_of != 0)
+        find.points = model_value(model, version, treasure, as_of >> 12,
+                                  costs_before(record, treasure->number, as_of));
+    else if (!correction->skip)
+        find.points = model_value(model, version, treasure, place->hlc >> 12,
+                                  model_spent(record, treasure->number).on_tips);
+    return find;
 }
 
 static enum status grant(struct model *model, struct record *record,
@@ -105,27 +182,30 @@ static enum status grant(struct model *model, struct record *record,
         model, record->range, record->hunt, model_epoch_of(place->hlc, model->epoch_ms));
     if (version == NULL)
         return STATUS_INVALID;
-    const struct viewer viewer = {&version->definition, &record->player, record};
+    const struct definition *hunt = &version->definition;
+    const struct viewer viewer = {hunt, &record->player, record};
     const struct treasure *treasure = find_grantable(&viewer, &correction->key);
-    if (treasure == NULL)
+    const bool joins = hunt->join.code.text[0] != '\0';
+    if (treasure == NULL ||
+        !(correction->as_of == 0 ? joins && treasure->supply == 0
+                                 : (joins || has_ended(model, record, hunt, place->hlc)) &&
+                                       names_attempt(record, treasure, correction->as_of)))
         return STATUS_INVALID;
-    const struct judged *held = find_held(record, treasure->number);
-    if (held != NULL) {
-        const bool given_up = held->how == HOW_SKIPPED || held->how == HOW_FAILED;
+    const struct judged find = make_find(model, record, version, treasure, correction, place);
+    struct judged *held = find_held(record, treasure->number);
+    if (held != NULL && !is_better(&find, held)) {
         corrected->seq = held->action.seq;
-        return given_up && !correction->skip ? STATUS_CONFLICT : STATUS_OK;
+        return is_given_up(held) && !correction->skip ? STATUS_CONFLICT : STATUS_OK;
     }
-    const uint32_t costs = model_spent(record, treasure->number).on_tips;
-    struct judged find = take_seq(model, record, place);
-    find.outcome = OUTCOME_FOUND;
-    find.how = correction->skip ? HOW_SKIPPED : HOW_GRANTED;
-    find.treasure = treasure->number;
-    find.version = version->what.version;
-    if (!correction->skip)
-        find.points = model_value(model, version, treasure, place->hlc >> 12, costs);
+    if (treasure->supply > 0 && (model_score_current(record)->banned || record->erased_in > 0 ||
+                                 model_sold_out(model, record->range, record->hunt, treasure)))
+        return STATUS_INVALID;
+    if (held != NULL)
+        held->voided = true;
     model_record_add(record, &find);
     corrected->seq = find.action.seq;
     corrected->granted = true;
+    corrected->replaced = held != NULL;
     return STATUS_OK;
 }
 

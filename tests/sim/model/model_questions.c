@@ -61,7 +61,8 @@ static void add_row(struct trial *trial, const struct treasure *treasure, uint32
     trial->adds_row = true;
     trial->row = (struct tried){.treasure = treasure->number,
                                 .is_tip = trial->action->request == REQUEST_TIP,
-                                .cost = cost};
+                                .cost = cost,
+                                .hlc = trial->place->hlc};
     if (!trial->row.is_tip)
         trial->row.answer = trial->action->answer;
 }

@@ -14,10 +14,11 @@ struct judged {
     uint32_t points;
     uint32_t version;
     uint64_t final_epoch;
-    bool wraps;  /* the seqs wrap around at this action */
-    bool voided; /* by a correction */
-    bool moves;  /* the speed of the next claim is measured from this one */
-    bool grant;  /* the organiser's; its action has only a seq */
+    bool wraps;     /* the seqs wrap around at this action */
+    bool voided;    /* by a correction */
+    bool moves;     /* the speed of the next claim is measured from this one */
+    bool grant;     /* the organiser's; its action has only a seq */
+    uint64_t as_of; /* a grant's tie-break stamp, if not 0 */
     enum how how;
 };
 
@@ -26,6 +27,7 @@ struct tried {
     uint16_t treasure;
     bool is_tip;
     uint32_t cost;
+    uint64_t hlc;
     struct answer_text answer;
 };
 

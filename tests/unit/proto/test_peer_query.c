@@ -219,6 +219,9 @@ TEST(only_a_find_has_a_how)
     for (unsigned i = 0; i < 4 * HOW_COUNT; i++) {
         const struct list_line line = {.how = (uint8_t)(i / 4),
                                        .voided = i % 2 == 1,
+                                       .banned = i % 3 == 0,
+                                       .erased = i % 3 == 1,
+                                       .as_of = i % 5,
                                        .outcome = i % 4 < 2 ? OUTCOME_FOUND : OUTCOME_WON};
         struct query_reply_message reply = {.kind = ASK_FINDERS, .lines = &line, .line_count = 1};
         struct writer written = write_answer(&reply);
@@ -227,6 +230,9 @@ TEST(only_a_find_has_a_how)
         const bool valid = line.outcome == OUTCOME_FOUND || line.how == HOW_CLAIMED;
         assert_int_equal(read_answer(&written, &reply, &arena), valid);
         assert_true(!valid || (reply.lines->how == line.how && reply.lines->voided == line.voided));
+        assert_true(!valid ||
+                    (reply.lines->banned == line.banned && reply.lines->erased == line.erased &&
+                     reply.lines->as_of == line.as_of));
         arena_fini(&arena);
         free(written.data);
     }

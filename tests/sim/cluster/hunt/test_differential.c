@@ -41,6 +41,11 @@
 /* Longer than the engine looks ahead. */
 #define ENTRY_ACTIONS 90
 
+/* The grants with `as_of` that added a find, replaced one, or kept a better one. */
+struct backdating {
+    uint32_t added, replaced, kept;
+};
+
 struct game {
     uint64_t seed;
     bool high;                      /* players' seqs reach the end and wrap around */
@@ -59,6 +64,7 @@ struct game {
     uint64_t clock_us; /* since START_US */
     uint64_t last_hlc, log_index, epoch;
     uint64_t played, corrected;
+    struct backdating *backdating; /* NULL: no grant has `as_of` */
     uint32_t outcomes[OUTCOME_COUNT];
 };
 
@@ -217,21 +223,21 @@ static void play_entry(struct game *game, uint64_t gap_us)
     }
 }
 
-/* Begins an entry that takes one stamp. */
-static struct moment next_moment(struct game *game)
+/* Begins an entry that takes `stamps` stamps, and returns the first. */
+static struct moment next_moments(struct game *game, uint32_t stamps)
 {
-    game->last_hlc = model_entry(game->model, 0, hlc_from_us(START_US + game->clock_us), 1);
+    const uint64_t hlc =
+        model_entry(game->model, 0, hlc_from_us(START_US + game->clock_us), stamps);
+    game->last_hlc = hlc + stamps - 1;
     game->epoch = epoch_of(game->last_hlc, game->epoch_ms);
-    return (struct moment){.hlc = game->last_hlc,
-                           .epoch = game->epoch,
-                           .log_index = ++game->log_index,
-                           .rules = game->rules};
+    return (struct moment){
+        .hlc = hlc, .epoch = game->epoch, .log_index = ++game->log_index, .rules = game->rules};
 }
 
 /* Lets the absent player join, in an entry of their own. */
 static void play_join(struct game *game)
 {
-    const uint64_t hlc = next_moment(game).hlc;
+    const uint64_t hlc = next_moments(game, 1).hlc;
     const struct engine_entry entry = {.places = UINT32_MAX, .hlc = hlc};
     const struct model_player_command command = {
         .hunt = HUNT, .player = *game->absent, .epoch = game->epoch, .hlc = hlc};
@@ -244,7 +250,7 @@ static void play_join(struct game *game)
 static struct player_id play_erasure(struct game *game)
 {
     const uint64_t at = rng_below(&game->rng, generate_players_count(game->players));
-    const struct moment moment = next_moment(game);
+    const struct moment moment = next_moments(game, 1);
     const struct model_player_command command = {.hunt = HUNT,
                                                  .player =
                                                      *generate_player(game->players, (uint32_t)at),
@@ -275,6 +281,26 @@ static void compare_grant(struct game *game, const struct correction *grant, uin
         generate_learn(game->players, actual);
 }
 
+/* Turns the correction into a grant that accepts a stored wrong answer, or misses it by a stamp. */
+static void draw_acceptance(struct game *game, struct correction *correction)
+{
+    static struct engine_scan_entry entries[256];
+    struct engine_scan scan = {
+        .before = UINT64_MAX, .looks = UINT32_MAX, .capacity = 256, .entries = entries};
+    engine_scan_wrong_answers(game->engine, HUNT, NULL, &scan);
+    if (scan.count == 0)
+        return;
+    const struct engine_scan_entry entry = entries[rng_below(&game->rng, scan.count)];
+    struct engine_wrong_answer wrong;
+    engine_read_wrong_answer(game->engine, entry.at, &wrong);
+    const char *id = engine_treasure_id(game->engine, HUNT, wrong.treasure);
+    *correction = (struct correction){.kind = CORRECTION_GRANT,
+                                      .hunt = HUNT,
+                                      .player = wrong.player,
+                                      .as_of = entry.hlc + rng_chance(&game->rng, 1, 10)};
+    assert_int_equal(name_set(&correction->key, id, strlen(id)), STATUS_OK);
+}
+
 /* Applies a correction, in its own entry. */
 static void play_correction(struct game *game)
 {
@@ -282,7 +308,9 @@ static void play_correction(struct game *game)
     generate_correction(game->players, &game->rng, &correction);
     if (correction.kind == CORRECTION_GRANT && game->rules < LEVEL_GRANTS)
         return;
-    const struct moment moment = next_moment(game);
+    if (game->backdating != NULL && game->rules >= LEVEL_AS_OF && rng_chance(&game->rng, 1, 5))
+        draw_acceptance(game, &correction);
+    const struct moment moment = next_moments(game, correction_stamps(&correction));
     struct engine_corrected corrected;
     engine_correct(game->engine, &correction, &moment, &corrected);
     const struct model_place place = {.log_index = moment.log_index, .hlc = moment.hlc};
@@ -301,6 +329,11 @@ static void play_correction(struct game *game)
     if (correction.kind == CORRECTION_GRANT)
         compare_grant(game, &correction, expected.seq, &corrected.receipt);
     game->corrected += status == STATUS_OK;
+    if (correction.as_of != 0 && status == STATUS_OK) {
+        game->backdating->added += expected.granted && !expected.replaced;
+        game->backdating->replaced += expected.replaced;
+        game->backdating->kept += !expected.granted;
+    }
 }
 
 /* ---- Reads after the run. */
@@ -573,9 +606,14 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
 }
 
 /* Plays a hunt that gets questions once the level has risen, with corrections and erasures. */
-static void play_question_game(uint64_t seed, struct model_paths *paths)
+static void play_question_game(uint64_t seed, struct model_paths *paths,
+                               struct backdating *backdating)
 {
-    struct game game = {.seed = seed, .high = seed % 8 == 0, .routed = true, .questions = true};
+    struct game game = {.seed = seed,
+                        .high = seed % 8 == 0,
+                        .routed = true,
+                        .questions = true,
+                        .backdating = backdating};
     game_init(&game);
     raise_rules(&game, LEVEL_QUESTIONS - 1);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
@@ -661,8 +699,12 @@ TEST(the_engine_matches_the_model_with_questions_and_grants)
 {
     const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     struct model_paths paths = {0};
+    struct backdating backdating = {0};
     for (uint64_t seed = first; seed < first + QUESTION_GAMES; seed++)
-        play_question_game(seed, &paths);
+        play_question_game(seed, &paths, &backdating);
+    assert_in_range(backdating.added, 10, UINT32_MAX);
+    assert_in_range(backdating.replaced, 10, UINT32_MAX);
+    assert_in_range(backdating.kept, 10, UINT32_MAX);
     const char *missed = model_question_paths_missed(&paths, 10);
     if (missed != NULL)
         fail_msg("too rare: %s", missed);

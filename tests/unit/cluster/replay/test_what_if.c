@@ -319,15 +319,21 @@ TEST(an_earlier_hunt_that_had_the_number_is_not_judged)
     memory_log_fini(&played.log);
 }
 
-static void write_correction(struct played_log *played, struct correction correction,
-                             uint64_t after_ms)
+static void write_correction_of(struct played_log *played, uint8_t player,
+                                struct correction correction, uint64_t after_ms)
 {
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction.hunt = HUNT;
-    correction.player = (struct player_id){{1}};
+    correction.player = (struct player_id){{player}};
     correction_write(&correction, body, &record);
     write_record(played, record, after_ms);
+}
+
+static void write_correction(struct played_log *played, struct correction correction,
+                             uint64_t after_ms)
+{
+    write_correction_of(played, 1, correction, after_ms);
 }
 
 static struct definition *make_rally(uint32_t radius)
@@ -387,6 +393,67 @@ TEST(a_grant_that_changed_nothing_takes_no_seq)
     const struct what_if_counts counts = judge_rescue(&played, 20, 10);
     assert_int_equal(counts.finds[HOW_CLAIMED].changed, 1);
     assert_int_equal(counts.finds[HOW_GRANTED].changed, 0);
+}
+
+static struct definition *make_contest(uint32_t radius)
+{
+    struct definition *definition = make_rally(radius);
+    definition->treasures[1].supply = 1;
+    return definition;
+}
+
+static void close_and_settle(struct played_log *played, uint64_t from_ms, uint64_t through_ms)
+{
+    const uint64_t epoch = settings.first_epoch + through_ms / EPOCH_MS;
+    write_record(played, (struct record){.kind = RECORD_CLOSE, .epoch = epoch}, through_ms + 1100);
+    write_settle(played, from_ms, through_ms, through_ms + 1200);
+}
+
+/* Player 1 loses the cup to player 2, whose award is voided, and is granted it. The logged
+ * settlements award nothing. The first one takes stamps only if the claims on the gate from 25
+ * units away are accepted, and so decides the stamps of the claims that directly follow it. */
+static void write_passing_on(struct played_log *played, int32_t rival_x)
+{
+    *played = (struct played_log){.rules = LEVEL_AS_OF};
+    struct definition *text = make_contest(30);
+    text->treasures[0].supply = 1;
+    write_version(played, 1, text, 0);
+    definition_free(text);
+    write_claim(played, 3, 1, 25, 1100);
+    write_claim(played, 4, 1, 25, 1200);
+    close_and_settle(played, 0, 1000);
+    write_claim(played, 2, 1, rival_x, 2200);
+    write_claim(played, 1, 1, 1000, 2200);
+    close_and_settle(played, 2000, 2000);
+    write_correction_of(played, 2, (struct correction){.kind = CORRECTION_VOID, .seq = 1}, 3300);
+    close_and_settle(played, 3000, 3000);
+    const uint64_t lost = hlc_from_us(START_US + 2200000) + 3;
+    write_correction(
+        played, (struct correction){.kind = CORRECTION_GRANT, .key = {"cup"}, .as_of = lost}, 4300);
+    close_and_settle(played, 4000, 4000);
+}
+
+/* Returns the outcome of the grant's seq under a radius of 20. */
+static enum outcome judge_passing_on(int32_t rival_x)
+{
+    struct played_log played;
+    write_passing_on(&played, rival_x);
+    struct definition *text = make_contest(20);
+    struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
+    const struct engine *engine = range_state_engine(what_if_state(what_if, 0, true));
+    struct result receipt;
+    assert_int_equal(engine_receipt(engine, HUNT, &(struct player_id){{1}}, 2, &receipt),
+                     STATUS_OK);
+    what_if_free(what_if);
+    definition_free(text);
+    memory_log_fini(&played.log);
+    return receipt.outcome;
+}
+
+TEST(a_prize_is_passed_on_only_if_the_named_claim_is_lost_there_too_whatever_its_stamp)
+{
+    assert_int_equal(judge_passing_on(1000), OUTCOME_WON);
+    assert_int_equal(judge_passing_on(1025), OUTCOME_INVALID);
 }
 
 TEST(what_cannot_be_judged_is_refused)

@@ -224,6 +224,23 @@ TEST(an_unban_carries_its_quota_only_from_level_7)
     assert_false(read.limited);
 }
 
+TEST(a_grant_carries_as_of_only_from_level_13)
+{
+    struct correction grant = {.kind = CORRECTION_GRANT, .key = {"cup"}, .as_of = 1}, read;
+    uint8_t data[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&grant, data, &record);
+    record.rules = LEVEL_AS_OF - 1;
+    assert_false(correction_read(&read, &record));
+    record.rules = LEVEL_AS_OF;
+    assert_true(correction_read(&read, &record));
+    assert_int_equal(read.as_of, 1);
+    data[0] = 1; /* skip */
+    assert_false(correction_read(&read, &record));
+    data[0] = data[record.body_bytes - sizeof grant.as_of] = 0;
+    assert_false(correction_read(&read, &record));
+}
+
 TEST(a_correction_carries_its_role_only_from_level_12)
 {
     struct correction unban = {.kind = CORRECTION_UNBAN, .reason.role = AUTHOR_ORGANISER}, read;

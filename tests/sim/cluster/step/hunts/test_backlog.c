@@ -192,6 +192,35 @@ TEST(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries)
     play_fini(&play);
 }
 
+static enum status pass_on(const struct result *lost)
+{
+    struct correction grant = {
+        .kind = CORRECTION_GRANT, .hunt = PLAY_HUNT, .player = lost->player, .as_of = lost->hlc};
+    assert_int_equal(name_set(&grant.key, lost->treasure_id, strlen(lost->treasure_id)), STATUS_OK);
+    rig_event(rig, rig_leader(rig, UP),
+              &(struct cluster_event){.kind = EVENT_CORRECT,
+                                      .correct = {.token = ++play.token, .correction = &grant}});
+    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
+    return rig->answer.status;
+}
+
+TEST(a_full_backlog_rejects_a_prize_that_is_passed_on)
+{
+    const uint32_t fitting = 10;
+    begin_small(0, fitting / 2 * sizeof(struct ledger_claim));
+    (void)claim(0, PLAY_RARE);
+    const struct play_sent *second = play_claim(&play, UP, fitting, PLAY_RARE);
+    play_settle(&play, rig_epoch(rig) + 3);
+    const struct result lost = play_receipt(&play, second);
+    rig->silent_group = DOWN;
+    for (uint32_t player = 0; player < fitting; player++) {
+        assert_int_equal(pass_on(&lost), STATUS_OK); /* admitted, whatever the engine then says */
+        assert_int_equal(claim(player, PLAY_BELL), OUTCOME_PENDING);
+    }
+    assert_int_equal(pass_on(&lost), STATUS_FULL);
+    play_fini(&play);
+}
+
 /* --- Summaries in parts ----------------------------------------------------------------------- */
 
 /* A pending claim takes 40 bytes of a summary. */
