@@ -130,6 +130,7 @@ static enum status free_hunt(struct system_state *state, struct hunt *hunt)
         graveyard_take(&state->graveyard, hunt->versions[--hunt->version_count].definition);
     memset(&hunt->names, 0, sizeof hunt->names);
     memset(hunt->first_epochs, 0, sizeof hunt->first_epochs);
+    memset(&hunt->delays, 0, sizeof hunt->delays);
     memset(hunt->message, 0, sizeof hunt->message);
     hunt->freed = true;
     return STATUS_OK;

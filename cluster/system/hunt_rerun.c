@@ -30,8 +30,41 @@ enum status hunt_rerun_check(const struct system_state *state, const struct hunt
     return system_state_free_numbers(state) > spare ? STATUS_OK : STATUS_FULL;
 }
 
+static void note_delay(int64_t *added_ms, int64_t before_ms, int64_t after_ms, bool resumes)
+{
+    if (after_ms != before_ms)
+        *added_ms = resumes ? *added_ms + after_ms - before_ms : 0;
+}
+
+void hunt_rerun_note_delays(struct hunt *hunt, const struct definition *before,
+                            const struct definition *after)
+{
+    const bool resumes = after->resumes != 0;
+    note_delay(&hunt->delays.late_ms, before->late_ms, after->late_ms, resumes);
+    uint16_t places[TREASURE_NUMBERS_MAX] = {0}; /* in `before`, plus 1 */
+    for (uint16_t i = 0; i < before->treasure_count; i++)
+        places[before->treasures[i].number] = (uint16_t)(i + 1);
+    for (uint16_t i = 0; i < after->treasure_count; i++) {
+        const struct treasure *treasure = &after->treasures[i];
+        const uint16_t place = places[treasure->number];
+        int64_t *added_ms = &hunt->delays.decay_ms[treasure->number];
+        if (place == 0)
+            *added_ms = 0;
+        else
+            note_delay(added_ms, before->treasures[place - 1].decay_delay_ms,
+                       treasure->decay_delay_ms, resumes);
+    }
+}
+
+/* After a recovery, the sum can be that of another version. */
+static int64_t without_delay(int64_t ms, int64_t added_ms)
+{
+    return added_ms <= ms ? ms - added_ms : ms;
+}
+
 /* Returns a copy without what belongs to the previous run. */
-static struct definition *next_definition(const struct definition *previous)
+static struct definition *next_definition(const struct definition *previous,
+                                          const struct pause_delays *delays)
 {
     struct definition view = *previous;
     view.resumes = 0;
@@ -43,6 +76,12 @@ static struct definition *next_definition(const struct definition *previous)
     struct definition *definition = definition_copy(&view);
     /* A replica that cannot apply the log must stop. It retries after a restart. */
     CHECK(definition != NULL);
+    definition->late_ms = (uint32_t)without_delay(definition->late_ms, delays->late_ms);
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        struct treasure *treasure = &definition->treasures[i];
+        treasure->decay_delay_ms =
+            without_delay(treasure->decay_delay_ms, delays->decay_ms[treasure->number]);
+    }
     return definition;
 }
 
@@ -59,7 +98,7 @@ enum status hunt_rerun_apply(struct system_state *state, const struct record *re
     if (record->epoch <= base->active_from_epoch || record->epoch == RECORD_NO_EPOCH)
         return STATUS_INVALID;
 
-    struct definition *definition = next_definition(base->definition);
+    struct definition *definition = next_definition(base->definition, &previous->delays);
     struct hunt *next = system_state_enter_hunt(state, &previous->name);
     next->files = previous->files;
     next->organiser = previous->organiser;

@@ -361,6 +361,8 @@ void system_state_activate(struct system_state *state, const struct record *reco
     version->state = VERSION_ACTIVE;
     version->active_from_epoch = record->epoch;
     hunt_command_activated(state, hunt, version);
+    if (before != NULL && state->rules >= LEVEL_RERUN_DELAYS)
+        hunt_rerun_note_delays(hunt, before->definition, version->definition);
     hunt_quota_begin(state, hunt);
     if (state->rules >= LEVEL_VERSIONS)
         await_ranges(hunt, version);

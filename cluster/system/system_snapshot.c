@@ -19,7 +19,7 @@
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
      4 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES +                 \
-     HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + TREASURE_NUMBERS_MAX * 8 + 8)
+     HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + 2 * (TREASURE_NUMBERS_MAX * 8 + 8))
 
 /* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
@@ -191,6 +191,29 @@ static bool take_rollouts(struct reader *reader, struct hunt *hunt)
     return reader_ok(reader);
 }
 
+/* The fields added by level 13. */
+static void put_delays(struct writer *writer, const struct hunt *hunt)
+{
+    put_varint(writer, (uint64_t)hunt->delays.late_ms);
+    for (uint16_t i = 0; i < hunt->names.count; i++)
+        put_varint(writer, (uint64_t)hunt->delays.decay_ms[i]);
+}
+
+static bool take_delay(struct reader *reader, int64_t *ret_ms)
+{
+    const uint64_t ms = take_varint(reader);
+    *ret_ms = ms <= (uint64_t)MOMENT_MS_MAX ? (int64_t)ms : 0;
+    return reader_ok(reader) && ms <= (uint64_t)MOMENT_MS_MAX;
+}
+
+static bool take_delays(struct reader *reader, struct hunt *hunt)
+{
+    bool valid = take_delay(reader, &hunt->delays.late_ms);
+    for (uint16_t i = 0; valid && i < hunt->names.count; i++)
+        valid = take_delay(reader, &hunt->delays.decay_ms[i]);
+    return valid;
+}
+
 /* The field added by level 11, which only a hunt with an organiser has. */
 static bool take_organiser(struct reader *reader, struct hunt *hunt)
 {
@@ -233,6 +256,8 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
         put_files(&writer, &hunt->files);
     if (state->rules >= LEVEL_VERSIONS)
         put_rollouts(&writer, hunt);
+    if (state->rules >= LEVEL_RERUN_DELAYS)
+        put_delays(&writer, hunt);
     if (hunt->organiser.players_max != 0)
         organiser_encode(&hunt->organiser, &writer);
     CHECK(writer_ok(&writer));
@@ -512,6 +537,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
         (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
         (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) &&
         (state->rules < LEVEL_VERSIONS || take_rollouts(&reader, hunt)) &&
+        (state->rules < LEVEL_RERUN_DELAYS || take_delays(&reader, hunt)) &&
         (state->rules < LEVEL_ORGANISERS || take_organiser(&reader, hunt)) &&
         reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&

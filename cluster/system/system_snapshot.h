@@ -18,6 +18,7 @@
  *     from rules 10 on  u16 files, each: its description (values/file.h); by hash
  *     from rules 12 on  for each version its amendment (hunt/amendment.h), u32 resumed and u64
  *                       confirmed from; for each id u64 first epoch; u64 deleted in
+ *     from rules 13 on  varint pause delay of `late_ms`, and for each id that of its decay
  *     from rules 11 on  the organiser (values/organiser.h), or nothing
  *   SECTION_DEFINITION  u16 hunt, u32 version, the definition's canonical form; of all versions, in
  *                       order

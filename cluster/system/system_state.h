@@ -55,6 +55,13 @@ struct hunt_pause {
     uint64_t until_epoch; /* first epoch after it; RECORD_NO_EPOCH: no end is scheduled */
 };
 
+/* What resumes have added to the durations in the newest version, and the next run drops again
+ * (LEVEL_RERUN_DELAYS). An upload that changes a value makes all of it the organiser's own. */
+struct pause_delays {
+    int64_t late_ms;
+    int64_t decay_ms[TREASURE_NUMBERS_MAX]; /* by treasure number */
+};
+
 struct hunt {
     uint16_t number;
     struct name name;
@@ -73,6 +80,7 @@ struct hunt {
     struct definition_names names;
     /* By treasure number: its first epoch in a version activated from LEVEL_VERSIONS on, or 0. */
     uint64_t first_epochs[TREASURE_NUMBERS_MAX];
+    struct pause_delays delays;
     struct hunt_files files;
     struct organiser organiser; /* all zeros: none */
 };

@@ -72,6 +72,9 @@ void hunt_command_enter_tombstone(struct system_state *state, const struct recor
                                   struct hunt *hunt);
 enum status hunt_rerun_apply(struct system_state *state, const struct record *record,
                              struct system_change *change);
+/* Updates the hunt's `delays` when `after` is activated in place of `before`. */
+void hunt_rerun_note_delays(struct hunt *hunt, const struct definition *before,
+                            const struct definition *after);
 /* Records the first epoch of hunts that have become active. */
 void hunts_note_began(struct system_state *state);
 
