@@ -283,10 +283,11 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
     if (group_role(local->replica.group) == GROUP_LEADER)
         range_set_add(&cluster->worklists.active, local->replica.number);
-    /* Deleting a hunt replaces the engine (ranges/range_ended.h). */
+    /* Deleting a hunt replaces the engine (ranges/range_ended.h). An erasure that finds no player
+     * needs a purge too: the log has the requests that were refused. */
     if (engine != range_state_engine(local->state))
         purge_note_deletion(local, players);
-    else if (applied.kind == RECORD_ERASE && !applied.ignored && applied.done.status == STATUS_OK)
+    else if (applied.kind == RECORD_ERASE && !applied.ignored)
         purge_note(&local->replica, range_state_open_epoch(local->state));
     if (applied.kind != RECORD_ACTIONS || open_epoch != range_state_open_epoch(local->state))
         hunt_numbers_changed(cluster, local->replica.number);
