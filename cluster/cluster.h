@@ -391,6 +391,12 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
 struct global_board *cluster_newest_board(const struct cluster *cluster);
 struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch);
 
+/* Returns true if the board, which must not be a frozen one, has the hunt's result. The ranges'
+ * summaries decide that. This node's system state may be old, so it can only withhold the flag.
+ * Every `final` of a board, a rank or a list comes from here. */
+bool cluster_board_final(const struct cluster *cluster, const struct global_board *board,
+                         uint16_t hunt);
+
 /* Returns true if the hunt has a `frozen_at` in `epoch`, the current one, and gets the last epoch
  * whose board is public. It errs towards hiding (step/hunts/frozen.h). */
 bool cluster_frozen(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch,

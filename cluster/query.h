@@ -166,10 +166,10 @@ struct around_entry {
 /* The player and their neighbours in current score order. Ranks are as of an epoch, so they need
  * not ascend. Empty for an unknown player. */
 struct around_answer {
-    uint64_t epoch;        /* of the board */
-    uint64_t players;      /* on that board */
-    uint64_t settled_next; /* of that board (global_board.h) */
-    uint64_t rank;         /* the player's; 0: not on the board */
+    uint64_t epoch;   /* of the board */
+    uint64_t players; /* on that board */
+    bool final;       /* that board is */
+    uint64_t rank;    /* the player's; 0: not on the board */
     const struct around_entry *entries;
     uint32_t count;
 };
@@ -206,7 +206,7 @@ struct list_line {
 /* One page. Work per page is bounded, so it may be short or empty even though more follows. */
 struct list_answer {
     uint64_t epoch; /* PLAYERS: of the board */
-    bool final;     /* PLAYERS: the hunt is over and the results are complete */
+    bool final;     /* PLAYERS: the board of `epoch` is final */
     const struct list_line *lines;
     uint32_t count;
     bool more; /* continue after `next` */

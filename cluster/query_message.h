@@ -100,7 +100,7 @@ struct query_reply_message {
     uint32_t line_count;
     const struct list_line *lines;
     struct list_place through; /* LIST_END: the list is complete */
-    bool final;                /* PLAYERS: final in every range */
+    bool final;                /* PLAYERS: only nodes of release 0.4.0 and earlier read it */
     /* EVENTS: in (hlc, range) order, with the cursor that each range has reached. */
     uint32_t event_count;
     const struct hunt_event *events;

@@ -100,5 +100,5 @@ bool peer_player_command_result_read(struct player_command_result_message *messa
     message->done.status = (enum status)status;
     message->done.hlc = take_u64(reader);
     message->done.score = take_i64(reader);
-    return status <= STATUS_LOCKED && (reader_done(reader) || read_token(&message->done, reader));
+    return status <= STATUS_ENDED && (reader_done(reader) || read_token(&message->done, reader));
 }

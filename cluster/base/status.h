@@ -22,6 +22,7 @@ enum status {
     STATUS_UNSUPPORTED,
     STATUS_FORBIDDEN, /* the caller may not do this */
     STATUS_LOCKED,    /* an organiser has locked the value */
+    STATUS_ENDED,     /* the hunt has ended */
 };
 
 /* Returns a lower-case name for logs: "ok", "invalid", ... */

@@ -7,6 +7,8 @@ cairn_sources(cairn_cluster
     settle.c
     settle_part.c
     settle_split.c
+    settle_supplies.c
     summary.c
     summary_codec.c
-    summary_section.c)
+    summary_section.c
+    supply_table.c)

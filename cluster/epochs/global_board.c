@@ -64,6 +64,26 @@ static void list_ranges(const struct global_input *input, struct global_board *b
     board->complete = missing == 0;
 }
 
+static void merge_endings(struct global_board *board)
+{
+    uint32_t agreeing[HUNTS_MAX] = {0};
+    board->has_endings = board->complete;
+    for (uint32_t range = 0; range < board->ranges && board->has_endings; range++) {
+        const struct summary_boards *boards = board->summaries[range]->boards;
+        board->has_endings = boards->has_endings;
+        for (uint32_t i = 0; i < boards->ending_count; i++) {
+            const struct summary_ending *ending = &boards->endings[i];
+            if (range == 0)
+                board->ended[ending->hunt] = ending->version;
+            agreeing[ending->hunt] += board->ended[ending->hunt] == ending->version;
+        }
+    }
+    for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        if (agreeing[hunt] != board->ranges)
+            board->ended[hunt] = 0;
+    }
+}
+
 static size_t board_size(uint32_t ranges, uint32_t hunts)
 {
     return sizeof(struct global_board) + hunts * sizeof(struct global_hunt *) +
@@ -84,6 +104,7 @@ static struct global_board *board_begin(const struct global_input *input, uint32
     board->summaries = (struct summary **)(board->hunts + hunts);
     board->missing = (uint32_t *)(board->summaries + input->ranges);
     list_ranges(input, board);
+    merge_endings(board);
     return board;
 }
 

@@ -43,6 +43,8 @@ struct global_board {
     uint32_t hunt_count;
     struct global_hunt **hunts;  /* sorted by number */
     uint64_t settled_next;       /* it counts all earlier epochs' awards; 0 if it is partial */
+    bool has_endings;            /* it is complete, and all its summaries list the ended hunts */
+    uint32_t ended[HUNTS_MAX];   /* by hunt: the version with which they all list it; else 0 */
     struct global_board *frozen; /* the first of its frozen boards, or the next; NULL: none */
     uint64_t digest;             /* covers the missing ranges and hunt digests, not the epoch */
 };

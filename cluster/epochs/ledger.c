@@ -8,9 +8,8 @@
 /* Minimum encoded sizes, used to check a count against the remaining input. */
 #define HUNT_BYTES           (2 + 4)
 #define HUNT_BYTES_LEAST     (HUNT_BYTES + 1 + 1)
-#define TREASURE_BYTES       (2 + 4)
 #define CLAIM_BYTES          (16 + 4 + 8 + 8 + 4)
-#define TREASURE_BYTES_LEAST (TREASURE_BYTES + 1 + CLAIM_BYTES)
+#define TREASURE_BYTES_LEAST (2 + 1 + 1)
 #define REACTION_BYTES       (16 + 1)
 #define REACTION_BYTES_LEAST (REACTION_BYTES + 1 + 1)
 #define RETURN_BYTES_LEAST   (2 + 1)
@@ -38,13 +37,30 @@ static size_t varint_bytes(uint64_t value)
     return bytes;
 }
 
-static bool has_returns(const struct ledger *ledger)
+static uint8_t version_of(const struct ledger *ledger)
 {
+    if (ledger->complete && ledger->hunt_count > 0)
+        return LEDGER_COMPLETE;
     for (uint32_t i = 0; i < ledger->hunt_count; i++) {
         if (ledger->hunts[i].return_count > 0)
-            return true;
+            return LEDGER_RETURNS;
     }
-    return false;
+    return LEDGER_VERSION;
+}
+
+static uint64_t stamp_gap(const struct ledger_treasure *treasure, uint32_t at)
+{
+    return treasure->stamps[at] - (at > 0 ? treasure->stamps[at - 1] : 0);
+}
+
+static size_t treasure_bytes(const struct ledger_treasure *treasure, uint8_t version)
+{
+    size_t bytes = 2 + varint_bytes(treasure->claim_count);
+    if (version != LEDGER_COMPLETE)
+        return bytes + 4 + (size_t)treasure->claim_count * CLAIM_BYTES;
+    for (uint32_t i = 0; i < treasure->claim_count; i++)
+        bytes += varint_bytes(stamp_gap(treasure, i));
+    return bytes;
 }
 
 static size_t returns_bytes(const struct ledger_hunt *hunt)
@@ -55,33 +71,39 @@ static size_t returns_bytes(const struct ledger_hunt *hunt)
     return bytes;
 }
 
-static size_t hunt_bytes(const struct ledger_hunt *hunt)
+static size_t hunt_bytes(const struct ledger_hunt *hunt, uint8_t version)
 {
     size_t bytes = HUNT_BYTES + varint_bytes(hunt->treasure_count);
-    for (uint32_t i = 0; i < hunt->treasure_count; i++) {
-        const uint32_t claims = hunt->treasures[i].claim_count;
-        bytes += TREASURE_BYTES + varint_bytes(claims) + (size_t)claims * CLAIM_BYTES;
-    }
+    for (uint32_t i = 0; i < hunt->treasure_count; i++)
+        bytes += treasure_bytes(&hunt->treasures[i], version);
     bytes += varint_bytes(hunt->reaction_count);
     for (uint32_t i = 0; i < hunt->reaction_count; i++) {
         const struct ledger_reaction *reaction = &hunt->reactions[i];
         bytes += REACTION_BYTES + (size_t)reaction->emoji.length + varint_bytes(reaction->count);
     }
-    return bytes;
+    if (version != LEDGER_VERSION)
+        bytes += returns_bytes(hunt);
+    return bytes + (version == LEDGER_COMPLETE ? supply_table_bytes(&hunt->announced) : 0);
 }
 
 size_t ledger_bytes(const struct ledger *ledger)
 {
-    const bool returns = has_returns(ledger);
+    const uint8_t version = version_of(ledger);
     size_t bytes = LEDGER_HEADER_BYTES;
     for (uint32_t i = 0; i < ledger->hunt_count; i++)
-        bytes += hunt_bytes(&ledger->hunts[i]) + (returns ? returns_bytes(&ledger->hunts[i]) : 0);
+        bytes += hunt_bytes(&ledger->hunts[i], version);
     return bytes;
 }
 
-static void put_treasure(struct writer *writer, const struct ledger_treasure *treasure)
+static void put_stamps(struct writer *writer, const struct ledger_treasure *treasure)
 {
-    put_u16(writer, treasure->number);
+    put_varint(writer, treasure->claim_count);
+    for (uint32_t i = 0; i < treasure->claim_count; i++)
+        put_varint(writer, stamp_gap(treasure, i));
+}
+
+static void put_claims(struct writer *writer, const struct ledger_treasure *treasure)
+{
     put_u32(writer, treasure->supply);
     put_varint(writer, treasure->claim_count);
     for (uint32_t i = 0; i < treasure->claim_count; i++) {
@@ -113,11 +135,11 @@ static void put_returns(struct writer *writer, const struct ledger_hunt *hunt)
 
 void ledger_encode(const struct ledger *ledger, struct writer *writer)
 {
-    const bool returns = has_returns(ledger);
+    const uint8_t version = version_of(ledger);
     CHECK(ledger->hunt_count <= HUNTS_MAX);
     CHECK(ledger->settled_any || ledger->settled_through == 0);
     CHECK(ledger->settled_any || ledger->settled_digest == 0);
-    put_u8(writer, returns ? LEDGER_RETURNS : LEDGER_VERSION);
+    put_u8(writer, version);
     put_u8(writer, ledger->settled_any);
     put_u16(writer, (uint16_t)ledger->hunt_count);
     put_u64(writer, ledger->settled_through);
@@ -127,13 +149,17 @@ void ledger_encode(const struct ledger *ledger, struct writer *writer)
         put_u16(writer, hunt->hunt);
         put_u32(writer, hunt->version);
         put_varint(writer, hunt->treasure_count);
-        for (uint32_t j = 0; j < hunt->treasure_count; j++)
-            put_treasure(writer, &hunt->treasures[j]);
+        for (uint32_t j = 0; j < hunt->treasure_count; j++) {
+            put_u16(writer, hunt->treasures[j].number);
+            (version == LEDGER_COMPLETE ? put_stamps : put_claims)(writer, &hunt->treasures[j]);
+        }
         put_varint(writer, hunt->reaction_count);
         for (uint32_t j = 0; j < hunt->reaction_count; j++)
             put_reaction(writer, &hunt->reactions[j]);
-        if (returns)
+        if (version != LEDGER_VERSION)
             put_returns(writer, hunt);
+        if (version == LEDGER_COMPLETE)
+            supply_table_put(&hunt->announced, writer);
     }
 }
 
@@ -144,11 +170,13 @@ struct ledger_walk {
     struct ledger_outline seen;
     bool has_returns;
     struct ledger_usage *usage; /* optional */
-    struct ledger_hunt *hunts;  /* all five are NULL in the first pass */
+    struct ledger_hunt *hunts;  /* all lists are NULL in the first pass */
     struct ledger_treasure *treasures;
     struct ledger_claim *claims;
+    uint64_t *stamps;
     struct ledger_reaction *reactions;
     struct ledger_return *returns;
+    struct supply_row *supply_rows;
 };
 
 static bool read_claim(struct reader *reader, struct ledger_claim *claim)
@@ -191,13 +219,35 @@ static bool read_count(struct reader *reader, size_t bytes_least, uint32_t limit
     return true;
 }
 
+static bool read_stamps(struct ledger_walk *walk, struct ledger_treasure *treasure)
+{
+    if (!read_count(&walk->reader, 1, UINT32_MAX, &treasure->claim_count))
+        return false;
+    if (walk->stamps != NULL)
+        treasure->stamps = walk->stamps + walk->seen.claims;
+    uint64_t stamp = 0;
+    for (uint32_t i = 0; i < treasure->claim_count; i++) {
+        const uint64_t gap = take_varint(&walk->reader);
+        if (!reader_ok(&walk->reader) || gap == 0 || gap > UINT64_MAX - stamp)
+            return false;
+        stamp += gap;
+        if (walk->stamps != NULL)
+            walk->stamps[walk->seen.claims] = stamp;
+        walk->seen.claims++;
+    }
+    return treasure->claim_count > 0;
+}
+
 static bool read_treasure(struct ledger_walk *walk, struct ledger_treasure *treasure)
 {
     struct reader *reader = &walk->reader;
     treasure->number = take_u16(reader);
+    if (treasure->number >= TREASURE_NUMBERS_MAX)
+        return false;
+    if (walk->seen.complete)
+        return read_stamps(walk, treasure);
     treasure->supply = take_u32(reader);
-    if (treasure->number >= TREASURE_NUMBERS_MAX || treasure->supply < SUPPLY_MIN ||
-        treasure->supply > SUPPLY_MAX)
+    if (treasure->supply < SUPPLY_MIN || treasure->supply > SUPPLY_MAX)
         return false;
     if (!read_count(reader, CLAIM_BYTES, treasure->supply, &treasure->claim_count) ||
         treasure->claim_count == 0)
@@ -209,7 +259,9 @@ static bool read_treasure(struct ledger_walk *walk, struct ledger_treasure *trea
 
 static bool read_treasures(struct ledger_walk *walk, struct ledger_hunt *hunt)
 {
-    if (!read_count(&walk->reader, TREASURE_BYTES_LEAST, TREASURES_MAX, &hunt->treasure_count))
+    /* An epoch of a complete ledger can have claims under several versions. */
+    const uint32_t limit = walk->seen.complete ? TREASURE_NUMBERS_MAX : TREASURES_MAX;
+    if (!read_count(&walk->reader, TREASURE_BYTES_LEAST, limit, &hunt->treasure_count))
         return false;
     if (walk->treasures != NULL)
         hunt->treasures = walk->treasures + walk->seen.treasures;
@@ -282,6 +334,19 @@ static bool read_returns(struct ledger_walk *walk, struct ledger_hunt *hunt)
     return true;
 }
 
+static bool read_announced(struct ledger_walk *walk, struct ledger_hunt *hunt)
+{
+    if (!walk->seen.complete)
+        return true;
+    struct supply_row *rows =
+        walk->supply_rows != NULL ? walk->supply_rows + walk->seen.supply_rows : NULL;
+    hunt->announced.hunt = hunt->hunt;
+    if (!supply_table_take(&hunt->announced, rows, &walk->reader))
+        return false;
+    walk->seen.supply_rows += hunt->announced.count;
+    return true;
+}
+
 static void measure_hunt(const struct ledger_walk *walk, const struct ledger_hunt *hunt,
                          const struct ledger_outline *before)
 {
@@ -302,8 +367,9 @@ static bool read_hunts(struct ledger_walk *walk, uint32_t count)
         last = hunt.hunt;
         const struct ledger_outline before = walk->seen;
         if (!read_treasures(walk, &hunt) || !read_reactions(walk, &hunt) ||
-            !read_returns(walk, &hunt) ||
-            (hunt.treasure_count == 0 && hunt.reaction_count == 0 && hunt.return_count == 0))
+            !read_returns(walk, &hunt) || !read_announced(walk, &hunt) ||
+            (hunt.treasure_count == 0 && hunt.reaction_count == 0 && hunt.return_count == 0 &&
+             hunt.announced.version == 0))
             return false;
         if (walk->hunts != NULL)
             walk->hunts[walk->seen.hunts] = hunt;
@@ -324,15 +390,16 @@ static bool read_ledger(struct ledger_walk *walk)
     seen->settled_any = settled == 1;
     seen->settled_through = take_u64(reader);
     seen->settled_digest = take_u64(reader);
-    walk->has_returns = version == LEDGER_RETURNS;
+    seen->complete = version == LEDGER_COMPLETE;
+    walk->has_returns = version == LEDGER_RETURNS || seen->complete;
     if (!reader_ok(reader) || (version != LEDGER_VERSION && !walk->has_returns) || settled > 1 ||
         hunts > HUNTS_MAX || hunts > reader_left(reader) / HUNT_BYTES_LEAST)
         return false;
     if (settled == 0 && (seen->settled_through != 0 || seen->settled_digest != 0))
         return false;
-    /* LEDGER_RETURNS is canonical only if there are returns. */
+    /* Only the lowest version that can express the ledger is canonical. */
     return read_hunts(walk, hunts) && reader_done(reader) &&
-           walk->has_returns == (seen->returns > 0);
+           (seen->complete ? hunts > 0 : walk->has_returns == (seen->returns > 0));
 }
 
 enum status ledger_check(struct ledger_outline *ret_outline, const void *data, size_t size)
@@ -357,13 +424,18 @@ void ledger_measure(struct ledger_usage *ret_usage, const void *data, size_t siz
     CHECK(valid);
 }
 
+static size_t claims_memory(const struct ledger_outline *outline)
+{
+    return outline->claims * (outline->complete ? sizeof(uint64_t) : sizeof(struct ledger_claim));
+}
+
 size_t ledger_memory(const struct ledger_outline *outline)
 {
     return sizeof(struct ledger) + outline->hunts * sizeof(struct ledger_hunt) +
-           outline->treasures * sizeof(struct ledger_treasure) +
-           outline->claims * sizeof(struct ledger_claim) +
+           outline->treasures * sizeof(struct ledger_treasure) + claims_memory(outline) +
            outline->reactions * sizeof(struct ledger_reaction) +
-           outline->returns * sizeof(struct ledger_return);
+           outline->returns * sizeof(struct ledger_return) +
+           outline->supply_rows * sizeof(struct supply_row);
 }
 
 _Static_assert(sizeof(struct ledger) % _Alignof(struct ledger_hunt) == 0, "hunts follow");
@@ -376,6 +448,7 @@ _Static_assert(sizeof(struct ledger_treasure) % _Alignof(struct ledger_reaction)
 _Static_assert(sizeof(struct ledger_reaction) % _Alignof(struct ledger_return) == 0 &&
                    _Alignof(struct ledger_treasure) % _Alignof(struct ledger_return) == 0,
                "returns follow");
+_Static_assert(_Alignof(struct ledger_return) % _Alignof(struct supply_row) == 0, "rows follow");
 
 enum status ledger_decode(struct ledger **ret_ledger, const void *data, size_t size)
 {
@@ -387,15 +460,18 @@ enum status ledger_decode(struct ledger **ret_ledger, const void *data, size_t s
     if (ledger == NULL)
         return STATUS_NO_MEMORY;
     struct ledger_walk walk = {.hunts = (void *)(ledger + 1)};
-    walk.claims = (void *)(walk.hunts + outline.hunts);
-    walk.treasures = (void *)(walk.claims + outline.claims);
-    /* The returns go last; the reactions keep them aligned. */
+    void *claims = walk.hunts + outline.hunts;
+    walk.claims = outline.complete ? NULL : claims;
+    walk.stamps = outline.complete ? claims : NULL;
+    walk.treasures = (void *)((uint8_t *)claims + claims_memory(&outline));
     walk.reactions = (void *)(walk.treasures + outline.treasures);
     walk.returns = (void *)(walk.reactions + outline.reactions);
+    walk.supply_rows = (void *)(walk.returns + outline.returns);
     reader_init(&walk.reader, data, size);
     const bool again = read_ledger(&walk);
     CHECK(again); /* validated above */
     *ledger = (struct ledger){
+        .complete = outline.complete,
         .settled_any = outline.settled_any,
         .settled_through = outline.settled_through,
         .settled_digest = outline.settled_digest,

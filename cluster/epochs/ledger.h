@@ -1,29 +1,36 @@
-/* cluster/epochs/ledger.h -- Ledger: one range's unsettled work for one epoch, namely the candidate
- * claims for limited treasures and the undelivered reactions.
+/* cluster/epochs/ledger.h -- Ledger: one range's unsettled work for one epoch, namely the pending
+ * claims on limited treasures, the undelivered reactions, and changes of supply.
  *
- * A ledger is part of the range's summary and depends only on the range's log. For each limited
- * treasure it lists the first claims in log order; later claims of this range cannot win. The list
- * is capped at the supply remaining when the epoch closed, or from rules 3 on (values/record.h) at
- * the full supply. Reactions and voided awards are aggregated into counts.
+ * A ledger is part of the range's summary and depends only on the range's log. Reactions and voided
+ * awards are aggregated into counts. Claims are listed in one of two forms:
+ * - From LEVEL_SUPPLY_TABLES on, the ledger is *complete*. It lists every pending claim, because
+ *   the range's own supply may be out of date. A claim is only its stamp, which is unique in the
+ *   range and usually takes one to four bytes. The ledger can announce a hunt's supply table.
+ * - Below, it lists a treasure's first claims in full, up to the range's supply (below rules 3,
+ * what was left of it), and states that supply.
  *
  * Canonical layout (little-endian; varints are shortest-form LEB128; lists are sorted ascending):
  *
- *    0  u8   version: LEDGER_VERSION, or LEDGER_RETURNS if awards were voided (from rules 3 on)
+ *    0  u8   version: LEDGER_COMPLETE if it is, and has hunts; else LEDGER_RETURNS if awards were
+ *            voided (from rules 3 on); else LEDGER_VERSION
  *    1  u8   1 if an earlier epoch was settled, else 0
  *    2  u16  hunts
  *    4  u64  settled_through (0 if none was settled)
  *   12  u64  settled_digest (0 if none was settled)
  *   20       for each hunt, by number (below HUNTS_MAX):
  *              u16 number, u32 version
- *              varint treasures, each by number (below TREASURE_NUMBERS_MAX): u16 number,
- *                u32 supply (1 to SUPPLY_MAX), varint claims (1 to supply), each by hlc:
- *                16 bytes player, u32 seq (at least 1), u64 hlc, u64 log index (non-decreasing),
- *                u32 uncertainty in microseconds
+ *              varint treasures, each by number (below TREASURE_NUMBERS_MAX): u16 number, then
+ *                LEDGER_COMPLETE: varint claims (at least 1), each a varint: its hlc less the
+ *                  previous one's, above 0
+ *                otherwise: u32 supply (1 to SUPPLY_MAX), varint claims (1 to supply), each by hlc:
+ *                  16 bytes player, u32 seq (at least 1), u64 hlc, u64 log index (non-decreasing),
+ *                  u32 uncertainty in microseconds
  *              varint reactions, each by (player, emoji): 16 bytes player, u8 length, emoji
  *                (no NUL bytes), varint count (1 to UINT32_MAX)
- *              LEDGER_RETURNS only: varint treasures with voided awards, each by number:
+ *              unless LEDGER_VERSION: varint treasures with voided awards, each by number:
  *                u16 number, varint count (1 to UINT32_MAX)
- *            a hunt whose lists are all empty is omitted */
+ *              LEDGER_COMPLETE only: the announced table (supply_table.h), or none
+ *            a hunt that has none of these is omitted */
 #ifndef CAIRN_CLUSTER_EPOCHS_LEDGER_H
 #define CAIRN_CLUSTER_EPOCHS_LEDGER_H
 
@@ -36,10 +43,12 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/share.h"
 #include "cluster/base/status.h"
+#include "cluster/epochs/supply_table.h"
 #include "cluster/values/action.h"
 
 #define LEDGER_VERSION      1
 #define LEDGER_RETURNS      2
+#define LEDGER_COMPLETE     3
 #define LEDGER_HEADER_BYTES 20
 
 /* A pending claim. */
@@ -53,9 +62,10 @@ struct ledger_claim {
 
 struct ledger_treasure {
     uint16_t number;
-    uint32_t supply; /* in this epoch */
+    uint32_t supply; /* in this epoch; 0 in a complete ledger */
     uint32_t claim_count;
-    const struct ledger_claim *claims;
+    const struct ledger_claim *claims; /* NULL in a complete ledger */
+    const uint64_t *stamps;            /* NULL in any other */
 };
 
 struct ledger_reaction {
@@ -77,9 +87,11 @@ struct ledger_hunt {
     const struct ledger_treasure *treasures;
     const struct ledger_reaction *reactions;
     const struct ledger_return *returns;
+    struct supply_table announced;
 };
 
 struct ledger {
+    bool complete;
     bool settled_any;
     uint64_t settled_through; /* last epoch that this range has settled */
     uint64_t settled_digest;  /* hash chain of the cluster's awards up to that epoch */
@@ -99,9 +111,9 @@ void ledger_encode(const struct ledger *ledger, struct writer *writer);
 
 /* The header and counts of a ledger, available without allocating. */
 struct ledger_outline {
-    bool settled_any;
+    bool complete, settled_any;
     uint64_t settled_through, settled_digest;
-    uint32_t hunts, treasures, claims, reactions, returns;
+    uint32_t hunts, treasures, claims, reactions, returns, supply_rows;
 };
 
 /* Validates untrusted bytes: STATUS_INVALID if they are not canonical or break the layout. */

@@ -4,11 +4,12 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/epochs/settle_supplies.h"
 
 /* A claim that may win. `place` is set once it has. */
 struct settle_candidate {
-    uint64_t epoch;
-    const struct ledger_claim *claim;
+    uint64_t epoch, hlc;
+    const struct ledger_claim *claim; /* NULL: from a complete ledger */
     uint32_t range, supply, place;
     uint16_t hunt, treasure;
 };
@@ -27,6 +28,7 @@ struct settle_return {
 };
 
 struct scratch {
+    struct settle_supplies supplies;
     struct settle_candidate *candidates;
     struct tally *tallies;
     struct settle_return *returns;
@@ -44,7 +46,14 @@ static uint32_t treasure_key(const struct settle_candidate *candidate)
     return (uint32_t)candidate->hunt << 16 | candidate->treasure;
 }
 
-/* Orders each treasure's candidates for awarding: by epoch, then in the published order. */
+static struct ledger_claim claim_of(const struct settle_candidate *candidate)
+{
+    return candidate->claim != NULL ? *candidate->claim
+                                    : (struct ledger_claim){.hlc = candidate->hlc};
+}
+
+/* Orders each treasure's candidates for awarding: by epoch, then in the published order. Its last
+ * key, the log index, never decides, because a range's stamps are unique. */
 static int compare_candidates(const void *left, const void *right)
 {
     const struct settle_candidate *a = left, *b = right;
@@ -52,10 +61,8 @@ static int compare_candidates(const void *left, const void *right)
     if (order == 0)
         order = compare_u64(a->epoch, b->epoch);
     if (order == 0)
-        order = compare_u64(a->claim->hlc, b->claim->hlc);
-    if (order == 0)
-        order = compare_u64(a->range, b->range);
-    return order != 0 ? order : compare_u64(a->claim->log_index, b->claim->log_index);
+        order = compare_u64(a->hlc, b->hlc);
+    return order != 0 ? order : compare_u64(a->range, b->range);
 }
 
 static int compare_returns(const void *left, const void *right)
@@ -106,20 +113,35 @@ static uint64_t count_returns(const struct settle_input *input)
     return returns;
 }
 
+/* A complete ledger's claims behind as many others as the supply cannot win. */
+static uint32_t count_candidates(const struct ledger_treasure *treasure, uint32_t supply)
+{
+    return treasure->stamps != NULL && supply < treasure->claim_count ? supply
+                                                                      : treasure->claim_count;
+}
+
 static enum status scratch_init(struct scratch *scratch, const struct settle_input *input)
 {
+    *scratch = (struct scratch){.candidates = NULL};
+    uint32_t count;
+    const struct settle_ledger *ledgers = returning(input, &count);
+    if (settle_supplies_init(&scratch->supplies, input, ledgers, count) != STATUS_OK)
+        return STATUS_NO_MEMORY;
     uint64_t candidates = 0, tallies = 0;
     const uint64_t returns = count_returns(input);
     for (uint32_t i = 0; i < input->ledger_count; i++) {
-        const struct ledger *ledger = input->ledgers[i].ledger;
-        for (uint32_t j = 0; j < ledger->hunt_count; j++) {
-            const struct ledger_hunt *hunt = &ledger->hunts[j];
+        const struct settle_ledger *from = &input->ledgers[i];
+        for (uint32_t j = 0; j < from->ledger->hunt_count; j++) {
+            const struct ledger_hunt *hunt = &from->ledger->hunts[j];
             tallies += hunt->reaction_count;
-            for (uint32_t k = 0; k < hunt->treasure_count; k++)
-                candidates += hunt->treasures[k].claim_count;
+            for (uint32_t k = 0; k < hunt->treasure_count; k++) {
+                const struct ledger_treasure *treasure = &hunt->treasures[k];
+                candidates +=
+                    count_candidates(treasure, settle_supplies_find(&scratch->supplies, from->epoch,
+                                                                    hunt->hunt, treasure));
+            }
         }
     }
-    *scratch = (struct scratch){.candidates = NULL};
     if (candidates + returns > UINT32_MAX || tallies > UINT32_MAX)
         return STATUS_NO_MEMORY;
     /* One extra element, because malloc(0) may return NULL. */
@@ -135,6 +157,7 @@ static enum status scratch_init(struct scratch *scratch, const struct settle_inp
 
 static void scratch_fini(struct scratch *scratch)
 {
+    settle_supplies_fini(&scratch->supplies);
     free(scratch->candidates);
     free(scratch->tallies);
     free(scratch->returns);
@@ -146,12 +169,17 @@ static void gather_claims(struct scratch *scratch, const struct settle_ledger *f
 {
     for (uint32_t i = 0; i < hunt->treasure_count; i++) {
         const struct ledger_treasure *treasure = &hunt->treasures[i];
-        for (uint32_t j = 0; j < treasure->claim_count; j++) {
+        const uint32_t supply =
+            settle_supplies_find(&scratch->supplies, from->epoch, hunt->hunt, treasure);
+        for (uint32_t j = 0; j < count_candidates(treasure, supply); j++) {
+            const struct ledger_claim *claim =
+                treasure->stamps == NULL ? &treasure->claims[j] : NULL;
             scratch->candidates[scratch->candidate_count++] = (struct settle_candidate){
                 .epoch = from->epoch,
-                .claim = &treasure->claims[j],
+                .hlc = claim != NULL ? claim->hlc : treasure->stamps[j],
+                .claim = claim,
                 .range = from->range,
-                .supply = treasure->supply,
+                .supply = supply,
                 .hunt = hunt->hunt,
                 .treasure = treasure->number,
             };
@@ -229,67 +257,25 @@ static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uin
     return returned;
 }
 
-/* Returns the first of the sorted candidates of this treasure and epoch, or NULL. */
-static struct settle_candidate *first_candidate(const struct scratch *scratch, uint32_t key,
-                                                uint64_t epoch)
-{
-    uint32_t low = 0, high = scratch->candidate_count;
-    while (low < high) {
-        const uint32_t middle = low + (high - low) / 2;
-        const struct settle_candidate *at = &scratch->candidates[middle];
-        if (treasure_key(at) < key || (treasure_key(at) == key && at->epoch < epoch))
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    struct settle_candidate *found = &scratch->candidates[low];
-    return low < scratch->candidate_count && treasure_key(found) == key && found->epoch == epoch
-               ? found
-               : NULL;
-}
-
-/* Gives the first candidate of each treasure and epoch the lowest supply in that epoch. */
-static void lower_supplies(struct scratch *scratch, const struct settle_input *input)
-{
-    uint32_t count;
-    const struct settle_ledger *ledgers = returning(input, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        for (uint32_t j = 0; j < ledgers[i].ledger->hunt_count; j++) {
-            const struct ledger_hunt *hunt = &ledgers[i].ledger->hunts[j];
-            for (uint32_t k = 0; k < hunt->treasure_count; k++) {
-                const struct ledger_treasure *treasure = &hunt->treasures[k];
-                struct settle_candidate *first = first_candidate(
-                    scratch, (uint32_t)hunt->hunt << 16 | treasure->number, ledgers[i].epoch);
-                if (first != NULL && treasure->supply < first->supply)
-                    first->supply = treasure->supply;
-            }
-        }
-    }
-}
-
 /* Reduces the candidates to the winners, sorted by (hunt, treasure, place). */
 static void pick_winners(struct scratch *scratch, const struct settle_input *input)
 {
     struct settle_candidate *list = scratch->candidates;
     if (scratch->candidate_count > 0)
         qsort(list, scratch->candidate_count, sizeof *list, compare_candidates);
-    lower_supplies(scratch, input);
-    struct settle_candidate last = {.claim = NULL};
+    uint32_t last_key = 0;
     struct engine_awarded given = {0};
     uint32_t won = 0, before_at = 0, return_at = 0;
     for (uint32_t i = 0; i < scratch->candidate_count; i++) {
         struct settle_candidate next = list[i];
-        const bool same_treasure = last.claim != NULL && treasure_key(&last) == treasure_key(&next);
-        if (!same_treasure)
+        if (i == 0 || treasure_key(&next) != last_key)
             given = awarded_before(input, treasure_key(&next), &before_at);
-        else if (last.epoch == next.epoch)
-            next.supply = last.supply;
         given.returned += returned_before(scratch, treasure_key(&next), next.epoch, &return_at);
         if (given.awarded < (uint64_t)next.supply + given.returned) {
             list[won] = next;
             list[won++].place = ++given.awarded;
         }
-        last = next;
+        last_key = treasure_key(&next);
     }
     scratch->candidate_count = won;
 }
@@ -361,6 +347,7 @@ static uint64_t digest_inputs(const struct settle_input *input)
 
 static uint64_t chain_award(uint64_t digest, const struct settle_candidate *winner)
 {
+    const struct ledger_claim claim = claim_of(winner);
     uint8_t bytes[64];
     struct writer writer;
     writer_init(&writer, bytes, sizeof bytes);
@@ -369,11 +356,11 @@ static uint64_t chain_award(uint64_t digest, const struct settle_candidate *winn
     put_u16(&writer, winner->treasure);
     put_u32(&writer, winner->place);
     put_u32(&writer, winner->range);
-    put_bytes(&writer, winner->claim->player.bytes, sizeof winner->claim->player.bytes);
-    put_u32(&writer, winner->claim->seq);
-    put_u32(&writer, winner->claim->uncertainty_us);
-    put_u64(&writer, winner->claim->hlc);
-    put_u64(&writer, winner->claim->log_index);
+    put_bytes(&writer, claim.player.bytes, sizeof claim.player.bytes);
+    put_u32(&writer, claim.seq);
+    put_u32(&writer, claim.uncertainty_us);
+    put_u64(&writer, claim.hlc);
+    put_u64(&writer, claim.log_index);
     CHECK(writer_ok(&writer));
     return hash_chain(digest, bytes, writer.used);
 }
@@ -391,16 +378,20 @@ static uint64_t digest_awards(struct scratch *scratch, uint64_t digest)
 
 static struct settlement *settlement_new(const struct scratch *scratch)
 {
+    const struct settle_supplies *supplies = &scratch->supplies;
+    const size_t tables_bytes = supply_tables_memory(supplies->replaced, supplies->replaced_count);
     const size_t winners_bytes = scratch->candidate_count * sizeof(struct settle_winner);
     const size_t awarded_bytes = scratch->total_count * sizeof(struct engine_awarded);
     const size_t reactions_bytes = scratch->tally_count * sizeof(struct settle_reaction);
     struct settlement *settlement =
-        malloc(sizeof *settlement + winners_bytes + awarded_bytes + reactions_bytes +
+        malloc(sizeof *settlement + tables_bytes + winners_bytes + awarded_bytes + reactions_bytes +
                scratch->tally_count * sizeof(uint32_t));
     if (settlement == NULL)
         return NULL;
-    unsigned char *place = (unsigned char *)(settlement + 1);
+    unsigned char *place = (unsigned char *)(settlement + 1) + tables_bytes;
     *settlement = (struct settlement){
+        .table_count = supplies->replaced_count,
+        .tables = supply_tables_copy(supplies->replaced, supplies->replaced_count, settlement + 1),
         .winners = (void *)place,
         .awarded = (void *)(place + winners_bytes),
         .reactions = (void *)(place + winners_bytes + awarded_bytes),
@@ -426,7 +417,7 @@ static void fill_winners(struct settlement *settlement, const struct scratch *sc
             .range = winner->range,
             .place = winner->place,
             .epoch = winner->epoch,
-            .claim = *winner->claim,
+            .claim = claim_of(winner),
         };
     }
     for (uint32_t i = 0; i < scratch->total_count; i++)
@@ -491,6 +482,22 @@ enum status settle_compute(const struct settle_input *input, struct settlement *
 out:
     scratch_fini(&scratch);
     return status;
+}
+
+void settlement_identify(struct settlement *settlement, uint32_t range, const struct engine *engine)
+{
+    for (uint32_t i = 0; i < settlement->winner_count; i++) {
+        struct ledger_claim *claim = &settlement->winners[i].claim;
+        if (settlement->winners[i].range != range || claim->seq != 0)
+            continue;
+        /* Only a replica that has diverged lacks the claim. It ignores this winner. */
+        struct engine_claim pending = {.seq = SEQ_MIN};
+        (void)engine_find_pending(engine, claim->hlc, &pending);
+        claim->player = pending.player;
+        claim->seq = pending.seq;
+        claim->uncertainty_us = pending.uncertainty_us;
+        claim->log_index = pending.log_index;
+    }
 }
 
 int settle_ledger_compare(const void *left, const void *right)

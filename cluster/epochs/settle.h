@@ -7,9 +7,14 @@
  * others lose. `returned` counts the awards voided in earlier epochs. Both counts only grow, so no
  * place is assigned twice. The computation is pure and touches no range's state.
  *
- * A range that has not heard of a version reports the earlier supply. The lowest among an epoch's
- * ledgers then counts for all its candidates: with each range's own, a later claim could pass an
- * earlier one. A ledger omits only claims behind `supply` others of its range, which cannot win.
+ * The supply comes from the hunt's table (supply_table.h), which settlement keeps beside the
+ * counts. Before an epoch's claims, the highest version that any of its ledgers announces replaces
+ * the table, if it is newer. One range that has heard of a version thus decides for all, and no
+ * range's own supply counts. A treasure that the table does not list has supply 0.
+ *
+ * A ledger that is not complete was cut at its range's supply. If such ledgers have claims on a
+ * treasure, the lowest of their supplies counts for that epoch, or a later claim could pass an
+ * omitted one. The table's counts only if it lists the treasure, and is lower still.
  *
  * settled_digest is a hash chain over all the cluster's awards, ordered by (epoch, hunt, treasure,
  * place). It reveals ranges that settled differently, and does not depend on how the epochs were
@@ -41,7 +46,8 @@ struct settle_winner {
     uint32_t range;
     uint32_t place; /* 1-based, cluster-wide */
     uint64_t epoch; /* of the claim */
-    struct ledger_claim claim;
+    struct ledger_claim
+        claim; /* from a complete ledger only its hlc, until settlement_identify() */
 };
 
 /* Converts a winner to the form that its own range applies. */
@@ -50,6 +56,12 @@ struct engine_winner settle_own_winner(const struct settle_winner *winner);
 struct settle_reaction {
     uint16_t hunt;
     struct ledger_reaction reaction;
+};
+
+/* A supply table that applies from an epoch on, although no given ledger may announce it. */
+struct settle_table {
+    uint64_t epoch;
+    struct supply_table table;
 };
 
 struct settle_input {
@@ -62,6 +74,8 @@ struct settle_input {
     /* Totals before `from`, sorted by (hunt, treasure). Omitted treasures have 0. */
     const struct engine_awarded *awarded;
     uint32_t awarded_count;
+    const struct settle_table *tables; /* in any order */
+    uint32_t table_count;
     uint64_t settled_digest; /* before `from`; 0 if nothing was settled */
     /* The ledgers whose voided awards and supplies count, sorted like `ledgers`. NULL: use
      * `ledgers`. */
@@ -77,6 +91,8 @@ struct settlement {
     uint64_t settled_digest; /* after `through` */
     uint32_t awarded_count;
     struct engine_awarded *awarded; /* treasures with new awards or returns, sorted by number */
+    uint32_t table_count;
+    struct supply_table *tables; /* those that the run has replaced, sorted by hunt */
     uint32_t winner_count;
     struct settle_winner *winners; /* sorted by (hunt, treasure, place); places follow epochs */
     uint32_t reaction_count;
@@ -89,6 +105,11 @@ MUST_USE enum status settle_compute(const struct settle_input *input,
                                     struct settlement **ret_settlement);
 void settlement_free(struct settlement *settlement);
 
+/* Completes the claims of a range's winners from its engine, in which they are still pending. Call
+ * it before encoding or applying that range's share. */
+void settlement_identify(struct settlement *settlement, uint32_t range,
+                         const struct engine *engine);
+
 /* Returns one settlement for each range, with only that range's winners and reactions, or NULL if
  * out of memory. A share encodes the same from either, but without a scan of all ranges' items. The
  * array is a single allocation that does not refer to the original; use settlement_free(). */
@@ -97,8 +118,9 @@ struct settlement *settlement_split(const struct settlement *whole);
 /* Log format of a range's share of a settlement, split into parts of at most SETTLE_PART_BYTES_MAX.
  * Concatenating the parts' lists gives the full lists, without duplicates:
  *
- *    0  u8   version: SETTLE_VERSION, or SETTLE_RETURNS if `returned` is included (from rules 3
- *            on); 7 zero bytes
+ *    0  u8   version: SETTLE_TABLES if the run replaces tables (LEVEL_SUPPLY_TABLES); else
+ *            SETTLE_RETURNS if `returned` is needed (from rules 3 on); else SETTLE_VERSION; 7 zero
+ *            bytes
  *    8  u64  from
  *   16  u64  through
  *   24  u32  part, from 1
@@ -106,27 +128,31 @@ struct settlement *settlement_split(const struct settlement *whole);
  *   32  u64  inputs_digest
  *   40  u64  settled_digest
  *   48  u64  all_settled_through + 1; 0: no epoch has been settled by all ranges
- *   56  u32  awarded, u32 winners, u32 reactions (those for players of this range), u32 zero
- *   72       awarded, by rising (hunt, treasure): u16 hunt, u16 treasure, u32 awarded; with
- *              SETTLE_RETURNS u32 returned
+ *   56  u32  awarded, u32 winners, u32 reactions (those for players of this range), u32 tables
+ *   72       awarded, by rising (hunt, treasure): u16 hunt, u16 treasure, u32 awarded;
+ *              unless SETTLE_VERSION u32 returned
  *            winners of this range, by rising (hunt, treasure, place): u16 hunt, u16 treasure, u32
  *              place, 16 bytes player, u32 seq, u32 uncertainty
  *            reactions, by rising (hunt, player, emoji): u16 hunt, 16 bytes player, u8 length,
- *              emoji, u32 count */
+ *              emoji, u32 count
+ *            SETTLE_TABLES only: tables, by rising hunt: u16 hunt, the table (supply_table.h) */
 #define SETTLE_VERSION        1
 #define SETTLE_RETURNS        2
+#define SETTLE_TABLES         3
 #define SETTLE_PART_BYTES_MAX ((size_t)256 << 10)
 
 struct settle_part {
-    bool returns; /* SETTLE_RETURNS */
+    bool returns;    /* SETTLE_RETURNS or SETTLE_TABLES */
+    bool has_tables; /* SETTLE_TABLES */
     uint64_t from, through;
     uint32_t part, parts;
     uint64_t inputs_digest, settled_digest;
     uint64_t all_settled_next; /* first epoch not settled by all ranges */
-    uint32_t awarded_count, winner_count, reaction_count;
+    uint32_t awarded_count, winner_count, reaction_count, table_count;
     struct engine_awarded *awarded;
     struct engine_winner *winners;
     struct settle_reaction *reactions;
+    struct supply_table *tables;
 };
 
 /* One range's share of a settlement. */

@@ -11,6 +11,7 @@
 #define WINNER_BYTES         (2 + 2 + 4 + 16 + 4 + 4)
 #define REACTION_BYTES       (2 + 16 + 1 + 4)
 #define REACTION_BYTES_LEAST (REACTION_BYTES + 1)
+#define TABLE_BYTES_LEAST    (2 + SUPPLY_TABLE_BYTES_MIN)
 
 /* The slice of a settlement's list that one part covers. It can include other ranges' items. */
 struct settle_part_stretch {
@@ -23,7 +24,7 @@ struct packer {
     uint32_t wanted;
     uint32_t part; /* being filled */
     size_t used;   /* bytes in that part */
-    struct settle_part_stretch awarded, winners, reactions;
+    struct settle_part_stretch awarded, winners, reactions, tables;
 };
 
 static void pack(struct packer *packer, struct settle_part_stretch *stretch, uint32_t item,
@@ -48,7 +49,7 @@ static bool has_returns(const struct settlement *settlement)
         if (settlement->awarded[i].returned > 0)
             return true;
     }
-    return false;
+    return settlement->table_count > 0;
 }
 
 static void pack_all(struct packer *packer, const struct settle_share *share, uint32_t wanted)
@@ -68,6 +69,8 @@ static void pack_all(struct packer *packer, const struct settle_share *share, ui
             pack(packer, &packer->reactions, i,
                  REACTION_BYTES + (size_t)settlement->reactions[i].reaction.emoji.length);
     }
+    for (uint32_t i = 0; i < settlement->table_count; i++)
+        pack(packer, &packer->tables, i, 2 + supply_table_bytes(&settlement->tables[i]));
 }
 
 uint32_t settle_parts(const struct settle_share *share)
@@ -79,7 +82,8 @@ uint32_t settle_parts(const struct settle_share *share)
 
 static void put_header(struct writer *writer, const struct settle_part *part)
 {
-    put_u64(writer, part->returns ? SETTLE_RETURNS : SETTLE_VERSION);
+    const uint64_t version = part->returns ? SETTLE_RETURNS : SETTLE_VERSION;
+    put_u64(writer, part->has_tables ? SETTLE_TABLES : version);
     put_u64(writer, part->from);
     put_u64(writer, part->through);
     put_u32(writer, part->part);
@@ -90,7 +94,7 @@ static void put_header(struct writer *writer, const struct settle_part *part)
     put_u32(writer, part->awarded_count);
     put_u32(writer, part->winner_count);
     put_u32(writer, part->reaction_count);
-    put_u32(writer, 0);
+    put_u32(writer, part->table_count);
 }
 
 static struct settle_part header_of(const struct settle_share *share, const struct packer *packer)
@@ -98,6 +102,7 @@ static struct settle_part header_of(const struct settle_share *share, const stru
     const struct settlement *settlement = share->settlement;
     return (struct settle_part){
         .returns = has_returns(settlement),
+        .has_tables = settlement->table_count > 0,
         .from = settlement->from,
         .through = settlement->through,
         .part = packer->wanted,
@@ -108,6 +113,7 @@ static struct settle_part header_of(const struct settle_share *share, const stru
         .awarded_count = packer->awarded.count,
         .winner_count = packer->winners.count,
         .reaction_count = packer->reactions.count,
+        .table_count = packer->tables.count,
     };
 }
 
@@ -151,6 +157,12 @@ static void put_reaction(struct writer *writer, const struct settle_reaction *it
     put_u32(writer, reaction->count);
 }
 
+static void put_table(struct writer *writer, const struct supply_table *table)
+{
+    put_u16(writer, table->hunt);
+    supply_table_put(table, writer);
+}
+
 void settle_encode_part(const struct settle_share *share, uint32_t part, struct writer *writer)
 {
     CHECK(part > 0);
@@ -172,6 +184,8 @@ void settle_encode_part(const struct settle_share *share, uint32_t part, struct 
         if (settlement->reaction_ranges[i] == share->range)
             put_reaction(writer, &settlement->reactions[i]);
     }
+    for (uint32_t i = packer.tables.from; i < packer.tables.to; i++)
+        put_table(writer, &settlement->tables[i]);
 }
 
 void settle_put_part(const struct settle_part *part, struct writer *writer)
@@ -183,6 +197,8 @@ void settle_put_part(const struct settle_part *part, struct writer *writer)
         put_winner(writer, &part->winners[i]);
     for (uint32_t i = 0; i < part->reaction_count; i++)
         put_reaction(writer, &part->reactions[i]);
+    for (uint32_t i = 0; i < part->table_count; i++)
+        put_table(writer, &part->tables[i]);
 }
 
 static bool read_header(struct reader *reader, struct settle_part *part)
@@ -198,33 +214,41 @@ static bool read_header(struct reader *reader, struct settle_part *part)
     part->awarded_count = take_u32(reader);
     part->winner_count = take_u32(reader);
     part->reaction_count = take_u32(reader);
-    const uint32_t zero = take_u32(reader);
-    part->returns = version == SETTLE_RETURNS;
-    if (!reader_ok(reader) || (version != SETTLE_VERSION && !part->returns) || zero != 0)
+    part->table_count = take_u32(reader);
+    part->has_tables = version == SETTLE_TABLES;
+    part->returns = version == SETTLE_RETURNS || part->has_tables;
+    if (!reader_ok(reader) || (version != SETTLE_VERSION && !part->returns) ||
+        part->table_count > (part->has_tables ? HUNTS_MAX : 0))
         return false;
     if (part->from > part->through || part->through == UINT64_MAX || part->part == 0 ||
         part->part > part->parts)
         return false;
-    /* 64-bit sums of three 32-bit counts cannot overflow. */
-    const uint64_t items =
-        (uint64_t)part->awarded_count + part->winner_count + part->reaction_count;
+    /* 64-bit sums of four 32-bit counts cannot overflow. */
+    const uint64_t items = (uint64_t)part->awarded_count + part->winner_count +
+                           part->reaction_count + part->table_count;
     const uint64_t least = (uint64_t)part->awarded_count * AWARDED_BYTES +
                            (uint64_t)part->winner_count * WINNER_BYTES +
-                           (uint64_t)part->reaction_count * REACTION_BYTES_LEAST;
+                           (uint64_t)part->reaction_count * REACTION_BYTES_LEAST +
+                           (uint64_t)part->table_count * TABLE_BYTES_LEAST;
     return least <= reader_left(reader) && (part->parts == 1 || items > 0);
 }
 
-static struct settle_part *part_new(const struct settle_part *header)
+/* The tables get as many rows as `size` bytes can encode, after the list itself. */
+static struct settle_part *part_new(const struct settle_part *header, size_t size)
 {
+    const size_t rows = header->table_count > 0 ? size / SUPPLY_ROW_BYTES : 0;
+    const size_t tables_bytes =
+        header->table_count * sizeof(struct supply_table) + rows * sizeof(struct supply_row);
     const size_t winners_bytes = header->winner_count * sizeof(struct engine_winner);
     const size_t awarded_bytes = header->awarded_count * sizeof(struct engine_awarded);
     const size_t reactions_bytes = header->reaction_count * sizeof(struct settle_reaction);
     struct settle_part *part =
-        malloc(sizeof *part + winners_bytes + awarded_bytes + reactions_bytes);
+        malloc(sizeof *part + tables_bytes + winners_bytes + awarded_bytes + reactions_bytes);
     if (part == NULL)
         return NULL;
-    unsigned char *place = (unsigned char *)(part + 1);
+    unsigned char *place = (unsigned char *)(part + 1) + tables_bytes;
     *part = *header;
+    part->tables = (void *)(part + 1);
     part->winners = (void *)place;
     part->awarded = (void *)(place + winners_bytes);
     part->reactions = (void *)(place + winners_bytes + awarded_bytes);
@@ -307,6 +331,20 @@ static bool read_reactions(struct reader *reader, struct settle_part *part)
     return true;
 }
 
+static bool read_tables(struct reader *reader, struct settle_part *part)
+{
+    struct supply_row *rows = (void *)(part->tables + part->table_count);
+    for (uint32_t i = 0; i < part->table_count; i++) {
+        struct supply_table *table = &part->tables[i];
+        table->hunt = take_u16(reader);
+        if (!supply_table_take(table, rows, reader) || table->version == 0 ||
+            table->hunt >= HUNTS_MAX || (i > 0 && table->hunt <= table[-1].hunt))
+            return false;
+        rows += table->count;
+    }
+    return true;
+}
+
 enum status settle_decode_part(struct settle_part **ret_part, const void *data, size_t size)
 {
     if (size > SETTLE_PART_BYTES_MAX)
@@ -316,11 +354,11 @@ enum status settle_decode_part(struct settle_part **ret_part, const void *data, 
     struct settle_part header = {.part = 0};
     if (!read_header(&reader, &header))
         return STATUS_INVALID;
-    struct settle_part *part = part_new(&header);
+    struct settle_part *part = part_new(&header, size);
     if (part == NULL)
         return STATUS_NO_MEMORY;
     if (!read_awarded(&reader, part) || !read_winners(&reader, part) ||
-        !read_reactions(&reader, part) || !reader_done(&reader)) {
+        !read_reactions(&reader, part) || !read_tables(&reader, part) || !reader_done(&reader)) {
         free(part);
         return STATUS_INVALID;
     }

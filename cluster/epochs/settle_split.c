@@ -25,11 +25,14 @@ static void count_items(const struct settlement *whole, struct settlement *share
         shares[whole->reaction_ranges[i]].reaction_count++;
 }
 
-/* Gives each share its lists, empty but for the common list of totals. */
+/* Gives each share its lists, empty but for the common lists of tables and totals. */
 static void lay_out(const struct settlement *whole, struct settlement *shares)
 {
     struct settlement *const end = shares + whole->ranges;
     unsigned char *place = (unsigned char *)end;
+    struct supply_table *tables =
+        supply_tables_copy(whole->tables, whole->table_count,
+                           carve(&place, supply_tables_memory(whole->tables, whole->table_count)));
     for (struct settlement *share = shares; share < end; share++)
         share->winners = carve(&place, share->winner_count * sizeof *share->winners);
     struct engine_awarded *awarded = carve(&place, whole->awarded_count * sizeof *awarded);
@@ -39,6 +42,7 @@ static void lay_out(const struct settlement *whole, struct settlement *shares)
         share->reactions = carve(&place, share->reaction_count * sizeof *share->reactions);
     for (struct settlement *share = shares; share < end; share++) {
         share->reaction_ranges = carve(&place, share->reaction_count * sizeof(uint32_t));
+        share->tables = tables;
         share->awarded = awarded;
         share->winner_count = 0;
         share->reaction_count = 0;
@@ -48,7 +52,9 @@ static void lay_out(const struct settlement *whole, struct settlement *shares)
 struct settlement *settlement_split(const struct settlement *whole)
 {
     struct settlement *shares =
-        calloc(1, whole->ranges * sizeof *shares + whole->winner_count * sizeof *whole->winners +
+        calloc(1, whole->ranges * sizeof *shares +
+                      supply_tables_memory(whole->tables, whole->table_count) +
+                      whole->winner_count * sizeof *whole->winners +
                       whole->awarded_count * sizeof *whole->awarded +
                       whole->reaction_count * (sizeof *whole->reactions + sizeof(uint32_t)));
     if (shares == NULL)

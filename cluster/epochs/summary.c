@@ -33,7 +33,34 @@ static struct summary_section *add_section(struct summary_boards *boards,
 static size_t boards_memory(const struct summary_boards *boards)
 {
     return sizeof *boards + boards->hunt_count * sizeof(struct summary_section *) +
-           boards->freeze_count * sizeof *boards->freezes;
+           boards->freeze_count * sizeof *boards->freezes +
+           boards->ending_count * sizeof *boards->endings;
+}
+
+void summary_put_endings(const struct summary_boards *boards, struct writer *writer)
+{
+    if (boards->has_endings)
+        put_u8(writer, (uint8_t)boards->ending_count);
+    for (uint32_t i = 0; i < boards->ending_count; i++) {
+        put_u8(writer, (uint8_t)boards->endings[i].hunt);
+        put_varint(writer, boards->endings[i].version);
+    }
+}
+
+static void add_endings(struct summary_boards *boards, const struct summary_boards *given)
+{
+    struct summary_ending *endings = (struct summary_ending *)(boards->hunts + boards->hunt_count);
+    for (uint32_t i = 0; i < given->ending_count; i++)
+        endings[i] = given->endings[i];
+    boards->has_endings = true;
+    boards->ending_count = given->ending_count;
+    boards->endings = endings;
+    uint8_t bytes[SUMMARY_ENDINGS_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, bytes, sizeof bytes);
+    summary_put_endings(boards, &writer);
+    fold(boards, hash_bytes(bytes, writer.used), writer.used);
+    boards->size += writer.used;
 }
 
 /* Returns a copy with one reference and its lists in the same block, or NULL. */
@@ -50,6 +77,8 @@ static struct summary_boards *boards_copy(const struct summary_boards *given)
     boards->hunts = (struct summary_section **)(boards->freezes + boards->freeze_count);
     boards->size = boards->freeze_count > 0 ? 1 + boards->freeze_count * SUMMARY_FREEZE_BYTES : 0;
     fold(boards, boards->named, boards->hunt_count);
+    if (given->has_endings)
+        add_endings(boards, given);
     for (uint32_t i = 0; i < boards->hunt_count; i++)
         boards->hunts[i] = add_section(boards, given->hunts[i]);
     for (uint32_t i = 0; i < boards->freeze_count; i++) {
@@ -93,7 +122,11 @@ bool summary_boards_equal(const struct summary_boards *a, const struct summary_b
     if (a == b)
         return true;
     bool equal = a->named == b->named && a->hunt_count == b->hunt_count &&
-                 a->freeze_count == b->freeze_count;
+                 a->freeze_count == b->freeze_count && a->has_endings == b->has_endings &&
+                 a->ending_count == b->ending_count;
+    for (uint32_t i = 0; equal && i < a->ending_count; i++)
+        equal = a->endings[i].hunt == b->endings[i].hunt &&
+                a->endings[i].version == b->endings[i].version;
     for (uint32_t i = 0; equal && i < a->hunt_count; i++)
         equal = summary_section_equal(a->hunts[i], b->hunts[i]);
     for (uint32_t i = 0; equal && i < a->freeze_count; i++)
@@ -105,8 +138,10 @@ bool summary_boards_equal(const struct summary_boards *a, const struct summary_b
 
 void summary_draft_init(struct summary_draft *draft, bool named)
 {
-    draft->boards =
-        (struct summary_boards){.named = named, .hunts = draft->hunts, .freezes = draft->freezes};
+    draft->boards = (struct summary_boards){.named = named,
+                                            .hunts = draft->hunts,
+                                            .freezes = draft->freezes,
+                                            .endings = draft->endings};
     draft->fresh_count = 0;
 }
 
@@ -142,14 +177,15 @@ static bool read_ledger(struct reader *reader, struct summary *summary)
 bool summary_read_head(struct reader *reader, struct summary *summary,
                        struct summary_boards *ret_boards)
 {
-    const uint16_t version = take_u16(reader);
+    const uint16_t flagged = take_u16(reader), version = flagged & (uint16_t)~SUMMARY_ENDINGS;
     const uint16_t hunts = take_u16(reader);
     summary->range = take_u32(reader);
     summary->from = take_u64(reader);
     summary->through = take_u64(reader);
     summary->last_hlc = take_u64(reader);
     summary->ledger_bytes = take_u32(reader);
-    *ret_boards = (struct summary_boards){.named = version == SUMMARY_NAMED, .hunt_count = hunts};
+    *ret_boards = (struct summary_boards){
+        .named = version == SUMMARY_NAMED, .has_endings = flagged != version, .hunt_count = hunts};
     return reader_ok(reader) && (version == SUMMARY_VERSION || version == SUMMARY_NAMED) &&
            hunts <= HUNTS_MAX && summary->range < RANGES_MAX && summary->from <= summary->through &&
            summary->through < UINT64_MAX && read_ledger(reader, summary);
@@ -254,7 +290,8 @@ static size_t size_of_ledger(const struct ledger *ledger)
 
 static void put_head(struct writer *writer, const struct summary_input *input, bool named)
 {
-    put_u16(writer, named ? SUMMARY_NAMED : SUMMARY_VERSION);
+    put_u16(writer, (uint16_t)((named ? SUMMARY_NAMED : SUMMARY_VERSION) |
+                               (input->endings != NULL ? SUMMARY_ENDINGS : 0)));
     put_u16(writer, (uint16_t)input->count);
     put_u32(writer, input->range);
     put_u64(writer, input->from);
@@ -299,6 +336,11 @@ struct summary *summary_build(const struct summary_input *input)
     const bool named = input->engine != NULL && engine_named(input->engine) > 0;
     struct summary_builder builder = {.input = input, .names = named ? input->engine : NULL};
     summary_draft_init(&builder.draft, named);
+    if (input->endings != NULL) {
+        builder.draft.boards.has_endings = true;
+        builder.draft.boards.ending_count = input->endings->count;
+        builder.draft.boards.endings = input->endings->list;
+    }
     struct summary *summary =
         draft_hunts(&builder) && draft_freezes(&builder) ? finish(&builder) : NULL;
     summary_draft_fini(&builder.draft);

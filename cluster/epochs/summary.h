@@ -14,7 +14,8 @@
  *
  * Canonical layout (little-endian; varints are shortest-form LEB128):
  *
- *    0  u16  version: SUMMARY_VERSION, or SUMMARY_NAMED if players of the range have names
+ *    0  u16  version: SUMMARY_VERSION, or SUMMARY_NAMED if players of the range have names; plus
+ *            SUMMARY_ENDINGS from LEVEL_ENDED_LISTS on
  *    2  u16  hunts
  *    4  u32  range
  *    8  u64  first epoch of the run
@@ -22,6 +23,8 @@
  *   24  u64  the range's last HLC when it closed
  *   32  u32  ledger size; 0 is the only encoding of an empty ledger with nothing settled
  *   36       the ledger (ledger.h); its settled_through is below the first epoch
+ *            with SUMMARY_ENDINGS: u8 hunts that have ended, each by rising number: u8 hunt, varint
+ *              version, above 0
  *            for each hunt, by rising number:
  *              u16 number, u8 ties (0 while no version is active), varint players
  *              varint entries, each: varint score, u64 hlc, 16 bytes player, and for
@@ -55,7 +58,18 @@
 
 #define SUMMARY_VERSION      1
 #define SUMMARY_NAMED        2 /* names require LEVEL_PLAYER_COMMANDS */
+#define SUMMARY_ENDINGS      4
 #define SUMMARY_HEADER_BYTES 36
+
+/* The hunts whose results in the range are complete (ranges/range_closing.h). A board is final if
+ * all its summaries have the hunt with the same version. */
+struct summary_endings {
+    uint32_t count;
+    struct summary_ending {
+        uint32_t hunt;
+        uint32_t version; /* the newest that the range has logged */
+    } list[HUNTS_MAX];    /* sorted by hunt */
+};
 
 /* A hunt whose active version has `frozen_at`. */
 struct summary_freeze {
@@ -69,11 +83,13 @@ struct summary_freeze {
 struct summary_boards {
     atomic_uint references;
     bool named;
-    uint32_t hunt_count, freeze_count;
+    bool has_endings; /* SUMMARY_ENDINGS */
+    uint32_t hunt_count, freeze_count, ending_count;
+    const struct summary_ending *endings;
     struct summary_section **hunts; /* sorted by number */
     struct summary_freeze *freezes; /* sorted by hunt */
     uint32_t players_max;           /* of any one section */
-    uint64_t digest;                /* of the freezes and the sections' digests */
+    uint64_t digest;                /* of the endings, freezes and sections' digests */
     size_t size;                    /* in the canonical layout */
 };
 
@@ -109,9 +125,10 @@ struct summary_input {
     uint32_t count;                              /* of sources, at most HUNTS_MAX */
     const struct summary_freeze_source *freezes; /* sorted */
     uint32_t freeze_count;
-    const struct ledger *ledger;    /* of `from`; NULL: empty, nothing settled */
-    const struct engine *engine;    /* source of player names; NULL: none */
-    const struct summary *previous; /* of the range, to share sections with; NULL: none */
+    const struct summary_endings *endings; /* NULL below LEVEL_ENDED_LISTS */
+    const struct ledger *ledger;           /* of `from`; NULL: empty, nothing settled */
+    const struct engine *engine;           /* source of player names; NULL: none */
+    const struct summary *previous;        /* of the range, to share sections with; NULL: none */
 };
 
 /* Builds a summary with one reference, owned by the caller. Sorts the boards' top lists in place

@@ -18,7 +18,8 @@ struct summary_pieces {
     size_t size;
     struct writer writer; /* into `glue` */
     size_t listed;        /* bytes of `glue` that are in the list */
-    uint8_t glue[SUMMARY_DELTA_BYTES + 1 + HUNTS_MAX * (SUMMARY_FREEZE_BYTES + 2 * SAME_BYTES)];
+    uint8_t glue[SUMMARY_DELTA_BYTES + SUMMARY_ENDINGS_BYTES_MAX + 1 +
+                 HUNTS_MAX * (SUMMARY_FREEZE_BYTES + 2 * SAME_BYTES)];
 };
 
 static void append(struct summary_pieces *pieces, const uint8_t *data, size_t size)
@@ -52,6 +53,7 @@ static void list_section(struct summary_pieces *pieces, const struct summary_sec
 static void list_boards(struct summary_pieces *pieces, const struct summary_boards *boards,
                         const struct summary *base)
 {
+    summary_put_endings(boards, &pieces->writer);
     for (uint32_t i = 0; i < boards->hunt_count; i++)
         list_section(pieces, boards->hunts[i], summary_hunt(base, boards->hunts[i]->hunt));
     if (boards->freeze_count > 0)
@@ -250,9 +252,30 @@ static enum status read_freezes(struct summary_decoder *decoder, uint64_t throug
     return STATUS_OK;
 }
 
-static enum status read_boards(struct summary_decoder *decoder, uint32_t hunts, uint64_t through)
+static bool read_endings(struct reader *reader, struct summary_draft *draft)
 {
-    enum status status = read_hunts(decoder, hunts);
+    const uint32_t count = take_u8(reader);
+    if (count > HUNTS_MAX)
+        return false;
+    for (uint32_t i = 0; i < count; i++) {
+        const uint32_t hunt = take_u8(reader);
+        const uint64_t version = take_varint(reader);
+        if (hunt >= HUNTS_MAX || (i > 0 && hunt <= draft->endings[i - 1].hunt) || version == 0 ||
+            version > UINT32_MAX)
+            return false;
+        draft->endings[i] = (struct summary_ending){hunt, (uint32_t)version};
+    }
+    draft->boards.has_endings = true;
+    draft->boards.ending_count = count;
+    return reader_ok(reader);
+}
+
+static enum status read_boards(struct summary_decoder *decoder,
+                               const struct summary_boards *announced, uint64_t through)
+{
+    if (announced->has_endings && !read_endings(&decoder->reader, &decoder->draft))
+        return STATUS_INVALID;
+    enum status status = read_hunts(decoder, announced->hunt_count);
     if (status == STATUS_OK && !reader_done(&decoder->reader))
         status = read_freezes(decoder, through);
     return status == STATUS_OK && !reader_done(&decoder->reader) ? STATUS_INVALID : status;
@@ -262,7 +285,8 @@ static enum status read_boards(struct summary_decoder *decoder, uint32_t hunts, 
 static bool boards_fit(const struct summary_boards *boards, const struct summary_boards *announced,
                        uint64_t through)
 {
-    bool fit = boards->named == announced->named && boards->hunt_count == announced->hunt_count;
+    bool fit = boards->named == announced->named && boards->has_endings == announced->has_endings &&
+               boards->hunt_count == announced->hunt_count;
     for (uint32_t i = 0; fit && i < boards->freeze_count; i++)
         fit = (boards->freezes[i].board != NULL) == (boards->freezes[i].last <= through);
     return fit;
@@ -280,8 +304,7 @@ static enum status read_summary(struct summary_decoder *decoder, struct summary 
     if (same && !(reader_done(&decoder->reader) && boards_fit(shared, &announced, outline.through)))
         return STATUS_INVALID;
     summary_draft_init(&decoder->draft, announced.named);
-    enum status status =
-        same ? STATUS_OK : read_boards(decoder, announced.hunt_count, outline.through);
+    enum status status = same ? STATUS_OK : read_boards(decoder, &announced, outline.through);
     if (status == STATUS_OK) {
         *ret_summary =
             summary_assemble(&outline, head, same ? shared : &decoder->draft.boards, shared);

@@ -4,20 +4,25 @@
 
 #include "cluster/epochs/summary.h"
 
-#define SUMMARY_FREEZE_BYTES (2 + 4 + 8)
+#define SUMMARY_FREEZE_BYTES      (2 + 4 + 8)
+#define SUMMARY_ENDINGS_BYTES_MAX (1 + HUNTS_MAX * (1 + 5))
 
 /* Boards that are being collected. The draft owns the sections in `fresh`. It borrows the others
  * from the previous summary, so that an unchanged range touches no reference counts. */
 struct summary_draft {
-    struct summary_boards boards; /* only `named`, the counts and the lists */
+    struct summary_boards boards; /* only the flags, the counts and the lists */
     struct summary_section *hunts[HUNTS_MAX];
     struct summary_freeze freezes[HUNTS_MAX];
+    struct summary_ending endings[HUNTS_MAX];
     struct summary_section *fresh[2 * HUNTS_MAX];
     uint32_t fresh_count;
 };
 
 void summary_draft_init(struct summary_draft *draft, bool named);
 void summary_draft_fini(struct summary_draft *draft);
+
+/* Writes nothing without `has_endings`. */
+void summary_put_endings(const struct summary_boards *boards, struct writer *writer);
 
 /* Parses the header and the ledger into a zeroed summary, and the header's count of hunts and its
  * version into *ret_boards. Returns false if they are invalid. */

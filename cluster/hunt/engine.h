@@ -86,12 +86,21 @@ struct moment {
     uint32_t uncertainty_us;
     uint32_t rules;  /* the level at which it is judged (values/record.h) */
     uint64_t paused; /* bit mask of paused hunts */
+    /* From LEVEL_PROMPT_CLOSING, by hunt: the newest version that is logged but not active yet,
+     * whose closing time applies already. The list and its elements may be NULL. */
+    const struct definition *const *waiting;
+    bool roster_closed; /* for a player command: its hunt has ended (LEVEL_CLOSED_ROSTER) */
 };
 _Static_assert(HUNTS_MAX <= 64, "a bit for each hunt");
 
 static inline bool moment_pauses(const struct moment *moment, uint16_t hunt)
 {
     return (moment->paused >> hunt & 1) != 0;
+}
+
+static inline const struct definition *moment_waiting(const struct moment *moment, uint16_t hunt)
+{
+    return moment->waiting != NULL ? moment->waiting[hunt] : NULL;
 }
 
 /* Judges the actions of one log entry in order (docs/hunts.md#how-an-action-is-judged), updates the
@@ -215,10 +224,14 @@ struct engine_claim {
 /* Lists the open epoch's pending claims that may win, sorted by (hunt, treasure, hlc). For each
  * treasure these are the first `supply - awarded` claims in log order, as far as this range knows;
  * later ones cannot win. From LEVEL_CORRECTIONS they are the first `supply`, because the range may
- * learn late of voided awards. Returns their number; writes nothing if it exceeds `capacity`.
- * Linear in the number of pending claims. */
+ * learn late of voided awards, and from LEVEL_SUPPLY_TABLES all, because it may learn late of a
+ * higher supply. Returns their number; writes nothing if it exceeds `capacity`. Linear in the
+ * number of pending claims. */
 uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct engine_claim *claims,
                            uint32_t capacity);
+
+/* Gets the pending claim with this stamp. Returns false if there is none. */
+bool engine_find_pending(const struct engine *engine, uint64_t hlc, struct engine_claim *ret_claim);
 
 /* The total of one emoji for one recipient. */
 struct engine_reaction {
@@ -301,6 +314,9 @@ void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasu
 /* Returns the first epoch in which the hunt had an active version here, or UINT64_MAX. */
 uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt);
 
+/* Returns the first epoch in which a treasure was active, as far as this range knows, or 0. */
+uint64_t engine_treasure_first_epoch(const struct engine *engine, uint16_t hunt, uint16_t treasure);
+
 uint32_t engine_pending(const struct engine *engine);
 /* Returns true if the hunt has a pending claim that was made in this epoch. */
 bool engine_has_pending(const struct engine *engine, uint16_t hunt, uint64_t epoch);
@@ -344,16 +360,20 @@ bool engine_name_at(const struct engine *engine, uint32_t slot, struct player_na
 struct engine_entry {
     struct player_name name; /* used if the player has none, and may set one; "": none */
     bool own;                /* the player has requested it, and so chosen the name */
+    bool closed;             /* only a player who has joined gets their token, and no name is set */
     uint32_t places;         /* the limit on engine_places_used() */
     uint64_t hlc;
 };
 
 /* Idempotent. STATUS_CONFLICT: the key has been invalidated, by a new token or an erasure.
  * STATUS_TOO_LARGE: the quota is used up. STATUS_FULL: no capacity for another player.
- * STATUS_NOT_FOUND: no such hunt. */
+ * STATUS_ENDED: it is `closed`. STATUS_NOT_FOUND: no such hunt. */
 MUST_USE enum status engine_enter_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *player,
                                          const struct engine_entry *entry);
+
+/* Returns true if joining would fail with STATUS_CONFLICT, which is permanent. */
+bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *player);
 
 /* Raises the token's generation to at least `generation`. STATUS_NOT_FOUND: no such player. */
 MUST_USE enum status engine_renew_token(struct engine *engine, uint16_t hunt,

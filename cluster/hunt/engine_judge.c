@@ -168,10 +168,7 @@ void engine_gain(struct engine *engine, struct player *player, const struct gain
     player->score_hlc = hlc;
     if (gain->from > player->score_from)
         player->score_from = gain->from;
-    struct hunt_state *hunt = engine_hunt(engine, player->hunt);
-    if (gain->from > hunt->score_from)
-        hunt->score_from = gain->from;
-    board_score(hunt->board, &change);
+    board_score(engine_hunt(engine, player->hunt)->board, &change);
     engine_rank_moved(engine, player);
 }
 
@@ -374,6 +371,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
     const struct hunt_state *hunt = engine_hunt(engine, action->hunt);
     const struct trial trial = {
         .hunt = hunt,
+        .waiting = moment_waiting(moment, action->hunt),
         .player = player != NULL ? player : &newcomer,
         .taps = players_taps(&engine->players, player != NULL ? player : &newcomer),
         .receipts = &engine->receipts,
@@ -390,6 +388,17 @@ static void judge_new(struct engine *engine, struct player *player, const struct
     judgement.content = window_content(action);
     const struct verdict *verdict = &judgement.verdict;
     rules_judge(&trial, &judgement.verdict);
+    if (verdict->too_early) {
+        result->why = WHY_PAUSED;
+        return;
+    }
+    /* A stranger must not change a final board. Without a version, the result consumes no seq. */
+    if (player == NULL && verdict->outcome == OUTCOME_ENDED &&
+        moment->rules >= LEVEL_CLOSED_ROSTER) {
+        result->outcome = OUTCOME_ENDED;
+        result->definition_version = 0;
+        return;
+    }
 
     const enum outcome shortage = find_shortage(engine, player, &judgement);
     if (shortage != OUTCOME_NONE) {

@@ -78,6 +78,16 @@ static void list_remaining(const struct hunt_state *hunt, struct itinerary *itin
     }
 }
 
+/* A waiting version's closing time applies at once, but not its opening time. */
+static bool is_open(const struct definition *active, const struct definition *waiting, int64_t t_ms)
+{
+    const enum hunt_phase phase = hunt_phase(active, NOT_PAUSED, t_ms);
+    if (waiting == NULL || phase == PHASE_SCHEDULED)
+        return phase == PHASE_OPEN;
+    return (phase == PHASE_OPEN ? hunt_closing_phase(waiting, t_ms)
+                                : hunt_phase(waiting, NOT_PAUSED, t_ms)) == PHASE_OPEN;
+}
+
 void engine_player(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                    const struct moment *moment, struct player_page *ret_page)
 {
@@ -105,7 +115,7 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
     };
     const uint64_t t_us = hlc_us(moment->hlc);
     const bool playing =
-        hunt_phase(played->definition, NOT_PAUSED, (int64_t)(t_us / 1000)) == PHASE_OPEN &&
+        is_open(played->definition, moment_waiting(moment, hunt), (int64_t)(t_us / 1000)) &&
         !moment_pauses(moment, hunt);
     list_remaining(played, &itinerary, t_us, playing, ret_page);
 }

@@ -5,7 +5,6 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
-#include "cluster/hunt/phase.h"
 
 uint32_t engine_seek(const uint64_t *stamp, size_t stride, uint32_t count, uint64_t from)
 {
@@ -229,15 +228,4 @@ void engine_read_wrong_answer(const struct engine *engine, uint32_t at,
         .answer = attempt->answer,
     };
     (void)engine_name_at(engine, attempt->player, &ret_wrong->name);
-}
-
-bool engine_is_over(const struct engine *engine, uint16_t hunt, uint64_t before)
-{
-    const struct hunt_state *found = engine_hunt(engine, hunt);
-    if (found == NULL || found->definition == NULL ||
-        hunt_phase(found->definition, NOT_PAUSED, (int64_t)(hlc_us(before) / 1000)) != PHASE_ENDED)
-        return false;
-    const uint64_t end_ms = (uint64_t)hunt_end_ms(found->definition);
-    const uint64_t last = epoch_of(hlc_from_us(end_ms * 1000), engine->config.epoch_ms);
-    return engine->settled_next > last && found->score_from < before;
 }

@@ -81,9 +81,4 @@ struct engine_wrong_answer {
 void engine_read_wrong_answer(const struct engine *engine, uint32_t at,
                               struct engine_wrong_answer *ret_wrong);
 
-/* Returns true if the hunt's results here are final before `before`, the first stamp of an epoch
- * this range has reached: the hunt has closed and its `late_ms` has passed, no claim is pending,
- * and boards count all points. */
-bool engine_is_over(const struct engine *engine, uint16_t hunt, uint64_t before);
-
 #endif

@@ -5,21 +5,26 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Counts the pending claims through `epoch`: a prefix, since they are sorted by stamp. */
-static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
+/* Counts the pending claims up to a stamp: a prefix, since they are sorted by stamp. */
+static uint32_t pending_up_to(const struct engine *engine, uint64_t hlc)
 {
     uint32_t low = 0;
     uint32_t high = claims_count(&engine->claims);
     while (low < high) {
         const uint32_t middle = low + (high - low) / 2;
         const struct pending_claim *claim = claims_at(&engine->claims, middle);
-        const struct receipt *receipt = receipts_at(&engine->receipts, claim->receipt);
-        if (epoch_of(receipt->hlc, engine->config.epoch_ms) <= epoch)
+        if (receipts_at(&engine->receipts, claim->receipt)->hlc <= hlc)
             low = middle + 1;
         else
             high = middle;
     }
     return low;
+}
+
+static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
+{
+    const uint64_t end = epoch_start(hlc_add(epoch, 1), engine->config.epoch_ms);
+    return pending_up_to(engine, end == UINT64_MAX ? end : end - 1);
 }
 
 /* A slice of the pending claims. */
@@ -65,7 +70,7 @@ static bool take_place(const struct engine *engine, const struct pending_view *v
                               : hunt_state_left(view->hunt, treasure);
     struct candidate_count *candidates =
         &hunt_state_modify_awards(view->hunt, treasure)->candidates;
-    if (candidates->count >= left)
+    if (engine->rules < LEVEL_SUPPLY_TABLES && candidates->count >= left)
         return false;
     *ret_at = candidates->first + candidates->count++;
     return true;
@@ -102,6 +107,20 @@ static void lay_out_candidates(const struct engine *engine)
     }
 }
 
+static struct engine_claim describe_claim(const struct pending_view *view)
+{
+    return (struct engine_claim){
+        .hunt = view->player->hunt,
+        .treasure = view->receipt->treasure,
+        .supply = hunt_state_supply(view->hunt, view->receipt->treasure),
+        .player = view->player->id,
+        .seq = view->receipt->seq,
+        .uncertainty_us = view->claim->uncertainty_us,
+        .hlc = view->receipt->hlc,
+        .log_index = view->receipt->log_index,
+    };
+}
+
 uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct engine_claim *claims,
                            uint32_t capacity)
 {
@@ -116,18 +135,21 @@ uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct e
         if (!take_place(engine, &view, &at))
             continue;
         CHECK(at < count);
-        claims[at] = (struct engine_claim){
-            .hunt = view.player->hunt,
-            .treasure = view.receipt->treasure,
-            .supply = hunt_state_supply(view.hunt, view.receipt->treasure),
-            .player = view.player->id,
-            .seq = view.receipt->seq,
-            .uncertainty_us = view.claim->uncertainty_us,
-            .hlc = view.receipt->hlc,
-            .log_index = view.receipt->log_index,
-        };
+        claims[at] = describe_claim(&view);
     }
     return count;
+}
+
+bool engine_find_pending(const struct engine *engine, uint64_t hlc, struct engine_claim *ret_claim)
+{
+    const uint32_t count = pending_up_to(engine, hlc);
+    if (count == 0)
+        return false;
+    const struct pending_view view = view_pending(engine, count - 1);
+    if (view.receipt->hlc != hlc)
+        return false;
+    *ret_claim = describe_claim(&view);
+    return true;
 }
 
 uint32_t engine_given(const struct engine *engine, struct engine_reaction *reactions,
@@ -432,6 +454,15 @@ uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt)
             first = plus_1 - 1;
     }
     return first;
+}
+
+uint64_t engine_treasure_first_epoch(const struct engine *engine, uint16_t hunt, uint16_t treasure)
+{
+    const struct hunt_state *found = engine_hunt(engine, hunt);
+    const uint64_t plus_1 = found != NULL && treasure < found->names_count
+                                ? found->facts[treasure].first_epoch_plus_1
+                                : 0;
+    return plus_1 > 0 ? plus_1 - 1 : 0;
 }
 
 uint32_t engine_pending(const struct engine *engine)

@@ -23,6 +23,12 @@ static bool may_name_self(const struct engine *engine, const struct player *play
     return engine->rules < LEVEL_FAIR_PLAY || (!player->banned && !player->name_locked);
 }
 
+bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *id)
+{
+    const uint16_t generation = engine_generation(engine, hunt, id);
+    return generation > 1 || (generation == 0 && engine_was_erased(engine, hunt, id));
+}
+
 enum status engine_enter_player(struct engine *engine, uint16_t hunt, const struct player_id *id,
                                 const struct engine_entry *entry)
 {
@@ -30,8 +36,10 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
         return STATUS_NOT_FOUND;
     struct player *player = players_find(&engine->players, hunt, id);
     const uint16_t generation = player != NULL ? player->generation : 0;
-    if (generation > 1 || (generation == 0 && engine_was_erased(engine, hunt, id)))
+    if (engine_key_revoked(engine, hunt, id))
         return STATUS_CONFLICT;
+    if (entry->closed)
+        return generation != 0 ? STATUS_OK : STATUS_ENDED;
     if (generation == 0 && engine_places_used(engine, hunt) >= entry->places)
         return STATUS_TOO_LARGE;
     if (player == NULL && players_full(&engine->players))

@@ -5,6 +5,13 @@ int64_t hunt_end_ms(const struct definition *definition)
     return definition->has_closes_at ? definition->closes_at_ms + definition->late_ms : INT64_MAX;
 }
 
+enum hunt_phase hunt_closing_phase(const struct definition *definition, int64_t now_ms)
+{
+    if (!definition->has_closes_at || now_ms < definition->closes_at_ms)
+        return PHASE_OPEN;
+    return now_ms < hunt_end_ms(definition) ? PHASE_LATE : PHASE_ENDED;
+}
+
 enum hunt_phase hunt_phase(const struct definition *definition, int64_t paused_at_ms,
                            int64_t now_ms)
 {
@@ -14,7 +21,5 @@ enum hunt_phase hunt_phase(const struct definition *definition, int64_t paused_a
     if ((definition->lobby && now_ms < end_ms) ||
         (definition->has_opens_at && now_ms < definition->opens_at_ms))
         return PHASE_SCHEDULED;
-    if (!definition->has_closes_at || now_ms < definition->closes_at_ms)
-        return PHASE_OPEN;
-    return now_ms < end_ms ? PHASE_LATE : PHASE_ENDED;
+    return hunt_closing_phase(definition, now_ms);
 }

@@ -30,6 +30,9 @@ enum hunt_phase {
 enum hunt_phase hunt_phase(const struct definition *definition, int64_t paused_at_ms,
                            int64_t now_ms);
 
+/* Returns the phase by the closing time alone: open, late or ended, in ascending order. */
+enum hunt_phase hunt_closing_phase(const struct definition *definition, int64_t now_ms);
+
 /* Returns the time at which the hunt ends unless it is paused, or INT64_MAX if it never does. */
 int64_t hunt_end_ms(const struct definition *definition);
 

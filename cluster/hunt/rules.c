@@ -163,25 +163,45 @@ bool rules_window_ended(const struct treasure *treasure, uint64_t t_us)
     return treasure->has_window && !is_before(t_us, treasure->window_to_ms);
 }
 
-/* Pauses are judged before these rules. */
-static enum hunt_phase phase_of(const struct trial *trial)
+static int64_t time_ms_of(const struct trial *trial)
 {
-    return hunt_phase(trial->hunt->definition, NOT_PAUSED, (int64_t)(trial->t_us / US_PER_MS));
+    return (int64_t)(trial->t_us / US_PER_MS);
 }
 
-/* Rule 2: a claim that was made before `closes_at` may arrive in the late phase. Returns
- * OUTCOME_NONE if the hunt takes the action. */
-static enum outcome judge_phase(const struct trial *trial)
+/* Rates the action by a version's closing time. A claim that was made before it may arrive in the
+ * late phase. */
+static enum hunt_phase rate_closing(const struct trial *trial, const struct definition *definition)
 {
-    const enum hunt_phase phase = phase_of(trial);
-    if (phase == PHASE_SCHEDULED)
-        return OUTCOME_NOT_OPEN;
-    const int64_t closes_at_ms = trial->hunt->definition->closes_at_ms;
+    const enum hunt_phase phase = hunt_closing_phase(definition, time_ms_of(trial));
+    if (phase != PHASE_LATE)
+        return phase;
     const bool made_in_time = trial->action->kind == ACTION_CLAIM &&
-                              trial->action->time_ms < closes_at_ms &&
-                              is_before(earliest_us(trial), closes_at_ms);
-    return phase == PHASE_OPEN || (phase == PHASE_LATE && made_in_time) ? OUTCOME_NONE
-                                                                        : OUTCOME_ENDED;
+                              trial->action->time_ms < definition->closes_at_ms &&
+                              is_before(earliest_us(trial), definition->closes_at_ms);
+    return made_in_time ? PHASE_LATE : PHASE_ENDED;
+}
+
+/* The closing time of a waiting version applies at once. */
+static enum hunt_phase closing_of(const struct trial *trial)
+{
+    return rate_closing(trial, trial->waiting != NULL ? trial->waiting : trial->hunt->definition);
+}
+
+/* Rule 2; pauses are judged before it. Leaves OUTCOME_NONE if the hunt takes the action. One that
+ * only a waiting version would take must wait for it, so that every accepted claim is valid under
+ * the version in its receipt. */
+static void judge_phase(const struct trial *trial, struct verdict *verdict)
+{
+    const struct definition *active = trial->hunt->definition;
+    const enum hunt_phase closing = closing_of(trial);
+    const enum hunt_phase own = trial->waiting != NULL ? rate_closing(trial, active) : closing;
+    const bool cut_short = closing == PHASE_ENDED && own != PHASE_ENDED;
+    verdict->too_early = closing < own;
+    if (verdict->too_early ||
+        (!cut_short && hunt_phase(active, NOT_PAUSED, time_ms_of(trial)) == PHASE_SCHEDULED))
+        verdict->outcome = OUTCOME_NOT_OPEN;
+    else if (closing == PHASE_ENDED)
+        verdict->outcome = OUTCOME_ENDED;
 }
 
 /* Rule 7: the state of a treasure that is open to the player. The lowest class wins. */
@@ -203,7 +223,7 @@ static enum candidate_class classify(const struct trial *trial, const struct tre
     if (treasure->supply == 0)
         return CLASS_FREE;
     /* Late claims win no prizes, so that awards and proofs settle on time. */
-    if (phase_of(trial) == PHASE_LATE)
+    if (closing_of(trial) == PHASE_LATE)
         return CLASS_CLOSED;
     return hunt_state_left(trial->hunt, treasure->number) == 0 ? CLASS_SOLD_OUT : CLASS_FREE;
 }
@@ -516,7 +536,8 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
     const struct action *action = trial->action;
     CHECK(definition != NULL);
     CHECK(trial->t_us <= HLC_US_MAX);
-    *ret_verdict = (struct verdict){.outcome = judge_phase(trial), .pace_us = pace_us(trial)};
+    *ret_verdict = (struct verdict){.outcome = OUTCOME_NONE, .pace_us = pace_us(trial)};
+    judge_phase(trial, ret_verdict);
     if (ret_verdict->outcome != OUTCOME_NONE)
         return;
     if (definition->rate_claims > 0) {

@@ -15,9 +15,10 @@
 
 /* The inputs for judging an action. */
 struct trial {
-    const struct hunt_state *hunt; /* must have an active version */
-    const struct player *player;   /* all zeros for a newcomer */
-    const struct tap_set *taps;    /* the player's; all zeros for a newcomer */
+    const struct hunt_state *hunt;    /* must have an active version */
+    const struct definition *waiting; /* as in `struct moment`; NULL: none */
+    const struct player *player;      /* all zeros for a newcomer */
+    const struct tap_set *taps;       /* the player's; all zeros for a newcomer */
     const struct receipts *receipts;
     const struct attempts *attempts;
     const struct players *players;
@@ -31,11 +32,12 @@ struct verdict {
     enum outcome outcome;
     const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
-    bool moves;                      /* the next speed check starts from this claim */
-    bool took_token;                 /* a rate-limit token was taken */
-    struct bucket bucket;            /* if `took_token`: the updated bucket */
-    uint64_t pace_us;                /* the time used for the speed and rate checks */
-    uint8_t how;                     /* found: enum how */
+    bool too_early;       /* not_open: only the waiting version takes it. Nothing is recorded */
+    bool moves;           /* the next speed check starts from this claim */
+    bool took_token;      /* a rate-limit token was taken */
+    struct bucket bucket; /* if `took_token`: the updated bucket */
+    uint64_t pace_us;     /* the time used for the speed and rate checks */
+    uint8_t how;          /* found: enum how */
     /* Whether it needs space for an attempt. That does not depend on the answer, or a full list
      * would make guesses free. Otherwise the attempt is stored only if there is space. */
     bool needs_row;

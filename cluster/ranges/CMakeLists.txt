@@ -1,6 +1,7 @@
 cairn_sources(cairn_cluster
     range_backup.c
     range_capacity.c
+    range_closing.c
     range_ended.c
     range_frozen.c
     range_kept.c
@@ -14,6 +15,7 @@ cairn_sources(cairn_cluster
     range_snapshot.c
     range_state.c
     range_summary.c
+    range_supplies.c
     range_versions.c
     settling.c
     version_record.c)

@@ -10,12 +10,14 @@ struct range_ledger_lists {
     uint32_t reaction_count, reaction_at;
     const struct engine_returned *returned;
     uint32_t returned_count, returned_at;
+    bool complete;
+    struct supply_table tables[HUNTS_MAX];
+    uint32_t table_count, table_at;
 };
 
 static void read_engine(const struct engine *engine, uint64_t epoch, struct arena *arena,
                         struct range_ledger_lists *lists)
 {
-    *lists = (struct range_ledger_lists){0};
     /* Counting candidates visits every treasure of every hunt. */
     if (engine_pending(engine) > 0)
         lists->claim_count = engine_candidates(engine, epoch, NULL, 0);
@@ -38,14 +40,9 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
     }
 }
 
-/* Consumes one treasure's claims, which are adjacent. */
-static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, struct arena *arena)
+static const struct ledger_claim *list_claims(const struct engine_claim *first, uint32_t count,
+                                              struct arena *arena)
 {
-    const struct engine_claim *first = &lists->claims[lists->claim_at];
-    uint32_t count = 0;
-    while (lists->claim_at + count < lists->claim_count && first[count].hunt == first->hunt &&
-           first[count].treasure == first->treasure)
-        count++;
     struct ledger_claim *claims = arena_take(arena, count * sizeof *claims);
     for (uint32_t i = 0; i < count; i++) {
         claims[i] = (struct ledger_claim){
@@ -56,15 +53,42 @@ static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, st
             .log_index = first[i].log_index,
         };
     }
+    return claims;
+}
+
+static const uint64_t *list_stamps(const struct engine_claim *first, uint32_t count,
+                                   struct arena *arena)
+{
+    uint64_t *stamps = arena_take(arena, count * sizeof *stamps);
+    for (uint32_t i = 0; i < count; i++)
+        stamps[i] = first[i].hlc;
+    return stamps;
+}
+
+/* Consumes one treasure's claims, which are adjacent. */
+static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, struct arena *arena)
+{
+    const struct engine_claim *first = &lists->claims[lists->claim_at];
+    uint32_t count = 0;
+    while (lists->claim_at + count < lists->claim_count && first[count].hunt == first->hunt &&
+           first[count].treasure == first->treasure)
+        count++;
     lists->claim_at += count;
-    return (struct ledger_treasure){
-        .number = first->treasure, .supply = first->supply, .claim_count = count, .claims = claims};
+    struct ledger_treasure treasure = {.number = first->treasure, .claim_count = count};
+    if (lists->complete) {
+        treasure.stamps = list_stamps(first, count, arena);
+    } else {
+        treasure.supply = first->supply;
+        treasure.claims = list_claims(first, count, arena);
+    }
+    return treasure;
 }
 
 static void take_treasures(struct range_ledger_lists *lists, struct arena *arena,
                            struct ledger_hunt *hunt)
 {
-    const uint32_t most = lists->claim_count - lists->claim_at;
+    const uint32_t left = lists->claim_count - lists->claim_at;
+    const uint32_t most = left < TREASURE_NUMBERS_MAX ? left : TREASURE_NUMBERS_MAX;
     struct ledger_treasure *treasures =
         most > 0 ? arena_take(arena, most * sizeof *treasures) : NULL;
     while (treasures != NULL && lists->claim_at < lists->claim_count &&
@@ -114,14 +138,22 @@ static uint16_t next_hunt(const struct range_ledger_lists *lists)
     if (lists->returned_at < lists->returned_count &&
         lists->returned[lists->returned_at].hunt < hunt)
         hunt = lists->returned[lists->returned_at].hunt;
+    if (lists->table_at < lists->table_count && lists->tables[lists->table_at].hunt < hunt)
+        hunt = lists->tables[lists->table_at].hunt;
     return hunt;
 }
 
-void range_ledger(const struct engine *engine, uint64_t epoch, struct arena *arena,
-                  struct ledger *ret_ledger)
+void range_ledger(const struct engine *engine, struct range_supplies *supplies, uint64_t epoch,
+                  struct arena *arena, struct ledger *ret_ledger)
 {
-    struct range_ledger_lists lists;
-    read_engine(engine, epoch, arena, &lists);
+    /* The engine's list of claims is several times the ledger's, and many ranges close in a turn.
+     */
+    struct arena scratch;
+    arena_init(&scratch);
+    struct range_ledger_lists lists = {.complete = supplies != NULL};
+    read_engine(engine, epoch, &scratch, &lists);
+    if (supplies != NULL)
+        lists.table_count = range_supplies_announce(supplies, engine, arena, lists.tables);
     struct ledger_hunt *hunts = arena_take(arena, HUNTS_MAX * sizeof *hunts);
     uint32_t count = 0;
     for (uint16_t hunt = next_hunt(&lists); hunt < HUNTS_MAX; hunt = next_hunt(&lists)) {
@@ -132,8 +164,11 @@ void range_ledger(const struct engine *engine, uint64_t epoch, struct arena *are
         take_treasures(&lists, arena, entry);
         take_reactions(&lists, arena, entry);
         take_returns(&lists, arena, entry);
+        if (lists.table_at < lists.table_count && lists.tables[lists.table_at].hunt == hunt)
+            entry->announced = lists.tables[lists.table_at++];
     }
-    *ret_ledger = (struct ledger){.hunt_count = count, .hunts = hunts};
+    arena_fini(&scratch);
+    *ret_ledger = (struct ledger){.complete = lists.complete, .hunt_count = count, .hunts = hunts};
     ret_ledger->settled_any = engine_settled_through(engine, &ret_ledger->settled_through);
     if (ret_ledger->settled_any)
         ret_ledger->settled_digest = engine_settled_digest(engine);

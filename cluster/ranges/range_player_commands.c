@@ -6,14 +6,16 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
 
-static enum status name_player(struct engine *engine, const struct record *record, uint64_t hlc)
+static enum status name_player(struct engine *engine, const struct record *record,
+                               const struct moment *moment)
 {
     struct player_name name;
     if (player_name_set(&name, record->body, record->body_bytes) != STATUS_OK)
         return STATUS_INVALID;
-    if (record->kind == RECORD_OWN_NAME)
-        return engine_name_self(engine, record->hunt, &record->player, &name);
-    return engine_name_player(engine, record->hunt, &record->player, &name, hlc);
+    if (record->kind != RECORD_OWN_NAME)
+        return engine_name_player(engine, record->hunt, &record->player, &name, moment->hlc);
+    return moment->roster_closed ? STATUS_ENDED
+                                 : engine_name_self(engine, record->hunt, &record->player, &name);
 }
 
 /* The replacement id must hash to the same range, so that lookups find the player. */
@@ -36,12 +38,14 @@ static enum status erase_player(struct engine *engine, const struct record *reco
     return status;
 }
 
-static enum status enter_player(struct engine *engine, const struct record *record, uint64_t hlc)
+static enum status enter_player(struct engine *engine, const struct record *record,
+                                const struct moment *moment)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     struct engine_entry entry = {
-        .places = take_u32(&reader), .hlc = hlc, .own = record->kind == RECORD_OWN_ENTER};
+        .places = take_u32(&reader), .hlc = moment->hlc, .own = record->kind == RECORD_OWN_ENTER};
+    entry.closed = entry.own && moment->roster_closed;
     const size_t bytes = reader_left(&reader);
     const uint8_t *text = take_bytes(&reader, bytes);
     if (!reader_ok(&reader) || player_name_set(&entry.name, text, bytes) != STATUS_OK)
@@ -65,12 +69,12 @@ static enum status apply(struct engine *engine, const struct record *record,
     switch (record->kind) {
     case RECORD_NAME:
     case RECORD_OWN_NAME:
-        return name_player(engine, record, moment->hlc);
+        return name_player(engine, record, moment);
     case RECORD_ERASE:
         return erase_player(engine, record, moment, ranges);
     case RECORD_ENTER:
     case RECORD_OWN_ENTER:
-        return enter_player(engine, record, moment->hlc);
+        return enter_player(engine, record, moment);
     case RECORD_RENEW:
         return renew_token(engine, record);
     default:

@@ -44,7 +44,7 @@ enum status range_promises_learn(struct range_state *state, const struct record 
         applied->ignored = true;
         return STATUS_OK;
     }
-    status = range_versions_admit(state, record, definition);
+    status = range_versions_admit(state, record, definition, true);
     if (status != STATUS_OK) {
         applied->ignored = true;
         return status == STATUS_NO_MEMORY ? status : STATUS_OK;

@@ -47,7 +47,7 @@ static bool claims_are_stale(const struct engine *engine, const struct summary *
 {
     for (uint32_t i = 0; i < hunt->treasure_count; i++) {
         const struct ledger_treasure *treasure = &hunt->treasures[i];
-        for (uint32_t n = 0; n < treasure->claim_count; n++) {
+        for (uint32_t n = 0; treasure->claims != NULL && n < treasure->claim_count; n++) {
             if (is_gone(engine, summary, hunt->hunt, &treasure->claims[n].player))
                 return true;
         }

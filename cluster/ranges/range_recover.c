@@ -36,6 +36,7 @@ static void forget_versions(struct range_state *state, uint16_t hunt)
 enum status range_recover_forget(struct range_state *state, uint64_t hunts)
 {
     CHECK(!state->graveyard.open);
+    range_supplies_drop(&state->supplies, hunts);
     bool has_any = false;
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++)
         has_any |= (hunts >> hunt & 1) != 0 && engine_board(state->engine, hunt) != NULL;
@@ -127,6 +128,9 @@ enum status range_recover_begin(struct range_state *state,
         if (state->learned[hunt] > newest[hunt])
             state->learned[hunt] = newest[hunt];
     }
+    /* The ranges' tables may differ, and the ledgers that would align them are gone. */
+    if (state->rules >= LEVEL_SUPPLY_TABLES)
+        range_supplies_restart(&state->supplies, state->learned);
     state->digest = hash_chain(state->digest, &settlement->settled_digest, sizeof(uint64_t));
     return STATUS_OK;
 }

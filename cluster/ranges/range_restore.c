@@ -104,7 +104,7 @@ static enum status restore_head(struct range_restore *restore, const struct snap
     take_counts(restore, &reader);
     if (item->rules >= LEVEL_CAPACITY && !range_capacity_take(restore->state, &reader))
         return STATUS_CORRUPT;
-    const enum status status = engine_restore_head(&restore->engine, &reader);
+    enum status status = engine_restore_head(&restore->engine, &reader);
     if (status != STATUS_OK)
         return status;
     if (item->rules >= LEVEL_HUNT_COMMANDS &&
@@ -112,6 +112,10 @@ static enum status restore_head(struct range_restore *restore, const struct snap
          !range_frozen_take(&restore->state->frozen, &reader) ||
          !range_ended_take(&restore->state->ended, &reader)))
         return STATUS_CORRUPT;
+    if (item->rules >= LEVEL_SUPPLY_TABLES)
+        status = range_supplies_take(&restore->state->supplies, restore->pool, &reader);
+    if (status != STATUS_OK)
+        return status;
     const bool fits = reader_done(&reader) && epochs_fit(restore) && restore->hunts <= HUNTS_MAX &&
                       restore->judging <= restore->hunts && restore->coming <= COMING_MAX;
     return fits ? STATUS_OK : STATUS_CORRUPT;
@@ -195,7 +199,8 @@ static enum status restore_part(struct range_restore *restore, const struct snap
     enum status status = settle_decode_part(&part, item->data, item->size);
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
-    if (part->part != state->settling.count + 1 || part->through >= state->open_epoch) {
+    if (part->part != state->settling.count + 1 || part->through >= state->open_epoch ||
+        (part->has_tables && state->rules < LEVEL_SUPPLY_TABLES)) {
         free(part);
         return STATUS_CORRUPT;
     }

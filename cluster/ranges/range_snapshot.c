@@ -32,11 +32,12 @@ static uint16_t count_judging(const struct range_state *state)
 static enum status add_head(const struct range_state *state, const struct snapshot_head *head,
                             struct snapshot_writer *snapshot)
 {
-    uint8_t *bytes = malloc(HEAD_BYTES_MAX);
+    const size_t capacity = HEAD_BYTES_MAX + range_supplies_bytes_max(&state->supplies);
+    uint8_t *bytes = malloc(capacity);
     if (bytes == NULL)
         return STATUS_NO_MEMORY;
     struct writer writer;
-    writer_init(&writer, bytes, HEAD_BYTES_MAX);
+    writer_init(&writer, bytes, capacity);
     snapshot_head_put(head, &writer);
     put_u64(&writer, state->last_hlc);
     put_u64(&writer, state->open_epoch);
@@ -59,6 +60,8 @@ static enum status add_head(const struct range_state *state, const struct snapsh
         range_frozen_put(&state->frozen, &writer);
         range_ended_put(&state->ended, &writer);
     }
+    if (state->rules >= LEVEL_SUPPLY_TABLES)
+        range_supplies_put(&state->supplies, &writer);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
 }

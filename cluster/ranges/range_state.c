@@ -9,6 +9,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/summary_codec.h"
 #include "cluster/ranges/range_capacity.h"
+#include "cluster/ranges/range_closing.h"
 #include "cluster/ranges/range_player_commands.h"
 #include "cluster/ranges/range_promises.h"
 #include "cluster/ranges/range_state_internal.h"
@@ -63,6 +64,7 @@ void range_state_free(struct range_state *state)
         return;
     engine_free(state->engine);
     settling_fini(&state->settling);
+    range_supplies_drop(&state->supplies, UINT64_MAX);
     range_kept_fini(&state->kept);
     range_frozen_fini(&state->frozen);
     range_ended_fini(&state->ended);
@@ -93,12 +95,15 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
 {
     CHECK(through >= state->open_epoch);
     struct summary_freeze_source freezes[HUNTS_MAX];
+    struct summary_endings endings;
     struct range_run run = {
         .range = state->range,
         .from = state->open_epoch,
         .through = through,
         .last_hlc = state->last_hlc,
         .freezes = freezes,
+        .supplies = state->rules >= LEVEL_SUPPLY_TABLES ? &state->supplies : NULL,
+        .endings = range_closing_list(state, &endings),
         .previous = range_kept_newest(&state->kept),
     };
     if (state->rules >= LEVEL_FROZEN_FIXED &&
@@ -181,11 +186,16 @@ static void judge_all(struct range_state *state, struct moment moment, const str
                       struct range_applied *applied)
 {
     const uint32_t n = applied->count;
-    moment.paused = state->pauses.paused; /* read after closing the earlier epochs */
+    /* Both are read after closing the earlier epochs. */
+    const struct definition *waiting[HUNTS_MAX];
+    moment.paused = state->pauses.paused;
+    moment.waiting = range_closing_waiting(state, waiting);
     engine_judge_all(state->engine, actions, n, &moment, applied->results);
     for (uint32_t i = 0; i < n; i++) {
         fold_result(state, &applied->results[i]);
-        if (applied->results[i].definition_version != 0 && !applied->results[i].replayed)
+        const struct result *result = &applied->results[i];
+        if ((result->definition_version != 0 || result->outcome == OUTCOME_ENDED) &&
+            !result->replayed)
             state->judged_epoch[actions[i].hunt] = moment.epoch;
     }
     state->last_hlc = moment.hlc + n - 1;
@@ -267,6 +277,7 @@ static enum status apply_player_command(struct range_state *state,
     const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status != STATUS_OK)
         return status;
+    moment.roster_closed = range_closing_roster(state, record->hunt, moment.hlc);
     const uint32_t stamps =
         range_player_command(state->engine, record, &moment, state->ranges, &applied->done);
     state->last_hlc = moment.hlc + stamps - 1;
@@ -341,9 +352,22 @@ static bool apply_return(struct range_state *state, const struct record *record)
     return reader_done(&reader);
 }
 
+static enum status store_tables(struct range_state *state)
+{
+    enum status status = STATUS_OK;
+    for (uint32_t i = 0; i < state->settling.count; i++) {
+        const struct settle_part *part = state->settling.parts[i];
+        for (uint32_t j = 0; j < part->table_count && status == STATUS_OK; j++)
+            status = range_supplies_store(&state->supplies, state->pool, &part->tables[j]);
+    }
+    return status;
+}
+
 static enum status settle_whole(struct range_state *state, const struct moment *moment,
                                 struct arena *arena, struct range_applied *applied)
 {
+    if (store_tables(state) != STATUS_OK)
+        return STATUS_NO_MEMORY;
     struct engine_settlement settlement;
     settling_finish(&state->settling, arena, &settlement, &applied->all_settled_next);
     settlement.final_epoch = state->open_epoch;
@@ -366,6 +390,7 @@ static enum status settle_whole(struct range_state *state, const struct moment *
     if (gone == 0)
         return STATUS_OK;
     range_frozen_drop_views(&state->frozen);
+    range_supplies_drop(&state->supplies, gone);
     for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
         if ((gone >> hunt & 1) != 0)
             state->outdated_epoch[hunt] = state->open_epoch;
@@ -410,6 +435,7 @@ static enum status apply_settle(struct range_state *state, const struct range_po
     const uint32_t decided = decides(state, part);
     struct moment moment = {.log_index = position->index};
     if (part->through >= state->open_epoch || (part->returns && state->rules < LEVEL_CORRECTIONS) ||
+        (part->has_tables && state->rules < LEVEL_SUPPLY_TABLES) ||
         (decided > 0 && !find_moment(state, position, record, decided, &moment))) {
         free(part);
         applied->ignored = true;
@@ -498,6 +524,8 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
     }
     ret_applied->kind = record.kind;
     if (record.rules > state->rules) {
+        if (state->rules < LEVEL_SUPPLY_TABLES && record.rules >= LEVEL_SUPPLY_TABLES)
+            range_supplies_restart(&state->supplies, state->learned);
         state->rules = record.rules;
         if (state->rules >= LEVEL_FROZEN_FIXED)
             range_frozen_fini(&state->frozen); /* the retained summaries may have erased names */
@@ -553,6 +581,18 @@ struct summary *const *range_state_kept(const struct range_state *state, uint32_
     *ret_count = state->kept.count;
     *ret_whole = range_kept_first_with_boards(&state->kept);
     return state->kept.list;
+}
+
+uint32_t range_state_tables(const struct range_state *state,
+                            struct settle_table ret_tables[HUNTS_MAX])
+{
+    uint32_t count = 0;
+    for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        if (state->supplies.settled[hunt].version != 0)
+            ret_tables[count++] =
+                (struct settle_table){state->settle_next, state->supplies.settled[hunt]};
+    }
+    return count;
 }
 
 const struct ledger_usage *range_state_unsettled(const struct range_state *state)

@@ -25,6 +25,7 @@
 
 #include "cluster/base/arena.h"
 #include "cluster/base/status.h"
+#include "cluster/epochs/settle.h"
 #include "cluster/epochs/summary.h"
 #include "cluster/hunt/engine.h"
 #include "cluster/system/system_state.h"
@@ -129,6 +130,11 @@ uint64_t range_state_paused(const struct range_state *state);
  * have only ledgers; the rest also have boards. */
 struct summary *const *range_state_kept(const struct range_state *state, uint32_t *ret_count,
                                         uint32_t *ret_whole);
+
+/* Lists the supply tables of the settled epochs, for settle_input, and returns their number. They
+ * are valid until the next record. */
+uint32_t range_state_tables(const struct range_state *state,
+                            struct settle_table ret_tables[HUNTS_MAX]);
 
 /* Returns the memory of the closed epochs' ledgers that not all ranges have settled. */
 const struct ledger_usage *range_state_unsettled(const struct range_state *state);

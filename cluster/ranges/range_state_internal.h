@@ -3,6 +3,7 @@
  *   range_state.c     applies records
  *   range_versions.c  schedules and activates versions of hunts
  *   range_promises.c  schedules them in two phases
+ *   range_closing.c   tells which hunts have ended
  *   range_capacity.c  raises the capacity
  *   range_snapshot.c  writes snapshots
  *   range_restore.c   reads snapshots
@@ -17,6 +18,7 @@
 #include "cluster/ranges/range_kept.h"
 #include "cluster/ranges/range_pauses.h"
 #include "cluster/ranges/range_state.h"
+#include "cluster/ranges/range_supplies.h"
 #include "cluster/ranges/settling.h"
 
 /* Limit of pending versions. */
@@ -43,6 +45,7 @@ struct range_state {
     struct engine *engine;
     uint64_t settle_next; /* first epoch that this range has not settled */
     struct settling settling;
+    struct range_supplies supplies;
     struct range_kept kept;
     struct range_pauses pauses;
     struct range_frozen frozen;

@@ -31,7 +31,7 @@ struct summary *range_summary(struct engine *engine, const struct range_run *run
 {
     struct summary_source sources[HUNTS_MAX];
     struct ledger ledger;
-    range_ledger(engine, run->from, arena, &ledger);
+    range_ledger(engine, run->supplies, run->from, arena, &ledger);
     const struct summary_input input = {
         .range = run->range,
         .from = run->from,
@@ -41,6 +41,7 @@ struct summary *range_summary(struct engine *engine, const struct range_run *run
         .count = list_sources(engine, sources),
         .freezes = run->freezes,
         .freeze_count = run->freeze_count,
+        .endings = run->endings,
         .ledger = &ledger,
         .engine = engine,
         .previous = run->previous,

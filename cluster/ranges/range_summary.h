@@ -7,6 +7,7 @@
 #include "cluster/base/arena.h"
 #include "cluster/epochs/summary.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/ranges/range_supplies.h"
 
 struct range_run {
     uint32_t range;
@@ -15,7 +16,9 @@ struct range_run {
     uint64_t last_hlc;
     const struct summary_freeze_source *freezes;
     uint32_t freeze_count;
-    const struct summary *previous; /* the last one built; NULL: none */
+    struct range_supplies *supplies;       /* as for range_ledger() */
+    const struct summary_endings *endings; /* as in summary_input */
+    const struct summary *previous;        /* the last one built; NULL: none */
 };
 
 /* Builds the summary of all the range's hunts, with one reference owned by the caller. Only the

@@ -23,7 +23,7 @@ void range_versions_discard(struct range_state *state, uint32_t at)
 }
 
 enum status range_versions_admit(struct range_state *state, const struct record *record,
-                                 struct definition *definition)
+                                 struct definition *definition, bool whole)
 {
     const enum status status = definition_rules(definition) > state->rules
                                    ? STATUS_INVALID
@@ -33,6 +33,8 @@ enum status range_versions_admit(struct range_state *state, const struct record 
         return status;
     }
     state->learned[record->hunt] = record->version;
+    if (whole && state->rules >= LEVEL_SUPPLY_TABLES)
+        state->supplies.whole[record->hunt] = record->version;
     state->ended.from[record->hunt] = 0; /* a recovery can bring the hunt back */
     return STATUS_OK;
 }
@@ -140,6 +142,8 @@ bool range_state_defers_version(const struct range_state *state, uint16_t hunt)
 bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
                            const struct definition *definition)
 {
+    if (state->rules >= LEVEL_SUPPLY_TABLES)
+        return definition->ends;
     /* Entries in flight may activate a waiting version, and its supplies, before this one. */
     for (uint32_t i = 0; i < state->coming_count; i++) {
         if (state->coming[i].hunt == hunt)
@@ -148,11 +152,13 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
     return definition->ends || engine_changes_supply(state->engine, hunt, definition);
 }
 
-/* The open epoch's ledger is written when it closes, with the supplies of that moment. */
+/* Below LEVEL_SUPPLY_TABLES, the open epoch's ledger is cut at the supplies with which it closes.
+ */
 static bool must_defer(const struct range_state *state, uint16_t hunt,
                        const struct definition *definition)
 {
-    return definition->ends || (engine_changes_supply(state->engine, hunt, definition) &&
+    return definition->ends || (state->rules < LEVEL_SUPPLY_TABLES &&
+                                engine_changes_supply(state->engine, hunt, definition) &&
                                 engine_has_pending(state->engine, hunt, state->open_epoch));
 }
 
@@ -201,7 +207,7 @@ static enum status take_version(struct range_state *state, const struct record *
     struct definition *definition;
     enum status status = make_definition(state, record, &body, &definition);
     if (status == STATUS_OK)
-        status = range_versions_admit(state, record, definition);
+        status = range_versions_admit(state, record, definition, body.amendment.base == 0);
     if (status != STATUS_OK)
         return status;
     schedule(state, &(struct coming){.hunt = hunt,

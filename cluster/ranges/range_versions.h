@@ -2,8 +2,8 @@
  * activation. For the range's state machine.
  *
  * A version activates when its epoch opens, or at once if that has opened. But a late tombstone is
- * deferred to the next epoch, and so is a late change of supply if the hunt has pending claims in
- * the open one. Later versions wait behind it. Not thread-safe. */
+ * deferred to the next epoch, and below LEVEL_SUPPLY_TABLES so is a late change of supply if the
+ * hunt has pending claims in the open one. Later versions wait behind it. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_VERSIONS_H
 #define CAIRN_CLUSTER_RANGES_RANGE_VERSIONS_H
 
@@ -21,9 +21,9 @@ MUST_USE enum status range_versions_apply(struct range_state *state, const struc
 bool range_versions_drop(struct range_state *state, const struct record *record);
 
 /* Registers the record's version and its treasures. The caller must then add it to `coming`. On
- * failure it frees the definition, and the record has no effect. */
+ * failure it frees the definition, and the record has no effect. `whole`: it is no amendment. */
 MUST_USE enum status range_versions_admit(struct range_state *state, const struct record *record,
-                                          struct definition *definition);
+                                          struct definition *definition, bool whole);
 /* Removes a version from `coming`, unused. */
 void range_versions_discard(struct range_state *state, uint32_t at);
 

@@ -7,12 +7,12 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/route_starts.h"
 #include "cluster/ranges/range_recover.h"
+#include "cluster/ranges/version_record.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
 
-/* One active version and one scheduled. */
+/* Below LEVEL_VERSIONS: one active version and one scheduled. */
 #define JUDGING_MAX 2
 
 /* --- From the ranges to the system group ------------------------------------------------------ */
@@ -96,6 +96,20 @@ static void merge_join_counts(struct recovery *recovery)
     }
 }
 
+/* Points decay from a treasure's first epoch, which a stale system group may have missed. */
+static void merge_first_epochs(struct recovery *recovery)
+{
+    for (uint16_t number = 0; number < system_state_hunts(recovery->system); number++) {
+        const struct hunt *hunt = system_state_hunt(recovery->system, number);
+        for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
+            const struct engine *engine = range_state_engine(recovery->ranges[range]);
+            for (uint16_t treasure = 0; treasure < hunt->names.count; treasure++)
+                system_recover_first_epoch(recovery->system, number, treasure,
+                                           engine_treasure_first_epoch(engine, number, treasure));
+        }
+    }
+}
+
 /* --- From the system group to the ranges ------------------------------------------------------ */
 
 static enum status resolve(struct recovery *recovery, uint32_t range, uint16_t hunt,
@@ -125,16 +139,13 @@ static enum status resolve_learned(struct recovery *recovery, uint32_t range)
     return status;
 }
 
-static enum status apply_version(struct recovery *recovery, uint32_t range, const struct hunt *hunt,
-                                 const struct hunt_version *version, bool judges)
+static enum status learn_and_resolve(struct recovery *recovery, uint32_t range,
+                                     const struct hunt *hunt, const struct hunt_version *version,
+                                     bool judges)
 {
     struct record record = {
         .kind = RECORD_LEARN, .hunt = hunt->number, .version = version->version};
-    struct hashed_definition copy;
-    const bool hashes = recovery_level(recovery) >= LEVEL_HASHED_STARTS;
-    uint8_t *body = definition_encoded(hashes ? route_starts_hashed_copy(version->definition, &copy)
-                                              : version->definition,
-                                       &record.body_bytes);
+    uint8_t *body = definition_encoded(version->definition, &record.body_bytes);
     if (body == NULL)
         return STATUS_NO_MEMORY;
     record.body = body;
@@ -158,6 +169,28 @@ static uint32_t first_to_judge(const struct hunt *hunt)
     return first;
 }
 
+/* Applies a version as the range's leader would (step/hunts/following.h): not if a later one has
+ * replaced it. If too many are waiting in the range, its next leader logs the rest. */
+static enum status follow(struct recovery *recovery, uint32_t range, const struct hunt *hunt,
+                          const struct hunt_version *version)
+{
+    const uint64_t from = version->active_from_epoch, present = recovery->config.first_epoch;
+    if (hunt_active_in(hunt, from > present ? from : present) != version ||
+        !range_state_takes_version(recovery->ranges[range], hunt->number, from))
+        return STATUS_OK;
+    struct record record = {
+        .kind = RECORD_VERSION, .hunt = hunt->number, .version = version->version, .epoch = from};
+    const uint32_t resumes = version->definition->resumes;
+    uint8_t *body =
+        version_body_encode_whole(&record, version->resumed > resumes ? version->resumed : resumes,
+                                  version->definition, hunt->first_epochs);
+    if (body == NULL)
+        return STATUS_NO_MEMORY;
+    const enum status status = recovery_apply(recovery, range, &record);
+    free(body);
+    return status;
+}
+
 /* Applies the versions that the range has missed. */
 static enum status catch_up_hunt(struct recovery *recovery, uint32_t range, const struct hunt *hunt)
 {
@@ -166,8 +199,11 @@ static enum status catch_up_hunt(struct recovery *recovery, uint32_t range, cons
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i < hunt->version_count && status == STATUS_OK; i++) {
         const struct hunt_version *version = &hunt->versions[i];
-        if (version->version > learned)
-            status = apply_version(recovery, range, hunt, version, version->version >= first);
+        if (version->version <= learned)
+            continue;
+        status = recovery_level(recovery) >= LEVEL_VERSIONS
+                     ? follow(recovery, range, hunt, version)
+                     : learn_and_resolve(recovery, range, hunt, version, version->version >= first);
     }
     if (status != STATUS_OK || hunt_newest_active(hunt) == NULL)
         return status;
@@ -193,6 +229,8 @@ enum status recovery_reconcile_hunts(struct recovery *recovery)
         return status;
     cancel_undecided(recovery);
     merge_join_counts(recovery);
+    if (recovery_level(recovery) >= LEVEL_VERSIONS)
+        merge_first_epochs(recovery);
     for (uint32_t range = 0; range < recovery->settings.ranges && status == STATUS_OK; range++)
         status = catch_up_range(recovery, range);
     return status;

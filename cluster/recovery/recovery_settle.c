@@ -13,6 +13,9 @@ struct deciding {
     struct settle_ledger *ledgers; /* all surviving, sorted by (epoch, range) */
     struct ledger **blocks;        /* storage for `ledgers` */
     uint32_t count, capacity;
+    struct settle_table
+        *tables; /* of all ranges, since the ledgers that announced them may be lost */
+    uint32_t table_count;
     struct supplies supplies;
 };
 
@@ -105,8 +108,13 @@ static enum status add_ledger(struct deciding *deciding, const struct summary *s
 
 static enum status gather(struct deciding *deciding)
 {
+    deciding->tables = malloc((size_t)ranges_of(deciding) * HUNTS_MAX * sizeof *deciding->tables);
+    if (deciding->tables == NULL)
+        return STATUS_NO_MEMORY;
     enum status status = STATUS_OK;
     for (uint32_t range = 0; range < ranges_of(deciding); range++) {
+        deciding->table_count += range_state_tables(deciding->recovery->ranges[range],
+                                                    deciding->tables + deciding->table_count);
         uint32_t count, whole;
         struct summary *const *kept =
             range_state_kept(deciding->recovery->ranges[range], &count, &whole);
@@ -148,6 +156,8 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
         .ledgers = some,
         .awarded = deciding->supplies.given,
         .awarded_count = deciding->supplies.given_count,
+        .tables = deciding->tables,
+        .table_count = which == UNDECIDED ? deciding->table_count : 0, /* settling frees them */
         .settled_digest = deciding->recovery->config.cluster,
         /* Returns and supplies count from all ledgers, settled or not. */
         .returning = deciding->supplies.returning,
@@ -201,8 +211,7 @@ static struct engine_reaction *list_reactions(struct arena *arena,
 }
 
 static enum status settle_range(struct deciding *deciding, uint32_t range,
-                                const struct settlement *decided,
-                                const struct settlement *delivered)
+                                struct settlement *decided, const struct settlement *delivered)
 {
     struct recovery *recovery = deciding->recovery;
     struct engine_settlement settlement = {
@@ -213,6 +222,7 @@ static enum status settle_range(struct deciding *deciding, uint32_t range,
         .settled_digest = decided->settled_digest,
         .log_index = recovery->logs[range].index,
     };
+    settlement_identify(decided, range, range_state_engine(recovery->ranges[range]));
     settlement.winners = list_winners(&recovery->arena, decided, range, &settlement.winner_count);
     settlement.reactions =
         list_reactions(&recovery->arena, delivered, range, &settlement.reaction_count);
@@ -225,7 +235,7 @@ static enum status settle_range(struct deciding *deciding, uint32_t range,
 }
 
 /* Most ranges have settled the same epochs, and share one computation. */
-static enum status settle_ranges(struct deciding *deciding, const struct settlement *decided)
+static enum status settle_ranges(struct deciding *deciding, struct settlement *decided)
 {
     struct settlement *delivered = NULL;
     uint64_t from = 0;
@@ -277,6 +287,7 @@ enum status recovery_settle(struct recovery *recovery)
         free(deciding.blocks[i]);
     free(deciding.blocks);
     free(deciding.ledgers);
+    free(deciding.tables);
     supplies_fini(&deciding.supplies);
     return status;
 }

@@ -16,7 +16,9 @@ static bool only_ours(const struct what_if *what_if, struct arena *arena,
         if (ledger->ledger->hunts[i].hunt != what_if->hunt)
             continue;
         struct ledger *ours = arena_take(arena, sizeof *ours);
-        *ours = (struct ledger){.hunt_count = 1, .hunts = &ledger->ledger->hunts[i]};
+        *ours = (struct ledger){.complete = ledger->ledger->complete,
+                                .hunt_count = 1,
+                                .hunts = &ledger->ledger->hunts[i]};
         ledger->ledger = ours;
         return true;
     }
@@ -73,6 +75,11 @@ static bool compute(struct what_if *what_if, const struct what_if_lane *lane, ui
     }
     input.ledgers = ledgers;
     list_awarded(what_if, range_state_engine(lane->changed), &input);
+    /* The new definition stands for every version, so its table outranks any announced one. */
+    const struct settle_table table = {
+        .table = supply_table_of(what_if->text, what_if->hunt, UINT32_MAX, &what_if->arena)};
+    input.tables = &table;
+    input.table_count = 1;
     settlement_free(what_if->settlement);
     what_if->settlement = NULL;
     const enum status status = settle_compute(&input, &what_if->settlement);
@@ -147,9 +154,9 @@ static void add_computed(struct what_if_settle_share *share)
     }
 }
 
-/* Keeps the logged digests, which are not compared here. An earlier hunt with the same number keeps
- * its logged entries; every range has purged it before any logs this one. A range that has not
- * logged this hunt yet counts its awards too. */
+/* Keeps the logged digests, which are not compared here, and needs no tables. An earlier hunt with
+ * the same number keeps its logged entries; every range has purged it before any logs this one. A
+ * range that has not logged this hunt yet counts its awards too. */
 static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
                        const struct engine_settlement *logged,
                        struct what_if_settle_share *ret_share)
@@ -247,6 +254,7 @@ static bool settle_through(struct what_if *what_if, struct what_if_lane *lane,
     struct what_if_settle_share share;
     if (!compute(what_if, lane, range_state_settle_next(lane->played) - 1))
         return false;
+    settlement_identify(what_if->settlement, lane->range, range_state_engine(lane->changed));
     make_share(what_if, lane, logged != NULL ? logged : &nothing, &share);
     const struct settle_share range_share = {.settlement = &share.settlement,
                                              .range = lane->range,

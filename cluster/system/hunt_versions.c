@@ -100,15 +100,27 @@ static uint64_t closed_from(const struct hunt *hunt, uint32_t epoch_ms)
     return closed;
 }
 
+static bool has_ended(const struct hunt *hunt, const struct definition *definition,
+                      uint32_t epoch_ms, uint64_t epoch)
+{
+    const int64_t paused_at_ms =
+        hunt_paused(hunt, epoch) ? (int64_t)(hunt->pause.since_us / 1000) : NOT_PAUSED;
+    return definition != NULL &&
+           hunt_phase(definition, paused_at_ms, (int64_t)(epoch * epoch_ms)) == PHASE_ENDED;
+}
+
 bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next)
 {
     const struct hunt_version *newest = hunt_newest_active(hunt);
-    if (newest == NULL || newest->definition == NULL || settled_next < closed_from(hunt, epoch_ms))
-        return false;
-    const int64_t paused_at_ms =
-        hunt_paused(hunt, settled_next) ? (int64_t)(hunt->pause.since_us / 1000) : NOT_PAUSED;
-    return hunt_phase(newest->definition, paused_at_ms, (int64_t)(settled_next * epoch_ms)) ==
-           PHASE_ENDED;
+    return newest != NULL && settled_next >= closed_from(hunt, epoch_ms) &&
+           has_ended(hunt, newest->definition, epoch_ms, settled_next);
+}
+
+bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, uint64_t epoch)
+{
+    const struct hunt_version *newest = hunt_newest_active(hunt);
+    return newest != NULL && newest->version >= version &&
+           !has_ended(hunt, newest->definition, epoch_ms, epoch);
 }
 
 /* Cancelled versions go first, so that failed uploads never displace active ones. Then the oldest

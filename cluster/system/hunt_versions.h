@@ -22,10 +22,13 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
 bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
 
 /* Returns true if results that count the claims of all epochs before `settled_next` are the hunt's
- * final ones: it had ended by then (hunt/phase.h), under every version that a range may
- * still have used. Every `final` of a board or
- * a list comes from here. */
+ * final ones: it had ended by then (hunt/phase.h), under every version that a range may still have
+ * used. It is for boards from below LEVEL_ENDED_LISTS, and only as current as this state. */
 bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next);
+
+/* Returns true if a version from `version` on, or a pause, keeps the hunt from having ended at the
+ * start of `epoch`. A state that lacks the version knows nothing that the ranges do not. */
+bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, uint64_t epoch);
 
 /* Returns the index of the version to evict from a full list in this epoch, under these rules. */
 uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules, uint64_t epoch);

@@ -186,6 +186,15 @@ enum status system_recover_hunt(struct system_state *state, const struct system_
     return known->version > newest ? enter_version(hunt, known) : STATUS_OK;
 }
 
+void system_recover_first_epoch(struct system_state *state, uint16_t hunt, uint16_t treasure,
+                                uint64_t epoch)
+{
+    CHECK(hunt < state->hunt_count && treasure < TREASURE_NUMBERS_MAX);
+    uint64_t *first = &state->hunts[hunt]->first_epochs[treasure];
+    if (epoch != 0 && (*first == 0 || epoch < *first))
+        *first = epoch;
+}
+
 void system_recover_pause(struct system_state *state, uint16_t hunt, const struct hunt_pause *pause)
 {
     CHECK(hunt < state->hunt_count);

@@ -32,6 +32,10 @@ struct system_known {
 MUST_USE enum status system_recover_hunt(struct system_state *state,
                                          const struct system_known *known);
 
+/* Takes a treasure's first epoch from a range, unless an earlier one is known. 0 is ignored. */
+void system_recover_first_epoch(struct system_state *state, uint16_t hunt, uint16_t treasure,
+                                uint64_t epoch);
+
 /* Replaces the hunt's newest pause. */
 void system_recover_pause(struct system_state *state, uint16_t hunt,
                           const struct hunt_pause *pause);

@@ -3,7 +3,8 @@
  *
  * The kinds, with their little-endian bodies and the hunt/engine.h function that lists the errors:
  *    NAME        sets the display name, which is the body (engine_name_player). With a player's
- *                token it is proposed as OWN_NAME (engine_name_self), from LEVEL_FAIR_PLAY
+ *                token it is proposed as OWN_NAME (engine_name_self), from LEVEL_FAIR_PLAY,
+ *                which gets STATUS_ENDED once the hunt has ended (LEVEL_CLOSED_ROSTER)
  *    ERASE       anonymises the player (engine_erase_player): a 16-byte replacement id, then
  *                optionally the 16-byte tag, their permanent pseudonym in the proof of winners
  *    ENTER       joins the hunt (engine_enter_player): u32 the range's join quota, filled in by

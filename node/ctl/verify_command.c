@@ -295,7 +295,8 @@ static void compare_receipt(struct verify *verify, const struct verify_kept *kep
     case PROOF_NOBODY:
         contradict(verify, kept,
                    "this claim for %s was the first, but the list continues without a winner for "
-                   "it: one was left out",
+                   "it: one was left out, or the prize was removed meanwhile (ask for the hunt's "
+                   "versions)",
                    line->treasure.text);
         return;
     case PROOF_EXCHANGED:

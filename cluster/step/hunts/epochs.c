@@ -1,5 +1,6 @@
 #include "cluster/step/hunts/epochs.h"
 
+#include "cluster/hunt_numbers.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/quiesce.h"
@@ -7,6 +8,7 @@
 #include "cluster/step/hunts/promises.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/state.h"
+#include "cluster/system/hunt_versions.h"
 
 /* How long after an epoch's end its board waits for the last range (at most half an epoch) before
  * it is published as partial. */
@@ -283,6 +285,20 @@ struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch
         return NULL;
     struct global_board *board;
     return merge_board(cluster->boards.merge, epoch, &board) == STATUS_OK ? board : NULL;
+}
+
+bool cluster_board_final(const struct cluster *cluster, const struct global_board *board,
+                         uint16_t number)
+{
+    const struct hunt *hunt = system_state_hunt(cluster->system, number);
+    const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
+    if (hunt == NULL || !board->complete)
+        return false;
+    if (!board->has_endings)
+        return cluster_system_current(cluster) &&
+               hunt_is_final(hunt, epoch_ms, board->settled_next);
+    return board->ended[number] != 0 &&
+           !hunt_goes_on(hunt, board->ended[number], epoch_ms, board->from + 1);
 }
 
 struct global_board *cluster_newest_board(const struct cluster *cluster)

@@ -90,7 +90,7 @@ static struct backlog reactions_backlog(const struct range_replica *local, uint1
     return backlog;
 }
 
-/* A ledger omits the claims that cannot win, and keeps those that only this range has settled, so
+/* A ledger is smaller than its pending claims, but keeps those that only this range has settled, so
  * either count can be the higher. Most claims in flight need no settling, so they count only
  * against their own hunt. */
 static struct backlog claims_backlog(const struct range_replica *local, uint16_t hunt)
@@ -214,8 +214,8 @@ static bool settled_before(const struct cluster *cluster, const struct settle_in
 }
 
 /* Returns the range's share of the settlement, or NULL if that cannot be computed now. */
-static const struct settlement *settlement_for(struct cluster *cluster,
-                                               const struct range_replica *local, uint64_t through)
+static struct settlement *settlement_for(struct cluster *cluster, const struct range_replica *local,
+                                         uint64_t through)
 {
     const struct engine *engine = range_state_engine(local->state);
     struct settle_input input = {
@@ -232,6 +232,9 @@ static const struct settlement *settlement_for(struct cluster *cluster,
         return NULL;
     input.ledgers = ledgers;
     list_awarded(cluster, engine, &input);
+    struct settle_table tables[HUNTS_MAX];
+    input.tables = tables;
+    input.table_count = range_state_tables(local->state, tables);
     struct settlement *computed = NULL;
     const enum status status = settle_compute(&input, &computed);
     free(ledgers);
@@ -292,16 +295,17 @@ static bool choose_run(const struct cluster *cluster, const struct range_replica
            through < range_state_open_epoch(local->state);
 }
 
-/* A settlement that names a treasure which the range lacks shows that the cluster has risen to
- * LEVEL_VERSIONS. The range would lose the treasure's totals if it applied that before it rose too.
- */
+/* A settlement can show that the cluster has risen: to LEVEL_SUPPLY_TABLES if it has a table, and
+ * to LEVEL_VERSIONS if it names a treasure which the range lacks. The range would lose the table or
+ * the treasure's totals if it applied that before it rose too. */
 static bool must_rise_first(const struct cluster *cluster, const struct range_replica *local,
                             const struct settlement *settlement)
 {
-    if (cluster_level(cluster) >= LEVEL_VERSIONS ||
-        range_state_rules(local->state) >= LEVEL_VERSIONS)
-        return false;
-    for (uint32_t i = 0; i < settlement->awarded_count; i++) {
+    const uint32_t own = range_state_rules(local->state);
+    const uint32_t rules = cluster_level(cluster) > own ? cluster_level(cluster) : own;
+    if (rules < LEVEL_SUPPLY_TABLES && settlement->table_count > 0)
+        return true;
+    for (uint32_t i = 0; rules < LEVEL_VERSIONS && i < settlement->awarded_count; i++) {
         const struct engine_awarded *awarded = &settlement->awarded[i];
         if (engine_treasure_id(range_state_engine(local->state), awarded->hunt,
                                awarded->treasure) == NULL)
@@ -321,10 +325,11 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local)
         proposal_must_hold(cluster, local, hlc_now(&cluster->hlc, cluster->now.physical_us),
                            decided))
         return;
-    const struct settlement *settlement = settlement_for(cluster, local, through);
+    struct settlement *settlement = settlement_for(cluster, local, through);
     if (settlement == NULL || must_rise_first(cluster, local, settlement) ||
         (!half_logged(local) && !purge_admit_settlement(cluster, local, through)))
         return;
+    settlement_identify(settlement, local->replica.number, range_state_engine(local->state));
     struct settle_share share = {
         .settlement = settlement,
         .range = local->replica.number,

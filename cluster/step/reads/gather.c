@@ -210,7 +210,7 @@ struct query_reply *gather_around(struct cluster *cluster, struct scatter *scatt
     const struct board_view *view = &scatter->view;
     const struct global_hunt *played = global_board_hunt(view->board, scatter->query.hunt);
     around->epoch = view->epoch;
-    around->settled_next = view->board->settled_next;
+    around->final = cluster_board_final(cluster, view->board, scatter->query.hunt);
     around->players = played != NULL ? played->players : 0;
     if (scatter->known)
         list_around(cluster, scatter, around);
@@ -225,6 +225,8 @@ struct query_reply *gather_list(struct cluster *cluster, struct scatter *scatter
     reply->behind_since_ms = scatter->behind_since_ms;
     reply->list = lines_page(lines, scatter->query.limit);
     reply->list.epoch = view->epoch;
+    reply->list.final = scatter->query.kind == QUERY_PLAYERS &&
+                        cluster_board_final(cluster, view->board, scatter->query.hunt);
     for (uint32_t i = 0; scatter->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
         struct list_line *line = &lines->list[i];
         line->rank =

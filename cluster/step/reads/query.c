@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/ranges/range_closing.h"
 #include "cluster/step/reads/scatter.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/proposals.h"
@@ -170,7 +171,9 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     const uint64_t now = hlc_from_us(cluster->now.physical_us);
     const uint64_t last = range_state_last_hlc(local->state);
     const uint64_t present = now > last ? now : last;
+    const struct definition *waiting[HUNTS_MAX];
     const struct moment moment = {.hlc = present,
+                                  .waiting = range_closing_waiting(local->state, waiting),
                                   .rules = range_state_rules(local->state),
                                   .paused = range_state_paused(local->state)};
     engine_player(engine, query->hunt, &query->player, &moment, page);

@@ -6,7 +6,6 @@
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
-#include "cluster/system/hunt_versions.h"
 
 _Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");
 
@@ -18,11 +17,8 @@ size_t lines_bytes(uint32_t capacity)
 void lines_init(struct lines *lines, uint32_t capacity, void *memory)
 {
     struct list_line *list = memory;
-    *lines = (struct lines){.capacity = capacity,
-                            .list = list,
-                            .spare = list + capacity,
-                            .through = LIST_END,
-                            .final = true};
+    *lines = (struct lines){
+        .capacity = capacity, .list = list, .spare = list + capacity, .through = LIST_END};
     lines->treasures = (uint16_t *)(void *)(list + 2 * (size_t)capacity);
     lines->spare_treasures = lines->treasures + LIST_TREASURES_MAX;
 }
@@ -82,13 +78,12 @@ static void lines_merge(struct lines *lines, const struct list_line *more, uint3
 void lines_take(struct lines *lines, const struct query_reply_message *response)
 {
     lines->through = earlier(lines->through, response->through);
-    lines->final = lines->final && response->final;
     lines_merge(lines, response->lines, response->line_count);
 }
 
 struct list_answer lines_page(const struct lines *lines, uint32_t limit)
 {
-    struct list_answer page = {.lines = lines->list, .next = lines->through, .final = lines->final};
+    struct list_answer page = {.lines = lines->list, .next = lines->through};
     while (page.count < limit && page.count < lines->count &&
            !list_place_before(&lines->through, &lines->list[page.count].place))
         page.count++;
@@ -248,24 +243,16 @@ static void read_wrong_answers(const struct cluster *cluster, struct lines *line
     }
 }
 
-/* An engine knows only the version in effect. Its end may have passed before that, with claims
- * still pending, and a published successor may reopen the hunt. */
-static bool is_over(const struct cluster *cluster, const struct query_message *ask,
-                    const struct range_set *ranges)
+/* A node of an earlier release takes the flag from the responses, not from its own board. */
+static bool is_final_for_older_node(const struct cluster *cluster, const struct query_message *ask)
 {
-    const struct hunt *hunt = system_state_hunt(cluster->system, ask->hunt);
-    if (hunt == NULL)
-        return false;
-    for (uint32_t range = 0; range < cluster->range_end; range++) {
-        if (!range_set_has(ranges, range))
-            continue;
-        const uint64_t settled_next =
-            range_state_settle_next(cluster->range_replicas[range]->state);
-        if (!hunt_is_final(hunt, cluster_settings(cluster)->epoch_ms, settled_next) ||
-            !engine_is_over(engine_of(cluster, range), ask->hunt, ask->before))
-            return false;
-    }
-    return true;
+    const uint64_t next = epoch_of(ask->before, cluster_settings(cluster)->epoch_ms);
+    struct global_board *board = cluster_level(cluster) < LEVEL_ENDED_LISTS && next > 0
+                                     ? cluster_board(cluster, next - 1)
+                                     : NULL;
+    const bool final = board != NULL && cluster_board_final(cluster, board, ask->hunt);
+    global_board_release(board);
+    return final;
 }
 
 void query_list_read(struct cluster *cluster, const struct query_message *ask,
@@ -283,5 +270,5 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
     response->lines = lines.list;
     response->line_count = lines.count;
     response->through = lines.through;
-    response->final = ask->kind == ASK_PLAYERS && is_over(cluster, ask, &response->ranges);
+    response->final = ask->kind == ASK_PLAYERS && is_final_for_older_node(cluster, ask);
 }

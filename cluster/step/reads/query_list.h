@@ -16,7 +16,6 @@ struct lines {
     struct list_line *list, *spare;        /* `capacity` each */
     uint16_t *treasures, *spare_treasures; /* LIST_TREASURES_MAX each; rows point into them */
     struct list_place through;             /* the list is complete up to here */
-    bool final;                            /* in every response */
 };
 
 /* The caller provides the memory, aligned for any type. */

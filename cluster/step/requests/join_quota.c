@@ -1,6 +1,7 @@
 #include "cluster/step/requests/join_quota.h"
 
 #include "cluster/base/check.h"
+#include "cluster/ranges/range_closing.h"
 #include "cluster/base/share.h"
 #include "cluster/hunt_numbers.h"
 #include "cluster/step/replicas/replicas.h"
@@ -168,10 +169,11 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     writer_init(&writer, command->body, ENTER_NAME_AT);
     put_u32(&writer,
             limit_for(cluster, local, hunt->number, vacant < unreserved ? vacant : unreserved));
-    /* A retry and a revoked key need no place; the engine answers them. */
     const struct engine *engine = range_state_engine(local->state);
-    if (engine_generation(engine, hunt->number, &command->player) != 0 ||
-        engine_was_erased(engine, hunt->number, &command->player)) {
+    if (engine_key_revoked(engine, hunt->number, &command->player))
+        return JOIN_QUOTA_REVOKED;
+    /* A retry needs no place; the engine answers it. */
+    if (engine_generation(engine, hunt->number, &command->player) != 0) {
         /* Joining again would name a player who has no name. */
         if (entrance != NULL && entrance->fixed_names && !command->by_admin)
             command->bytes = ENTER_NAME_AT;
@@ -179,6 +181,9 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     }
     if (entrance != NULL && entrance->closed && !command->by_admin)
         return JOIN_QUOTA_CLOSED;
+    if (!command->by_admin &&
+        range_closing_roster(local->state, hunt->number, hlc_from_us(cluster->now.physical_us)))
+        return JOIN_QUOTA_ENDED;
     if (unreserved == 0)
         return JOIN_QUOTA_RESERVED;
     return join_quota_obtain(cluster, local, hunt->number, waited_ms);

@@ -24,6 +24,8 @@ enum join_quota {
     JOIN_QUOTA_PENDING, /* more quota may come: check again */
     JOIN_QUOTA_EXHAUSTED,
     JOIN_QUOTA_CLOSED,   /* `join.closed` */
+    JOIN_QUOTA_ENDED,    /* ranges/range_closing.h */
+    JOIN_QUOTA_REVOKED,  /* the key; the record would put its name back into the log */
     JOIN_QUOTA_RESERVED, /* the range's remaining capacity is kept for other hunts */
 };
 

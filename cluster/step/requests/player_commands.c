@@ -130,8 +130,8 @@ static void finish(struct cluster *cluster, struct waiting_player_command *waiti
 
 /* The results of the joins that the leader rejects. */
 static const enum status rejections[] = {
-    [JOIN_QUOTA_EXHAUSTED] = STATUS_TOO_LARGE,
-    [JOIN_QUOTA_CLOSED] = STATUS_FORBIDDEN,
+    [JOIN_QUOTA_EXHAUSTED] = STATUS_TOO_LARGE, [JOIN_QUOTA_CLOSED] = STATUS_FORBIDDEN,
+    [JOIN_QUOTA_ENDED] = STATUS_ENDED,         [JOIN_QUOTA_REVOKED] = STATUS_CONFLICT,
     [JOIN_QUOTA_RESERVED] = STATUS_FULL,
 };
 
@@ -186,7 +186,9 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_OK});
         return false;
     }
-    if (protects_quota(cluster, engine, waiting))
+    /* A join waits for its player's erasure, so that their name cannot follow that into the log. */
+    if (protects_quota(cluster, engine, waiting) ||
+        (command->kind == RECORD_ENTER && erasure_in_flight(cluster, command)))
         return false;
     enum join_quota quota = JOIN_QUOTA_GRANTED;
     if (command->kind == RECORD_ENTER)

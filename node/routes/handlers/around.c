@@ -32,14 +32,13 @@ static void reply_current(const struct call *call, const struct around_read *rea
 {
     const struct around_answer *around = &reply->around;
     const struct hunt *hunt = routes_hunt(call, read->hunt);
-    const struct standing standing = {
-        .hunt = hunt,
-        .player = &read->player,
-        .rank = around->rank,
-        .players = around->players,
-        .epoch = around->epoch,
-        .final = routes_board_is_final(call->routes, hunt, around->settled_next),
-        .behind_since_ms = reply->behind_since_ms};
+    const struct standing standing = {.hunt = hunt,
+                                      .player = &read->player,
+                                      .rank = around->rank,
+                                      .players = around->players,
+                                      .epoch = around->epoch,
+                                      .final = around->final,
+                                      .behind_since_ms = reply->behind_since_ms};
     struct json_text text = {0};
     json_text_object(&text);
     routes_write_standing(&text, call->routes, &standing);

@@ -232,7 +232,7 @@ static void describe_board(const struct call *call, const struct board_request *
     if (wanted->pinned)
         return;
     shown->final = !(wanted->hidden && shown->epoch >= wanted->last) &&
-                   routes_board_is_final(call->routes, wanted->hunt, shown->board->settled_next);
+                   cluster_board_final(cluster, shown->board, wanted->hunt->number);
     shown->behind_since_ms = cluster_all_behind_since_ms(cluster);
 }
 

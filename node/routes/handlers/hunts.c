@@ -1,5 +1,7 @@
 /* Uploading and reading hunt definitions. */
 #include <stdlib.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/hunt/phase.h"
@@ -158,11 +160,14 @@ static void reply_new_version(const struct call *call, const struct publication 
 
 static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)
 {
+    char epoch[sizeof "18446744073709551615"];
+    (void)snprintf(epoch, sizeof epoch, "%" PRIu64, defined->defined.active_from_epoch);
     const struct http_problem problem = {
         504, "unknown",
         "the version is published, but some ranges have not confirmed it in time, and may "
         "judge claims by the previous one; repeat the request until it succeeds",
-        .members = json_pack("{s:I}", "version", (json_int_t)defined->defined.version)};
+        .members = json_pack("{s:I,s:s}", "version", (json_int_t)defined->defined.version,
+                             "active_from_epoch", epoch)};
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);
 }

@@ -119,6 +119,7 @@ static void reply_entered(const struct call *call, const struct token_grant *gra
 static const struct refusal entry_refusals[] = {
     {STATUS_TOO_LARGE, 422, "full", NULL, "the hunt has reached its player limit (join.max)"},
     {STATUS_FORBIDDEN, 403, "join_closed", "hunt", "this hunt takes no more players"},
+    {STATUS_ENDED, 403, "join_closed", "hunt", "this hunt has ended, and takes no more players"},
     {STATUS_FULL, 422, "full", NULL,
      "the cluster has reached its player limit (cluster.players_max), or the rest "
      "is kept for other hunts; " ROUTES_CAPACITY_REMEDY},

@@ -45,6 +45,8 @@ static const struct refusal naming_refusals[] = {
     {STATUS_FORBIDDEN, 403, "banned", "player", "a banned player cannot change their name"},
     {STATUS_LOCKED, 403, "name_locked", "name",
      "the organiser removed this player's name; only they can set a new one"},
+    {STATUS_ENDED, 403, "admin_only", NULL,
+     "the hunt has ended; only the organiser can change a name now"},
     {STATUS_INVALID, 404, "unknown_player", "player", "this player was erased"},
     {STATUS_OK, 503, "not_ready", NULL, "the hunt has not reached all ranges yet; retry shortly"},
 };

@@ -1,15 +1,7 @@
 #include "node/routes/views/board.h"
 
-#include "cluster/system/hunt_versions.h"
 #include "node/routes/request/frozen.h"
 #include "node/routes/request/reply.h"
-
-bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
-                           uint64_t settled_next)
-{
-    const struct settings *settings = cluster_settings(node_cluster(routes->node));
-    return hunt_is_final(hunt, settings->epoch_ms, settled_next);
-}
 
 void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
                         const char *name)
@@ -55,8 +47,7 @@ static struct global_board *open_board(const struct call *call, struct standing 
     if (merge == NULL || !merge_complete(merge, &standing->epoch))
         return NULL;
     struct global_board *board = cluster_board(cluster, standing->epoch);
-    standing->final =
-        board != NULL && routes_board_is_final(call->routes, standing->hunt, board->settled_next);
+    standing->final = board != NULL && cluster_board_final(cluster, board, standing->hunt->number);
     return board;
 }
 

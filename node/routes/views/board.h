@@ -5,9 +5,6 @@
 #include "node/base/json_text.h"
 #include "node/routes/request/call.h"
 
-/* Returns true if a board that is settled this far has the hunt's result. */
-bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
-                           uint64_t settled_next);
 /* Writes one entry. `rank` is 0 for an unranked player; `name` is NULL if unknown. */
 void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
                         const char *name);

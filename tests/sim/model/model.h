@@ -68,7 +68,8 @@ struct model_version {
     uint16_t hunt;
     uint32_t version;
     uint64_t active_from_epoch;
-    bool late; /* that epoch had already opened in the range */
+    bool late;         /* that epoch had already opened in the range */
+    uint64_t since_us; /* of a pause */
 };
 
 /* Activates a version in a range from the given epoch, until a higher one is active. The definition
@@ -173,7 +174,11 @@ struct model_player_command {
 void model_name(struct model *model, const struct model_player_command *command, const char *name,
                 size_t bytes);
 
-/* The same at the player's own request, unless they are banned or the name is locked. */
+/* Returns true if players can no longer join or name themselves, because the hunt has ended. */
+bool model_roster_closed(const struct model *model, const struct model_player_command *at);
+
+/* Sets the name at the player's own request, unless they are banned, the name is locked or the
+ * roster is closed. */
 void model_name_self(struct model *model, const struct model_player_command *command,
                      const char *name, size_t bytes);
 

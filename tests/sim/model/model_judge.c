@@ -63,7 +63,8 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
     ret_result->hlc = trial->place->hlc;
     ret_result->range = trial->place->range;
     ret_result->log_index = trial->place->log_index;
-    ret_result->definition_version = trial->version == NULL ? 0 : trial->version->what.version;
+    ret_result->definition_version =
+        trial->version == NULL || trial->stranger ? 0 : trial->version->what.version;
     model_remark_fill(trial, ret_result);
 }
 
@@ -137,7 +138,7 @@ static struct record *record_make(struct model *model, const struct trial *trial
 /* Returns true if the action takes a slot in the seq window. */
 static bool is_new(const struct trial *trial)
 {
-    return trial->line > 2 && trial->outcome != OUTCOME_FULL;
+    return trial->line > 2 && trial->outcome != OUTCOME_FULL && !trial->paused && !trial->stranger;
 }
 
 static void write_down(struct model *model, const struct trial *trial)

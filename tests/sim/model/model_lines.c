@@ -67,9 +67,7 @@ static enum outcome line_window(struct trial *trial)
     trial->banned = trial->known && model_score_current(trial->record)->banned;
     if (trial->banned)
         return OUTCOME_ENDED;
-    const bool paused =
-        model_paused(trial->model, trial->place->range, trial->action->hunt, trial->epoch);
-    return no_capacity(trial) && !paused ? OUTCOME_FULL : OUTCOME_NONE;
+    return OUTCOME_NONE;
 }
 
 /* Between rules 1 and 2: paused hunts. */
@@ -94,21 +92,38 @@ static bool bound_to_join(const struct trial *trial)
     return trial->model->logs[trial->place->range].rules >= 12 && trial->record->generation > 0;
 }
 
+enum timeliness { IN_TIME, LATE, TOO_LATE };
+
+static enum timeliness timeliness(const struct trial *trial, const struct definition *hunt)
+{
+    if (!hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms))
+        return IN_TIME;
+    if (bound_to_join(trial) && !before(hlc_us(trial->record->joined), hunt->closes_at_ms))
+        return TOO_LATE;
+    const bool made_in_time =
+        trial->action->kind == ACTION_CLAIM && trial->action->time_ms < hunt->closes_at_ms;
+    return made_in_time && before(trial->t_us, hunt->closes_at_ms + hunt->late_ms) ? LATE
+                                                                                   : TOO_LATE;
+}
+
 static enum outcome line_opening(struct trial *trial)
 {
     const struct definition *hunt = &trial->version->definition;
-    if (hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms))
+    const struct version *waiting =
+        model_version_waiting(trial->model, trial->place->range, trial->action->hunt, trial->epoch);
+    const struct definition *newest = waiting != NULL ? &waiting->definition : hunt;
+    const enum timeliness now = timeliness(trial, hunt), next = timeliness(trial, newest);
+    trial->paused = next < now;
+    if (trial->paused)
         return OUTCOME_NOT_OPEN;
-    if (!hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms))
-        return hunt->lobby ? OUTCOME_NOT_OPEN : OUTCOME_NONE;
-    trial->late = before(trial->t_us, hunt->closes_at_ms + hunt->late_ms);
-    if (hunt->lobby && trial->late)
-        return OUTCOME_NOT_OPEN;
-    if (bound_to_join(trial) && !before(hlc_us(trial->record->joined), hunt->closes_at_ms))
+    if (next == TOO_LATE && now != TOO_LATE)
         return OUTCOME_ENDED;
-    const bool made_in_time =
-        trial->action->kind == ACTION_CLAIM && trial->action->time_ms < hunt->closes_at_ms;
-    return trial->late && made_in_time ? OUTCOME_NONE : OUTCOME_ENDED;
+    const bool running =
+        !hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms + hunt->late_ms);
+    if ((hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms)) || (hunt->lobby && running))
+        return OUTCOME_NOT_OPEN;
+    trial->late = next != IN_TIME && running;
+    return next == TOO_LATE ? OUTCOME_ENDED : OUTCOME_NONE;
 }
 
 uint64_t model_made_us(const struct trial *trial, uint64_t counted_us)
@@ -508,4 +523,15 @@ void model_try_action(struct trial *trial)
     trial->outcome = OUTCOME_NONE;
     for (trial->line = 0; trial->outcome == OUTCOME_NONE; trial->line++)
         trial->outcome = lines[trial->line](trial);
+    trial->stranger = trial->line > 2 && !trial->known && trial->outcome == OUTCOME_ENDED &&
+                      trial->model->logs[trial->place->range].rules >= 13;
+    /* Only an action that would be stored needs capacity. */
+    if (trial->line > 2 && !trial->paused && !trial->stranger && no_capacity(trial))
+        *trial = (struct trial){.model = trial->model,
+                                .place = trial->place,
+                                .action = trial->action,
+                                .record = trial->record,
+                                .version = trial->version,
+                                .line = 1,
+                                .outcome = OUTCOME_FULL};
 }

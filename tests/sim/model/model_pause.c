@@ -2,6 +2,7 @@
  * one that it resumes from. */
 #include "cluster/base/check.h"
 #include "tests/sim/model/model_state.h"
+#include "tests/sim/model/model_versions.h"
 
 static uint32_t ended(const struct model *model, const struct model_version *at)
 {
@@ -41,6 +42,37 @@ bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint
 {
     const struct model_version at = {.range = range, .hunt = hunt, .active_from_epoch = epoch};
     return begun(model, range, hunt) > ended(model, &at);
+}
+
+static int64_t paused_at_ms(const struct model *model, const struct model_player_command *at)
+{
+    int64_t since_ms = INT64_MAX;
+    for (uint32_t i = 0; i < model->pause_count; i++) {
+        if (model->pauses[i].range == at->range && model->pauses[i].hunt == at->hunt)
+            since_ms = (int64_t)(model->pauses[i].since_us / 1000);
+    }
+    return model_paused(model, at->range, at->hunt, at->epoch) ? since_ms : INT64_MAX;
+}
+
+bool model_roster_closed(const struct model *model, const struct model_player_command *at)
+{
+    if (model->logs[at->range].rules < 13 ||
+        model_version_active(model, at->range, at->hunt, at->epoch) == NULL)
+        return false;
+    const int64_t now_ms = (int64_t)(at->hlc >> 12) / 1000, since_ms = paused_at_ms(model, at);
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct model_version *what = &model->versions[i].what;
+        const struct definition *hunt = &model->versions[i].definition;
+        const uint64_t from =
+            what->active_from_epoch > at->epoch ? what->active_from_epoch : at->epoch;
+        if (what->range != at->range || what->hunt != at->hunt ||
+            model_version_number(model, at->range, at->hunt, from) != what->version)
+            continue;
+        const int64_t end_ms = hunt->closes_at_ms + hunt->late_ms;
+        if (!hunt->has_closes_at || now_ms < end_ms || since_ms < end_ms)
+            return false;
+    }
+    return true;
 }
 
 static void shift_times(struct definition *definition, int64_t paused_at_ms, int64_t by_ms)

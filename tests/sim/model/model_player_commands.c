@@ -53,7 +53,7 @@ void model_name_self(struct model *model, const struct model_player_command *com
                      const char *name, size_t bytes)
 {
     struct record *record = model_record_find(model, command->hunt, &command->player);
-    if (record != NULL && may_name_self(record))
+    if (record != NULL && may_name_self(record) && !model_roster_closed(model, command))
         call(record, command, name, bytes);
 }
 

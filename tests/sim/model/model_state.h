@@ -130,6 +130,7 @@ struct awarded {
 struct range_log {
     uint64_t last_hlc;
     uint32_t rules;
+    uint64_t announces_plus_1; /* model_announce_from(); 0: not yet */
     bool settled_any;
     uint64_t settled_through;
     uint32_t returned_places[HUNTS_MAX];
@@ -171,6 +172,11 @@ struct record *model_record_find(const struct model *model, uint16_t hunt,
 const struct judged *model_judged_find(const struct record *record, uint32_t seq);
 const struct version *model_version_active(const struct model *model, uint32_t range, uint16_t hunt,
                                            uint64_t epoch);
+
+/* From rules 13 on: returns the newest version that the range has logged for an epoch after this
+ * one, or NULL. Tombstones do not count. */
+const struct version *model_version_waiting(const struct model *model, uint32_t range,
+                                            uint16_t hunt, uint64_t epoch);
 
 /* Returns the epoch that model_date_treasures() gave, or UINT64_MAX. */
 uint64_t model_first_epoch(const struct model *model, uint16_t hunt, uint16_t treasure);

@@ -33,6 +33,7 @@ struct trial {
     const struct judged *stored; /* its receipt is the result */
     bool wraps;                  /* the player's seqs wrap around here */
     bool banned;                 /* rejected because of a ban */
+    bool stranger;               /* an unknown player after the end, who stays unknown */
     bool late;                   /* it arrived during the grace period of `late_ms` */
     enum model_path barred;      /* why a matching treasure was no candidate */
     const struct treasure *treasure;

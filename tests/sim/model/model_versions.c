@@ -39,6 +39,36 @@ uint32_t model_supply(const struct model *model, uint32_t range, uint16_t hunt, 
     return active != NULL ? supply_of(&active->definition, treasure) : 0;
 }
 
+void model_announce_from(struct model *model, uint32_t range, uint64_t epoch)
+{
+    model->logs[range].announces_plus_1 = epoch + 1;
+}
+
+bool model_announces(const struct model *model, uint32_t range, uint64_t epoch)
+{
+    const uint64_t plus_1 = model->logs[range].announces_plus_1;
+    return plus_1 != 0 && plus_1 <= epoch + 1;
+}
+
+uint32_t model_announced_supply(const struct model *model, uint16_t hunt, uint16_t treasure,
+                                uint64_t epoch)
+{
+    const struct version *highest = NULL;
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct version *version = &model->versions[i];
+        const struct model_version *what = &version->what;
+        if (what->hunt != hunt || what->active_from_epoch > epoch ||
+            !model_announces(model, what->range, epoch) ||
+            (highest != NULL && highest->what.version >= what->version))
+            continue;
+        const uint64_t first = model->logs[what->range].announces_plus_1 - 1;
+        const uint64_t closed = what->active_from_epoch > first ? what->active_from_epoch : first;
+        if (model_version_active(model, what->range, hunt, closed) == version)
+            highest = version;
+    }
+    return highest != NULL ? supply_of(&highest->definition, treasure) : 0;
+}
+
 static bool changes_supply(const struct definition *before, const struct definition *after)
 {
     for (uint16_t i = 0; i < before->treasure_count; i++) {
@@ -70,9 +100,29 @@ uint64_t model_activation(const struct model *model, const struct model_version 
         return version->active_from_epoch;
     const struct version *active = model_version_active(model, version->range, version->hunt, open);
     const bool deferred =
-        definition->ends || (active != NULL && changes_supply(&active->definition, definition) &&
+        definition->ends || (model->logs[version->range].rules < 13 && active != NULL &&
+                             changes_supply(&active->definition, definition) &&
                              has_pending(model, version->range, version->hunt, open));
     return open + deferred;
+}
+
+const struct version *model_version_waiting(const struct model *model, uint32_t range,
+                                            uint16_t hunt, uint64_t epoch)
+{
+    const struct version *newest = NULL;
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct version *version = &model->versions[i];
+        if (version->what.range == range && version->what.hunt == hunt &&
+            !version->definition.ends &&
+            model_version_number(model, range, hunt, version->what.active_from_epoch) ==
+                version->what.version &&
+            (newest == NULL || version->what.version > newest->what.version))
+            newest = version;
+    }
+    return model->logs[range].rules >= 13 && newest != NULL &&
+                   newest->what.active_from_epoch > epoch
+               ? newest
+               : NULL;
 }
 
 uint32_t model_version_number(const struct model *model, uint32_t range, uint16_t hunt,

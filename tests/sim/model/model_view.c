@@ -10,12 +10,27 @@ static bool has_passed(const struct model_reading *reading, int64_t time_ms)
     return (int64_t)reading->t_us >= model_us_of_ms(time_ms);
 }
 
+static bool has_opened(const struct model_reading *reading, const struct definition *hunt)
+{
+    return !hunt->lobby && (!hunt->has_opens_at || has_passed(reading, hunt->opens_at_ms));
+}
+
+static bool has_closed(const struct model_reading *reading, const struct definition *hunt,
+                       uint32_t grace_ms)
+{
+    return hunt->has_closes_at && has_passed(reading, hunt->closes_at_ms + grace_ms);
+}
+
 static bool is_running(const struct model *model, const struct model_reading *reading,
                        const struct definition *hunt)
 {
-    return !hunt->lobby && !model_paused(model, reading->range, reading->hunt, reading->epoch) &&
-           (!hunt->has_opens_at || has_passed(reading, hunt->opens_at_ms)) &&
-           (!hunt->has_closes_at || !has_passed(reading, hunt->closes_at_ms));
+    const struct version *waiting =
+        model_version_waiting(model, reading->range, reading->hunt, reading->epoch);
+    const struct definition *newest = waiting != NULL ? &waiting->definition : hunt;
+    return !model_paused(model, reading->range, reading->hunt, reading->epoch) &&
+           (has_opened(reading, hunt) || has_closed(reading, hunt, hunt->late_ms)) &&
+           (!has_closed(reading, hunt, 0) || has_opened(reading, newest)) &&
+           !has_closed(reading, newest, 0);
 }
 
 static void add_treasure(const struct model *model, const struct model_reading *reading,

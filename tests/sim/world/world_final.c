@@ -57,17 +57,17 @@ static uint64_t ended_from(const struct world *world, const struct hunt *hunt)
     return held && hunt->pause.until_epoch > epoch ? hunt->pause.until_epoch : epoch;
 }
 
-static bool is_final(const struct world *world, const struct hunt *hunt,
+static bool is_final(const struct cluster *core, const struct hunt *hunt,
                      const struct global_board *board)
 {
-    return board != NULL && hunt_is_final(hunt, world->settings.epoch_ms, board->settled_next);
+    return board != NULL && cluster_board_final(core, board, hunt->number);
 }
 
 void final_look(struct world *world, const struct node *node, const struct played_hunt *played,
                 const struct hunt *hunt, const struct global_board *board)
 {
     struct world_final *final = &world->final;
-    if (!is_final(world, hunt, board))
+    if (!is_final(node->core, hunt, board))
         return;
     if (!board->complete || board->through + 1 < ended_from(world, hunt))
         world_fail(world, "G4: n%u calls the board of %s final, although %s", node->number + 1,
@@ -90,7 +90,7 @@ static bool is_overdue(const struct world *world, const struct cluster *core,
     struct global_board *board =
         merge_complete(cluster_merge(core), &complete) ? cluster_board(core, complete) : NULL;
     const bool overdue =
-        hunt->ended_from == 0 && ended_from(world, hunt) <= epoch && !is_final(world, hunt, board);
+        hunt->ended_from == 0 && ended_from(world, hunt) <= epoch && !is_final(core, hunt, board);
     global_board_release(board);
     return overdue;
 }

@@ -350,7 +350,10 @@ static void check_version(struct play *play, const struct reading *reading, uint
 static void play_pause(struct play *play, const struct reading *reading,
                        const struct record *record)
 {
+    struct reader reader;
+    reader_init(&reader, record->body, record->body_bytes);
     const struct model_version pause = {.range = reading->range,
+                                        .since_us = take_u64(&reader),
                                         .hunt = record->hunt,
                                         .version = record->version,
                                         .active_from_epoch = reading->open_epoch};
@@ -596,6 +599,8 @@ static void play_player_command(struct play *play, const struct reading *reading
         erase(play, reading, record, &command);
     else if (record->kind == RECORD_RENEW)
         model_renew(play->model, &command, take_u16(&reader));
+    else if (record->kind == RECORD_OWN_ENTER && model_roster_closed(play->model, &command))
+        return;
     else if (record->kind == RECORD_ENTER || record->kind == RECORD_OWN_ENTER)
         model_enter(play->model, &command, take_u32(&reader),
                     (const char *)record->body + ENTER_NAME_AT, record->body_bytes - ENTER_NAME_AT);
@@ -617,14 +622,16 @@ static int by_order(const void *left, const void *right)
     return a->range < b->range ? -1 : a->range > b->range;
 }
 
-/* Ranges may have different supplies in one epoch. The lowest counts for all. */
-static uint32_t lowest_supply(struct pending_claim *const *claims, size_t count,
-                              const struct pending_claim *claim)
+/* The announced supply counts. Claims of ranges below rules 13 bring their own, and the lowest. */
+static uint32_t governing_supply(const struct play *play, struct pending_claim *const *claims,
+                                 size_t count, const struct pending_claim *claim)
 {
-    uint32_t supply = claim->supply;
+    uint32_t supply =
+        model_announced_supply(play->model, claim->hunt, claim->treasure, claim->epoch);
     for (size_t i = 0; i < count; i++) {
         if (claims[i]->hunt == claim->hunt && claims[i]->treasure == claim->treasure &&
-            claims[i]->supply < supply)
+            (supply == 0 || claims[i]->supply < supply) &&
+            !model_announces(play->model, claims[i]->range, claim->epoch))
             supply = claims[i]->supply;
     }
     return supply;
@@ -643,7 +650,7 @@ static void choose_epoch(struct play *play, uint64_t epoch)
     for (size_t i = 0; i < count; i++) {
         struct pending_claim *claim = candidates[i];
         uint32_t *awarded = &play->awarded[claim->hunt][claim->treasure];
-        claim->won = *awarded < lowest_supply(candidates, count, claim) +
+        claim->won = *awarded < governing_supply(play, candidates, count, claim) +
                                     count_returned(play, claim->hunt, claim->treasure, epoch);
         if (claim->won)
             play->world->report->settled_won++;
@@ -935,6 +942,8 @@ static bool play_on(struct play *play, struct reading *reading)
             model_rules(play->model, reading->range, record.rules);
             if (reading->rules < LEVEL_VERSIONS && record.rules >= LEVEL_VERSIONS)
                 model_await_drop(play->model, reading->range, reading->open_epoch + 1);
+            if (reading->rules < LEVEL_SUPPLY_TABLES && record.rules >= LEVEL_SUPPLY_TABLES)
+                model_announce_from(play->model, reading->range, reading->open_epoch);
             reading->rules = record.rules > reading->rules ? record.rules : reading->rules;
             if (!play_record(play, reading, entry->term, &record))
                 return any;

@@ -47,7 +47,7 @@ static uint64_t epoch_now(const struct lab *lab)
 /* Returns the open epoch's ledger, and checks that it survives encoding. */
 static const struct ledger *ledger_now(struct lab *lab)
 {
-    range_ledger(lab->stage.engine, epoch_now(lab), &lab->arena, &lab->ledger);
+    range_ledger(lab->stage.engine, NULL, epoch_now(lab), &lab->arena, &lab->ledger);
     const size_t size = ledger_bytes(&lab->ledger);
     uint8_t *bytes = malloc(size);
     assert_non_null(bytes);

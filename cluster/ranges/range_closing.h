@@ -1,0 +1,27 @@
+/* cluster/ranges/range_closing.h -- The end of a hunt, as one range's log knows it.
+ *
+ * A hunt *has ended* in a range if its phase (hunt/phase.h), with the range's own pause, says so
+ * for the active version and for every waiting one. Only another version can then reopen it. */
+#ifndef CAIRN_CLUSTER_RANGES_RANGE_CLOSING_H
+#define CAIRN_CLUSTER_RANGES_RANGE_CLOSING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/ranges/range_state.h"
+
+/* Lists the hunts whose boards only an organiser can still change: they have ended by the end of
+ * the open epoch, and have no pending claim, and no waiting version with another tie rule. Returns
+ * the list, or NULL below LEVEL_ENDED_LISTS. */
+const struct summary_endings *range_closing_list(const struct range_state *state,
+                                                 struct summary_endings *ret_endings);
+
+/* Returns true if players can no longer join or name themselves at this stamp: the hunt has ended,
+ * and the range has reached LEVEL_CLOSED_ROSTER. */
+bool range_closing_roster(const struct range_state *state, uint16_t hunt, uint64_t hlc);
+
+/* Returns the value of `moment.waiting` (hunt/engine.h), for which it may use `buffer`. */
+const struct definition *const *range_closing_waiting(const struct range_state *state,
+                                                      const struct definition *buffer[HUNTS_MAX]);
+
+#endif
