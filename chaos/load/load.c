@@ -209,6 +209,7 @@ static enum status prepare_players(struct load *load)
     const struct load_options *options = load->options;
     struct load_players *players = &load->players;
     enum status status = load_players_init(players, &load->hunt, options->players, options->seed);
+    players->once = options->once;
     if (status == STATUS_OK && options->roster != NULL)
         status = load_roster_read(&load->roster, options->roster, players, load->report);
     if (status == STATUS_OK && options->finishes)
@@ -255,6 +256,8 @@ static void play(struct load_run *run)
     const uint64_t planned_us = (uint64_t)options->seconds * 1000000;
     const uint64_t requests = options->rate * options->seconds / options->batch;
     load->planned = options->rate == 0 ? UINT64_MAX : requests > 0 ? requests : 1;
+    if (options->once)
+        load->planned = options->players / options->batch;
     struct clock clock = {.offset_us = 0};
     struct clock_reading now;
     clock_read(&clock, &now);
@@ -276,8 +279,9 @@ static void play(struct load_run *run)
         (void)fputs("\r\033[K", stderr);
 
     struct load_report *report = load->report;
-    const uint64_t until =
-        load->last_answer_us > load->end_us ? load->last_answer_us : load->end_us;
+    const uint64_t until = load->last_answer_us > (options->once ? load->start_us : load->end_us)
+                               ? load->last_answer_us
+                               : load->end_us;
     report->elapsed_us = until - load->start_us;
     if (options->rate != 0)
         report->unsent = load->planned * options->batch - report->claims;

@@ -54,6 +54,7 @@ struct load_options {
     const char *record; /* file with one JSON line per action; NULL: none */
     const char *roster; /* file with the players (load_roster.h); NULL: from the seed */
     bool finishes;      /* players try to finish the hunt (load_pace.h) */
+    bool once;          /* each player claims the first treasure once, and the run then ends */
     bool shows_progress;
 };
 

@@ -43,6 +43,7 @@ enum {
     KEY_CA = 256,
     KEY_ROSTER,
     KEY_FINISH,
+    KEY_ONCE,
     KEY_CONNECT_FIRST,
     KEY_BACKEND_TOKEN_FILE,
     KEY_CLOCK_OFFSET,
@@ -78,6 +79,8 @@ static const struct argp_option choices[] = {
      "Play as the players in this JSON array of join responses, with their tokens", 0},
     {"finish", KEY_FINISH, NULL, 0,
      "Players try to find every treasure within the run, instead of the standard mix", 0},
+    {"once", KEY_ONCE, NULL, 0,
+     "Each player claims the hunt's first treasure once, and the run then ends; needs --rate 0", 0},
     {"record", 'o', "FILE", 0, "Write one JSON line per action", 0},
     {"token-file", 'T', "FILE", 0,
      "File with the administrator token, to read the treasures' positions", 0},
@@ -150,6 +153,10 @@ static void check_whole(const struct load_arguments *arguments, struct argp_stat
         argp_error(state, "--hunt is required");
     if ((load->roster != NULL || load->finishes) && load->batch > 1)
         argp_error(state, "--roster and --finish send one claim per request; omit --batch");
+    if (load->once && (load->rate != 0 || load->reactions != 0 || load->routes || load->finishes))
+        argp_error(state, "--once needs --rate 0, and excludes --reactions, --route and --finish");
+    if (load->once && load->players % load->batch != 0)
+        argp_error(state, "with --once, --players must be a multiple of --batch");
     if (load->batch > (uint64_t)load->players * ACTIONS_PER_PLAYER_MAX)
         argp_error(state, "a request can hold at most %d claims per player; increase --players",
                    ACTIONS_PER_PLAYER_MAX);
@@ -221,6 +228,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case KEY_FINISH:
         load->finishes = true;
+        return 0;
+    case KEY_ONCE:
+        load->once = true;
         return 0;
     case KEY_CA:
         arguments->ca_file = text;

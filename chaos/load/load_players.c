@@ -409,7 +409,11 @@ bool load_players_claim(struct load_players *players, uint32_t range, struct loa
         return false;
     for (uint32_t i = 0; i < count; i++) {
         struct load_claim *claim = &claims[i];
-        if (i < persons && has_schedule(players)) {
+        if (players->once) {
+            claim->player = pool->free[pool->count - 1];
+            claim->treasure = 0;
+            take(pool, pool->count - 1);
+        } else if (i < persons && has_schedule(players)) {
             choose_scheduled(players, pool, claim, time_ms);
         } else if (i < persons) {
             choose(players, pool, claim, time_ms);
@@ -498,7 +502,7 @@ void load_players_release(struct load_players *players, const struct load_claim 
                           uint32_t count)
 {
     const uint32_t first = count > 0 ? claims[0].player : 0;
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count && !players->once; i++) {
         if (i > 0 && claims[i].player == first)
             return;
         put_back(players, claims[i].player);

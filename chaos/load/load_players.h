@@ -77,6 +77,7 @@ struct load_players {
     struct load_pool *pools;
     uint32_t ranges;       /* number of pools */
     struct load_pace pace; /* initialised by the caller, if the players are to finish the hunt */
+    bool once; /* set by the caller: each player claims the first treasure, and nothing else */
 };
 
 /* The player ids depend only on `seed`. `hunt` must outlive the players. STATUS_NO_MEMORY. */

@@ -113,9 +113,7 @@ static uint64_t due_of(const struct load *load, uint64_t nth)
 
 static bool all_begun(const struct load *load, uint64_t now)
 {
-    if (load->options->rate == 0)
-        return now >= load->end_us;
-    return load->begun == load->planned;
+    return load->begun == load->planned || (load->options->rate == 0 && now >= load->end_us);
 }
 
 /* Generates the request's actions from a range's free players. Falls back to claims if reactions

@@ -34,6 +34,9 @@ cairn_python_test(integration_bench_cores integration 240 bench/cores --short --
 cairn_python_test(integration_bench_compare integration 240 bench/compare.py --short
     --baseline "${PROJECT_BINARY_DIR}/bin"
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_compare" NEEDS programs)
+cairn_python_test(integration_bench_prize integration 240 bench/prize.py --short
+    --baseline "${PROJECT_BINARY_DIR}/bin"
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_prize" NEEDS programs)
 cairn_python_test(integration_bench_cores_shares integration 240 bench/cores --short --shares scaling
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_cores_shares" NEEDS programs)
 set_property(TEST integration_bench_cores_shares PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")

@@ -10,7 +10,6 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
-from pathlib import Path as FilePath
 from typing import Any
 
 from bench.node import HUNT, BenchNode
@@ -45,11 +44,6 @@ class GuardedNode(BenchNode):
 
     def metric(self, series: str) -> float:
         return self.metrics().get(series, 0)
-
-    def memory_mb(self, field: str) -> float:
-        """field: VmRSS, or VmHWM for the peak."""
-        status = FilePath(f"/proc/{self.process.pid}/status").read_text(encoding="ascii")
-        return int(status.partition(field + ":")[2].split()[0]) * 1024 / 1e6
 
     def ctl_command(self, *words: str) -> list[str]:
         """cairnctl connects from 127.0.0.1."""

@@ -115,6 +115,11 @@ class BenchNode(Node):
                 page[series] = float(value)
         return page
 
+    def memory_mb(self, field: str) -> float:
+        """field: VmRSS, or VmHWM for the peak."""
+        with open(f"/proc/{self.process.pid}/status", encoding="ascii") as status:
+            return int(status.read().partition(field + ":")[2].split()[0]) * 1024 / 1e6
+
     def shed(self):
         """The counters of evictions and throttled requests that are above 0."""
         return {series: count for series, count in self.metrics().items() if series.startswith(SHED_METRICS) and count}

@@ -161,6 +161,18 @@ TEST(rate_0_is_as_fast_as_it_goes)
     json_decref(report);
 }
 
+TEST(with_once_each_player_claims_one_treasure_and_the_run_ends)
+{
+    struct fake *fake = *state;
+
+    json_t *report =
+        load(fake, WORDS("--once", "--rate", "0", "--players", "300", "--batch", "50"));
+
+    assert_int_equal(number(report, "claims"), 300);
+    assert_int_equal(number(json_object_get(report, "outcomes"), "found"), 300);
+    json_decref(report);
+}
+
 TEST(what_is_not_answered_is_sent_again_unchanged)
 {
     struct fake *fake = *state;
@@ -452,6 +464,8 @@ TEST(wrong_usage_exits_with_2)
         {"--target", closed, "--hunt", "harbour", "--players=1", "--batch=17"},
         {"--target", closed, "--hunt", "harbour", "more"},
         {"--target", closed, "--hunt", "harbour", "--route=n1"},
+        {"--target", closed, "--hunt", "harbour", "--once"},
+        {"--target", closed, "--hunt", "harbour", "--once", "--rate=0", "--batch=7"},
     };
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         struct run *result = tool_run(fake, "cairn-load", words[i]);
