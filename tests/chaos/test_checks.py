@@ -14,6 +14,7 @@ from judge.headline import headline
 from judge.operations import event
 from judge.verdict import LATE_MS, judge, with_prelude
 from recordings import SECOND, SKIPPED, at, of_target, recording, with_fault, with_lost_claim, with_skipped
+from test_promises import ENDED_NOW, board, claim, evidence as hand_made, publish
 
 PLAIN = judge(recording())
 HUNT_FILE = {"name": "park.yaml", "unjudged": [{"key": "timing", "why": "it depends on the phones"}]}
@@ -109,6 +110,12 @@ def one_node_at_two_addresses():
     return evidence
 
 
+def with_contest(*records):
+    evidence, contest = recording(), hand_made(*records)
+    evidence.contests = [{"hunt": contest.run["hunt"], "history": contest.history, "pages": contest.pages}]
+    return evidence
+
+
 def before_the_kill():
     evidence = recording()
     return keeping(evidence, page=lambda page: page["page"] != "cluster" or page["at_us"] < at(evidence, 4))
@@ -120,6 +127,12 @@ CASES = {
              lambda: with_fault(recording(faults=[]), "flood"), lambda: with_skipped(recording(faults=[]), "kill")),
     "once": (recording, "432 retries", without_retries),
     "supply": (recording, "with more claims than supply", without_contention, plain_hunt),
+    "earliest": (recording, "prizes with winners and losers", without_contention, plain_hunt),
+    "standings": (lambda: with_contest(board(202), board(203)), "1 final board compared", recording,
+                  lambda: with_contest(board(202))),
+    "closing": (lambda: with_contest(*publish(ENDED_NOW, 100.1), claim("anna", 101, "ended")), "1 action that",
+                recording, lambda: with_contest(*publish(ENDED_NOW, 100.1), claim("anna", 201, "ended"))),
+    "settled": (recording, "settled claims", plain_hunt),
     "final": (recording, "read more than once",
               lambda: keeping(without_retries(), page=lambda page: page["page"] != "board")),
     "same": (recording, "the state of 3 nodes compared", one_node_at_two_addresses,
@@ -173,7 +186,8 @@ class Statuses(unittest.TestCase):
             page = evidence.shown("awards")[-1]["body"]
             del page["settled_through_epoch"]
             del next(one["winners"] for one in page["awards"] if len(one["winners"]) > 1)[:dropped]
-            self.assertEqual(check(judge(evidence), "supply")["status"], status, (recovers, dropped))
+            self.assertEqual(check(judge(evidence), "earliest" if dropped else "supply")["status"], status,
+                             (recovers, dropped))
 
     def test_the_signs_of_one_failure_count_once(self):
         evidence = of_target(observes=True)
@@ -218,7 +232,8 @@ class Statuses(unittest.TestCase):
             self.assertIn("after 1 observed failure", check(verdict, name)["detail"])
 
     def test_redis_passes_no_check_of_the_pages_that_it_lacks(self):
-        evidence = keeping(recording(system="Redis Cluster"), page=lambda page: page["page"] in ("player", "epoch"))
+        evidence = keeping(recording(system="Redis Cluster"), lambda line: line["result"]["outcome"] != "won",
+                           lambda page: page["page"] in ("player", "epoch"))
         for page in evidence.shown("epoch"):
             page["body"].update(hunts=[], summaries=[])
         verdict = judge(evidence)
@@ -253,7 +268,7 @@ class Statuses(unittest.TestCase):
 class Headlines(unittest.TestCase):
     def test_it_counts_the_checks_that_were_not_exercised(self):
         self.assertEqual((PLAIN["sentence"], PLAIN["incomplete"]), (
-            "10 checks passed and 8 were not exercised: 930 actions, 1 fault, nothing lost or duplicated.", False))
+            "12 checks passed and 10 were not exercised: 930 actions, 1 fault, nothing lost or duplicated.", False))
 
     def test_it_promises_no_durability_without_a_failure(self):
         self.assertRegex(judge(of_target())["sentence"], r"not exercised: 930 actions, no failure\.$")
@@ -262,7 +277,7 @@ class Headlines(unittest.TestCase):
         verdict = {**PLAIN, "promises": [row(one, "passed", "") for one in CHECKS]}
         self.assertRegex(headline(verdict), "^All checks passed")
         verdict["skipped"] = [{"kind": "loss", "reason": SKIPPED, "drawn": True}]
-        self.assertRegex(headline(verdict), r"^18 checks passed: .* Skipped: 1 random fault\.$")
+        self.assertRegex(headline(verdict), r"^22 checks passed: .* Skipped: 1 random fault\.$")
 
     def test_a_named_fault_that_was_skipped_makes_the_run_incomplete(self):
         dropped = [{"kind": "partition", "skipped": "no node can take it now", "drawn": False}]
@@ -313,7 +328,7 @@ class Preludes(unittest.TestCase):
     def test_the_faults_of_the_prelude_count_whether_injected_or_skipped(self):
         both = with_prelude(PLAIN, judge(with_skipped(with_fault(recording(), "clock"), "upgrade")))
         self.assertEqual(check(both, "clock")["detail"], "in the prelude: 1 clock fault")
-        self.assertRegex(both["sentence"], "^Incomplete: upgrade could not be injected. 11 checks passed")
+        self.assertRegex(both["sentence"], "^Incomplete: upgrade could not be injected. 13 checks passed")
 
 
 class OwnHunts(unittest.TestCase):

@@ -98,15 +98,15 @@ def test_errors_name_their_lines(node, folder):
 
 @only_if(not LONG)
 def test_what_cannot_be_played_is_refused_with_the_reason(folder):
+    Path(folder, "old").write_text("release 2\nupgrade any from 3\n")
     for words, reason in ((["edits", "--hunt-file", EVENT], "`editor 1` edits the rig's built-in hunt"),
-                          (["rolling-upgrade", "--hunt-file", EVENT], "it upgrades from release 0.1.0"),
+                          ([Path(folder, "old"), "--hunt-file", EVENT], "it upgrades from release 0.2.0"),
                           (["short", "--hunt-file", EVENT, "--redis"], "cannot be combined with --redis"),
                           (["short", "--hunt-file", "gone.yaml", "--seeds", "2"], "gone.yaml: No such file"),
                           (["short", "--hunt-file", EVENT, "--players", "10001"], "from 1 to 10000")):
         done = chaos("run", *words, "--out", folder)
         assert done.returncode == 3 and reason in done.stderr, done.stderr
     Path(folder, "edited").write_text("editor 1\n")
-    Path(folder, "old").write_text("release 2\nupgrade any from 3\n")
     told = chaos("all", folder, "--hunt-file", EVENT).stdout
     assert "Skipping edited: its setting `editor 1`" in told, told
     assert "Skipping old: it upgrades from release 0.2.0" in told, told

@@ -142,7 +142,7 @@ def a_node_names_another_frozen_epoch(made: Copy) -> None:
     made.board()["frozen_epoch"] = "1"
 
 
-@breaks("supply")
+@breaks("earliest")
 def a_later_claim_wins(made: Copy) -> None:
     loser = made.answered("lost", phase="again")["result"]
     for page in made.awards():

@@ -1,4 +1,4 @@
-"""The judge's model of hunt versions: which version may judge a claim, which supply counts, and what a resume moves."""
+"""The judge's model of hunt versions: which version and closing time may judge a claim, and what a resume moves."""
 
 import unittest
 from dataclasses import replace
@@ -57,8 +57,10 @@ def published(*history: Json, missing: list[int] | None = [LATE], tries: int = 1
 
 
 def replayed(made: Evidence) -> tuple[Replay, list[str]]:
-    findings, actions = Findings(), gather(made.history)
-    checked = hand.check(made, actions, findings)
+    findings = Findings()
+    checked = hand.Hand(made, findings)
+    actions = gather(checked.versions.mark_strangers(made.history))
+    hand.check(checked, actions)
     checked.versions.check_deadlines(actions.values(), findings)
     replay = Replay(made, actions, checked, findings)
     replay.run({}, [], [])
@@ -113,19 +115,51 @@ class Receipts(Case):
             self.assertEqual([hunt.version for hunt in versions.judging(result)], expected)
 
 
-class Supplies(Case):
-    def winners(self, *history: Json) -> list[str]:
-        replay, findings = replayed(published(*history))
-        self.assertEqual(findings, [])
-        return [one["player"] for one in replay.winners["cup"]]
+ENDED = {"outcome": "ended", "treasure": None, "points": 0, "state": "final"}
+HELD = {"outcome": "not_open", "why": "paused"}
 
-    def test_the_lowest_supply_counts_for_all_claims_of_an_epoch(self) -> None:
-        late = [claim("anna", LATE, 120.1, FIRST), claim("bo", LATE, 120.2, FIRST)]
-        self.assertEqual(self.winners(*late, claim("cleo", 0, 120.3, SECOND_VERSION)), ["anna"])
 
-    def test_a_range_without_claims_in_the_epoch_does_not_lower_it(self) -> None:
-        late = [claim("anna", LATE, 120.1, FIRST), claim("bo", LATE, 120.2, FIRST)]
-        self.assertEqual(self.winners(*late, claim("cleo", 0, 121, SECOND_VERSION)), ["anna", "bo"])
+def closing(number: int, epoch: int, at: str, **more: Any) -> Json:
+    return version(number, epoch, closes_at=f"1970-01-01T00:{at}Z", **more)
+
+
+def moved(old: Json, new: Json, *history: Json, level: int = 13) -> Evidence:
+    """The new version is sent at second 98."""
+    return evidence(list(history), [order("publish", 98, created(new, []), body=new)], [old, new], level=level)
+
+
+class ClosingTimes(Case):
+    EARLY, LATER = closing(1, 1, "01:37"), closing(2, 100, "05:00")
+
+    def test_a_stricter_closing_time_applies_before_its_epoch_from_level_13(self) -> None:
+        ended = closing(2, 100, "01:37")
+        self.assert_passes(moved(FIRST, ended, claim("anna", 0, 99, FIRST, **ENDED)))
+        self.assert_passes(moved(FIRST, ended, claim("anna", 0, 98.5, FIRST),
+                                 {**claim("anna", 0, 99, FIRST, **ENDED), "seq": 2}))
+        self.assert_finds("hunt was open", moved(FIRST, ended, claim("anna", 0, 97.5, FIRST, **ENDED)))
+        self.assert_finds("expected pending", moved(FIRST, ended, claim("anna", 0, 99, FIRST, **ENDED), level=12))
+
+    def test_a_claim_that_the_newest_version_makes_late_gets_no_prize(self) -> None:
+        late = {**claim("anna", 0, 99, FIRST, outcome="closed", points=0), "time_ms": 96000}
+        self.assert_passes(moved(FIRST, closing(2, 100, "01:37", late_ms=60000), late))
+
+    def test_an_action_is_held_only_between_the_old_end_and_the_epoch_of_an_extension(self) -> None:
+        self.assert_passes(moved(self.EARLY, self.LATER, claim("anna", 0, 99, self.EARLY, **HELD)))
+        for at_s, judged_by, level in ((96, self.EARLY, 13), (97.5, self.EARLY, 13), (101, self.LATER, 13),
+                                       (99, self.EARLY, 12)):
+            self.assert_finds("rejected as paused",
+                              moved(self.EARLY, self.LATER, claim("anna", 0, at_s, judged_by, **HELD), level=level))
+
+    def test_an_action_after_the_end_creates_no_player_from_level_13(self) -> None:
+        for level, players in ((13, []), (12, ["anna"])):
+            replay, findings = replayed(
+                moved(self.EARLY, self.LATER, claim("anna", 0, 97.5, self.EARLY, **ENDED), level=level))
+            self.assertEqual((list(replay.players), findings), (players, []))
+
+    def test_after_the_end_only_a_known_player_gets_a_stored_result(self) -> None:
+        stored = {**claim("anna", 0, 97.5, self.EARLY, **ENDED, replayed=True), "seq": 2}
+        self.assert_finds("consumed its seq", moved(self.EARLY, self.LATER, stored))
+        self.assert_passes(moved(self.EARLY, self.LATER, claim("anna", 0, 50, self.EARLY), stored))
 
 
 class Definitions(Case):

@@ -6,8 +6,8 @@ from faults.disks import (DeadDisk, DiskFull, Frozen, PowerCut, ReadOnly, SlowDi
                           WriteError)
 from faults.fault import Fault
 from faults.greedy import Greedy
-from faults.links import (Deaf, Delay, HalfOpen, HalfPartition, Jitter, Loss, Mute, Partition,
-                          Refuse, Reorder, Reset, SlowLink, Unreachable)
+from faults.links import (CutOffSystem, Deaf, Delay, HalfOpen, HalfPartition, Jitter, Loss, Mute,
+                          Partition, Refuse, Reorder, Reset, SlowLink, Unreachable)
 from faults.neighbour import GreedyOrganiser, NoisyNeighbour
 from faults.points import CrashPoint
 from faults.processes import Crash, Kill, Pause, Stop
@@ -46,6 +46,7 @@ KINDS: dict[str, type[Fault]] = {
     "throttled-volume": ThrottledVolume,
     "write-error": WriteError,
     # links
+    "cut-off-system": CutOffSystem,
     "deaf": Deaf,
     "delay": Delay,
     "half-open": HalfOpen,

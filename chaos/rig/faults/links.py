@@ -4,10 +4,12 @@ that is cut off from its peers must not be believed by its players."""
 import socket
 import subprocess
 import time
+from functools import cached_property
 
 from faults.delay_queue import OUTGOING, DelayQueue
 from faults.fault import Cannot, Fault, await_start
 from faults.firewall import Rules
+from stage.cluster import QUICK_S
 from stage.facilities import NAMESPACES
 from stage.network import CLIENTS
 from stage.node import Node
@@ -93,6 +95,30 @@ class HalfPartition(Firewalled):
     def forbid(self, rules: Rules, peers: str) -> None:
         rules.add("in", f"ip saddr {peers}")
         rules.add("out", f"ip daddr {peers}")
+
+
+class CutOffSystem(Partition):
+    """Only the system group's replicas are out of reach, so the node can still get every range's summaries."""
+
+    @cached_property
+    def voters(self) -> list[set[str]]:
+        """Of the system group, and then of each range."""
+        views = (node.page("/v1/cluster", QUICK_S) for node in self.cluster.members_now
+                 if node.runs and node.name not in self.cluster.troubled)
+        return next(([set(group["voters"]) for group in (view["system"], *view["ranges"])] for view in views if view), [])
+
+    def _groups_lost_to(self, node: Node) -> int:
+        system, *ranges = self.voters
+        return len(self.voters) * (node.name in system) + sum(one <= system | {node.name} for one in ranges)
+
+    def _is_candidate(self, node: Node) -> bool:
+        """`any` means a node outside the system group, if there is one, that still reaches the most ranges."""
+        return super()._is_candidate(node) and bool(self.voters and self.voters[0] - {node.name}) and (
+            self.step.whom != "any"
+            or self._groups_lost_to(node) == min(map(self._groups_lost_to, self.cluster.members_now)))
+
+    def parts(self, other: Node) -> bool:
+        return other.name in self.voters[0]
 
 
 class Loss(Firewalled):

@@ -127,4 +127,4 @@ def split(evidence: Evidence, findings: Findings) -> Evidence:
                    if line["player"] == erasure.player and erasure.precedes(line.get("result", {})) else line
                    for line in history] + receipt_lines(notes[erasure.player], lines)
         pages = [renamed_page(page, erasure) for page in pages]
-    return Evidence(evidence.run, history, pages)
+    return Evidence(evidence.run, history, pages, evidence.contests)

@@ -4,6 +4,7 @@ history.jsonl   a line for each action that was sent and answered, or not: as ca
                 writes them (player, seq, what, invoked_us, returned_us, node, failed_at, result);
                 `single_attempt`: it was sent once, to nodes that pass on no rejection that is in doubt
 pages.jsonl     what nodes showed: {at_us, node, page, body}
+contests.jsonl  a line for each contest (play/contest.py): {hunt, history, pages}, in the same forms
 run.json        the scenario, its seed, the hunt, the cluster's settings, and the faults"""
 
 import json
@@ -17,6 +18,7 @@ from judge.rules import ACCEPTED
 
 Json = dict[str, Any]
 
+CONTESTS = "contests.jsonl"
 RETRIED_US = 100000  # an answer that took longer may be that of a second try
 
 
@@ -25,6 +27,7 @@ class Evidence:
     run: Json
     history: list[Json]
     pages: list[Json]
+    contests: Sequence[Json] = ()
 
     def shown(self, page: str) -> list[Json]:
         return [one for one in self.pages if one["page"] == page]
@@ -114,7 +117,8 @@ def read_lines(path: Path) -> list[Json]:
 
 def read(folder: Path) -> Evidence:
     return Evidence(json.loads((folder / "run.json").read_text(encoding="utf-8")),
-                    read_lines(folder / "history.jsonl"), read_lines(folder / "pages.jsonl"))
+                    read_lines(folder / "history.jsonl"), read_lines(folder / "pages.jsonl"),
+                    read_lines(folder / CONTESTS) if (folder / CONTESTS).exists() else ())
 
 
 def gather(history: list[Json]) -> dict[tuple[str, int], Action]:

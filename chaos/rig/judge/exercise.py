@@ -7,6 +7,7 @@ from functools import cached_property
 from judge import containment, progress, zones
 from judge.evidence import Action, Evidence, Json
 from judge.operations import RETRIES
+from judge.promises import Coverage
 from judge.replay import Replay
 
 CLOCKS = ("clock", "clock-jump", "drift")
@@ -80,7 +81,9 @@ def failures_text(failures: list[Json]) -> str:
 class Exercise:
     """One method for each check. It returns what exercised the check, or "" if nothing did."""
 
-    def __init__(self, evidence: Evidence, actions: Iterable[Action], replay: Replay, outages: list[Json]) -> None:
+    def __init__(self, evidence: Evidence, actions: Iterable[Action], replay: Replay, outages: list[Json],
+                 coverage: Coverage) -> None:
+        self.coverage = coverage
         self.evidence, self.run, self.replay, self.outages = evidence, evidence.run, replay, outages
         self.answered = [action for action in actions if action.answers]
         self.accepted = [action for action in self.answered if action.is_accepted]
@@ -111,13 +114,31 @@ class Exercise:
                         for action in self.answered for line in action.answers), "retry", "retries")
 
     def supply(self) -> str:
-        refused = [claim.treasure for player in self.replay.players.values() for claim in player.claims
-                   if claim.limited and not claim.won]
-        refused += [action.first["treasure"] for action in self.answered if action.first["outcome"] == "sold_out"]
-        shown = {one["treasure"] for page in self.evidence.shown("awards") for one in page["body"]["awards"]
-                 if one["winners"]}
-        contested = len(shown.intersection(refused)) + sum(len(rally["teams"]) > 1 for rally in self.rallies)
-        return f"{counted(contested, 'limited treasure')} with more claims than supply" if contested else ""
+        contested = self.coverage.contested + sum(len(rally["teams"]) > 1 for rally in self.rallies)
+        if not contested:
+            return ""
+        changed = self.coverage.changed_supplies
+        return listed(f"{counted(contested, 'limited treasure')} with more claims than supply",
+                      f"{counted(changed, 'epoch')} decided by a changed supply" if changed else "",
+                      some(self.coverage.repeated, "repeat after a 504", "repeats after a 504"))
+
+    def earliest(self) -> str:
+        if not self.coverage.ordered:
+            return ""
+        return listed(f"{counted(self.coverage.ordered, 'prize')} with winners and losers",
+                      some(self.coverage.voided, "voided win"),
+                      some(self.coverage.passed_on, "prize passed on", "prizes passed on"))
+
+    def standings(self) -> str:
+        boards = some(self.coverage.final_boards, "final board")
+        return boards and f"{boards} compared with later ones"
+
+    def closing(self) -> str:
+        actions = some(self.coverage.closing_actions, "action")
+        return actions and f"{actions} that the previous closing time would have decided otherwise"
+
+    def settled(self) -> str:
+        return listed(some(self.coverage.settled, "settled claim"), some(self.coverage.ended, "final hunt"))
 
     def final(self) -> str:
         results = sum(len(action.answers) > 1 and action.first["state"] == "final" for action in self.answered)

@@ -2,15 +2,13 @@
 board of its epoch. While it is frozen, it follows bans, names and erasures. A partial one may lack the players of
 its `missing_ranges`, and no others."""
 
-import math
-
 from judge.erasures import OFF_US
 from judge.evidence import Json
 from judge.findings import Findings
 from judge.hand import Hand
+from judge.timeline import level_since
 
 FOLLOWS_LEVEL = 7
-RISE_US = 5000000  # for the ranges to follow the system group to a new level
 
 
 def last_public_epoch(hand: Hand, from_us: int, until_us: int) -> int | None:
@@ -67,18 +65,10 @@ def check_departures(hand: Hand, visit: Json, findings: Findings) -> None:
                          entry=entry, node=visit["node"])
 
 
-def following_since(run: Json) -> tuple[float, float]:
-    """From when frozen boards may follow, and from when they must. Those differ if the level rose during the run."""
-    if run.get("level", 0) >= FOLLOWS_LEVEL:
-        return 0, 0
-    return next(((fault["begun_us"], fault["undone_us"] + RISE_US) for fault in run["faults"]
-                 if fault["kind"] == "raise-level" and fault["effect"]), (math.inf, math.inf))
-
-
 def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], ranges: dict[str, int],
           findings: Findings) -> None:
     """boards: the complete ones. ranges: by player."""
-    may_follow_us, must_follow_us = following_since(run)
+    may_follow_us, must_follow_us = level_since(run, FOLLOWS_LEVEL)
     for visit in visits:
         last = last_public_epoch(hand, visit["asked_us"], visit["at_us"])
         if last is None or visit["body"]["status"] != 200:

@@ -186,7 +186,7 @@ class Hand:
     def check_pause(self, line: Json) -> None:
         """An answer that says that the hunt is paused."""
         t_us, number = int(line["result"]["hlc"]) >> 12, line["result"]["range"]
-        if not any(pause.asked_us - OFF_US <= t_us and (
+        if not self.versions.awaits_extension(line) and not any(pause.asked_us - OFF_US <= t_us and (
                 t_us < pause.until_us or self.versions.may_lack(number, pause.version, t_us)) for pause in self.pauses):
             self.findings.add("exact", "an action was rejected as paused while the hunt was running", answer=line)
 
@@ -199,7 +199,8 @@ class Hand:
                 for line in action.held:
                     result = line["result"]
                     hlc = int(result["hlc"])
-                    if result["why"] == "paused" and pause.asked_us - OFF_US <= hlc >> 12 < pause.until_us:
+                    if (result["why"] == "paused" and pause.asked_us - OFF_US <= hlc >> 12 < pause.until_us
+                            and not self.versions.awaits_extension(line)):
                         first[result["range"]] = min(hlc, first.get(result["range"], hlc))
             for action in judged:
                 hlc, number = int(action.first["hlc"]), action.first["range"]
@@ -265,12 +266,10 @@ class Hand:
                                   at=[orders[-1].page, page], told=hunt, right=told[-1])
 
 
-def check(evidence: Evidence, actions: dict[tuple[str, int], Action], findings: Findings) -> Hand:
-    hand = Hand(evidence, findings)
+def check(hand: Hand, actions: dict[tuple[str, int], Action]) -> None:
     if hand.corrections:
         hand.check_orders()
         hand.check_receipts(actions)
     hand.versions.check_receipts(actions.values())
     hand.check_pauses(list(actions.values()))
-    hand.check_message(evidence.shown("hunts"))
-    return hand
+    hand.check_message(hand.evidence.shown("hunts"))

@@ -39,6 +39,7 @@ def result_text(result: Json) -> str:
 def of_action(line: Json) -> Operation:
     request = f"{'reaction' if 'emoji' in line else 'claim'} {line['seq']} of player {line['player'][:8]}"
     phase = line.get("phase")
+    request = f"organiser: pass a prize on to player {line['player'][:8]}" if "as_of" in line else request
     request = f"retry of {request}" if phase in RETRIES else f"receipt of {request}" if phase == "receipt" else request
     if line.get("failed_at"):
         request += ", after a failed attempt"
@@ -57,6 +58,11 @@ def page_texts(kind: str, body: Json) -> tuple[str, str]:
                 f"last action {body['last_seq']}")
     if kind == "board":
         return f"read the board of epoch {body['epoch']}", f"{body['state']}, {len(body['entries'])} entries"
+    if kind == "latest":
+        return "read the newest board", (f"epoch {body['epoch']}, {'final' if body.get('final') else body['state']}, "
+                                         f"{body['players']} players")
+    if kind == "latecomer":
+        return f"player: {body['what']}", str(body["status"])
     if kind == "awards":
         return "read the winners", f"{sum(len(one['winners']) for one in body['awards'])} winners"
     if kind == "visit":

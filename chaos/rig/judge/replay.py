@@ -1,6 +1,6 @@
 """Everything once more: the answers tell where each action lies in its range's log (hlc), so the
-judge goes through the logs epoch by epoch, says what each answer and each board must be, and who has
-won.
+judge goes through the logs epoch by epoch, says what each answer and each board must be.
+prizes.py says who has won.
 
 One thing no answer tells: when a range has learned that an epoch is settled. That moment is a place
 in its log, and the judge holds it to one: `settled` only rises in a range, it is always below the
@@ -19,6 +19,8 @@ from judge.findings import Findings
 from judge.hand import LATE_US, Correction, Hand
 from judge.operations import differences, showing
 from judge.rules import Claim, Player, Ruling, View, brings, bucket_units, judge, write_down
+from judge.timeline import Stamp
+from judge.versions import STRANGER
 from judge.views import showing_winners
 
 # Of a stored answer: what may have become of a claim since.
@@ -29,8 +31,8 @@ BOARD_MAX = 1000  # entries
 
 class Replay:
     def __init__(self, evidence: Evidence, actions: dict[tuple[str, int], Action], hand: Hand,
-                 findings: Findings) -> None:
-        self.evidence, self.findings, self.hand = evidence, findings, hand
+                 findings: Findings, won: Container[Stamp] = ()) -> None:
+        self.evidence, self.findings, self.hand, self.won = evidence, findings, hand, won
         self.orders = evidence.shown("hand")
         self.epoch_ms: int = evidence.run["epoch_ms"]
         self.hunt = hand.versions.hunts[0]  # for what no later version changes
@@ -93,7 +95,7 @@ class Replay:
                      for since_us in (min(sent_us, t_us), t_us)
                      if self.hunt.max_speed_misses and t_us < self.late_until[player.id]]
         return [ruling
-                for hunt in self.hand.versions.judging(action.first)
+                for hunt in self.hand.versions.closing(player, action.sent, action.first) if hunt is not None
                 for moved in (player, *(replace(player, position=position) for position in positions))
                 for received in self.received(player, settled)
                 for ruling in judge(hunt, moved, action.sent, t_us, View(
@@ -199,7 +201,7 @@ class Replay:
         player = self.players.get(line["player"])
         if line["result"]["why"] == "paused":
             self.hand.check_pause(line)
-        elif player is None or not player.banned:
+        elif line["result"]["why"] != STRANGER and (player is None or not player.banned):
             self.findings.add("exact", f"player {line['player'][:8]} was wrongly rejected as banned", answer=line)
 
     def correct(self, epoch: int, one: Correction) -> None:
@@ -250,17 +252,13 @@ class Replay:
     # --- The end of an epoch ----------------------------------------------------------------------
 
     def settle(self, epoch: int) -> None:
-        """The earliest claims win, in the order of (hlc, range). Ranges may have judged a treasure's claims by
-        different versions; the lowest of their supplies then counts for all of the epoch."""
+        """Gives the winners their places, in the order of (hlc, range)."""
         awarded = dict(self.awarded.get(epoch - 1, {}))
         pending = sorted(((claim.hlc, player.range, player, claim)
                           for player in self.players.values() for claim in player.claims
                           if claim.limited and claim.epoch == epoch), key=lambda one: one[:2])
-        supply: dict[str, int] = {}
-        for *_, claim in pending:
-            supply[claim.treasure] = min(claim.supply, supply.get(claim.treasure, claim.supply))
         for hlc, number, player, claim in pending:
-            if awarded.get(claim.treasure, 0) >= supply[claim.treasure] + self.back(claim.treasure, epoch):
+            if (hlc, number) not in self.won:
                 continue
             claim.won = True
             awarded[claim.treasure] = awarded.get(claim.treasure, 0) + 1
@@ -392,8 +390,9 @@ class Replay:
             if told != right:
                 claims = [self.evidence.line_of(one["player"], one["hlc"]) for one in told + right
                           if (one in told) != (one in right)]
-                self.findings.add("supply", f"{treasure['treasure']} was not awarded to the "
-                                  "earliest claims", told=told, right=right,
+                self.findings.add("supply" if len(told) > len(right) else "earliest",
+                                  f"{treasure['treasure']} was not awarded to the earliest claims",
+                                  told=told, right=right,
                                   at=[showing_winners(self.evidence.page_of(page), treasure["treasure"], told), *claims])
 
     def page(self, page: Json) -> None:

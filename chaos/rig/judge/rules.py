@@ -5,7 +5,7 @@ In Python, and with nothing in common with the engine, its codecs or its simulat
 get wrong together nobody would notice. Pure: the caller knows what has been settled."""
 
 import datetime
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Callable
 
@@ -15,6 +15,7 @@ from judge.routes import Route, by_key
 from judge.typed import answer_code
 
 PATTERNS = 4  # unfinished click patterns of a player
+OPEN, LATE, ENDED = range(3)  # how rule 2 rates an action, from the least strict
 ACCEPTED = frozenset(("found", "pending", "won", "lost"))
 
 # Paths through the rules for routes, answers and late claims. Outcomes do not show them, so a ruling names
@@ -142,7 +143,6 @@ class Claim:
     limited: bool
     won: bool = False  # of a limited one, once its epoch is settled
     voided: bool = False  # by hand: it is not his, and brings nothing
-    supply: int = 0  # in the version that judged it
     how: str = ""
 
 
@@ -350,6 +350,20 @@ def has_ended(hunt: Hunt, action: dict[str, Any], t_us: int) -> bool:
     return t_us >= hunt.closes_us + (hunt.late_us if made_in_time else 0)
 
 
+def rating(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int) -> int:
+    if has_ended(hunt, action, t_us) or (player.joined_us is not None and hunt.has_closed(player.joined_us)):
+        return ENDED
+    return LATE if hunt.has_closed(t_us) else OPEN
+
+
+def with_closing_of(hunt: Hunt, newest: Hunt, player: Player, action: dict[str, Any], t_us: int) -> Hunt | None:
+    """From level 13, the newest version that the range has logged decides rule 2 if it is at least as strict as the
+    active one. None: it is more lenient, so the action gets `not_open` with `why: paused` until it is active."""
+    if rating(newest, player, action, t_us) < rating(hunt, player, action, t_us):
+        return None
+    return hunt if newest is hunt else replace(hunt, closes_us=newest.closes_us, late_us=newest.late_us)
+
+
 def is_too_fast(hunt: Hunt, player: Player, place: tuple[int, int] | None, t_us: int) -> set[bool]:
     """The possible answers. Claims without a place neither move the player nor are held against them."""
     if not hunt.max_speed or place is None or player.position is None:
@@ -447,4 +461,4 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     if ruling.outcome in ACCEPTED:
         player.clicks.pop(treasure.id, None)
         player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0,
-                                   supply=treasure.supply, how=ruling.how))
+                                   how=ruling.how))

@@ -3,8 +3,8 @@
 from collections import Counter
 from typing import Any
 
-from judge import (answers, availability, containment, erasures, fairness, frozen, hand as by_hand, progress, rallies,
-                   views, zones)
+from judge import (answers, availability, containment, erasures, fairness, frozen, hand as by_hand, progress, promises,
+                   rallies, views, zones)
 from judge.checks import CHECKS, assess, merged
 from judge.evidence import Action, Evidence, Json, gather
 from judge.exercise import Exercise, incidents
@@ -31,7 +31,8 @@ MOVED_MS = 100
 CLOCK_STEPPED = "this machine's clock was stepped during the run"
 
 # Without the list of erasures, corrections and hunt versions, their effects would look like violations of these.
-NEED_ORDERS = ("kept", "once", "supply", "final", "same", "exact", "order")
+NEED_ORDERS = ("kept", "once", "supply", "earliest", "standings", "closing", "settled", "final", "same", "exact",
+               "order")
 
 
 def answered_share(evidence: Evidence) -> float:
@@ -116,7 +117,8 @@ def undecided(evidence: Evidence, replay: Replay, overdue: Findings) -> dict[str
     """Why the evidence cannot decide a check, by its id."""
     reasons = dict.fromkeys(overdue.counts, "a deadline was missed, but this machine was overloaded")
     if not replay.all_known and replay.winners:
-        reasons["supply"] = "some actions were never answered, so the winners could not be recomputed"
+        reasons |= dict.fromkeys(("supply", "earliest"),
+                                 "some actions were never answered, so the winners could not be recomputed")
     if abs(evidence.run["clock_moved_ms"]) >= MOVED_MS:
         reasons["clock"] = CLOCK_STEPPED
         if evidence.run["stuck"] or not replay.all_known:
@@ -152,9 +154,10 @@ def was_forgotten(action: Action) -> bool:
 def judge(evidence: Evidence) -> dict[str, Any]:
     findings = Findings(NEED_ORDERS if evidence.run.get("orders_unknown") else ())
     evidence = erasures.split(evidence, findings)
-    actions = gather(evidence.history)
+    hand = by_hand.Hand(evidence, findings)
+    actions = gather(hand.versions.mark_strangers(evidence.history))
     ranges = {line["player"]: line["result"]["range"] for line in evidence.history if "range" in line.get("result", {})}
-    hand = by_hand.check(evidence, actions, findings)
+    by_hand.check(hand, actions)
     boards = views.check(evidence, hand.versions, findings)
     fairness.check(evidence.run, findings)
     rallies.check(evidence.run, findings)
@@ -169,11 +172,13 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     is_local = not evidence.run.get("target")
     if is_local:
         hand.versions.check_deadlines(actions.values(), timed)
+    won, coverage = promises.check(evidence, findings, timed if is_local else Findings())
+    unexercised += coverage.gaps(evidence.run["level"]) if evidence.run.get("contests") else []
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, is_local and moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)
     frozen.check(hand, evidence.run, evidence.shown("visit"), boards, ranges, findings)
-    replay = Replay(evidence, actions, hand, findings)
+    replay = Replay(evidence, actions, hand, findings, won)
     replay.run(views.partial_boards(evidence.shown("board")) | boards, bodies(evidence.shown("awards")),
                bodies(evidence.shown("player")))
     for page in evidence.shown("awards") if replay.all_known else []:
@@ -193,7 +198,8 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     for operation in (one for finding in findings.examples for one in finding["operations"]):
         operation["node"] = evidence.name_of(operation["node"])
     forgotten = [action for action in actions.values() if was_forgotten(action)]
-    exercise, unknown = Exercise(evidence, actions.values(), replay, outages), undecided(evidence, replay, overdue)
+    exercise = Exercise(evidence, actions.values(), replay, outages, coverage)
+    unknown = undecided(evidence, replay, overdue)
     word = "broken" if findings.total else "proves little" if little else "held"
     return concluded({
         "verdict": word,

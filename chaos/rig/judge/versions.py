@@ -2,21 +2,24 @@
 
 No range uses a version before its first epoch, and none returns to an older one. Below level 12, every range uses it
 from that epoch on. From level 12, a range that the response named in `missing_ranges` may keep an older version
-until it hears of the new one."""
+until it hears of the new one. From level 13, a version's closing time applies as soon as a range has logged it."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.fairness import RECOVERY_US, undone_us
 from judge.findings import Findings
 from judge.operations import Operation, event
-from judge.rules import Hunt, Treasure
+from judge.rules import Hunt, Player, Treasure, has_ended, with_closing_of
+from judge.timeline import RESULTS_LEVEL, level_since, read_versions
 
 FROZEN_EPOCH_LEVEL = 7  # earlier releases omit the member
 VERSIONS_LEVEL = 12
 PUBLICATIONS_MIN = 2
+STRANGER = "unknown player"  # the `why` that mark_strangers() adds
 LATE_MAX_US = 86400 * 1000000  # the limit of `late_ms`
 
 
@@ -159,6 +162,44 @@ class Versions:
         return [hunt for hunt in reversed(self.hunts) if hunt.active_us <= t_us and all(
             self._is_missing(result["range"], newer) for newer in self._newer(hunt.version, t_us))] or self.hunts[:1]
 
+    @cached_property
+    def _sent_us(self) -> dict[int, float]:
+        """From when a range may apply each version's closing time ahead of its first epoch."""
+        level_us = level_since(self.run, RESULTS_LEVEL)[0]
+        return {one.number: max(one.sent_us - OFF_US, level_us) for one in read_versions(self.evidence)}
+
+    def closing(self, player: Player, action: Json, result: Json) -> list[Hunt | None]:
+        """Like judging(), with the closing time of each version that the range may have logged. None: the action
+        waits for an extension. closing.py checks from when a range must have logged a version."""
+        t_us = stamp_us(result)
+        return [with_closing_of(hunt, newest, player, action, t_us) for hunt in self.judging(result)
+                for newest in self.hunts if newest is hunt or (
+                    newest.version > hunt.version and self._sent_us[newest.version] <= t_us
+                    and (newest.closes_us, newest.late_us) != (hunt.closes_us, hunt.late_us))]
+
+    def awaits_extension(self, line: Json) -> bool:
+        return None in self.closing(Player(line["player"], 0, 0), line, line["result"])
+
+    def mark_strangers(self, history: list[Json]) -> list[Json]:
+        """From level 13, an unknown player's action that gets `ended` creates no player and consumes no seq. Returns
+        the history with a `why` in those results, so that they count as unjudged, like those during a pause."""
+        if self.level < RESULTS_LEVEL:
+            return history
+        known, strangers = set(self.run.get("hunt_file", {}).get("joined", ())), set()
+        judged = (line for line in history if "hlc" in line.get("result", {}) and "why" not in line["result"])
+        for line in sorted(judged, key=lambda one: int(one["result"]["hlc"])):
+            if line["player"] in known or line["result"]["outcome"] != "ended":
+                known.add(line["player"])
+                continue
+            strangers.add(id(line))
+            if not any(hunt is not None and has_ended(hunt, line, stamp_us(line["result"]))
+                       for hunt in self.closing(Player(line["player"], 0, 0), line, line["result"])):
+                self.findings.add("exact", "an unknown player's action got ended while the hunt was open", answer=line)
+            if line["result"]["replayed"]:
+                self.findings.add("exact", "an unknown player's action after the end consumed its seq", answer=line)
+        return [{**line, "result": {**line["result"], "why": STRANGER}} if id(line) in strangers else line
+                for line in history]
+
     def check_receipts(self, actions: Iterable[Action]) -> None:
         active_us = {hunt.version: hunt.active_us for hunt in self.hunts}
         reached: dict[int, int] = {}
@@ -185,12 +226,6 @@ class Versions:
                              at=self._activations(version, t_us), answer=action.answers[0])
 
     # --- What the versions allow on other pages -----------------------------------------------------
-
-    def highest_supplies(self) -> dict[str, int]:
-        supplies: dict[str, int] = {}
-        for treasure in (one for hunt in self.hunts for one in hunt.treasures):
-            supplies[treasure.id] = max(treasure.supply, supplies.get(treasure.id, 0))
-        return supplies
 
     def frozen_epochs(self, epoch: int, asked_us: int) -> set[int | None]:
         """The values of `frozen_epoch` that the board of this epoch may have when it is asked for by number. There is

@@ -85,13 +85,12 @@ def showing_winners(page: Json | None, treasure: str, winners: list[Json]) -> Op
     return showing(page, f"{treasure} won by {', '.join(one['player'][:8] for one in winners) or 'nobody'}")
 
 
-def check_awards(pages: list[Json], supplies: dict[str, int], findings: Findings) -> None:
-    """Who won stays: each list begins with the one before it. supplies: the highest in any version, because
-    lowering one takes nothing back."""
+def check_awards(pages: list[Json], findings: Findings) -> None:
+    """Who won stays: each list begins with the one before it."""
     longest: dict[str, tuple[list[Json], Json]] = {}
     for page in pages:
         for treasure in page["body"]["awards"]:
-            name, standing = treasure["treasure"], [one for one in treasure["winners"] if not one.get("voided")]
+            name = treasure["treasure"]
             # What was done by hand to a winner since is no change of who won.
             winners = [{key: one[key] for key in WINNER} for one in treasure["winners"]]
             before = longest.setdefault(name, (winners, page))
@@ -99,9 +98,6 @@ def check_awards(pages: list[Json], supplies: dict[str, int], findings: Findings
             if longer[0][:len(shorter[0])] != shorter[0]:
                 findings.add("final", f"the winners of {name} have changed", one=before[0], other=winners,
                              at=[showing_winners(before[1], name, before[0]), showing_winners(page, name, winners)])
-            if len(standing) > supplies[name]:
-                findings.add("supply", f"{name} was awarded {len(standing)} times, but its supply is "
-                             f"{supplies[name]}", at=[showing_winners(page, name, standing)], winners=winners)
             longest[name] = longer
 
 
@@ -157,7 +153,7 @@ def check(evidence: Evidence, versions: Versions, findings: Findings) -> dict[in
     recovered = sum(fault.get("recovers", False) for fault in evidence.run["faults"])
     check_clusters(evidence.shown("cluster"), recovered, findings)
     check_epochs(evidence.shown("epoch"), findings)
-    check_awards(evidence.shown("awards"), versions.highest_supplies(), findings)
+    check_awards(evidence.shown("awards"), findings)
     check_proofs(evidence.shown("proof"), findings)
     check_frozen_epochs(evidence.shown("board"), versions, findings)
     return complete_boards(evidence.shown("board"), findings)

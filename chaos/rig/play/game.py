@@ -13,6 +13,7 @@ from host import WAIT_S, Failure, wait_until
 from judge.versions import VERSIONS_LEVEL
 from play.after import ANSWERS_S, After
 from play.ageing import Facts, level_of
+from play.contest import Contests
 from play.editor import Editor
 from play.hunt import QUESTIONS_LEVEL, ROUTES_LEVEL, make, with_questions, with_routes
 from play.hunt_file import HuntFile
@@ -151,7 +152,9 @@ class Game:
         # Without a token of its own, a node may take the rig for the administrator, who sees through a freeze.
         visits = self.by_hand or ("frozen_at" in self.hunt and bool(self.servers[0].token))
         rallies = Rallies(self._running, rules.seed, self.facts, self.level)
-        beside = ThreadPoolExecutor(2)
+        contests = Contests(self.servers, rules.folder, rules.seed, self.epoch_ms, self.level)
+        beside = ThreadPoolExecutor(3)
+        contesting = beside.submit(contests.run) if rules.settings.get("contests") else None
         late = beside.submit(self.script.play_late, rules.settings["seconds"]) if self.script else None
         rallying = beside.submit(rallies.run) if rules.settings["teams"] else None
         try:
@@ -167,6 +170,7 @@ class Game:
                 healed = self.attempt(mend)
                 self.healed_us = now_us()
                 rallies.over.set()
+                contests.over.set()
                 healed = healed and self.attempt(organiser.finish)
                 self._end_script(late, healed)
                 healed = healed and self.ask_again(set(organiser.erased), watch.orders)
@@ -180,8 +184,12 @@ class Game:
             if rallying is not None:
                 self.attempt(rallying.result)
                 self.rallies = rallies.records
+            if contesting is not None and healed:
+                self.attempt(contesting.result)
         finally:
             rallies.over.set()
+            contests.over.set()
+            contests.cancelled.set()
             if self.script:
                 self.script.cancelled.set()
             beside.shutdown(wait=False)

@@ -120,8 +120,9 @@ class Watch:
 
     def _look_partial(self, node: Server) -> None:
         """No epoch completes while a range is lost, but boards go on."""
+        self.look(node, "awards", f"/v1/hunts/{self.hunt}/awards?limit=1000")
         asked = now_us()
-        board = node.page(f"/v1/hunts/{self.hunt}/leaderboard?limit=1000", WAIT_S)
+        board = self.look(node, "latest", f"/v1/hunts/{self.hunt}/leaderboard?limit=1000")
         if board is not None and board["state"] == "partial":
             self.note(node, "board", board, asked)
             if self.visits:
@@ -138,7 +139,7 @@ class Watch:
 
     def _read_somebody(self, node: Server) -> None:
         """The first of the board, who has been answered often."""
-        board = node.page(f"/v1/hunts/{self.hunt}/leaderboard?limit=1", WAIT_S)
+        board = self.look(node, "latest", f"/v1/hunts/{self.hunt}/leaderboard?limit=1")
         if board is not None and board["entries"]:
             self.look(node, "read", f"/v1/hunts/{self.hunt}/players/{board['entries'][0]['player']}"
                       "?consistent=true")

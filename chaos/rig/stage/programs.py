@@ -14,10 +14,10 @@ class Release:
     keys: tuple[str, ...]  # the rig's settings that it has too
 
 
-RELEASES = {
-    1: Release("0.1.0", "f6ad2cb", ()), 2: Release("0.2.0", "bb513f9", ("archive.directory",)),
-    3: Release("0.3.0", "065bc301", ("archive.directory", "http.threads", "limits.connections", "limits.readers",
-                                     "node.zone", "cluster.round_trip_ms", "cluster.preferred_zone"))}
+ALL_KEYS = ("archive.directory", "http.threads", "limits.connections", "limits.readers", "node.zone",
+            "cluster.round_trip_ms", "cluster.preferred_zone")
+RELEASES = {1: Release("0.1.0", "f6ad2cb", ()), 2: Release("0.2.0", "bb513f9", ("archive.directory",)),
+            3: Release("0.3.0", "065bc301", ALL_KEYS), 4: Release("0.4.0", "e120b04f", ALL_KEYS)}
 
 
 def if_there(path: Path) -> Path | None:

@@ -24,7 +24,8 @@ from target.observations import Observations
 from target.observer import Observer
 from target.service import Service
 
-LOCAL_SETTINGS = {"aged": 0, "teams": 0, "zones": 0, "joiners": 0}  # they need a cluster of the rig's own
+# These need a cluster of the rig's own.
+LOCAL_SETTINGS = {"aged": 0, "teams": 0, "zones": 0, "joiners": 0, "contests": 0}
 
 
 @dataclass(frozen=True)
@@ -97,8 +98,9 @@ class TargetRun(Run):
     def _name_omissions(self) -> None:
         if self.scenario.lines or self.scenario.prelude:
             self.say(f"the workload is that of the scenario {self.scenario.name}; faults are not injected on a target")
-        if self.scenario.settings["teams"]:
-            self.say("its team hunts are not played, because the rig creates only one hunt on a target")
+        for setting, hunts in (("teams", "team hunts"), ("contests", "contests")):
+            if self.scenario.settings[setting]:
+                self.say(f"its {hunts} are not played, because the rig creates only one hunt on a target")
 
     def _adopt_clock(self, service: Service, view: dict[str, Any]) -> int:
         """The hunt's times, the players and the record all follow the cluster's clock."""

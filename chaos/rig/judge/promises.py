@@ -1,0 +1,137 @@
+"""The checks of P1 to P4 for the main hunt and the contests, and the progress that these promises presuppose."""
+
+from bisect import bisect_right
+from dataclasses import dataclass, fields
+
+from availability_table import GRACE_US
+from judge import closing
+from judge.evidence import Evidence
+from judge.fairness import RECOVERY_US, undone_us
+from judge.finals import Finals
+from judge.findings import Findings
+from judge.prizes import Prizes
+from judge.rules import points_at
+from judge.timeline import RESULTS_LEVEL, Stamp, Timeline, stamp_of
+
+DUE_EPOCHS = 4
+REFUSALS = {"join": "join_closed", "rename": "admin_only"}  # the codes of the 403 that players get after the end
+
+
+@dataclass
+class Coverage:
+    """How often the run put each promise to the test."""
+
+    contested: int = 0  # prizes with a winner, and a claim that lost or was refused
+    ordered: int = 0  # prizes with a winner and a loser
+    changed_supplies: int = 0  # epochs that a changed supply decided
+    voided: int = 0
+    passed_on: int = 0
+    repeated: int = 0  # responses 504 with a version
+    final_boards: int = 0
+    closing_actions: int = 0
+    settled: int = 0
+    ended: int = 0  # hunts that became final
+
+    def add(self, other: "Coverage") -> None:
+        for one in fields(self):
+            setattr(self, one.name, getattr(self, one.name) + getattr(other, one.name))
+
+    def gaps(self, level: int) -> list[str]:
+        """What the contests should have provoked, and did not."""
+        counts = {"a changed supply that decided a prize": self.changed_supplies, "a voided prize": self.voided,
+                  "a final board that was read again": self.final_boards,
+                  "a claim that a confirmed closing time decided": self.closing_actions,
+                  **({"a prize that was passed on": self.passed_on} if level >= RESULTS_LEVEL else {})}
+        return [f"no hunt had {what}" for what, count in counts.items() if not count]
+
+
+def is_overdue(timeline: Timeline, since_us: float, asked_us: int, returned_us: int) -> bool:
+    """Whether the cluster had been healthy for long enough since then, at the time of a read."""
+    from_us = max([since_us + GRACE_US, *(undone_us(fault) + RECOVERY_US for fault in timeline.evidence.run["faults"]
+                                          if not fault["skipped"] and fault["begun_us"] <= returned_us)])
+    return asked_us > from_us + DUE_EPOCHS * timeline.epoch_us
+
+
+def check_settling(timeline: Timeline, findings: Findings) -> None:
+    claims = [one for one in timeline.accepted if one.contends]
+    waiting = [(timeline.receipts[stamp_of(line["result"])], line["invoked_us"], line["returned_us"], line)
+               for line in timeline.evidence.history if line.get("result", {}).get("outcome") == "pending"]
+    for page in timeline.evidence.shown("awards"):
+        if "settled_through_epoch" in page["body"]:
+            at = bisect_right(claims, int(page["body"]["settled_through_epoch"]), key=lambda one: one.epoch)
+            waiting += [(claim, page["asked_us"], page["at_us"], page) for claim in claims[at:at + 1]]
+    for claim, asked_us, returned_us, source in waiting:
+        if is_overdue(timeline, claim.stamp_us, asked_us, returned_us):
+            findings.add("settled", f"a claim on {claim.treasure} of {timeline.name} was still pending after "
+                         f"{(asked_us - claim.stamp_us) // 1000000} s", [claim.line, source])
+
+
+def check_ending(timeline: Timeline, findings: Findings) -> None:
+    for page in (one for one in timeline.evidence.shown("latest") if not one["body"].get("final")):
+        sent = [one for one in timeline.requests if one.sent_us <= page["at_us"]]
+        pauses = [one for one in sent if one.what in ("pause", "resume")]
+        if any(one.what == "pause" and (one.was_retried or one is pauses[-1]) for one in pauses):
+            continue
+        newest = timeline.possible_versions(0, page["at_us"])[-1]
+        quiet_us = max(newest.end_us, newest.hunt.active_us, timeline.holds_us, *(one.returned_us for one in sent))
+        if is_overdue(timeline, quiet_us, page["asked_us"], page["at_us"]):
+            findings.add("settled", f"the board of {timeline.name} was not final at {page['node']}, "
+                         f"{(page['asked_us'] - quiet_us) // 1000000:.0f} s after its end and its last change", [page])
+
+
+def check_latecomers(timeline: Timeline, findings: Findings) -> None:
+    for page in timeline.evidence.shown("latecomer"):
+        body = page["body"]
+        if (body["status"], body["answer"].get("code")) != (403, REFUSALS[body["what"]]):
+            findings.add("standings", f"a player's {body['what']} after the end of {timeline.name} got status "
+                         f"{body['status']}, not 403 {REFUSALS[body['what']]}", [page])
+
+
+def check_passing_on(timeline: Timeline, findings: Findings) -> None:
+    """A prize that is passed on is worth what it was at the lost claim, and repeating the grant adds no claim."""
+    seen = set()
+    for grant in timeline.accepted:
+        if grant.as_of is None:
+            continue
+        hunt = timeline.hunt_of(grant) or timeline.versions[-1].hunt
+        worth = [points_at(hunt, one, grant.as_of >> 12) for one in hunt.treasures if one.id == grant.treasure]
+        if worth != [grant.points]:
+            findings.add("exact", f"{grant.treasure} of {timeline.name} was passed on for {grant.points} points, "
+                         "which is not its value at the lost claim", [grant.line], expected=worth)
+        if grant.as_of in seen:
+            findings.add("once", f"{grant.treasure} of {timeline.name} was passed on twice", [grant.line])
+        seen.add(grant.as_of)
+
+
+def check_hunt(evidence: Evidence, findings: Findings, timed: Findings) -> tuple[set[Stamp], Coverage]:
+    """Returns the claims that won. timed: for the violations that an overloaded machine can cause."""
+    timeline = Timeline(evidence)
+    # An action without a response may have won.
+    prizes = Prizes(timeline, findings if timeline.is_complete else Findings())
+    prizes.check()
+    finals = Finals(timeline, prizes.won, findings)
+    finals.check()
+    closing_actions = closing.check(timeline, findings)
+    check_latecomers(timeline, findings)
+    check_passing_on(timeline, findings)
+    check_settling(timeline, timed)
+    check_ending(timeline, timed)
+    decided = [one for one in timeline.accepted if one.stamp in prizes.results]
+    won = [one for one in decided if one.stamp in prizes.won]
+    awarded, lost = {one.treasure for one in won}, {one.treasure for one in decided if one.stamp not in prizes.won}
+    refused = {one.treasure for one in timeline.receipts.values() if one.outcome == "sold_out"}
+    return prizes.won, Coverage(
+        contested=len(awarded & (lost | refused)), ordered=len(awarded & lost), changed_supplies=prizes.changed_epochs,
+        voided=sum(one.voided_epoch is not None for one in won), passed_on=sum(bool(one.as_of) for one in won),
+        repeated=sum(one.page["body"]["status"] == 504 for one in timeline.requests), final_boards=finals.compared,
+        closing_actions=closing_actions, settled=len(decided),
+        ended=any(page["body"].get("final") for page in finals.boards))
+
+
+def check(evidence: Evidence, findings: Findings, timed: Findings) -> tuple[set[Stamp], Coverage]:
+    """Returns the main hunt's winning claims. Contests are held to the promises at every level."""
+    won, coverage = check_hunt(evidence, findings, timed)
+    for contest in evidence.contests:
+        run = {**evidence.run, "hunt": contest["hunt"], "level": RESULTS_LEVEL}
+        coverage.add(check_hunt(Evidence(run, contest["history"], contest["pages"]), findings, timed)[1])
+    return won, coverage
