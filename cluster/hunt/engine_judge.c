@@ -393,8 +393,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         return;
     }
     /* A stranger must not change a final board. Without a version, the result consumes no seq. */
-    if (player == NULL && verdict->outcome == OUTCOME_ENDED &&
-        moment->rules >= LEVEL_CLOSED_ROSTER) {
+    if (player == NULL && verdict->over && moment->rules >= LEVEL_CLOSED_ROSTER) {
         result->outcome = OUTCOME_ENDED;
         result->definition_version = 0;
         return;

@@ -202,6 +202,8 @@ static void judge_phase(const struct trial *trial, struct verdict *verdict)
         verdict->outcome = OUTCOME_NOT_OPEN;
     else if (closing == PHASE_ENDED)
         verdict->outcome = OUTCOME_ENDED;
+    verdict->over = verdict->outcome == OUTCOME_ENDED && time_ms_of(trial) >= hunt_end_ms(active) &&
+                    (trial->waiting == NULL || time_ms_of(trial) >= hunt_end_ms(trial->waiting));
 }
 
 /* Rule 7: the state of a treasure that is open to the player. The lowest class wins. */

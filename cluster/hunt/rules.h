@@ -33,6 +33,7 @@ struct verdict {
     const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
     bool too_early;       /* not_open: only the waiting version takes it. Nothing is recorded */
+    bool over;            /* ended: so it is for every action, under the waiting version too */
     bool moves;           /* the next speed check starts from this claim */
     bool took_token;      /* a rate-limit token was taken */
     struct bucket bucket; /* if `took_token`: the updated bucket */

@@ -123,6 +123,8 @@ static enum outcome line_opening(struct trial *trial)
     if ((hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms)) || (hunt->lobby && running))
         return OUTCOME_NOT_OPEN;
     trial->late = next != IN_TIME && running;
+    trial->stranger = !trial->known && trial->model->logs[trial->place->range].rules >= 13 &&
+                      !running && !before(trial->t_us, newest->closes_at_ms + newest->late_ms);
     return next == TOO_LATE ? OUTCOME_ENDED : OUTCOME_NONE;
 }
 
@@ -523,8 +525,6 @@ void model_try_action(struct trial *trial)
     trial->outcome = OUTCOME_NONE;
     for (trial->line = 0; trial->outcome == OUTCOME_NONE; trial->line++)
         trial->outcome = lines[trial->line](trial);
-    trial->stranger = trial->line > 2 && !trial->known && trial->outcome == OUTCOME_ENDED &&
-                      trial->model->logs[trial->place->range].rules >= 13;
     /* Only an action that would be stored needs capacity. */
     if (trial->line > 2 && !trial->paused && !trial->stranger && no_capacity(trial))
         *trial = (struct trial){.model = trial->model,
