@@ -224,3 +224,19 @@ bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct cluster_event 
         due->stored = true;
     return true;
 }
+
+bool disk_holds(const struct disk *disk, const void *needle, size_t bytes)
+{
+    bool found = false;
+    for (const struct disk_snapshot *file = disk->snapshots; file != NULL; file = file->next) {
+        for (uint32_t i = 0; i < file->count && !found; i++)
+            found = memmem(file->chunks[i].data, file->chunks[i].bytes, needle, bytes) != NULL;
+    }
+    for (uint32_t i = 0; i < disk->group_count; i++) {
+        const struct disk_group *log = &disk->groups[i];
+        for (uint64_t at = log->compacted; at < log->count && !found; at++)
+            found = log->entries[at].bytes > 0 &&
+                    memmem(log->entries[at].data, log->entries[at].bytes, needle, bytes) != NULL;
+    }
+    return found;
+}

@@ -54,4 +54,7 @@ void disk_snapshots_before(struct disk *disk, uint32_t group, uint64_t index);
 void disk_snapshots_crash(struct disk *disk);
 void disk_snapshots_clear(struct disk *disk);
 
+/* Returns true if these bytes are in a snapshot, or in an entry that has not been compacted. */
+bool disk_holds(const struct disk *disk, const void *needle, size_t bytes);
+
 #endif

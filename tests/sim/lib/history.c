@@ -9,11 +9,17 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
+#include "cluster/step/snapshots/purge.h"
+#include "tests/sim/lib/disk_snapshot.h"
 
 #define EPOCH_MS    100
 #define REPLICAS    3
 #define PATIENCE_MS 30000
+#define PURGE_MS    ((BOARDS_KEPT + 3 * PURGE_PERIOD_EPOCHS) * EPOCH_MS)
 #define SPREAD_MS   20 /* time for an applied entry to reach all running replicas' disks */
+
+/* The place of a treasure that lasts for a few versions, and loses a point per millisecond. */
+#define ICE 3
 
 #define AWAIT(history, condition)                                                                  \
     for (uint32_t waited_ms = 0; !(condition); waited_ms++) {                                      \
@@ -161,8 +167,8 @@ struct history_claim *history_claim_of(struct history *history, const struct pla
 }
 
 /* A new player claims a treasure, and is rejected exactly if the hunt is paused. */
-static void claim(struct history *history, const struct history_hunt *hunt, uint32_t range,
-                  uint16_t treasure)
+static struct result claim(struct history *history, const struct history_hunt *hunt, uint32_t range,
+                           uint16_t treasure)
 {
     struct rig *rig = &history->rig;
     const struct action action = {
@@ -179,7 +185,7 @@ static void claim(struct history *history, const struct history_hunt *hunt, uint
     const struct result *result = rig_result(rig, history->token, 0);
     HISTORY_EXPECT(history, (result->outcome == OUTCOME_NOT_OPEN) == hunt->paused);
     if (hunt->paused || result->outcome == OUTCOME_SOLD_OUT)
-        return;
+        return *result;
     HISTORY_EXPECT(history, outcome_accepted(result->outcome));
     HISTORY_EXPECT(history, result->definition_version == hunt->version);
     history->prize_claims[hunt->serial] += treasure == HISTORY_PRIZE;
@@ -193,13 +199,14 @@ static void claim(struct history *history, const struct history_hunt *hunt, uint
         .hunt = hunt->number,
         .treasure = treasure,
     };
+    return *result;
 }
 
 static void claim_everywhere(struct history *history, const struct history_hunt *hunt,
                              uint16_t treasure)
 {
     for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
-        claim(history, hunt, range, treasure);
+        (void)claim(history, hunt, range, treasure);
 }
 
 uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
@@ -236,7 +243,7 @@ static void check_supply(struct history *history, const struct history_hunt *hun
 static void race(struct history *history, const struct history_hunt *hunt)
 {
     for (uint64_t left = rng_between(&history->rng, 1, 3); left > 0; left--)
-        claim(history, hunt, any_range(history), HISTORY_PRIZE);
+        (void)claim(history, hunt, any_range(history), HISTORY_PRIZE);
     check_supply(history, hunt);
 }
 
@@ -268,6 +275,47 @@ void history_exercise(struct history *history, const struct history_hunt *hunt)
     claim_everywhere(history, hunt, HISTORY_PRIZE);
     join_some(history, hunt);
     check_supply(history, hunt);
+}
+
+void history_check_decay(struct history *history, const struct history_hunt *hunt)
+{
+    int64_t first = 0;
+    for (uint32_t range = 0; range < history->rig.settings.ranges && !hunt->paused; range++) {
+        const struct result result = claim(history, hunt, range, ICE);
+        const int64_t melts_at_ms = (int64_t)(hlc_us(result.hlc) / 1000) + result.points;
+        first = range == 0 ? melts_at_ms : first;
+        HISTORY_EXPECT(history, llabs(melts_at_ms - first) < EPOCH_MS);
+    }
+}
+
+static bool is_on_a_disk(const struct rig *rig, const struct player_id *player)
+{
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (!rig->nodes[node].off && disk_holds(&rig->nodes[node].disk, player, sizeof *player))
+            return true;
+    }
+    return false;
+}
+
+void history_check_erasure(struct history *history, const struct history_hunt *hunt)
+{
+    const uint32_t range = any_range(history), claims = history->claim_count;
+    const struct player_id other = new_player(history, range);
+    struct player_command command = {.kind = RECORD_ERASE,
+                                     .hunt = hunt->number,
+                                     .player = claim(history, hunt, range, HISTORY_COIN).player,
+                                     .bytes = sizeof other};
+    history->claim_count = claims;
+    memcpy(command.body, &other, sizeof other);
+    history_run(history, SPREAD_MS);
+    HISTORY_EXPECT(history, is_on_a_disk(&history->rig, &command.player));
+    rig_event(&history->rig, leader_of(history, range),
+              &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
+                                      .command = {.token = ++history->token, .what = &command}});
+    for (uint32_t ms = 0; is_on_a_disk(&history->rig, &command.player); ms += EPOCH_MS) {
+        HISTORY_EXPECT(history, ms < PURGE_MS);
+        history_run(history, EPOCH_MS);
+    }
 }
 
 /* --- The public ------------------------------------------------------------------------------- */
@@ -349,12 +397,15 @@ static void send_definition(struct history *history, const char *id,
 {
     char third[32];
     (void)snprintf(third, sizeof third, "t%" PRIu64, history->token);
-    const char *const names[] = {[HISTORY_PRIZE] = "prize", [HISTORY_COIN] = "coin", third};
-    struct definition *definition = definition_new(3);
+    char ice[32];
+    (void)snprintf(ice, sizeof ice, "ice%u", (unsigned)(hunt->version / 3));
+    const char *const names[] = {
+        [HISTORY_PRIZE] = "prize", [HISTORY_COIN] = "coin", third, [ICE] = ice};
+    struct definition *definition = definition_new(ICE + 1);
     CHECK(definition != NULL);
     CHECK(name_set(&definition->hunt, id, strlen(id)) == STATUS_OK);
-    definition->treasure_count = 3;
-    for (int32_t i = 0; i < 3; i++) {
+    definition->treasure_count = ICE + 1;
+    for (int32_t i = 0; i <= ICE; i++) {
         struct treasure *treasure = &definition->treasures[i];
         CHECK(name_set(&treasure->id, names[i], strlen(names[i])) == STATUS_OK);
         treasure->x = 100 * i;
@@ -362,6 +413,9 @@ static void send_definition(struct history *history, const char *id,
         treasure->points = 10;
     }
     definition->treasures[HISTORY_PRIZE].supply = hunt->supply;
+    definition->treasures[ICE].points = POINTS_MAX;
+    definition->treasures[ICE].decay_per_ms = EPOCH_MS;
+    definition->treasures[ICE].decay_points = EPOCH_MS;
     definition->has_frozen_at = hunt->frozen_at_ms != 0;
     definition->frozen_at_ms = hunt->frozen_at_ms;
     definition->join.max = hunt->join_max;

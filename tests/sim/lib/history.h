@@ -16,7 +16,7 @@
 #define HISTORY_CLAIMS_MAX 4096
 #define HISTORY_AWARDS_MAX 128 /* per hunt */
 
-/* Treasure numbers of every hunt. A third treasure differs from version to version. */
+/* Treasure numbers of every hunt. Others differ from version to version. */
 enum { HISTORY_PRIZE, HISTORY_COIN };
 
 struct history_hunt {
@@ -102,5 +102,10 @@ void history_void(struct history *history, struct history_hunt *hunt,
 /* Players claim both treasures and try to join, in every range. Checks the pause state, the supply
  * and the limit on joins. */
 void history_exercise(struct history *history, const struct history_hunt *hunt);
+/* Checks that points decay alike in all ranges. */
+void history_check_decay(struct history *history, const struct history_hunt *hunt);
+/* A new player claims, which is refused if the hunt is paused, and is erased. Checks that the id
+ * leaves every disk. */
+void history_check_erasure(struct history *history, const struct history_hunt *hunt);
 
 #endif

@@ -336,8 +336,11 @@ static void survive_disaster(struct history *history)
     check_hunts(&disaster);
     check_claims(&disaster);
     for (uint32_t id = 0; id < HISTORY_HUNTS; id++) {
-        if (history->now.hunts[id].serial != 0)
-            check_winners(history, recovery, &history->now.hunts[id]);
+        if (history->now.hunts[id].serial == 0)
+            continue;
+        check_winners(history, recovery, &history->now.hunts[id]);
+        if (recovery_level(recovery) >= LEVEL_VERSIONS)
+            history_check_decay(history, &history->now.hunts[id]);
     }
     check_freezes(history, recovery);
     recovery_free(recovery);
@@ -346,6 +349,19 @@ static void survive_disaster(struct history *history)
     history_check_frozen(history);
     for (uint32_t i = 0; i < disaster.count; i++)
         disk_fini(&disaster.survivors[i].disk);
+}
+
+/* Prefers a paused hunt, in which the erasure finds no player. */
+static void erase_somebody(struct history *history)
+{
+    const struct history_hunt *chosen = NULL;
+    for (uint32_t id = 0; id < HISTORY_HUNTS; id++) {
+        const struct history_hunt *hunt = &history->now.hunts[id];
+        if (hunt->serial != 0 && (chosen == NULL || hunt->paused))
+            chosen = hunt;
+    }
+    if (chosen != NULL && history->rig.snapshot_bytes != 0) /* a purge takes a snapshot */
+        history_check_erasure(history, chosen);
 }
 
 TEST(a_recovered_cluster_keeps_its_guarantees)
@@ -360,6 +376,7 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
             survive_disaster(history);
         for (uint32_t i = 0; i < 8; i++)
             history_step(history);
+        erase_somebody(history);
         frozen_boards += history->frozen_boards;
         history_free(history);
     }
