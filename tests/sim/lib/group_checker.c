@@ -7,21 +7,21 @@
 
 #include "cluster/base/check.h"
 
-void checker_init(struct group_checker *checker, uint64_t seed)
+void group_checker_init(struct group_checker *checker, uint64_t seed)
 {
     *checker = (struct group_checker){.seed = seed, .seen_capacity = 1024};
     checker->seen = calloc(checker->seen_capacity, sizeof *checker->seen);
     CHECK(checker->seen != NULL);
 }
 
-void checker_fini(struct group_checker *checker)
+void group_checker_fini(struct group_checker *checker)
 {
     free(checker->seen);
     free(checker->applied);
     free(checker->leaders);
 }
 
-void checker_check(const struct group_checker *checker, int condition, const char *promise)
+void group_checker_check(const struct group_checker *checker, int condition, const char *promise)
 {
     if (condition)
         return;
@@ -69,12 +69,13 @@ static void grow_seen(struct group_checker *checker)
     free(old);
 }
 
-void checker_entry(struct group_checker *checker, uint64_t index, const struct log_entry *entry)
+void group_checker_entry(struct group_checker *checker, uint64_t index,
+                         const struct log_entry *entry)
 {
     const uint64_t hash = hash_of(entry);
     struct seen_entry *seen = place_of(checker, index, entry->term);
     if (seen->index != 0) {
-        checker_check(checker, seen->hash == hash, "an index and a term identify one entry");
+        group_checker_check(checker, seen->hash == hash, "an index and a term identify one entry");
         return;
     }
     *seen = (struct seen_entry){index, entry->term, hash};
@@ -82,11 +83,12 @@ void checker_entry(struct group_checker *checker, uint64_t index, const struct l
         grow_seen(checker);
 }
 
-void checker_leader(struct group_checker *checker, uint64_t term, uint64_t leader)
+void group_checker_leader(struct group_checker *checker, uint64_t term, uint64_t leader)
 {
     for (size_t i = 0; i < checker->leader_count; i++) {
         if (checker->leaders[i].term == term) {
-            checker_check(checker, checker->leaders[i].leader == leader, "a term has one leader");
+            group_checker_check(checker, checker->leaders[i].leader == leader,
+                                "a term has one leader");
             return;
         }
     }
@@ -100,14 +102,14 @@ void checker_leader(struct group_checker *checker, uint64_t term, uint64_t leade
     checker->leaders[checker->leader_count++].leader = leader;
 }
 
-void checker_applied(struct group_checker *checker, uint64_t index, uint64_t term,
-                     const struct log_entry *entry)
+void group_checker_applied(struct group_checker *checker, uint64_t index, uint64_t term,
+                           const struct log_entry *entry)
 {
     const uint64_t hash = entry != NULL ? hash_of(entry) : 0;
     if (index <= checker->applied_count) {
         const struct seen_entry *before = &checker->applied[index - 1];
-        checker_check(checker, before->term == term && before->hash == hash,
-                      "all replicas apply the same entry at an index");
+        group_checker_check(checker, before->term == term && before->hash == hash,
+                            "all replicas apply the same entry at an index");
         return;
     }
     CHECK(index == checker->applied_count + 1);
@@ -120,7 +122,7 @@ void checker_applied(struct group_checker *checker, uint64_t index, uint64_t ter
     checker->applied[checker->applied_count++] = (struct seen_entry){index, term, hash};
 }
 
-uint64_t checker_applied_term(const struct group_checker *checker, uint64_t index)
+uint64_t group_checker_applied_term(const struct group_checker *checker, uint64_t index)
 {
     return index >= 1 && index <= checker->applied_count ? checker->applied[index - 1].term : 0;
 }

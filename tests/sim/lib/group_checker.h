@@ -32,18 +32,19 @@ struct group_checker {
     size_t leader_count, leader_capacity;
 };
 
-void checker_init(struct group_checker *checker, uint64_t seed);
-void checker_fini(struct group_checker *checker);
+void group_checker_init(struct group_checker *checker, uint64_t seed);
+void group_checker_fini(struct group_checker *checker);
 
-void checker_entry(struct group_checker *checker, uint64_t index, const struct log_entry *entry);
-void checker_leader(struct group_checker *checker, uint64_t term, uint64_t leader);
+void group_checker_entry(struct group_checker *checker, uint64_t index,
+                         const struct log_entry *entry);
+void group_checker_leader(struct group_checker *checker, uint64_t term, uint64_t leader);
 /* `entry` is NULL for a skipped barrier or configuration change. */
-void checker_applied(struct group_checker *checker, uint64_t index, uint64_t term,
-                     const struct log_entry *entry);
+void group_checker_applied(struct group_checker *checker, uint64_t index, uint64_t term,
+                           const struct log_entry *entry);
 /* Returns the term of the entry applied at `index`, or 0 if no replica has applied it. */
-uint64_t checker_applied_term(const struct group_checker *checker, uint64_t index);
+uint64_t group_checker_applied_term(const struct group_checker *checker, uint64_t index);
 
 /* Fails unless the condition holds. */
-void checker_check(const struct group_checker *checker, int condition, const char *promise);
+void group_checker_check(const struct group_checker *checker, int condition, const char *promise);
 
 #endif

@@ -15,7 +15,7 @@ void group_world_init(struct group_world *world, uint64_t seed)
 {
     *world = (struct group_world){.seed = seed, .delay_ms_max = 2, .telling = true};
     rng_init(&world->rng, seed);
-    checker_init(&world->checker, seed);
+    group_checker_init(&world->checker, seed);
     arena_init(&world->arena);
     world->effects = calloc(1, sizeof *world->effects);
     world->story = calloc(1, STORY_BYTES);
@@ -46,7 +46,7 @@ void group_world_fini(struct group_world *world)
     for (size_t i = 0; i < world->packet_count; i++)
         free_packet(&world->packets[i]);
     free(world->packets);
-    checker_fini(&world->checker);
+    group_checker_fini(&world->checker);
     arena_fini(&world->arena);
     free(world->effects);
     free(world->story);
@@ -128,8 +128,8 @@ static void send(struct group_world *world, uint64_t from, uint64_t to,
         uint64_t bytes = 0;
         for (uint32_t i = 0; i < message->append.count; i++) {
             bytes += message->append.entries[i].bytes;
-            checker_entry(&world->checker, message->append.previous_index + 1 + i,
-                          &message->append.entries[i]);
+            group_checker_entry(&world->checker, message->append.previous_index + 1 + i,
+                                &message->append.entries[i]);
         }
         CHECK(message->append.count <= 1 || bytes <= GROUP_APPEND_BYTES_MAX);
     }
@@ -202,10 +202,10 @@ static void watch_commits(struct group_world *world, const struct group_world_no
     for (; world->committed < view.commit_index; world->committed++) {
         const uint64_t index = world->committed + 1;
         /* The bootstrap entry is agreed in advance. */
-        checker_check(&world->checker,
-                      index == 1 ||
-                          majority_has(world, node, index, group_term_of(node->group, index)),
-                      "a committed entry is on the disks of a quorum");
+        group_checker_check(&world->checker,
+                            index == 1 ||
+                                majority_has(world, node, index, group_term_of(node->group, index)),
+                            "a committed entry is on the disks of a quorum");
     }
 }
 
@@ -243,7 +243,7 @@ static void carry_out(struct group_world *world, struct group_world_node *node)
 static void apply_one(struct group_world *world, struct group_world_node *node, uint64_t index,
                       const struct log_entry *entry)
 {
-    checker_applied(&world->checker, index, group_term_of(node->group, index), entry);
+    group_checker_applied(&world->checker, index, group_term_of(node->group, index), entry);
 }
 
 static void apply(struct group_world *world, struct group_world_node *node)
@@ -261,8 +261,8 @@ static void apply(struct group_world *world, struct group_world_node *node)
         }
         while (++node->applied < index)
             apply_one(world, node, node->applied, NULL);
-        checker_check(&world->checker, node->applied == index,
-                      "each entry is applied once, in order");
+        group_checker_check(&world->checker, node->applied == index,
+                            "each entry is applied once, in order");
         CHECK(entry.term == group_term_of(node->group, index));
         apply_one(world, node, index, &entry);
         memcpy(&node->last_value, entry.data, 8);
@@ -279,18 +279,19 @@ static void observe(struct group_world *world, struct group_world_node *node)
     const uint64_t number = (uint64_t)(node - world->nodes);
     struct group_view view;
     group_view(node->group, &view);
-    checker_check(&world->checker, !view.broken, "no replica breaks");
-    checker_check(&world->checker, view.term >= node->seen_term, "terms never decrease");
+    group_checker_check(&world->checker, !view.broken, "no replica breaks");
+    group_checker_check(&world->checker, view.term >= node->seen_term, "terms never decrease");
     node->seen_term = view.term;
     const bool leads = view.role == GROUP_LEADER;
     if (leads)
-        checker_leader(&world->checker, view.term, number);
+        group_checker_leader(&world->checker, view.term, number);
     if (leads && !node->was_leader) {
         trace(world, "%" PRIu64 " leads in term %" PRIu64, number, view.term);
         for (uint64_t i = group_base_index(node->group) + 1; i <= world->checker.applied_count; i++)
-            checker_check(&world->checker,
-                          group_term_of(node->group, i) == checker_applied_term(&world->checker, i),
-                          "a new leader has everything that was applied");
+            group_checker_check(&world->checker,
+                                group_term_of(node->group, i) ==
+                                    group_checker_applied_term(&world->checker, i),
+                                "a new leader has everything that was applied");
     }
     if (!leads && node->was_leader)
         trace(world, "%" PRIu64 " leads no more, term %" PRIu64, number, view.term);
@@ -342,7 +343,8 @@ static void sync_upto(struct group_world *world, struct group_disk *disk, uint64
         if (effect->ticket > ticket || effect->kind != EFFECT_APPEND)
             continue;
         for (uint32_t k = 0; k < effect->append.count; k++)
-            checker_entry(&world->checker, effect->append.first + k, &disk->writes[i].entries[k]);
+            group_checker_entry(&world->checker, effect->append.first + k,
+                                &disk->writes[i].entries[k]);
     }
     group_disk_sync(disk, ticket);
 }
@@ -567,8 +569,8 @@ void group_world_elect(struct group_world *world, uint64_t node)
     world->only_candidate = node;
     for (int i = 0; i < 10000 && group_world_view(world, node).role != GROUP_LEADER; i++)
         group_world_run(world, 1);
-    checker_check(&world->checker, group_world_view(world, node).role == GROUP_LEADER,
-                  "this node can be elected");
+    group_checker_check(&world->checker, group_world_view(world, node).role == GROUP_LEADER,
+                        "this node can be elected");
 }
 
 bool group_world_all_applied(struct group_world *world)

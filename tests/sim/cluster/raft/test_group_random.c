@@ -135,13 +135,15 @@ static void run_seed(uint64_t seed)
     world.loss_percent = world.duplicate_percent = 0;
     world.delay_ms_max = 3;
     const uint64_t leader = group_world_await_leader(&world);
-    checker_check(&world.checker, leader != 0, "a leader is elected after the faults stop");
+    group_checker_check(&world.checker, leader != 0, "a leader is elected after the faults stop");
     group_world_run(&world, 1000);
     const uint64_t now = group_world_await_leader(&world);
-    checker_check(&world.checker, group_world_propose(&world, now, ++next_value, 8) == STATUS_OK,
-                  "the leader takes entries when the faults have stopped");
-    checker_check(&world.checker, group_world_run_until(&world, group_world_all_applied, 10000),
-                  "everything is applied when the faults have stopped");
+    group_checker_check(&world.checker,
+                        group_world_propose(&world, now, ++next_value, 8) == STATUS_OK,
+                        "the leader takes entries when the faults have stopped");
+    group_checker_check(&world.checker,
+                        group_world_run_until(&world, group_world_all_applied, 10000),
+                        "everything is applied when the faults have stopped");
     applied += world.checker.applied_count;
     leaders += world.checker.leader_count;
     group_world_fini(&world);
