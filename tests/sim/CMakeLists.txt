@@ -1,7 +1,21 @@
+# The checker must judge by responses alone, so it may include and link nothing else of this project.
+file(GLOB sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS checker/checker*)
+foreach(source IN LISTS sources)
+    file(STRINGS ${source} includes REGEX "#include (\"|<(cluster|proto|node|tests)/)")
+    list(FILTER includes EXCLUDE REGEX "tests/sim/checker/")
+    if(includes)
+        message(FATAL_ERROR "${source} must not have ${includes}")
+    endif()
+endforeach()
+list(FILTER sources INCLUDE REGEX "[.]c$")
+cairn_library(cairn_checker SOURCES ${sources})
+cairn_cmocka_test(sim checker/checker 60 cairn_checker)
+
 # All sources of lib/ (the harnesses), model/ and world/, but for their own tests.
 file(GLOB sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS lib/*.c model/*.c world/*.c)
 list(FILTER sources EXCLUDE REGEX "/test_|/memory[.]c$")
-cairn_library(cairn_sim SYSTEM LINKS cairn_engine_checks cairn_proto m SOURCES exchange.c members_report.c ${sources})
+cairn_library(cairn_sim SYSTEM LINKS cairn_checker cairn_engine_checks cairn_proto m
+    SOURCES exchange.c members_report.c ${sources})
 set_property(SOURCE world/availability.c APPEND PROPERTY COMPILE_DEFINITIONS
     AVAILABILITY_PATH="${PROJECT_SOURCE_DIR}/chaos/availability.tsv")
 

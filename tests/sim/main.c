@@ -23,7 +23,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain, routes, questions, noisy;
+    bool json, trace, plain, routes, questions, noisy, promises;
     uint32_t level;
     enum world_outage outage;
     uint32_t members;                 /* 0: simulate whole clusters */
@@ -53,8 +53,10 @@ static const struct argp_option choices[] = {
      "Like --routes, with kinds of question, tips, skips, lobbies and grants as well", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
+    {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
     {"outage", 'o', "KIND", 0,
-     "The lasting outage to aim for: none, range, system, both, minority or system-state (default: "
+     "The lasting outage to aim for: none, range, system, both, minority, system-state or splits "
+     "(default: "
      "drawn from the seed)",
      0},
     {"noisy", 'y', NULL, 0,
@@ -84,8 +86,9 @@ static const struct argp_option choices[] = {
 };
 
 static const char *const outage_names[OUTAGE_KINDS] = {
-    [OUTAGE_NONE] = "none", [OUTAGE_R] = "range",    [OUTAGE_S] = "system",
-    [OUTAGE_RS] = "both",   [OUTAGE_M] = "minority", [OUTAGE_DEAF] = "system-state"};
+    [OUTAGE_NONE] = "none",    [OUTAGE_R] = "range",    [OUTAGE_S] = "system",
+    [OUTAGE_RS] = "both",      [OUTAGE_M] = "minority", [OUTAGE_DEAF] = "system-state",
+    [OUTAGE_SPLITS] = "splits"};
 
 static enum world_outage parse_outage(const char *text, struct argp_state *state)
 {
@@ -154,6 +157,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'y':
         options->noisy = true;
+        return 0;
+    case 'e':
+        options->promises = true;
         return 0;
     case 'j':
         options->json = true;
@@ -235,6 +241,11 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->reruns += report->reruns;
     total->probes += report->probes;
     total->rose_in_rollout += report->rose_in_rollout;
+    total->passed_on += report->passed_on;
+    total->accepted += report->accepted;
+    total->sides += report->sides;
+    for (int i = 0; i < CHECKER_COUNTS; i++)
+        total->checked[i] += report->checked[i];
     for (int i = 0; i < OUTAGE_KINDS; i++)
         total->lasting[i] += report->lasting[i];
     for (int i = 0; i < OUTCOME_COUNT; i++)
@@ -254,6 +265,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .routes = options->routes,
         .questions = options->questions,
         .noisy = options->noisy,
+        .promises = options->promises,
         .level = options->level,
         .outage = options->outage,
     };
@@ -360,6 +372,27 @@ static void print_lasting(const struct world_report *total)
         (void)printf(" %s %llu", outage_names[i], (unsigned long long)total->lasting[i]);
     (void)printf("; probes %llu; upgrades during a publication %llu\n",
                  (unsigned long long)total->probes, (unsigned long long)total->rose_in_rollout);
+}
+
+static void print_promises(const struct world_report *total)
+{
+    static const char *const labels[CHECKER_COUNTS] = {
+        [CHECKER_CLAIMS_SETTLED] = "  P1, P2: claims settled",
+        [CHECKER_CLAIMS_OUTDATED] = ", accepted under an outdated supply",
+        [CHECKER_UNITS_FREED] = "; units freed",
+        [CHECKER_SOLD_OUTS] = "; sold out",
+        [CHECKER_FINAL_BOARDS] = "\n  P3: final boards",
+        [CHECKER_BOARDS_COMPARED] = ", compared with later ones",
+        [CHECKER_HUNTS_FINISHED] = "; hunts final at the end",
+        [CHECKER_CLAIMS_TIMED] = "\n  P4: claims under a confirmed closing time",
+        [CHECKER_CLAIMS_RETIMED] = ", decided by it before its epoch",
+    };
+    for (int i = 0; i < CHECKER_COUNTS; i++)
+        (void)printf("%s %llu", labels[i], (unsigned long long)total->checked[i]);
+    (void)printf("\n  splits with a range's quorum apart from the system group %llu; prizes passed "
+                 "on %llu, answers accepted %llu\n",
+                 (unsigned long long)total->sides, (unsigned long long)total->passed_on,
+                 (unsigned long long)total->accepted);
 }
 
 static void print_tenants(const struct world_report *total)
@@ -489,6 +522,7 @@ int main(int argc, char **argv)
         print_text(&options, &total);
         print_outcomes(&total);
         print_lasting(&total);
+        print_promises(&total);
         print_tenants(&total);
     }
     return passed ? 0 : 1;

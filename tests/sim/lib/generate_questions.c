@@ -16,9 +16,8 @@ static struct code code_of(const struct name *id, const char *text)
     return code;
 }
 
-/* Accepts `count` consecutive keys of the table. */
-static void set_answers(struct definition *definition, struct treasure *treasure, uint64_t first,
-                        uint16_t count)
+void generate_answers(struct definition *definition, struct treasure *treasure, uint64_t first,
+                      uint16_t count)
 {
     treasure->code = (struct code){0};
     treasure->answer_count = count;
@@ -41,7 +40,7 @@ static void draw_choices(struct rng *rng, struct definition *definition, struct 
 static void draw_question(struct rng *rng, struct definition *definition, struct treasure *treasure)
 {
     const uint64_t first = rng_below(rng, MODEL_KEYS);
-    set_answers(definition, treasure, first, (uint16_t)rng_between(rng, 1, 2));
+    generate_answers(definition, treasure, first, (uint16_t)rng_between(rng, 1, 2));
     if (treasure->supply == 0 && rng_chance(rng, 1, 3))
         draw_choices(rng, definition, treasure, first);
     else
@@ -102,7 +101,7 @@ static const char *draw_text(const struct treasure *treasure, struct rng *rng)
     return key->typed[rng_below(rng, MODEL_TYPED)].text;
 }
 
-static void type_answer(const struct name *id, const char *text, struct action *action)
+void generate_answer(const struct name *id, const char *text, struct action *action)
 {
     action->request = REQUEST_ANSWER;
     action->treasure = action_name_hash(id);
@@ -130,13 +129,13 @@ void generate_request(const struct definition *definition, const struct treasure
     else if (dice >= 100 - (treasure->skip ? 10 : in_vain))
         ask_for_help(treasure, 0, action);
     else if (rng_chance(rng, treasure->answer_count > 0 ? 19 : 1, 20))
-        type_answer(&treasure->id, draw_text(treasure, rng), action);
+        generate_answer(&treasure->id, draw_text(treasure, rng), action);
 }
 
 static bool was_typed(const struct name *id, const char *text, const struct action *action)
 {
     struct action typed = {0};
-    type_answer(id, text, &typed);
+    generate_answer(id, text, &typed);
     return answer_text_equal(&typed.answer, &action->answer) &&
            strcmp(typed.code.text, action->code.text) == 0;
 }

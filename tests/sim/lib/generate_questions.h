@@ -19,4 +19,10 @@ void generate_request(const struct definition *definition, const struct treasure
 /* Returns the whole text of an answer that generate_request made for this treasure. */
 const char *generate_typed_text(const struct name *id, const struct action *action);
 
+/* Makes the treasure accept `count` consecutive keys of the model's table. */
+void generate_answers(struct definition *definition, struct treasure *treasure, uint64_t first,
+                      uint16_t count);
+/* Makes the claim an answer to the treasure with this id. */
+void generate_answer(const struct name *id, const char *text, struct action *action);
+
 #endif

@@ -142,21 +142,3 @@ int64_t model_frozen_score(const struct model *model, uint16_t hunt, const struc
     const struct score_state *then = record != NULL ? state_at(record, last) : NULL;
     return then != NULL ? then->score : 0;
 }
-
-bool model_counts_after(const struct model *model, uint16_t hunt, uint32_t version, uint64_t epoch)
-{
-    for (uint32_t i = 0; i < model->record_count; i++) {
-        const struct record *record = &model->records[i];
-        for (uint32_t n = 0; record->hunt == hunt && n < record->judged_count; n++) {
-            const struct judged *claim = &record->judged[n];
-            const bool later =
-                claim->outcome == OUTCOME_FOUND
-                    ? model_epoch_of(claim->place.hlc, model->epoch_ms) > epoch
-                    : claim->outcome == OUTCOME_PENDING ||
-                          (claim->outcome == OUTCOME_WON && claim->final_epoch > epoch);
-            if (later && !claim->grant && claim->version <= version)
-                return true;
-        }
-    }
-    return false;
-}

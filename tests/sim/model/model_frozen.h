@@ -36,8 +36,4 @@ void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t range
 int64_t model_frozen_score(const struct model *model, uint16_t hunt, const struct player_id *player,
                            uint64_t last);
 
-/* Returns true if a claim that was judged by a version up to `version` was found, or settled, after
- * `epoch`. */
-bool model_counts_after(const struct model *model, uint16_t hunt, uint32_t version, uint64_t epoch);
-
 #endif

@@ -415,6 +415,15 @@ static enum outcome match_named(struct trial *trial)
     return class;
 }
 
+/* A shortcut, since exact distances are slow, and most treasures of a flat hunt are nowhere near.
+ */
+static bool is_far(const struct trial *trial, const struct treasure *treasure)
+{
+    const int64_t apart = (int64_t)treasure->x - trial->action->x;
+    return trial->version->definition.plane == PLANE_FLAT && !treasure_needs_code(treasure) &&
+           !model_needs_name(treasure) && (apart > treasure->radius || -apart > treasure->radius);
+}
+
 static enum outcome line_candidates(struct trial *trial)
 {
     if (trial->action->request != REQUEST_NONE)
@@ -423,6 +432,8 @@ static enum outcome line_candidates(struct trial *trial)
     struct candidate best = {.treasure = NULL};
     for (uint32_t i = 0; i < hunt->treasure_count; i++) {
         const struct treasure *treasure = &hunt->treasures[i];
+        if (is_far(trial, treasure))
+            continue;
         struct candidate next = {.treasure = treasure};
         next.distance = model_distance_between(hunt->plane, treasure->x, treasure->y,
                                                trial->action->x, trial->action->y);

@@ -201,7 +201,7 @@ TEST(worlds_age_their_clusters)
 /* The placement may not allow an outage of the wanted kind, and the world then holds another. */
 TEST(the_availability_table_holds_in_every_kind_of_outage)
 {
-    for (enum world_outage kind = OUTAGE_R; kind < OUTAGE_KINDS; kind++) {
+    for (enum world_outage kind = OUTAGE_R; kind <= OUTAGE_DEAF; kind++) {
         struct world_report report = {0};
         for (uint64_t seed = 1; report.lasting[kind] == 0; seed++) {
             assert_true(seed <= 20);
@@ -213,6 +213,57 @@ TEST(the_availability_table_holds_in_every_kind_of_outage)
                          report.failure);
         }
         assert_true(report.probes > 0);
+    }
+}
+
+static struct world_report run_splits(uint64_t seed, uint32_t level)
+{
+    const struct world_options options = {.seed = seed,
+                                          .nodes = 5,
+                                          .seconds = 2,
+                                          .level = level,
+                                          .promises = true,
+                                          .outage = OUTAGE_SPLITS};
+    struct world_report report;
+    world_run(&options, &report);
+    return report;
+}
+
+TEST(the_rules_of_level_12_break_every_promise)
+{
+    bool broken[CHECKER_PROMISES] = {false};
+    uint64_t seed = 1;
+    for (int promise = CHECKER_P1; promise <= CHECKER_P4; promise++) {
+        while (!broken[promise]) {
+            if (seed > 20)
+                fail_msg("P%d was never broken", promise + 1);
+            const struct world_report report = run_splits(seed++, LEVEL_VERSIONS);
+            for (int i = 0; i < CHECKER_PROMISES; i++)
+                broken[i] |= report.broken[i];
+        }
+    }
+    assert_false(broken[CHECKER_PROGRESS]);
+}
+
+TEST(splits_put_every_promise_to_the_test)
+{
+    uint64_t checked[CHECKER_COUNTS] = {0}, sides = 0, passed_on = 0, accepted = 0, seed = 1;
+    for (int count = 0; count < CHECKER_COUNTS; count++) {
+        while (checked[count] == 0 || sides == 0 || passed_on == 0 || accepted == 0) {
+            if (seed > 20)
+                fail_msg("count %d is %llu; sides %llu, passed on %llu, accepted %llu", count,
+                         (unsigned long long)checked[count], (unsigned long long)sides,
+                         (unsigned long long)passed_on, (unsigned long long)accepted);
+            const struct world_report report = run_splits(seed, RULES_NEWEST);
+            if (report.failed)
+                fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+            for (int i = 0; i < CHECKER_COUNTS; i++)
+                checked[i] += report.checked[i];
+            sides += report.sides;
+            passed_on += report.passed_on;
+            accepted += report.accepted;
+            seed++;
+        }
     }
 }
 

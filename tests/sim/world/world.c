@@ -9,7 +9,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/state.h"
-#include "tests/sim/world/world_internal.h"
+#include "tests/sim/world/world_contest.h"
+#include "tests/sim/world/world_observer.h"
 #include "tests/sim/world/world_once.h"
 #include "tests/sim/world/world_play.h"
 #include "tests/sim/world/world_versions.h"
@@ -17,6 +18,10 @@
 /* After the faults, every request must be answered within this time, and another epoch must be
  * complete on every node. */
 #define QUIET_US_MAX UINT64_C(60000000)
+
+/* Whether the cluster has healed takes longer to find out than a step, so it is not asked at each.
+ */
+#define POLL_US 5000
 
 void world_fail(struct world *world, const char *format, ...)
 {
@@ -160,6 +165,7 @@ static void start(struct world *world)
     backups_draw(world);
     world->delays = delays_new(world);
     world->versions = versions_new();
+    world->observer = observer_new();
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
         const uint64_t spread = (uint64_t)world->climate.clock_offset_us_max;
@@ -173,6 +179,7 @@ static void start(struct world *world)
     clients_start(world);
     quotas_draw(world);
     runs_draw(world);
+    contest_draw(world);
 }
 
 static void maybe_crash(struct world *world)
@@ -200,7 +207,7 @@ static uint64_t next_moment(const struct world *world)
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
     next = earliest(next, earliest(frozen_next_us(world), once_next_us(world)));
     next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
-    next = earliest(next, world->system_reads.next_us);
+    next = earliest(next, earliest(world->system_reads.next_us, contest_next_us(world)));
     if (!world->draining) {
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
@@ -247,6 +254,8 @@ static void advance(struct world *world)
     net_deliver(world);
     clients_wake(world);
     organiser_wake(world);
+    contest_wake(world);
+    observer_wake(world);
     once_wake(world);
     quotas_wake(world);
     backups_wake(world);
@@ -407,9 +416,13 @@ static bool is_stable(struct world *world)
 
 void world_await_stable(struct world *world)
 {
-    if (!world_await(world, is_stable, world_healing_us(world)))
-        fail_unhealed(world, recent_epoch(world),
-                      "a node is suspected, or a hunt is not published");
+    const uint64_t until_us = world->now_us + world_healing_us(world);
+    while (!world->report->failed && !is_stable(world)) {
+        if (world->now_us > until_us)
+            fail_unhealed(world, recent_epoch(world),
+                          "a node is suspected, or a hunt is not published");
+        world_wait(world, POLL_US);
+    }
 }
 
 static void end_faults(struct world *world)
@@ -423,7 +436,7 @@ static void end_faults(struct world *world)
 
 static bool is_drained(struct world *world)
 {
-    return clients_quiet(world) && organiser_quiet(world);
+    return clients_quiet(world) && organiser_quiet(world) && !contest_is_running(world);
 }
 
 static bool has_risen(struct world *world)
@@ -448,17 +461,16 @@ static void drain(struct world *world)
                (unsigned long long)(QUIET_US_MAX / 1000));
 }
 
-/* Runs until the present epoch is complete on every node, and nothing is left to do. */
-static void converge(struct world *world)
+/* Runs until the epoch is complete on every node, and nothing is left to do. */
+static void converge(struct world *world, uint64_t epoch)
 {
-    const uint64_t epoch = world_epoch(world);
     const uint64_t until_us = world->now_us + world_healing_us(world);
     while (!world->report->failed &&
            !(why_unhealed(world, epoch) == NULL && play_can_read_all(world) &&
              follower_caught_up(world, epoch))) {
         if (world->now_us > until_us)
             fail_unhealed(world, epoch, "not all events were delivered");
-        advance(world);
+        world_wait(world, POLL_US);
     }
 }
 
@@ -474,7 +486,8 @@ static void finish(struct world *world)
     once_free(world);
     follower_free(world);
     frozen_end(world);
-    final_free(world);
+    contest_free(world);
+    observer_free(world->observer);
     runs_free(world);
     clients_free(world);
     organiser_free(world);
@@ -508,13 +521,16 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
         end_faults(world);
     drain(world);
     if (lasts && !ret_report->failed) {
-        lasting_run(world);
+        (world->lasting.kind == OUTAGE_SPLITS ? splits_run : lasting_run)(world);
         drain(world);
     }
     if (world->noisy.happens && !ret_report->failed)
         noisy_run(world);
     quotas_fill(world);
-    converge(world);
+    const uint64_t epoch = world_epoch(world);
+    converge(world, epoch);
+    if (!ret_report->failed)
+        observer_check(world, epoch);
     if (!ret_report->failed)
         check_end(world);
     finish(world);

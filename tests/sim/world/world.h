@@ -5,7 +5,8 @@
  * crash, restart, join, are partitioned and are paused, messages and replies are lost, and clocks
  * jump. Then the faults stop, and every request must be answered within a bound (liveness). Some
  * worlds then have one lasting outage, and heal again; others have a noisy neighbour. Finally, the
- * clients' results, the nodes' state and their logs are compared with the reference model. */
+ * checker judges the requests and responses by P1 to P4, and the clients' results, the nodes' state
+ * and their logs are compared with the reference model. */
 #ifndef CAIRN_TESTS_SIM_WORLD_WORLD_H
 #define CAIRN_TESTS_SIM_WORLD_WORLD_H
 
@@ -13,6 +14,7 @@
 #include <stdint.h>
 
 #include "cluster/values/action.h"
+#include "tests/sim/checker/checker.h"
 #include "tests/sim/model/model_paths.h"
 
 #define WORLD_NODES_MAX 24
@@ -48,11 +50,12 @@ enum world_mutation {
 /* The lasting outage of a world (world_lasting.c). */
 enum world_outage {
     OUTAGE_NONE,
-    OUTAGE_R,    /* a range has no quorum */
-    OUTAGE_S,    /* the system group has none */
-    OUTAGE_RS,   /* both */
-    OUTAGE_M,    /* nodes are cut off, and every group keeps its quorum */
-    OUTAGE_DEAF, /* a range's leader hears nothing of the system state */
+    OUTAGE_R,      /* a range has no quorum */
+    OUTAGE_S,      /* the system group has none */
+    OUTAGE_RS,     /* both */
+    OUTAGE_M,      /* nodes are cut off, and every group keeps its quorum */
+    OUTAGE_DEAF,   /* a range's leader hears nothing of the system state */
+    OUTAGE_SPLITS, /* several splits during a contest (world_splits.c) */
     OUTAGE_KINDS,
     OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
 };
@@ -72,6 +75,7 @@ struct world_options {
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
     bool noisy;       /* a noisy neighbour, which some seeds of OUTAGE_ANY have anyway */
+    bool promises;    /* check P1 to P4 at a level that does not keep them */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
     enum world_mutation mutation;
@@ -81,8 +85,10 @@ struct world_report {
     bool failed;
     bool mutated;      /* the mutation was injected */
     char failure[400]; /* which check failed, and how */
-    uint64_t digest;   /* equal for equal options */
-    uint64_t actions;  /* sent by players */
+    bool broken[CHECKER_PROMISES];
+    uint64_t checked[CHECKER_COUNTS];
+    uint64_t digest;  /* equal for equal options */
+    uint64_t actions; /* sent by players */
     uint64_t acknowledged;
     uint64_t entries; /* in the ranges' logs at the end */
     uint64_t crashes;
@@ -97,7 +103,8 @@ struct world_report {
     uint64_t full_restarts; /* of all nodes at once */
     uint64_t outages;       /* of about half of the nodes, for many epochs */
     uint64_t lasting[OUTAGE_KINDS];
-    uint64_t noisy;            /* 1 if the world had a noisy neighbour */
+    uint64_t sides; /* splits in which a range kept its quorum apart from the system group */
+    uint64_t noisy; /* 1 if the world had a noisy neighbour */
     uint64_t bounds_reached;   /* by it */
     uint64_t honest_requests;  /* beside it */
     uint64_t reruns;           /* of the hunt with an organiser */
@@ -128,6 +135,7 @@ struct world_report {
     uint64_t seqs_wrapped;              /* players whose seqs wrapped around */
     uint64_t corrected;                 /* successful corrections */
     uint64_t returned;                  /* voided awards */
+    uint64_t passed_on, accepted;       /* prizes and answers, by grants with `as_of` */
     uint64_t events;                    /* events read, including repeats */
     uint64_t outdated_events;           /* stored under an id that an erasure replaced later */
     uint64_t frozen;                    /* frozen boards read and checked */

@@ -516,8 +516,6 @@ void check_end(struct world *world)
     if (!world->report->failed)
         frozen_check(world, verdict.model);
     if (!world->report->failed)
-        final_check(world, verdict.model);
-    if (!world->report->failed)
         check_awards(&verdict);
     if (!world->report->failed)
         follower_check(world, verdict.play);

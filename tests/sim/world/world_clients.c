@@ -116,18 +116,23 @@ struct played_hunt *clients_succeed(struct world *world, struct played_hunt *hun
     return next;
 }
 
+struct name clients_plain_id(uint16_t treasure)
+{
+    struct name id = {0};
+    char text[16];
+    const int length = snprintf(text, sizeof text, "t%u", (unsigned)treasure);
+    CHECK(name_set(&id, text, (size_t)length) == STATUS_OK);
+    return id;
+}
+
 struct definition *clients_plain_hunt(const char *name, uint16_t treasures)
 {
     struct definition *definition = definition_new(treasures);
     CHECK(definition != NULL && name_set(&definition->hunt, name, strlen(name)) == STATUS_OK);
     definition->treasure_count = treasures;
-    for (uint16_t i = 0; i < treasures; i++) {
-        struct treasure *treasure = &definition->treasures[i];
-        char id[16];
-        const int length = snprintf(id, sizeof id, "t%u", (unsigned)i);
-        *treasure = (struct treasure){.x = PLAIN_SPACING * i, .radius = 10, .points = 100};
-        CHECK(name_set(&treasure->id, id, (size_t)length) == STATUS_OK);
-    }
+    for (uint16_t i = 0; i < treasures; i++)
+        definition->treasures[i] = (struct treasure){
+            .id = clients_plain_id(i), .x = PLAIN_SPACING * i, .radius = 10, .points = 100};
     return definition;
 }
 
@@ -399,7 +404,11 @@ static void adopt_active(struct world *world, struct played_hunt *hunt)
         const struct cluster *core = world->nodes[i].core;
         if (core == NULL)
             continue;
-        const struct hunt *known = system_state_find_hunt(cluster_system(core), hunt->name);
+        const struct hunt *known =
+            hunt->known ? system_state_hunt(cluster_system(core), hunt->number) : NULL;
+        if (known != NULL && known->newest <= hunt->version)
+            continue;
+        known = system_state_find_hunt(cluster_system(core), hunt->name);
         const struct hunt_version *active = known != NULL ? hunt_newest_active(known) : NULL;
         if (active == NULL || active->version <= hunt->version ||
             is_of_another(world, hunt, known->number))

@@ -52,17 +52,8 @@ static struct ordered_correction *note_order(struct world *world)
     return ordered;
 }
 
-void corrections_wake(struct world *world)
+void corrections_send(struct world *world, struct correction correction)
 {
-    struct world_corrections *corrections = &world->corrections;
-    if (world->now_us < corrections->next_us)
-        return;
-    corrections->next_us = world->now_us + rng_between(&corrections->rng, 1, 2 * EVERY_US);
-    const struct played_hunt *hunt = &world->hunts[rng_below(&corrections->rng, world->hunt_count)];
-    if (!hunt->known)
-        return;
-    struct correction correction;
-    generate_correction(hunt->players, &corrections->rng, &correction);
     correction.reason.role = AUTHOR_ADMIN;
     struct node *leader = leader_of(world, &correction.player);
     if (leader == NULL)
@@ -70,9 +61,23 @@ void corrections_wake(struct world *world)
     note_order(world)->correction = correction;
     const struct cluster_event event = {
         .kind = EVENT_CORRECT,
-        .correct = {.token = TOKENS + corrections->count, .correction = &correction},
+        .correct = {.token = TOKENS + world->corrections.count, .correction = &correction},
     };
     node_event(world, leader, &event);
+}
+
+void corrections_wake(struct world *world)
+{
+    struct world_corrections *corrections = &world->corrections;
+    if (world->now_us < corrections->next_us)
+        return;
+    corrections->next_us = world->now_us + rng_between(&corrections->rng, 1, 2 * EVERY_US);
+    const struct played_hunt *hunt = &world->hunts[rng_below(&corrections->rng, world->hunt_count)];
+    if (!hunt->known || hunt == world->contest.hunt)
+        return;
+    struct correction correction;
+    generate_correction(hunt->players, &corrections->rng, &correction);
+    corrections_send(world, correction);
 }
 
 bool corrections_answered(struct world *world, const struct effect *effect)
@@ -90,6 +95,10 @@ bool corrections_answered(struct world *world, const struct effect *effect)
     ordered->status = reply->corrected.status;
     if (ordered->status == STATUS_TRUNCATED)
         ordered->status = STATUS_NOT_FOUND; /* the model's status for this case */
+    if (ordered->correction.as_of != 0 && reply->corrected.receipt.seq != 0 &&
+        !reply->corrected.receipt.replayed)
+        *(reply->corrected.receipt.final ? &world->report->accepted : &world->report->passed_on) +=
+            1;
     ordered->score = reply->corrected.score;
     if (ordered->correction.kind == CORRECTION_GRANT)
         ordered->seq = reply->corrected.receipt.seq;
@@ -104,9 +113,9 @@ bool corrections_answered(struct world *world, const struct effect *effect)
 static bool is_same(const struct correction *a, const struct correction *b)
 {
     return a->kind == b->kind && a->hunt == b->hunt && player_id_equal(&a->player, &b->player) &&
-           a->seq == b->seq && a->skip == b->skip && a->points == b->points &&
-           strcmp(a->key.text, b->key.text) == 0 && strcmp(a->reason.text, b->reason.text) == 0 &&
-           strcmp(a->reason.by, b->reason.by) == 0;
+           a->seq == b->seq && a->skip == b->skip && a->as_of == b->as_of &&
+           a->points == b->points && strcmp(a->key.text, b->key.text) == 0 &&
+           strcmp(a->reason.text, b->reason.text) == 0 && strcmp(a->reason.by, b->reason.by) == 0;
 }
 
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count)

@@ -15,7 +15,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/model/model.h"
-#include "tests/sim/world/world_internal.h"
+#include "tests/sim/world/world_observer.h"
 #include "tests/sim/world/world_play.h"
 
 /* The base of this module's request tokens, above those of corrections. */
@@ -151,6 +151,8 @@ static void take(struct world *world, const struct hunt_event *event)
                              .hunt = world->hunts[events->hunt].number,
                              .type = event->type,
                              .points = event->points};
+    if (events->last)
+        observer_event(world, one.hunt, event);
     if (!events->last && !events->mutated && world_mutate(world, WORLD_FORGET_EVENT)) {
         events->mutated = true;
         seen->through = event->hlc;
@@ -200,7 +202,8 @@ static void go_on(struct world *world, const struct events_answer *answer)
     }
     reader->positions = *answer->cursor;
     reader->complete = answer->complete;
-    reader->done = answer->complete >= events->until;
+    reader->done =
+        answer->complete >= events->until && !answer->more && range_set_empty(&answer->silent);
     /* Simulate a consumer that has lost everything but the stamp. */
     if (!events->last && rng_chance(&events->rng, 1, 8)) {
         for (uint32_t range = 0; range < world->settings.ranges; range++)

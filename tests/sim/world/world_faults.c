@@ -4,9 +4,11 @@
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
 #include "tests/sim/world/world_internal.h"
 
-#define JUMP_US_MAX 3000000
+#define JUMP_US_MAX   3000000
+#define DRIFT_PPM_MAX 2000
 
 static uint32_t draw(struct rng *rng, uint32_t low, uint32_t high)
 {
@@ -43,10 +45,10 @@ void faults_draw(struct world *world)
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
         const uint32_t joins_ms = draw(&rough->rng, 100, 700 * world->options.seconds);
-        const uint32_t drift_ppm = draw(&rough->rng, 0, 4000);
+        const uint32_t drift_ppm = draw(&rough->rng, 0, 2 * DRIFT_PPM_MAX);
         if (rough->grows && i > 0)
             node->restart_us = UINT64_C(1000) * joins_ms;
-        node->drift_ppm = drifts ? (int32_t)drift_ppm - 2000 : 0;
+        node->drift_ppm = drifts ? (int32_t)drift_ppm - DRIFT_PPM_MAX : 0;
     }
 }
 
@@ -67,8 +69,22 @@ int64_t faults_clock_us(const struct world *world, const struct node *node)
     return offset_us + slewed_us < wanted_us ? offset_us + slewed_us : wanted_us;
 }
 
+/* Stamps stay ahead after a jump has been undone, until the true time has caught up. */
+uint64_t faults_clock_error_us(const struct world *world)
+{
+    const uint64_t faulty_us = world->quiet ? world->quiet_us : world->now_us;
+    const uint64_t drift_us =
+        (uint64_t)world->climate.clock_offset_us_max + faulty_us * DRIFT_PPM_MAX / 1000000;
+    const bool jumps =
+        world->rough.every_us[FAULT_JUMP] != 0 && world->now_us < faulty_us + 2 * JUMP_US_MAX;
+    return (drift_us > HLC_MAX_OFFSET_US ? drift_us : HLC_MAX_OFFSET_US) +
+           (jumps ? JUMP_US_MAX : 0);
+}
+
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to)
 {
+    if (((world->lasting.side >> from ^ world->lasting.side >> to) & 1) != 0)
+        return true;
     if (from != to && ((world->lasting.isolated >> from | world->lasting.isolated >> to) & 1) != 0)
         return true;
     return !world->quiet && world->rough.cut_until_us[from][to] > world->now_us;

@@ -1,34 +1,14 @@
-/* Final results. An organiser ends hunts at any time, and the next upload reopens them. A board
- * must not be final while it is partial or its hunt is held by a pause. No claim may count after a
- * final board, unless a newer version allows it. Once the faults have ended, every hunt that has
- * ended must become final on every node.
+/* Final results. An organiser ends hunts at any time, and the next upload reopens them. Once the
+ * faults have ended, every hunt that has ended must become final on every node. Whether a board may
+ * be final is for the checker to say (world_observer.h).
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
-#include <inttypes.h>
-#include <stdlib.h>
-
-#include "cluster/base/array.h"
-#include "cluster/base/check.h"
-#include "cluster/system/hunt_versions.h"
-#include "tests/sim/model/model_frozen.h"
 #include "tests/sim/world/world_internal.h"
-
-/* A final board, and the newest version that its node knew. */
-struct final_board {
-    const struct played_hunt *hunt;
-    uint32_t node, version;
-    uint64_t epoch;
-};
 
 void final_draw(struct world *world)
 {
     rng_init(&world->final.rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 2323);
     world->final.ends_hunts = rng_chance(&world->final.rng, 1, 4);
-}
-
-void final_free(struct world *world)
-{
-    free(world->final.boards);
 }
 
 void final_choose(struct world *world, struct played_hunt *hunt)
@@ -57,40 +37,20 @@ static uint64_t ended_from(const struct world *world, const struct hunt *hunt)
     return held && hunt->pause.until_epoch > epoch ? hunt->pause.until_epoch : epoch;
 }
 
-static bool is_final(const struct cluster *core, const struct hunt *hunt,
-                     const struct global_board *board)
+struct global_board *final_complete_board(const struct cluster *core)
 {
-    return board != NULL && cluster_board_final(core, board, hunt->number);
-}
-
-void final_look(struct world *world, const struct node *node, const struct played_hunt *played,
-                const struct hunt *hunt, const struct global_board *board)
-{
-    struct world_final *final = &world->final;
-    if (!is_final(node->core, hunt, board))
-        return;
-    if (!board->complete || board->through + 1 < ended_from(world, hunt))
-        world_fail(world, "G4: n%u calls the board of %s final, although %s", node->number + 1,
-                   played->name, board->complete ? "the hunt is paused or open" : "it is partial");
-    final->boards =
-        array_reserve(final->boards, sizeof *final->boards, final->count, &final->capacity, 64);
-    CHECK(final->boards != NULL);
-    final->boards[final->count++] =
-        (struct final_board){.hunt = played,
-                             .node = node->number,
-                             .version = hunt_newest_active(hunt)->version,
-                             .epoch = board->through};
+    uint64_t complete;
+    return merge_complete(cluster_merge(core), &complete) ? cluster_board(core, complete) : NULL;
 }
 
 /* With epochs shorter than a round trip, a node's newest board can be partial all the time. */
 static bool is_overdue(const struct world *world, const struct cluster *core,
                        const struct hunt *hunt, uint64_t epoch)
 {
-    uint64_t complete;
-    struct global_board *board =
-        merge_complete(cluster_merge(core), &complete) ? cluster_board(core, complete) : NULL;
-    const bool overdue =
-        hunt->ended_from == 0 && ended_from(world, hunt) <= epoch && !is_final(core, hunt, board);
+    if (hunt->ended_from != 0 || ended_from(world, hunt) > epoch)
+        return false;
+    struct global_board *board = final_complete_board(core);
+    const bool overdue = board == NULL || !cluster_board_final(core, board, hunt->number);
     global_board_release(board);
     return overdue;
 }
@@ -105,16 +65,4 @@ bool final_reached(const struct world *world, uint64_t epoch)
         }
     }
     return true;
-}
-
-void final_check(struct world *world, const struct model *model)
-{
-    for (uint32_t i = 0; i < world->final.count && !world->report->failed; i++) {
-        const struct final_board *board = &world->final.boards[i];
-        if (model_counts_after(model, board->hunt->number, board->version, board->epoch))
-            world_fail(world,
-                       "G4: a claim of %s counted after epoch %" PRIu64
-                       ", whose board was final at n%u",
-                       board->hunt->name, board->epoch, board->node + 1);
-    }
 }

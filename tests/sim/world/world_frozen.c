@@ -186,7 +186,6 @@ static void read_board(struct world *world, const struct node *node, const struc
     struct global_board *board = cluster_public_board(node->core, hunt, sight->clock, &epoch);
     if (lacks_board(world, node) || (live != NULL && board == NULL && sight->last == 0))
         world_fail(world, "n%u has no current board of %s", node->number + 1, sight->hunt->name);
-    final_look(world, node, sight->hunt, hunt, live);
     global_board_release(live);
     if (board == NULL)
         return;

@@ -9,6 +9,10 @@
  *   world_outages.c          restarts of all nodes, and long outages
  *   world_lasting.c          lasting outages, checked against the availability table
  *   world_probes*.c          the probes of that table
+ *   world_splits.c           lasting splits during a contest
+ *   world_contest.c          a hunt whose supplies and closing time keep changing
+ *   world_final.c            ending hunts, which must become final
+ *   world_observer.c         the requests and responses, for the checker of P1 to P4
  *   world_noisy*.c           a greedy hunt beside an honest one
  *   world_greedy*.c          its attacks on what hunts share
  *   world_memory.c           the nodes' memory
@@ -219,9 +223,8 @@ struct world_levels {
     bool upgrades;     /* founded at an older level */
     uint32_t wait_ms;  /* cluster_config */
     uint32_t founding; /* 0: the newest */
-    bool raised;       /* a node has applied a level above the founding one */
-    bool rising;       /* the system group's leader has begun the rise to the newest level */
-    bool risen;        /* a node has applied it */
+    uint32_t leaving;  /* the last level from which the system group's leader has begun to rise */
+    uint32_t risen;    /* the highest level that a node has applied */
     bool undecided;    /* the leader has such a version */
 };
 
@@ -379,6 +382,7 @@ struct world_lasting {
     uint32_t replicas;      /* the replication factor that it needs; 0: any */
     bool under_way;
     uint32_t isolated; /* one bit per node */
+    uint32_t side;     /* likewise, but these reach each other */
 };
 
 struct world_noisy {
@@ -460,8 +464,31 @@ struct call_answer {
 struct world_final {
     struct rng rng;
     bool ends_hunts;
-    struct final_board *boards; /* those seen */
-    uint32_t count, capacity;
+};
+
+#define CONTEST_PRIZES  40
+#define CONTEST_PLAYERS 24
+
+struct world_contest {
+    struct rng rng;
+    struct played_hunt *hunt; /* NULL: this world has none */
+    bool scripted;            /* world_splits.c makes the organiser's moves */
+    uint64_t first_epoch, next_claim_us, next_move_us;
+    uint64_t until_us; /* it runs at least until then */
+    struct player_id players[CONTEST_PLAYERS];
+    uint32_t seq;
+    /* What the organiser wants. */
+    uint32_t supplies[CONTEST_PRIZES];
+    int64_t closes_at_ms;
+    uint32_t late_ms;
+    enum ties ties;
+    struct definition *published; /* as last sent */
+    struct correction heirs[2];   /* grants that compete for a voided award */
+    uint32_t passes;              /* how often one of them is yet to be sent */
+    /* The last change. */
+    uint64_t token; /* 0: it has been answered */
+    bool publishes, repeats;
+    uint32_t unconfirmed; /* its version, if the response named missing ranges */
 };
 
 #define WORLD_SYSTEM_READS 16
@@ -504,6 +531,7 @@ struct world {
     struct world_frozen frozen;
     struct world_system_reads system_reads;
     struct world_final final;
+    struct world_contest contest;
     struct world_lasting lasting;
     struct world_noisy noisy;
     struct world_runs runs;
@@ -517,6 +545,7 @@ struct world {
     struct delays *delays;
     struct world_versions *versions;
     struct world_once *once;
+    struct world_observer *observer;
     struct world_regions regions;
     struct rng rng;
     uint64_t now_us;   /* true time, since the start */
@@ -642,6 +671,9 @@ uint64_t outages_next_us(const struct world *world);
 void lasting_draw(struct world *world);
 /* Runs the outage, after the random faults. Advances the world until it has healed. */
 void lasting_run(struct world *world);
+/* Returns true if the group has no quorum without these nodes, one bit each. */
+bool lasting_loses_quorum(const struct world *world, uint32_t nodes, uint32_t group);
+void lasting_heal(struct world *world);
 
 /* world_noisy.c */
 void noisy_draw(struct world *world);
@@ -709,6 +741,9 @@ uint64_t faults_next_us(const struct world *world);
 void faults_end(struct world *world);
 /* Returns the offset of the node's clock from true time. */
 int64_t faults_clock_us(const struct world *world, const struct node *node);
+/* Returns the most by which a clock or a stamp can be wrong now, and at least what P1 to P4 allow.
+ */
+uint64_t faults_clock_error_us(const struct world *world);
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to);
 /* Returns true if the message is about the system state, and either node is cut off from that. */
 bool faults_system_cut(const struct world *world, uint32_t from, uint32_t to,
@@ -775,6 +810,7 @@ struct played_hunt *clients_succeed(struct world *world, struct played_hunt *hun
 /* Returns a hunt without rules, whose treasure i is at (PLAIN_SPACING * i, 0). */
 #define PLAIN_SPACING 100
 struct definition *clients_plain_hunt(const char *name, uint16_t treasures);
+struct name clients_plain_id(uint16_t treasure);
 /* Both take over the definition, and upload it until it is accepted or is rejected as invalid. The
  * hunt must have no other upload pending. */
 struct played_hunt *clients_create_scripted(struct world *world, struct definition *definition);
@@ -819,6 +855,8 @@ bool thief_answered(struct world *world, const struct node *node, const struct r
 /* world_corrections.c */
 void corrections_draw(struct world *world);
 void corrections_wake(struct world *world);
+/* Sends a correction to the leader of its player's range, if there is one. */
+void corrections_send(struct world *world, struct correction correction);
 uint64_t corrections_next_us(const struct world *world);
 /* Returns false if the reply is to another request. */
 bool corrections_answered(struct world *world, const struct effect *effect);
@@ -869,15 +907,12 @@ void frozen_check(struct world *world, const struct model *model);
 
 /* world_final.c */
 void final_draw(struct world *world);
-void final_free(struct world *world);
 /* May make the hunt's next upload end it. */
 void final_choose(struct world *world, struct played_hunt *hunt);
-/* Checks a node's newest board, which may be NULL. */
-void final_look(struct world *world, const struct node *node, const struct played_hunt *played,
-                const struct hunt *hunt, const struct global_board *board);
+/* Returns a reference to the node's newest complete board, or NULL. */
+struct global_board *final_complete_board(const struct cluster *core);
 /* Returns true if the hunts that had ended by `epoch` are final on every node. */
 bool final_reached(const struct world *world, uint64_t epoch);
-void final_check(struct world *world, const struct model *model);
 
 /* world_system_reads.c */
 void system_reads_draw(struct world *world);

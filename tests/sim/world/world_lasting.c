@@ -59,11 +59,14 @@ void lasting_draw(struct world *world)
                                               OUTAGE_RS, OUTAGE_RS};
     const enum world_outage drawn =
         kinds[rng_below(rng, large ? sizeof kinds / sizeof kinds[0] : 3)];
+    const bool splits = rng_chance(rng, 1, large ? 2 : 8) && world->options.level == 0;
     lasting->kind = world->options.outage != OUTAGE_ANY ? world->options.outage
                     : happens                           ? drawn
+                    : splits                            ? OUTAGE_SPLITS
                                                         : OUTAGE_NONE;
-    if (world->options.plain || world->options.level != 0 || world->options.nodes < 3 ||
-        world->noisy.happens)
+    const bool has_level = world->options.level == 0 || (lasting->kind == OUTAGE_SPLITS &&
+                                                         world->options.level >= LEVEL_VERSIONS);
+    if (world->options.plain || !has_level || world->options.nodes < 3 || world->noisy.happens)
         lasting->kind = OUTAGE_NONE;
     if (lasting->kind == OUTAGE_NONE)
         return;
@@ -128,13 +131,13 @@ static void prepare(struct outage *outage)
 
 /* --- The fault -------------------------------------------------------------------------------- */
 
-static bool loses_quorum(const struct world *world, uint32_t victims, uint32_t group)
+bool lasting_loses_quorum(const struct world *world, uint32_t nodes, uint32_t group)
 {
     uint32_t voters = 0, gone = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const bool votes = cluster_voters(world->nodes[i].core, group) > 0;
         voters += votes;
-        gone += votes && set_has(victims, i);
+        gone += votes && set_has(nodes, i);
     }
     return 2 * (voters - gone) <= voters;
 }
@@ -143,10 +146,10 @@ static void aim(struct outage *outage, uint32_t victims)
 {
     const struct world *world = outage->world;
     outage->victims = victims;
-    outage->system_lost = loses_quorum(world, victims, GROUP_SYSTEM);
+    outage->system_lost = lasting_loses_quorum(world, victims, GROUP_SYSTEM);
     outage->lost = 0;
     for (uint32_t range = 0; range < world->settings.ranges; range++)
-        outage->lost |= (uint32_t)loses_quorum(world, victims, range) << range;
+        outage->lost |= (uint32_t)lasting_loses_quorum(world, victims, range) << range;
 }
 
 static enum world_outage kind_of(const struct outage *outage)
@@ -210,12 +213,11 @@ static void strike(struct outage *outage)
     }
 }
 
-static void heal(struct outage *outage)
+void lasting_heal(struct world *world)
 {
-    struct world *world = outage->world;
     world_trace(world, "the lasting outage ends");
     world->lasting.under_way = false;
-    world->lasting.isolated = 0;
+    world->lasting.isolated = world->lasting.side = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
         node->system_cut_until_us = 0;
@@ -352,7 +354,7 @@ void lasting_run(struct world *world)
         return;
     strike(&outage);
     hold(&outage);
-    heal(&outage);
+    lasting_heal(world);
     world_wait(world, 2000000 + UINT64_C(2000) * world->settings.epoch_ms);
     world->draining = true;
     world_await_stable(world);

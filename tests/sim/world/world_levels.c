@@ -1,11 +1,11 @@
 /* Rolling upgrades. Nodes at an earlier level are upgraded one by one as they crash and restart,
  * and some are downgraded while that is still possible. When the faults end, the rest are upgraded
  * and the level must rise. From level 3 on, replicas move meanwhile. Hunts are published just as it
- * rises to the newest.
+ * rises to level 12 and beyond.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/ranges/range_state.h"
-#include "tests/sim/world/world_internal.h"
+#include "tests/sim/world/world_contest.h"
 
 #define WAIT_MS_MAX 4000
 
@@ -16,8 +16,8 @@ void levels_draw(struct world *world)
     levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
     const uint32_t later = (uint32_t)rng_between(&levels->rng, LEVEL_MOVES, RULES_NEWEST - 1);
-    const uint32_t choices[] = {RULES_FIRST, later, RULES_NEWEST - 1};
-    const uint32_t drawn = choices[rng_below(&levels->rng, 3)];
+    const uint32_t choices[] = {RULES_FIRST, later, RULES_NEWEST - 1, RULES_NEWEST - 1};
+    const uint32_t drawn = choices[rng_below(&levels->rng, 4)];
     const uint32_t earlier = world->options.questions ? LEVEL_QUESTIONS - 1 : drawn;
     levels->founding = levels->upgrades ? earlier : world->options.level;
     for (uint32_t i = 0; i < world->options.nodes; i++)
@@ -36,7 +36,8 @@ void levels_boot(struct world *world, struct node *node)
     const bool upgraded = node->boot > 1 && node->knows == levels->founding && changes;
     if (world->quiet || joins || node->disk.level > levels->founding || upgraded)
         node->knows = RULES_NEWEST;
-    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns && !levels->raised)
+    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns &&
+             levels->risen <= levels->founding)
         node->knows = levels->founding;
     world_trace(world, "n%u: supports level %u", node->number + 1, node->knows);
 }
@@ -84,26 +85,31 @@ static void publish_while_rising(struct world *world, const struct node *node)
 {
     struct world_levels *levels = &world->levels;
     uint64_t term;
-    if (cluster_level(node->core) == RULES_NEWEST) {
-        levels->risen = true;
-        world->report->rose_in_rollout = levels->undecided;
-        keep_one_behind(world, node);
-    } else if (cluster_level(node->core) == RULES_NEWEST - 1 &&
+    const uint32_t level = cluster_level(node->core);
+    if (level > levels->risen) {
+        levels->risen = level;
+        if (level > levels->founding && level >= LEVEL_VERSIONS)
+            keep_one_behind(world, node);
+        if (level == RULES_NEWEST) {
+            world->report->rose_in_rollout = levels->undecided;
+            contest_level_risen(world);
+        }
+    } else if (level == levels->risen && level + 1 >= LEVEL_VERSIONS && level < RULES_NEWEST &&
                cluster_leads(node->core, GROUP_SYSTEM, &term)) {
         struct cluster_level_view view;
         cluster_level_view(node->core, &view);
         levels->undecided = has_undecided(cluster_system(node->core));
-        if (view.waits == LEVEL_WAITS_FOR_MARKS && !levels->rising)
+        if (view.waits == LEVEL_WAITS_FOR_MARKS && levels->leaving < level) {
+            levels->leaving = level;
             clients_redefine_all(world, world->climate.delay_us_max);
-        levels->rising |= view.waits == LEVEL_WAITS_FOR_MARKS;
+        }
     }
 }
 
 /* An older release would skip newer records, and its state would diverge. */
 void levels_check(struct world *world, struct node *node)
 {
-    world->levels.raised |= cluster_level(node->core) > world->levels.founding;
-    if (world->levels.upgrades && !world->levels.risen)
+    if (world->levels.upgrades)
         publish_while_rising(world, node);
     if (node->knows == 0 || node->knows == RULES_NEWEST)
         return;

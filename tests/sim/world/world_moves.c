@@ -57,7 +57,8 @@ void moves_draw(struct world *world)
     moves->every_us = UINT64_C(1000) * rng_between(rng, 300, 6000);
     moves->founders = world->rough.grows ? 1 : world->options.nodes;
     moves->next_us = UINT64_MAX;
-    if (!happen || world->options.plain || world->options.nodes < 3 || world->options.level != 0)
+    if (!happen || world->options.plain || world->options.nodes < 3 ||
+        (world->options.level != 0 && world->lasting.replicas == 0))
         return;
     moves->happen = true;
     world->settings.replicas = large ? 5 : world->options.nodes - even;

@@ -5,6 +5,8 @@
 #include "cluster/base/check.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/worklists_check.h"
+#include "tests/sim/world/world_contest.h"
+#include "tests/sim/world/world_observer.h"
 #include "tests/sim/world/world_once.h"
 #include "tests/sim/world/world_versions.h"
 
@@ -37,6 +39,7 @@ static void must_step(struct world *world, struct node *node, const struct clust
     const char *missed = status == STATUS_OK ? worklists_check(node->core) : NULL;
     if (missed != NULL)
         world_fail(world, "node %u: step %d: %s", node->number, (int)event->kind, missed);
+    observer_step(world, node, event);
 }
 
 /* Log reads that the core requested. They are answered after the step's effects are performed. */
@@ -124,12 +127,13 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         quotas_defined(world, effect);
         runs_defined(world, node, effect);
         noisy_defined(world, effect);
+        contest_defined(world, effect);
         call_defined(world, effect);
         break;
     case EFFECT_QUERIED:
-        if (frozen_answered(world, effect) || quotas_answered(world, effect) ||
-            noisy_queried(world, effect) || call_queried(world, effect) ||
-            once_answered(world, effect))
+        if (effect->queried.token == CONTEST_TOKEN || frozen_answered(world, effect) ||
+            quotas_answered(world, effect) || noisy_queried(world, effect) ||
+            call_queried(world, effect) || once_answered(world, effect))
             break;
         if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
             break;

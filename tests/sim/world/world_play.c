@@ -478,6 +478,14 @@ static struct model_corrected correct(struct play *play, const struct reading *r
     const bool voided = correction->kind == CORRECTION_VOID && corrected.status == STATUS_OK;
     if (play->change == NULL && (voided || corrected.granted))
         note_effective(play, reading, 0);
+    struct result receipt;
+    if (corrected.granted && model_receipt(play->model, correction->hunt, &correction->player,
+                                           corrected.seq, &receipt) == MODEL_RECEIPT_KEPT) {
+        const struct action claim = {
+            .hunt = correction->hunt, .player = correction->player, .seq = corrected.seq};
+        receipt.replayed = false;
+        add_unsettled(play, &claim, &receipt);
+    }
     return corrected;
 }
 
@@ -485,12 +493,13 @@ static void play_correction(struct play *play, struct reading *reading, const st
 {
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint64_t last = model_last_hlc(play->model, reading->range);
-    const uint64_t hlc = model_base(record->stamp, last, 1, epoch_ms);
-    if (model_epoch_of(hlc, epoch_ms) > lowest_promise(reading))
-        return;
-    (void)model_entry(play->model, reading->range, record->stamp, 1);
     struct ordered_correction played = {.answered = true};
     CHECK(correction_read(&played.correction, record));
+    const uint32_t stamps = played.correction.as_of != 0 ? 2 : 1;
+    const uint64_t hlc = model_base(record->stamp, last, stamps, epoch_ms);
+    if (model_epoch_of(hlc, epoch_ms) > lowest_promise(reading))
+        return;
+    (void)model_entry(play->model, reading->range, record->stamp, stamps);
     const struct model_corrected corrected = correct(play, reading, &played.correction, hlc);
     const uint16_t returned = corrected.returned;
     played.status = corrected.status;

@@ -185,15 +185,16 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
     if (!commands->open || commands->token != token || commands->node != node->number)
         return false;
     /* Valid rejections: the level is too low, the player has a pending claim or has not played, the
-     * hunt is deleted, or players may not name themselves. */
+     * hunt is deleted, or players may not name themselves, or not join after the end. */
     const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
     const bool own_name = commands->command.generation != 0;
-    const bool refused = reply->status == STATUS_UNSUPPORTED ||
-                         hunts_ending(world, commands->command.hunt) ||
-                         (done == STATUS_INVALID && names_erased_player(world)) ||
-                         (own_name && (done == STATUS_FORBIDDEN || done == STATUS_LOCKED)) ||
-                         ((commands->command.kind != RECORD_NAME || own_name) &&
-                          (done == STATUS_CONFLICT || done == STATUS_NOT_FOUND));
+    const bool refused =
+        reply->status == STATUS_UNSUPPORTED || hunts_ending(world, commands->command.hunt) ||
+        (done == STATUS_INVALID && names_erased_player(world)) ||
+        ((own_name || commands->command.kind == RECORD_ENTER) && done == STATUS_ENDED) ||
+        (own_name && (done == STATUS_FORBIDDEN || done == STATUS_LOCKED)) ||
+        ((commands->command.kind != RECORD_NAME || own_name) &&
+         (done == STATUS_CONFLICT || done == STATUS_NOT_FOUND));
     if (reply->status == STATUS_OK && reply->done.status == STATUS_OK) {
         commands->open = false;
         if (commands->command.kind == RECORD_RENEW)

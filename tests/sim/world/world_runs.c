@@ -3,7 +3,8 @@
  * organiser, whose quota some uploads exceed.
  *
  * Each run is a hunt of its own to the players and to the model, so it must begin without players.
- * It must have the definition, the picture and the organiser of the previous run.
+ * It must have the definition, the picture and the organiser of the previous run, but not the time
+ * that its pauses have added.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdlib.h>
@@ -18,6 +19,10 @@
 /* There are places for all players of a random hunt. */
 #define PLACES_LEAST 30
 #define PLACES_MOST  60
+
+/* Every upload has these values, so anything more comes from a pause. */
+#define DELAY_MS 500
+#define LATE_MS  1000
 
 static struct file_info picture(void)
 {
@@ -45,6 +50,15 @@ void runs_free(struct world *world)
     definition_free(world->runs.base);
 }
 
+static void set_delays(struct definition *definition)
+{
+    definition->late_ms = definition->late_ms != 0 ? LATE_MS : 0;
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        struct treasure *treasure = &definition->treasures[i];
+        treasure->decay_delay_ms = treasure->decay_per_ms != 0 ? DELAY_MS : 0;
+    }
+}
+
 void runs_choose(struct world *world, struct played_hunt *hunt)
 {
     if (hunt != world->runs.hunt)
@@ -52,6 +66,7 @@ void runs_choose(struct world *world, struct played_hunt *hunt)
     struct entrance *join = &hunt->wanted->join;
     CHECK(code_set(&join->code, "WELCOME", strlen("WELCOME")) == STATUS_OK);
     join->max = (uint32_t)rng_between(&world->runs.rng, PLACES_LEAST, PLACES_MOST);
+    set_delays(hunt->wanted);
 }
 
 static const struct hunt *newest_run(const struct world *world, const struct node *node)
@@ -124,6 +139,12 @@ static void run_again(struct world *world, struct node *leader, const struct hun
          &runs->rerunning);
 }
 
+static void pause_or_resume(struct world *world, struct node *leader, enum hunt_command_kind kind)
+{
+    send(world, leader, (struct hunt_command){.kind = kind, .extends = true},
+         &(struct runs_command){0});
+}
+
 /* Returns a node that believes that it leads the system group, but has a successor, or NULL. */
 static struct node *deposed_leader(struct world *world, const struct node *leader)
 {
@@ -149,6 +170,11 @@ static void repeat_picture(struct world *world, struct node *leader)
         change_picture(world, deposed != NULL ? deposed : leader, true);
 }
 
+static bool has_resumed(const struct hunt *hunt)
+{
+    return hunt_newest_active(hunt)->definition->resumes != 0;
+}
+
 void runs_wake(struct world *world)
 {
     struct world_runs *runs = &world->runs;
@@ -169,6 +195,10 @@ void runs_wake(struct world *world)
         change_organiser(world, leader);
     else if (dice < 5 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX)
         run_again(world, leader, hunt_newest_active(hunt));
+    else if (dice >= 48 && hunt_paused(hunt, RECORD_NO_EPOCH - 1))
+        pause_or_resume(world, leader, HUNT_RESUME);
+    else if (dice == 5 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX && !has_resumed(hunt))
+        pause_or_resume(world, leader, HUNT_PAUSE);
 }
 
 void runs_defined(struct world *world, const struct node *node, const struct effect *effect)
@@ -184,10 +214,13 @@ void runs_defined(struct world *world, const struct node *node, const struct eff
 /* --- Checks ----------------------------------------------------------------------------------- */
 
 /* Encodes what a run takes over. The caller frees the result. */
-static uint8_t *encode_inherited(const struct definition *definition, size_t *ret_bytes)
+static uint8_t *encode_inherited(const struct definition *definition, bool resets,
+                                 size_t *ret_bytes)
 {
     struct definition *copy = definition_copy(definition);
     CHECK(copy != NULL);
+    if (resets)
+        set_delays(copy);
     copy->instance = 0;
     copy->binds_tokens = false;
     copy->resumes = 0;
@@ -202,11 +235,14 @@ static uint8_t *encode_inherited(const struct definition *definition, size_t *re
     return bytes;
 }
 
-static bool inherits(const struct definition *next, const struct definition *previous)
+/* What was added below LEVEL_RERUN_DELAYS stays. */
+static bool inherits(const struct world *world, const struct definition *next,
+                     const struct definition *previous)
 {
+    const bool keeps = world->levels.founding != 0 && world->levels.founding < LEVEL_RERUN_DELAYS;
     size_t next_bytes, previous_bytes;
-    uint8_t *a = encode_inherited(next, &next_bytes);
-    uint8_t *b = encode_inherited(previous, &previous_bytes);
+    uint8_t *a = encode_inherited(next, keeps, &next_bytes);
+    uint8_t *b = encode_inherited(previous, true, &previous_bytes);
     const bool same = next_bytes == previous_bytes && memcmp(a, b, next_bytes) == 0;
     free(a);
     free(b);
@@ -231,8 +267,8 @@ static const char *fault_of(const struct world *world, const struct node *node,
     if (next == NULL || hunt_newest_active(next) == NULL || base == NULL)
         return "is missing, although the previous one has ended";
     const struct definition *definition = hunt_newest_active(next)->definition;
-    if (!inherits(definition, base))
-        return "has another definition";
+    if (!inherits(world, definition, base))
+        return "has another definition, or the delays of a pause";
     if (definition->instance == base->instance || !definition->binds_tokens ||
         definition->route.start_count > 0)
         return "still knows the players of the previous one";
