@@ -217,8 +217,10 @@ class FinalBoards(Case):
         self.accepts(board(202), *publish(version(2, 205, closes_s=300), 203.5), claim("bo", 206, "found", by=2))
 
     def test_a_node_that_missed_an_extension_must_not_call_its_board_final(self) -> None:
-        self.rejects("keeps the hunt open", *publish(EXTENDED, 197, [0]), board(202))
-        self.rejects("keeps the hunt open", *publish(EXTENDED, 197), board(202), order("name", 204))
+        self.rejects("kept the hunt open", *publish(EXTENDED, 197, [0]), board(202))
+        self.rejects("kept the hunt open", *publish(EXTENDED, 206, [0], 504, asked_s=197), board(202),
+                     claim("bo", 201, "found", by=2))
+        self.rejects("kept the hunt open", *publish(EXTENDED, 197), board(202), order("name", 204))
         self.accepts(*publish(EXTENDED, 197, range(RANGES)), board(202))
 
     def test_a_paused_hunt_is_not_final(self) -> None:

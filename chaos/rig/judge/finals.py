@@ -1,7 +1,7 @@
 """P3: a final board changes only through a write by an organiser, an administrator or a back end.
 
 A write excuses a change only if it was sent before the change, and was not acknowledged before the final board's epoch
-ended. No write excuses the flag on a hunt that was known to be open or paused by then."""
+ended. No write excuses the flag on a hunt that responses showed to be open or paused by then."""
 
 from collections import Counter
 from collections.abc import Container
@@ -47,12 +47,13 @@ class Finals:
 
     def _check_ended(self, page: Json, ended_us: int) -> None:
         timeline = self.timeline
-        known = [one for one in timeline.versions if one.acknowledged_us + OFF_US < ended_us][-1]
+        used = max((one.version or 0 for one in timeline.accepted if one.stamp_us < ended_us), default=0)
+        known = [one for one in timeline.versions if one.acknowledged_us + OFF_US < ended_us or one.number == used][-1]
         closed_us = min(one.end_us for one in timeline.possible_versions(known.number, page["at_us"]))
         if page["body"]["state"] != "complete":
             self._add(page, "lacks a range")
         if closed_us > ended_us:
-            self._add(page, f"version {known.number} had been acknowledged, and keeps the hunt open", known.request)
+            self._add(page, f"version {known.number} kept the hunt open", known.request)
         resumes = [one for one in timeline.requests if one.what == "resume" and one.sent_us <= page["at_us"]]
         for pause in (one for one in timeline.requests if one.what == "pause" and one.is_acknowledged):
             if pause.returned_us + OFF_US < min(closed_us, ended_us) and not any(

@@ -195,8 +195,11 @@ class Contest:
             answer = self._order("publish", "PUT", "?allow_missing=true", hunt)
         return dict(answer.value)
 
-    def _change_supplies(self) -> Json:
+    def _draw_supplies(self) -> None:
         self.supplies = self.chance.choices(SUPPLIES, k=TREASURES)
+
+    def _change_supplies(self) -> Json:
+        self._draw_supplies()
         return self._publish()
 
     def _close_in(self, epochs: int) -> None:
@@ -218,7 +221,9 @@ class Contest:
                 return
 
     def _play_round(self) -> None:
-        for step in (self._change_supplies, self._void_any, self._change_supplies):
+        """In a split, a publication can take longer than a short round, which must not miss its extension."""
+        changes = [self._change_supplies] if self.round_epochs > min(ROUND_EPOCHS) else []
+        for step in (*changes, self._void_any, *changes):
             self._sleep(self.chance.uniform(0.1, 0.25) * self.round_epochs)
             step()
         self._sleep_until(self.closes_ms - self.chance.uniform(0.3, 1.2) * self.epoch_ms)
@@ -226,6 +231,8 @@ class Contest:
             self._order("pause", "PUT", "/pause")
             self._sleep(4)  # beyond the time at which the board would have become final
             self._order("resume", "DELETE", "/pause?extend=true")
+        if self.chance.random() < 0.5:
+            self._draw_supplies()
         self._close_in(self.round_epochs)
 
     def _wait_final(self, epochs: int) -> None:
