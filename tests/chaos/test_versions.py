@@ -134,9 +134,7 @@ class ClosingTimes(Case):
     def test_a_stricter_closing_time_applies_before_its_epoch_from_level_13(self) -> None:
         ended = closing(2, 100, "01:37")
         self.assert_passes(moved(FIRST, ended, claim("anna", 0, 99, FIRST, **ENDED)))
-        self.assert_passes(moved(FIRST, ended, claim("anna", 0, 98.5, FIRST),
-                                 {**claim("anna", 0, 99, FIRST, **ENDED), "seq": 2}))
-        self.assert_finds("hunt was open", moved(FIRST, ended, claim("anna", 0, 97.5, FIRST, **ENDED)))
+        self.assert_finds("expected pending", moved(FIRST, ended, claim("anna", 0, 97.5, FIRST, **ENDED)))
         self.assert_finds("expected pending", moved(FIRST, ended, claim("anna", 0, 99, FIRST, **ENDED), level=12))
 
     def test_a_claim_that_the_newest_version_makes_late_gets_no_prize(self) -> None:
@@ -151,13 +149,15 @@ class ClosingTimes(Case):
                               moved(self.EARLY, self.LATER, claim("anna", 0, at_s, judged_by, **HELD), level=level))
 
     def test_an_action_after_the_end_creates_no_player_from_level_13(self) -> None:
+        dropped = claim("anna", 0, 97.5, self.EARLY, **ENDED)
+        del dropped["result"]["definition_version"]
         for level, players in ((13, []), (12, ["anna"])):
-            replay, findings = replayed(
-                moved(self.EARLY, self.LATER, claim("anna", 0, 97.5, self.EARLY, **ENDED), level=level))
+            replay, findings = replayed(moved(self.EARLY, self.LATER, dropped, level=level))
             self.assertEqual((list(replay.players), findings), (players, []))
+        self.assert_finds("dropped before the end", moved(FIRST, self.LATER, dropped))
 
-    def test_after_the_end_only_a_known_player_gets_a_stored_result(self) -> None:
-        stored = {**claim("anna", 0, 97.5, self.EARLY, **ENDED, replayed=True), "seq": 2}
+    def test_after_the_end_only_a_known_players_result_is_stored(self) -> None:
+        stored = {**claim("anna", 0, 97.5, self.EARLY, **ENDED), "seq": 2}
         self.assert_finds("consumed its seq", moved(self.EARLY, self.LATER, stored))
         self.assert_passes(moved(self.EARLY, self.LATER, claim("anna", 0, 50, self.EARLY), stored))
 

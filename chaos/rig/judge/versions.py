@@ -13,7 +13,7 @@ from judge.evidence import Action, Evidence, Json
 from judge.fairness import RECOVERY_US, undone_us
 from judge.findings import Findings
 from judge.operations import Operation, event
-from judge.rules import Hunt, Player, Treasure, has_ended, with_closing_of
+from judge.rules import Hunt, Player, Treasure, with_closing_of
 from judge.timeline import RESULTS_LEVEL, level_since, read_versions
 
 FROZEN_EPOCH_LEVEL = 7  # earlier releases omit the member
@@ -180,23 +180,33 @@ class Versions:
     def awaits_extension(self, line: Json) -> bool:
         return None in self.closing(Player(line["player"], 0, 0), line, line["result"])
 
+    def _creates_player(self, line: Json) -> bool:
+        """Of an unknown player's action. A result that leaves no trace is not stored, and names no version."""
+        def is_over(hunt: Hunt | None) -> bool:
+            return hunt is not None and hunt.has_closed(stamp_us(result) - hunt.late_us)
+
+        result = line["result"]
+        if result["outcome"] != "ended":
+            return True
+        creates = bool(result["replayed"] or "definition_version" in result)
+        if creates and all(map(is_over, self.closing(Player(line["player"], 0, 0), line, result))):
+            self.findings.add("exact", "an unknown player's action after the end consumed its seq", answer=line)
+        if not creates and not any(map(is_over, self.judging(result))):
+            self.findings.add("exact", "an unknown player's action was dropped before the end", answer=line)
+        return creates
+
     def mark_strangers(self, history: list[Json]) -> list[Json]:
-        """From level 13, an unknown player's action that gets `ended` creates no player and consumes no seq. Returns
-        the history with a `why` in those results, so that they count as unjudged, like those during a pause."""
+        """From level 13, an unknown player's action after the end creates no player and consumes no seq. Returns the
+        history with a `why` in those results, so that they count as unjudged, like those during a pause."""
         if self.level < RESULTS_LEVEL:
             return history
         known, strangers = set(self.run.get("hunt_file", {}).get("joined", ())), set()
         judged = (line for line in history if "hlc" in line.get("result", {}) and "why" not in line["result"])
         for line in sorted(judged, key=lambda one: int(one["result"]["hlc"])):
-            if line["player"] in known or line["result"]["outcome"] != "ended":
+            if line["player"] in known or self._creates_player(line):
                 known.add(line["player"])
-                continue
-            strangers.add(id(line))
-            if not any(hunt is not None and has_ended(hunt, line, stamp_us(line["result"]))
-                       for hunt in self.closing(Player(line["player"], 0, 0), line, line["result"])):
-                self.findings.add("exact", "an unknown player's action got ended while the hunt was open", answer=line)
-            if line["result"]["replayed"]:
-                self.findings.add("exact", "an unknown player's action after the end consumed its seq", answer=line)
+            else:
+                strangers.add(id(line))
         return [{**line, "result": {**line["result"], "why": STRANGER}} if id(line) in strangers else line
                 for line in history]
 
