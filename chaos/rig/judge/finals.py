@@ -32,7 +32,7 @@ class Finals:
         self.compared = 0  # final boards that had to equal that of a later epoch
 
     def check(self) -> None:
-        finals = sorted((page for page in self.boards if page["body"].get("final")), key=lambda page: -int(page["at_us"]))
+        finals = sorted((one for one in self.boards if one["body"].get("final")), key=lambda one: -int(one["at_us"]))
         for page in {(epoch_of(page), page["body"]["state"]): page for page in finals}.values():
             ended_us = self.timeline.end_of(epoch_of(page))
             changed_us = min((sent for sent, done in self.writes if done + OFF_US >= ended_us), default=NEVER)
