@@ -28,6 +28,7 @@ cairn_library(cairn_ctl SYSTEM
         node_commands.c
         organiser_commands.c
         pages.c
+        pass_on_command.c
         pause_commands.c
         player_commands.c
         print.c

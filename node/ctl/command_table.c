@@ -245,13 +245,21 @@ const struct ctl_command_info ctl_commands[] = {
      TAKES(SKIP) | LOGGED,
      .details =
          "The player gets its points and moves on, wherever they are on the route. Repeating "
-         "it changes nothing, and `void` undoes it. A limited treasure cannot be granted."},
+         "it changes nothing, and `void` undoes it. For a limited treasure, see `pass-on`."},
     {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points", LOGGED,
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},
     {"withdraw", "HUNT PLAYER KEY", ctl_withdraw, 3, 3, "Withdraw an adjustment",
      .options = LOGGED},
     {"void", "HUNT PLAYER SEQ", ctl_void, 3, 3, "Void a find or a win permanently",
      .options = LOGGED | TAKES(YES)},
+    {"pass-on", "HUNT PLAYER TREASURE", ctl_pass_on, 3, 3,
+     "Void an award, and give it to the runner-up", LOGGED | TAKES(YES),
+     .details = "PLAYER is the winner. The runner-up has the earliest lost claim, is neither "
+                "banned nor erased, and has never won the treasure. They get the points and the "
+                "tie-break of that claim. Nothing is voided if there is none. During play, a new "
+                "claim can take the prize first, so pause the hunt. A hunt without `join` must "
+                "have ended. It waits about two epochs, and is safe to repeat: a prize is passed "
+                "on at most once for each of its voided awards. Requires level 13."},
     {"corrections", "HUNT PLAYER", ctl_corrections, 2, 2,
      .summary = "List a player's corrections, with who and why"},
     {0},

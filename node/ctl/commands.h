@@ -66,7 +66,7 @@ ctl_command ctl_export, ctl_first, ctl_proof, ctl_verify;
 ctl_command ctl_name, ctl_token, ctl_erase;
 
 ctl_command ctl_ban, ctl_ban_joined, ctl_unban;
-ctl_command ctl_grant, ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
+ctl_command ctl_grant, ctl_adjust, ctl_withdraw, ctl_void, ctl_pass_on, ctl_corrections;
 
 /* The two halves of `status`, which `watch` shares. */
 struct ctl_answer ctl_get_status(struct ctl *ctl);
@@ -91,6 +91,12 @@ struct ctl_answer ctl_confirm_erasure(struct ctl *ctl, const struct ctl_argument
                                       const char *what);
 struct ctl_answer ctl_erase_player(struct ctl *ctl, const char *const *words);
 struct ctl_answer ctl_ban_player(struct ctl *ctl, const struct ctl_arguments *arguments);
+
+/* Sends a correction with --reason and --by, and with `as_of` unless that is NULL. `pattern` and
+ * `words` are as in ctl_target. */
+struct ctl_answer ctl_put_correction(struct ctl *ctl, const struct ctl_arguments *arguments,
+                                     const char *pattern, const char *const *words,
+                                     const char *as_of);
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);

@@ -116,6 +116,16 @@ static struct ctl_answer command(struct ctl *ctl, const char *method, const char
     return answer;
 }
 
+struct ctl_answer ctl_put_correction(struct ctl *ctl, const struct ctl_arguments *arguments,
+                                     const char *pattern, const char *const *words,
+                                     const char *as_of)
+{
+    json_t *body = new_body(arguments);
+    if (as_of != NULL)
+        (void)json_object_set_new(body, "as_of", json_string(as_of));
+    return command(ctl, "PUT", pattern, words, body);
+}
+
 static void show_ban(const json_t *answer)
 {
     print_clean(stdout, print_text(answer, "player"));

@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from harness import wait_until
+from harness import insist, wait_until
 from integration.contract.asking import (BACKEND, GZIP, JSON, PROTOBUF, SIMPLE, YAML, claim, expect, now_ms, player,
                                          tag_of)
 from integration.contract.steps_answers import answered
@@ -182,8 +182,9 @@ def a_voided_prize_and_its_voucher_are_passed_on(contract):
     contract.ask("DELETE", f"{base}players/{erased['player']}", 200)
     expect((pass_on(banned, 409)["code"], pass_on(heir, 409)["code"]), ("banned", "sold_out"))
     contract.ask("PUT", f"{base}players/{winner['player']}/actions/1/void", 200, body=b"")
-    wait_until("the unit to be free", lambda: contract.get(f"{base}players/{heir['player']}").value["sold_out"] == 0)
-    expect(pass_on(heir, 200)["outcome"], "pending")
+    granted = insist(contract.node, "PUT", f"{base}players/{heir['player']}/finds/cup", {"as_of": heir["hlc"]},
+                     retry=lambda answer: answer.status == 409)
+    expect((granted.status, granted.value["outcome"]), (200, "pending"))
     wait_until("the award", lambda: pass_on(heir, 200)["outcome"] == "won")
     expect([(one["outcome"], one.get("banned"), one.get("erased"), one.get("as_of")) for one in finders()],
            [("won", None, None, None), ("lost", True, None, None), ("lost", None, True, None),
