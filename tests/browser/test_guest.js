@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, join, poll, press, storedMe, visit } from "./harness/steps.js";
+import { eventually, huntOf, join, poll, press, storedMe, visit } from "./harness/steps.js";
 
 const OPEN = { code: "TENT", max: 10, open: true };
 const linkOf = (hunt) => `/play/${hunt}#j=TENT&guest=1`;
@@ -58,6 +58,24 @@ export const tests = {
     await later.getByText("Your data was erased").waitFor();
     await (await visit(stage, context, linkOf("once"))).getByRole("button", { name: "Start" }).waitFor();
     assert.equal(keys.size, 1);
+  },
+
+  async "after the end, a name cannot be changed and nobody can join, even on a phone that has not heard of it"(stage) {
+    await stage.cluster.play(huntOf("ends", { join: OPEN }));
+    const open = async (path) => visit(stage, await stage.profile({ serviceWorkers: "block" }), path);
+    const [guest, stranger] = [await open(linkOf("ends")), await open("/play/ends")];
+    await press(guest, "Change name");
+    await stranger.getByLabel("Your name").waitFor();
+    await stranger.route(/\/info/, () => {});
+    await stage.cluster.play(huntOf("ends", { join: OPEN, closes_at: new Date().toISOString() }));
+    await rename(guest, "Rude");
+    await guest.getByText("Only the organiser can change your name now.").waitFor();
+    await press(guest, "Cancel");
+    await eventually(guest, guest.getByText("The hunt is over"));
+    assert.equal(await guest.getByRole("button", { name: "Change name" }).count(), 0);
+    await stranger.getByLabel("Your name").fill("Late");
+    await press(stranger, "Start");
+    await stranger.getByText("Joining is closed").waitFor();
   },
 
   async "a hunt that takes no guest shows its form or the reason"(stage) {

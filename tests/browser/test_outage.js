@@ -73,7 +73,10 @@ async function publishFromEditor(stage) {
   const readTitle = async () => (await stage.cluster.nodes[0].ask("GET", "/v1/hunts/live")).title;
   const page = await visitAdmin(stage, "/edit/live/yaml");
   const file = page.getByLabel("Hunt file");
-  await file.fill((await waitUntil("the file", () => file.inputValue())).replace("Harbour Night", "Storm Night"));
+  await file.fill(
+    (await waitUntil("the file", () => file.inputValue())).replace("Harbour Night", "Storm Night") +
+      "closes_at: 2099-01-01T00:00:00Z\n",
+  );
   await page.getByText('→ "Storm Night"').waitFor();
   await press(page, "Publish");
   await page.getByRole("dialog").getByText("nothing has been published yet").waitFor();
@@ -82,6 +85,7 @@ async function publishFromEditor(stage) {
   assert.equal(await readTitle(), "Harbour Night");
   await press(page, "Publish anyway");
   await said(page, "Some players have not got this change yet");
+  await page.getByText("The new end is not confirmed yet").waitFor();
   assert.equal(await readTitle(), "Storm Night");
   await page.close();
 }
@@ -102,7 +106,8 @@ async function changeWithCairnctl(cluster, lost) {
   }
 }
 
-async function endAndReveal(stage) {
+/** Resolves to the page, which still waits for the end's confirmation. */
+async function endAndReveal(stage, lost) {
   const page = await visitAdmin(stage, "/hunt/frozen/invite");
   await page.getByText("Their players are missing from the leaderboard").waitFor();
   await press(page, "Close joining");
@@ -111,10 +116,13 @@ async function endAndReveal(stage) {
   await press(page, "End now");
   await press(page.getByRole("dialog"), "End now");
   await warns(page, "Hunt ended.");
+  await page.getByText(new RegExp(`not confirmed yet: waiting for ${lost.length} parts? of the cluster`)).waitFor();
+  await stage.accessible(page);
   await stage.picture(page, "admin-ended-missing");
   await press(page, "Reveal now");
   await press(page, "Reveal anyway");
   await warns(page, "Result revealed.");
+  return page;
 }
 
 export const tests = {
@@ -158,9 +166,13 @@ export const tests = {
 
       await publishFromEditor(stage);
       await changeWithCairnctl(cluster, lost);
-      await endAndReveal(stage);
+      const organiser = await endAndReveal(stage, lost);
+      const { version } = await home.ask("GET", "/v1/hunts/frozen");
       await screen.getByText("Counting the final scores").waitFor();
       await Promise.all(victims.map((node) => node.start(home.peer, node.peer)));
       await screen.locator(".podium .first", { hasText: "Mia" }).waitFor();
+      await said(organiser, "The new end is confirmed for all players.");
+      assert.equal(await organiser.getByText("not confirmed yet").count(), 0);
+      assert.equal((await home.ask("GET", "/v1/hunts/frozen")).version, version);
     }),
 };

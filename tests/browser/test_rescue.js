@@ -159,6 +159,36 @@ async function accept(page, label, text, check = async () => {}) {
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
+/** Foxes give an answer that the key lacks, then Owls and Foxes the listed one. It is accepted after the decay. */
+async function acceptAfterDecay(stage, scores, order) {
+  const [home] = stage.cluster.nodes;
+  const zoo = question(ZOO, "Zoo", ["okapi"], {
+    points: 100,
+    wrong_cost: 2,
+    decay: { points: 80, per_ms: 8000, floor: 20 },
+  });
+  await stage.cluster.play(rallyOf("decay", [zoo]));
+  const teams = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "decay", name)));
+  const [foxes, owls] = teams;
+  for (const [team, text] of [
+    [foxes, "zebra"],
+    [owls, "okapi"],
+    [foxes, "okapi"],
+  ])
+    await team.claim({ treasure: ZOO, answer: text });
+  const page = await phoneAt(stage, await inviteOrganiser(stage, "decay"), "/hunt/decay/stations");
+  const newcomer = `/v1/hunts/decay/players/${idOf(1)}`;
+  await waitUntil("the decay", async () => (await home.ask("GET", newcomer)).open[0].points === 20);
+  await stationOf(page, "Zoo").getByText("2 found").waitFor();
+  await accept(page, "Accept this answer", "zebra");
+  assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), scores);
+  await waitUntil(`the order ${order}`, async () => {
+    const { entries } = await home.ask("GET", "/v1/hunts/decay/leaderboard");
+    return `${entries.map(({ name }) => name)}` === `${order}`;
+  });
+  await page.close();
+}
+
 export const tests = {
   "three teams start together, a typo in the key is put right, and an erased answer is gone": (stage) =>
     playRescue(stage, "rescue"),
@@ -176,6 +206,17 @@ export const tests = {
     await accept(page, "Accept this answer", "zebra");
     await said(page, "1 find counted.");
     assert.deepEqual([(await pageOf(paid)).score, (await pageOf(other)).score], ["8", "7"]);
+  },
+
+  "accepting an answer long after the find keeps the points, and wins the tie": (stage) =>
+    acceptAfterDecay(stage, ["100", "100"], ["Foxes", "Owls"]),
+
+  async "below level 13, accepting an answer leaves a later find alone"(stage) {
+    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
+    stage.origins.push(...cluster.nodes.map((node) => node.url));
+    await acceptAfterDecay(Object.assign(Object.create(stage), { cluster }), ["98", "100"], ["Owls", "Foxes"]).finally(
+      () => cluster.stop(),
+    );
   },
 
   async "a team is moved on, a removed station keeps its name, and a team that was a mistake is removed"(stage) {
@@ -320,9 +361,7 @@ export const longTests = {
     await press(page, "Show more answers (2 left)");
     await look(stage, page, "class");
 
-    // One team's failure is voided, and then its grant does not get through.
-    let requests = 0;
-    await page.route(`**${teams[7].path}/finds/plant`, (route) => (requests++ > 0 ? route.abort() : route.continue()));
+    await page.route(`**${teams[7].path}/finds/plant`, (route) => route.abort());
     await page.getByRole("button", { name: /^Accept this answer: thorns/i }).click();
     await confirm(page, "Accept this answer");
     await page.getByRole("dialog").getByText("Request failed").waitFor();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, Player, recordFrames, setHidden, visit, visitAdmin } from "./harness/steps.js";
+import { huntOf, Player, press, recordFrames, setHidden, visit, visitAdmin } from "./harness/steps.js";
 
 const INFO = /\/info$/;
 const RESULTS = /\/(leaderboard|awards)\?/;
@@ -157,6 +157,28 @@ export const tests = {
     await admin.getByLabel("Keep the result secret until").uncheck();
     await admin.getByRole("dialog").getByRole("button", { name: "End now" }).click();
     await screen.locator(".podium .first", { hasText: "Anna" }).waitFor();
+  },
+
+  async "added time applies at once, and the editor names a delay only for other changes"(stage) {
+    const endIn = (year) => `${year}-01-01T00:00:00Z`;
+    await stage.cluster.play(huntOf("longer", { closes_at: endIn(2097) }));
+    const page = await visitAdmin(stage, "/edit/longer/yaml");
+    const file = page.getByLabel("Hunt file");
+    const publish = async (edit, hasRest) => {
+      await file.fill(edit(await waitUntil("the file", () => file.inputValue())));
+      const published = page.waitForResponse(
+        (response) => response.request().method() === "PUT" && !response.url().includes("dry_run"),
+      );
+      await press(page, "Publish");
+      const { version, active_in_s: seconds } = await (await published).json();
+      const rest = hasRest && seconds > 0 ? ` The other changes take effect in ${seconds} s.` : "";
+      await page
+        .getByText(`Version ${version} is published. The new end applies now.${rest}`, { exact: true })
+        .waitFor();
+    };
+    await publish((text) => text.replace("2097", "2098"), false);
+    const both = (text) => text.replace("2098", "2099").replace("Harbour Night", "Long Night");
+    await publish(both, true);
   },
 };
 

@@ -6,6 +6,7 @@ import { countDrafts, discardAllDrafts, guardDrafts } from "./editor/draft.js";
 import { Editor } from "./editor/editor.js";
 import { Help } from "./help.js";
 import { Hunts } from "./hunts.js";
+import { UnconfirmedEnds } from "./day/closing.js";
 import { Dialog, Told, useDoer } from "./parts.js";
 import { PlayerPage } from "./day/player.js";
 import { Run } from "./day/run.js";
@@ -137,6 +138,7 @@ function Admin() {
   useEffect(() => void (refusal && !isPublic && again()), [isPublic]);
   const mayLeave = organiserOf() !== "" || (signedIn && token() !== "");
   return html`<${Header} signedIn=${signedIn || isPublic} leave=${mayLeave ? askToLeave : undefined} />
+    <${UnconfirmedEnds} />
     ${(signedIn || isPublic) && html`<${Page} ...${{ doer, again }} />`}
     ${refusal && !isPublic && html`<${organiserOf() ? LinkRejected : SignIn} ...${{ refusal, again }} />`}
     ${

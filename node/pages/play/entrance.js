@@ -23,6 +23,7 @@ export function describeFailure(error) {
   if (error.code === "join_closed") return words.joinClosed;
   if (error.code === "full") return words.huntFull;
   if (error.code === "name_locked") return words.nameLocked;
+  if (error.code === "admin_only") return words.nameFixed;
   if (error.code === "no_join") return words.noJoin;
   return words.refused(error.message);
 }

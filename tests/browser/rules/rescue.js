@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 const DAY = new URL("../../../node/pages/admin/day/", import.meta.url);
 
-const { canGrant, creditedAt, groupsOf, holdersOf, obstacleTo } = await import(new URL("rescue-rules.js", DAY));
+const { canGrant, creditedAmong, groupsOf, holdersOf, obstacleTo } = await import(new URL("rescue-rules.js", DAY));
 const { earliestStart, lobbyKeys, startKeys } = await import(new URL("start-rules.js", DAY));
 const { rowsOf } = await import(new URL("progress-rules.js", DAY));
 const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));
@@ -55,11 +55,20 @@ test("a voided or lost claim holds nothing, and a skip is no find", () => {
   assert.deepEqual(holders, { found: new Set([1, 4, 7]), skipped: new Set([2]), failed: new Set([3]) });
 });
 
-test("a find lacks points only if a wrong answer can have cost some, and a grant never does", () => {
-  const finds = [{ points: 10 }, { points: 7 }, { points: 0 }, { points: 7, how: "granted" }, { how: "skipped" }];
+test("an accepted answer can improve on a later find only if the grant is backdated", () => {
+  const finds = [
+    { hlc: "100" },
+    { hlc: "100", as_of: "20" },
+    { hlc: "100", as_of: "30" },
+    { hlc: "9", how: "skipped" },
+  ];
   const finders = finds.map((one, player) => ({ player, outcome: "found", ...one }));
-  assert.deepEqual(creditedAt({ points: 10, wrong_cost: 3 }, finders), new Set([0, 3]));
-  assert.deepEqual(creditedAt({ points: 10 }, finders), new Set([0, 1, 2, 3]));
+  const [{ players }] = groupsOf(
+    { id: "a" },
+    ["20", "40"].flatMap((hlc) => finders.map(({ player }) => wrong(player, "L", { hlc }))),
+  );
+  assert.deepEqual(creditedAmong(players, finders, true), new Set([1]));
+  assert.deepEqual(creditedAmong(players, finders, false), new Set([0, 1, 2]));
 });
 
 test("no grant is offered for a prize, for a removed station, or for a back end's players", () => {

@@ -2,10 +2,10 @@
 import { html, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { amend } from "./ending.js";
-import { WRONG_ANSWERS_MAX, addAnswer, grantAll, readWrongAnswers } from "./grants.js";
+import { WRONG_ANSWERS_MAX, addAnswer, canBackdate, grantAll, readWrongAnswers } from "./grants.js";
 import { ROWS, usePager } from "./pager.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
-import { ANSWERS_MAX, canGrant, creditedAt, groupsOf, holdersOf, obstacleTo } from "./rescue-rules.js";
+import { ANSWERS_MAX, canGrant, creditedAmong, groupsOf, holdersOf, obstacleTo } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { usePages } from "./roster.js";
 import { t } from "../team-rules.js";
@@ -33,7 +33,7 @@ function Names({ hunt, players }) {
 /** @param {{ group: Pick<Group, "answer" | "cut"> }} props */
 export const Typed = ({ group }) => html`<bdi class="typed">${group.answer}${group.cut && "…"}</bdi>`;
 
-/** @param {Answer & { lacking: string[], settle: (player: string) => void, close: () => void }} props */
+/** @param {Answer & { lacking: Group["players"], settle: (player: string) => void, close: () => void }} props */
 function Accept({ day, station, group, lacking, settle, close }) {
   const { hunt, file, again, doer } = day;
   const obstacle = obstacleTo(station, group);
@@ -75,7 +75,7 @@ function WrongAnswer({ credited, ...answer }) {
   const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
   const settle = (/** @type {string} */ player) => setSettled((before) => new Set(before).add(player));
   const lacking = canGrant(day.file, station)
-    ? group.players.map(({ player }) => player).filter((player) => !credited?.has(player) && !settled.has(player))
+    ? group.players.filter(({ player }) => !credited?.has(player) && !settled.has(player))
     : [];
   const obstacle = obstacleTo(station, group);
   const label = obstacle ? w.count : w.accept;
@@ -95,11 +95,13 @@ function WrongAnswer({ credited, ...answer }) {
   </li>`;
 }
 
-/** @param {{ day: Day, station: Tree, groups: Group[], page?: Finders, players?: Set<string> }} props */
-function Station({ day, station, groups, page, players }) {
+/** @param {{ day: Day, station: Tree, groups: Group[], page?: Finders, players?: Set<string>,
+ *   backdates?: boolean }} props */
+function Station({ day, station, groups, page, players, backdates }) {
   const [shown, setShown] = useState(SHOWN);
   const holders = page && holdersOf(page.finders);
-  const credited = page && creditedAt(station, page.finders);
+  const creditedIn = (/** @type {Group} */ group) =>
+    page && backdates !== undefined ? creditedAmong(group.players, page.finders, backdates) : undefined;
   const facts = Object.entries(holders ?? {}).flatMap(([kind, set]) => {
     const size = [...set].filter((player) => players?.has(player) ?? true).length;
     const text = w.held[/** @type {keyof typeof w.held} */ (kind)](`${number(size)}${page?.next_cursor ? "+" : ""}`);
@@ -120,7 +122,10 @@ function Station({ day, station, groups, page, players }) {
         <ul class="wrong-answers" role="list" aria-label=${w.wrongAnswers}>
           ${groups
             .slice(0, shown)
-            .map((group) => html`<${WrongAnswer} key=${group.key} ...${{ day, station, group, credited }} />`)}
+            .map(
+              (group) =>
+                html`<${WrongAnswer} key=${group.key} ...${{ day, station, group }} credited=${creditedIn(group)} />`,
+            )}
         </ul>`
     }
     ${
@@ -147,6 +152,7 @@ function KeepAnswers({ hunt, file, again, doer }) {
 export function ByStation({ roster, events, ...day }) {
   const { hunt, file, board } = day;
   const { value: wrong, trouble } = useFollowing(() => readWrongAnswers(hunt.hunt), board?.epoch);
+  const backdates = useFollowing(canBackdate, undefined).value;
   /** @type {Tree[]} */
   const stations = [...file.treasures, ...(file.retired ?? [])].filter(
     (one, at, all) => at < file.treasures.length || all.findIndex(({ id }) => id === one.id) === at,
@@ -169,7 +175,7 @@ export function ByStation({ roster, events, ...day }) {
     ${wrong?.complete === false && html`<p class="advice">${w.firstAnswers(WRONG_ANSWERS_MAX)}</p>`}
     <ol class="by-station" role="list" tabindex="-1" ref=${list}>
       ${inView.map((station) => {
-        const view = { day, station, players, groups: groupsOf(station, wrong?.list ?? []) };
+        const view = { day, station, players, backdates, groups: groupsOf(station, wrong?.list ?? []) };
         return html`<${Station} key=${station.id} ...${view} page=${pages.get(station.id)} />`;
       })}
     </ol>

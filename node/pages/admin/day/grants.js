@@ -1,8 +1,8 @@
 /** The requests that rescue a game: reading wrong answers, accepting one, and granting stations. All are idempotent. */
-import { correct } from "../api.js";
+import { correct, readLevel } from "../api.js";
 import { amend } from "./ending.js";
 import { pagesOf, withRetries } from "../lists.js";
-import { ANSWERS_MAX, isPenalised, obstacleTo } from "./rescue-rules.js";
+import { ANSWERS_MAX, obstacleTo } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 
 /** @typedef {import("./rescue-rules.js").WrongAnswer} WrongAnswer */
@@ -11,6 +11,10 @@ import { rescueWords as w } from "./rescue-words.js";
 export const WRONG_ANSWERS_MAX = 5000;
 /** Grants in progress at a time. */
 const LANES = 4;
+/** From this level on, a grant can stand for an earlier attempt. */
+const LEVEL_AS_OF = 13;
+
+export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_AS_OF;
 
 /**
  * The earliest wrong answers. Resolves to undefined if the cluster's level is too low for them, and so for grants.
@@ -36,7 +40,7 @@ export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, 
 }
 
 /** @type {(hunt: string, player: string, seq: string, reason: unknown) => Promise<unknown>} */
-const voidFind = (hunt, player, seq, reason) =>
+export const voidFind = (hunt, player, seq, reason) =>
   correct("PUT", `/v1/hunts/${hunt}/players/${player}/actions/${seq}/void`, { reason });
 
 /**
@@ -45,7 +49,7 @@ const voidFind = (hunt, player, seq, reason) =>
  * @param {string} hunt
  * @param {string} player
  * @param {string} station
- * @param {{ skip?: true, reason?: unknown }} body
+ * @param {{ skip?: true, as_of?: string, reason?: unknown }} body
  * @returns {Promise<{ seq: string, points: number, how?: string }>} The receipt, which may be an earlier one.
  */
 export function grant(hunt, player, station, body) {
@@ -60,37 +64,25 @@ export function grant(hunt, player, station, body) {
 }
 
 /**
- * Gives a station's points to a player whose answer was right after all, even if they have since solved it for fewer.
- * The reason never quotes their answer, because corrections outlive an erasure.
+ * Counts the station as found for players whose answer was right after all, except those who have been erased or now
+ * have another member of its group. Only the server replaces a find, and only by a better one. The reason never quotes
+ * the answer, because corrections outlive an erasure.
  *
  * @param {string} hunt
- * @param {string} player
- * @param {Tree} station
- */
-async function credit(hunt, player, station) {
-  const reason = w.acceptedReason;
-  const find = await grant(hunt, player, station.id, { reason });
-  if (!isPenalised(station, find)) return;
-  await withRetries(() => voidFind(hunt, player, find.seq, reason));
-  await grant(hunt, player, station.id, { reason });
-}
-
-/**
- * Credits each player, except those who have been erased or now have another member of the station's group.
- *
- * @param {string} hunt
- * @param {string[]} players
+ * @param {import("./rescue-rules.js").Group["players"]} players
  * @param {Tree} station
  * @param {(player: string) => void} settled Called for each player who needs no further request.
  * @returns {Promise<number>} How many have the station now.
  */
 export async function grantAll(hunt, players, station, settled) {
   const waiting = [...players];
+  const backdates = players.length > 0 && (await canBackdate());
   let granted = 0;
   const work = async () => {
-    for (let player; (player = waiting.shift());) {
+    for (let one; (one = waiting.shift());) {
+      const { player, hlc } = one;
       try {
-        await credit(hunt, player, station);
+        await grant(hunt, player, station.id, { as_of: backdates ? hlc : undefined, reason: w.acceptedReason });
         granted++;
       } catch (error) {
         const { code } = /** @type {Refusal} */ (error);

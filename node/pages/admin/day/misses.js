@@ -51,8 +51,8 @@ function Table({ hunt, rows, ban }) {
   </div>`;
 }
 
-/** @param {{ hunt: string, joinable?: boolean, doer: Doer }} props */
-export function Misses({ hunt, joinable, doer }) {
+/** @param {{ hunt: string, file?: Tree, joinable?: boolean, doer: Doer }} props */
+export function Misses({ hunt, file, joinable, doer }) {
   const [banning, setBanning] = useState(false);
   const [order, setOrder] = useState("");
   const [accused, accuse] = useState(/** @type {Row | undefined} */ (undefined));
@@ -84,6 +84,6 @@ export function Misses({ hunt, joinable, doer }) {
     ${rows !== undefined && rows.length > 0 && html`<${Table} ...${{ hunt, rows }} ban=${accuse} />`}
     ${joinable && html`<p class="buttons"><button onClick=${() => setBanning(true)}>${w.banPeriod}…</button></p>`}
     ${banning && html`<${BanPeriod} hunt=${hunt} close=${() => setBanning(false)} doer=${doer} />`}
-    ${accused && html`<${Ban} player=${accused} close=${() => accuse(undefined)} ...${{ hunt, again, doer }} />`}
+    ${accused && html`<${Ban} player=${{ ...accused, file }} close=${() => accuse(undefined)} ...${{ hunt, again, doer }} />`}
   </details>`;
 }

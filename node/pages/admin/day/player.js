@@ -3,6 +3,7 @@ import { html, useEffect, useState } from "../../vendor/preact.js";
 import { correct, send } from "../api.js";
 import { Frame } from "./day.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
+import { PassOn, useCanPassOn } from "./pass-on.js";
 import { tallyOf } from "./progress-rules.js";
 import { titlesOf } from "../publish.js";
 import { RemoveTeam } from "./remove-team.js";
@@ -11,6 +12,7 @@ import { rescueWords } from "./rescue-words.js";
 import { Card } from "./team-list.js";
 import { t } from "../team-rules.js";
 import { clock, signed, treasureName, w, whatHappened } from "../words.js";
+import { wordsOf } from "../../shared/words.js";
 
 /**
  * @typedef {import("../parts.js").Doer} Doer
@@ -18,12 +20,15 @@ import { clock, signed, treasureName, w, whatHappened } from "../words.js";
  *             found: string[], pending: string[], won: string[], lost: string[], open?: { id: string }[],
  *             how?: Record<string, string>, titles?: Map<string, string | undefined>, file?: Tree }} Player
  * @typedef {import("./rescue.js").Rescue} Rescue
- * @typedef {Pick<Player, "player" | "name" | "score" | "titles" | "file"> & { won?: string[] }} Subject
+ * @typedef {Pick<Player, "player" | "name" | "score" | "titles" | "file"> & { won?: string[], pending?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
  *             treasure?: string, reason?: string, by?: string, role?: "administrator" | "organiser" }} Correction
  * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
  */
+
+/** @type {typeof import("./words/finale-en.js").default} */
+const finale = wordsOf("finale");
 
 /** More open treasures are folded. */
 const OPEN_SHOWN = 4;
@@ -55,17 +60,42 @@ async function liftBan(path) {
   }
 }
 
-/** @param {Omit<Asked, "player"> & { player: Subject }} props */
+/**
+ * The ban is followed by a dialog for each prize that is to be passed on.
+ * @param {Omit<Asked, "player"> & { player: Subject }} props
+ */
 export function Ban({ hunt, player, close, again, doer }) {
   const path = `/v1/hunts/${hunt}/players/${player.player}/ban`;
+  const offered = useCanPassOn() ? (player.won ?? []) : [];
+  const [[treasure, ...later], setPrizes] = useState(/** @type {string[]} */ ([]));
   const act = async (/** @type {FormData} */ fields) => {
     await correct("PUT", path, { reason: fields.get("reason") });
     await again();
     doer.tell(w.isBanned(nameOf(player)), () => liftBan(path).then(again));
+    setPrizes(fields.getAll("prize").map(String));
+    return fields.has("prize");
   };
+  if (treasure) {
+    const next = () => (later.length > 0 ? setPrizes(later) : close());
+    return html`<${PassOn}
+      key=${treasure}
+      ...${{ hunt, treasure, again, doer }}
+      player=${player.player}
+      close=${next}
+    />`;
+  }
   return html`<${Dialog} title=${w.ban} label=${w.ban} danger ...${{ close, act }}>
     <${Whom} player=${player} />
     <p>${w.banHelp}</p>
+    ${offered.length > 0 && html`<p>${finale.banKeepsPrizes}</p>`}
+    ${offered.map(
+      (id) =>
+        html`<label class="tick"
+          ><input type="checkbox" name="prize" value=${id} defaultChecked />
+          ${finale.voidAndPassOnPrize(nameFor(player, id))}</label
+        >`,
+    )}
+    ${Boolean(player.pending?.length) && html`<p class="advice">${finale.banPending}</p>`}
     <${Reason} />
   <//>`;
 }
@@ -208,8 +238,9 @@ function Name({ hunt, player, again, doer }) {
   </section>`;
 }
 
-/** @param {{ player: Player, rescue: Rescue, ask: (treasure: string) => void }} props */
+/** @param {{ player: Player, rescue: Rescue, ask: (dialog: string) => void }} props */
 function Finds({ player, rescue, ask }) {
+  const canPassOn = useCanPassOn();
   const lists = /** @type {const} */ (["won", "found", "pending", "lost"]);
   return html`<section class="card" aria-labelledby="finds">
     <h2 id="finds">${w.finds}</h2>
@@ -225,8 +256,21 @@ function Finds({ player, rescue, ask }) {
               </div>
               ${
                 (list === "found" || list === "won") &&
-                html`<button onClick=${() => ask(treasure)} aria-label=${w.voidTitle(nameFor(player, treasure))}>
+                html`<button
+                  onClick=${() => ask(`void ${treasure}`)}
+                  aria-label=${w.voidTitle(nameFor(player, treasure))}
+                >
                   ${w.void}
+                </button>`
+              }
+              ${
+                list === "won" &&
+                canPassOn &&
+                html`<button
+                  onClick=${() => ask(`pass ${treasure}`)}
+                  aria-label=${finale.voidAndPassOnPrize(nameFor(player, treasure))}
+                >
+                  ${finale.voidAndPassOn}
                 </button>`
               }
               ${(list === "found" || list === "won") && html`<${StationHelp} ...${rescue} id=${treasure} />`}
@@ -344,7 +388,7 @@ function Details({ day, page, again }) {
     <div class="columns">
       <div>
         <${Open} ...${{ player, file, rescue }} />
-        <${Finds} ...${{ player, rescue }} ask=${(/** @type {string} */ treasure) => ask(`void ${treasure}`)} />
+        <${Finds} ...${{ player, rescue, ask }} />
         <${OtherStations} ...${rescue} />
         <${Points} ...${all} />
       </div>
@@ -366,6 +410,7 @@ function Details({ day, page, again }) {
     ${asked === "card" && html`<${Card} hunt=${day.hunt} team=${player} close=${close} />`}
     ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "erase" && html`<${Erase} ...${all} />`}
     ${asked === "remove" && html`<${RemoveTeam} ...${{ hunt, noun, doer, close }} team=${player} again=${leave} />`}
+    ${asked.startsWith("pass ") && html`<${PassOn} ...${all} player=${player.player} treasure=${asked.slice(5)} />`}
     ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
 }
 

@@ -201,7 +201,7 @@ export function Progress({ byStation = false, ...day }) {
     </div>
     <div>
       ${events && html`<${Activity} hunt=${id} file=${day.file} events=${events} />`}
-      <${Misses} hunt=${id} joinable=${day.hunt.join} doer=${day.doer} />
+      <${Misses} hunt=${id} file=${day.file} joinable=${day.hunt.join} doer=${day.doer} />
     </div>
   </div>`;
 }

@@ -1,14 +1,16 @@
 /** A station's wrong answers and finds, and what accepting one of those answers changes. No I/O. */
 
 /**
- * @typedef {{ player: string, name?: string, treasure: string, answer: string, cut?: boolean, time_ms: number }} WrongAnswer
- * @typedef {{ player: string, outcome: string, points: number, how?: string, voided?: true }} Finder
+ * @typedef {{ player: string, name?: string, treasure: string, answer: string, cut?: boolean, time_ms: number,
+ *   hlc?: string }} WrongAnswer
+ * @typedef {{ player: string, name?: string, seq: string, outcome: string, points: number, how?: string, voided?: true,
+ *   banned?: true, erased?: true, hlc: string, as_of?: string, time_ms: number }} Finder
  *
  * @typedef {object} Group Those who gave one wrong answer at one station.
  * @property {string} key
  * @property {string} answer As the first of them typed it, or the whole choice.
  * @property {boolean} cut The log has only the beginning of `answer`.
- * @property {{ player: string, name?: string }[]} players
+ * @property {{ player: string, name?: string, hlc?: string }[]} players With the first time that each gave it.
  *
  * @typedef {"accepted" | "noQuestion" | "noChoice" | "cut" | "full"} Obstacle
  */
@@ -49,7 +51,8 @@ export function groupsOf(station, wrongAnswers) {
     const cut = choice === undefined && wrong.cut === true;
     const key = `${cut} ${keyOf(station, answer)}`;
     const group = groups.get(key) ?? { key, answer, cut, players: new Map() };
-    group.players.set(wrong.player, { player: wrong.player, name: wrong.name });
+    const { player, name, hlc } = wrong;
+    if (!group.players.has(player)) group.players.set(player, { player, name, hlc });
     groups.set(key, group);
   }
   return [...groups.values()]
@@ -93,21 +96,26 @@ export function holdersOf(finders) {
   };
 }
 
-/**
- * Whether wrong answers may have lowered a find's points. A grant, which ignores them, can then replace it.
- *
- * @param {Tree} station
- * @param {{ points: number, how?: string }} find
- */
-export const isPenalised = (station, { points, how }) => station.wrong_cost > 0 && !how && points < station.points;
+/** The page of release 0.4.0 imports this, and voids a find for which it is true. */
+export const isPenalised = () => false;
 
 /**
- * The players for whom accepting an answer changes nothing, because they have the station's points.
+ * The players for whom accepting their answer would change nothing. A grant that is backdated to the answer can
+ * improve on any later find, and any other grant on none.
  *
- * @param {Tree} station
+ * @param {Group["players"]} players
  * @param {Finder[]} finders
+ * @param {boolean} backdates
  */
-export const creditedAt = (station, finders) => holdersOf(finders.filter((one) => !isPenalised(station, one))).found;
+export function creditedAmong(players, finders, backdates) {
+  const answered = new Map(players.map(({ player, hlc }) => [player, hlc]));
+  const isLater = (/** @type {Finder} */ { player, hlc, as_of = hlc }) =>
+    BigInt(as_of) > BigInt(answered.get(player) ?? as_of);
+  return holdersOf(finders.filter((one) => answered.has(one.player) && !(backdates && isLater(one)))).found;
+}
+
+/** The page of release 0.4.0 imports this. */
+export const creditedAt = (/** @type {Tree} */ _station, /** @type {Finder[]} */ finders) => holdersOf(finders).found;
 
 /** A prize goes only to a claim, and a back end claims for its own players. */
 export const canGrant = (/** @type {Tree} */ file, /** @type {Tree} */ station) =>

@@ -1,6 +1,7 @@
 /** The Reveal card: freeze the board, end the hunt, wait until the results are final, and reveal them. */
 import { html, useRef, useState } from "../../vendor/preact.js";
 import { changeHunt, send } from "../api.js";
+import { confirmEnd } from "./closing.js";
 import { amend, atLatest, readClockAhead } from "./ending.js";
 import { finalityOf } from "./finality.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
@@ -54,12 +55,15 @@ function End({ hunt, frozen, amendNow, again, close, doer }) {
       closes_at: atLatest(file.closes_at, now),
       ...(fields.has("secret") && { frozen_at: atLatest(file.frozen_at, now) }),
     }));
+    void confirmEnd(hunt.hunt, ended.value, doer);
     if (pause) await changeHunt("DELETE", pause).finally(again);
     const { before } = ended;
     const reopen = { closes_at: before.closes_at, ...(fields.has("secret") && { frozen_at: before.frozen_at }) };
     const undo = async () => {
       if (pause) await send("PUT", pause, {});
-      return amendNow(() => reopen);
+      const reopened = await amendNow(() => reopen);
+      void confirmEnd(hunt.hunt, reopened.value, doer);
+      return reopened;
     };
     doer.tell(w.isEnded, undo, ended);
   };
@@ -74,13 +78,14 @@ function End({ hunt, frozen, amendNow, again, close, doer }) {
 }
 
 /** @param {Asked} props */
-function StopWaiting({ amendNow, close, doer }) {
+function StopWaiting({ hunt, amendNow, close, doer }) {
   const act = async () => {
     const response = await amendNow(({ closes_at, late_ms }, now) => {
       const waited = now - Date.parse(closes_at);
       if (!(waited >= 0)) throw new Error(w.endChanged);
       return { late_ms: late_ms && Math.max(1, Math.min(late_ms, waited)) };
     });
+    void confirmEnd(hunt.hunt, response.value, doer);
     doer.tell(w.isNotWaiting, undefined, response);
   };
   return html`<${Dialog} title=${w.stopWaitingTitle} label=${w.stopWaiting} danger ...${{ close, act }}>

@@ -3,6 +3,7 @@ import { html, useEffect, useMemo, useState } from "../../vendor/preact.js";
 import { Handovers } from "./handovers.js";
 import { pagesOf } from "../lists.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
+import { PassOn, useCanPassOn } from "./pass-on.js";
 import { hasPrizes } from "./progress-rules.js";
 import { Ranking } from "./ranking.js";
 import { voucherCodeOf } from "./voucher-code.js";
@@ -101,9 +102,10 @@ const whenAndWho = (/** @type {Handover} */ { time_ms, by }) => [moment(time_ms)
 /**
  * The button stays the same element, and is never disabled, so that it keeps the focus.
  * @param {{ id: string, win: Win, handover?: Handover, busy: boolean,
- *   press: (win: Win, shown?: Handover) => void }} props
+ *   press: (win: Win, shown?: Handover) => void, passOn?: () => void }} props
  */
-function Row({ id, win, handover, busy, press }) {
+function Row({ id, win, handover, busy, press, passOn }) {
+  const passLabel = win.voided ? w.passOn : w.voidAndPassOn;
   const label = handover ? common.undo : w.handOver;
   return html`<li class=${handover ? "handed" : ""}>
     <div>
@@ -112,6 +114,7 @@ function Row({ id, win, handover, busy, press }) {
       ${win.banned && html`${" "}<${Badge} kind="over">${common.banned}<//>`}
       <p><bdi>${win.prize}</bdi>${win.supply !== 1 && html` <span class="quiet">${w.place(win.place)}</span>`}</p>
       ${handover && html`<p class="receipt">${w.handed(whenAndWho(handover))}</p>`}
+      ${passOn && html`<button class="plain pass-on" aria-label=${`${passLabel}: ${win.prize}, ${win.label}`} onClick=${passOn}>${passLabel}</button>`}
     </div>
     ${
       (handover || !win.voided) &&
@@ -234,6 +237,8 @@ export function Winners({ code: linked = "", ...day }) {
   const { wins, trouble, checked, handovers } = useWinners(hunt.hunt, file, code);
   const [handedHere, setHandedHere] = useState("");
   const { busy, press, dialog } = useDesk(wins ?? [], handovers, doer, (one) => setHandedHere(one?.hlc ?? ""));
+  const canPassOn = useCanPassOn();
+  const [passing, passOn] = useState(/** @type {Win | undefined} */ (undefined));
   const search = (/** @type {string} */ typed) => {
     setSearch({ text: typed, scanned: false, rows: ROWS });
     setHandedHere("");
@@ -244,6 +249,9 @@ export function Winners({ code: linked = "", ...day }) {
   const handover = win && handovers.of(win);
   const isOwn = handover && (handover.hlc === handedHere || busy.includes(win.key));
   const standing = (wins ?? []).filter((one) => !one.voided);
+  // Other awards are passed on from their player's page, where a busy desk cannot tap that by mistake.
+  const mayPassOn = (/** @type {Win} */ { voided, banned, treasure, supply = 0 }) =>
+    canPassOn && (voided ? standing.filter((one) => one.treasure === treasure).length < supply : banned);
   const matches =
     text.trim() && [w.matches(found.length), hasVouchers && !win && w.codeLength].filter(Boolean).join(" · ");
   const row = (/** @type {Win} */ one) =>
@@ -254,6 +262,7 @@ export function Winners({ code: linked = "", ...day }) {
       handover=${handovers.of(one)}
       busy=${busy.includes(one.key)}
       press=${press}
+      passOn=${mayPassOn(one) ? () => passOn(one) : undefined}
     />`;
   return html`<section class="card winners" aria-labelledby="winners-title">
     <h2 id="winners-title">${w.winners}</h2>
@@ -294,5 +303,6 @@ export function Winners({ code: linked = "", ...day }) {
         }`
     }
     ${dialog}
+    ${passing && html`<${PassOn} hunt=${hunt.hunt} treasure=${passing.treasure} player=${passing.player} doer=${doer} close=${() => passOn(undefined)} />`}
   </section>`;
 }

@@ -1,6 +1,7 @@
 /** Publishing a draft: the hunt, then its pictures, then its teams. Each step is idempotent, so a retry repeats all. */
 import { useState } from "../../vendor/preact.js";
-import { canAllowMissing, isPlaceholder } from "../api.js";
+import { canAllowMissing, isPlaceholder, readLevel } from "../api.js";
+import { confirmEnd } from "../day/closing.js";
 import { draftFile, saveDraft } from "./draft.js";
 import { mergeHunts } from "./merge.js";
 import { rebase } from "./state.js";
@@ -19,6 +20,12 @@ import { isPartial } from "../../shared/hunt-model.js";
  * @typedef {import("./draft.js").Unfinished} Unfinished
  * @typedef {"" | "hunt" | NonNullable<Unfinished["failed"]>} Step
  */
+
+/** From this level on, a new end applies as soon as it is confirmed. */
+const LEVEL_PROMPT_CLOSING = 13;
+
+const endOf = (/** @type {Tree} */ { closes_at, late_ms }) => `${Date.parse(closes_at)} ${late_ms ?? 0}`;
+const withoutEnd = (/** @type {Tree} */ hunt) => toYaml({ ...hunt, closes_at: "", late_ms: 0 });
 
 /**
  * Publishes over the version that the organiser has seen. Changes that can be merged, a changed placeholder, and this
@@ -86,11 +93,16 @@ async function finish(tree, unfinished, teams, report) {
  * @param {{ version: number, merged: Tree }} done
  * @param {boolean} first
  * @param {number} seconds until the version is active
+ * @param {Tree} [before] The earlier version, if this one's new end applies already.
  */
-function outcomeOf({ version, merged: { lobby, opens_at } }, first, seconds) {
+function outcomeOf({ version, merged }, first, seconds, before) {
+  const { lobby, opens_at } = merged;
   const start = lobby ? e.startsOnCue : Date.parse(opens_at) > Date.now() ? e.startsAt(moment(opens_at)) : "";
   if (first) return `${e.isPublished} ${start || e.startsIn(seconds)}`;
-  return start ? `${e.versionPublished(version)} ${start}` : e.isPut(version, seconds);
+  if (start) return `${e.versionPublished(version)} ${start}`;
+  if (!before) return e.isPut(version, seconds);
+  const rest = seconds === 0 || withoutEnd(before) === withoutEnd(merged) ? "" : ` ${e.restApplies(seconds)}`;
+  return `${e.versionPublished(version)} ${e.endApplies}${rest}`;
 }
 
 /**
@@ -118,12 +130,15 @@ export function usePublishing(huntFile, doer) {
   const start = async (/** @type {Tree} */ tree, allowMissing = false) => {
     if (!draft) return;
     setStep("hunt");
+    const movesEnd = tree.hunt === id && stored.hunt !== undefined && endOf(stored.hunt) !== endOf(tree);
     const done = await putHunt(tree, draft.base, huntFile, allowMissing).catch(async (error) => {
       setStep("");
       if (allowMissing || !isPartial(error.told) || !(await canAllowMissing())) throw error;
+      if (movesEnd && error.status === 504) void confirmEnd(id, error.told, doer);
       hold({ tree, published: error.status === 504 });
     });
     if (!done) return;
+    if (movesEnd) void confirmEnd(id, done, doer);
     // The next steps read the hunt at this node, and report it if that fails.
     await readAtLeast(done.hunt, done.version).catch(() => {});
     const before = done.hunt === id ? stored.hunt : undefined;
@@ -143,14 +158,18 @@ export function usePublishing(huntFile, doer) {
       const left = await finish(done.merged, unfinished, splitTeamNames(draft.teams ?? ""), setStep);
       const found = await read(done.hunt).then(newest, () => published);
       if (done.hunt === id) store(found);
+      const isPrompt = movesEnd && (await readLevel().catch(() => 0)) >= LEVEL_PROMPT_CLOSING;
       update((now) => {
         const teams = left || now.teams !== draft.teams ? now.teams : undefined;
         const next = { ...(done.hunt === id ? now : advance(now)), teams, unfinished: left };
         return leave(rebase(next, found), done.hunt, unfinished.first);
       });
       setStep("");
+      const seconds = draft.teams ? 0 : done.active_in_s;
       if (!left)
-        doer.tell(outcomeOf(done, unfinished.first, draft.teams ? 0 : done.active_in_s), undefined, { value: done });
+        doer.tell(outcomeOf(done, unfinished.first, seconds, isPrompt ? before : undefined), undefined, {
+          value: done,
+        });
       else if (!isOpen()) doer.fail(new Error(`${e.failed[left.failed ?? "teams"]} ${left.reason}`));
     };
     void rest();

@@ -75,6 +75,9 @@ export default {
 
   state: "Status",
   resume: "Fortsetzen",
+  endUnconfirmed: (parts) =>
+    `Das neue Ende ist noch nicht bestätigt: Warten auf ${counted(parts, "Teil", "Teile")} des Clusters. Bis dahin kann für einige Mitspielende noch das alte gelten. Lass diese Seite offen.`,
+  endConfirmed: "Das neue Ende ist für alle Mitspielenden bestätigt.",
   notEverywhere: "Einige Mitspielende haben diese Änderung noch nicht: Ihre Server sind ausgefallen.",
   playersMissing:
     "Einige Server antworten nicht. Bis sie wieder da sind, fehlen ihre Mitspielenden auf der Rangliste. Kein Fund geht verloren.",

@@ -75,6 +75,9 @@ export default {
 
   state: "Status",
   resume: "Resume",
+  endUnconfirmed: (/** @type {number} */ parts) =>
+    `The new end is not confirmed yet: waiting for ${counted(parts, "part", "parts")} of the cluster. Until then, some players may still have the old one. Keep this page open.`,
+  endConfirmed: "The new end is confirmed for all players.",
   notEverywhere: "Some players have not got this change yet: their servers are down.",
   playersMissing:
     "Some servers are not responding. Their players are missing from the leaderboard until they are back; no find is lost.",

@@ -75,6 +75,9 @@ export default {
 
   state: "Estado",
   resume: "Reanudar",
+  endUnconfirmed: (parts) =>
+    `El nuevo final aún no está confirmado: esperando a ${counted(parts, "parte", "partes")} del clúster. Hasta entonces, algunos jugadores pueden seguir con el anterior. Deja esta página abierta.`,
+  endConfirmed: "El nuevo final está confirmado para todos los jugadores.",
   notEverywhere: "Algunos jugadores aún no tienen este cambio: sus servidores no responden.",
   playersMissing:
     "Algunos servidores no responden. Hasta que vuelvan, sus jugadores faltan en la clasificación; no se pierde ningún hallazgo.",

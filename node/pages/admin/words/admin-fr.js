@@ -75,6 +75,9 @@ export default {
 
   state: "État",
   resume: "Reprendre",
+  endUnconfirmed: (parts) =>
+    `La nouvelle fin n’est pas encore confirmée\u00a0: en attente de ${counted(parts, "partie", "parties")} du cluster. D’ici là, l’ancienne peut encore valoir pour certains joueurs. Gardez cette page ouverte.`,
+  endConfirmed: "La nouvelle fin est confirmée pour tous les joueurs.",
   notEverywhere: "Certains joueurs n’ont pas encore reçu ce changement\u00a0: leurs serveurs sont en panne.",
   playersMissing:
     "Certains serveurs ne répondent pas. Leurs joueurs manquent au classement jusqu’à leur retour\u00a0; aucune trouvaille n’est perdue.",

@@ -74,6 +74,7 @@ export default {
   finalRank: (rank) => `Endstand: ${rank}`,
   paused: "Die Schatzsuche macht Pause. Deine Funde bleiben und zählen, sobald es weitergeht.",
   banned: "Die Spielleitung hat dich gesperrt. Du kannst nichts mehr finden und stehst nicht auf der Rangliste.",
+  nameFixed: "Deinen Namen kann jetzt nur noch die Spielleitung ändern.",
   nameLocked:
     "Die Spielleitung hat deinen Namen entfernt. Du kannst weiterspielen. Einen neuen Namen kann dir nur die Spielleitung geben.",
   offline: "Offline",
@@ -134,7 +135,7 @@ export default {
     offline: "Gespeichert. Sobald es Verbindung gibt, wird es gesendet.",
     busy: "Gespeichert. Der Server ist ausgelastet; es wird gleich gesendet.",
     unavailable: "Gespeichert. Der Server ist ausgelastet; es wird gleich gesendet.",
-    paused: "Gespeichert. Es wird gesendet, sobald die Pause vorbei ist.",
+    paused: "Gespeichert. Wird gesendet, sobald das Spiel weitergeht.",
     rate: "Gespeichert. Die Zahl der Versuche ist begrenzt; es wird gesendet, sobald das wieder erlaubt ist.",
     speed: "Gespeichert. Es gilt ein Tempolimit, deshalb werden deine wartenden Funde nach und nach gesendet.",
     slow: "Gespeichert. Die Verbindung ist langsam; es wird gleich gesendet.",
@@ -199,7 +200,7 @@ export default {
   answerKept: {
     offline: "Antwort gespeichert. Sie wird geprüft, sobald du wieder online bist.",
     rate: "Antwort gespeichert. Das waren viele Versuche, deshalb wird sie nach einer kurzen Pause geprüft.",
-    paused: "Antwort gespeichert. Sie wird geprüft, sobald es weitergeht.",
+    paused: "Antwort gespeichert. Sie wird geprüft, sobald das Spiel weitergeht.",
     other: "Antwort gespeichert. Sie wird gleich geprüft.",
   },
 

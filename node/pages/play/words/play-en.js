@@ -71,6 +71,7 @@ export default {
   finalRank: (/** @type {string} */ rank) => `Final result: ${rank}`,
   paused: "The hunt is paused. Your finds are saved and will count when it resumes.",
   banned: "The organiser has banned you from this hunt. You cannot score, and you are not on the leaderboard.",
+  nameFixed: "Only the organiser can change your name now.",
   nameLocked: "The organiser has removed your name. You can keep playing. Only the organiser can give you a new name.",
   offline: "Offline",
   waiting: (/** @type {number} */ count) => `${counted(count, "find", "finds")} to send`,
@@ -130,7 +131,7 @@ export default {
     offline: "Saved. It will be sent when you are back online.",
     busy: "Saved. The server is busy, so it will be sent shortly.",
     unavailable: "Saved. The server is busy, so it will be sent shortly.",
-    paused: "Saved. It will be sent when the hunt resumes.",
+    paused: "Saved. It will be sent as soon as play continues.",
     rate: "Saved. This hunt limits how often you can try, so it will be sent as soon as that is allowed.",
     speed: "Saved. This hunt has a speed limit, so your waiting finds are sent one by one.",
     slow: "Saved. The connection is slow, so it will be sent shortly.",
@@ -196,7 +197,7 @@ export default {
   answerKept: /** @type {Record<string, string>} */ ({
     offline: "Answer saved. It will be checked when you are back online.",
     rate: "Answer saved. That was a lot of tries, so it will be checked after a short wait.",
-    paused: "Answer saved. It will be checked when the hunt resumes.",
+    paused: "Answer saved. It will be checked as soon as play continues.",
     other: "Answer saved. It will be checked shortly.",
   }),
 

@@ -73,6 +73,7 @@ export default {
   finalRank: (rank) => `Resultado final: ${rank}`,
   paused: "La búsqueda está en pausa. Tus hallazgos se guardan y contarán cuando se reanude.",
   banned: "La organización te ha expulsado de esta búsqueda. No puedes sumar puntos ni apareces en la clasificación.",
+  nameFixed: "Ahora solo la organización puede cambiar tu nombre.",
   nameLocked:
     "La organización ha eliminado tu nombre. Puedes seguir jugando, pero solo la organización puede darte otro.",
   offline: "Sin conexión",
@@ -133,7 +134,7 @@ export default {
     offline: "Guardado. Se enviará cuando vuelvas a tener conexión.",
     busy: "Guardado. El servidor está ocupado; se enviará en un momento.",
     unavailable: "Guardado. El servidor está ocupado; se enviará en un momento.",
-    paused: "Guardado. Se enviará cuando se reanude la búsqueda.",
+    paused: "Guardado. Se enviará en cuanto continúe el juego.",
     rate: "Guardado. Esta búsqueda limita los intentos; se enviará en cuanto sea posible.",
     speed: "Guardado. Esta búsqueda tiene límite de velocidad; tus hallazgos pendientes se envían de uno en uno.",
     slow: "Guardado. La conexión es lenta; se enviará en un momento.",
@@ -198,7 +199,7 @@ export default {
   answerKept: {
     offline: "Respuesta guardada. Se comprobará cuando vuelvas a tener conexión.",
     rate: "Respuesta guardada. Han sido muchos intentos, así que se comprobará tras una breve espera.",
-    paused: "Respuesta guardada. Se comprobará cuando se reanude la búsqueda.",
+    paused: "Respuesta guardada. Se comprobará en cuanto continúe el juego.",
     other: "Respuesta guardada. Se comprobará en un momento.",
   },
 

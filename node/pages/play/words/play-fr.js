@@ -77,6 +77,7 @@ export default {
   paused: "La chasse est en pause. Vos trouvailles sont enregistrées et compteront à la reprise.",
   banned:
     "Les organisateurs vous ont retiré l’accès à cette chasse. Vous ne pouvez plus marquer de points et ne figurez plus au classement.",
+  nameFixed: "Seuls les organisateurs peuvent désormais changer votre nom.",
   nameLocked:
     "Les organisateurs ont supprimé votre nom. Vous pouvez continuer à jouer, mais eux seuls peuvent vous en donner un autre.",
   offline: "Hors ligne",
@@ -138,7 +139,7 @@ export default {
     offline: "Enregistré. L’envoi se fera au retour de la connexion.",
     busy: "Enregistré. Le serveur est occupé\u00a0: l’envoi se fera dans un instant.",
     unavailable: "Enregistré. Le serveur est occupé\u00a0: l’envoi se fera dans un instant.",
-    paused: "Enregistré. L’envoi se fera à la reprise de la chasse.",
+    paused: "Enregistré. L’envoi se fera dès que le jeu continuera.",
     rate: "Enregistré. Cette chasse limite le nombre d’essais\u00a0: l’envoi se fera dès que possible.",
     speed:
       "Enregistré. La vitesse est limitée dans cette chasse\u00a0: vos trouvailles en attente partent une par une.",
@@ -204,7 +205,7 @@ export default {
   answerKept: {
     offline: "Réponse enregistrée. Elle sera vérifiée au retour de la connexion.",
     rate: "Réponse enregistrée. Après tant d’essais, elle sera vérifiée au bout d’une courte attente.",
-    paused: "Réponse enregistrée. Elle sera vérifiée à la reprise de la chasse.",
+    paused: "Réponse enregistrée. Elle sera vérifiée dès que le jeu continuera.",
     other: "Réponse enregistrée. Elle sera vérifiée dans un instant.",
   },
 

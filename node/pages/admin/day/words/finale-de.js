@@ -91,6 +91,35 @@ export default {
   undoHelp: "Der Preis gilt dann wieder als nicht übergeben, auf allen Geräten.",
   full: "Für diese Person lassen sich keine weiteren Übergaben speichern. Notiere diese auf Papier.",
 
+  passOn: "Weitergeben",
+  voidAndPassOn: "Annullieren und weitergeben",
+  voidAndPassOnPrize: (prize) => `Annullieren und weitergeben: ${prize}`,
+  passOnSteps: {
+    wait: () => "Über einen Anspruch auf diesen Preis wird noch entschieden…",
+    pass: (name) => `Als Nächstes ist ${name} an der Reihe.`,
+    void: (name) => `${name} hat den Preis schon. Der erste Gewinn muss nur noch annulliert werden.`,
+    passed: (name) => `Dieser Preis wurde an ${name} weitergegeben.`,
+    taken: (name) => `Der Gewinn ist annulliert, aber ${name} hat den Preis mit einem neuen Fund gewonnen.`,
+    noAward: () => "Diese Person hat diesen Preis nicht gewonnen.",
+    noUnit: () => "Dieser Preis lässt sich nicht weitergeben, weil er entfernt oder seine Anzahl verringert wurde.",
+    noRunnerUp: () =>
+      "Niemand rückt nach: Keine andere berechtigte Person hat diesen Preis beansprucht, bevor er vergeben war.",
+  },
+  passOnHelp: (time) =>
+    `Der Preis zählt mit den Punkten und, bei Gleichstand, mit der Zeit des damaligen Funds (${time}).`,
+  passOnDuringPlay: "Die Suche läuft, also kann ein neuer Fund den Preis zuerst gewinnen. Eine Pause verhindert das.",
+  pauseFirst: "Suche pausieren",
+  passOnPaused: "Die Suche pausiert, also kann kein neuer Fund zuerst gewinnen.",
+  passOnAfterEnd: "In dieser Suche lässt sich ein Preis erst nach dem Ende weitergeben.",
+  isPassing: (prize, name) =>
+    `${prize} wird an ${name} weitergegeben. Das dauert meist unter einer Minute; lass diese Seite offen.`,
+  isPassed: (prize, name) => `${prize} an ${name} weitergegeben.`,
+  stillPaused: "Die Suche pausiert noch.",
+  passOnInterrupted: "Drücke zum Abschließen „Weitergeben“ unter „Gewinner“.",
+  banKeepsPrizes: "Wer gesperrt ist, behält seine Preise, wenn du sie nicht annullierst.",
+  banPending:
+    "Über einen Anspruch auf einen Preis wird noch entschieden, und er kann trotz der Sperre gewinnen. Sieh in einer Minute unter „Gewinner“ nach.",
+
   export: "Export",
   exportHelp: "Lade die Ergebnisse als Arbeitsmappe herunter, für Excel, Numbers, LibreOffice oder Google Tabellen.",
   prepare: "Dateien erstellen",

@@ -86,6 +86,33 @@ export default {
   undoHelp: "The prize will be listed as not handed over, for all organisers.",
   full: "No more handovers can be recorded for this player. Note this one on paper.",
 
+  passOn: "Pass on",
+  voidAndPassOn: "Void and pass on",
+  voidAndPassOnPrize: (/** @type {string} */ prize) => `Void and pass on: ${prize}`,
+  passOnSteps: {
+    wait: () => "A claim on this prize is still being decided…",
+    pass: (/** @type {string} */ name) => `The runner-up is ${name}.`,
+    void: (/** @type {string} */ name) => `${name} has the prize already. The first win only needs to be voided.`,
+    passed: (/** @type {string} */ name) => `This prize has been passed on to ${name}.`,
+    taken: (/** @type {string} */ name) => `The win is voided, but ${name} has won the prize with a new claim.`,
+    noAward: () => "This player has not won this prize.",
+    noUnit: () => "This prize cannot be passed on, because it has been removed or its number lowered.",
+    noRunnerUp: () => "There is no runner-up: no other eligible player claimed this prize before it was gone.",
+  },
+  passOnHelp: (/** @type {string} */ time) =>
+    `They get the prize, with the points and the tie-break of their claim (${time}).`,
+  passOnDuringPlay: "The hunt is running, so a new claim can win the prize first. A pause prevents that.",
+  pauseFirst: "Pause the hunt",
+  passOnPaused: "The hunt is paused, so no new claim can win first.",
+  passOnAfterEnd: "In this hunt, a prize can be passed on only after the end.",
+  isPassing: (/** @type {string} */ prize, /** @type {string} */ name) =>
+    `Passing ${prize} on to ${name}. This usually takes under a minute; keep this page open.`,
+  isPassed: (/** @type {string} */ prize, /** @type {string} */ name) => `${prize} passed on to ${name}.`,
+  stillPaused: "The hunt is still paused.",
+  passOnInterrupted: "To finish, press “Pass on” under “Winners”.",
+  banKeepsPrizes: "A banned player keeps their prizes unless you void them.",
+  banPending: "A claim on a prize is still being decided, and can win despite the ban. Check “Winners” in a minute.",
+
   export: "Export",
   exportHelp: "Download the results as a workbook, which opens in Excel, Numbers, LibreOffice or Google Sheets.",
   prepare: "Prepare files",

@@ -91,6 +91,35 @@ export default {
   undoHelp: "El premio aparecerá como no entregado para todos los organizadores.",
   full: "No se pueden registrar más entregas para esta persona. Anota esta en papel.",
 
+  passOn: "Reasignar",
+  voidAndPassOn: "Anular y reasignar",
+  voidAndPassOnPrize: (prize) => `Anular y reasignar: ${prize}`,
+  passOnSteps: {
+    wait: () => "Aún se está decidiendo una solicitud de este premio…",
+    pass: (name) => `La siguiente persona es ${name}.`,
+    void: (name) => `${name} ya tiene el premio. Solo falta anular el primero.`,
+    passed: (name) => `Este premio se ha reasignado a ${name}.`,
+    taken: (name) => `El premio se ha anulado, pero ${name} lo ha ganado con un nuevo hallazgo.`,
+    noAward: () => "Esta persona no ha ganado este premio.",
+    noUnit: () => "Este premio no se puede reasignar, porque se ha eliminado o se ha reducido su cantidad.",
+    noRunnerUp: () =>
+      "No hay nadie a continuación: ninguna otra persona apta reclamó este premio antes de que se agotara.",
+  },
+  passOnHelp: (time) => `Recibe el premio con los puntos de su hallazgo, cuya hora (${time}) decide los empates.`,
+  passOnDuringPlay:
+    "La búsqueda está en marcha, así que un nuevo hallazgo puede ganar el premio antes. Una pausa lo evita.",
+  pauseFirst: "Pausar la búsqueda",
+  passOnPaused: "La búsqueda está en pausa, así que ningún hallazgo nuevo puede ganar antes.",
+  passOnAfterEnd: "En esta búsqueda, un premio solo se puede reasignar tras el final.",
+  isPassing: (prize, name) =>
+    `Reasignando «${prize}» a ${name}. Suele tardar menos de un minuto; deja esta página abierta.`,
+  isPassed: (prize, name) => `Premio «${prize}» reasignado a ${name}.`,
+  stillPaused: "La búsqueda sigue en pausa.",
+  passOnInterrupted: "Para terminar, pulsa «Reasignar» en «Ganadores».",
+  banKeepsPrizes: "Una persona expulsada conserva sus premios, salvo que los anules.",
+  banPending:
+    "Aún se está decidiendo una solicitud de premio, y puede ganar pese a la expulsión. Revisa «Ganadores» en un minuto.",
+
   export: "Exportar",
   exportHelp: "Descarga los resultados como un libro, que se abre en Excel, Numbers, LibreOffice o Google Sheets.",
   prepare: "Preparar archivos",

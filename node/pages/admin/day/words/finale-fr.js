@@ -94,6 +94,36 @@ export default {
   undoHelp: "Le lot apparaîtra comme non remis, pour tous les organisateurs.",
   full: "Aucune autre remise ne peut être enregistrée pour cette personne. Notez celle-ci sur papier.",
 
+  passOn: "Réattribuer",
+  voidAndPassOn: "Invalider et réattribuer",
+  voidAndPassOnPrize: (prize) => `Invalider et réattribuer\u00a0: ${prize}`,
+  passOnSteps: {
+    wait: () => "Une demande pour ce lot est encore en attente…",
+    pass: (name) => `La personne suivante est ${name}.`,
+    void: (name) => `${name} a déjà le lot. Il ne reste qu’à invalider le premier gain.`,
+    passed: (name) => `Ce lot a été réattribué à ${name}.`,
+    taken: (name) => `Le gain est invalidé, mais ${name} a remporté le lot avec une nouvelle trouvaille.`,
+    noAward: () => "Cette personne n’a pas gagné ce lot.",
+    noUnit: () => "Ce lot ne peut pas être réattribué, car il a été supprimé ou sa quantité réduite.",
+    noRunnerUp: () =>
+      "Il n’y a pas de suivant\u00a0: aucune autre personne admissible n’a réclamé ce lot avant qu’il soit épuisé.",
+  },
+  passOnHelp: (time) =>
+    `Elle reçoit le lot, avec les points de sa trouvaille, dont l’heure (${time}) départage les ex æquo.`,
+  passOnDuringPlay:
+    "La chasse est en cours\u00a0: une nouvelle trouvaille peut donc remporter le lot avant. Une pause l’empêche.",
+  pauseFirst: "Mettre en pause",
+  passOnPaused: "La chasse est en pause\u00a0: aucune nouvelle trouvaille ne peut passer avant.",
+  passOnAfterEnd: "Dans cette chasse, un lot ne peut être réattribué qu’après la fin.",
+  isPassing: (prize, name) =>
+    `Réattribution de «\u00a0${prize}\u00a0» à ${name}. Cela prend en général moins d’une minute\u00a0; gardez cette page ouverte.`,
+  isPassed: (prize, name) => `Lot «\u00a0${prize}\u00a0» réattribué à ${name}.`,
+  stillPaused: "La chasse est toujours en pause.",
+  passOnInterrupted: "Pour terminer, appuyez sur «\u00a0Réattribuer\u00a0» dans «\u00a0Gagnants\u00a0».",
+  banKeepsPrizes: "Une personne exclue garde ses lots, sauf si vous les invalidez.",
+  banPending:
+    "Une demande pour un lot est encore en attente, et peut gagner malgré l’exclusion. Vérifiez «\u00a0Gagnants\u00a0» dans une minute.",
+
   export: "Export",
   exportHelp:
     "Téléchargez les résultats dans un classeur, qui s’ouvre dans Excel, Numbers, LibreOffice ou Google Sheets.",

@@ -59,6 +59,8 @@ export default {
   startsAt: (time) => `Beginn: ${time}.`,
   startsOnCue: "Die Suche beginnt, wenn du „Jetzt starten“ drückst.",
   startsIn: (seconds) => (seconds > 0 ? `In ${count(seconds)} s kann es losgehen.` : "Es kann losgehen."),
+  endApplies: "Das neue Ende gilt ab sofort.",
+  restApplies: (seconds) => `Die übrigen Änderungen gelten in ${count(seconds)} s.`,
   isPut: (version, seconds) =>
     seconds > 0 ? `Version ${version} gilt in ${count(seconds)} s.` : `Version ${version} gilt.`,
   delete: "Löschen",

@@ -63,6 +63,8 @@ export default {
   startsOnCue: "The hunt starts when you press “Start now”.",
   startsIn: (/** @type {number} */ seconds) =>
     seconds > 0 ? `Players can start in ${count(seconds)} s.` : "Players can start.",
+  endApplies: "The new end applies now.",
+  restApplies: (/** @type {number} */ seconds) => `The other changes take effect in ${count(seconds)} s.`,
   isPut: (/** @type {number} */ version, /** @type {number} */ seconds) =>
     seconds > 0 ? `Version ${version} takes effect in ${count(seconds)} s.` : `Version ${version} is live.`,
   delete: "Delete",

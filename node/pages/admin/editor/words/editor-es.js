@@ -60,6 +60,8 @@ export default {
   startsAt: (time) => `Inicio: ${time}.`,
   startsOnCue: "La búsqueda empieza cuando pulses «Empezar ya».",
   startsIn: (seconds) => (seconds > 0 ? `Se podrá empezar en ${count(seconds)} s.` : "Ya se puede empezar."),
+  endApplies: "El nuevo final se aplica desde ahora.",
+  restApplies: (seconds) => `Los demás cambios se aplican en ${count(seconds)} s.`,
   isPut: (version, seconds) =>
     seconds > 0
       ? `La versión ${version} entra en vigor en ${count(seconds)} s.`

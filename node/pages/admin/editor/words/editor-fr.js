@@ -61,6 +61,8 @@ export default {
   startsOnCue: "Elle commence quand vous appuyez sur «\u00a0Démarrer\u00a0».",
   startsIn: (seconds) =>
     seconds > 0 ? `Les joueurs peuvent commencer dans ${count(seconds)}\u00a0s.` : "Les joueurs peuvent commencer.",
+  endApplies: "La nouvelle fin s’applique dès maintenant.",
+  restApplies: (seconds) => `Les autres changements s’appliquent dans ${count(seconds)}\u00a0s.`,
   isPut: (version, seconds) =>
     seconds > 0
       ? `La version ${version} prend effet dans ${count(seconds)}\u00a0s.`
