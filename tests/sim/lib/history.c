@@ -288,36 +288,6 @@ void history_check_decay(struct history *history, const struct history_hunt *hun
     }
 }
 
-static bool is_on_a_disk(const struct rig *rig, const struct player_id *player)
-{
-    for (uint32_t node = 0; node < rig->count; node++) {
-        if (!rig->nodes[node].off && disk_holds(&rig->nodes[node].disk, player, sizeof *player))
-            return true;
-    }
-    return false;
-}
-
-void history_check_erasure(struct history *history, const struct history_hunt *hunt)
-{
-    const uint32_t range = any_range(history), claims = history->claim_count;
-    const struct player_id other = new_player(history, range);
-    struct player_command command = {.kind = RECORD_ERASE,
-                                     .hunt = hunt->number,
-                                     .player = claim(history, hunt, range, HISTORY_COIN).player,
-                                     .bytes = sizeof other};
-    history->claim_count = claims;
-    memcpy(command.body, &other, sizeof other);
-    history_run(history, SPREAD_MS);
-    HISTORY_EXPECT(history, is_on_a_disk(&history->rig, &command.player));
-    rig_event(&history->rig, leader_of(history, range),
-              &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
-                                      .command = {.token = ++history->token, .what = &command}});
-    for (uint32_t ms = 0; is_on_a_disk(&history->rig, &command.player); ms += EPOCH_MS) {
-        HISTORY_EXPECT(history, ms < PURGE_MS);
-        history_run(history, EPOCH_MS);
-    }
-}
-
 /* --- The public ------------------------------------------------------------------------------- */
 
 static void check_frozen_board(struct history *history, const struct history_hunt *hunt,
@@ -498,6 +468,42 @@ static void delete_hunt(struct history *history, struct history_hunt *hunt)
     if (rng_chance(&history->rng, 1, 3) || system_state_hunts(system_of(history)) == HUNTS_MAX)
         AWAIT(history, system_state_hunt(system_of(history), hunt->number)->freed);
     *hunt = (struct history_hunt){0};
+}
+
+static bool is_on_a_disk(const struct rig *rig, const struct player_id *player)
+{
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (!rig->nodes[node].off && disk_holds(&rig->nodes[node].disk, player, sizeof *player))
+            return true;
+    }
+    return false;
+}
+
+void history_check_erasure(struct history *history, struct history_hunt *hunt)
+{
+    history->rig.snapshot_bytes = UINT32_MAX; /* so that only a purge takes a snapshot */
+    for (uint32_t node = 0; node < history->rig.count; node++)
+        rig_restart(&history->rig, node);
+    rig_settle(&history->rig);
+    if (!hunt->paused && rng_chance(&history->rng, 2, 3))
+        pause_or_resume(history, hunt);
+    const uint32_t range = any_range(history), claims = history->claim_count;
+    const struct player_id other = new_player(history, range);
+    struct player_command command = {.kind = RECORD_ERASE,
+                                     .hunt = hunt->number,
+                                     .player = claim(history, hunt, range, HISTORY_COIN).player,
+                                     .bytes = sizeof other};
+    history->claim_count = claims;
+    memcpy(command.body, &other, sizeof other);
+    history_run(history, SPREAD_MS);
+    HISTORY_EXPECT(history, is_on_a_disk(&history->rig, &command.player));
+    rig_event(&history->rig, leader_of(history, range),
+              &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
+                                      .command = {.token = ++history->token, .what = &command}});
+    for (uint32_t ms = 0; is_on_a_disk(&history->rig, &command.player); ms += EPOCH_MS) {
+        HISTORY_EXPECT(history, ms < PURGE_MS);
+        history_run(history, EPOCH_MS);
+    }
 }
 
 enum change { RACE, VOID, JOIN, PAUSE, DELETE, UPLOAD, BURST, CHANGES };

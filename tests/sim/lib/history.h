@@ -104,8 +104,8 @@ void history_void(struct history *history, struct history_hunt *hunt,
 void history_exercise(struct history *history, const struct history_hunt *hunt);
 /* Checks that points decay alike in all ranges. */
 void history_check_decay(struct history *history, const struct history_hunt *hunt);
-/* A new player claims, which is refused if the hunt is paused, and is erased. Checks that the id
- * leaves every disk. */
-void history_check_erasure(struct history *history, const struct history_hunt *hunt);
+/* A new player claims, and is erased. Checks that the id leaves every disk. Often the hunt is
+ * paused first, so that the erasure finds no player. Restarts all nodes. */
+void history_check_erasure(struct history *history, struct history_hunt *hunt);
 
 #endif
