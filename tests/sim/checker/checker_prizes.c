@@ -251,6 +251,19 @@ static void award(struct prize_check *check, const struct epoch_claims *claims)
     }
 }
 
+static void check_finds(const struct checker_history *history, struct checker_verdict *verdict)
+{
+    for (uint32_t i = 0; i < history->receipt_count; i++) {
+        const struct checker_receipt *find = &history->receipts[i];
+        const struct checker_change *own =
+            find->outcome == CHECKER_FOUND ? find_version(history, find->version) : NULL;
+        if (own != NULL && own->supplies[find->treasure] > 0)
+            checker_reject(verdict, CHECKER_P1,
+                           "treasure %u was given without settlement (hlc %" PRIu64 ", range %u)",
+                           find->treasure, find->hlc, find->range);
+    }
+}
+
 void checker_check_prizes(const struct checker_history *history, struct checker_verdict *verdict)
 {
     struct prize_check check = {
@@ -260,6 +273,7 @@ void checker_check_prizes(const struct checker_history *history, struct checker_
         .claims = allocate(history->receipt_count, sizeof *check.claims),
         .voids = allocate(history->receipt_count, sizeof *check.voids),
     };
+    check_finds(history, verdict);
     collect(&check);
     const struct checker_receipt *end = check.claims + check.claim_count;
     struct epoch_claims claims = {.end = check.claims};

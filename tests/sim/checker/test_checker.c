@@ -196,6 +196,13 @@ TEST(sold_out_is_checked_against_its_own_version_until_a_raise_is_confirmed)
     assert_verdict("P2", "after version 2 was confirmed");
 }
 
+TEST(a_prize_is_never_simply_found)
+{
+    publish(0, 100, 1, OPEN);
+    claim(3100, CHECKER_FOUND);
+    assert_verdict("P1", "without settlement");
+}
+
 TEST(a_claim_must_settle_once)
 {
     publish(0, 100, 0, OPEN);
@@ -211,7 +218,7 @@ TEST(a_claim_must_settle_once)
 
 TEST(a_final_board_changes_only_through_a_write_after_its_epoch)
 {
-    publish(0, 100, 1, 5000);
+    publish(0, 100, 0, 5000);
     board(6, true, 1);
     board(9, true, 2);
     assert_verdict("P3", "that of epoch 9 at n0 differs");
@@ -228,18 +235,18 @@ TEST(a_final_board_changes_only_through_a_write_after_its_epoch)
 
 TEST(no_claim_is_accepted_after_a_final_board)
 {
-    publish(0, 100, 1, 5000);
+    publish(0, 100, 0, 5000);
     board(6, true, 1);
     claim(8100, CHECKER_FOUND);
     assert_verdict("P3", "a claim was accepted in epoch 8");
-    publish(7000, 7100, 1, OPEN);
+    publish(7000, 7100, 0, OPEN);
     assert_accepted();
 }
 
 TEST(a_board_is_not_final_after_an_acknowledged_extension)
 {
-    publish(0, 100, 1, 5000);
-    struct checker_change *extension = publish(4000, 4100, 1, OPEN);
+    publish(0, 100, 0, 5000);
+    struct checker_change *extension = publish(4000, 4100, 0, OPEN);
     board(6, true, 1);
     assert_verdict("P3", "the hunt is open");
     extension->write.acknowledged_us = us(7500);
@@ -250,7 +257,7 @@ TEST(a_board_is_not_final_after_an_acknowledged_extension)
 
 TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
 {
-    publish(0, 100, 1, 5000);
+    publish(0, 100, 0, 5000);
     struct checker_change *pause = change(CHECKER_PAUSE, 4000, 4100);
     board(6, true, 1);
     assert_verdict("P3", "a pause holds");
@@ -263,7 +270,7 @@ TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
 
 TEST(a_hunt_that_has_ended_must_become_final)
 {
-    publish(0, 100, 1, 5000);
+    publish(0, 100, 0, 5000);
     assert_verdict("progress", "no node has a board");
     board(19, false, 1);
     assert_verdict("progress", "is not final");
@@ -275,8 +282,8 @@ TEST(a_hunt_that_has_ended_must_become_final)
 
 TEST(a_confirmed_end_stops_the_claims_that_are_sent_afterwards)
 {
-    publish(0, 100, 1, OPEN);
-    struct checker_change *end = publish(25000, 25100, 1, 25000);
+    publish(0, 100, 0, OPEN);
+    struct checker_change *end = publish(25000, 25100, 0, 25000);
     claim(25102, CHECKER_FOUND);
     claim(25200, CHECKER_ENDED);
     end->confirmed = true;
@@ -293,10 +300,10 @@ TEST(a_confirmed_end_stops_the_claims_that_are_sent_afterwards)
 
 TEST(a_confirmed_extension_holds_until_the_next_change_is_sent)
 {
-    publish(0, 100, 1, 5000);
-    publish(4500, 4600, 1, 60000)->confirmed = true;
+    publish(0, 100, 0, 5000);
+    publish(4500, 4600, 0, 60000)->confirmed = true;
     claim(5100, CHECKER_ENDED);
     assert_verdict("P4", "told `ended` before");
-    publish(5101, NO_REPLY, 1, 5000);
+    publish(5101, NO_REPLY, 0, 5000);
     assert_accepted();
 }

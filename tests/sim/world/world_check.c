@@ -1,13 +1,13 @@
 /* The invariants of a simulated world.
  *
  * After every step of a node: no other node leads the same range in the same term; its stamps and
- * epochs never decrease while it runs; its stamps are not too far ahead of its clock (P7); and a
- * range's state at an index is the same on every replica (P10).
+ * epochs never decrease while it runs; its stamps are not too far ahead of its clock (G7); and a
+ * range's state at an index is the same on every replica (G10).
  *
  * At the end, the committed logs are replayed into the reference model. Every result that a client
- * received must match the model's for an occurrence of that action in the log (P1, P2). Every
+ * received must match the model's for an occurrence of that action in the log (G1, G2). Every
  * player's page and receipts on the leader must match the model's, as must every node's newest
- * complete board, including each rank (P6). */
+ * complete board, including each rank (G6). */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,7 +46,7 @@ static void check_digest(struct world *world, const struct node *node, uint32_t 
     if (*known == 0)
         *known = digest;
     else if (*known != digest)
-        world_fail(world, "P10: range %u after index %" PRIu64 ": the state of node %u differs",
+        world_fail(world, "G10: range %u after index %" PRIu64 ": the state of node %u differs",
                    range, index, node->number);
 }
 
@@ -134,7 +134,7 @@ static void check_clock(struct world *world, struct node *node)
     if (stamp < node->stamp)
         world_fail(world, "node %u: its stamps went backwards", node->number);
     if (believes_too_much(world, node, stamp))
-        world_fail(world, "P7: node %u adopted a time that is too far ahead", node->number);
+        world_fail(world, "G7: node %u adopted a time that is too far ahead", node->number);
     node->stamp = world->effects.stamp;
 }
 
@@ -226,7 +226,7 @@ static void check_acknowledgement(struct verdict *verdict, const struct acknowle
     }
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &reported->action.player);
-    world_fail(verdict->world, "P1/P2: player %s seq %u was answered %s (hlc %" PRIu64 "), but %s",
+    world_fail(verdict->world, "G1/G2: player %s seq %u was answered %s (hlc %" PRIu64 "), but %s",
                player, reported->action.seq, outcome_name(reported->result.outcome),
                reported->result.hlc, why);
 }
@@ -304,7 +304,7 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
     if (shown->pending_count != page.pending.count || shown->won_count != page.won.count ||
         shown->lost_count != still_lost(&page) || shown->reactions != page.reactions)
         world_fail(world,
-                   "P3/P4: a player's page has %u pending, %u won, %u lost and %u reactions, not "
+                   "G3/G4: a player's page has %u pending, %u won, %u lost and %u reactions, not "
                    "%u, %u, %u and %" PRIu64,
                    shown->pending_count, shown->won_count, shown->lost_count, shown->reactions,
                    page.pending.count, page.won.count, still_lost(&page), page.reactions);
@@ -326,7 +326,7 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
         world_fail(world, "a player's name is '%s', expected '%s'", reply->name.text, name);
     /* Rank 0 means that the player had no record when that epoch ended. */
     if (rank != shown_rank)
-        world_fail(world, "P6: rank %" PRIu64 " in epoch %" PRIu64 " is shown as %" PRIu64, rank,
+        world_fail(world, "G6: rank %" PRIu64 " in epoch %" PRIu64 " is shown as %" PRIu64, rank,
                    epoch, shown_rank);
 }
 
@@ -376,7 +376,7 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
     model_board(verdict->model, hunt, epoch, expected);
     if (shown == NULL || !board->complete || shown->players != expected->players ||
         shown->entry_count != expected->count) {
-        world_fail(world, "P6: node %u shows %u places of hunt %u in epoch %" PRIu64 ", not %u",
+        world_fail(world, "G6: node %u shows %u places of hunt %u in epoch %" PRIu64 ", not %u",
                    node->number, shown != NULL ? shown->entry_count : 0, hunt, epoch,
                    expected->count);
     } else {
@@ -389,13 +389,13 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
                 place->entry.range != right->range ||
                 !player_id_equal(&place->entry.player, &right->player) ||
                 !same_name(global_entry_name(shown, place), right->name))
-                world_fail(world, "P6: place %u of hunt %u in epoch %" PRIu64 " is wrong", i, hunt,
+                world_fail(world, "G6: place %u of hunt %u in epoch %" PRIu64 " is wrong", i, hunt,
                            epoch);
         }
         const bool mutated = node->number == 1 && world_mutate(world, WORLD_ALTER_BOARD);
         const uint64_t reported = shown->digest ^ (mutated ? 1 : 0);
         if (*digest != 0 && *digest != reported)
-            world_fail(world, "P5: node %u has a different board for epoch %" PRIu64, node->number,
+            world_fail(world, "G5: node %u has a different board for epoch %" PRIu64, node->number,
                        epoch);
         *digest = shown->digest;
         world_fold(world, shown->digest);
@@ -460,7 +460,7 @@ static void check_awarded(struct verdict *verdict, struct range_state *state, ui
     if (awarded > 0 && awarded == right && world_mutate(world, WORLD_AWARD_TOO_MANY))
         awarded++;
     if (awarded > right)
-        world_fail(world, "P3: treasure %u of hunt %u is awarded %u times, not %u", treasure, hunt,
+        world_fail(world, "G3: treasure %u of hunt %u is awarded %u times, not %u", treasure, hunt,
                    awarded, right);
 }
 

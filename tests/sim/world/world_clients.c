@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/hash.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 #include "tests/sim/world/world_versions.h"
@@ -190,10 +191,20 @@ static struct node *any_node(struct world *world)
     return &world->nodes[rng_below(&world->rng, world->options.nodes)];
 }
 
+/* During a split, a load balancer would soon find the side on which a player's range works. */
+static struct node *node_for(struct world *world, const struct request *request)
+{
+    const uint64_t hash = hash_player(&request->actions[0].player);
+    struct node *leader = world->lasting.side != 0 && rng_chance(&world->rng, 3, 4)
+                              ? world_range_leader(world, hash_range(hash, world->settings.ranges))
+                              : NULL;
+    return leader != NULL ? leader : any_node(world);
+}
+
 /* Sends the request's unanswered actions to a random node, and schedules a retry. */
 static void send_request(struct world *world, struct request *request)
 {
-    struct node *node = any_node(world);
+    struct node *node = node_for(world, request);
     request->retry_us =
         world->now_us + regions_extend_us(world, PATIENCE_US, 2) + rng_below(&world->rng, 200000);
     if (node->core == NULL || faults_paused(world, node))

@@ -21,8 +21,8 @@
 #define QUESTION    1
 #define FIRST_PRIZE 2
 
-/* The first is right. The model knows them all. */
-static const char *const answers[] = {"50", "-50", "5.0"};
+/* The first is right. */
+static const char *const answers[] = {"50", "mammoth", "Gasse"};
 
 #define PASSES (6 * REQUESTS) /* until a void has been settled, and then some retries */
 
@@ -117,6 +117,7 @@ void contest_draw(struct world *world)
         return;
     contest_begin(world);
     contest->next_move_us = 0;
+    contest->busy_at_rise = rng_chance(&contest->rng, 1, 2);
 }
 
 void contest_free(struct world *world)
@@ -324,18 +325,20 @@ static enum contest_move choose_move(struct world *world)
     return contest->closes_at_ms > now_ms(world) + 60000 ? open[dice] : ending[dice];
 }
 
-/* Until the level has risen, a changed supply is usually waiting for its epoch. Then the organiser
- * rests, so that the claims depend on versions that were logged at the old level. */
+/* Until the level has risen, the hunt is kept open, and in half of the worlds a changed supply is
+ * usually waiting for its epoch. Then the organiser rests, so that the claims depend on versions
+ * that were logged at the old level. */
 static void organise(struct world *world)
 {
     struct world_contest *contest = &world->contest;
     const bool rises = world->levels.upgrades && world->quiet && !levels_risen(world);
-    const enum contest_move move = choose_move(world);
+    enum contest_move move = choose_move(world);
     const bool rests = rng_chance(&contest->rng, 1, move == MOVE_SUPPLIES ? 3 : 2) && !rises;
     contest->next_move_us = world->now_us + (rests ? contest_lead_us(world, 4) : 0) +
                             rng_between(&contest->rng, 1, contest_lead_us(world, 0));
-    contest_move(world,
-                 !rises || move == MOVE_RESUME || move == MOVE_EXTEND ? move : MOVE_SUPPLIES);
+    if (rises && move != MOVE_RESUME && move != MOVE_EXTEND)
+        move = contest->busy_at_rise ? MOVE_SUPPLIES : MOVE_NONE;
+    contest_move(world, move);
 }
 
 void contest_level_risen(struct world *world)

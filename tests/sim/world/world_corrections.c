@@ -129,7 +129,7 @@ void corrections_check(struct world *world, const struct ordered_correction *pla
                     asked->seq == played[j].seq;
         if (!found)
             world_fail(world,
-                       "P1: correction %d of a player was answered %s, but is not in the log",
+                       "G1: correction %d of a player was answered %s, but is not in the log",
                        (int)asked->correction.kind, status_name(asked->status));
     }
 }

@@ -113,7 +113,7 @@ static void judge(struct world *world, const struct node *node)
 {
     world->directories.phase = DIRECTORIES_JUDGED;
     if (node->core == NULL || cluster_may_use_id(node->core))
-        world_fail(world, "P1: node %u participates with a rolled-back disk", node->number);
+        world_fail(world, "G1: node %u participates with a rolled-back disk", node->number);
 }
 
 void directories_wake(struct world *world)

@@ -50,7 +50,7 @@ static void check_message(struct world *world, uint32_t at)
         first = first != NULL ? first : shown;
         if (strtoul(shown, NULL, 10) < world->whole.acknowledged[at] || strcmp(shown, first) != 0)
             world_fail(world,
-                       "P1: n%u shows the players of %s message '%s', after '%u' was acknowledged",
+                       "G1: n%u shows the players of %s message '%s', after '%u' was acknowledged",
                        i + 1, hunt->name, shown, (unsigned)world->whole.acknowledged[at]);
     }
 }

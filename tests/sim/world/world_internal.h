@@ -473,6 +473,7 @@ struct world_contest {
     struct rng rng;
     struct played_hunt *hunt; /* NULL: this world has none */
     bool scripted;            /* world_splits.c makes the organiser's moves */
+    bool busy_at_rise;        /* the organiser changes supplies while the level rises */
     uint64_t first_epoch, next_claim_us, next_move_us;
     uint64_t until_us; /* it runs at least until then */
     struct player_id players[CONTEST_PLAYERS];

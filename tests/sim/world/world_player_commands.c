@@ -234,6 +234,6 @@ void organiser_check(struct world *world, const struct model *model)
     const struct world_player_commands *commands = &world->player_commands;
     for (uint32_t i = 0; i < commands->done_count; i++) {
         if (!hunts_ending(world, commands->done[i].hunt) && !was_done(model, &commands->done[i]))
-            world_fail(world, "P1: an acknowledged player command is not in any log");
+            world_fail(world, "G1: an acknowledged player command is not in any log");
     }
 }

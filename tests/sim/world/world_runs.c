@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/system/hunt_rerun.h"
 #include "tests/lib/sample_files.h"
 #include "tests/sim/world/world_internal.h"
 
@@ -66,6 +67,12 @@ void runs_choose(struct world *world, struct played_hunt *hunt)
     struct entrance *join = &hunt->wanted->join;
     CHECK(code_set(&join->code, "WELCOME", strlen("WELCOME")) == STATUS_OK);
     join->max = (uint32_t)rng_between(&world->runs.rng, PLACES_LEAST, PLACES_MOST);
+    struct treasure *first = &hunt->wanted->treasures[0];
+    if (first->decay_per_ms == 0) {
+        first->decay_per_ms = 1000;
+        first->decay_points = 1;
+    }
+    first->has_window = hunt->wanted->has_opens_at = false; /* a pause then delays the decay */
     set_delays(hunt->wanted);
 }
 
@@ -193,11 +200,12 @@ void runs_wake(struct world *world)
         change_picture(world, leader, rng_chance(&runs->rng, 3, 4));
     else if (dice == 2)
         change_organiser(world, leader);
-    else if (dice < 5 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX)
+    else if (dice < (has_resumed(hunt) ? 16 : 4) && world->hunt_count < WORLD_RANDOM_HUNTS_MAX)
         run_again(world, leader, hunt_newest_active(hunt));
     else if (dice >= 48 && hunt_paused(hunt, RECORD_NO_EPOCH - 1))
         pause_or_resume(world, leader, HUNT_RESUME);
-    else if (dice == 5 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX && !has_resumed(hunt))
+    else if (dice < 7 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX &&
+             !hunt_rerun_awaits_free(cluster_system(leader->core), hunt))
         pause_or_resume(world, leader, HUNT_PAUSE);
 }
 

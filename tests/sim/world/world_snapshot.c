@@ -1,5 +1,5 @@
 /* The invariants of snapshots: their bytes depend only on the log, and restoring one reproduces the
- * state that it was taken from (P10). */
+ * state that it was taken from (G10). */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -45,7 +45,7 @@ static void compare(struct world *world, const struct node *node, struct seen_sn
     if (seen->digest == 0)
         seen->digest = digest;
     else if (seen->digest != digest)
-        world_fail(world, "P10: group %u at %" PRIu64 ": the snapshot of node %u differs",
+        world_fail(world, "G10: group %u at %" PRIu64 ": the snapshot of node %u differs",
                    seen->group, seen->index, node->number);
 }
 
