@@ -33,7 +33,7 @@ else()
         full "sim__level_1_.*"
         soak "sim__.*"
         # The gate upgrades from the latest release, and opens stored data of all.
-        soak "integration_(first_release|level_5_.*|mixed|poll_upgrade|relay_upgrade|upgrade)"
+        soak "integration_(first_release|level_(5|11)_.*|mixed|poll_upgrade|relay_upgrade|upgrade)"
         fast "integration_(browser_(player|organiser)|cluster_(hunts|kill|rpc|status)|contract)"
         fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|tls|tools_ctl|transport)"
         fast "integration_(codes|import|late|organiser|proof|results|teams|up_island)"

@@ -1,4 +1,4 @@
-/** The pages of the latest release during a rolling upgrade to this build, behind a proxy that strips a prefix. */
+/** The pages of an earlier release during a rolling upgrade to this build, behind a proxy that strips a prefix. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";

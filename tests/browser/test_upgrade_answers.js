@@ -1,4 +1,4 @@
-/** A hunt with typed answers, published and opened on the latest release, while the level rises under its page. */
+/** A hunt with typed answers, published and opened on release 0.3.0, while the level rises under its page. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 

@@ -1,4 +1,4 @@
-/** Open tabs and the cached /play of the latest release, after their cluster has risen to the newest level. */
+/** Open tabs and the cached /play of release 0.3.0, after their cluster has risen to the newest level. */
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";

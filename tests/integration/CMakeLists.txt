@@ -222,9 +222,11 @@ else()
     endfunction()
     cairn_earlier_release(first_release f6ad2cb)
     cairn_earlier_release(level_5_release bb513f9)
-    cairn_earlier_release(latest_release 065bc301)
+    cairn_earlier_release(level_11_release 065bc301)
+    cairn_earlier_release(latest_release e120b04f)
     set(level_5 "${earlier}/bb513f9")
-    set(latest "${earlier}/065bc301")
+    set(level_11 "${earlier}/065bc301")
+    set(latest "${earlier}/e120b04f")
 
     # cairn_earlier_tools(NAME FOLDER LEVEL): a release's tools and clients, at the newest level and at LEVEL, if any.
     function(cairn_earlier_tools name folder level)
@@ -245,7 +247,8 @@ else()
     endfunction()
     if(TARGET cairn-relay)
         cairn_earlier_tools(level_5 "${level_5}" "")
-        cairn_earlier_tools(latest "${latest}" 11)
+        cairn_earlier_tools(level_11 "${level_11}" 11)
+        cairn_earlier_tools(latest "${latest}" 12)
         cairn_python_test(integration_relay_upgrade integration 240 integration/test_relay_erasure.py
             upgrade "${level_5}/bin/cairn-relay" NEEDS cairnd cairn-relay)
         set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_tools)
@@ -253,30 +256,33 @@ else()
 
     set(browser "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js")
     cairn_test(integration_upgrade_page integration 300
-        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade upgrade_answers
-        NEEDS cairnd cairnctl cairn-replay)
+        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_page PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_test(integration_upgrade_page_long integration 300
         COMMAND ${browser} "--earlier=${level_5}/bin/cairnd" upgrade NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_page_long PROPERTIES FIXTURES_REQUIRED level_5_release)
     cairn_test(integration_upgrade_tabs_long integration 300
-        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" upgrade_tabs NEEDS cairnd)
-    set_tests_properties(integration_upgrade_tabs_long PROPERTIES FIXTURES_REQUIRED latest_release)
+        COMMAND ${browser} "--earlier=${level_11}/bin/cairnd" rolling_upgrade upgrade_answers upgrade_tabs
+        NEEDS cairnd cairnctl cairn-replay)
+    set_tests_properties(integration_upgrade_tabs_long PROPERTIES FIXTURES_REQUIRED level_11_release)
 
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     cairn_python_test(integration_upgrade_boards_long integration 240 integration/test_upgrade_boards.py
         "${level_5}/bin/cairnd" NEEDS cairnd)
+    cairn_python_test(integration_upgrade_results integration 240 integration/test_upgrade_results.py
+        "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade integration 240 integration/test_files.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade_long integration 900 integration/test_files.py
         "${level_5}/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
-    set_tests_properties(integration_upgrade_boards integration_files_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
+    set_tests_properties(integration_upgrade_boards integration_upgrade_results integration_files_upgrade PROPERTIES
+        FIXTURES_REQUIRED latest_release)
     set_tests_properties(integration_upgrade_boards_long integration_files_upgrade_long PROPERTIES
         FIXTURES_REQUIRED level_5_release)
-    cairn_python_test(chaos_target_long chaos 600 chaos/test_target_long.py "${latest}/bin/cairnd"
+    cairn_python_test(chaos_target_long chaos 600 chaos/test_target_long.py "${level_11}/bin/cairnd"
         NEEDS cairnd cairn-load)
-    set_tests_properties(chaos_target_long PROPERTIES FIXTURES_REQUIRED latest_release)
+    set_tests_properties(chaos_target_long PROPERTIES FIXTURES_REQUIRED level_11_release)
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
         "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
@@ -288,8 +294,8 @@ else()
     cairn_test(integration_upgrade_five_long integration 900
         COMMAND integration_upgrade_five --long NEEDS integration_upgrade_five)
     set_tests_properties(integration_upgrade_five_long PROPERTIES
-        FIXTURES_REQUIRED "first_release;level_5_release;latest_release")
+        FIXTURES_REQUIRED "first_release;level_5_release;level_11_release;latest_release")
     set_property(TEST integration_upgrade integration_upgrade_five integration_upgrade_five_long APPEND PROPERTY ENVIRONMENT
         "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd"
-        "CAIRN_LATEST_RELEASE=${latest}/bin/cairnd")
+        "CAIRN_LEVEL_11_RELEASE=${level_11}/bin/cairnd" "CAIRN_LATEST_RELEASE=${latest}/bin/cairnd")
 endif()

@@ -20,12 +20,15 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from harness import run, send, wait_until
-from harness.cases import ARGUMENTS, main
+from harness.cases import ARGUMENTS, main, only_if
+from integration.prizes import Prize
+from integration.upgrades import has_risen
 from stored import park
 from stored.answers import STORED, compare, differences, play_on
 from stored.directory import player, stored_cluster
+from stored.make import PRIZES, put
 
-LATEST = "third_release"
+LATEST = "twelfth_level"
 LONG = "--long" in ARGUMENTS
 
 # It is a long time since the newest entry in the log.
@@ -79,17 +82,36 @@ def open_release(release):
     return level
 
 
-def test_the_latest_release_rises_to_the_newest_level():
+@contextlib.contextmanager
+def risen(release):
+    """The sample's nodes and answers, after a rise to the newest level and a restart."""
+    with unpacked(release) as (folder, answers):
+        with stored_cluster(folder, arguments=LATE) as nodes:
+            wait_until("the newest level", lambda: send(nodes[0], "POST", "/v1/cluster/level/raise", body=b"")
+                       and all(map(has_risen, nodes)))
+            compare(nodes[0], answers, "raised,", retry=len(nodes) > 1)
+        with stored_cluster(folder, arguments=LATE) as nodes:
+            compare(nodes[-1], answers, "raised and opened again,", retry=len(nodes) > 1)
+            yield nodes, answers
+
+
+def test_the_latest_release_rises_and_awards_prizes_up_to_their_supply():
+    """Nobody has played `party`. The five rings of `prizes` were won before, and count towards a higher supply."""
+    with risen(LATEST) as (nodes, answers):
+        if LONG:
+            play_on(nodes[0], answers)
+        Prize("party", "cup", 0).award(nodes, 3)
+        ring = Prize("prizes", "ring", 1000)
+        ring.winners = ring.listed_winners(nodes[0])
+        put(nodes[0], "prizes", PRIZES.replace("supply: 5", "supply: 7"))
+        ring.award(nodes, 7)
+
+
+@only_if(LONG)
+def test_the_third_release_rises_to_the_newest_level():
     """Its tokens, starts and pause are then used under the new rules."""
-    with unpacked(LATEST) as (folder, answers):
-        with stored_cluster(folder, arguments=LATE) as (node, *_):
-            known = node.get("/v1/cluster/level")[1]["known"]
-            wait_until("the newest level", lambda: send(node, "POST", "/v1/cluster/level/raise", body=b"")
-                       and node.get("/v1/cluster/level")[1]["level"] == known)
-            compare(node, answers, "raised,")
-        with stored_cluster(folder, arguments=LATE) as (node, *_):
-            compare(node, answers, "raised and opened again,")
-            play_on(node, answers)
+    with risen("third_release") as ((node,), answers):
+        play_on(node, answers)
 
 
 def every_level_has_a_sample(samples):

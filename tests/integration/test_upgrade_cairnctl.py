@@ -20,7 +20,9 @@ from stored.directory import ask, everything, player, wait_for_boards
 from stored.make import put
 
 EARLIER, RISES_FIRST = Path(ARGUMENTS[0]).resolve(), ARGUMENTS[1] == "newest"
-OWN_LEVEL, TABLE, COMMANDS = {"bb513f9": (5, "main.c", 41), "065bc301": (11, "command_table.c", 57)}[EARLIER.name]
+OWN_LEVEL, TABLE, COMMANDS = {"bb513f9": (5, "main.c", 41), "065bc301": (11, "command_table.c", 57),
+                              "e120b04f": (12, "command_table.c", 63)}[EARLIER.name]
+HAS_QUESTIONS = RISES_FIRST or OWN_LEVEL >= 12
 
 
 class Ctl:
@@ -81,7 +83,7 @@ def test_the_cluster_is_shown(ctl):
 def test_new_keys_survive_get_and_put(ctl):
     for command in ("hunts", "hunts list"):
         ctl.shows(command, "island", "park", "school")
-    for hunt in ("island", "park", "school", *["quiz", "quiz-rally", "quiz-again"] * RISES_FIRST):
+    for hunt in ("island", "park", "school", *["quiz", "quiz-rally", "quiz-again"] * HAS_QUESTIONS):
         before = ctl.node.get("/v1/hunts/" + hunt)[1]
         text = ctl("hunts", "get", hunt)
         ctl("hunts", "put", "-", "--dry-run", typed=text)
@@ -116,7 +118,7 @@ def test_results_are_read(ctl):
     ctl("verify", "island.proof", "--key", send(ctl.node, "GET", "/v1/hunts/island/proof/key").body.decode().strip())
 
 
-@only_if(RISES_FIRST)
+@only_if(HAS_QUESTIONS)
 def test_results_with_skips_and_grants_are_read(ctl):
     anna, dora = (club.Member(ctl.node, "quiz", name).player for name in ("Anna", "Dora"))
     ctl.shows("board quiz", "Anna", "Dorothy")
@@ -197,6 +199,22 @@ def test_a_setting_is_changed(ctl):
     ctl.shows("settings", "1234")
 
 
+@only_if(OWN_LEVEL >= 12)
+def test_a_hunt_is_copied_judged_by_hand_and_run_again(ctl):
+    ctl.shows("hunts usage", "quiz", "island")
+    ctl.shows("wrong-answers quiz", "sum")
+    put(ctl.node, "fete", club.CLUB % "fete")
+    ctl("hunts", "duplicate", "fete", "fete-2")
+    ctl.shows("hunts get fete-2", "tower")
+    hal, ida = (club.Member(ctl.node, "fete", name) for name in ("Hal", "Ida"))
+    ctl("grant", "fete", hal.player, "card")
+    assert ctl.node.get(hal.page + "?consistent=true")[1]["found"] == ["card"]
+    ctl("teams", "remove", "fete", ida.player, "--yes")
+    assert ctl.node.get(ida.page + "?consistent=true")[1]["banned"]
+    ctl("hunts", "rerun", "fete", "--yes")
+    wait_until("the new run", lambda: ctl.node.get("/v1/hunts/fete/leaderboard")[1].get("players") == 0)
+
+
 def test_a_backup_is_restored_by_this_build(ctl):
     """The release cannot apply newer records, so it verifies only a backup of its own level, and says so."""
     ctl("backup", "--verify", "own.cairn")
@@ -258,6 +276,7 @@ def ctl(nodes, folder):
     earlier("backup", "own.cairn")
     if RISES_FIRST:
         the_level_is_held_and_raised(earlier, nodes)
+    if HAS_QUESTIONS:
         quiz.play(earlier.node, put, "quiz")
     island.play(earlier.node, put, "island", "rotate")
     park.play_park(earlier.node, put)

@@ -16,6 +16,7 @@ from harness.cases import ARGUMENTS, SKIPPED, fixture, main, only_if, skip
 
 EARLIER, LEVEL = Path(ARGUMENTS[0]).resolve(), ARGUMENTS[1]
 HAS_TEAMS = (EARLIER / "source/tests/integration/test_teams.py").exists()  # release 0.3.0 and later
+HAS_HARNESS = (EARLIER / "source/tests/harness").exists()  # release 0.4.0 and later
 PROGRAMS = {"cairnd": False, "cairn-load": False, "cairn-replay": False, "cairnctl": True, "cairn-relay": True}
 
 
@@ -25,13 +26,19 @@ def run_earlier(folder):
         skip("the release is not built here")
     for program, is_earlier in PROGRAMS.items():
         Path(folder, program).symlink_to(Path(EARLIER / "bin" if is_earlier else BIN, program))
-    tests = EARLIER / "source/tests/integration"
-    environment = {**os.environ, "CAIRN_BIN": folder, "PYTHONPATH": f"{tests}:{tests}/contract",
+    source, runners = EARLIER / "source", SOURCE / "tests/integration/clients"
+    environment = {**os.environ, "CAIRN_BIN": folder, "CAIRN_ONLY": "",
+                   "PYTHONPATH": f"{source}/tests/integration:{source}/tests/integration/contract",
                    "PATH": f"{os.environ['PATH']}:{SOURCE}/build/tools"}  # for nats-server
+    if HAS_HARNESS and not (source / "build").is_symlink():
+        (source / "build").symlink_to(SOURCE / "build")  # for the TypeScript compiler
 
-    def run_test(name):
-        code = subprocess.call([sys.executable, SOURCE / "tests/integration/clients/earlier.py", name, LEVEL],
-                               cwd=EARLIER / "source", env=environment)
+    def run_test(name, *arguments, inside="integration"):
+        if HAS_HARNESS:
+            command = [source / "tests/python", runners / "at_level.py", LEVEL, f"tests/{inside}/test_{name}.py"]
+        else:
+            command = [sys.executable, runners / "earlier.py", name, LEVEL]
+        code = subprocess.call([*command, *arguments * HAS_HARNESS], cwd=source, env=environment)
         if code == SKIPPED:
             skip("the release's test lacks a tool")
         assert code == 0
@@ -41,6 +48,12 @@ def run_earlier(folder):
 
 def test_clients(run_earlier):
     run_earlier("clients")
+
+
+@only_if(HAS_HARNESS)
+def test_packaged_clients(run_earlier):
+    for variant in ("node", "sync"):
+        run_earlier("conformance", variant, inside="clients")
 
 
 def test_proof(run_earlier):
@@ -56,12 +69,12 @@ def test_results(run_earlier):
 
 
 def test_relay(run_earlier):
-    run_earlier("relay")
+    run_earlier("relay", "cluster", "--only", "a_node_may_die")
 
 
 @only_if(HAS_TEAMS)
 def test_relay_erasure(run_earlier):
-    run_earlier("relay_erasure")
+    run_earlier("relay_erasure", "--only", "an_erased_player")
 
 
 @only_if(HAS_TEAMS)

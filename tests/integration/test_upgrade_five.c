@@ -3,8 +3,8 @@
  * goes back. A hunt stays paused until the level has risen, and another is published over and over.
  * With --long, every release is upgraded, and the features that came later are used.
  *
- * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_5_RELEASE and CAIRN_LATEST_RELEASE: their cairnd, which
- * tests/earlier/build makes; without it a test is skipped. */
+ * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_5_RELEASE, CAIRN_LEVEL_11_RELEASE and CAIRN_LATEST_RELEASE:
+ * their cairnd, which tests/earlier/build makes; without it a test is skipped. */
 #include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -239,6 +239,14 @@ TEST_IF(level_5_is_upgraded_and_gets_the_new_features, is_long)
     use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
     aged_build(fleet, AGED_REPLACED_NODE);
     upgrade_and_use_the_new_features(fleet, "rejected", true);
+}
+
+TEST_IF(level_11_is_upgraded_and_keeps_its_features, is_long)
+{
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_LEVEL_11_RELEASE");
+    aged_build(fleet, AGED_REPLACED_NODE);
+    upgrade_and_use_the_new_features(fleet, "change", true);
 }
 
 TEST_IF(the_latest_release_is_upgraded_and_keeps_its_features, is_long)

@@ -1,4 +1,4 @@
-"""Runs one test of an earlier release, whose folders are on the path, for test_upgrade_clients.py.
+"""Runs one test of release 0.2.0 or 0.3.0, whose folders are on the path, for test_upgrade_clients.py.
 
     earlier.py NAME LEVEL|newest    NAME: as in the release's tests/integration/test_NAME.py
 """
