@@ -25,6 +25,12 @@ function filesOf(program) {
 const releasesOf = async (page) =>
   (await page.evaluate(() => caches.keys())).filter((name) => /cairn-play-/.test(name));
 
+/** The tag of the pages that are served now. Early in a development version, it is still the release's. */
+async function servedTag(page, base) {
+  const etagOf = async (url) => (await fetch(url, { cache: "no-store" })).headers.get("ETag");
+  return /[0-9a-f]{16}/.exec(await page.evaluate(etagOf, `${base}/pages/play-worker.js`))[0];
+}
+
 async function joinAt(stage, base, name) {
   const page = await open(await stage.profile(), `${base}/play/harbour`);
   await join(page, name, "TENT");
@@ -65,7 +71,6 @@ export const upgradeTests = {
       const admin = await openAdmin(stage, base);
       const screen = await open(await stage.screen(), `${base}/screen/harbour`);
       await screen.getByText("Harbour Night").first().waitFor();
-      const [oldRelease] = await releasesOf(offline);
       await offline.context().setOffline(true);
       await sendCode(offline, CODES.gate);
       await waiting(offline, 1);
@@ -101,12 +106,13 @@ export const upgradeTests = {
       await offline.context().setOffline(false);
       await eventually(offline, offline.getByRole("application"));
       await scoreIs(offline, "10");
+      const tag = await servedTag(offline, base);
       await waitUntil("the new worker and its cache", async () => {
         const settled = await offline.evaluate(async () => {
           const { installing, waiting } = await (await navigator.serviceWorker.ready).update();
           return installing === null && waiting === null;
         });
-        return settled && !(await releasesOf(offline)).includes(oldRelease);
+        return settled && (await releasesOf(offline)).every((name) => name.endsWith(tag));
       });
 
       // The new page starts without a network, and delivers what the old one has queued.
