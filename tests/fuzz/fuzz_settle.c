@@ -59,6 +59,8 @@ struct made {
     struct ledger_hunt hunt;
     struct ledger_treasure treasures[TREASURES];
     struct ledger_claim claims[TREASURES][CLAIMS];
+    uint64_t stamps[TREASURES][CLAIMS];
+    struct supply_row rows[TREASURES];
     struct ledger_reaction reaction;
 };
 
@@ -66,6 +68,7 @@ struct scene {
     struct made made[EPOCHS][RANGES];
     struct settle_ledger list[EPOCHS * RANGES];
     uint32_t count;
+    uint32_t complete; /* a bit for each ledger */
     uint32_t supply[EPOCHS][TREASURES];
     struct engine_awarded awarded[TREASURES];
 };
@@ -82,6 +85,7 @@ static uint32_t make_claims(struct made *made, size_t treasure, uint32_t most, u
             .hlc = epoch * 1000 + (uint64_t)(how / 5 % 4) + i * 2,
             .log_index = epoch * 10 + 1 + i,
         };
+        made->stamps[treasure][i] = made->claims[treasure][i].hlc;
     }
     return count;
 }
@@ -90,13 +94,17 @@ static void make_ledger(struct scene *scene, uint32_t epoch, uint32_t range,
                         struct fuzz_input *input)
 {
     struct made *made = &scene->made[epoch][range];
+    const bool complete = scene->complete >> (epoch * RANGES + range) & 1;
     uint32_t treasures = 0;
     for (uint16_t i = 0; i < TREASURES; i++) {
         const uint32_t supply = scene->supply[epoch][i];
-        const uint32_t count = make_claims(made, i, supply, fuzz_u8(input), epoch);
+        const uint32_t count =
+            make_claims(made, i, complete ? CLAIMS : supply, fuzz_u8(input), epoch);
+        made->rows[i] = (struct supply_row){i, supply};
         if (count > 0)
             made->treasures[treasures++] =
-                (struct ledger_treasure){i, supply, count, made->claims[i]};
+                complete ? (struct ledger_treasure){i, 0, count, NULL, made->stamps[i]}
+                         : (struct ledger_treasure){i, supply, count, made->claims[i], NULL};
     }
     made->reaction = (struct ledger_reaction){
         .to = {.bytes = {fuzz_u8(input)}}, .emoji = {1, "a"}, .count = UINT32_MAX / 2 + 1};
@@ -106,14 +114,16 @@ static void make_ledger(struct scene *scene, uint32_t epoch, uint32_t range,
                                       .reaction_count = 1,
                                       .treasures = made->treasures,
                                       .reactions = &made->reaction};
-    made->ledger = (struct ledger){.hunt_count = 1, .hunts = &made->hunt};
+    if (complete)
+        made->hunt.announced = (struct supply_table){HUNT, 1 + epoch, TREASURES, made->rows};
+    made->ledger = (struct ledger){.complete = complete, .hunt_count = 1, .hunts = &made->hunt};
     scene->list[scene->count++] = (struct settle_ledger){
         .epoch = epoch, .range = range, .digest = epoch * 16 + range, .ledger = &made->ledger};
 }
 
 static void make_scene(struct scene *scene, struct fuzz_input *input)
 {
-    *scene = (struct scene){0};
+    *scene = (struct scene){.complete = fuzz_u8(input) * 0x101U};
     for (uint16_t i = 0; i < TREASURES; i++)
         scene->awarded[i] = (struct engine_awarded){HUNT, i, fuzz_u8(input) % 8, 0};
     for (uint32_t epoch = 0; epoch < EPOCHS; epoch++) {
@@ -125,8 +135,12 @@ static void make_scene(struct scene *scene, struct fuzz_input *input)
 }
 
 static struct settlement *settle(const struct scene *scene, uint64_t from, uint64_t through,
-                                 const struct engine_awarded *awarded, uint64_t digest)
+                                 const struct engine_awarded *awarded,
+                                 const struct settlement *before)
 {
+    const bool has_table = before != NULL && before->table_count > 0;
+    const struct settle_table table = {from,
+                                       has_table ? before->tables[0] : (struct supply_table){0}};
     struct settlement *settlement;
     const struct settle_input input = {
         .from = from,
@@ -136,7 +150,9 @@ static struct settlement *settle(const struct scene *scene, uint64_t from, uint6
         .ledger_count = (uint32_t)(through - from + 1) * RANGES,
         .awarded = awarded,
         .awarded_count = TREASURES,
-        .settled_digest = digest,
+        .tables = &table,
+        .table_count = has_table,
+        .settled_digest = before != NULL ? before->settled_digest : 7,
     };
     CHECK(settle_compute(&input, &settlement) == STATUS_OK);
     return settlement;
@@ -178,6 +194,7 @@ static void check_parts(const struct settlement *settlement)
             CHECK(part->settled_digest == settlement->settled_digest);
             winners += part->winner_count;
             reactions += part->reaction_count;
+            CHECK(part->table_count == settlement->table_count);
             free(part);
         }
     }
@@ -189,10 +206,10 @@ static void check_cut(const struct scene *scene, const struct settlement *whole)
 {
     struct engine_awarded awarded[TREASURES];
     memcpy(awarded, scene->awarded, sizeof awarded);
-    struct settlement *first = settle(scene, 0, 0, awarded, 7);
+    struct settlement *first = settle(scene, 0, 0, awarded, NULL);
     for (uint32_t i = 0; i < first->awarded_count; i++)
         awarded[first->awarded[i].treasure] = first->awarded[i];
-    struct settlement *rest = settle(scene, 1, EPOCHS - 1, awarded, first->settled_digest);
+    struct settlement *rest = settle(scene, 1, EPOCHS - 1, awarded, first);
     CHECK(rest->settled_digest == whole->settled_digest);
     CHECK(first->winner_count + rest->winner_count == whole->winner_count);
     settlement_free(first);
@@ -207,10 +224,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const uint8_t how = fuzz_u8(&input);
     if (how % 3 == 0) {
         make_scene(&scene, &input);
-        struct settlement *settlement = settle(&scene, 0, EPOCHS - 1, scene.awarded, 7);
+        struct settlement *settlement = settle(&scene, 0, EPOCHS - 1, scene.awarded, NULL);
         check_winners(&scene, settlement);
-        check_parts(settlement);
         check_cut(&scene, settlement);
+        for (uint32_t i = 0; i < settlement->winner_count; i++)
+            settlement->winners[i].claim.seq = SEQ_MIN; /* in place of settlement_identify() */
+        check_parts(settlement);
         settlement_free(settlement);
         return 0;
     }

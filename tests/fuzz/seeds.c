@@ -272,8 +272,9 @@ static struct summary *sample_apply(struct sample *sample, const struct record *
     return summary;
 }
 
-static void sample_learn(struct sample *sample, bool frozen)
+static void sample_learn(struct sample *sample, uint32_t rules)
 {
+    const bool frozen = rules >= LEVEL_FROZEN_FIXED;
     static uint8_t body[2048];
     struct fuzz_input input = {(const uint8_t[]){4, 0, 0, 0, 0, 0}, 6};
     struct definition *definition = fuzz_definition(&input);
@@ -283,7 +284,7 @@ static void sample_learn(struct sample *sample, bool frozen)
     definition->frozen_at_ms = frozen ? (FUZZ_FIRST_EPOCH + 1) * fuzz_settings().epoch_ms : 0;
     definition_encode(definition, &writer);
     (void)sample_apply(sample, &(struct record){.kind = RECORD_LEARN,
-                                                .rules = frozen ? LEVEL_FROZEN_FIXED : RULES_FIRST,
+                                                .rules = rules,
                                                 .stamp = fuzz_start() + 1,
                                                 .version = 1,
                                                 .body = body,
@@ -314,8 +315,9 @@ static void sample_claim(struct sample *sample, uint8_t from)
                                                 .body_bytes = writer.used});
 }
 
-/* Returns the first epoch's summary of a range with one hunt and three players. */
-static struct summary *sample_summary(uint32_t range, bool frozen)
+/* Returns the first epoch's summary of a range with one hunt and three players. The hunt is frozen
+ * if the rules allow it. */
+static struct summary *sample_summary(uint32_t range, uint32_t rules)
 {
     struct settings settings = fuzz_settings();
     settings.ranges = 3;
@@ -323,7 +325,7 @@ static struct summary *sample_summary(uint32_t range, bool frozen)
     struct sample sample = {.state = range_state_new(&settings, range, range)};
     CHECK(sample.state != NULL);
     arena_init(&sample.arena);
-    sample_learn(&sample, frozen);
+    sample_learn(&sample, rules);
     sample_claim(&sample, (uint8_t)(3 * range));
     struct summary *summary =
         sample_apply(&sample, &(struct record){.kind = RECORD_CLOSE,
@@ -337,7 +339,7 @@ static struct summary *sample_summary(uint32_t range, bool frozen)
 
 /* --- Epochs ----------------------------------------------------------------------------------- */
 
-static void write_part(struct ledger *ledger)
+static void write_part(struct ledger *ledger, const char *name)
 {
     static uint8_t part[4096];
     struct settlement *settlement;
@@ -346,13 +348,15 @@ static void write_part(struct ledger *ledger)
     const struct settle_input input = {
         .from = 5, .through = 6, .ranges = 1, .ledgers = &list, .ledger_count = 1};
     CHECK(settle_compute(&input, &settlement) == STATUS_OK);
+    for (uint32_t i = 0; i < settlement->winner_count; i++)
+        settlement->winners[i].claim.seq = SEQ_MIN; /* in place of settlement_identify() */
     const struct settle_share share = {.settlement = settlement};
     writer_init(&writer, part, sizeof part);
     settle_encode_part(&share, 1, &writer);
     begin();
     put_u8(&out, 2);
     put_bytes(&out, part, writer.used);
-    end("settle", "part");
+    end("settle", name);
     settlement_free(settlement);
 }
 
@@ -366,7 +370,8 @@ static void put_summary(const struct summary *summary, const struct summary *bas
 /* A base, a delta with a changed section and a freeze, and one without changes. */
 static void write_deltas(void)
 {
-    struct summary *base = sample_summary(0, false), *frozen = sample_summary(0, true);
+    struct summary *base = sample_summary(0, RULES_FIRST),
+                   *frozen = sample_summary(0, LEVEL_FROZEN_FIXED);
     begin();
     put_summary(base, NULL);
     put_summary(frozen, base);
@@ -381,7 +386,8 @@ static void write_frozen_summaries(void)
 {
     begin();
     for (uint32_t range = 0; range < 3; range++) {
-        struct summary *summary = sample_summary(range, true);
+        struct summary *summary =
+            sample_summary(range, range == 0 ? LEVEL_FROZEN_FIXED : RULES_NEWEST);
         CHECK(summary->boards->freeze_count == 1 && summary->boards->freezes[0].board != NULL);
         put_summary(summary, NULL);
         summary_release(summary);
@@ -389,14 +395,30 @@ static void write_frozen_summaries(void)
     end("summary", "frozen");
 }
 
+static void write_ledger(uint32_t rules, const char *name, const char *part_name)
+{
+    struct summary *summary = sample_summary(0, rules);
+    struct ledger *ledger;
+    CHECK(summary->ledger_bytes > 0);
+    begin();
+    put_u8(&out, 1);
+    put_bytes(&out, summary->head + SUMMARY_HEADER_BYTES, summary->ledger_bytes);
+    end("settle", name);
+    CHECK(summary_ledger(summary, &ledger) == STATUS_OK);
+    write_part(ledger, part_name);
+    free(ledger);
+    summary_release(summary);
+}
+
 static void write_epochs(void)
 {
+    write_ledger(RULES_FIRST, "ledger", "part");
+    write_ledger(LEVEL_SUPPLY_TABLES, "complete_ledger", "part_with_table");
     write_frozen_summaries();
     write_deltas();
     struct summary *summaries[3];
-    struct ledger *ledger;
     for (uint32_t range = 0; range < 3; range++)
-        summaries[range] = sample_summary(range, false);
+        summaries[range] = sample_summary(range, RULES_FIRST);
     begin();
     for (uint32_t range = 0; range < 3; range++)
         put_summary(summaries[range], NULL);
@@ -405,15 +427,6 @@ static void write_epochs(void)
     put_summary(summaries[0], NULL);
     put_summary(summaries[0], NULL);
     end("summary", "twice");
-
-    CHECK(summaries[0]->ledger_bytes > 0);
-    begin();
-    put_u8(&out, 1);
-    put_bytes(&out, summaries[0]->head + SUMMARY_HEADER_BYTES, summaries[0]->ledger_bytes);
-    end("settle", "ledger");
-    CHECK(summary_ledger(summaries[0], &ledger) == STATUS_OK);
-    write_part(ledger);
-    free(ledger);
     for (uint32_t range = 0; range < 3; range++)
         summary_release(summaries[range]);
 }

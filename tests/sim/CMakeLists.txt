@@ -78,7 +78,7 @@ cairn_sim_tests(cluster/step/requests effect_once forward holders hunt_shares jo
     organiser_limits player_commands tokens)
 cairn_sim_tests(cluster/step/reads queries queries_lists queries_moves read_index)
 cairn_sim_tests(cluster/step/hunts backlog deleting exchange files following frozen large_hunt organisers pausing rerun
-    rollout settle_faults settle_stories summary_deltas)
+    results rollout settle_faults settle_stories summary_deltas)
 cairn_sim_tests(cluster/step/hunts capacity LINKS cairn_node)
 cairn_sim_tests(cluster/step/nodes churn directories discovery grow leftovers level membership readiness rejoin
     system_changes time_jump traffic)

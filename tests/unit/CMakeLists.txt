@@ -20,7 +20,8 @@ cairn_unit_tests(cluster/hunt backdated_grants grants questions LINKS cairn_engi
 cairn_unit_tests(cluster/hunt answer_match LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt geo LINKS cairn_cluster m)
 cairn_unit_tests(cluster/hunt fold LINKS cairn_proto PkgConfig::UTF8PROC)
-cairn_unit_tests(cluster/epochs ledger ledgers merge settle summary summary_codec LINKS cairn_cluster)
+cairn_unit_tests(cluster/epochs ledger ledgers merge settle summary summary_codec supply_tables
+    LINKS cairn_cluster)
 cairn_unit_tests(cluster/raft flow replica_set tail terms LINKS cairn_cluster)
 cairn_unit_tests(cluster/system hunt_files hunt_organiser hunt_quota hunt_versions placement plan reshape system_state
     LINKS cairn_engine_checks)

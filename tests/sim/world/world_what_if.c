@@ -207,17 +207,48 @@ static struct what_if *run_replay(struct replay *replay, const struct play *play
 
 /* --- Unchanged definition --------------------------------------------------------------------- */
 
-/* Compares the boards, ledgers and settlements of the newest epochs. */
+/* Returns a digest of the summary's boards, claims and settlements. It omits the announced
+ * supplies, because the changed state logs every version whole, and so announces amendments too. */
+static uint64_t digest_of_play(const struct summary *summary)
+{
+    struct ledger *ledger;
+    CHECK(summary_ledger(summary, &ledger) == STATUS_OK);
+    struct ledger_hunt hunts[HUNTS_MAX];
+    struct ledger play = *ledger;
+    play.hunts = hunts;
+    play.hunt_count = 0;
+    for (uint32_t i = 0; i < ledger->hunt_count; i++) {
+        struct ledger_hunt *hunt = &hunts[play.hunt_count];
+        *hunt = ledger->hunts[i];
+        hunt->announced = (struct supply_table){.rows = NULL};
+        play.hunt_count += hunt->treasure_count + hunt->reaction_count + hunt->return_count > 0;
+    }
+    struct writer writer;
+    const size_t size = 3 * sizeof(uint64_t) + ledger_bytes(&play);
+    uint8_t *bytes = malloc(size);
+    CHECK(bytes != NULL);
+    writer_init(&writer, bytes, size);
+    put_u64(&writer, summary->from);
+    put_u64(&writer, summary->through);
+    put_u64(&writer, summary->last_hlc);
+    ledger_encode(&play, &writer);
+    const uint64_t digest = hash_chain(summary->boards->digest, bytes, size);
+    free(bytes);
+    free(ledger);
+    return digest;
+}
+
+/* Compares the summaries of the newest epochs. */
 static void check_summaries(struct world *world, const struct what_if *what_if, uint32_t range)
 {
-    uint32_t counts[2], whole;
+    uint32_t counts[2], firsts[2];
     struct summary *const *played =
-        range_state_kept(what_if_state(what_if, range, false), &counts[0], &whole);
+        range_state_kept(what_if_state(what_if, range, false), &counts[0], &firsts[0]);
     struct summary *const *changed =
-        range_state_kept(what_if_state(what_if, range, true), &counts[1], &whole);
-    bool same = counts[0] == counts[1];
-    for (uint32_t i = 0; same && i < counts[0]; i++)
-        same = played[i]->digest == changed[i]->digest;
+        range_state_kept(what_if_state(what_if, range, true), &counts[1], &firsts[1]);
+    bool same = counts[0] - firsts[0] == counts[1] - firsts[1];
+    for (uint32_t i = 0; same && i < counts[0] - firsts[0]; i++)
+        same = digest_of_play(played[firsts[0] + i]) == digest_of_play(changed[firsts[1] + i]);
     if (!same)
         world_fail(world, "what if: nothing was changed, but the boards of range %u differ", range);
 }

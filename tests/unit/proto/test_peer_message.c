@@ -570,6 +570,8 @@ TEST(the_commands_and_results_of_level_7_are_read)
     assert_int_equal(STATUS_OK, read_message(&done));
     result.done.status = STATUS_LOCKED;
     assert_int_equal(STATUS_OK, read_message(&done));
+    result.done.status = STATUS_ENDED;
+    assert_int_equal(STATUS_OK, read_message(&done));
     result.done.status++;
     assert_int_equal(STATUS_INVALID, read_message(&done));
 }

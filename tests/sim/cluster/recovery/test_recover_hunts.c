@@ -119,6 +119,65 @@ TEST(a_version_known_only_to_the_system_group_reaches_every_range)
     play_fini(&play);
 }
 
+/* The treasure is in the first of three versions, and a range skips to the last. */
+static void add_a_decaying_treasure(void)
+{
+    for (uint32_t supply = 3; supply <= 5; supply++) {
+        struct definition *hunt = play_hunt(supply);
+        struct treasure *added = &hunt->treasures[PLAY_OWN];
+        added->id = (struct name){"added"};
+        added->points = 1000;
+        added->decay_per_ms = EPOCH_MS;
+        added->decay_points = 1;
+        play_define(&play, hunt);
+        play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    }
+}
+
+/* The survivor's log of the group `stale` ends before the treasure was added, as range 0's does. */
+static void assert_equal_decay_after_recovery(uint32_t stale)
+{
+    begin_at(0);
+    const uint64_t range_end = play_log_end(&play, LEFT, 0), end = play_log_end(&play, LEFT, stale);
+    add_a_decaying_treasure();
+    lose_all();
+    cut_log(0, range_end + 1);
+    cut_log(stale, end + 1);
+    recover_alone(LEFT, 1, 77);
+    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    const uint32_t points = play_now(&play, RANGES - 1, 0, PLAY_OWN).points;
+    assert_in_range(points, 980, 996);
+    assert_int_equal(points, play_now(&play, 0, 0, PLAY_OWN).points);
+    play_fini(&play);
+}
+
+TEST(a_range_that_missed_versions_dates_their_treasures_as_the_others_do)
+{
+    assert_equal_decay_after_recovery(1);
+}
+
+TEST(the_ranges_date_the_treasures_that_the_system_group_missed)
+{
+    assert_equal_decay_after_recovery(GROUP_SYSTEM);
+}
+
+/* The ledgers that announced the supply have long been dropped. */
+TEST(pending_claims_are_settled_by_the_supply_table_and_the_new_cluster_announces_it_again)
+{
+    begin_at(0);
+    rig_run(rig, (BOARDS_KEPT + 2) * EPOCH_MS);
+    assert_int_equal(OUTCOME_PENDING, play_now(&play, 0, 0, PLAY_RARE).outcome);
+    lose_all();
+    recover_alone(LEFT, 1, 77);
+    assert_int_equal(1, play_awards(&play, LEFT, PLAY_RARE));
+    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    for (uint32_t range = 1; range < RANGES; range++)
+        assert_int_equal(OUTCOME_PENDING, play_now(&play, range, 0, PLAY_RARE).outcome);
+    play_settle(&play, rig_epoch(rig));
+    assert_int_equal(2, play_awards(&play, LEFT, PLAY_RARE));
+    play_fini(&play);
+}
+
 /* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
 static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 {

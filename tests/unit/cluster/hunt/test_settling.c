@@ -559,7 +559,13 @@ TEST(the_whole_supply_are_candidates_from_the_level_of_corrections_on)
 {
     assert_int_equal(count_candidates_at(LEVEL_CORRECTIONS - 1), 1);
     assert_int_equal(count_candidates_at(LEVEL_CORRECTIONS), 3);
-    assert_int_equal(count_candidates_at(RULES_NEWEST), 3);
+    assert_int_equal(count_candidates_at(LEVEL_SUPPLY_TABLES - 1), 3);
+}
+
+/* Another range may have heard of a higher supply. */
+TEST(all_claims_are_candidates_from_the_level_of_supply_tables_on)
+{
+    assert_int_equal(count_candidates_at(LEVEL_SUPPLY_TABLES), 4);
 }
 
 TEST(candidates_are_those_of_one_epoch_and_carry_its_uncertainty)

@@ -580,14 +580,14 @@ TEST_WITH(a_hunt_without_players_becomes_final, open_plain, close_stage)
     await_final(stage, "\"players\":0");
 }
 
-/* The version closes the hunt in the past, but claims count until it takes effect. */
+/* The version closes the hunt in the past, but the claims before its publication count. */
 TEST_WITH(a_late_closing_time_makes_no_earlier_board_final, open_plain, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 100, 0);
     pass_epochs(stage, 20);
-    put_hunt(stage, PATH, CLOSES HARBOUR);
     claim_at(stage, OTHER, 1, 200, 0);
+    put_hunt(stage, PATH, CLOSES HARBOUR);
     await_final(stage, "\"rank\":1,\"player\":\"" OTHER);
 }
 

@@ -223,9 +223,11 @@ TEST(a_full_backlog_rejects_a_prize_that_is_passed_on)
 
 /* --- Summaries in parts ----------------------------------------------------------------------- */
 
-/* A pending claim takes 40 bytes of a summary. */
-#define RUSH_CLAIMS   (ENVELOPE_BODY_MAX / 40 + 10000)
-#define RUSH_EPOCH_MS 5000
+/* At this level a pending claim takes 40 bytes of a summary, so few are needed to fill a message.
+ */
+#define FULL_CLAIMS_LEVEL (LEVEL_SUPPLY_TABLES - 1)
+#define RUSH_CLAIMS       (ENVELOPE_BODY_MAX / 40 + 10000)
+#define RUSH_EPOCH_MS     5000
 
 /* This node holds no replica, so the summary must be sent to it. */
 #define OUTSIDER 3
@@ -273,12 +275,21 @@ static void await_board(uint64_t epoch)
 
 TEST(a_summary_above_the_size_of_a_message_arrives_at_once)
 {
-    const uint64_t epoch = rush(0, NULL);
+    const uint64_t epoch = rush(FULL_CLAIMS_LEVEL, NULL);
     play_run_to_epoch(&play, epoch + 1);
     rig_run(rig, 100);
     assert_true(has_complete_board(OUTSIDER, epoch));
     await_board(epoch);
     assert_int_equal(0, rig->oversized);
+    play_fini(&play);
+}
+
+TEST(a_complete_ledger_takes_about_a_byte_for_each_claim_of_a_batch)
+{
+    const uint64_t epoch = rush(0, NULL);
+    RIG_POLL(rig, has_complete_board(OUTSIDER, epoch), 2 * RUSH_EPOCH_MS, 10);
+    const struct summary *summary = merge_summary(cluster_merge(core(OUTSIDER)), epoch, 0);
+    assert_in_range(summary->ledger_bytes, RUSH_CLAIMS, RUSH_CLAIMS + RUSH_CLAIMS / 10);
     play_fini(&play);
 }
 
@@ -291,7 +302,7 @@ static enum rig_fate lose_and_repeat_parts(const struct message *message)
 
 TEST(parts_may_be_lost_and_repeated)
 {
-    await_board(rush(0, lose_and_repeat_parts));
+    await_board(rush(FULL_CLAIMS_LEVEL, lose_and_repeat_parts));
     play_fini(&play);
 }
 
@@ -305,7 +316,7 @@ static enum rig_fate lose_later_parts(const struct message *message)
 
 TEST(a_transfer_restarts_when_its_sender_dies)
 {
-    const uint64_t epoch = rush(0, lose_later_parts);
+    const uint64_t epoch = rush(FULL_CLAIMS_LEVEL, lose_later_parts);
     play_run_to_epoch(&play, epoch + 1);
     rig_run(rig, 100);
     assert_true(parts_sent > 0);
@@ -332,7 +343,7 @@ static enum rig_fate stall_first_transfer(const struct message *message)
 TEST(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up)
 {
     first_parts_sent = 0;
-    await_board(rush(0, stall_first_transfer));
+    await_board(rush(FULL_CLAIMS_LEVEL, stall_first_transfer));
     assert_true(first_parts_sent > 3);
     play_fini(&play);
 }

@@ -572,7 +572,7 @@ static uint8_t *altered_summary(uint32_t node, uint32_t range, uint32_t *ret_byt
     const struct summary_section *hunt = summary_hunt(right, PLAY_HUNT);
     assert_non_null(hunt);
     uint8_t *bytes = summary_bytes(right, NULL);
-    uint8_t *section = bytes + SUMMARY_HEADER_BYTES + right->ledger_bytes;
+    uint8_t *section = bytes + right->size - hunt->size;
     assert_int_equal(PLAY_OWN_POINTS, section[hunt->entries_at]);
     assert_int_equal(PLAY_OWN_POINTS, section[hunt->buckets_at]);
     section[hunt->entries_at]++;

@@ -1,28 +1,9 @@
 /* tests/sim/cluster/step/hunts/test_following.c -- Hunt changes that wait for no range: ranges that
  * are lost, leaders that have not heard, and a system group that fails halfway. */
 #include "cluster/ranges/version_record.h"
-#include "cluster/step/state.h"
-#include "cluster/system/hunt_versions.h"
-#include "tests/lib/test.h"
-#include "tests/sim/lib/scenario.h"
+#include "tests/sim/lib/late_leader.h"
 
-#define EPOCH_MS 1000
-#define RANGES   6
-#define OTHER    1 /* the number of the second hunt */
-
-/* The node that hears nothing from the system group, a range that it leads, and one that it does
- * not. */
-static uint32_t late_node, late_range, prompt_range;
-
-static const struct hunt *system_hunt(uint16_t number)
-{
-    return system_state_hunt(core(rig_leader(rig, GROUP_SYSTEM))->system, number);
-}
-
-static struct range_state *leading(uint32_t range)
-{
-    return cluster_range_state(core(rig_leader(rig, range)), range);
-}
+#define OTHER 1 /* the number of the second hunt */
 
 static struct definition *other_hunt(uint32_t supply)
 {
@@ -31,58 +12,10 @@ static struct definition *other_hunt(uint32_t supply)
     return hunt;
 }
 
-/* Frees the definition. */
-static void start_publishing(struct definition *hunt, bool allow_missing)
-{
-    const struct cluster_event event = {
-        .kind = EVENT_DEFINE,
-        .define = {.token = ++play.token, .definition = hunt, .allow_missing = allow_missing}};
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
-    definition_free(hunt);
-}
-
-static const struct rig_defined *await_reply(uint32_t count_before)
-{
-    for (uint32_t ms = 0; rig->defined_count == count_before; ms++) {
-        assert_true(ms <= ROLLOUT_ANSWER_MS + 100);
-        rig_run(rig, 1);
-    }
-    return &rig->defined;
-}
-
-static const struct rig_defined *publish(struct definition *hunt, bool allow_missing)
-{
-    const uint32_t before = rig->defined_count;
-    start_publishing(hunt, allow_missing);
-    return await_reply(before);
-}
-
-static const struct rig_defined *command(enum hunt_command_kind kind, bool extends)
-{
-    return play_ordered(&play, &(struct hunt_command){.kind = kind, .extends = extends});
-}
-
-/* Runs to just after the start of the newest version's epoch. */
-static void run_until_in_force(uint16_t hunt)
-{
-    rig_run(rig, 100);
-    play_run_to_epoch(&play, hunt_newest_active(system_hunt(hunt))->active_from_epoch);
-    rig_run(rig, 50);
-}
-
 static void run_until_confirmed(uint16_t hunt)
 {
     RIG_AWAIT(rig, hunt_version_confirmed(hunt_newest_active(system_hunt(hunt))),
               2 * FOLLOWING_REPORT_MS_MAX);
-}
-
-static struct result claim_in(uint16_t hunt, uint32_t range, uint32_t player, uint16_t treasure)
-{
-    struct play_sent *sent = play_next_claim(&play, range, player, treasure);
-    sent->action.hunt = hunt;
-    (void)play_send(&play, sent);
-    rig_run(rig, 30);
-    return *play_answer(&play, sent);
 }
 
 static bool is_missing(const struct rig_defined *reply, uint32_t range)
@@ -236,39 +169,7 @@ TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures)
 
 /* --- A leader that has not heard -------------------------------------------------------------- */
 
-static void cut_a_leader_off_from_the_system(void)
-{
-    late_range = prompt_range = RANGES;
-    for (uint32_t range = 0; range < RANGES; range++)
-        *(rig_leader(rig, range) != rig_leader(rig, GROUP_SYSTEM) ? &late_range : &prompt_range) =
-            range;
-    assert_true(late_range < RANGES && prompt_range < RANGES);
-    late_node = rig_leader(rig, late_range);
-    rig->nodes[late_node].deaf_to = GROUP_SYSTEM;
-    rig->fate = rig_lose_system_pulls;
-}
-
-static void let_the_leader_hear(void)
-{
-    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
-    rig->fate = NULL;
-    rig_run(rig, 200);
-}
-
-/* `level` is the highest that the nodes support; 0: the newest. */
-static void begin_at(uint32_t level, struct definition *hunt)
-{
-    memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
-    rig->spread_after_ms = 100;
-    for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
-    play_begin(&play, hunt);
-    rig_run(rig, 3 * EPOCH_MS);
-}
-
-TEST(a_late_range_is_reported_and_the_lowest_supply_counts)
+TEST(a_late_range_is_reported_and_the_new_supply_counts)
 {
     begin_at(0, play_hunt(3));
     cut_a_leader_off_from_the_system();
@@ -355,9 +256,9 @@ TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it)
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
 }
 
-TEST(a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims)
+TEST(below_supply_tables_a_late_removal_of_a_prize_waits_for_its_pending_claims)
 {
-    begin_at(0, play_hunt(1));
+    begin_at(LEVEL_SUPPLY_TABLES - 1, play_hunt(1));
     play_define(&play, other_hunt(1));
     cut_a_leader_off_from_the_system();
     struct definition *without = play_hunt(1);
@@ -387,9 +288,9 @@ static void set_followers_deaf_to(uint32_t group)
 
 /* The third version has the supplies of the first, which is active as far as the leader has applied
  * its log. But the entries in flight activate the second, and add a pending claim. */
-TEST(a_late_version_may_be_deferred_by_entries_that_are_not_yet_applied)
+TEST(below_supply_tables_a_late_version_may_be_deferred_by_entries_in_flight)
 {
-    begin_at(0, play_hunt(3));
+    begin_at(LEVEL_SUPPLY_TABLES - 1, play_hunt(3));
     play_run_to_epoch(&play, rig_epoch(rig) + 1);
     const uint64_t epoch = rig_epoch(rig) + 1;
     start_publishing(play_hunt(1), true);
@@ -477,39 +378,6 @@ TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped)
     rig_run(rig, 6 * EPOCH_MS);
     assert_true(system_hunt(PLAY_HUNT)->freed);
     assert_int_equal(0, rig->error_count);
-}
-
-static bool is_final(void)
-{
-    uint64_t settled;
-    return cluster_settled(core(rig_leader(rig, GROUP_SYSTEM)), &settled) &&
-           hunt_is_final(system_hunt(PLAY_HUNT), EPOCH_MS, settled + 1);
-}
-
-static struct definition *ended_hunt(bool frozen)
-{
-    struct definition *hunt = play_hunt(1);
-    hunt->has_closes_at = true;
-    hunt->closes_at_ms = (int64_t)(RIG_START_US / 1000) + 1;
-    hunt->has_frozen_at = frozen;
-    hunt->frozen_at_ms = frozen ? hunt->closes_at_ms - 1 : 0;
-    return hunt;
-}
-
-TEST(a_hunt_is_not_final_while_a_range_may_not_know_of_its_end)
-{
-    begin_at(0, play_hunt(1));
-    cut_a_leader_off_from_the_system();
-    assert_int_equal(STATUS_OK, publish(ended_hunt(true), true)->status);
-    assert_false(is_final());
-    assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, late_range, 0, PLAY_OWN).outcome);
-    let_the_leader_hear();
-    rig_run(rig, 4 * EPOCH_MS);
-    assert_true(is_final());
-
-    cut_a_leader_off_from_the_system();
-    assert_true(is_missing(publish(ended_hunt(false), true), late_range));
-    assert_true(is_final());
 }
 
 TEST(a_new_system_leader_confirms_what_its_predecessor_could_not)
@@ -667,26 +535,13 @@ static enum rig_fate lose_promises(const struct message *message)
     return message->kind == MESSAGE_LEARNED ? RIG_LOST : RIG_ARRIVES;
 }
 
-/* Restarts the nodes with the newest program. The level rises some seconds later. */
-static void upgrade(void)
-{
-    rig->level_wait_ms = 5000;
-    for (uint32_t node = 0; node < 3; node++) {
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-    }
-    rig_settle(rig);
-    rig_run(rig, 2000);
-    assert_true(cluster_level(core(0)) < LEVEL_VERSIONS);
-}
-
 TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises)
 {
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();
     rig->fate = lose_promises;
     assert_int_equal(STATUS_NOT_FOUND, publish(play_hunt(2), false)->status);
-    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    assert_true(cluster_level(core(rig_leader(rig, GROUP_SYSTEM))) >= LEVEL_VERSIONS);
     rig->fate = NULL;
     rig_run(rig, 100);
     for (uint32_t range = 0; range < RANGES; range++)
@@ -703,7 +558,7 @@ TEST(the_rise_dates_the_treasures_of_earlier_versions)
     const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
     upgrade();
     rig_run(rig, 6000);
-    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    assert_int_equal(RULES_NEWEST, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
     assert_int_equal(STATUS_OK, publish(play_hunt(2), false)->status);
     assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
 }
@@ -714,7 +569,7 @@ TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget)
     upgrade();
     cut_a_leader_off_from_the_system();
     rig_run(rig, 6000);
-    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    assert_int_equal(RULES_NEWEST, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
     award_behind_the_late_range();
     assert_true(range_state_rules(leading(late_range)) < LEVEL_VERSIONS);
     let_the_leader_hear();

@@ -211,6 +211,63 @@ TEST(the_new_run_keeps_the_lobby_but_not_the_titles_of_removed_treasures)
     assert_int_equal(0, definition_of(harbour())->retired_count);
 }
 
+static struct definition *decaying_hunt(int64_t delay_ms)
+{
+    struct definition *definition = play_hunt(1);
+    for (uint16_t i = PLAY_OWN; i <= PLAY_OWN + 1; i++) {
+        definition->treasures[i].decay_per_ms = 1000;
+        definition->treasures[i].decay_points = 1;
+        definition->treasures[i].decay_delay_ms = delay_ms;
+    }
+    return definition;
+}
+
+static void pause_and_extend(void)
+{
+    assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_PAUSE}));
+    rig_run(rig, EPOCH_MS);
+    assert_int_equal(STATUS_OK,
+                     command((struct hunt_command){.kind = HUNT_RESUME, .extends = true}));
+    run_until_in_force();
+}
+
+static int64_t delay_ms(uint16_t treasure)
+{
+    return definition_of(harbour())->treasures[treasure].decay_delay_ms;
+}
+
+TEST(the_new_run_decays_without_the_pauses_unless_an_upload_changed_the_delay)
+{
+    rig_init_taking(rig, 3, RANGES, EPOCH_MS, 100);
+    play_begin(&play, decaying_hunt(500));
+    pause_and_extend();
+    pause_and_extend();
+    assert_true(delay_ms(PLAY_OWN) >= 500 + 2 * EPOCH_MS);
+    struct definition *edited = decaying_hunt(delay_ms(PLAY_OWN));
+    edited->treasures[PLAY_OWN + 1].decay_delay_ms = 60000;
+    play_define(&play, edited);
+    run_until_in_force();
+    assert_true(disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->compacted > 0);
+    play_power_off(&play);
+    play_power_on(&play);
+    run_again();
+    assert_int_equal(500, delay_ms(PLAY_OWN));
+    assert_int_equal(60000, delay_ms(PLAY_OWN + 1));
+}
+
+TEST(the_new_run_waits_for_late_claims_without_the_pauses)
+{
+    struct definition *definition = play_hunt(1);
+    definition->has_closes_at = true;
+    definition->closes_at_ms = (int64_t)(RIG_START_US / 1000);
+    definition->late_ms = 60000;
+    play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
+    pause_and_extend();
+    assert_true(definition_of(harbour())->late_ms > 60000);
+    run_again();
+    assert_int_equal(60000, definition_of(harbour())->late_ms);
+}
+
 /* The first three nodes hold the system group, and the fourth a copy. */
 TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser)
 {

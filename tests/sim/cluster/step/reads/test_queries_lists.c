@@ -353,9 +353,9 @@ TEST(an_end_in_the_past_waits_for_the_claims_since)
     struct definition *definition = play_hunt(100);
     definition->has_closes_at = true;
     definition->closes_at_ms = past_ms;
-    play_define(&play, definition);
     const struct play_sent *sent = play_claim(&play, 0, PLAY_EACH - 1, PLAY_RARE);
     rig->fate = rig_lose_summaries;
+    play_define(&play, definition);
     play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_PENDING);
     assert_false(is_final(0));

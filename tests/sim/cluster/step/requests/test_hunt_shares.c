@@ -102,8 +102,11 @@ static void begin(const struct setup *setup)
     if (!setup->unorganised)
         assert_int_equal(play_ordered(&play, &appointment)->status, STATUS_OK);
     rig_run(rig, REPLY_MS);
-    if (setup->stalls)
+    if (setup->stalls) {
+        /* The announced supplies count in the backlog until every range has settled them. */
+        play_run_to_epoch(&play, rig_epoch(rig) + 6);
         rig->silent_group = OTHER_RANGE;
+    }
     rig->replied = count_reply;
     rig->answered = count_answer;
     forget_replies();

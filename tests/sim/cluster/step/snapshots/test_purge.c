@@ -224,6 +224,38 @@ TEST(a_player_who_is_on_no_board_is_purged_at_once)
     play_fini(&play);
 }
 
+TEST(an_erasure_that_finds_no_player_purges_their_refused_claim)
+{
+    const uint32_t stranger = PLAY_EACH - 2;
+    begin(ONLY_PURGES);
+    (void)play_ordered(&play, &(struct hunt_command){.kind = HUNT_PAUSE});
+    assert_int_equal(WHY_PAUSED, play_now(&play, 0, stranger, PLAY_OWN).why);
+    assert_true(holds_id(0, stranger));
+    const struct player_command erasure =
+        play_erasure(&play.players[0][stranger], &play.players[0][PLAY_EACH - 1]);
+    play_ask_player_command(&play, rig_leader(rig, 0), &erasure);
+    rig_run(rig, WORK_MS);
+    assert_int_equal(STATUS_NOT_FOUND, rig->answer.done.status);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(holds_id(node, stranger));
+    play_fini(&play);
+}
+
+TEST(an_erased_players_join_is_refused_without_logging_their_name)
+{
+    struct player_command join = {.kind = RECORD_ENTER, .bytes = ENTER_NAME_AT + sizeof NAME - 1};
+    memcpy(join.body + ENTER_NAME_AT, NAME, sizeof NAME - 1);
+    begin(ONLY_PURGES);
+    join.player = play.players[0][0];
+    erase(0);
+    rig_run(rig, RETAINED_MS + PERIOD_MS);
+    play_ask_player_command(&play, rig_leader(rig, 0), &join);
+    rig_run(rig, WORK_MS);
+    assert_int_equal(STATUS_CONFLICT, rig->answer.done.status);
+    assert_all_purged();
+    play_fini(&play);
+}
+
 TEST(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires)
 {
     begin(ONLY_PURGES);

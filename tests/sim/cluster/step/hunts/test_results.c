@@ -1,0 +1,383 @@
+/* tests/sim/cluster/step/hunts/test_results.c -- Prizes, closing times and final boards while a
+ * hunt changes, and some ranges or nodes have not heard of it. */
+#include "tests/sim/lib/late_leader.h"
+
+TEST_FIXTURE(NULL, scenario_end);
+
+static int64_t now_ms(void)
+{
+    return (int64_t)((RIG_START_US + rig->now_us) / 1000);
+}
+
+static void run_until_ms(int64_t ms)
+{
+    assert_true(now_ms() <= ms);
+    rig_run(rig, (uint32_t)(ms - now_ms()));
+}
+
+/* --- Supplies --------------------------------------------------------------------------------- */
+
+static void claim_prize(uint32_t range, uint32_t players, uint32_t version)
+{
+    for (uint32_t player = 0; player < players; player++) {
+        const struct result result = claim_in(PLAY_HUNT, range, player, PLAY_RARE);
+        assert_int_equal(OUTCOME_PENDING, result.outcome);
+        assert_int_equal(version, result.definition_version);
+    }
+}
+
+static void assert_winners(uint32_t supply)
+{
+    play_settle(&play, rig_epoch(rig));
+    assert_int_equal(supply, play_assert_earliest_won(&play, PLAY_RARE, supply));
+    assert_int_equal(0, rig->error_count);
+}
+
+static void publish_behind_the_late_range(struct definition *before, struct definition *after)
+{
+    begin_at(0, before);
+    cut_a_leader_off_from_the_system();
+    start_publishing(after, true);
+    run_until_in_force(PLAY_HUNT);
+}
+
+TEST(a_lowered_supply_governs_a_range_that_has_not_heard_of_it)
+{
+    publish_behind_the_late_range(play_hunt(5), play_hunt(1));
+    /* No ledger of the claims' epoch announces it any more. */
+    rig_run(rig, 5 * EPOCH_MS);
+    claim_prize(late_range, 4, 1);
+    assert_winners(1);
+}
+
+TEST(a_raised_supply_goes_to_the_earliest_claims_of_a_range_that_has_not_heard_of_it)
+{
+    publish_behind_the_late_range(play_hunt(1), play_hunt(3));
+    claim_prize(late_range, 3, 1);
+    claim_prize(prompt_range, 2, 2);
+    assert_winners(3);
+}
+
+TEST(a_removed_prize_is_not_awarded_and_the_late_range_plays_on)
+{
+    struct definition *without = play_hunt(1);
+    without->treasures[PLAY_RARE].id = (struct name){"plain"};
+    without->treasures[PLAY_RARE].supply = 0;
+    publish_behind_the_late_range(play_hunt(1), without);
+    const uint64_t epoch = rig_epoch(rig);
+    claim_prize(late_range, 1, 1);
+    let_the_leader_hear();
+    assert_int_equal(2, claim_in(PLAY_HUNT, late_range, 1, PLAY_OWN).definition_version);
+    assert_int_equal(epoch, rig_epoch(rig));
+    play_settle(&play, epoch);
+    assert_int_equal(OUTCOME_LOST, play_receipt(&play, &play.sent[0]).outcome);
+}
+
+TEST(a_supply_is_announced_if_an_amendment_replaces_its_version_before_its_epoch)
+{
+    begin_at(0, play_hunt(5));
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    const uint64_t epoch = publish(play_hunt(1), false)->active_from_epoch;
+    struct definition *amended = play_hunt(1);
+    amended->has_closes_at = true;
+    amended->closes_at_ms = now_ms() + 60000;
+    assert_int_equal(epoch, publish(amended, false)->active_from_epoch);
+    assert_int_equal(2, hunt_newest_active(system_hunt(PLAY_HUNT))->amendment.base);
+    run_until_in_force(PLAY_HUNT);
+    claim_prize(0, 3, 3);
+    assert_winners(1);
+}
+
+static void restart_from_snapshots(void)
+{
+    for (uint32_t node = 0; node < 3; node++)
+        rig_restart_taking(rig, node, 1);
+    rig_settle(rig);
+    rig_run(rig, 3 * EPOCH_MS);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_true(disk_find(&rig->nodes[0].disk, range)->compacted > 0);
+    play_power_off(&play);
+    play_power_on(&play);
+}
+
+TEST(the_settled_supplies_survive_a_snapshot)
+{
+    begin_at(0, play_hunt(2));
+    restart_from_snapshots();
+    claim_prize(0, 3, 1);
+    assert_winners(2);
+}
+
+static void rise_from_level_12(struct definition *hunt)
+{
+    begin_at(LEVEL_SUPPLY_TABLES - 1, hunt);
+    upgrade();
+}
+
+static bool has_risen(void)
+{
+    return cluster_level(core(rig_leader(rig, GROUP_SYSTEM))) >= LEVEL_SUPPLY_TABLES;
+}
+
+TEST(the_rise_announces_the_active_version)
+{
+    rise_from_level_12(play_hunt(2));
+    RIG_AWAIT(rig, has_risen(), 10000);
+    rig_run(rig, 3 * EPOCH_MS);
+    claim_prize(0, 3, 1);
+    assert_winners(2);
+}
+
+TEST(the_rise_announces_a_waiting_version)
+{
+    rise_from_level_12(play_hunt(1));
+    /* Each version waits for more than an epoch, so the last spans the rise. */
+    uint32_t supply = 1;
+    while (!has_risen()) {
+        assert_int_equal(STATUS_OK, publish(play_hunt(++supply), false)->status);
+        for (uint32_t ms = 0; ms < EPOCH_MS / 2 && !has_risen(); ms++)
+            rig_run(rig, 1);
+    }
+    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    run_until_in_force(PLAY_HUNT);
+    claim_prize(0, supply + 1, supply);
+    assert_winners(supply);
+}
+
+TEST(a_range_that_has_not_risen_settles_no_table_that_it_would_forget)
+{
+    rise_from_level_12(play_hunt(2));
+    cut_a_leader_off_from_the_system();
+    RIG_AWAIT(rig, has_risen(), 10000);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_true(range_state_rules(leading(late_range)) < LEVEL_SUPPLY_TABLES);
+    const uint64_t log_end = play_log_end(&play, late_node, late_range);
+    claim_prize(late_range, 1, 1);
+    claim_prize(prompt_range, 2, 1);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_int_equal(0, play_count_records(&play, late_node, late_range, log_end, RECORD_SETTLE));
+    let_the_leader_hear();
+    assert_winners(2);
+}
+
+/* --- Final boards ----------------------------------------------------------------------------- */
+
+static struct definition *closing_hunt(int64_t closes_at_ms)
+{
+    struct definition *hunt = play_hunt(1);
+    hunt->has_closes_at = true;
+    hunt->closes_at_ms = closes_at_ms;
+    return hunt;
+}
+
+/* Starts a cluster whose hunt ends in the middle of an epoch, some seconds later. */
+static int64_t begin_closing(uint32_t level)
+{
+    begin_at(level, play_hunt(1));
+    const int64_t end_ms = (int64_t)(rig_epoch(rig) + 6) * EPOCH_MS + EPOCH_MS / 2;
+    play_define(&play, closing_hunt(end_ms));
+    run_until_in_force(PLAY_HUNT);
+    return end_ms;
+}
+
+static bool is_final(uint32_t node)
+{
+    uint64_t epoch;
+    assert_true(merge_complete(cluster_merge(core(node)), &epoch));
+    struct global_board *board = cluster_board(core(node), epoch);
+    const bool final = cluster_board_final(core(node), board, PLAY_HUNT);
+    global_board_release(board);
+    return final;
+}
+
+static void assert_not_final_until(int64_t ms)
+{
+    for (; now_ms() < ms; rig_run(rig, 50)) {
+        for (uint32_t node = 0; node < 3; node++)
+            assert_false(is_final(node));
+    }
+}
+
+static void await_final(void)
+{
+    RIG_POLL(rig, is_final(0) && is_final(1) && is_final(2), 4 * EPOCH_MS, 10);
+}
+
+static void miss_an_extension(uint32_t level)
+{
+    const int64_t end_ms = begin_closing(level), later_ms = end_ms + 8 * EPOCH_MS;
+    cut_a_leader_off_from_the_system();
+    start_publishing(closing_hunt(later_ms), true);
+    assert_not_final_until(later_ms - EPOCH_MS);
+    assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, prompt_range, 0, PLAY_OWN).outcome);
+    let_the_leader_hear();
+    assert_not_final_until(later_ms);
+    await_final();
+}
+
+TEST(a_node_that_has_missed_an_extension_calls_no_board_final)
+{
+    miss_an_extension(0);
+}
+
+TEST(below_ended_lists_a_node_needs_a_current_system_state_to_call_a_board_final)
+{
+    miss_an_extension(LEVEL_ENDED_LISTS - 1);
+}
+
+TEST(a_node_that_has_missed_a_pause_calls_no_board_final)
+{
+    const int64_t end_ms = begin_closing(0);
+    cut_a_leader_off_from_the_system();
+    (void)command(HUNT_PAUSE, false);
+    assert_not_final_until(end_ms + 4 * EPOCH_MS);
+    let_the_leader_hear();
+    (void)command(HUNT_RESUME, false);
+    await_final();
+}
+
+TEST(no_board_is_final_while_a_range_has_missed_the_end)
+{
+    begin_at(0, play_hunt(1));
+    cut_a_leader_off_from_the_system();
+    start_publishing(closing_hunt(now_ms()), true);
+    assert_not_final_until(now_ms() + 5 * EPOCH_MS);
+    assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, late_range, 0, PLAY_OWN).outcome);
+    let_the_leader_hear();
+    await_final();
+}
+
+TEST(a_board_becomes_final_without_the_system_group)
+{
+    const int64_t end_ms = begin_closing(0);
+    rig->silent_group = GROUP_SYSTEM;
+    assert_not_final_until(end_ms);
+    await_final();
+}
+
+TEST(a_board_is_final_only_once_it_counts_the_last_award)
+{
+    const int64_t end_ms = begin_closing(0);
+    run_until_ms(end_ms - 100);
+    claim_prize(0, 1, 2);
+    RIG_AWAIT(rig, is_final(0), 4 * EPOCH_MS);
+    uint64_t epoch;
+    assert_true(merge_complete(cluster_merge(core(0)), &epoch));
+    assert_int_equal(epoch, play_receipt(&play, &play.sent[0]).final_epoch);
+}
+
+/* Publishes a version just before an epoch closes, and returns whether that epoch's board is final.
+ */
+static bool stays_final_with(struct definition *hunt)
+{
+    play_run_before_end(&play, 200);
+    play_define(&play, hunt);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    rig_run(rig, 200);
+    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    return is_final(0);
+}
+
+TEST(a_waiting_version_withdraws_the_flag_only_if_it_can_change_the_result)
+{
+    const int64_t end_ms = begin_closing(0);
+    run_until_ms(end_ms);
+    await_final();
+    assert_true(stays_final_with(closing_hunt(end_ms - 1)));
+    run_until_in_force(PLAY_HUNT);
+    struct definition *reordered = closing_hunt(end_ms);
+    reordered->ties = TIES_SHARED;
+    assert_false(stays_final_with(reordered));
+    await_final();
+}
+
+/* --- Closing times ---------------------------------------------------------------------------- */
+
+static struct result resend(struct play_sent *sent)
+{
+    (void)play_send(&play, sent);
+    rig_run(rig, 30);
+    return *play_answer(&play, sent);
+}
+
+TEST(an_earlier_end_applies_once_it_is_confirmed)
+{
+    begin_at(0, play_hunt(1));
+    assert_int_equal(0, publish(closing_hunt(now_ms()), false)->missing_count);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(OUTCOME_ENDED, claim_in(PLAY_HUNT, range, 0, PLAY_RARE).outcome);
+    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+}
+
+TEST(an_earlier_end_takes_late_claims_at_once_but_gives_them_no_prize)
+{
+    begin_at(0, play_hunt(1));
+    struct definition *hunt = closing_hunt(now_ms());
+    hunt->late_ms = 60000;
+    assert_int_equal(0, publish(hunt, false)->missing_count);
+    const enum outcome expected[] = {[PLAY_RARE] = OUTCOME_CLOSED, [PLAY_OWN] = OUTCOME_FOUND};
+    for (uint16_t treasure = PLAY_RARE; treasure <= PLAY_OWN; treasure += PLAY_OWN) {
+        struct play_sent *sent = play_next_claim(&play, 0, 0, treasure);
+        sent->action.time_ms = now_ms() - 1000;
+        assert_int_equal(expected[treasure], resend(sent).outcome);
+    }
+    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+}
+
+TEST(a_claim_in_added_time_waits_for_the_version_and_keeps_its_seq)
+{
+    const int64_t end_ms = begin_closing(0);
+    assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, 0, 0, PLAY_OWN).outcome);
+    run_until_ms(end_ms - 100);
+    assert_int_equal(0, publish(closing_hunt(end_ms + 60000), false)->missing_count);
+    run_until_ms(end_ms + 10);
+    struct play_sent *sent = play_next_claim(&play, 0, 0, PLAY_OWN + 1);
+    const struct result held = resend(sent);
+    assert_int_equal(OUTCOME_NOT_OPEN, held.outcome);
+    assert_int_equal(WHY_PAUSED, held.why);
+    run_until_in_force(PLAY_HUNT);
+    assert_int_equal(OUTCOME_FOUND, resend(sent).outcome);
+}
+
+/* --- Players after the end -------------------------------------------------------------------- */
+
+static struct player_command_result execute(struct player_command command)
+{
+    play_ask_player_command(&play, 0, &command);
+    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
+    assert_int_equal(STATUS_OK, rig->answer.status);
+    return rig->answer.done;
+}
+
+static struct player_command joining(uint32_t player, const char *name, bool by_admin)
+{
+    struct player_command command = {
+        .kind = RECORD_ENTER, .player = play.players[0][player], .by_admin = by_admin};
+    command.bytes = ENTER_NAME_AT + (uint32_t)strlen(name);
+    memcpy(command.body + ENTER_NAME_AT, name, strlen(name));
+    return command;
+}
+
+TEST(only_an_organiser_adds_or_names_a_player_after_the_end)
+{
+    const int64_t end_ms = begin_closing(0);
+    assert_int_equal(STATUS_OK, execute(joining(0, "", false)).status);
+    run_until_ms(end_ms);
+    assert_int_equal(STATUS_ENDED, execute(joining(1, "Stranger", false)).status);
+    const struct player_command_result again = execute(joining(0, "Late name", false));
+    assert_int_equal(1, again.generation);
+    assert_string_equal("", again.name.text);
+    struct player_command naming = play_naming(&play.players[0][0], "Renamed");
+    naming.generation = 1;
+    assert_int_equal(STATUS_ENDED, execute(naming).status);
+    const struct result result = claim_in(PLAY_HUNT, 0, 2, PLAY_OWN);
+    assert_int_equal(OUTCOME_ENDED, result.outcome);
+    assert_false(result_consumes_seq(&result));
+    assert_int_equal(1, engine_players(play_leading(&play, 0)));
+    assert_int_equal(0, engine_named(play_leading(&play, 0)));
+
+    naming.generation = 0;
+    assert_int_equal(STATUS_OK, execute(naming).status);
+    assert_int_equal(STATUS_OK, execute(joining(1, "Team", true)).status);
+    assert_int_equal(2, engine_named(play_leading(&play, 0)));
+}

@@ -1,0 +1,121 @@
+/* tests/sim/lib/late_leader.h -- Test fixture: a cluster (scenario.h) whose hunt changes while one
+ * node, which leads ranges, hears nothing from the system group. */
+#ifndef CAIRN_TESTS_SIM_LIB_LATE_LEADER_H
+#define CAIRN_TESTS_SIM_LIB_LATE_LEADER_H
+
+#include "cluster/step/state.h"
+#include "tests/lib/test.h"
+#include "tests/sim/lib/scenario.h"
+
+#define EPOCH_MS 1000
+#define RANGES   6
+
+/* The node that hears nothing from the system group, a range that it leads, and one that it does
+ * not. */
+static uint32_t late_node, late_range, prompt_range;
+
+static inline const struct hunt *system_hunt(uint16_t number)
+{
+    return system_state_hunt(core(rig_leader(rig, GROUP_SYSTEM))->system, number);
+}
+
+static inline struct range_state *leading(uint32_t range)
+{
+    return cluster_range_state(core(rig_leader(rig, range)), range);
+}
+
+/* Frees the definition. */
+static inline void start_publishing(struct definition *hunt, bool allow_missing)
+{
+    const struct cluster_event event = {
+        .kind = EVENT_DEFINE,
+        .define = {.token = ++play.token, .definition = hunt, .allow_missing = allow_missing}};
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    definition_free(hunt);
+}
+
+static inline const struct rig_defined *await_reply(uint32_t count_before)
+{
+    for (uint32_t ms = 0; rig->defined_count == count_before; ms++) {
+        assert_true(ms <= ROLLOUT_ANSWER_MS + 100);
+        rig_run(rig, 1);
+    }
+    return &rig->defined;
+}
+
+static inline const struct rig_defined *publish(struct definition *hunt, bool allow_missing)
+{
+    const uint32_t before = rig->defined_count;
+    start_publishing(hunt, allow_missing);
+    return await_reply(before);
+}
+
+static inline const struct rig_defined *command(enum hunt_command_kind kind, bool extends)
+{
+    return play_ordered(&play, &(struct hunt_command){.kind = kind, .extends = extends});
+}
+
+/* Runs to just after the start of the newest version's epoch. */
+static inline void run_until_in_force(uint16_t hunt)
+{
+    rig_run(rig, 100);
+    play_run_to_epoch(&play, hunt_newest_active(system_hunt(hunt))->active_from_epoch);
+    rig_run(rig, 50);
+}
+
+static inline struct result claim_in(uint16_t hunt, uint32_t range, uint32_t player,
+                                     uint16_t treasure)
+{
+    struct play_sent *sent = play_next_claim(&play, range, player, treasure);
+    sent->action.hunt = hunt;
+    (void)play_send(&play, sent);
+    rig_run(rig, 30);
+    return *play_answer(&play, sent);
+}
+
+static inline void cut_a_leader_off_from_the_system(void)
+{
+    late_range = prompt_range = RANGES;
+    for (uint32_t range = 0; range < RANGES; range++)
+        *(rig_leader(rig, range) != rig_leader(rig, GROUP_SYSTEM) ? &late_range : &prompt_range) =
+            range;
+    assert_true(late_range < RANGES && prompt_range < RANGES);
+    late_node = rig_leader(rig, late_range);
+    rig->nodes[late_node].deaf_to = GROUP_SYSTEM;
+    rig->fate = rig_lose_system_pulls;
+}
+
+static inline void let_the_leader_hear(void)
+{
+    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
+    rig->fate = NULL;
+    rig_run(rig, 200);
+}
+
+/* `level` is the highest that the nodes support; 0: the newest. */
+static inline void begin_at(uint32_t level, struct definition *hunt)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
+    rig->spread_after_ms = 100;
+    for (uint32_t node = 0; node < 3; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
+    play_begin(&play, hunt);
+    rig_run(rig, 3 * EPOCH_MS);
+}
+
+/* Restarts the nodes with the newest program. The level rises some seconds later. */
+static inline void upgrade(void)
+{
+    rig->level_wait_ms = 5000;
+    for (uint32_t node = 0; node < 3; node++) {
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+    }
+    rig_settle(rig);
+    rig_run(rig, 2000);
+    assert_true(cluster_level(core(0)) < RULES_NEWEST);
+}
+
+#endif
