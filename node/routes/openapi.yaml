@@ -396,8 +396,8 @@ paths:
         "403":
           description: |
             The token belongs to another player (`other_player`). Or it is the player's own, and they are banned
-            (`banned`), their name was removed by someone else (`name_locked`), or the hunt has `join.rename: false`
-            (`admin_only`).
+            (`banned`), their name was removed by someone else (`name_locked`), or the hunt has `join.rename: false` or
+            has ended (`admin_only`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -466,7 +466,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "403":
-          description: The join code is wrong (`wrong_code`), the hunt has no `join` (`no_join`), or it takes no new players (`join_closed`).
+          description: The join code is wrong (`wrong_code`), the hunt has no `join` (`no_join`), or it has ended or takes no new players (`join_closed`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -3282,6 +3282,7 @@ components:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       properties:
         version: { type: integer, minimum: 1 }
+        active_from_epoch: { $ref: "#/components/schemas/Quoted", description: With `version`. Releases before 0.5.0 omit it. }
         missing_ranges: { $ref: "#/components/schemas/LateRanges" }
       unevaluatedProperties: false
     NameProblem:
@@ -3500,8 +3501,8 @@ components:
         why:
           enum: [paused, banned]
           description: |
-            `paused` (with `not_open`): the hunt is paused, and the same `seq` can be retried once it resumes. `banned`
-            (with `ended`): the player is banned.
+            `paused` (with `not_open`): the hunt is paused, or a version that extends it is not active yet. The same
+            `seq` can be retried later. `banned` (with `ended`): the player is banned.
         how: { $ref: "#/components/schemas/How" }
         treasure: { $ref: "#/components/schemas/Id", description: "With `nothing`: present if the wrong answer used a try or lowered the treasure's value." }
         points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
@@ -3511,7 +3512,7 @@ components:
         hlc: { $ref: "#/components/schemas/Quoted", description: The action's hybrid logical clock timestamp. }
         range: { $ref: "#/components/schemas/Count", description: The player's range. }
         log_index: { $ref: "#/components/schemas/Quoted", description: "The index of its entry in the range's Raft log. In a retry or a receipt, present only for accepted claims." }
-        definition_version: { type: integer, minimum: 1, description: "The version of the hunt that judged the action. In a retry or a receipt, present only for accepted claims." }
+        definition_version: { type: integer, minimum: 1, description: "The version of the hunt that judged the action. In a retry or a receipt, present only for accepted claims. Absent if the hunt ended before the player was known." }
         replayed: { type: boolean, description: "The request was a retry, and this is the stored result." }
         voided: { const: true, description: "With `found` and `won`: an organiser has voided the claim, so it earns no points." }
         final_epoch: { $ref: "#/components/schemas/Quoted", description: "With `won` and `lost`: the first epoch whose leaderboard includes the result." }
@@ -3966,8 +3967,8 @@ components:
           const: true
           description: |
             The hunt has closed, its `late_ms` has passed, no earlier pause lasts, and this leaderboard counts every claim
-            and award. Only a correction or a new version can change the result. Absent if the request names an epoch or
-            a cursor, and on a frozen leaderboard.
+            and award. Only a write by an organiser, an administrator or a back end can change it. Absent if the
+            request names an epoch or a cursor, and on a frozen leaderboard.
         entries:
           type: array
           maxItems: 1000
@@ -4043,7 +4044,7 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         epoch: { $ref: "#/components/schemas/Quoted", description: The epoch of the leaderboard that the list reflects. }
-        final: { type: boolean, description: "The hunt has ended, its `late_ms` has passed, no claim is pending and the leaderboard includes all points, so no player action can change the list." }
+        final: { type: boolean, description: The leaderboard of `epoch` is final. }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         players:
           type: array
@@ -4618,7 +4619,8 @@ components:
     LateRanges:
       description: |
         The ranges that have not confirmed the change, or that judged claims by an earlier version after its epoch had
-        begun. If there are none, it applies to all players from that epoch. Releases before 0.4.0 omit the list.
+        begun. If there are none, it applies to all players from that epoch. A repeated request lists only the former.
+        Releases before 0.4.0 omit the list.
       type: array
       items: { $ref: "#/components/schemas/Count" }
     Defined:

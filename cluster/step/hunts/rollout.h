@@ -11,7 +11,8 @@
  * RERUN combines steps 1 and 2 (system/hunt_rerun.h).
  *
  * No range uses the version before its epoch. A range whose leader has not heard of it judges by
- * the earlier version until it does. Only final results and deletions wait for CONFIRM. Below
+ * the earlier version until it does. Only deletions, and `final` below LEVEL_ENDED_LISTS, wait for
+ * CONFIRM. Below
  * LEVEL_VERSIONS a rollout is a two-phase commit instead (promises.h).
  *
  * The module also holds the other requests that wait for a system record, such as a pause or a
