@@ -206,7 +206,10 @@ static void settle_run(struct lab *lab, uint64_t from, uint64_t through)
         engine_awarded_list(engine, awarded, sizeof awarded / sizeof awarded[0]);
     CHECK(awarded_count <= sizeof awarded / sizeof awarded[0]);
     CHECK(ledgers_gather(lab->ledgers, from, through, &list, &count) == STATUS_OK);
+    struct settle_table tables[HUNTS_MAX];
     const struct settle_input what = {
+        .tables = tables,
+        .table_count = range_state_tables(lab->states[0], tables),
         .from = from,
         .through = through,
         .ranges = 1,
@@ -217,6 +220,7 @@ static void settle_run(struct lab *lab, uint64_t from, uint64_t through)
         .settled_digest = engine_settled_digest(engine),
     };
     CHECK(settle_compute(&what, &settlement) == STATUS_OK);
+    settlement_identify(settlement, 0, engine);
     free(list);
     const struct settle_share share = {.settlement = settlement, .all_settled_next = from};
     static uint8_t body[SETTLE_PART_BYTES_MAX];

@@ -248,8 +248,12 @@ static struct settlement *compute(struct range_play *play, uint64_t through)
     (void)engine_awarded_list(engine, awarded, count);
     input.awarded = awarded;
     input.awarded_count = count;
+    struct settle_table tables[HUNTS_MAX];
+    input.tables = tables;
+    input.table_count = range_state_tables(play->state, tables);
     struct settlement *settlement;
     CHECK(settle_compute(&input, &settlement) == STATUS_OK);
+    settlement_identify(settlement, 0, engine);
     free(ledgers);
     return settlement;
 }

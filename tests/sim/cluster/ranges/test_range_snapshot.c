@@ -169,10 +169,10 @@ TEST(a_restored_range_with_corrections_is_identical_and_stays_so)
     assert_true(corrected > 15 * SEEDS);
 }
 
-TEST(a_restored_range_keeps_the_roles_of_its_corrections)
+TEST(a_restored_range_keeps_its_supply_tables_and_the_roles_of_its_corrections)
 {
     uint64_t corrected = 0;
-    assert_true(restore_again_and_again(LEVEL_ROLES, &corrected) > SEEDS);
+    assert_true(restore_again_and_again(LEVEL_SUPPLY_TABLES, &corrected) > SEEDS);
     assert_true(corrected > 15 * SEEDS);
 }
 
@@ -505,9 +505,10 @@ TEST(an_aborted_snapshot_leaves_nothing_behind)
 /* ---- Damage. */
 
 /* A small snapshot that has every kind of content. */
-static void small_file(struct range_play *play, struct file *file)
+static void small_file(struct range_play *play, struct file *file, uint32_t rules)
 {
     range_play_init(play, 2, 6);
+    play->rules = rules;
     do
         range_play_next(play);
     while (play->settled < 2 || play->actions < 200 ||
@@ -521,7 +522,7 @@ TEST(a_flipped_bit_is_refused_wherever_it_is)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file);
+    small_file(&play, &file, RULES_FIRST);
     struct group_base base;
     for (uint32_t i = 0; i < file.count; i++) {
         for (uint32_t at = 0; at < file.chunks[i].bytes; at++) {
@@ -589,11 +590,11 @@ static void exercise(struct range_play *play, struct range_state *made)
     apply(made, &settles);
 }
 
-TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)
+static void forge_every_byte(uint32_t rules)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file);
+    small_file(&play, &file, rules);
     uint32_t refused = 0, taken = 0;
     for (uint32_t i = 0; i < file.count; i++) {
         for (uint32_t at = 0; at < file.chunks[i].bytes; at++) {
@@ -622,11 +623,17 @@ TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)
     range_play_fini(&play);
 }
 
+TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)
+{
+    forge_every_byte(RULES_FIRST);
+    forge_every_byte(RULES_NEWEST);
+}
+
 TEST(chunks_of_two_versions_are_rejected)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file);
+    small_file(&play, &file, RULES_FIRST);
     struct group_base base;
     file.chunks[file.count - 1].data[0] = 2;
     seal_again(&file);
@@ -643,7 +650,7 @@ TEST(a_missing_moved_or_repeated_chunk_is_refused)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file);
+    small_file(&play, &file, RULES_FIRST);
     assert_true(file.count > 4);
     struct group_base base;
     for (uint32_t without = 0; without < file.count; without++) {
@@ -672,7 +679,7 @@ TEST(a_chunk_of_another_snapshot_is_refused)
 {
     struct range_play play;
     struct file file = {0}, later = {0};
-    small_file(&play, &file);
+    small_file(&play, &file, RULES_FIRST);
     play_records(&play, 20);
     write_now(&play, &later);
     struct group_base base;

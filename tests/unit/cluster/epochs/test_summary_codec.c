@@ -15,6 +15,7 @@ struct story {
     uint64_t epoch;
     struct board *boards[HUNTS_MAX]; /* NULL: no such hunt */
     uint64_t frozen;                 /* bitmap; the live board stands in for the frozen one */
+    const struct summary_endings *endings;
     struct summary *last;
 };
 
@@ -70,6 +71,7 @@ static struct summary *close_epoch(struct story *story)
                                   .from = story->epoch,
                                   .through = story->epoch,
                                   .sources = sources,
+                                  .endings = story->endings,
                                   .freezes = freezes};
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
         struct board *board = story->boards[hunt];
@@ -189,6 +191,55 @@ TEST(a_delta_is_rejected_if_cut_changed_or_given_another_base)
 }
 
 #define RANGES 3
+
+TEST(a_list_of_ended_hunts_is_encoded_only_when_the_boards_change)
+{
+    struct story story;
+    struct summary_endings endings = {.count = HUNTS_MAX};
+    for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++)
+        endings.list[hunt] = (struct summary_ending){hunt, UINT32_MAX};
+    story_init(&story, 0, 1);
+    story.endings = &endings;
+    struct summary *first = close_epoch(&story), *same = close_epoch(&story);
+    assert_int_equal(SUMMARY_DELTA_BYTES + SUMMARY_HEADER_BYTES, summary_encoded_size(same, first));
+    summary_release(summary_round_trip(first, NULL));
+    endings = (struct summary_endings){2, {{0, 1}, {5, 300}}};
+    struct summary *changed = close_epoch(&story);
+    summary_release(summary_round_trip(changed, same));
+    assert_only_these_bytes_decode(changed, same, first);
+    summary_release(changed);
+    summary_release(same);
+    summary_release(first);
+    story_fini(&story);
+}
+
+/* Returns the version with which the board has hunt 0 as ended. The other ranges list version 7. */
+static uint32_t merge_with(const struct summary_endings *last_range)
+{
+    const struct summary_endings agreed = {2, {{0, 7}, {1, 2}}};
+    struct summary *summaries[RANGES];
+    for (uint32_t range = 0; range < RANGES; range++)
+        summaries[range] = summary_build(&(struct summary_input){
+            .range = range, .endings = range < RANGES - 1 ? &agreed : last_range});
+    struct global_board *board;
+    assert_int_equal(
+        STATUS_OK,
+        global_board_new(&(struct global_input){.ranges = RANGES, .summaries = summaries}, &board));
+    assert_int_equal(last_range != NULL, board->has_endings);
+    const uint32_t version = board->ended[0];
+    global_board_release(board);
+    for (uint32_t range = 0; range < RANGES; range++)
+        summary_release(summaries[range]);
+    return version;
+}
+
+TEST(a_board_has_a_hunt_as_ended_only_if_all_ranges_list_the_same_version)
+{
+    assert_int_equal(7, merge_with(&(struct summary_endings){1, {{0, 7}}}));
+    assert_int_equal(0, merge_with(&(struct summary_endings){1, {{0, 8}}}));
+    assert_int_equal(0, merge_with(&(struct summary_endings){1, {{1, 2}}}));
+    assert_int_equal(0, merge_with(NULL));
+}
 
 static void assert_same_hunts(const struct global_board *a, const struct global_board *b)
 {

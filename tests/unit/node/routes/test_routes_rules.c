@@ -323,6 +323,7 @@ TEST(a_version_that_a_range_lacks_succeeds_only_with_allow_missing)
     put_hunt(stage, "/v1/hunts/quay", HUNT);
     assert_problem(504, "unknown", "");
     assert_non_null(strstr(reply.body, "\"version\":1"));
+    assert_non_null(strstr(reply.body, "\"active_from_epoch\":\"0\""));
     assert_non_null(strstr(reply.body, "\"missing_ranges\":[1]"));
     put_hunt(stage, "/v1/hunts/quay?allow_missing=true", HUNT);
     assert_status(200);
