@@ -550,7 +550,8 @@ static void erase(struct play *play, const struct reading *reading, const struct
         return;
     model_erase(play->model, command, other);
     if (!model_player(play->model, command->hunt, other, &page)) {
-        if (ours)
+        /* If the changed hunt ends earlier, it may never have had the player. */
+        if (ours && model_player(play->model, command->hunt, &command->player, &page))
             postpone(play, reading, record);
         return;
     }
