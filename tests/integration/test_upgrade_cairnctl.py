@@ -202,7 +202,7 @@ def test_a_setting_is_changed(ctl):
 @only_if(OWN_LEVEL >= 12)
 def test_a_hunt_is_copied_judged_by_hand_and_run_again(ctl):
     ctl.shows("hunts usage", "quiz", "island")
-    ctl.shows("wrong-answers quiz", "sum")
+    ctl.shows("wrong-answers quiz", "heron", "Anna")
     put(ctl.node, "fete", club.CLUB % "fete")
     ctl("hunts", "duplicate", "fete", "fete-2")
     ctl.shows("hunts get fete-2", "tower")
@@ -210,7 +210,8 @@ def test_a_hunt_is_copied_judged_by_hand_and_run_again(ctl):
     ctl("grant", "fete", hal.player, "card")
     assert ctl.node.get(hal.page + "?consistent=true")[1]["found"] == ["card"]
     ctl("teams", "remove", "fete", ida.player, "--yes")
-    assert ctl.node.get(ida.page + "?consistent=true")[1]["banned"]
+    assert "name" not in ctl.node.get(ida.page + "?consistent=true")[1]
+    ctl.shows("board fete", "Hal")
     ctl("hunts", "rerun", "fete", "--yes")
     wait_until("the new run", lambda: ctl.node.get("/v1/hunts/fete/leaderboard")[1].get("players") == 0)
 

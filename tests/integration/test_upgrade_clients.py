@@ -6,6 +6,7 @@ The tests, the clients in TypeScript and Python, cairnctl and cairn-relay are th
 that level.
 """
 
+import contextlib
 import os
 import subprocess
 import sys
@@ -30,8 +31,9 @@ def run_earlier(folder):
     environment = {**os.environ, "CAIRN_BIN": folder, "CAIRN_ONLY": "",
                    "PYTHONPATH": f"{source}/tests/integration:{source}/tests/integration/contract",
                    "PATH": f"{os.environ['PATH']}:{SOURCE}/build/tools"}  # for nats-server
-    if HAS_HARNESS and not (source / "build").is_symlink():
-        (source / "build").symlink_to(SOURCE / "build")  # for the TypeScript compiler
+    (source / "build").mkdir(exist_ok=True)
+    with contextlib.suppress(FileExistsError):
+        (source / "build/browser").symlink_to(SOURCE / "build/browser")  # for the TypeScript compiler
 
     def run_test(name, *arguments, inside="integration"):
         if HAS_HARNESS:
