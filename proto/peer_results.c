@@ -20,11 +20,13 @@
 #define HOW_SHIFT     6
 _Static_assert(WHY_COUNT == 4 && HOW_COUNT == 4, "each fills two bits");
 
+#define OUTCOME_BIT_STRANGER 0x80 /* LEVEL_CLOSED_ROSTER */
+
 static void write_result(const struct result *result, struct writer *writer)
 {
     put_bytes(writer, result->player.bytes, sizeof result->player.bytes);
     put_u32(writer, result->seq);
-    put_u8(writer, (uint8_t)result->outcome);
+    put_u8(writer, (uint8_t)(result->outcome | (result->stranger ? OUTCOME_BIT_STRANGER : 0)));
     put_u16(writer, result->treasure);
     put_u32(writer, result->points);
     put_i64(writer, result->score);
@@ -73,7 +75,9 @@ static bool read_result(struct result *result, uint8_t flags, struct reader *rea
         return false;
     memcpy(result->player.bytes, player, sizeof result->player.bytes);
     result->seq = take_u32(reader);
-    const uint8_t outcome = take_u8(reader);
+    const uint8_t coded = take_u8(reader);
+    result->stranger = coded == (OUTCOME_ENDED | OUTCOME_BIT_STRANGER);
+    const uint8_t outcome = result->stranger ? OUTCOME_ENDED : coded;
     result->treasure = take_u16(reader);
     result->points = take_u32(reader);
     result->score = take_i64(reader);

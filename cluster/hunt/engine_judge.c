@@ -392,10 +392,10 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         result->why = WHY_PAUSED;
         return;
     }
-    /* A stranger must not change a final board. Without a version, the result consumes no seq. */
+    /* A stranger must not change a final board. */
     if (player == NULL && verdict->over && moment->rules >= LEVEL_CLOSED_ROSTER) {
         result->outcome = OUTCOME_ENDED;
-        result->definition_version = 0;
+        result->stranger = true;
         return;
     }
 

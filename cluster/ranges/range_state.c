@@ -193,9 +193,7 @@ static void judge_all(struct range_state *state, struct moment moment, const str
     engine_judge_all(state->engine, actions, n, &moment, applied->results);
     for (uint32_t i = 0; i < n; i++) {
         fold_result(state, &applied->results[i]);
-        const struct result *result = &applied->results[i];
-        if ((result->definition_version != 0 || result->outcome == OUTCOME_ENDED) &&
-            !result->replayed)
+        if (applied->results[i].definition_version != 0 && !applied->results[i].replayed)
             state->judged_epoch[actions[i].hunt] = moment.epoch;
     }
     state->last_hlc = moment.hlc + n - 1;

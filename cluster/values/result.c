@@ -30,8 +30,8 @@ bool result_consumes_seq(const struct result *result)
     case OUTCOME_UNAVAILABLE:
         return false;
     default:
-        /* A first result without a version was not stored: the hunt had none, or had ended before
-         * the player was known. */
-        return result->why == WHY_NONE && (result->replayed || result->definition_version != 0);
+        /* A first result without a version means that the hunt had none. */
+        return result->why == WHY_NONE && !result->stranger &&
+               (result->replayed || result->definition_version != 0);
     }
 }

@@ -48,6 +48,7 @@ struct result {
     bool final;         /* false while pending, and for reacted until delivered */
     bool replayed;      /* a retry, answered from the stored result */
     bool voided;        /* found, won: voided by the organiser, and worth no points */
+    bool stranger;      /* ended: the player is unknown, and stays so (LEVEL_CLOSED_ROSTER) */
     uint8_t how;        /* found: enum how */
     uint32_t points;    /* pending: the points if it wins */
     int64_t score;      /* the player's score after this action; if replayed, the current score */

@@ -3512,7 +3512,7 @@ components:
         hlc: { $ref: "#/components/schemas/Quoted", description: The action's hybrid logical clock timestamp. }
         range: { $ref: "#/components/schemas/Count", description: The player's range. }
         log_index: { $ref: "#/components/schemas/Quoted", description: "The index of its entry in the range's Raft log. In a retry or a receipt, present only for accepted claims." }
-        definition_version: { type: integer, minimum: 1, description: "The version of the hunt that judged the action. In a retry or a receipt, present only for accepted claims. Absent if the hunt ended before the player was known." }
+        definition_version: { type: integer, minimum: 1, description: "The version of the hunt that judged the action. In a retry or a receipt, present only for accepted claims." }
         replayed: { type: boolean, description: "The request was a retry, and this is the stored result." }
         voided: { const: true, description: "With `found` and `won`: an organiser has voided the claim, so it earns no points." }
         final_epoch: { $ref: "#/components/schemas/Quoted", description: "With `won` and `lost`: the first epoch whose leaderboard includes the result." }

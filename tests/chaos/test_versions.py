@@ -150,14 +150,16 @@ class ClosingTimes(Case):
 
     def test_an_action_after_the_end_creates_no_player_from_level_13(self) -> None:
         dropped = claim("anna", 0, 97.5, self.EARLY, **ENDED)
-        del dropped["result"]["definition_version"]
         for level, players in ((13, []), (12, ["anna"])):
             replay, findings = replayed(moved(self.EARLY, self.LATER, dropped, level=level))
             self.assertEqual((list(replay.players), findings), (players, []))
-        self.assert_finds("dropped before the end", moved(FIRST, self.LATER, dropped))
+
+    def test_a_player_is_created_until_the_active_version_has_ended(self) -> None:
+        replay, findings = replayed(moved(FIRST, closing(2, 100, "01:37"), claim("anna", 0, 99, FIRST, **ENDED)))
+        self.assertEqual((list(replay.players), findings), (["anna"], []))
 
     def test_after_the_end_only_a_known_players_result_is_stored(self) -> None:
-        stored = {**claim("anna", 0, 97.5, self.EARLY, **ENDED), "seq": 2}
+        stored = {**claim("anna", 0, 97.5, self.EARLY, **ENDED, replayed=True), "seq": 2}
         self.assert_finds("consumed its seq", moved(self.EARLY, self.LATER, stored))
         self.assert_passes(moved(self.EARLY, self.LATER, claim("anna", 0, 50, self.EARLY), stored))
 

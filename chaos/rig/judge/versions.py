@@ -181,19 +181,16 @@ class Versions:
         return None in self.closing(Player(line["player"], 0, 0), line, line["result"])
 
     def _creates_player(self, line: Json) -> bool:
-        """Of an unknown player's action. A result that leaves no trace is not stored, and names no version."""
+        """Of an unknown player's action. A retry shows that its result was stored."""
         def is_over(hunt: Hunt | None) -> bool:
             return hunt is not None and hunt.has_closed(stamp_us(result) - hunt.late_us)
 
         result = line["result"]
         if result["outcome"] != "ended":
             return True
-        creates = bool(result["replayed"] or "definition_version" in result)
-        if creates and all(map(is_over, self.closing(Player(line["player"], 0, 0), line, result))):
+        if result["replayed"] and all(map(is_over, self.closing(Player(line["player"], 0, 0), line, result))):
             self.findings.add("exact", "an unknown player's action after the end consumed its seq", answer=line)
-        if not creates and not any(map(is_over, self.judging(result))):
-            self.findings.add("exact", "an unknown player's action was dropped before the end", answer=line)
-        return creates
+        return bool(result["replayed"]) or not all(map(is_over, self.judging(result)))
 
     def mark_strangers(self, history: list[Json]) -> list[Json]:
         """From level 13, an unknown player's action after the end creates no player and consumes no seq. Returns the

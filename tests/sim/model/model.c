@@ -475,6 +475,7 @@ bool model_compare_result(const struct result *expected, const struct result *ac
         {"replayed", expected->replayed, actual->replayed},
         {"how", expected->how, actual->how},
         {"voided", expected->voided, actual->voided},
+        {"stranger", expected->stranger, actual->stranger},
         {"treasure", expected->treasure, actual->treasure},
         {"points", expected->points, actual->points},
         {"score", (uint64_t)expected->score, (uint64_t)actual->score},

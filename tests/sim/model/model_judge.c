@@ -63,8 +63,8 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
     ret_result->hlc = trial->place->hlc;
     ret_result->range = trial->place->range;
     ret_result->log_index = trial->place->log_index;
-    ret_result->definition_version =
-        trial->version == NULL || trial->stranger ? 0 : trial->version->what.version;
+    ret_result->definition_version = trial->version == NULL ? 0 : trial->version->what.version;
+    ret_result->stranger = trial->stranger;
     model_remark_fill(trial, ret_result);
 }
 

@@ -494,6 +494,28 @@ TEST(nothing_of_a_result_is_left_out)
     free(body.data);
 }
 
+TEST(only_an_ended_result_can_be_for_a_stranger)
+{
+    for (enum outcome outcome = OUTCOME_NONE + 1; outcome < OUTCOME_COUNT; outcome++) {
+        const struct forwarded_result sent = {.judged = true,
+                                              .result = {.outcome = outcome, .stranger = true}};
+        const struct message message = {.kind = MESSAGE_RESULTS,
+                                        .results = {.list = &sent, .count = 1}};
+        struct body body = written(&message);
+        struct arena arena;
+        arena_init(&arena);
+        struct message read = {0};
+        assert_int_equal(outcome == OUTCOME_ENDED ? STATUS_OK : STATUS_INVALID,
+                         read_body(&body, &arena, &read));
+        if (outcome == OUTCOME_ENDED) {
+            assert_int_equal(OUTCOME_ENDED, read.results.list[0].result.outcome);
+            assert_true(read.results.list[0].result.stranger);
+        }
+        arena_fini(&arena);
+        free(body.data);
+    }
+}
+
 TEST(a_token_goes_with_its_action_and_a_player_command)
 {
     const struct message forward = {.kind = MESSAGE_FORWARD_TOKENS,
