@@ -99,7 +99,8 @@ static void merge_join_counts(struct recovery *recovery)
 /* Points decay from a treasure's first epoch, which a stale system group may have missed. */
 static void merge_first_epochs(struct recovery *recovery)
 {
-    for (uint16_t number = 0; number < system_state_hunts(recovery->system); number++) {
+    const uint16_t hunts = (uint16_t)system_state_hunts(recovery->system);
+    for (uint16_t number = 0; number < hunts; number++) {
         const struct hunt *hunt = system_state_hunt(recovery->system, number);
         for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
             const struct engine *engine = range_state_engine(recovery->ranges[range]);

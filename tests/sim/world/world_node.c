@@ -75,6 +75,20 @@ static void store_snapshot(struct world *world, struct node *node, const struct 
         check_snapshot(world, node, effect->group, effect->snapshot.index);
 }
 
+static void deliver_defined(struct world *world, struct node *node, const struct effect *effect)
+{
+    clients_defined(world, effect);
+    hunts_defined(world, effect);
+    files_defined(world, node, effect);
+    system_reads_defined(world, node, effect);
+    backups_defined(world, effect);
+    quotas_defined(world, effect);
+    runs_defined(world, node, effect);
+    noisy_defined(world, effect);
+    contest_defined(world, effect);
+    call_defined(world, effect);
+}
+
 static void carry_out_one(struct world *world, struct node *node, const struct effect *effect,
                           struct reads *reads)
 {
@@ -119,16 +133,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         }
         break;
     case EFFECT_DEFINED:
-        clients_defined(world, effect);
-        hunts_defined(world, effect);
-        files_defined(world, node, effect);
-        system_reads_defined(world, node, effect);
-        backups_defined(world, effect);
-        quotas_defined(world, effect);
-        runs_defined(world, node, effect);
-        noisy_defined(world, effect);
-        contest_defined(world, effect);
-        call_defined(world, effect);
+        deliver_defined(world, node, effect);
         break;
     case EFFECT_QUERIED:
         if (effect->queried.token == CONTEST_TOKEN || frozen_answered(world, effect) ||

@@ -19,7 +19,7 @@ static struct treasure *prepare(void)
     struct treasure *treasures = quiz_init(&quiz);
     quiz.stage.rules = LEVEL_AS_OF;
     (void)engine_raise(quiz.stage.engine, LEVEL_AS_OF, 0, 0);
-    for (uint16_t i = QUESTION; i <= PRIZE; i++) {
+    for (int i = QUESTION; i <= PRIZE; i++) {
         treasures[i].points = 100;
         treasures[i].decay_points = 1;
         treasures[i].decay_per_ms = 1000;
@@ -101,7 +101,7 @@ static void settle(const struct result *claim)
 static void void_the_winner(struct result claims[THIRD + 1])
 {
     stage_activate(&quiz.stage);
-    for (uint8_t player = WINNER; player <= THIRD; player++)
+    for (uint8_t player = WINNER; player <= (uint8_t)THIRD; player++)
         claims[player] = answer_at(player, player, PRIZE, "50");
     settle(&claims[WINNER]);
     quiz_void(&quiz, WINNER, claims[WINNER].seq);

@@ -214,7 +214,7 @@ TEST(the_new_run_keeps_the_lobby_but_not_the_titles_of_removed_treasures)
 static struct definition *decaying_hunt(int64_t delay_ms)
 {
     struct definition *definition = play_hunt(1);
-    for (uint16_t i = PLAY_OWN; i <= PLAY_OWN + 1; i++) {
+    for (int i = PLAY_OWN; i <= PLAY_OWN + 1; i++) {
         definition->treasures[i].decay_per_ms = 1000;
         definition->treasures[i].decay_points = 1;
         definition->treasures[i].decay_delay_ms = delay_ms;

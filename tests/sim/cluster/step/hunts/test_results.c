@@ -316,8 +316,8 @@ TEST(an_earlier_end_takes_late_claims_at_once_but_gives_them_no_prize)
     hunt->late_ms = 60000;
     assert_int_equal(0, publish(hunt, false)->missing_count);
     const enum outcome expected[] = {[PLAY_RARE] = OUTCOME_CLOSED, [PLAY_OWN] = OUTCOME_FOUND};
-    for (uint16_t treasure = PLAY_RARE; treasure <= PLAY_OWN; treasure += PLAY_OWN) {
-        struct play_sent *sent = play_next_claim(&play, 0, 0, treasure);
+    for (int treasure = PLAY_RARE; treasure <= PLAY_OWN; treasure += PLAY_OWN) {
+        struct play_sent *sent = play_next_claim(&play, 0, 0, (uint16_t)treasure);
         sent->action.time_ms = now_ms() - 1000;
         assert_int_equal(expected[treasure], resend(sent).outcome);
     }
