@@ -93,6 +93,9 @@ void caps_draw(struct world *world)
             caps->core.ledgers_bytes = 0;
         /* With one fill per pull interval, settlement catches up no faster than epochs pass. */
         caps->core.ledger_fills *= 4;
+        /* A leader that needs a full copy of the system state for each change learns of a version
+         * after its first epoch, and is rightly reported as missing. */
+        caps->core.system_changes_kept = 0;
     }
     trace(world);
 }
