@@ -372,7 +372,7 @@ TEST(only_an_organiser_adds_or_names_a_player_after_the_end)
     assert_int_equal(STATUS_ENDED, execute(naming).status);
     const struct result result = claim_in(PLAY_HUNT, 0, 2, PLAY_OWN);
     assert_int_equal(OUTCOME_ENDED, result.outcome);
-    assert_int_equal(1, result.definition_version);
+    assert_int_equal(2, result.definition_version);
     assert_false(result_consumes_seq(&result));
     assert_int_equal(1, engine_players(play_leading(&play, 0)));
     assert_int_equal(0, engine_named(play_leading(&play, 0)));
