@@ -70,8 +70,12 @@ def publish(node: Node, text: dict[str, Any]) -> None:
 def would_score(node: Node, backup: str, text: dict[str, Any]) -> int | None:
     """Returns Ada's score under another hunt file, or None if it is unchanged."""
     told = judge(backup, write(node, "changed.json", json.dumps(text)))
-    ada = [one for one in told["players"] if one["player"] == ADA and one["was"]["score"] != one["would_be"]["score"]]
-    return int(ada[0]["would_be"]["score"]) if ada else None
+    for one in (one for one in told["players"] if one["player"] == ADA):
+        # Someone whose first claim came after the end is not a player.
+        was, would_be = (0 if one[key] is None else int(one[key]["score"]) for key in ("was", "would_be"))
+        if was != would_be:
+            return would_be
+    return None
 
 
 def test_a_what_if_changes_the_route_and_the_answers(node: Node) -> None:
