@@ -80,17 +80,19 @@ struct what_if_ranks {
     uint32_t count, capacity;
 };
 
-static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t at,
+/* A player may exist in only one history. Those without a real rank come from the changed one. */
+static bool add_player(const struct what_if *what_if, uint32_t range, bool changed, uint32_t at,
                        struct what_if_ranks *places)
 {
     struct engine_holder holder;
-    engine_read_holder(engine_of(what_if, range, false), at, 0, &holder);
+    engine_read_holder(engine_of(what_if, range, changed), at, 0, &holder);
     const struct what_if_player player = {
         .player = holder.player,
         .played = place_of(what_if, range, false, places->played, &holder.player),
         .changed = place_of(what_if, range, true, places->changed, &holder.player),
     };
-    if (player.played.score == player.changed.score && player.played.rank == player.changed.rank)
+    if ((player.played.rank == 0) != changed ||
+        (player.played.score == player.changed.score && player.played.rank == player.changed.rank))
         return true;
     struct what_if_player *grown =
         array_reserve(places->list, sizeof *grown, places->count, &places->capacity, 256);
@@ -102,9 +104,10 @@ static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t a
 }
 
 /* Returns false if out of memory. */
-static bool add_players(const struct what_if *what_if, uint32_t range, struct what_if_ranks *places)
+static bool add_players(const struct what_if *what_if, uint32_t range, bool changed,
+                        struct what_if_ranks *places)
 {
-    const struct engine *engine = engine_of(what_if, range, false);
+    const struct engine *engine = engine_of(what_if, range, changed);
     const uint32_t players = engine_players(engine);
     struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .capacity = players + 1};
     scan.entries = malloc(scan.capacity * sizeof *scan.entries);
@@ -113,7 +116,7 @@ static bool add_players(const struct what_if *what_if, uint32_t range, struct wh
     engine_scan_players(engine, what_if->hunt, &scan);
     bool added = true;
     for (uint32_t i = 0; i < scan.count && added; i++)
-        added = add_player(what_if, range, scan.entries[i].at, places);
+        added = add_player(what_if, range, changed, scan.entries[i].at, places);
     free(scan.entries);
     return added;
 }
@@ -144,7 +147,7 @@ enum status what_if_players(const struct what_if *what_if, struct what_if_player
     struct what_if_ranks places = {.played = played, .changed = changed};
     bool made = played != NULL && changed != NULL;
     for (uint32_t i = 0; i < what_if->settings.ranges && made; i++)
-        made = add_players(what_if, i, &places);
+        made = add_players(what_if, i, false, &places) && add_players(what_if, i, true, &places);
     if (played != NULL)
         global_board_release(played);
     if (changed != NULL)
