@@ -468,7 +468,9 @@ static void converge(struct world *world, uint64_t epoch)
     while (!world->report->failed &&
            !(why_unhealed(world, epoch) == NULL && play_can_read_all(world) &&
              follower_caught_up(world, epoch))) {
-        if (world->now_us > until_us)
+        /* With few looks per query, rereading a long history can outlast the healing. */
+        if (world->now_us > until_us &&
+            (why_unhealed(world, epoch) != NULL || !follower_advancing(world)))
             fail_unhealed(world, epoch, "not all events were delivered");
         world_wait(world, POLL_US);
     }

@@ -334,10 +334,11 @@ struct world_events {
         bool done; /* has reached `until` */
     } readers[WORLD_HUNTS_MAX];
     struct seen_events seen[WORLD_HUNTS_MAX * WORLD_RANGES_MAX];
-    bool last;           /* the final reread from the beginning ... */
-    uint64_t until;      /* ... up to this stamp, */
-    uint64_t epoch;      /* the end of this epoch; 0: the feed is unsupported */
-    uint64_t reread_hlc; /* no clock was earlier when the reread began */
+    bool last;            /* the final reread from the beginning ... */
+    uint64_t until;       /* ... up to this stamp, */
+    uint64_t epoch;       /* the end of this epoch; 0: the feed is unsupported */
+    uint64_t reread_hlc;  /* no clock was earlier when the reread began */
+    uint64_t advanced_us; /* when the final read last came closer to its end */
     bool mutated;
 };
 
@@ -875,6 +876,8 @@ bool follower_answered(struct world *world, const struct effect *effect);
 /* Returns true once the feed has been reread up to the end of this epoch, or if the nodes are too
  * old to serve it. */
 bool follower_caught_up(struct world *world, uint64_t epoch);
+/* Returns true if the final read has recently come closer to its end. */
+bool follower_advancing(const struct world *world);
 struct play;
 void follower_check(struct world *world, const struct play *play);
 
