@@ -4,7 +4,6 @@
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/hunts/pausing.h"
 #include "cluster/step/hunts/rollout.h"
-#include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/membership.h"
@@ -188,7 +187,6 @@ enum status receive_message(struct cluster *cluster, const struct cluster_event 
         return STATUS_OK;
     }
     watermark_heard(cluster, event->received.node, event->received.boot);
-    inquiry_heard(cluster, event->received.node, message->kind);
     join_heard(cluster, event->received.node, message);
     if (message->kind == MESSAGE_WATERMARK)
         return watermark_received(cluster, event);

@@ -11,6 +11,9 @@
 #define RULES_FIRST  1
 #define RULES_NEWEST 13
 
+/* The level that every peer must support, whatever the cluster's level: that of release 0.4.0. */
+#define LEVEL_PEERS_MIN 12
+
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
 #define LEVEL_PLAYER_TIMING  2 /* `timing: player` */
@@ -40,8 +43,7 @@
 /* Level 5. */
 #define LEVEL_WAL_PREALLOCATION 5 /* the write-ahead log is preallocated */
 
-/* Level 6. */
-#define LEVEL_SUMMARY_PARTS 6 /* epoch summaries are sent in chunks */
+/* Level 6 changed only messages between peers. */
 
 /* Level 7. */
 #define LEVEL_JOIN_CONTROL   7 /* `join.reuse`, `join.closed`; bans by time of joining */

@@ -173,8 +173,7 @@ struct pull_message {
     uint64_t base_epoch, base_digest;
 };
 
-/* A summary above this size is sent in parts to nodes that support LEVEL_SUMMARY_PARTS
- * (cluster/step/hunts/summary_parts.h). */
+/* A summary above this size is sent in parts (cluster/step/hunts/summary_parts.h). */
 #define SUMMARY_PART_BYTES (UINT32_C(1) << 20)
 
 /* An offset in an encoded summary. As MESSAGE_SUMMARY_PART_PULL, it requests the part there. */

@@ -33,7 +33,7 @@ static struct log_field node_field(const struct node *node, uint64_t id)
     return name != NULL ? log_text("node", name) : log_id("node", id);
 }
 
-/* Expected only for a summary to a node before level 6; anything else is a bug. */
+/* Only a bug can cause this. */
 static void drop_oversized(struct node *node, const struct effect *effect, size_t bytes)
 {
     const uint64_t now_us = clock_monotonic_us();
@@ -42,11 +42,7 @@ static void drop_oversized(struct node *node, const struct effect *effect, size_
         return;
     node->oversized_due_us = now_us + OVERSIZED_AGAIN_US;
     const enum message_kind kind = effect->send.message->kind;
-    log_write(LOG_LEVEL_ERROR,
-              kind == MESSAGE_SUMMARY
-                  ? "a summary is too large for a node before level 6: upgrade all nodes, or "
-                    "boards stay partial and limited treasures pending"
-                  : "a message is too large for a peer and was dropped",
+    log_write(LOG_LEVEL_ERROR, "a message is too large for a peer and was dropped",
               LOG_FIELDS(node_field(node, effect->send.node), log_number("kind", kind),
                          log_number("bytes", bytes), log_number("limit", ENVELOPE_BODY_MAX)));
 }

@@ -5,7 +5,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/epochs/summary_codec.h"
-#include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
@@ -70,8 +69,7 @@ static uint32_t size_of(const struct summary_offer *offer)
 void summary_parts_send(struct cluster *cluster, uint64_t node, struct summary_offer *offer)
 {
     const uint32_t size = size_of(offer);
-    const bool parts =
-        size > SUMMARY_PART_BYTES && level_shared(cluster, node) >= LEVEL_SUMMARY_PARTS;
+    const bool parts = size > SUMMARY_PART_BYTES;
     const uint32_t bytes = parts ? SUMMARY_PART_BYTES : size;
     if (offer->bytes < bytes) {
         offer->data = encode(cluster, offer, 0, bytes);

@@ -4,9 +4,7 @@
  * pending claim of an epoch, and its boards the top list of every hunt. So of a summary above
  * SUMMARY_PART_BYTES only the first part is sent. The receiver requests the others one by one,
  * which is also the flow control; the sender keeps no state. A transfer that stalls is dropped, and
- * the summary is pulled again like any missing one (exchange.h).
- *
- * Programs before level 6 do not know parts. They get one message, if the summary fits. */
+ * the summary is pulled again like any missing one (exchange.h). */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SUMMARY_PARTS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_SUMMARY_PARTS_H
 

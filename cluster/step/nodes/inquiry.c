@@ -7,7 +7,9 @@
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/watermark.h"
 
+/* The probe interval for the first PRESSING_MS after the start, and afterwards. */
 #define ASK_MS       100
+#define PRESSING_MS  2000
 #define ASK_LATER_MS 1000
 
 /* A response of "empty" expires, since the node may have joined a cluster. */
@@ -151,20 +153,6 @@ static void ask_all(struct cluster *cluster)
     }
 }
 
-/* Returns true for a linked, active peer that never responds: it runs the first release. */
-static bool is_mute(const struct inquiry_asked *asked, uint64_t now_ms)
-{
-    return !asked->can_answer && asked->linked_ms != 0 &&
-           now_ms - asked->linked_ms >= START_MUTE_MS && asked->spoke_ms != 0 &&
-           now_ms - asked->spoke_ms < START_MUTE_MS;
-}
-
-/* Nodes of the first release exist only in clusters that have never left level 1. */
-static bool may_meet_first_release(const struct cluster *cluster)
-{
-    return cluster->starting.asks && cluster->levels.marked == RULES_FIRST;
-}
-
 /* Applies the timeouts of silent peers. */
 static void look_at_silence(struct cluster *cluster)
 {
@@ -173,11 +161,6 @@ static void look_at_silence(struct cluster *cluster)
     for (uint32_t i = 0; i < inquiry->count; i++) {
         const struct inquiry_asked *asked = &inquiry->asked[i];
         struct start_peer *peer = &inquiry->peers[i];
-        if (may_meet_first_release(cluster) && peer->says == START_SAYS_NOTHING &&
-            is_mute(asked, now_ms)) {
-            peer->says = START_SAYS_MUTE;
-            peer->node = asked->kind == ASKED_CONTACT ? 0 : asked->to;
-        }
         if (!cluster->starting.asks && peer->says == START_SAYS_EMPTY &&
             now_ms - asked->answered_ms >= EMPTY_MS)
             peer->says = START_SAYS_NOTHING;
@@ -192,7 +175,7 @@ void inquiry_tick(struct cluster *cluster)
     struct inquiry *inquiry = &cluster->inquiry;
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (now_ms >= inquiry->ask_ms) {
-        const bool pressing = now_ms - cluster->starting.began_ms < START_MUTE_MS;
+        const bool pressing = now_ms - cluster->starting.began_ms < PRESSING_MS;
         const uint64_t later_ms = cluster->starting.asks ? ASK_LATER_MS : ASK_EMPTY_MS;
         inquiry->ask_ms = now_ms + (pressing ? ASK_MS : later_ms);
         ask_all(cluster);
@@ -234,40 +217,10 @@ void inquiry_link(struct cluster *cluster, const struct cluster_event *event)
         struct inquiry_asked *asked = &inquiry->asked[i];
         if (asked->to != event->link.node)
             continue;
-        if (event->link.what != MEMBERS_LINK_UP) {
-            asked->linked_ms = 0;
-            continue;
-        }
-        if (asked->linked_ms == 0)
-            asked->linked_ms = cluster_now_ms(cluster);
-        inquiry->ask_ms = 0; /* probe on the next tick */
+        asked->linked = event->link.what == MEMBERS_LINK_UP;
+        if (asked->linked)
+            inquiry->ask_ms = 0; /* probe on the next tick */
     }
-}
-
-void inquiry_overheard(struct cluster *cluster, uint64_t node)
-{
-    struct inquiry *inquiry = &cluster->inquiry;
-    /* The node behind a contact is unknown, so it could be any of them. A mute contact lets this
-     * node fetch the member list, but counts towards no group's quorum. */
-    for (uint32_t i = 0; i < inquiry->count; i++) {
-        if (inquiry->asked[i].kind == ASKED_CONTACT || inquiry->asked[i].to == node)
-            inquiry->asked[i].spoke_ms = cluster_now_ms(cluster);
-    }
-}
-
-void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kind)
-{
-    struct inquiry *inquiry = &cluster->inquiry;
-    if (!may_meet_first_release(cluster))
-        return;
-    const uint32_t place = find_place(inquiry, node);
-    if (node == 0 || place == inquiry->count)
-        return;
-    struct inquiry_asked *asked = &inquiry->asked[place];
-    asked->can_answer |= kind == MESSAGE_WATERMARK;
-    asked->spoke_ms = cluster_now_ms(cluster);
-    if (asked->linked_ms == 0) /* the link came up before the node was known to be a member */
-        asked->linked_ms = asked->spoke_ms;
 }
 
 uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)

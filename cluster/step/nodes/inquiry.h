@@ -34,10 +34,10 @@ struct inquiry {
     struct inquiry_asked {
         uint64_t to; /* a node id or contact handle; 0: a free slot */
         enum asked_kind kind;
-        bool can_answer; /* it has sent a MESSAGE_WATERMARK, so it supports probes */
+        bool linked;
         char address[ADDRESS_LENGTH_MAX + 1];
-        uint64_t linked_ms, answered_ms; /* 0: not linked; no response */
-        uint64_t spoke_ms;               /* its last message to any boot of this node; 0: none */
+        uint64_t answered_ms; /* 0: no response */
+        uint64_t spoke_ms;    /* a competitor's last probe */
     } asked[START_PEERS_MAX];
 };
 
@@ -46,20 +46,17 @@ void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *addr
 bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address);
 /* Replaces the contacts with those of EVENT_JOIN. Unchanged ones keep their responses. */
 void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *event);
-/* Repeats unanswered probes, and detects peers that will never respond. */
+/* Repeats unanswered probes, and expires old responses. */
 void inquiry_tick(struct cluster *cluster);
 
 /* Records a response. Returns false if it matches no open probe. */
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer);
 void inquiry_link(struct cluster *cluster, const struct cluster_event *event);
-/* Records that the node sent a message meant for an earlier boot of this one. */
-void inquiry_overheard(struct cluster *cluster, uint64_t node);
 
 /* Switches from contacts to members after the member list has changed. */
 void inquiry_list_changed(struct cluster *cluster);
 /* Stops probing a node that is not a member. */
 void inquiry_forget(struct cluster *cluster, uint64_t node);
-void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kind);
 /* Returns the cluster_send destination through which the node responded, or 0. */
 uint64_t inquiry_route(const struct cluster *cluster, uint64_t node);
 

@@ -380,8 +380,10 @@ static void join_member(struct cluster *cluster, uint64_t from, const struct mem
     const bool holds = system_is_ours(cluster);
     if (holds && is_listed(cluster, member)) {
         dial(cluster, member); /* for the response */
-        if (needs_copy)
+        if (needs_copy) {
+            level_advertise(cluster, member->id);
             system_copy_send(cluster, member->id, &(struct system_pull_message){0});
+        }
     } else if (holds && system_leads(cluster)) {
         dial(cluster, member);
         enter(cluster, member);

@@ -20,9 +20,26 @@
 /* The repeat interval of warnings. */
 #define NOTE_MS 60000
 
+/* How long after its last message an outdated peer is the reason for not being ready. */
+#define OUTDATED_MS (3 * ADVERTISE_MS)
+
 static uint32_t known_here(const struct cluster *cluster)
 {
     return cluster->config.level_known != 0 ? cluster->config.level_known : RULES_NEWEST;
+}
+
+/* Returns what a peer must support to take part at this level. An older program that a test
+ * imitates accepts its equals. */
+static uint32_t required_at(const struct cluster *cluster, uint32_t level)
+{
+    const uint32_t least =
+        known_here(cluster) < LEVEL_PEERS_MIN ? known_here(cluster) : LEVEL_PEERS_MIN;
+    return level > least ? level : least;
+}
+
+static uint32_t required_now(const struct cluster *cluster)
+{
+    return required_at(cluster, cluster_level(cluster));
 }
 
 /* --- Peer levels ------------------------------------------------------------------------------ */
@@ -115,6 +132,8 @@ static struct level_peer advertised_by(const struct cluster *cluster, const stru
 
 static void send(struct cluster *cluster, uint64_t to, const struct level_message *level)
 {
+    if (known_here(cluster) == RULES_FIRST)
+        return;
     struct level_command *command = arena_take(&cluster->arena, sizeof *command);
     *command = cluster->levels.command;
     struct message message = {.kind = MESSAGE_LEVEL, .level = *level};
@@ -122,7 +141,7 @@ static void send(struct cluster *cluster, uint64_t to, const struct level_messag
     cluster_send(cluster, to, &message);
 }
 
-static void advertise(struct cluster *cluster, uint64_t to)
+void level_advertise(struct cluster *cluster, uint64_t to)
 {
     const struct level_peer *peer = find_peer(cluster, to);
     const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
@@ -136,7 +155,7 @@ static void advertise(struct cluster *cluster, uint64_t to)
              .marked = cluster->levels.marked,
              .asks = known == RULES_FIRST,
              .left_out = system_state_left_out(cluster->system, to),
-             .mark = known >= mark && marked < mark ? mark : 0,
+             .mark = known >= required_at(cluster, mark) && marked < mark ? mark : 0,
          });
 }
 
@@ -147,20 +166,17 @@ static void advertise_soon(struct cluster *cluster, struct level_peer *peer)
     if (now_ms < peer->advertise_ms || !cluster_has_capacity(cluster))
         return;
     peer->advertise_ms = now_ms + ASK_MS;
-    advertise(cluster, peer->node);
+    level_advertise(cluster, peer->node);
 }
 
 void level_link(struct cluster *cluster, const struct cluster_event *event)
 {
-    if (known_here(cluster) > RULES_FIRST && event->link.what == MEMBERS_LINK_UP &&
-        cluster_has_capacity(cluster))
-        advertise(cluster, event->link.node);
+    if (event->link.what == MEMBERS_LINK_UP && cluster_has_capacity(cluster))
+        level_advertise(cluster, event->link.node);
 }
 
 void level_advertise_member(struct cluster *cluster, uint64_t to, const struct member *member)
 {
-    if (known_here(cluster) == RULES_FIRST)
-        return;
     const struct level_peer advert = advertised_by(cluster, member);
     send(cluster, to,
          &(struct level_message){
@@ -182,11 +198,39 @@ static void advertise_to_all(struct cluster *cluster)
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const uint64_t node = system_state_member(cluster->system, i)->id;
         if (node != cluster->config.node && !membership_gone(cluster, node))
-            advertise(cluster, node);
+            level_advertise(cluster, node);
     }
 }
 
 /* --- Receiving -------------------------------------------------------------------------------- */
+
+static void note_older(struct cluster *cluster, const struct level_peer *peer)
+{
+    struct levels *levels = &cluster->levels;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const struct member *member = system_state_find_member(cluster->system, peer->node);
+    /* A peer that cannot have been running in this cluster is the only one that needs an upgrade.
+     */
+    const bool skipped_release = levels->marked < LEVEL_PEERS_MIN && levels->marked <= peer->known;
+    if (skipped_release && (member != NULL || cluster_settings(cluster) == NULL))
+        levels->outdated_until_ms = now_ms + OUTDATED_MS;
+    if (now_ms < levels->note_ms)
+        return;
+    levels->note_ms = now_ms + NOTE_MS;
+    cluster_note(cluster, NOTE_WARNING,
+                 "node %s (%016llx) is not listened to: its program knows level %u, and this node "
+                 "needs level %u: %s",
+                 member != NULL ? member->name.text : "(unlisted)", (unsigned long long)peer->node,
+                 peer->known, required_now(cluster),
+                 skipped_release ? LEVEL_UPGRADE_ADVICE : "upgrade that node");
+}
+
+const char *level_outdated_reason(const struct cluster *cluster)
+{
+    return cluster_now_ms(cluster) < cluster->levels.outdated_until_ms
+               ? "another node runs a release before 0.4.0, and is ignored: " LEVEL_UPGRADE_ADVICE
+               : NULL;
+}
 
 static void hear_left_out(struct cluster *cluster)
 {
@@ -216,7 +260,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct level_message *level = &event->received.message->level;
     const uint64_t from = event->received.node;
-    if (known_here(cluster) == RULES_FIRST || level->node == cluster->config.node || from == 0)
+    if (level->node == cluster->config.node || from == 0)
         return;
     struct level_peer *peer = level_heard(cluster, level->node, level->boot);
     if (peer->boot == level->boot) {
@@ -225,6 +269,13 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
     }
     if (level->node != from)
         return;
+    if (level->asks)
+        advertise_soon(cluster, peer);
+    if (peer->known < required_at(cluster, RULES_FIRST)) {
+        if (peer->boot == level->boot && !system_state_left_out(cluster->system, from))
+            note_older(cluster, peer);
+        return;
+    }
     hear_command(cluster, level->command);
     /* A restarted node knows no members until an entry is committed. */
     const bool starting = cluster_settings(cluster) == NULL;
@@ -233,25 +284,9 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
         hear_left_out(cluster);
     if (member && level->mark <= known_here(cluster))
         level_mark(cluster, level->mark);
-    if (level->asks)
-        advertise_soon(cluster, peer);
 }
 
 /* --- Filtering peers -------------------------------------------------------------------------- */
-
-static void note_older(struct cluster *cluster, uint64_t node, uint32_t known)
-{
-    const uint64_t now_ms = cluster_now_ms(cluster);
-    const struct member *member = system_state_find_member(cluster->system, node);
-    if (now_ms < cluster->levels.note_ms)
-        return;
-    cluster->levels.note_ms = now_ms + NOTE_MS;
-    cluster_note(cluster, NOTE_WARNING,
-                 "node %s (%016llx) is not listened to: its program knows level %u, and the "
-                 "cluster's is %u",
-                 member != NULL ? member->name.text : "(joining)", (unsigned long long)node, known,
-                 cluster_level(cluster));
-}
 
 /* Returns true if the peer has advertised its level or had time to, so that a low level is real. */
 static bool is_older(const struct level_peer *peer)
@@ -263,7 +298,7 @@ static bool is_older(const struct level_peer *peer)
 static bool is_heard(const struct cluster *cluster, uint64_t node)
 {
     const struct level_peer *peer = find_peer(cluster, node);
-    return peer != NULL && peer->known >= cluster_level(cluster) &&
+    return peer != NULL && peer->known >= required_now(cluster) &&
            !system_state_left_out(cluster->system, node);
 }
 
@@ -271,32 +306,31 @@ bool level_accepts_message(struct cluster *cluster, const struct cluster_event *
 {
     const enum message_kind kind = event->received.message->kind;
     struct level_peer *peer = note_active(cluster, event->received.node, event->received.boot);
-    if (cluster_level(cluster) == RULES_FIRST)
-        return true;
     if (peer->boot != event->received.boot)
         return false; /* from an earlier boot */
     if (is_heard(cluster, peer->node))
         return true;
     advertise_soon(cluster, peer);
-    if (is_older(peer) && !system_state_left_out(cluster->system, peer->node))
-        note_older(cluster, peer->node, peer->known);
+    /* A contact's address may be this node's own. */
+    if (is_older(peer) && peer->node != cluster->config.node &&
+        !system_state_left_out(cluster->system, peer->node))
+        note_older(cluster, peer);
     /* Join requests and their rejections are always processed. */
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED;
 }
 
 enum status level_admits(struct cluster *cluster, const struct member *member)
 {
-    const uint32_t level = cluster_level(cluster);
-    if (level == RULES_FIRST || member->id == cluster->config.node)
+    if (member->id == cluster->config.node)
         return STATUS_OK;
     if (system_state_left_out(cluster->system, member->id))
         return STATUS_CONFLICT;
     const struct level_peer *peer = note_active(cluster, member->id, member->boot);
-    if (peer->known >= level)
+    if (peer->known >= required_now(cluster))
         return STATUS_OK;
     if (!is_older(peer))
         return STATUS_NOT_FOUND;
-    note_older(cluster, member->id, peer->known);
+    note_older(cluster, peer);
     /* Level-1 programs understand no other status. */
     return peer->known > RULES_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
 }
@@ -354,8 +388,7 @@ static bool is_held_back(const struct cluster *cluster, const struct effect *eff
         return false;
     const uint64_t node = effect->send.node;
     const uint32_t shared = level_shared(cluster, node);
-    return (cluster_level(cluster) > RULES_FIRST && !is_heard(cluster, node)) ||
-           excludes(cluster, message, node) ||
+    return !is_heard(cluster, node) || excludes(cluster, message, node) ||
            (shared < known_here(cluster) && shared < level_needed(cluster, message));
 }
 
@@ -415,7 +448,7 @@ static bool is_named(const struct level_command *command, uint64_t node)
 static bool holds_back(const struct cluster *cluster, const struct level_peer *advert,
                        uint32_t next)
 {
-    return advert->known < next ||
+    return advert->known < required_at(cluster, next) ||
            (advert->marked < next && membership_gone(cluster, advert->node));
 }
 
@@ -467,7 +500,8 @@ static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool 
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct level_peer advert =
             advertised_by(cluster, system_state_member(cluster->system, i));
-        if (counts(cluster, &advert, next) && (marks ? advert.marked : advert.known) < next)
+        const bool lacks = marks ? advert.marked < next : advert.known < required_at(cluster, next);
+        if (lacks && counts(cluster, &advert, next))
             nodes[count++] = advert.node;
     }
     return count;
@@ -581,7 +615,7 @@ void level_tick(struct cluster *cluster)
 {
     if (cluster->levels.started_ms == 0)
         cluster->levels.started_ms = cluster_now_ms(cluster);
-    if (known_here(cluster) == RULES_FIRST || cluster_settings(cluster) == NULL)
+    if (cluster_settings(cluster) == NULL)
         return;
     continue_raising(cluster);
     if (cluster_level(cluster) < known_here(cluster))

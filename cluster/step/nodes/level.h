@@ -11,8 +11,10 @@
  *   3. When all marks are confirmed, the leader proposes LEVEL with the excluded members.
  *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
  *
- * From level 2 on, a peer is ignored and sent no entries until its current boot has advertised the
- * level. This stops an older program on a copy of an old directory. Only the level in the system
+ * A peer is ignored and sent no entries until its current boot has advertised the cluster's level,
+ * and at least LEVEL_PEERS_MIN. This stops an older program on a copy of an old directory, and a
+ * rolling upgrade that skips a release. A peer below LEVEL_PEERS_MIN holds back every level, and
+ * its requests to mark are ignored, so the upgraded nodes can go back. Only the level in the system
  * log is authoritative; everything else here is soft state. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 #define CAIRN_CLUSTER_STEP_NODES_LEVEL_H
@@ -38,6 +40,9 @@ struct level_peer {
     uint64_t advertise_ms; /* the rate limit for unscheduled advertisements */
 };
 
+#define LEVEL_UPGRADE_ADVICE                                                                       \
+    "upgrade all nodes to 0.4.0 first, or stop them all and start them on this release"
+
 /* Members, plus nodes that are joining. */
 #define LEVEL_PEERS_MAX (2 * NODES_MAX)
 
@@ -48,9 +53,10 @@ struct levels {
     uint32_t mark;  /* on the system group's leader: the mark to request */
     uint64_t index; /* of the last LEVEL proposed */
     uint64_t started_ms;
-    uint64_t advertise_ms; /* when to advertise to all members */
-    uint64_t note_ms;      /* the rate limit for warnings of older programs */
-    bool left_out;         /* peers report that this node is excluded */
+    uint64_t advertise_ms;      /* when to advertise to all members */
+    uint64_t note_ms;           /* the rate limit for warnings of older programs */
+    uint64_t outdated_until_ms; /* see level_outdated_reason() */
+    bool left_out;              /* peers report that this node is excluded */
     struct level_command command;
     bool continues; /* this node accepted a RAISE, and repeats it for further levels */
     uint32_t peer_count;
@@ -67,6 +73,9 @@ void level_take_command(struct cluster *cluster, const struct level_command *com
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
 /* Returns the highest level that this program and the node's current boot are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
+/* Returns what the operator must do if a member below LEVEL_PEERS_MIN is running, or else NULL. A
+ * node that does not know the members yet counts every peer. */
+const char *level_outdated_reason(const struct cluster *cluster);
 /* Returns false if the message must be ignored because of its sender's level. */
 bool level_accepts_message(struct cluster *cluster, const struct cluster_event *event);
 /* Removes this step's appends and snapshots for peers that are being ignored or excluded, or that
@@ -76,6 +85,8 @@ void level_hold_back(struct cluster *cluster);
 /* Checks whether a member may be added or updated. Returns OK, NOT_FOUND if it has not advertised a
  * level yet, or the status to send in REFUSED. */
 MUST_USE enum status level_admits(struct cluster *cluster, const struct member *member);
+/* Advertises this node's level, ahead of a message to a node that has no link to ask for it. */
+void level_advertise(struct cluster *cluster, uint64_t to);
 /* Advertises a member's level, ahead of its JOIN. */
 void level_advertise_member(struct cluster *cluster, uint64_t to, const struct member *member);
 

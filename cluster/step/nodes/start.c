@@ -55,7 +55,7 @@ static struct start_decision decide_together(const struct start_view *view)
     uint32_t smaller = view->count;
     for (uint32_t i = 0; i < view->count; i++) {
         const struct start_peer *peer = &view->peers[i];
-        if (peer->says == START_SAYS_MUTE || (peer->says == START_SAYS_NOTHING && !peer->optional))
+        if (peer->says == START_SAYS_NOTHING && !peer->optional)
             return waits_for(i);
         if (peer->says == START_SAYS_EMPTY && peer->founds && peer->node < view->node)
             smaller = i;
@@ -76,7 +76,7 @@ static struct start_decision decide_empty(const struct start_view *view)
 /* Returns true if the peer's response can vouch for this directory. */
 static bool answers(const struct start_peer *peer)
 {
-    return peer->says == START_SAYS_MUTE || (is_member(peer) && !peer->forgot && !peer->hears_us);
+    return is_member(peer) && !peer->forgot && !peer->hears_us;
 }
 
 /* The members' combined responses. */

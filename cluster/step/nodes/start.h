@@ -51,9 +51,6 @@
  * soon as it accepts. */
 #define START_LISTEN_MS 2000
 
-/* A peer that is linked for this long without responding does not support probes. */
-#define START_MUTE_MS 2000
-
 /* An earlier boot silent this long has ended: a running node contacts each member every 200 ms. */
 #define START_SILENT_MS 500
 
@@ -64,7 +61,6 @@
 
 enum start_says {
     START_SAYS_NOTHING,
-    START_SAYS_MUTE,     /* reachable, but too old to support probes */
     START_SAYS_EMPTY,    /* in no cluster */
     START_SAYS_MEMBER,   /* in a cluster */
     START_SAYS_OURSELVES /* the address is our own */

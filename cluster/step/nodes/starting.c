@@ -209,24 +209,6 @@ static void remember(struct cluster *cluster, enum remembered what)
     effect->remember.what = what;
 }
 
-static void log_checked(struct cluster *cluster, uint64_t heard)
-{
-    const struct inquiry *inquiry = &cluster->inquiry;
-    if (heard > 0)
-        cluster_note(cluster, NOTE_ERROR,
-                     "this directory is older than what the cluster has heard of this node (write "
-                     "%" PRIu64 ", heard %" PRIu64 "), and goes on because no other node can "
-                     "replace it: what was acknowledged since is lost",
-                     cluster->config.directory.write, heard);
-    for (uint32_t i = 0; i < inquiry->count; i++) {
-        if (inquiry->peers[i].says == START_SAYS_MUTE)
-            cluster_note(
-                cluster, NOTE_INFO,
-                "%s runs an older version and cannot confirm that the data directory is current",
-                inquiry->asked[i].address);
-    }
-}
-
 /* Passes a link event to the modules that need it once the node has started. */
 static void pass_link(struct cluster *cluster, const struct cluster_event *event)
 {
@@ -243,7 +225,7 @@ static void pass_links(struct cluster *cluster)
             .kind = EVENT_LINK,
             .link = {.node = inquiry->asked[i].to, .what = MEMBERS_LINK_UP},
         };
-        if (inquiry->asked[i].linked_ms != 0)
+        if (inquiry->asked[i].linked)
             pass_link(cluster, &event);
     }
 }
@@ -259,11 +241,13 @@ static enum status resume(struct cluster *cluster, const struct start_view *view
     }
     if (heard > starting->lost) {
         starting->lost = heard;
-        log_checked(cluster, heard);
+        cluster_note(cluster, NOTE_ERROR,
+                     "this directory is older than what the cluster has heard of this node (write "
+                     "%" PRIu64 ", heard %" PRIu64 "), and goes on because no other node can "
+                     "replace it: what was acknowledged since is lost",
+                     cluster->config.directory.write, heard);
     }
     if (!starting->checked) {
-        if (heard == 0)
-            log_checked(cluster, 0);
         starting->checked = true;
         watermark_checked(cluster);
         remember(cluster, REMEMBER_CHECKED);
@@ -496,7 +480,6 @@ void starts_link(struct cluster *cluster, const struct cluster_event *event)
 enum status starts_overheard(struct cluster *cluster, const struct cluster_event *event)
 {
     struct starting *starting = &cluster->starting;
-    inquiry_overheard(cluster, event->overheard.node);
     if (!starting->founds)
         return STATUS_OK;
     if (event->overheard.address[0] != '\0')

@@ -871,6 +871,15 @@ void rig_settle(struct rig *rig)
     }
 }
 
+void rig_upgrade_all(struct rig *rig)
+{
+    for (uint32_t node = 0; node < rig->count; node++) {
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+    }
+    rig_settle(rig);
+}
+
 void rig_off(struct rig *rig, uint32_t node)
 {
     disk_lose(&rig->nodes[node].disk);

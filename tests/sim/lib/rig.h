@@ -192,6 +192,8 @@ uint32_t rig_leader(const struct rig *rig, uint32_t group);
 /* Power off and restart. Unsynced writes are lost. */
 void rig_off(struct rig *rig, uint32_t node);
 void rig_restart(struct rig *rig, uint32_t node);
+/* Restarts all nodes together as the newest program, and runs until they have settled. */
+void rig_upgrade_all(struct rig *rig);
 /* Gives the node a new address from its next start. The old one stops working. */
 void rig_move(struct rig *rig, uint32_t node);
 /* Like rig_restart. Cores that boot from now on take a snapshot after every `snapshot_bytes` of

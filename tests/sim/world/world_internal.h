@@ -756,6 +756,8 @@ bool faults_paused(const struct world *world, const struct node *node);
 void levels_draw(struct world *world);
 /* Chooses the highest level that a booting node supports. */
 void levels_boot(struct world *world, struct node *node);
+/* Returns its `level_wait_ms`, which is endless for a node that holds the level. */
+uint32_t levels_wait_ms(const struct world *world, const struct node *node);
 void levels_end(struct world *world);
 /* Returns true if all nodes are at the newest level, or this world does not upgrade. */
 bool levels_risen(const struct world *world);

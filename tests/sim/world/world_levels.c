@@ -1,13 +1,17 @@
-/* Rolling upgrades. Nodes at an earlier level are upgraded one by one as they crash and restart,
- * and some are downgraded while that is still possible. When the faults end, the rest are upgraded
- * and the level must rise. From level 3 on, replicas move meanwhile. Hunts are published just as it
- * rises to level 12 and beyond.
+/* Rolling upgrades. A cluster is founded at an earlier level, by nodes of the previous release that
+ * hold it there. They are upgraded one by one as they crash and restart, and some are downgraded
+ * while that is still possible. An upgraded leader raises the level as far as all support it. When
+ * the faults end, the rest are upgraded and the level must rise to the newest. From level 3 on,
+ * replicas move meanwhile. Hunts are published just as it rises to level 12 and beyond.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/world/world_contest.h"
 
 #define WAIT_MS_MAX 4000
+
+/* The level that the previous release supports. */
+#define PREVIOUS (RULES_NEWEST - 1)
 
 void levels_draw(struct world *world)
 {
@@ -20,8 +24,16 @@ void levels_draw(struct world *world)
     const uint32_t drawn = choices[rng_below(&levels->rng, 4)];
     const uint32_t earlier = world->options.questions ? LEVEL_QUESTIONS - 1 : drawn;
     levels->founding = levels->upgrades ? earlier : world->options.level;
-    for (uint32_t i = 0; i < world->options.nodes; i++)
-        world->nodes[i].knows = levels->founding;
+    /* A cluster that stays at an earlier level has nodes of both releases. */
+    const bool is_old = levels->founding != 0 && levels->founding < RULES_NEWEST;
+    for (uint32_t i = 0; i < world->options.nodes && is_old; i++)
+        world->nodes[i].knows = levels->upgrades || i % 2 == 0 ? PREVIOUS : RULES_NEWEST;
+}
+
+uint32_t levels_wait_ms(const struct world *world, const struct node *node)
+{
+    const bool raises = world->levels.upgrades && node->knows == RULES_NEWEST;
+    return raises ? world->levels.wait_ms : UINT32_MAX;
 }
 
 void levels_boot(struct world *world, struct node *node)
@@ -33,12 +45,11 @@ void levels_boot(struct world *world, struct node *node)
     const bool joins =
         !node->links.in_cluster && (node->joins || node->number >= world->moves.founders);
     const bool changes = rng_chance(&levels->rng, 2, 3), returns = rng_chance(&levels->rng, 1, 6);
-    const bool upgraded = node->boot > 1 && node->knows == levels->founding && changes;
-    if (world->quiet || joins || node->disk.level > levels->founding || upgraded)
+    const bool upgraded = node->boot > 1 && node->knows == PREVIOUS && changes;
+    if (world->quiet || joins || node->disk.level > PREVIOUS || upgraded)
         node->knows = RULES_NEWEST;
-    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns &&
-             levels->risen <= levels->founding)
-        node->knows = levels->founding;
+    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns && levels->risen <= PREVIOUS)
+        node->knows = PREVIOUS;
     world_trace(world, "n%u: supports level %u", node->number + 1, node->knows);
 }
 
@@ -46,7 +57,7 @@ void levels_end(struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
         struct node *node = &world->nodes[i];
-        if (node->core == NULL || node->knows != world->levels.founding)
+        if (node->core == NULL || node->knows != PREVIOUS)
             continue;
         node_crash(world, node);
         node->restart_us = world->now_us + UINT64_C(1000000) * (i + 1);

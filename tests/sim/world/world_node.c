@@ -354,7 +354,7 @@ void node_boot(struct world *world, struct node *node)
         .snapshot_bytes = world->climate.snapshot_bytes,
         .spread_after_ms = world->climate.spread_after_ms,
         .level_known = node->knows,
-        .level_wait_ms = world->levels.wait_ms,
+        .level_wait_ms = levels_wait_ms(world, node),
         .level_marked = node->disk.level,
         .round_trip_ms = world->regions.longest_ms,
         .self = world->members[node->number],

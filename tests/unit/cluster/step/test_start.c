@@ -15,10 +15,6 @@
     {                                                                                              \
         .says = START_SAYS_NOTHING                                                                 \
     }
-#define MUTE(who)                                                                                  \
-    {                                                                                              \
-        .says = START_SAYS_MUTE, .node = (who)                                                     \
-    }
 #define EMPTY(who)                                                                                 \
     {                                                                                              \
         .says = START_SAYS_EMPTY, .node = (who)                                                    \
@@ -119,7 +115,6 @@ TEST(of_several_empty_nodes_one_founds)
     spoken_to.overheard = true;
     const struct story stories[] = {
         {"one is silent", both, {EMPTY(60), SILENT}, START_WAITS, 1, 0},
-        {"one does not support probes", both, {MUTE(1), EMPTY(60)}, START_WAITS, 0, 0},
         {"all are empty, and it is the only one to found",
          both,
          {EMPTY(10), EMPTY(60)},
@@ -200,7 +195,6 @@ TEST(a_used_directory_is_compared_with_what_others_heard)
          WRITE + 1},
         {"a rollback was detected earlier", known_old, {SILENT, HEARD(1, 0)}, START_IS_OLD, 0, 0},
         {"the peer was rolled back too", member, {FORGOT(1), SILENT}, START_WAITS, NOBODY, 0},
-        {"only older versions are there", member, {MUTE(1), MUTE(2)}, START_GOES_ON, 0, 0},
         {"another process runs under its id",
          member,
          {HEARD(1, WRITE), HEARS_US(2, WRITE)},

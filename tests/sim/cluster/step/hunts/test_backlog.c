@@ -348,26 +348,9 @@ TEST(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up)
     play_fini(&play);
 }
 
-static enum rig_fate count_parts(const struct message *message)
+TEST(a_summary_is_sent_in_parts_at_an_early_level_too)
 {
-    parts_sent += message->kind == MESSAGE_SUMMARY_PART;
-    return RIG_ARRIVES;
-}
-
-TEST(older_nodes_get_no_parts_and_catch_up_once_upgraded)
-{
-    const uint64_t epoch = rush(LEVEL_SUMMARY_PARTS - 1, count_parts);
-    play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, 1000);
-    assert_false(has_complete_board(OUTSIDER, epoch));
-    assert_int_equal(0, parts_sent);
-    assert_true(rig->oversized > 0);
-    for (uint32_t node = 0; node < 4; node++) {
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-        rig_settle(rig);
-    }
-    await_board(epoch);
-    assert_int_equal(LEVEL_SUMMARY_PARTS - 1, cluster_level(core(0)));
+    await_board(rush(LEVEL_WAL_PREALLOCATION, NULL));
+    assert_int_equal(0, rig->oversized);
     play_fini(&play);
 }

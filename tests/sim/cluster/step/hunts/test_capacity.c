@@ -265,11 +265,8 @@ TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
                   "a range is full and rejects new players: upgrade the cluster to level 9, then "
                   "raise players_max, now 10, with `cairnctl settings set players_max 20`, or "
                   "delete a hunt");
-    for (uint32_t node = 0; node < NODES; node++) {
-        assert_int_equal(join(2, OLD_SHARE), OUTCOME_FULL);
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-    }
+    assert_int_equal(join(2, OLD_SHARE), OUTCOME_FULL);
+    rig_upgrade_all(rig);
     await_all_follow(FEW);
     fill(2, FEW);
     assert_int_equal(play_count_records(&play, 0, 2, 1, RECORD_CAPACITY), 1);

@@ -136,12 +136,8 @@ TEST(contents_follow_the_replicas_through_snapshots)
 TEST(files_wait_for_the_level)
 {
     found(LEVEL_FILES - 1, 500);
-    for (uint32_t node = 0; node < NODES; node++) {
-        assert_int_equal(put(0), STATUS_UNSUPPORTED);
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-        rig_settle(rig);
-    }
+    assert_int_equal(put(0), STATUS_UNSUPPORTED);
+    rig_upgrade_all(rig);
     AWAIT(system_states_agree() && cluster_level(core(0)) >= LEVEL_FILES);
     put_files(0, 2);
     assert_int_equal(assert_files(2), 3);

@@ -177,12 +177,9 @@ TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
     pass_epochs(2 * BOARDS_KEPT);
     assert_true(cluster_frozen(core(0), hunt_on(0), rig_epoch(rig), &last));
     assert_non_null(range_state_frozen(cluster_range_state(core(0), 0), last));
-    for (uint32_t node = 0; node < 3; node++) {
-        rig_off(rig, node);
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-        rig_run(rig, 2000);
-    }
+    rig->level_wait_ms = 4000;
+    rig_upgrade_all(rig);
+    rig_run(rig, 2000);
     for (uint32_t ms = 0; ms < 2000 || cluster_level(core(0)) < LEVEL_FROZEN_FIXED; ms++) {
         assert_in_range(ms, 0, 60000);
         assert_frozen_on(0);

@@ -122,13 +122,9 @@ TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
 TEST(organisers_wait_for_the_level)
 {
     found(LEVEL_ORGANISERS - 1);
-    for (uint32_t node = 0; node < NODES; node++) {
-        assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
-        assert_int_equal(appoint(0), STATUS_UNSUPPORTED);
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-        rig_settle(rig);
-    }
+    assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
+    assert_int_equal(appoint(0), STATUS_UNSUPPORTED);
+    rig_upgrade_all(rig);
     AWAIT(appoint(1) == STATUS_OK);
     assert_organiser(1);
 }

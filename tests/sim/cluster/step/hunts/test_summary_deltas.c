@@ -495,14 +495,14 @@ TEST(deltas_start_when_the_level_rises)
     for (uint32_t node = 0; node < LATE; node++) {
         rig->nodes[node].knows = 0;
         rig_restart(rig, node);
-        rig_run(rig, 1500);
-        rig_settle(rig);
-        assert_int_equal(cluster_level(core(node)), shape.level);
-        play_epochs(1);
-        assert_true(traffic.summaries > 0);
-        assert_int_equal(traffic.deltas + traffic.pulls_with_base, 0);
-        assert_in_range(most_encoded(), 1, SECTION_BYTES_MAX);
     }
+    rig_run(rig, 1500);
+    rig_settle(rig);
+    assert_int_equal(cluster_level(core(0)), shape.level);
+    play_epochs(1);
+    assert_true(traffic.summaries > 0);
+    assert_int_equal(traffic.deltas + traffic.pulls_with_base, 0);
+    assert_in_range(most_encoded(), 1, SECTION_BYTES_MAX);
     play_epochs(8);
     assert_idle_epoch_is_free();
     end();

@@ -315,8 +315,7 @@ static void restart_unanswered(void)
 {
     rig->fate = without_watermark;
     rig_restart(rig, 1);
-    for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
-        assert_true(ms >= START_MUTE_MS || !cluster_may_use_id(core(1)));
+    for (uint32_t ms = 0; ms < 3000; ms += 100) {
         const struct cluster_event event = {
             .kind = EVENT_OVERHEARD,
             .overheard = {.node = rig->members[0].id, .cluster = 1, .source = "n1", .address = ""},
@@ -327,23 +326,26 @@ static void restart_unanswered(void)
     rig_run(rig, 1000);
 }
 
-TEST(older_versions_count_as_having_heard_nothing)
-{
-    memset(&play, 0, sizeof play);
-    rig_init_old(rig, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
-    restart_unanswered();
-    assert_string_equal("ready", why_not_ready(1));
-    rig_fini(rig);
-}
-
 /* The request may reach a node that has taken over the member's address. */
-TEST(silence_is_no_answer_once_the_level_has_risen)
+TEST(silence_is_no_answer)
 {
     begin();
     restart_unanswered();
     assert_false(cluster_may_use_id(core(1)));
+    assert_null(strstr(why_not_ready(1), "0.4.0"));
     play_fini(&play);
+}
+
+TEST(a_node_whose_peers_may_predate_probes_says_how_to_upgrade)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_old(rig, 3, RANGES, EPOCH_MS);
+    rig_settle(rig);
+    rig->nodes[1].knows = 0;
+    restart_unanswered();
+    assert_false(cluster_may_use_id(core(1)));
+    assert_says(1, "upgrade all nodes to 0.4.0 first");
+    rig_fini(rig);
 }
 
 /* --- Copies ----------------------------------------------------------------------------------- */

@@ -11,6 +11,10 @@
 #define EPOCH_MS 1000
 #define WAIT_MS  3000
 
+/* The levels of the previous release and of this one. */
+#define OLD (RULES_NEWEST - 1)
+#define NEW RULES_NEWEST
+
 /* A few entries. */
 #define SNAPSHOT_BYTES 2000
 
@@ -29,12 +33,17 @@ static struct cluster_level_view view_of(const struct play *play, uint32_t node)
     return view;
 }
 
-/* Starts a hunt on nodes of the first release. */
-static void begin(struct play *play)
+/* Starts a hunt on nodes that support only this level. */
+static void begin_at(struct play *play, uint32_t level)
 {
-    rig_init_old(&play->rig, NODES, RANGES, EPOCH_MS);
+    rig_init_at(&play->rig, level, NODES, RANGES, EPOCH_MS);
     play->rig.level_wait_ms = WAIT_MS;
     play_begin(play, play_hunt(2));
+}
+
+static void begin(struct play *play)
+{
+    begin_at(play, OLD);
 }
 
 static void run_program(struct play *play, uint32_t node, uint32_t knows)
@@ -81,7 +90,7 @@ static void raise_without(struct play *play, uint32_t node)
 {
     command(play, 0,
             &(struct level_command){.mode = LEVEL_RAISE,
-                                    .level = 2,
+                                    .level = level_of(play, 0) + 1,
                                     .without_count = 1,
                                     .without = {play->rig.members[node].id}});
 }
@@ -93,13 +102,13 @@ TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
     for (uint32_t node = 0; node < NODES; node++) {
         play_on(&play);
         rig_run(&play.rig, WAIT_MS + 1000);
-        assert_int_equal(level_of(&play, 0), 1);
+        assert_int_equal(level_of(&play, 0), OLD);
         run_program(&play, node, 0);
     }
     rig_run(&play.rig, WAIT_MS / 2);
     for (uint32_t node = 0; node < NODES; node++) {
-        assert_int_equal(level_of(&play, node), 1);
-        assert_int_equal(play.rig.nodes[node].disk.level, 0);
+        assert_int_equal(level_of(&play, node), OLD);
+        assert_int_equal(play.rig.nodes[node].disk.level, OLD);
         assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_REST);
     }
     run_until_level(&play, RULES_NEWEST);
@@ -161,9 +170,9 @@ static void restart_from_snapshots(struct play *play)
 TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
 {
     struct play play;
-    begin(&play);
+    begin_at(&play, RULES_FIRST);
     play.rig.snapshot_bytes = SNAPSHOT_BYTES;
-    upgrade_all(&play);
+    rig_upgrade_all(&play.rig);
     assert_int_equal(play_now(&play, 0, FRIEND, PLAY_OWN).outcome, OUTCOME_FOUND);
     const struct play_sent *find = play_claim(&play, 0, SUBJECT, PLAY_OWN);
     const struct play_sent *fire =
@@ -197,19 +206,19 @@ TEST(a_node_can_be_downgraded_until_its_directory_is_marked)
     struct play play;
     begin(&play);
     upgrade_all(&play);
-    run_program(&play, 1, 1);
+    run_program(&play, 1, OLD);
     rig_run(&play.rig, 3 * WAIT_MS);
     play_on(&play);
     const struct cluster_level_view view = view_of(&play, 0);
-    assert_int_equal(view.level, 1);
-    assert_int_equal(view.next, 2);
+    assert_int_equal(view.level, OLD);
+    assert_int_equal(view.next, NEW);
     assert_int_equal(view.waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view.count, 1);
     assert_int_equal(view.nodes[0], play.rig.members[1].id);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.rig.nodes[node].disk.level, 0);
+        assert_int_equal(play.rig.nodes[node].disk.level, OLD);
     run_program(&play, 1, 0);
-    run_until_level(&play, 2);
+    run_until_level(&play, NEW);
     play_on(&play);
     play_fini(&play);
 }
@@ -230,11 +239,11 @@ TEST(a_level_hold_survives_leader_changes)
         rig_run(&play.rig, 1100);
     }
     rig_run(&play.rig, WAIT_MS);
-    assert_int_equal(level_of(&play, 0), 1);
+    assert_int_equal(level_of(&play, 0), OLD);
     /* The hold expires by itself. */
     while (RIG_START_US + play.rig.now_us < until_us)
         rig_run(&play.rig, 1);
-    run_until_level(&play, 2);
+    run_until_level(&play, NEW);
     play_fini(&play);
 }
 
@@ -246,9 +255,9 @@ TEST(an_operator_can_raise_the_level_at_once)
     upgrade_all(&play);
     command(&play, 0, &(struct level_command){.mode = LEVEL_HOLD, .until_us = LEVEL_HELD_FOREVER});
     rig_run(&play.rig, WAIT_MS);
-    assert_int_equal(level_of(&play, 0), 1);
-    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    run_until_level(&play, 2);
+    assert_int_equal(level_of(&play, 0), OLD);
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = NEW});
+    run_until_level(&play, NEW);
     play_fini(&play);
 }
 
@@ -272,7 +281,7 @@ TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view_of(&play, 0).nodes[0], play.rig.members[2].id);
     raise_without(&play, 2);
-    run_until_level(&play, 2);
+    run_until_level(&play, NEW);
     play_on(&play);
 
     /* The old release on its old data would skip new records, and report a different state. */
@@ -283,11 +292,11 @@ TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
         rig_run(&play.rig, 1000);
         play_on(&play);
     }
-    assert_int_equal(level_of(&play, 2), 1);
+    assert_true(level_of(&play, 2) < NEW);
     assert_true(applied(&play, 2) == before);
-    assert_non_null(strstr(play.rig.error, "does not take this node in"));
+    assert_true(view_of(&play, 2).left_out);
 
-    /* A newer release on the same data learns that the node is excluded. */
+    /* A newer release on the same data stays excluded. */
     play.rig.nodes[2].knows = 0;
     rig_restart(&play.rig, 2);
     rig_run(&play.rig, START_MS);
@@ -325,11 +334,11 @@ TEST(a_member_that_returns_during_its_exclusion_is_not_sent_the_level)
     rig_restart(&play.rig, 2);
     rig_run(&play.rig, 1000);
     assert_in_range(system_entries(&play, 2), 1, index - 1);
-    assert_int_equal(level_of(&play, leader), 1);
+    assert_int_equal(level_of(&play, leader), OLD);
 
     play.rig.nodes[1 - leader].stuck = false;
-    RIG_AWAIT(&play.rig, level_of(&play, 0) >= 2 && level_of(&play, 1) >= 2, WAIT_MS);
-    assert_int_equal(level_of(&play, 2), 1);
+    RIG_AWAIT(&play.rig, level_of(&play, 0) >= NEW && level_of(&play, 1) >= NEW, WAIT_MS);
+    assert_true(level_of(&play, 2) < NEW);
     rig_run(&play.rig, START_MS);
     play_on(&play);
     play_fini(&play);
@@ -346,7 +355,7 @@ TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_r
     while (rig_leader(&play.rig, range) != leader)
         assert_true(++range < RANGES);
     RIG_AWAIT(&play.rig,
-              range_state_rules(cluster_range_state(play.rig.nodes[behind].core, range)) > 1,
+              range_state_rules(cluster_range_state(play.rig.nodes[behind].core, range)) > OLD,
               2 * EPOCH_MS);
 
     rig_off(&play.rig, leader);
@@ -354,7 +363,7 @@ TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_r
     uint64_t term;
     RIG_AWAIT(&play.rig, cluster_leads(play.rig.nodes[behind].core, range, &term), START_MS);
     rig_run(&play.rig, 1000);
-    assert_int_equal(level_of(&play, behind), 1);
+    assert_int_equal(level_of(&play, behind), OLD);
     assert_true(disk_find(&play.rig.nodes[2].disk, range)->count <
                 cluster_applied(play.rig.nodes[behind].core, range));
     play_fini(&play);
@@ -371,7 +380,7 @@ TEST(a_member_that_is_back_in_time_counts)
     rig_run(&play.rig, 100);
     run_program(&play, 2, 0);
     run_program(&play, 1, 0);
-    run_until_level(&play, 2);
+    run_until_level(&play, NEW);
     assert_false(view_of(&play, 2).left_out);
     assert_false(
         system_state_left_out(cluster_system(play.rig.nodes[0].core), play.rig.members[2].id));
@@ -387,10 +396,10 @@ TEST(an_older_release_on_an_older_copy_is_ignored)
     struct play play;
     begin(&play);
     upgrade_all(&play);
-    run_until_level(&play, 2);
+    run_until_level(&play, NEW);
     rig_off(&play.rig, 1);
-    play.rig.nodes[1].disk.level = 0;
-    play.rig.nodes[1].knows = 1;
+    play.rig.nodes[1].disk.level = OLD;
+    play.rig.nodes[1].knows = OLD;
     rig_restart(&play.rig, 1);
     rig_run(&play.rig, START_MS);
     const uint64_t before = applied(&play, 1);
@@ -410,11 +419,11 @@ TEST(the_leader_may_die_while_directories_are_marked)
         struct play play;
         begin(&play);
         upgrade_all(&play);
-        command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+        command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = NEW});
         rig_run(&play.rig, when_ms);
         rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
         rig_settle(&play.rig);
-        run_until_level(&play, 2);
+        run_until_level(&play, NEW);
         play_on(&play);
         play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
         play_assert_replicas_agree(&play);
@@ -451,14 +460,15 @@ TEST(a_node_that_a_quorum_needs_is_not_excluded)
     const uint64_t named[] = {play.rig.members[1].id, play.rig.members[2].id};
     assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 1), STATUS_OK);
     assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 2), STATUS_FULL);
-    command(
-        &play, 0,
-        &(struct level_command){
-            .mode = LEVEL_RAISE, .level = 2, .without_count = 2, .without = {named[0], named[1]}});
+    command(&play, 0,
+            &(struct level_command){.mode = LEVEL_RAISE,
+                                    .level = NEW,
+                                    .without_count = 2,
+                                    .without = {named[0], named[1]}});
     rig_run(&play.rig, 2 * WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view_of(&play, 0).count, 2);
-    assert_int_equal(play.rig.nodes[0].disk.level, 0);
+    assert_int_equal(play.rig.nodes[0].disk.level, OLD);
     play_on(&play);
     play_fini(&play);
 }
@@ -468,6 +478,8 @@ TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
     struct play play;
     rig_init_alone_old(&play.rig, NODES, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
+    play.rig.level_wait_ms = 100 * WAIT_MS;
+    run_program(&play, 0, OLD);
     play.rig.silent_group = 0;
     for (uint32_t node = 1; node < NODES; node++) {
         play.rig.nodes[node].knows = 0;
@@ -505,7 +517,7 @@ TEST(an_excluded_node_is_no_reason_to_refuse_a_recovery)
     run_program(&play, 0, 0);
     run_program(&play, 1, 0);
     raise_without(&play, 2);
-    run_until_level(&play, 2);
+    run_until_level(&play, NEW);
     play_on(&play);
     play_power_off(&play);
     assert_true(needs_no_recovery(&play, 0, 1));
@@ -522,9 +534,9 @@ static bool is_left_out(const struct play *play, uint32_t node)
 /* All nodes are upgraded, and the level would not rise by itself within a test. */
 static void begin_upgraded(struct play *play)
 {
-    begin(play);
+    begin_at(play, RULES_FIRST);
     play->rig.level_wait_ms = 100 * WAIT_MS;
-    upgrade_all(play);
+    rig_upgrade_all(&play->rig);
     rig_run(&play->rig, 1100);
 }
 
@@ -542,13 +554,13 @@ TEST(a_command_does_not_raise_the_level_after_a_later_upgrade)
 {
     struct play play;
     begin_upgraded(&play);
-    run_program(&play, 2, 4);
+    run_program(&play, 2, OLD);
     command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    run_until_level(&play, 4);
+    run_until_level(&play, OLD);
     rig_run(&play.rig, 100);
     run_program(&play, 2, 0);
     rig_run(&play.rig, WAIT_MS);
-    assert_int_equal(level_of(&play, 1), 4);
+    assert_int_equal(level_of(&play, 1), OLD);
     assert_int_equal(view_of(&play, 1).waits, LEVEL_WAITS_FOR_REST);
     play_fini(&play);
 }
@@ -563,7 +575,7 @@ TEST(a_member_that_died_after_its_upgrade_is_excluded_on_request)
     rig_run(&play.rig, WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
     raise_without(&play, 2);
-    run_until_level(&play, RULES_NEWEST);
+    run_until_level(&play, NEW);
     assert_true(is_left_out(&play, 2));
     play_on(&play);
     play_fini(&play);
@@ -581,6 +593,129 @@ TEST(an_upgraded_member_that_a_quorum_needs_is_not_excluded)
     assert_int_equal(view_of(&play, 0).count, NODES);
     play_fini(&play);
 }
+
+/* --- Programs below LEVEL_PEERS_MIN ----------------------------------------------------------- */
+
+#define OUTDATED (LEVEL_PEERS_MIN - 1)
+#define ADVICE   "upgrade all nodes to 0.4.0 first, or stop them all and start them on this release"
+
+static const char *why_not_ready(const struct rig *rig, uint32_t node)
+{
+    const char *reason;
+    return cluster_ready(rig->nodes[node].core, &reason) ? "ready" : reason;
+}
+
+static void assert_advises(const char *text)
+{
+    if (strstr(text, ADVICE) == NULL)
+        fail_msg("no advice in: %s", text);
+}
+
+/* The nodes support the level `known`, and the cluster is held at `level`. */
+static void begin_held(struct play *play, uint32_t level, uint32_t known)
+{
+    begin_at(play, level);
+    play->rig.level_wait_ms = 100 * WAIT_MS;
+    for (uint32_t node = 0; node < NODES; node++) {
+        play->rig.nodes[node].knows = known;
+        rig_restart(&play->rig, node);
+    }
+    rig_settle(&play->rig);
+}
+
+static void restart_as(struct play *play, uint32_t node, uint32_t knows)
+{
+    play->rig.nodes[node].knows = knows;
+    rig_restart(&play->rig, node);
+    rig_run(&play->rig, START_MS);
+}
+
+TEST(a_node_among_outdated_peers_says_what_to_do_and_can_go_back)
+{
+    const uint32_t programs[] = {RULES_FIRST, LEVEL_WAL_PREALLOCATION, OUTDATED};
+    for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
+        struct play play;
+        begin_held(&play, RULES_FIRST, programs[i]);
+        restart_as(&play, 2, 0);
+        const uint64_t before = applied(&play, 2);
+        play_on(&play);
+        command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+        rig_run(&play.rig, WAIT_MS);
+        assert_int_equal(applied(&play, 2), before);
+        assert_advises(why_not_ready(&play.rig, 2));
+        assert_int_equal(play.rig.nodes[2].disk.level, 0);
+        run_program(&play, 2, programs[i]);
+        play_on(&play);
+        play_fini(&play);
+    }
+}
+
+TEST(an_outdated_member_gets_no_entries_and_holds_back_every_level)
+{
+    struct play play;
+    begin_held(&play, RULES_FIRST, NEW);
+    restart_as(&play, 2, OUTDATED);
+    assert_advises(play.rig.warning);
+    const uint64_t before = applied(&play, 2);
+    play_on(&play);
+    command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(applied(&play, 2), before);
+    assert_string_equal(why_not_ready(&play.rig, 0), "ready");
+    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_int_equal(play.rig.nodes[node].disk.level, 0);
+    run_program(&play, 2, OLD);
+    run_until_level(&play, 2);
+    play_fini(&play);
+}
+
+TEST(the_previous_release_is_upgraded_node_by_node_at_the_first_level)
+{
+    struct play play;
+    begin_held(&play, RULES_FIRST, OLD);
+    upgrade_all(&play);
+    assert_int_equal(level_of(&play, 0), RULES_FIRST);
+    assert_null(strstr(play.rig.warning, "is not listened to"));
+    play_fini(&play);
+}
+
+TEST(an_outdated_node_cannot_join_at_a_level_that_it_supports)
+{
+    struct rig rig;
+    rig_init_alone_old(&rig, 2, 3, 1, EPOCH_MS);
+    rig_settle(&rig);
+    rig.level_wait_ms = 100 * WAIT_MS;
+    rig.nodes[0].knows = 0;
+    rig_restart(&rig, 0);
+    rig_settle(&rig);
+    rig.nodes[1].knows = OUTDATED;
+    rig_join(&rig, 1, 0);
+    for (uint32_t ms = 0; ms < START_MS; ms += 10) {
+        rig_run(&rig, 10);
+        assert_string_equal(why_not_ready(&rig, 0), "ready");
+    }
+    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 1);
+    assert_non_null(strstr(rig.error, "does not take this node in"));
+    assert_advises(rig.warning);
+    rig_fini(&rig);
+}
+
+TEST(an_empty_node_takes_no_state_from_an_outdated_cluster)
+{
+    struct rig rig;
+    rig_init_alone_old(&rig, 2, 3, 1, EPOCH_MS);
+    rig_settle(&rig);
+    rig.nodes[1].knows = 0;
+    rig_join(&rig, 1, 0);
+    rig_run(&rig, START_MS);
+    assert_null(cluster_settings(rig.nodes[1].core));
+    assert_advises(why_not_ready(&rig, 1));
+    assert_int_equal(rig.nodes[1].disk.level, 0);
+    rig_fini(&rig);
+}
+
+/* --- Advertisements --------------------------------------------------------------------------- */
 
 static enum rig_fate lose_levels(const struct message *message)
 {

@@ -251,14 +251,10 @@ TEST(the_system_group_moves_without_copies_for_the_others)
 TEST(changes_begin_when_the_level_has_risen)
 {
     found(LEVEL_SYSTEM_CHANGES - 1);
-    for (uint32_t node = 0; node < NODES; node++) {
-        change();
-        await_agreement();
-        assert_int_equal(0, seen.changes + seen.accepting);
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
-        rig_settle(rig);
-    }
+    change();
+    await_agreement();
+    assert_int_equal(0, seen.changes + seen.accepting);
+    rig_upgrade_all(rig);
     for (uint32_t ms = 0; cluster_level(rig->nodes[leader()].core) < LEVEL_SYSTEM_CHANGES;
          ms += 50) {
         assert_true(ms < PATIENCE_MS);
