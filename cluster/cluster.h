@@ -529,6 +529,23 @@ struct cluster_member {
 /* Lists the members in order, including this node. `list` must hold NODES_MAX. */
 uint32_t cluster_members(const struct cluster *cluster, struct cluster_member *list);
 
+/* Returns the state of the local system replica while a newer copy is in use, or NULL. Unlike a
+ * copy, it has the contents of files. */
+const struct system_state *cluster_system_behind(const struct cluster *cluster);
+
+/* The way around a broken link (step/nodes/detours.h). */
+struct cluster_detour {
+    uint64_t via;  /* the middle node; 0: none, so send directly */
+    uint64_t boot; /* the receiver's */
+};
+
+/* Returns the way for a frame of this kind, which may be the driver's own, to the node. */
+struct cluster_detour cluster_detour(const struct cluster *cluster, uint64_t node, uint8_t kind);
+
+/* Finds the pairs of running members that reach each other only through a third. Bit j of row i is
+ * set, like bit i of row j, for the members at those positions of cluster_members(). */
+void cluster_broken_links(const struct cluster *cluster, uint64_t ret_rows[NODES_MAX]);
+
 /* Replication health as seen by this node. A copy is a voter on a live node. All zeros until the
  * settings are known. */
 struct cluster_health {

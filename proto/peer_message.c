@@ -47,6 +47,8 @@ size_t peer_message_bytes_max(const struct message *message)
         return NUMBERS_BYTES + message->level.command->without_count * sizeof(uint64_t);
     case MESSAGE_WATERMARK:
         return NUMBERS_BYTES + strlen(message->watermark.address);
+    case MESSAGE_REACH:
+        return NUMBERS_BYTES + message->reach.count * sizeof(struct reach_entry);
     case MESSAGE_QUERY:
         return peer_query_bytes(message->query);
     case MESSAGE_QUERY_REPLY:
@@ -158,6 +160,7 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
+    case MESSAGE_REACH:
         peer_nodes_write(message, writer);
         return;
     case MESSAGE_SYSTEM_PULL:
@@ -217,6 +220,36 @@ bool peer_frame_next(struct reader *body, struct peer_frame *ret_frame)
     return true;
 }
 
+void peer_relayed_write(const struct peer_relayed *relayed, struct writer *writer)
+{
+    put_u8(writer, PEER_FRAME_RELAYED);
+    put_u32(writer, PEER_RELAYED_HEAD + relayed->frame.bytes);
+    put_u64(writer, relayed->from);
+    put_u64(writer, relayed->from_boot);
+    put_u64(writer, relayed->to);
+    put_u64(writer, relayed->to_boot);
+    put_u64(writer, relayed->stamp);
+    put_u8(writer, relayed->bulk);
+    peer_frame_write(&relayed->frame, writer);
+}
+
+bool peer_relayed_read(struct peer_relayed *ret_relayed, const struct peer_frame *frame)
+{
+    struct reader reader;
+    reader_init(&reader, frame->data, frame->bytes);
+    ret_relayed->from = take_u64(&reader);
+    ret_relayed->from_boot = take_u64(&reader);
+    ret_relayed->to = take_u64(&reader);
+    ret_relayed->to_boot = take_u64(&reader);
+    ret_relayed->stamp = take_u64(&reader);
+    const uint8_t bulk = take_u8(&reader);
+    ret_relayed->bulk = bulk == 1;
+    return peer_frame_next(&reader, &ret_relayed->frame) && reader_done(&reader) && bulk <= 1 &&
+           ret_relayed->from != 0 && ret_relayed->from != ret_relayed->to &&
+           ret_relayed->frame.kind != PEER_FRAME_RELAYED &&
+           ret_relayed->frame.kind != MESSAGE_REACH;
+}
+
 /* Returns false if the content is malformed, even if the reader has not failed. */
 static bool read_content(struct message *message, struct arena *arena, struct reader *reader)
 {
@@ -241,6 +274,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
+    case MESSAGE_REACH:
         return peer_nodes_read(message, arena, reader);
     case MESSAGE_SYSTEM_PULL:
     case MESSAGE_SYSTEM_CHANGES:
@@ -271,7 +305,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
 static bool is_known(uint8_t kind)
 {
     return (kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL) ||
-           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_ERASED_START);
+           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_REACH);
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,

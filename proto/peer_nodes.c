@@ -151,6 +151,38 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     return true;
 }
 
+/* u8 hears, u8 count, each: u64 node, u64 boot, u16 cost, u8 broken */
+static void write_reach(const struct reach_message *reach, struct writer *writer)
+{
+    put_u8(writer, reach->hears);
+    put_u8(writer, (uint8_t)reach->count);
+    for (uint32_t i = 0; i < reach->count; i++) {
+        put_u64(writer, reach->list[i].node);
+        put_u64(writer, reach->list[i].boot);
+        put_u16(writer, reach->list[i].cost_ms);
+        put_u8(writer, reach->list[i].broken);
+    }
+}
+
+static bool read_reach(struct reach_message *reach, struct arena *arena, struct reader *reader)
+{
+    const uint8_t hears = take_u8(reader), count = take_u8(reader);
+    if (hears > 1 || count > NODES_MAX)
+        return false;
+    struct reach_entry *list = arena_take(arena, NODES_MAX * sizeof *list);
+    for (uint32_t i = 0; i < count; i++) {
+        list[i].node = take_u64(reader);
+        list[i].boot = take_u64(reader);
+        list[i].cost_ms = take_u16(reader);
+        const uint8_t broken = take_u8(reader);
+        if (broken > 1)
+            return false;
+        list[i].broken = broken == 1;
+    }
+    *reach = (struct reach_message){.hears = hears == 1, .list = list, .count = count};
+    return true;
+}
+
 void peer_nodes_write(const struct message *message, struct writer *writer)
 {
     switch (message->kind) {
@@ -168,6 +200,9 @@ void peer_nodes_write(const struct message *message, struct writer *writer)
         return;
     case MESSAGE_WATERMARK:
         write_watermark(&message->watermark, writer);
+        return;
+    case MESSAGE_REACH:
+        write_reach(&message->reach, writer);
         return;
     default:
         UNREACHABLE();
@@ -187,6 +222,8 @@ bool peer_nodes_read(struct message *message, struct arena *arena, struct reader
         return read_level(&message->level, arena, reader);
     case MESSAGE_WATERMARK:
         return read_watermark(&message->watermark, arena, reader);
+    case MESSAGE_REACH:
+        return read_reach(&message->reach, arena, reader);
     default:
         UNREACHABLE();
     }

@@ -1,5 +1,5 @@
 /* proto/peer_nodes.h -- Encoding of the messages about nodes themselves: JOIN, REFUSED, GOSSIP,
- * LEVEL and WATERMARK. Part of proto/peer_message. */
+ * LEVEL, WATERMARK and REACH. Part of proto/peer_message. */
 #ifndef CAIRN_PROTO_PEER_NODES_H
 #define CAIRN_PROTO_PEER_NODES_H
 

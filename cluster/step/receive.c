@@ -171,19 +171,24 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
+    case MESSAGE_REACH:
         UNREACHABLE(); /* handled by receive_message() */
     }
     return STATUS_OK;
 }
 
-/* Level, watermark and gossip messages are accepted regardless of clock skew, because gossip is how
- * a node learns that its clock is wrong. They do not advance the HLC. */
+/* Level, reach, watermark and gossip messages are accepted regardless of clock skew, because gossip
+ * is how a node learns that its clock is wrong. They do not advance the HLC. */
 enum status receive_message(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
     if (message->kind == MESSAGE_LEVEL) {
         if (cluster->started)
             level_received(cluster, event);
+        return STATUS_OK;
+    }
+    if (message->kind == MESSAGE_REACH) {
+        detours_received(cluster, event);
         return STATUS_OK;
     }
     watermark_heard(cluster, event->received.node, event->received.boot);

@@ -15,6 +15,12 @@ uint64_t cluster_now_ms(const struct cluster *cluster)
     return cluster->now.monotonic_us / 1000;
 }
 
+uint64_t cluster_next_second_ms(const struct cluster *cluster)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    return now_ms + 1000 - (now_ms + cluster->config.seed % 1000) % 1000;
+}
+
 uint64_t cluster_raft_ms(const struct cluster *cluster)
 {
     return raft_clock_read(&cluster->raft_clock, cluster_now_ms(cluster));

@@ -122,6 +122,7 @@ struct cluster {
     struct watermarks watermarks;
     struct last_addresses last_addresses;
     struct links links;
+    struct detours detours;
     struct joining joining;
     struct system_copy system_copy;
     struct system_changes system_changes;
@@ -143,12 +144,15 @@ struct cluster {
     struct snapshot_file snapshot_file;
     struct snapshot_schedule snapshots;
     struct snapshot_recv snapshot_recv;
-    struct snapshot_send snapshot_send;
+    struct snapshot_send snapshot_sends[SNAPSHOT_SENDS];
     struct backup_hold backup;
     struct purges purges;
 };
 
 uint64_t cluster_now_ms(const struct cluster *cluster);
+/* Returns when messages that go to all peers every second are due next. Sent in one tick, they
+ * share an envelope. */
+uint64_t cluster_next_second_ms(const struct cluster *cluster);
 /* The time of the local groups, and of group_heard_ms() (replicas/raft_clock.h). */
 uint64_t cluster_raft_ms(const struct cluster *cluster);
 struct group_turn cluster_group_turn(struct cluster *cluster);

@@ -76,13 +76,18 @@ const struct member *system_state_member(const struct system_state *state, uint3
     return &state->members[at];
 }
 
+uint32_t system_state_member_index(const struct system_state *state, uint64_t id)
+{
+    uint32_t at = 0;
+    while (at < state->member_count && state->members[at].id != id)
+        at++;
+    return at;
+}
+
 const struct member *system_state_find_member(const struct system_state *state, uint64_t id)
 {
-    for (uint32_t i = 0; i < state->member_count; i++) {
-        if (state->members[i].id == id)
-            return &state->members[i];
-    }
-    return NULL;
+    const uint32_t at = system_state_member_index(state, id);
+    return at < state->member_count ? &state->members[at] : NULL;
 }
 
 /* Applies an encoded change that fills the rest of the reader. */

@@ -120,6 +120,9 @@ uint32_t system_state_members(const struct system_state *state);
 const struct member *system_state_member(const struct system_state *state, uint32_t at);
 const struct member *system_state_find_member(const struct system_state *state, uint64_t id);
 
+/* Returns the member's position in the list, or the number of members if there is none. */
+uint32_t system_state_member_index(const struct system_state *state, uint64_t id);
+
 bool system_state_removed(const struct system_state *state, uint64_t node);
 
 /* Checks that the member could join: STATUS_CONFLICT if its id or name is taken, or STATUS_FULL. */

@@ -100,5 +100,7 @@
 #define LEVEL_PROMPT_CLOSING 13 /* a new closing time applies as soon as a range has logged it */
 #define LEVEL_CLOSED_ROSTER  13 /* players cannot join or rename themselves after the end */
 #define LEVEL_RERUN_DELAYS   13 /* a new run drops the decay delays that resumes added */
+#define LEVEL_DETOURS        13 /* of peers only: REACH, and relayed frames */
+#define LEVEL_UNLISTED_COPY  13 /* of a peer only: it takes a system state that lacks its boot */
 
 #endif

@@ -278,6 +278,21 @@ struct level_message {
     const struct level_command *command; /* the newest that the sender knows */
 };
 
+/* A direct link of the sender's. */
+struct reach_entry {
+    uint64_t node;
+    uint64_t boot;    /* of that node; 0: the link is down */
+    uint16_t cost_ms; /* its round trip, or more if it is in doubt */
+    bool broken;      /* it is reported to operators */
+};
+
+/* The state of the sender's direct links (step/nodes/detours.h). */
+struct reach_message {
+    bool hears; /* the sender has lately had the receiver's */
+    const struct reach_entry *list;
+    uint32_t count; /* at most NODES_MAX */
+};
+
 /* Durable-write watermarks and peer discovery, used by the checks at startup
  * (docs/durability.md#checks-at-startup). */
 enum watermark_kind {
@@ -344,6 +359,7 @@ enum message_kind {
     MESSAGE_READ_INDEX = 32,
     MESSAGE_READ_INDEX_ECHO = 33,
     MESSAGE_ERASED_START = 34,
+    MESSAGE_REACH = 35,
 };
 
 /* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */
@@ -385,6 +401,7 @@ struct message {
         const struct player_command_message *command;
         const struct player_command_result_message *player_command_result;
         struct level_message level;
+        struct reach_message reach;
     };
 };
 

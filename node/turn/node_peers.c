@@ -47,11 +47,40 @@ static void drop_oversized(struct node *node, const struct effect *effect, size_
                          log_number("bytes", bytes), log_number("limit", ENVELOPE_BODY_MAX)));
 }
 
+static bool enqueue(struct node *node, uint64_t to, bool bulk, const void *frame, size_t bytes)
+{
+    return (bulk ? peers_send_bulk : peers_send)(node->peers, to, frame, bytes);
+}
+
+/* Queues an encoded frame for the node, or for the middle node of a detour. */
+static bool route(struct node *node, uint64_t to, bool bulk, const struct writer *frame)
+{
+    const struct cluster_detour detour = cluster_detour(node->cluster, to, frame->data[0]);
+    if (detour.via == 0)
+        return enqueue(node, to, bulk, frame->data, frame->used);
+    const struct peer_relayed relayed = {
+        .from = node->identity.node,
+        .from_boot = node->identity.boot,
+        .to = to,
+        .to_boot = detour.boot,
+        .stamp = node->effects->stamp,
+        .bulk = bulk,
+        .frame = {.kind = frame->data[0],
+                  .data = frame->data + PEER_FRAME_HEAD,
+                  .bytes = (uint32_t)(frame->used - PEER_FRAME_HEAD)},
+    };
+    const size_t capacity = PEER_RELAYED_HEAD + frame->used;
+    struct writer writer;
+    writer_init(&writer, arena_take(&node->outgoing, capacity), capacity);
+    peer_relayed_write(&relayed, &writer);
+    return enqueue(node, detour.via, bulk, writer.data, writer.used);
+}
+
 void node_peers_send(struct node *node, const struct effect *effect)
 {
     const struct message *message = effect->send.message;
     const size_t capacity = peer_message_bytes_max(message);
-    if (capacity > ENVELOPE_BODY_MAX) {
+    if (capacity > ENVELOPE_BODY_MAX - PEER_RELAYED_HEAD) {
         drop_oversized(node, effect, capacity);
         return;
     }
@@ -60,13 +89,9 @@ void node_peers_send(struct node *node, const struct effect *effect)
     writer_init(&writer, frame, capacity);
     peer_message_write(message, &writer);
     const char *address = effect->send.address;
-    bool sent;
-    if (address != NULL)
-        sent = peers_send_to(node->peers, address, effect->send.former, frame, writer.used);
-    else if (is_bulk(message))
-        sent = peers_send_bulk(node->peers, effect->send.node, frame, writer.used);
-    else
-        sent = peers_send(node->peers, effect->send.node, frame, writer.used);
+    const bool sent = address != NULL ? peers_send_to(node->peers, address, effect->send.former,
+                                                      frame, writer.used)
+                                      : route(node, effect->send.node, is_bulk(message), &writer);
     if (!sent)
         node->metrics.messages_dropped++;
     arena_reset(&node->outgoing, PEER_ARENA_KEPT);
@@ -80,7 +105,7 @@ bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *fr
     struct writer writer;
     writer_init(&writer, arena_take(&node->outgoing, capacity), capacity);
     peer_frame_write(frame, &writer);
-    const bool sent = peers_send_bulk(node->peers, to, writer.data, writer.used);
+    const bool sent = route(node, to, true, &writer);
     arena_reset(&node->outgoing, PEER_ARENA_KEPT);
     return sent;
 }
@@ -197,6 +222,49 @@ static void dispatch_frame(struct node *node, const struct peer_delivery *from,
     node->handlers[at].fn(node->handlers[at].context, &handed);
 }
 
+static void take_frame(struct node *node, const struct peer_delivery *from,
+                       const struct peer_frame *frame)
+{
+    if (frame->kind >= PEER_FRAME_NODE) {
+        dispatch_frame(node, from, frame);
+        return;
+    }
+    struct message message;
+    const enum status status = peer_message_read(&message, &node->incoming, frame);
+    if (status == STATUS_OK)
+        step_message(node, from, &message);
+    else
+        node_peers_drop(node, from->node,
+                        status == STATUS_INVALID ? DROP_MALFORMED : DROP_UNKNOWN_KIND);
+    arena_reset(&node->incoming, PEER_ARENA_KEPT);
+}
+
+/* Handles a frame on a detour, as its receiver or as its middle node. Only the origin's own frames
+ * are passed on, so none can circle. */
+static void take_relayed(struct node *node, const struct peer_delivery *from,
+                         const struct peer_frame *frame)
+{
+    struct peer_relayed relayed;
+    if (!peer_relayed_read(&relayed, frame)) {
+        node_peers_drop(node, from->node, DROP_MALFORMED);
+        return;
+    }
+    const bool ours = relayed.to == node->identity.node;
+    if (!from->to_us ||
+        (ours ? relayed.to_boot != node->identity.boot : relayed.from != from->node))
+        node_peers_drop(node, from->node, DROP_MISADDRESSED);
+    else if (ours)
+        take_frame(node,
+                   &(struct peer_delivery){.node = relayed.from,
+                                           .boot = relayed.from_boot,
+                                           .stamp = relayed.stamp,
+                                           .to_us = true},
+                   &relayed.frame);
+    else if (!enqueue(node, relayed.to, relayed.bulk, frame->data - PEER_FRAME_HEAD,
+                      PEER_FRAME_HEAD + (size_t)frame->bytes))
+        node->metrics.messages_dropped++;
+}
+
 static void on_message(void *context, const struct peer_delivery *from)
 {
     struct node *node = context;
@@ -204,18 +272,10 @@ static void on_message(void *context, const struct peer_delivery *from)
     struct peer_frame frame;
     reader_init(&body, from->body, from->body_bytes);
     while (peer_frame_next(&body, &frame)) {
-        if (frame.kind >= PEER_FRAME_NODE) {
-            dispatch_frame(node, from, &frame);
-            continue;
-        }
-        struct message message;
-        const enum status status = peer_message_read(&message, &node->incoming, &frame);
-        if (status == STATUS_OK)
-            step_message(node, from, &message);
+        if (frame.kind == PEER_FRAME_RELAYED)
+            take_relayed(node, from, &frame);
         else
-            node_peers_drop(node, from->node,
-                            status == STATUS_INVALID ? DROP_MALFORMED : DROP_UNKNOWN_KIND);
-        arena_reset(&node->incoming, PEER_ARENA_KEPT);
+            take_frame(node, from, &frame);
     }
     if (!reader_ok(&body))
         node_peers_drop(node, from->node, DROP_MALFORMED);

@@ -55,9 +55,8 @@ static const struct argp_option choices[] = {
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
     {"outage", 'o', "KIND", 0,
-     "The lasting outage to aim for: none, range, system, both, minority, system-state or splits "
-     "(default: "
-     "drawn from the seed)",
+     "The lasting outage to aim for: none, range, system, both, minority, links, system-state or "
+     "splits (default: drawn from the seed)",
      0},
     {"noisy", 'y', NULL, 0,
      "Instead of a lasting outage, let a greedy hunt exhaust all that hunts share, beside an "
@@ -86,9 +85,9 @@ static const struct argp_option choices[] = {
 };
 
 static const char *const outage_names[OUTAGE_KINDS] = {
-    [OUTAGE_NONE] = "none",    [OUTAGE_R] = "range",    [OUTAGE_S] = "system",
-    [OUTAGE_RS] = "both",      [OUTAGE_M] = "minority", [OUTAGE_DEAF] = "system-state",
-    [OUTAGE_SPLITS] = "splits"};
+    [OUTAGE_NONE] = "none",     [OUTAGE_R] = "range",    [OUTAGE_S] = "system",
+    [OUTAGE_RS] = "both",       [OUTAGE_M] = "minority", [OUTAGE_DEAF] = "system-state",
+    [OUTAGE_SPLITS] = "splits", [OUTAGE_L] = "links"};
 
 static enum world_outage parse_outage(const char *text, struct argp_state *state)
 {
@@ -243,6 +242,9 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->rose_in_rollout += report->rose_in_rollout;
     total->passed_on += report->passed_on;
     total->accepted += report->accepted;
+    total->broken_links += report->broken_links;
+    total->relayed += report->relayed;
+    total->restarts_in_s += report->restarts_in_s;
     total->sides += report->sides;
     for (int i = 0; i < CHECKER_COUNTS; i++)
         total->checked[i] += report->checked[i];
@@ -372,6 +374,10 @@ static void print_lasting(const struct world_report *total)
         (void)printf(" %s %llu", outage_names[i], (unsigned long long)total->lasting[i]);
     (void)printf("; probes %llu; upgrades during a publication %llu\n",
                  (unsigned long long)total->probes, (unsigned long long)total->rose_in_rollout);
+    (void)printf(
+        "  P5: broken links %llu, messages relayed %llu; restarts without the system group %llu\n",
+        (unsigned long long)total->broken_links, (unsigned long long)total->relayed,
+        (unsigned long long)total->restarts_in_s);
 }
 
 static void print_promises(const struct world_report *total)

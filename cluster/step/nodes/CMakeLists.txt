@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     clocks.c
+    detours.c
     health.c
     inquiry.c
     join.c

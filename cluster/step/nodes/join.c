@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/step/nodes/health.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/level.h"
@@ -75,6 +76,12 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
            (cluster_level(cluster) < LEVEL_MOVES || name_equal(&known->zone, &member->zone)) &&
            (cluster_level(cluster) < LEVEL_PUBLIC_ADDRESS ||
             strcmp(known->public, member->public) == 0);
+}
+
+bool join_lists_this_boot(const struct cluster *cluster)
+{
+    const struct member *known = system_state_find_member(cluster->system, cluster->config.node);
+    return known != NULL && known->boot >= cluster->config.self.boot;
 }
 
 bool join_lacks_zone(const struct cluster *cluster)
@@ -161,19 +168,6 @@ void join_introduce(struct cluster *cluster, const struct cluster_event *event)
                     moves_system_replica_isolated(cluster));
 }
 
-/* Returns true if no known holder of the system group is reachable. */
-static bool holders_gone(const struct cluster *cluster)
-{
-    const struct placed *placed =
-        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
-    for (uint32_t i = 0; i < placed->count; i++) {
-        const uint64_t node = placed->list[i].node;
-        if (node != cluster->config.node && !membership_gone(cluster, node))
-            return false;
-    }
-    return true;
-}
-
 /* A founder has no contacts, and its replica may be removed before it has applied the settings. */
 static void ask_other_founder(struct cluster *cluster)
 {
@@ -199,8 +193,10 @@ static void pull(struct cluster *cluster)
             ask_other_founder(cluster);
         return;
     }
-    const uint64_t node = lost || holders_gone(cluster) ? moves_state_source(cluster)
-                                                        : cluster_system_leader(cluster);
+    /* Without a quorum, any node may have the newest state. */
+    const uint64_t node = lost || !health_has_quorum(cluster, GROUP_SYSTEM)
+                              ? moves_state_source(cluster)
+                              : cluster_system_leader(cluster);
     if (node != 0 && node != cluster->config.node)
         system_copy_ask(cluster, node);
 }
@@ -361,6 +357,16 @@ static void pass_on(struct cluster *cluster, const struct member *member, bool n
         send_member(cluster, node, member, needs_copy);
 }
 
+/* A member usually gets the state once that lists its boot, so that it starts with a current one.
+ * Without a quorum of the system group that cannot happen, and its ranges need it nevertheless. */
+static bool may_take_copy(const struct cluster *cluster, const struct member *member)
+{
+    return is_listed(cluster, member) ||
+           (system_state_find_member(cluster->system, member->id) != NULL &&
+            level_shared(cluster, member->id) >= LEVEL_UNLISTED_COPY &&
+            !health_has_quorum(cluster, GROUP_SYSTEM));
+}
+
 /* Handles a request to add or update a member. `from` is that member or a forwarder. */
 static void join_member(struct cluster *cluster, uint64_t from, const struct member *member,
                         bool needs_copy)
@@ -377,36 +383,29 @@ static void join_member(struct cluster *cluster, uint64_t from, const struct mem
     const struct member *known = system_state_find_member(cluster->system, member->id);
     if (known != NULL && known->boot > member->boot)
         return;
-    const bool holds = system_is_ours(cluster);
-    if (holds && is_listed(cluster, member)) {
-        dial(cluster, member); /* for the response */
-        if (needs_copy) {
-            level_advertise(cluster, member->id);
-            system_copy_send(cluster, member->id, &(struct system_pull_message){0});
-        }
-    } else if (holds && system_leads(cluster)) {
+    const bool holds = system_is_ours(cluster), leads = holds && system_leads(cluster);
+    const bool recorded = holds && is_listed(cluster, member);
+    const bool gets_copy = needs_copy && (holds || own) && may_take_copy(cluster, member);
+    /* The quorum may be missing because this member restarted at a new address. Then there is no
+     * leader to record it, so every node dials it. */
+    if (leads || recorded || gets_copy || (own && known != NULL && known->boot < member->boot))
         dial(cluster, member);
-        enter(cluster, member);
-    } else if (own) {
-        /* The quorum may be missing because this member restarted at a new address. Then there is
-         * no leader to record it, so dial it here. */
-        if (known != NULL && known->boot < member->boot)
-            dial(cluster, member);
-        pass_on(cluster, member, needs_copy);
+    if (gets_copy) {
+        level_advertise(cluster, member->id);
+        system_copy_send(cluster, member->id, &(struct system_pull_message){0});
     }
+    if (recorded)
+        return;
+    if (leads)
+        enter(cluster, member);
+    else if (own)
+        pass_on(cluster, member, needs_copy && !gets_copy);
 }
 
-/* While the member was down, the system group may have moved to nodes that it does not know. A JOIN
- * on its behalf makes one of them send it the state. */
 void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted)
 {
-    const struct member *member = system_state_find_member(cluster->system, from);
-    if (wanted->changes && system_changes_send(cluster, from, wanted->have))
-        return;
-    if (system_is_ours(cluster))
+    if (!wanted->changes || !system_changes_send(cluster, from, wanted->have))
         system_copy_send(cluster, from, wanted);
-    else if (member != NULL && wanted->have < system_known_index(cluster))
-        pass_on(cluster, member, true);
 }
 
 /* Fields that the sender omitted, not knowing the level yet, keep their values. */

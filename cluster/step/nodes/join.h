@@ -5,7 +5,8 @@
  * creates the replicas that are placed on it.
  *
  * A member uses the same path when its address has changed, or when it restarts and reaches none of
- * the members in its snapshot. */
+ * the members in its snapshot. While the system group has no quorum, any node sends a member what
+ * it has, and pulls from members at random, so that all converge on the newest state. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_JOIN_H
 #define CAIRN_CLUSTER_STEP_NODES_JOIN_H
 
@@ -53,6 +54,8 @@ void join_list_changed(struct cluster *cluster);
 /* Makes the next tick send the next pull. */
 void join_ask_soon(struct cluster *cluster);
 
+/* Returns true if the known system state is from after this node's start. */
+bool join_lists_this_boot(const struct cluster *cluster);
 /* Returns true if this node has a zone, and the member list does not have it yet. */
 bool join_lacks_zone(const struct cluster *cluster);
 
@@ -63,7 +66,7 @@ void join_heard(struct cluster *cluster, uint64_t node, const struct message *me
 void join_introduce(struct cluster *cluster, const struct cluster_event *event);
 
 void join_received(struct cluster *cluster, uint64_t from, const struct join_message *message);
-/* Handles a pull of the system state. A node without a replica forwards it. */
+/* Handles a pull of the system state, which any node that has a newer one answers. */
 void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted);
 void join_refused(struct cluster *cluster, const struct refused_message *message);
 

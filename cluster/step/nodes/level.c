@@ -6,9 +6,6 @@
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
-/* The advertisement interval, which also repairs lost messages. */
-#define ADVERTISE_MS 1000
-
 /* The rate limit for advertisements to an ignored peer. */
 #define ASK_MS 50
 
@@ -21,7 +18,7 @@
 #define NOTE_MS 60000
 
 /* How long after its last message an outdated peer is the reason for not being ready. */
-#define OUTDATED_MS (3 * ADVERTISE_MS)
+#define OUTDATED_MS 3000
 
 static uint32_t known_here(const struct cluster *cluster)
 {
@@ -187,6 +184,7 @@ void level_advertise_member(struct cluster *cluster, uint64_t to, const struct m
          });
 }
 
+/* Every second, which also repairs lost messages. */
 static void advertise_to_all(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
@@ -194,7 +192,7 @@ static void advertise_to_all(struct cluster *cluster)
     if (now_ms < levels->advertise_ms ||
         !effects_have_space(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
         return;
-    levels->advertise_ms = now_ms + ADVERTISE_MS;
+    levels->advertise_ms = cluster_next_second_ms(cluster);
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const uint64_t node = system_state_member(cluster->system, i)->id;
         if (node != cluster->config.node && !membership_gone(cluster, node))

@@ -39,16 +39,23 @@ static void ensure_capacity(struct cluster *cluster)
     hang_up(cluster, oldest);
 }
 
+uint32_t links_position(const struct cluster *cluster, uint64_t node)
+{
+    uint32_t at = 0;
+    while (at < cluster->links.count && cluster->links.list[at].node != node)
+        at++;
+    return at;
+}
+
 static struct node_link *find_or_add(struct cluster *cluster, uint64_t node)
 {
     struct links *links = &cluster->links;
-    for (uint32_t i = 0; i < links->count; i++) {
-        if (links->list[i].node == node)
-            return &links->list[i];
-    }
+    const uint32_t at = links_position(cluster, node);
+    if (at < links->count)
+        return &links->list[at];
     if (links->count == LINKS_MAX)
         ensure_capacity(cluster);
-    links->list[links->count].node = node;
+    links->list[links->count] = (struct node_link){.node = node};
     return &links->list[links->count++];
 }
 

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/step/nodes/detours.h"
 
 struct cluster;
 
@@ -22,12 +23,15 @@ struct links {
     struct node_link {
         uint64_t node;
         uint64_t needed_ms; /* when it was last dialled, or seen to be a member */
+        struct reach reach;
     } list[LINKS_MAX];
 };
 
 /* Opens a link to the node, or moves it to this address, which is copied. Needs capacity for two
  * effects: at LINKS_MAX, the least recently needed link to a non-member is closed. */
 void links_dial(struct cluster *cluster, uint64_t node, const char *address);
+/* Returns the position of the node's link in the list, or the list's count. */
+uint32_t links_position(const struct cluster *cluster, uint64_t node);
 void links_tick(struct cluster *cluster);
 
 #endif

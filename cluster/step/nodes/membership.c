@@ -391,7 +391,9 @@ void membership_received(struct cluster *cluster, const struct cluster_event *ev
 void membership_link(struct cluster *cluster, const struct cluster_event *event)
 {
     struct membership *membership = &cluster->membership;
-    if (!cluster->started)
+    /* A link that is bypassed says nothing about its peer. */
+    if (!cluster->started || (event->link.what != MEMBERS_LINK_UP &&
+                              cluster_detour(cluster, event->link.node, MESSAGE_GOSSIP).via != 0))
         return;
     const uint32_t at = find_dialled(membership, event->link.node);
     if (at < NODES_MAX)

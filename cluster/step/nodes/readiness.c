@@ -8,12 +8,16 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
-/* The replicas that a check overlooks. Each value includes the previous one. */
+/* The replicas that a check overlooks. */
 enum tolerance {
-    TOLERATE_NOTHING,
-    TOLERATE_FAILOVERS, /* those that keep up */
-    TOLERATE_OUTAGES,   /* those whose group has no quorum */
+    TOLERATE_NOTHING = 0,
+    TOLERATE_FAILOVERS = 1, /* those that keep up */
+    TOLERATE_OUTAGES = 2,   /* those whose group has no quorum */
+    TOLERATE_BOTH = TOLERATE_FAILOVERS | TOLERATE_OUTAGES,
 };
+
+static bool is_ready(const struct cluster *cluster, enum tolerance tolerance,
+                     const char **ret_reason);
 
 /* Returns true if the replica has a leader and can serve or follow. */
 static bool is_led(const struct group *group)
@@ -31,7 +35,7 @@ static bool is_led(const struct group *group)
 bool cluster_system_caught_up(const struct cluster *cluster)
 {
     if (cluster->system_replica == NULL)
-        return cluster_system_leader(cluster) != 0;
+        return cluster_system_leader(cluster) != 0 && join_lists_this_boot(cluster);
     const struct group *group = cluster->system_replica->group;
     struct group_view view;
     group_view(group, &view);
@@ -74,10 +78,10 @@ static void watch_outages(struct cluster *cluster)
 void readiness_tick(struct cluster *cluster)
 {
     const char *reason;
-    if (!cluster->readiness.was_ready)
-        cluster->readiness.was_ready = cluster_ready(cluster, &reason);
-    else if (cluster->dispatch.full_tick && sees_majority(cluster))
+    if (cluster->dispatch.full_tick && cluster->started && sees_majority(cluster))
         watch_outages(cluster);
+    if (!cluster->readiness.was_ready)
+        cluster->readiness.was_ready = is_ready(cluster, TOLERATE_OUTAGES, &reason);
 }
 
 /* --- Checks ----------------------------------------------------------------------------------- */
@@ -85,10 +89,10 @@ void readiness_tick(struct cluster *cluster)
 static bool is_tolerated(const struct cluster *cluster, const struct local_replica *replica,
                          enum tolerance tolerance)
 {
-    if (tolerance >= TOLERATE_FAILOVERS && group_keeps_up(replica->group))
+    if ((tolerance & TOLERATE_FAILOVERS) != 0 && group_keeps_up(replica->group))
         return true;
     const uint32_t place = replicas_placement_index(cluster, replica->number);
-    return tolerance >= TOLERATE_OUTAGES && !group_broken(replica->group) &&
+    return (tolerance & TOLERATE_OUTAGES) != 0 && !group_broken(replica->group) &&
            cluster_now_ms(cluster) < cluster->readiness.outage_until_ms[place];
 }
 
@@ -118,7 +122,10 @@ static bool is_ready(const struct cluster *cluster, enum tolerance tolerance,
     *ret_reason =
         cluster->starting.reason[0] != '\0' ? cluster->starting.reason : "not in a cluster yet";
     *ret_reason = outdated != NULL ? outdated : *ret_reason;
-    if (!cluster->started || cluster->starting.reason[0] != '\0')
+    /* A replica of a group without a quorum may be waiting to start. */
+    const bool starts_aside = (tolerance & TOLERATE_OUTAGES) != 0 && cluster->starting.checked &&
+                              cluster_settings(cluster) != NULL;
+    if (!cluster->started || (cluster->starting.reason[0] != '\0' && !starts_aside))
         return false;
     *ret_reason = "this node was removed, or the cluster's level rose without it: it can only join "
                   "as a new member, with an empty data directory";
@@ -174,7 +181,7 @@ bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reaso
     if (!cluster->readiness.was_ready)
         return cluster_ready(cluster, ret_reason);
     if (sees_majority(cluster))
-        return is_ready(cluster, TOLERATE_OUTAGES, ret_reason);
+        return is_ready(cluster, TOLERATE_BOTH, ret_reason);
     /* A node without replicas passes the other checks even when it is cut off. */
     *ret_reason = "this node reaches neither a majority of the members nor a quorum of any range";
     return reaches_any_range(cluster) && cluster_stays_ready(cluster, ret_reason);

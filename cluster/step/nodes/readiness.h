@@ -2,8 +2,8 @@
  *
  * cluster_takes_traffic() overlooks groups without a quorum. Rolling updates and disruption budgets
  * can still rely on it, because of two conditions:
- * - The process must have been strictly ready once, so a replaced node passes only after all of its
- *   groups have had a leader and it has caught up.
+ * - A process that has just started passes only once each of its groups that has a quorum has a
+ *   leader, and it has caught up.
  * - The node must see a majority of the members, so those through which a group has lost its quorum
  *   fail the check, even if they are running. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_READINESS_H
@@ -17,7 +17,7 @@
 struct cluster;
 
 struct readiness {
-    bool was_ready; /* cluster_ready has been true at a tick */
+    bool was_ready; /* it has been ready at a tick, but for groups without a quorum */
     /* By replicas_placement_index(): until when the group counts as having no quorum. */
     uint64_t outage_until_ms[RANGES_MAX + 1];
 };

@@ -16,6 +16,11 @@ const struct system_state *cluster_system(const struct cluster *cluster)
     return cluster->system;
 }
 
+const struct system_state *cluster_system_behind(const struct cluster *cluster)
+{
+    return cluster->system_next;
+}
+
 const struct settings *cluster_settings(const struct cluster *cluster)
 {
     return system_state_settings(cluster->system);

@@ -63,10 +63,17 @@ static enum status add_chunk(struct system_copy *copy, const uint8_t *data, uint
 static enum status encode_state(struct cluster *cluster)
 {
     struct system_copy *copy = &cluster->system_copy;
-    struct group_base base;
+    /* The format needs a Raft term and configuration, which a copy neither has nor reads. */
+    struct group_base base = {
+        .index = system_known_index(cluster),
+        .term = 1,
+        .replicas_index = 1,
+        .replicas = {.count = 1, .list = {{.number = 1, .node = 1, .role = REPLICA_VOTER}}},
+    };
     struct snapshot_writer *writer;
     forget(copy);
-    group_snapshot_point(cluster->system_replica->group, &base);
+    if (system_is_ours(cluster))
+        group_snapshot_point(cluster->system_replica->group, &base);
     enum status status = system_snapshot_begin_copy(cluster->system, GROUP_SYSTEM, &base, &writer);
     if (status != STATUS_OK)
         return status;
@@ -81,7 +88,7 @@ static enum status encode_state(struct cluster *cluster)
     if (status != STATUS_OK)
         forget(copy);
     else
-        copy->index = group_applied(cluster->system_replica->group);
+        copy->index = system_known_index(cluster);
     return status;
 }
 
@@ -120,14 +127,12 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
                       const struct system_pull_message *wanted)
 {
     struct system_copy *copy = &cluster->system_copy;
-    /* Only a node whose own replica is authoritative serves copies. */
-    if (!system_is_ours(cluster) || cluster_settings(cluster) == NULL ||
-        wanted->have >= system_known_index(cluster))
+    if (cluster_settings(cluster) == NULL || wanted->have >= system_known_index(cluster))
         return;
     const bool has = wanted->index != 0 && wanted->index == copy->index;
     if (!has && !prepare(cluster, wanted->have))
         return;
-    /* A copy is determined by its index, so a transfer can resume from another sender. */
+    /* A transfer can resume from another sender. If its bytes differ, the digests end it. */
     const uint32_t first = wanted->index == copy->index ? wanted->chunk : 0;
     const uint32_t most = caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS);
     uint32_t at = first;

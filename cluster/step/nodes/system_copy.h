@@ -1,6 +1,6 @@
 /* cluster/step/nodes/system_copy.h -- Transfer of the whole system state to nodes without a
  * replica. A node sends SYSTEM_PULL with the index of its copy. Unless log entries will do
- * (system_changes.h), a node with a newer replica responds with snapshot chunks, which omit the
+ * (system_changes.h), any node with a newer state responds with snapshot chunks, which omit the
  * contents of files (system/hunt_files.h).
  *
  * A sender has one encoded state, and keeps nothing per receiver. From LEVEL_SYSTEM_CHANGES on, it

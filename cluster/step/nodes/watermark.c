@@ -262,7 +262,8 @@ struct effect *watermark_send_to(struct cluster *cluster, const char *address,
     return effect;
 }
 
-/* Responds to an address, because a probing node has no link and does not use its id yet. */
+/* Responds to an address, because a probing node may have no link and not use its id yet. One that
+ * is reached by a detour has both. */
 static void answer(struct cluster *cluster, const struct watermark_message *asked)
 {
     if (asked->address[0] == '\0' || !effects_have_space(cluster->effects, 1) ||
@@ -287,7 +288,10 @@ static void answer(struct cluster *cluster, const struct watermark_message *aske
                       .hears = hears_another(cluster, asked),
                       .address = member != NULL ? copy_text(cluster, member->peer) : ""},
     };
-    watermark_send_to(cluster, asked->address, &message);
+    if (cluster_detour(cluster, asked->node, MESSAGE_WATERMARK).boot == asked->boot)
+        cluster_send(cluster, asked->node, &message);
+    else
+        watermark_send_to(cluster, asked->address, &message);
 }
 
 enum status watermark_received(struct cluster *cluster, const struct cluster_event *event)

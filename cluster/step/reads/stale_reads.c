@@ -41,7 +41,7 @@ static bool reaches_system_quorum(const struct cluster *cluster)
 }
 
 /* A node without a system replica gets no confirmation that its copy is current, only the absence
- * of a newer one. The first copy after boot is current. */
+ * of a newer one. The first copy that lists its boot is current. */
 static bool follows_system(const struct cluster *cluster)
 {
     const struct stale_reads *stale_reads = &cluster->stale_reads;
@@ -51,7 +51,8 @@ static bool follows_system(const struct cluster *cluster)
         return false;
     if (system_is_ours(cluster))
         return cluster_system_caught_up(cluster);
-    return stale_reads->system_ms == 0 || !system_copy_coming(cluster);
+    return stale_reads->system_ms == 0 ? join_lists_this_boot(cluster)
+                                       : !system_copy_coming(cluster);
 }
 
 static void watch_system(struct cluster *cluster)

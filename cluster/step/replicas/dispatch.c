@@ -107,7 +107,7 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
 
 static bool snapshots_busy(const struct cluster *cluster)
 {
-    return cluster->snapshot_file.phase != SNAPSHOT_IDLE || cluster->snapshot_send.active;
+    return cluster->snapshot_file.phase != SNAPSHOT_IDLE || snapshot_send_any(cluster);
 }
 
 /* Finding the next snapshot to take or send means looking at every range. That waits for a full
@@ -126,8 +126,7 @@ static void tick_snapshots(struct cluster *cluster)
     dispatch->snapshots_busy = snapshots_busy(cluster);
 }
 
-/* Ticks the system group and the node-wide modules, once per sweep. */
-static void tick_node(struct cluster *cluster)
+static void tick_requests(struct cluster *cluster)
 {
     forward_tick(cluster);
     if (cluster->dispatch.full_tick) {
@@ -138,29 +137,42 @@ static void tick_node(struct cluster *cluster)
     }
     scatter_tick(cluster);
     player_commands_tick(cluster);
-    if (cluster->system_replica != NULL) {
-        tick_group(cluster, cluster->system_replica->group);
-        system_enter_term(cluster);
-        read_index_tick(cluster);
-        planning_tick(cluster);
-        rollout_tick(cluster);
-        secret_tick(cluster);
-        grow_tick_group(cluster, cluster->system_replica);
-        if (cluster->stopping || clocks_skewed(cluster))
-            grow_transfer_leadership(cluster, cluster->system_replica->group);
-    }
-    learning_tick(cluster);
-    rank_upkeep_tick(cluster);
-    moves_tick(cluster);
-    join_tick(cluster);
-    links_tick(cluster);
-    level_tick(cluster);
-    exchange_tick(cluster);
-    epochs_tick(cluster);
-    frozen_tick(cluster);
-    settle_tick(cluster);
-    tick_snapshots(cluster);
 }
+
+static void tick_system_group(struct cluster *cluster)
+{
+    if (cluster->system_replica != NULL)
+        tick_group(cluster, cluster->system_replica->group);
+}
+
+static void tick_system_duties(struct cluster *cluster)
+{
+    if (cluster->system_replica == NULL)
+        return;
+    system_enter_term(cluster);
+    read_index_tick(cluster);
+    planning_tick(cluster);
+    rollout_tick(cluster);
+    secret_tick(cluster);
+    grow_tick_group(cluster, cluster->system_replica);
+    if (cluster->stopping || clocks_skewed(cluster))
+        grow_transfer_leadership(cluster, cluster->system_replica->group);
+}
+
+static void end_tick(struct cluster *cluster)
+{
+    worklists_update(cluster);
+    quiesce_ticked(cluster);
+}
+
+/* The system group and the node-wide modules follow the ranges, as further items of the sweep. So
+ * each begins with capacity, also if its timer is in step with the heartbeats that use it up. */
+static void (*const tick_stages[])(struct cluster *) = {
+    tick_requests,    tick_system_group, tick_system_duties, learning_tick,
+    rank_upkeep_tick, moves_tick,        join_tick,          links_tick,
+    detours_tick,     level_tick,        exchange_tick,      epochs_tick,
+    frozen_tick,      settle_tick,       tick_snapshots,     end_tick,
+};
 
 static uint64_t full_tick_ms(const struct cluster *cluster)
 {
@@ -208,6 +220,7 @@ static void begin_sweep(struct cluster *cluster, enum sweep_kind kind)
     struct sweep *sweep = &cluster->dispatch.sweeps[kind];
     sweep->wanted = false;
     sweep->running = true;
+    sweep->stage = 0;
     worklists_update(cluster);
     if (kind == SWEEP_TICK)
         choose_ticked(cluster, &sweep->left);
@@ -236,17 +249,18 @@ static void sweep_range(struct cluster *cluster, enum sweep_kind kind, uint32_t 
         actions_flush(cluster, local);
 }
 
-static void sweep_node(struct cluster *cluster, enum sweep_kind kind)
+/* Returns true if more stages follow. */
+static bool sweep_node(struct cluster *cluster, enum sweep_kind kind, uint32_t stage)
 {
     if (kind == SWEEP_TICK) {
-        tick_node(cluster);
-        worklists_update(cluster);
-        quiesce_ticked(cluster);
-    } else if (kind == SWEEP_FLUSH) {
-        forward_flush(cluster);
-    } else if (cluster->system_replica != NULL) {
-        report_persisted(cluster, cluster->system_replica->group);
+        tick_stages[stage](cluster);
+        return stage + 1 < sizeof tick_stages / sizeof tick_stages[0];
     }
+    if (kind == SWEEP_FLUSH)
+        forward_flush(cluster);
+    else if (cluster->system_replica != NULL)
+        report_persisted(cluster, cluster->system_replica->group);
+    return false;
 }
 
 /* Returns false if the turn is full; the sweep resumes in the next one. */
@@ -260,11 +274,10 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
             begin_sweep(cluster, kind);
             range = 0;
         }
-        sweep->running = range_set_take(&sweep->left, &range);
-        if (sweep->running)
+        if (sweep->stage == 0 && range_set_take(&sweep->left, &range))
             sweep_range(cluster, kind, range);
         else
-            sweep_node(cluster, kind);
+            sweep->running = sweep_node(cluster, kind, sweep->stage++);
     }
     return true;
 }

@@ -45,6 +45,7 @@ struct dispatch {
     struct sweep {
         bool wanted, running;
         struct range_set left; /* the system group and the node come after these */
+        uint32_t stage;        /* the next of those */
     } sweeps[SWEEP_COUNT];
     struct tick_inputs inputs; /* of the last tick */
     struct range_set active;   /* at the last tick */

@@ -211,15 +211,6 @@ static bool reconfigure(struct cluster *cluster, struct group *group, const stru
 
 /* --- Leaders ---------------------------------------------------------------------------------- */
 
-static uint32_t member_place(const struct cluster *cluster, uint64_t node)
-{
-    uint32_t at = 0;
-    while (at < system_state_members(cluster->system) &&
-           system_state_member(cluster->system, at)->id != node)
-        at++;
-    return at;
-}
-
 /* Up to level 2, each voter leads a contiguous share of the ranges, in member order. */
 static const struct replica *first_in_turn(const struct cluster *cluster,
                                            const struct group_view *view, uint32_t range)
@@ -230,8 +221,8 @@ static const struct replica *first_in_turn(const struct cluster *cluster,
         uint32_t before = 0;
         for (uint32_t j = 0; j < view->replica_count; j++)
             before += view->replicas[j].role == REPLICA_VOTER &&
-                      member_place(cluster, view->replicas[j].node) <
-                          member_place(cluster, view->replicas[i].node);
+                      system_state_member_index(cluster->system, view->replicas[j].node) <
+                          system_state_member_index(cluster->system, view->replicas[i].node);
         if (before == wanted && view->replicas[i].role == REPLICA_VOTER)
             return &view->replicas[i];
     }

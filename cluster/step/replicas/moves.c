@@ -1,6 +1,7 @@
 #include "cluster/step/replicas/moves.h"
 
 #include "cluster/base/check.h"
+#include "cluster/base/hash.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/snapshots/purge.h"
 #include "cluster/step/state.h"
@@ -70,6 +71,7 @@ void moves_tick(struct cluster *cluster)
     const uint64_t now_ms = cluster_now_ms(cluster);
     const struct local_replica *system = cluster->system_replica;
     const bool led = system != NULL && group_leader_node(system->group) != 0;
+    moves->was_led |= led;
     if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
         moves->led_ms = now_ms;
     if (cluster_settings(cluster) == NULL || cluster_level(cluster) < LEVEL_MOVES ||
@@ -230,11 +232,13 @@ bool moves_system_replica_isolated(const struct cluster *cluster)
 uint64_t moves_state_source(const struct cluster *cluster)
 {
     const uint32_t members = system_state_members(cluster->system);
-    const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / JOIN_ASK_MS);
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    uint64_t live[NODES_MAX];
+    uint32_t count = 0;
     for (uint32_t i = 0; i < members; i++) {
-        const uint64_t node = system_state_member(cluster->system, (turn + i) % members)->id;
+        const uint64_t node = system_state_member(cluster->system, i)->id;
         if (node != cluster->config.node && !membership_gone(cluster, node))
-            return node;
+            live[count++] = node;
     }
-    return 0;
+    return count > 0 ? live[hash_chain(cluster->config.seed, &now_ms, sizeof now_ms) % count] : 0;
 }

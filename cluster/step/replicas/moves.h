@@ -31,6 +31,7 @@ struct moves {
     uint32_t gone_count;
     uint64_t gone[MOVES_AT_ONCE];
 
+    bool was_led;           /* the local system replica has known a leader since the start */
     uint64_t led_ms;        /* when the local system replica last knew a leader */
     uint64_t dropped_index; /* the system log index of the last drop */
     uint64_t dropped_ticket;
@@ -57,7 +58,8 @@ void moves_turn_end(struct cluster *cluster);
 /* Returns true if the local system replica has long been without a leader or the settings. A
  * removed replica is not notified, so the node must then fetch the state from a peer. */
 bool moves_system_replica_isolated(const struct cluster *cluster);
-/* Returns the peer to fetch it from, or 0. */
+/* Returns a live member to fetch it from, or 0. It is drawn at random, which spreads a state over n
+ * nodes in about log n pulls. */
 uint64_t moves_state_source(const struct cluster *cluster);
 
 #endif

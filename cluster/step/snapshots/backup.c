@@ -52,6 +52,9 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
     const struct local_replica *replica = replicas_find(cluster, group);
     if (replica == NULL || !group_started(replica->group) || snapshots_is_storing(cluster, group))
         return false;
+    /* After a restart, a replica is as old as its snapshot until it hears from a leader. */
+    if (group == GROUP_SYSTEM && !system_is_ours(cluster) && !cluster->moves.was_led)
+        return false;
     struct cluster_backup backup = {
         .through = group_applied(replica->group),
         .leads = group_role(replica->group) == GROUP_LEADER,

@@ -23,7 +23,11 @@
 
 struct cluster;
 
-/* A node sends one snapshot at a time. Chunks are counted as `made` (encoded), `sent` and `taken`
+/* A node sends one snapshot at a time in each of two lanes, so that a group which cannot commit
+ * without one never waits for the moves of other groups. */
+enum snapshot_send_lane { SNAPSHOT_SEND_QUORUM, SNAPSHOT_SEND_OTHER, SNAPSHOT_SENDS };
+
+/* Chunks are counted as `made` (encoded), `sent` and `taken`
  * (acknowledged); those from `taken` to `made` are kept for resending. */
 #define SNAPSHOT_SEND_WINDOW 4
 
@@ -59,8 +63,9 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
                          const struct snapshot_taken_message *message);
 /* Returns true if the group's state is being transferred. */
 bool snapshot_send_is_active(const struct cluster *cluster, uint32_t group);
-/* Aborts the transfer in progress and logs the reason. */
-void snapshot_send_abort(struct cluster *cluster, const char *why);
+bool snapshot_send_any(const struct cluster *cluster);
+/* Aborts the group's transfer, which must be active, and logs the reason. */
+void snapshot_send_abort(struct cluster *cluster, uint32_t group, const char *why);
 /* Returns true if a transfer is reading the group's state, which allows only one reader. */
 bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group);
 void snapshot_send_end_group(struct cluster *cluster, uint32_t group);

@@ -98,9 +98,10 @@ void snapshots_tick(struct cluster *cluster)
         if (decision == SNAPSHOT_WAIT)
             continue;
         if (decision == SNAPSHOT_ABORT_AND_TAKE)
-            snapshot_send_abort(cluster, facts.purge == PURGE_OVERRIDES_TRANSFER
-                                             ? "erased data must be purged first"
-                                             : "the log has grown too much during the transfer");
+            snapshot_send_abort(cluster, replica->number,
+                                facts.purge == PURGE_OVERRIDES_TRANSFER
+                                    ? "erased data must be purged first"
+                                    : "the log has grown too much during the transfer");
         purge_snapshot_begins(replica, decision == SNAPSHOT_ABORT_AND_TAKE);
         snapshots->place = place + 1;
         begin(cluster, replica);

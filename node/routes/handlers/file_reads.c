@@ -77,6 +77,17 @@ static void refuse_unknown(struct http_request *request)
                                         .field = "file", .headers = &no_store, .headers_count = 1});
 }
 
+/* Returns NULL if neither the cache nor the local replica has the file. */
+static struct blob *find_content(const struct call *call, const struct name *name,
+                                 const struct file_hash *hash)
+{
+    const struct system_state *behind = cluster_system_behind(node_cluster(call->routes->node));
+    const struct hunt *hunt = behind != NULL ? system_state_find_hunt(behind, name->text) : NULL;
+    const struct stored_file *file = hunt != NULL ? hunt_files_find(&hunt->files, hash) : NULL;
+    return file != NULL && file->content != NULL ? file->content
+                                                 : file_cache_find(call->routes->files, hash);
+}
+
 /* Returns false if this node cannot answer by itself. */
 static bool reply_locally(const struct call *call, const struct name *name,
                           const struct file_hash *hash)
@@ -88,8 +99,7 @@ static bool reply_locally(const struct call *call, const struct name *name,
     const struct stored_file *file = hunt_files_find(&hunt->files, hash);
     if (file == NULL)
         return false;
-    struct blob *content =
-        file->content != NULL ? file->content : file_cache_find(call->routes->files, hash);
+    struct blob *content = file->content != NULL ? file->content : find_content(call, name, hash);
     if (content == NULL || blob_size(content) != file->info.bytes)
         return false;
     reply_file(call->request, &file->info, blob_data(content), content);

@@ -17,7 +17,7 @@ static uint32_t spare_count;
 
 bool mail_fits(const struct message *message)
 {
-    return peer_message_bytes_max(message) <= ENVELOPE_BODY_MAX;
+    return peer_message_bytes_max(message) <= ENVELOPE_BODY_MAX - PEER_RELAYED_HEAD;
 }
 
 void mail_init(struct mail *mail, const struct message *message)

@@ -13,7 +13,7 @@ static const struct expectation {
     uint32_t allowed;
 } expectations[] = {
     {"none", 0},
-    {"works", BIT(WORKS)},
+    {"works", BIT(WORKS) | BIT(READY_NO_REPLICA)},
     {"works_or_full", BIT(WORKS) | BIT(FULL)},
     {"works_or_conflict", BIT(WORKS) | BIT(CONFLICT)},
     {"works_or_unavailable", BIT(WORKS) | BIT(FULL) | REJECTED},
@@ -36,7 +36,7 @@ static const struct expectation {
 
 const char *column_name(enum column column)
 {
-    static const char *const names[COLUMNS] = {"R", "S", "RS", "M"};
+    static const char *const names[COLUMNS] = {"R", "S", "RS", "M", "L"};
     return names[column];
 }
 

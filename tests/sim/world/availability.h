@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 /* The table's columns. */
-enum column { COLUMN_R, COLUMN_S, COLUMN_RS, COLUMN_M, COLUMNS };
+enum column { COLUMN_R, COLUMN_S, COLUMN_RS, COLUMN_M, COLUMN_L, COLUMNS };
 
 enum service {
     SERVICE_NOT_POSSIBLE, /* the table makes an exception for this node or this outage */

@@ -256,8 +256,11 @@ static struct electorate electorate_of(const struct world *world, uint32_t range
             if (!group_stranded(group, replica->number))
                 continue;
             electorate.stranded |= machine_bit(world, replica->node);
-            if (snapshot_send_is_active(core, range) && core->snapshot_send.node == replica->node)
-                electorate.chunks = core->snapshot_send.taken;
+            for (uint32_t lane = 0; lane < SNAPSHOT_SENDS; lane++) {
+                const struct snapshot_send *send = &core->snapshot_sends[lane];
+                if (send->active && send->group == range && send->node == replica->node)
+                    electorate.chunks = send->taken;
+            }
         }
         if (voters > 0)
             electorate.since_us =
@@ -274,8 +277,11 @@ static uint32_t chunks_taken(const struct world *world, const struct node *recei
     uint32_t taken = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct cluster *core = world->nodes[i].core;
-        if (core != NULL && core->snapshot_send.active && core->snapshot_send.node == receiver->id)
-            taken = (uint32_t)later(taken, core->snapshot_send.taken);
+        for (uint32_t lane = 0; core != NULL && lane < SNAPSHOT_SENDS; lane++) {
+            const struct snapshot_send *send = &core->snapshot_sends[lane];
+            if (send->active && send->node == receiver->id)
+                taken = (uint32_t)later(taken, send->taken);
+        }
     }
     return taken;
 }

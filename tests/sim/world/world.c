@@ -357,7 +357,7 @@ static bool clocks_trusted(const struct world *world)
 static bool transfers_finished(const struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        if (world->nodes[i].core->snapshot_send.active)
+        if (snapshot_send_any(world->nodes[i].core))
             return false;
     }
     return true;

@@ -54,6 +54,7 @@ enum world_outage {
     OUTAGE_S,      /* the system group has none */
     OUTAGE_RS,     /* both */
     OUTAGE_M,      /* nodes are cut off, and every group keeps its quorum */
+    OUTAGE_L,      /* links are broken, and a third node reaches both ends of each */
     OUTAGE_DEAF,   /* a range's leader hears nothing of the system state */
     OUTAGE_SPLITS, /* several splits during a contest (world_splits.c) */
     OUTAGE_KINDS,
@@ -103,6 +104,8 @@ struct world_report {
     uint64_t full_restarts; /* of all nodes at once */
     uint64_t outages;       /* of about half of the nodes, for many epochs */
     uint64_t lasting[OUTAGE_KINDS];
+    uint64_t broken_links, relayed; /* links that broke for long; messages that took a detour */
+    uint64_t restarts_in_s;         /* while the system group had no quorum */
     uint64_t sides; /* splits in which a range kept its quorum apart from the system group */
     uint64_t noisy; /* 1 if the world had a noisy neighbour */
     uint64_t bounds_reached;   /* by it */

@@ -87,7 +87,8 @@ bool faults_cut(const struct world *world, uint32_t from, uint32_t to)
         return true;
     if (from != to && ((world->lasting.isolated >> from | world->lasting.isolated >> to) & 1) != 0)
         return true;
-    return !world->quiet && world->rough.cut_until_us[from][to] > world->now_us;
+    return world->quiet ? broken_links_cut(world, from, to)
+                        : world->rough.cut_until_us[from][to] > world->now_us;
 }
 
 static bool is_about_system(const struct message *message)

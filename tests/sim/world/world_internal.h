@@ -8,6 +8,7 @@
  *   world_caps.c             small internal caps and batch sizes
  *   world_outages.c          restarts of all nodes, and long outages
  *   world_lasting.c          lasting outages, checked against the availability table
+ *   world_broken_links.c     the lasting faults of single links
  *   world_probes*.c          the probes of that table
  *   world_splits.c           lasting splits during a contest
  *   world_contest.c          a hunt whose supplies and closing time keep changing
@@ -157,7 +158,10 @@ struct envelope {
     uint64_t boot;             /* the sender's boot */
     uint64_t to_node, to_boot; /* the expected receiver; 0: any */
     bool in_cluster;
-    uint32_t sender, to; /* machines */
+    uint32_t sender, to;          /* machines; on a detour, of this leg */
+    uint64_t final_boot;          /* on a detour, that of the receiver at its end; otherwise 0 */
+    uint64_t onward;              /* on its first leg, that receiver's id */
+    uint64_t origin, origin_boot; /* on its second leg */
     uint64_t stamp;
     struct mail mail;
 };
@@ -377,6 +381,13 @@ struct world_frozen {
     uint32_t count, capacity;
 };
 
+/* A lasting fault of one direction of a link. */
+struct link_fault {
+    uint64_t since_us;       /* 0: none */
+    uint64_t down_us, up_us; /* it flaps with these phases; both 0: it stays down */
+    bool refuses;            /* connections are reset, as if no process were listening */
+};
+
 struct world_lasting {
     struct rng rng;
     enum world_outage kind; /* the one wanted */
@@ -384,6 +395,7 @@ struct world_lasting {
     bool under_way;
     uint32_t isolated; /* one bit per node */
     uint32_t side;     /* likewise, but these reach each other */
+    struct link_fault links[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* from, to */
 };
 
 struct world_noisy {
@@ -641,6 +653,8 @@ const struct query_reply *node_ask(struct world *world, struct node *node, struc
 
 /* world_net.c */
 void net_send(struct world *world, const struct node *from, const struct effect *effect);
+/* Returns true if a frame of the routes would arrive now, directly or by the sender's detour. */
+bool net_reaches(const struct world *world, const struct node *from, const struct node *to);
 uint64_t net_next_us(const struct world *world);
 void net_deliver(struct world *world);
 void net_clear(struct world *world);
@@ -654,6 +668,8 @@ void links_dialled(struct world *world, struct node *node, uint64_t peer, const 
 void links_hung_up(struct node *node, uint64_t peer);
 /* Call when the node has started or crashed, or its machine was replaced. */
 void links_reset(struct world *world, struct node *node);
+/* Makes the transport look at all links again. */
+void links_look_again(struct world *world);
 /* Steps EVENT_JOIN with the configured and remembered addresses, if the core needs contacts. */
 void links_join(struct world *world, struct node *node);
 /* Closes contacts that are no longer needed. Call at the end of a turn. */
@@ -676,6 +692,16 @@ void lasting_run(struct world *world);
 /* Returns true if the group has no quorum without these nodes, one bit each. */
 bool lasting_loses_quorum(const struct world *world, uint32_t nodes, uint32_t group);
 void lasting_heal(struct world *world);
+
+/* world_broken_links.c */
+/* Breaks one link or several, so that any two nodes still reach each other through a third. */
+void broken_links_begin(struct world *world);
+void broken_links_end(struct world *world);
+bool broken_links_cut(const struct world *world, uint32_t from, uint32_t to);
+/* Returns the nodes at either end of a faulty link, one bit each. */
+uint32_t broken_links_ends(const struct world *world);
+/* Fails the world unless every node soon reports exactly the faulty links. Advances the world. */
+void broken_links_check(struct world *world);
 
 /* world_noisy.c */
 void noisy_draw(struct world *world);

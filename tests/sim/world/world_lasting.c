@@ -1,8 +1,9 @@
 /* Lasting outages. In some worlds the random faults end early. Once the cluster has healed, one
  * fault begins at a random step of a change to a hunt, and stays for at least 40 epochs: a minority
  * of the nodes is killed or isolated, so that ranges (R), the system group (S), both or neither
- * lose their quorum, or a range's leader hears nothing of the system state. The random clients play
- * on. Meanwhile, probes check every cell of the availability table for that fault.
+ * lose their quorum; links break (L); or a range's leader hears nothing of the system state. The
+ * random clients play on, and nodes restart. Meanwhile, probes check every cell of the availability
+ * table for that fault.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "tests/sim/world/world_lasting.h"
@@ -16,6 +17,7 @@
 #define NOTICED_US    UINT64_C(5000000)
 #define NOTICED_TRIPS 24
 #define RANGES_MOST   12
+#define QUICK_US      100000
 
 #define NO_COLUMN COLUMNS
 
@@ -54,11 +56,11 @@ void lasting_draw(struct world *world)
     /* With fewer than five nodes, no minority can take the quorum of any group. */
     const bool large = world->options.nodes >= 5;
     const bool happens = rng_chance(rng, 1, large ? 2 : 5);
-    static const enum world_outage kinds[] = {OUTAGE_M,  OUTAGE_DEAF, OUTAGE_DEAF, OUTAGE_R,
-                                              OUTAGE_R,  OUTAGE_R,    OUTAGE_S,    OUTAGE_S,
-                                              OUTAGE_RS, OUTAGE_RS};
+    static const enum world_outage kinds[] = {
+        OUTAGE_M, OUTAGE_DEAF, OUTAGE_L, OUTAGE_L, OUTAGE_L,  OUTAGE_DEAF, OUTAGE_R,
+        OUTAGE_R, OUTAGE_R,    OUTAGE_S, OUTAGE_S, OUTAGE_RS, OUTAGE_RS};
     const enum world_outage drawn =
-        kinds[rng_below(rng, large ? sizeof kinds / sizeof kinds[0] : 3)];
+        kinds[rng_below(rng, large ? sizeof kinds / sizeof kinds[0] : 6)];
     const bool splits = rng_chance(rng, 1, large ? 2 : 8) && world->options.level == 0;
     lasting->kind = world->options.outage != OUTAGE_ANY ? world->options.outage
                     : happens                           ? drawn
@@ -154,8 +156,8 @@ static void aim(struct outage *outage, uint32_t victims)
 
 static enum world_outage kind_of(const struct outage *outage)
 {
-    if (outage->deaf != NULL)
-        return OUTAGE_DEAF;
+    if (outage->deaf != NULL || outage->world->lasting.kind == OUTAGE_L)
+        return outage->world->lasting.kind;
     if (outage->lost != 0)
         return outage->system_lost ? OUTAGE_RS : OUTAGE_R;
     return outage->system_lost ? OUTAGE_S : OUTAGE_M;
@@ -187,8 +189,20 @@ static void choose(struct outage *outage)
     if (world->lasting.kind == OUTAGE_DEAF)
         outage->deaf = world_range_leader(
             world, (uint32_t)rng_below(&world->lasting.rng, world->settings.ranges));
-    else
+    else if (world->lasting.kind != OUTAGE_L)
         choose_victims(outage);
+}
+
+/* Lets the system group's surviving replicas miss its last entries, which others have copied. */
+static void deafen_survivors(struct outage *outage)
+{
+    struct world *world = outage->world;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        struct node *node = &world->nodes[i];
+        if (!set_has(outage->victims, i) && cluster_voters(node->core, GROUP_SYSTEM) > 0 &&
+            node != world_system_leader(world))
+            node->system_cut_until_us = UINT64_MAX;
+    }
 }
 
 static void strike(struct outage *outage)
@@ -199,9 +213,10 @@ static void strike(struct outage *outage)
                 outage->deaf != NULL ? outage->deaf->number + 1 : 0);
     world->report->lasting[kind_of(outage)]++;
     world->lasting.under_way = true;
-    if (outage->deaf != NULL)
-        outage->deaf->system_cut_until_us = UINT64_MAX;
+    if (kind_of(outage) == OUTAGE_L)
+        broken_links_begin(world);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
+        world->nodes[i].system_cut_until_us = &world->nodes[i] == outage->deaf ? UINT64_MAX : 0;
         if (!set_has(outage->victims, i))
             continue;
         if (kind_of(outage) == OUTAGE_M || rng_chance(&world->lasting.rng, 1, 2)) {
@@ -218,6 +233,8 @@ void lasting_heal(struct world *world)
     world_trace(world, "the lasting outage ends");
     world->lasting.under_way = false;
     world->lasting.isolated = world->lasting.side = 0;
+    if (world->lasting.kind == OUTAGE_L)
+        broken_links_end(world);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
         node->system_cut_until_us = 0;
@@ -231,18 +248,54 @@ static void wait_until_noticed(struct world *world)
     world_wait(world, regions_extend_us(world, NOTICED_US, NOTICED_TRIPS));
 }
 
-/* A node that restarts serves only once the system group has a quorum. */
-static void restart_survivor(struct outage *outage)
+/* Prefers the end of a broken link. */
+static struct node *draw_node(struct outage *outage)
 {
     struct world *world = outage->world;
-    struct node *node = &world->nodes[rng_below(&world->lasting.rng, world->options.nodes)];
-    if (set_has(outage->victims, node->number) || outage->deaf != NULL || outage->system_lost ||
-        world->report->failed)
-        return;
-    node_crash(world, node);
-    node->restart_us = world->now_us;
-    outage->restarted |= UINT32_C(1) << node->number;
-    wait_until_noticed(world);
+    const uint32_t ends = broken_links_ends(world);
+    uint32_t at = (uint32_t)rng_below(&world->lasting.rng, world->options.nodes);
+    for (uint32_t tries = 0; tries < 2 && ends != 0 && !set_has(ends, at); tries++)
+        at = (uint32_t)rng_below(&world->lasting.rng, world->options.nodes);
+    return &world->nodes[at];
+}
+
+/* Without a leader of the system group, the nodes must still agree on the newest state that any of
+ * them has, or a version would stay in some ranges only. */
+static void check_converged(struct outage *outage)
+{
+    struct world *world = outage->world;
+    for (uint32_t i = 0; i < 2 * world->options.nodes && outage->system_lost; i++) {
+        const struct node *node = &world->nodes[i % world->options.nodes];
+        if (set_has(outage->victims, node->number) || world->report->failed)
+            continue;
+        const uint64_t index = cluster_system_index(node->core);
+        if (index < outage->system_index)
+            world_fail(world, "P5: n%u has the system state of index %llu, and another had %llu",
+                       node->number + 1, (unsigned long long)index,
+                       (unsigned long long)outage->system_index);
+        outage->system_index = index;
+    }
+}
+
+/* Restarts a node, or in S several, one at a time. The only one that a broken link bypasses through
+ * may be among them. */
+static void restart_survivors(struct outage *outage)
+{
+    struct world *world = outage->world;
+    const uint32_t first = draw_node(outage)->number;
+    const uint64_t count =
+        outage->system_lost ? rng_between(&world->lasting.rng, 1, world->options.nodes) : 1;
+    for (uint32_t i = 0; i < count && outage->deaf == NULL && !world->report->failed; i++) {
+        struct node *node = &world->nodes[(first + i) % world->options.nodes];
+        if (set_has(outage->victims, node->number))
+            continue;
+        node_crash(world, node);
+        node->restart_us = world->now_us;
+        outage->restarted |= UINT32_C(1) << node->number;
+        world->report->restarts_in_s += outage->system_lost;
+        wait_until_noticed(world);
+        check_converged(outage);
+    }
 }
 
 /* --- Probing ---------------------------------------------------------------------------------- */
@@ -254,7 +307,8 @@ static enum column column_at(const struct outage *outage, const struct probe *pr
     static const enum column columns[OUTAGE_KINDS] = {[OUTAGE_R] = COLUMN_R,
                                                       [OUTAGE_S] = COLUMN_S,
                                                       [OUTAGE_RS] = COLUMN_RS,
-                                                      [OUTAGE_M] = NO_COLUMN};
+                                                      [OUTAGE_M] = NO_COLUMN,
+                                                      [OUTAGE_L] = COLUMN_L};
     if (outage->deaf != NULL)
         return node == outage->deaf && probe->deaf == COLUMN_R ? NO_COLUMN : probe->deaf;
     if (!set_has(outage->victims, node->number))
@@ -286,15 +340,17 @@ static void probe_row(struct outage *outage, const struct availability_row *row,
         world_fail(world, "availability: `%s` has no probe", row->operation);
     if (probe == NULL || probe->run == NULL)
         return;
-    const uint32_t first = (uint32_t)rng_below(&world->lasting.rng, world->options.nodes);
+    const uint32_t first = draw_node(outage)->number;
     bool done[COLUMNS] = {false};
     for (uint32_t i = 0; i < world->options.nodes && !world->report->failed; i++) {
         struct node *node = &world->nodes[(first + i) % world->options.nodes];
         const enum column column = column_at(outage, probe, node);
         if (column == NO_COLUMN || row->allowed[column] == 0 || done[column])
             continue;
-        coverage->due |= UINT32_C(1) << column;
+        const uint64_t began_us = world->now_us;
         const enum service service = probe->run(outage, node);
+        if (service != SERVICE_NOT_POSSIBLE || outage->restarted == 0)
+            coverage->due |= UINT32_C(1) << column;
         world_trace(world, "n%u: probe %s in %s: %s", node->number + 1, row->operation,
                     column_name(column), service_name(service));
         if (service == SERVICE_NOT_POSSIBLE)
@@ -303,7 +359,9 @@ static void probe_row(struct outage *outage, const struct availability_row *row,
             world_fail(world, "availability: `%s` in %s at n%u: expected `%s`, got %s",
                        row->operation, column_name(column), node->number + 1, row->expected[column],
                        service_name(service));
-        done[column] = !probe->every_node;
+        /* With broken links, nodes differ, so every quick probe goes to each. */
+        done[column] =
+            !probe->every_node && (column != COLUMN_L || world->now_us - began_us > QUICK_US);
         coverage->exercised |= UINT32_C(1) << column;
         world->report->probes++;
     }
@@ -318,11 +376,12 @@ static void hold(struct outage *outage)
     const uint64_t until_epoch = world_epoch(world) + EPOCHS_MIN;
     const uint32_t restart_at = (uint32_t)rng_below(&world->lasting.rng, 2 * (uint64_t)table.count);
     wait_until_noticed(world);
+    check_converged(outage);
     for (uint32_t i = 0; i < table.count || world_epoch(world) <= until_epoch; i++) {
         if (world->report->failed)
             return;
         if (i == restart_at)
-            restart_survivor(outage);
+            restart_survivors(outage);
         probe_row(outage, &table.rows[i % table.count], &coverage[i % table.count]);
         world_wait(world, 20000);
     }
@@ -348,16 +407,21 @@ void lasting_run(struct world *world)
         return;
     choose(&outage);
     world->draining = false;
+    if (outage.system_lost && rng_chance(&world->lasting.rng, 1, 2))
+        deafen_survivors(&outage);
     probes_begin_change(&outage);
     world_wait(world, draw_step_us(&world->lasting.rng));
     if (world->report->failed)
         return;
     strike(&outage);
     hold(&outage);
+    if (kind_of(&outage) == OUTAGE_L)
+        broken_links_check(world);
     lasting_heal(world);
     world_wait(world, 2000000 + UINT64_C(2000) * world->settings.epoch_ms);
     world->draining = true;
     world_await_stable(world);
     if (!world->report->failed)
         probes_check_healed(&outage);
+    broken_links_check(world);
 }

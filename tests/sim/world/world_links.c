@@ -171,6 +171,15 @@ void links_reset(struct world *world, struct node *node)
     }
 }
 
+void links_look_again(struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        struct node_links *links = &world->nodes[i].links;
+        for (uint32_t at = 0; at < links->count; at++)
+            notice_soon(world, links, &links->list[at]);
+    }
+}
+
 uint64_t links_next_us(const struct world *world)
 {
     uint64_t next = UINT64_MAX;
@@ -198,15 +207,21 @@ static void look_at(struct world *world, struct node *node, struct link *link)
 {
     struct node *other = link->to != WORLD_NO_NODE ? &world->nodes[link->to] : NULL;
     const uint64_t peer = link->peer, before = link->boot;
-    const uint64_t boot = other != NULL && other->core != NULL ? other->boot : 0;
+    const struct link_fault *fault =
+        other != NULL ? &world->lasting.links[node->number][link->to] : &(struct link_fault){0};
+    const bool cut = other != NULL && broken_links_cut(world, node->number, link->to);
+    const uint64_t boot = other != NULL && other->core != NULL && !cut ? other->boot : 0;
     link->boot = boot;
-    link->due_us = boot != 0 ? UINT64_MAX : world->now_us + rng_between(&world->rng, 50000, 150000);
+    link->due_us = boot != 0 && fault->since_us == 0
+                       ? UINT64_MAX
+                       : world->now_us + rng_between(&world->rng, 50000, cut ? 1000000 : 150000);
     if (boot != 0 && boot != before && cluster_may_use_id(node->core))
         other->links.heard[node->number] = (struct heard_start){node->id, node->boot};
     if (before != 0 && before != boot)
         report_link(world, node, peer, MEMBERS_LINK_DOWN);
     if (boot == 0)
-        report_link(world, node, peer, MEMBERS_LINK_REFUSED);
+        report_link(world, node, peer,
+                    cut && !fault->refuses ? MEMBERS_LINK_DOWN : MEMBERS_LINK_REFUSED);
     else if (boot != before)
         report_link(world, node, peer, MEMBERS_LINK_UP);
 }

@@ -1,8 +1,9 @@
 /* The network between simulated nodes. It delays messages and, while faults last, also reorders,
- * drops and duplicates them. */
+ * drops and duplicates them. Detours follow the rules of node/turn/node_peers.c. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "proto/peer_message.h"
 #include "tests/sim/world/world_internal.h"
 #include "tests/sim/world/world_once.h"
 
@@ -72,14 +73,9 @@ static void count_sent(struct world *world)
 
 /* Returns false if the node has no link for the message. A message to a node id names the boot that
  * the sender last heard from, unless the connection shows a later one. */
-static bool address_to(const struct world *world, const struct node *from,
-                       const struct effect *effect, struct envelope *envelope)
+static bool address_over_link(const struct node *from, uint64_t peer, struct envelope *envelope)
 {
-    if (effect->send.address != NULL) {
-        envelope->to = links_machine(world, effect->send.address);
-        return true;
-    }
-    const struct link *link = links_find(from, effect->send.node);
+    const struct link *link = links_find(from, peer);
     if (link == NULL)
         return false;
     envelope->to = link->to;
@@ -90,6 +86,55 @@ static bool address_to(const struct world *world, const struct node *from,
     if (heard->id == link->peer && link->boot <= heard->boot)
         envelope->to_boot = heard->boot;
     return true;
+}
+
+static bool address_to(const struct world *world, const struct node *from,
+                       const struct effect *effect, struct envelope *envelope)
+{
+    if (effect->send.address != NULL) {
+        envelope->to = links_machine(world, effect->send.address);
+        return true;
+    }
+    const struct cluster_detour detour =
+        cluster_detour(from->core, effect->send.node, (uint8_t)effect->send.message->kind);
+    if (!address_over_link(from, detour.via != 0 ? detour.via : effect->send.node, envelope))
+        return false;
+    if (detour.via != 0) {
+        envelope->onward = effect->send.node;
+        envelope->final_boot = detour.boot;
+    }
+    return true;
+}
+
+/* The loss rate of a world is that of a whole way, so the second leg loses nothing at random. */
+static void relay(struct world *world, const struct node *middle, const struct envelope *arrived)
+{
+    struct envelope envelope = {
+        .from = middle->id,
+        .boot = middle->boot,
+        .in_cluster = middle->links.in_cluster,
+        .sender = middle->number,
+        .stamp = arrived->stamp,
+        .origin = arrived->from,
+        .origin_boot = arrived->boot,
+        .final_boot = arrived->final_boot,
+    };
+    if (!address_over_link(middle, arrived->onward, &envelope) || envelope.to == WORLD_NO_NODE ||
+        faults_cut(world, middle->number, envelope.to) ||
+        faults_system_cut(world, envelope.to, envelope.to, &arrived->mail.message))
+        return;
+    world->report->relayed++;
+    post(world, &envelope, &arrived->mail.message);
+}
+
+bool net_reaches(const struct world *world, const struct node *from, const struct node *to)
+{
+    const uint64_t via = cluster_detour(from->core, to->id, PEER_FRAME_NODE).via;
+    const struct link *link = via != 0 ? links_find(from, via) : NULL;
+    if (link == NULL)
+        return !faults_cut(world, from->number, to->number);
+    return link->to != WORLD_NO_NODE && world->nodes[link->to].core != NULL &&
+           !faults_cut(world, from->number, link->to) && !faults_cut(world, link->to, to->number);
 }
 
 void net_send(struct world *world, const struct node *from, const struct effect *effect)
@@ -107,7 +152,8 @@ void net_send(struct world *world, const struct node *from, const struct effect 
         return;
     }
     if (envelope.to == WORLD_NO_NODE || faults_cut(world, from->number, envelope.to) ||
-        faults_system_cut(world, from->number, envelope.to, effect->send.message))
+        faults_system_cut(world, from->number, envelope.onward != 0 ? from->number : envelope.to,
+                          effect->send.message))
         return;
     count_sent(world);
     const bool faults = !world->quiet;
@@ -142,12 +188,18 @@ static void receive(struct world *world, struct node *node, const struct envelop
             return;
         *heard = (struct heard_start){envelope->from, envelope->boot};
     }
-    if (envelope->to_boot == 0 && !message_is_first_contact(envelope->mail.message.kind))
+    const bool detoured = envelope->final_boot != 0;
+    if (envelope->to_boot == 0 &&
+        (detoured || !message_is_first_contact(envelope->mail.message.kind)))
+        return;
+    if (envelope->onward != 0)
+        relay(world, node, envelope);
+    if (envelope->onward != 0 || (detoured && envelope->final_boot != node->boot))
         return;
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = envelope->from,
-                     .boot = envelope->boot,
+        .received = {.node = detoured ? envelope->origin : envelope->from,
+                     .boot = detoured ? envelope->origin_boot : envelope->boot,
                      .stamp = envelope->stamp,
                      .message = &envelope->mail.message},
     };

@@ -36,7 +36,8 @@ struct node *probes_node(struct world *world, uint64_t id)
 bool probes_reach(const struct outage *outage, const struct node *from, const struct node *to)
 {
     return to != NULL && to->core != NULL &&
-           (from == to || !faults_cut(outage->world, from->number, to->number));
+           (from == to ||
+            (net_reaches(outage->world, from, to) && net_reaches(outage->world, to, from)));
 }
 
 static bool is_cut_off(const struct outage *outage, const struct node *node)
@@ -423,12 +424,25 @@ enum service probe_frozen_board(struct outage *outage, struct node *node)
 
 /* --- Operators -------------------------------------------------------------------------------- */
 
+static bool has_intact_system_replica(const struct outage *outage)
+{
+    for (uint32_t i = 0; i < outage->world->options.nodes; i++) {
+        if (!set_has(outage->victims | outage->restarted, i) &&
+            cluster_voters(outage->world->nodes[i].core, GROUP_SYSTEM) > 0)
+            return true;
+    }
+    return false;
+}
+
 enum service probe_backup(struct outage *outage, struct node *node)
 {
     struct world *world = outage->world;
     const uint64_t until_us = world->now_us + probes_lag_us(world);
     const uint32_t nodes =
         is_cut_off(outage, node) ? UINT32_C(1) << node->number : ~outage->victims;
+    if (outage->system_lost && outage->lost == 0 && !is_cut_off(outage, node) &&
+        !has_intact_system_replica(outage))
+        return SERVICE_NOT_POSSIBLE;
     backups_hold(world);
     const uint64_t epoch = backups_epoch(world, nodes);
     uint64_t read = 0;
@@ -460,17 +474,9 @@ enum service probe_ready(struct outage *outage, struct node *node)
     return ready ? SERVICE_READY_NO_REPLICA : SERVICE_UNREADY;
 }
 
-/* A node that restarts with a voter of a lost range stays out, because it has never been ready. If
- * it only gets an empty replica, that may be before or after it has been. */
 enum service probe_ready_traffic(struct outage *outage, struct node *node)
 {
+    (void)outage;
     const char *reason;
-    const bool ready = cluster_takes_traffic(node->core, &reason);
-    if (!set_has(outage->restarted, node->number) || !holds_lost_group(outage, node))
-        return ready ? SERVICE_WORKS : SERVICE_UNREADY;
-    for (uint32_t range = 0; range < outage->world->settings.ranges; range++) {
-        if (ready && set_has(outage->lost, range) && cluster_voters(node->core, range) > 0)
-            return SERVICE_WRONG;
-    }
-    return SERVICE_NOT_POSSIBLE;
+    return cluster_takes_traffic(node->core, &reason) ? SERVICE_WORKS : SERVICE_UNREADY;
 }

@@ -67,9 +67,9 @@ static enum service classify(struct outage *outage, const struct call_answer *an
         return SERVICE_NO_LEADER;
     if (answer->status == STATUS_NOT_FOUND)
         return SERVICE_REFUSED;
-    return answer->status == STATUS_OK && (answer->missing & ~outage->behind) == outage->lost
-               ? SERVICE_MISSING_RANGES
-               : SERVICE_WRONG;
+    if (answer->status != STATUS_OK || (answer->missing & ~outage->behind) != outage->lost)
+        return SERVICE_WRONG;
+    return outage->lost == 0 && outage->deaf == NULL ? SERVICE_WORKS : SERVICE_MISSING_RANGES;
 }
 
 static bool is_paused(const struct hunt *hunt)
@@ -120,7 +120,7 @@ static enum service change_and_check(struct outage *outage, struct node *node,
     outage->behind |= deaf_ranges(outage);
     const struct call_answer answer = change(outage, node, event);
     const enum service service = classify(outage, &answer);
-    return service != SERVICE_MISSING_RANGES || is_in_force(outage, node, hunt, &answer, expected)
+    return answer.status != STATUS_OK || is_in_force(outage, node, hunt, &answer, expected)
                ? service
                : SERVICE_WRONG;
 }
@@ -207,6 +207,9 @@ static void end_and_freeze(struct outage *outage, struct node *node, const struc
     wait_for_epoch(world, answer.active_from_epoch);
     world_wait(world, probes_lag_us(world));
     watch_freeze(outage, hunt);
+    if (outage->lost == 0 && outage->deaf == NULL &&
+        !final_reached(world, answer.active_from_epoch))
+        world_fail(world, "P5: a hunt has ended, but its board is not final on every node");
 }
 
 enum service probe_delete(struct outage *outage, struct node *node)
@@ -214,12 +217,13 @@ enum service probe_delete(struct outage *outage, struct node *node)
     struct played_hunt *hunt = outage->doomed;
     if (outage->deleted && !set_has(outage->victims, node->number))
         return SERVICE_NOT_POSSIBLE;
-    if (!hunt->ending && rng_chance(&outage->world->lasting.rng, 1, 2))
+    if (!hunt->ending &&
+        (rng_chance(&outage->world->lasting.rng, 1, 2) || outage->world->lasting.kind == OUTAGE_L))
         end_and_freeze(outage, node, hunt);
     hunt->ending = true;
     const enum service service =
         change_and_check(outage, node, hunt, command_for(hunt, HUNT_DELETE), IN_FORCE_DELETED);
-    outage->deleted |= service == SERVICE_MISSING_RANGES;
+    outage->deleted |= service == SERVICE_MISSING_RANGES || service == SERVICE_WORKS;
     return service;
 }
 

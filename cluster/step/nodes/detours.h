@@ -1,0 +1,47 @@
+/* cluster/step/nodes/detours.h -- Detours: traffic for a node that cannot be reached directly goes
+ * through one that reaches both, as in Nifty (Alfatafta et al., OSDI 2020). The protocols above
+ * see a network in which the link works.
+ *
+ * Every second, a node sends REACH to each peer, always directly. It says whether the sender has
+ * heard the receiver's lately, and lists the nodes to which the sender is linked. Two nodes are
+ * linked while each hears the other, so a one-way fault unlinks both ends. A node that is not
+ * linked to a peer picks the middle node with the shortest round trips; a hash spreads ties. It
+ * keeps the detour for a while after the link has returned, because links flap.
+ *
+ * The driver asks cluster_detour() for every frame, and relays the frames of others without
+ * stepping its core. Nothing is replicated, so any three nodes that support LEVEL_DETOURS can form
+ * a detour, whatever the cluster's level. */
+#ifndef CAIRN_CLUSTER_STEP_NODES_DETOURS_H
+#define CAIRN_CLUSTER_STEP_NODES_DETOURS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/cluster.h"
+
+/* How long a link must work before its detour is given up. */
+#define DETOURS_HOLD_MS 10000
+
+/* The state of the direct link to one peer; part of struct node_link. */
+struct reach {
+    uint64_t boot, heard_ms; /* of its last REACH; 0: none */
+    bool hears_us;           /* by that message */
+    bool told_heard;         /* what our last one said of it */
+    bool was_linked;         /* in that boot */
+    bool broken;             /* reported to operators */
+    uint64_t linked_ms;      /* since when; 0: it is not linked */
+    uint64_t down_ms;        /* time for which only a middle node reached it, of late */
+    struct cluster_detour detour;
+    uint32_t count;
+    struct reach_entry list[NODES_MAX];
+};
+
+struct detours {
+    uint64_t send_ms, ticked_ms;
+    bool any; /* false: no link has a detour */
+};
+
+void detours_tick(struct cluster *cluster);
+void detours_received(struct cluster *cluster, const struct cluster_event *event);
+
+#endif
