@@ -35,6 +35,8 @@ static void check_limits(const struct message *message)
         CHECK(i < RANGES_MAX && message->range_sizes.list[i].range < RANGES_MAX);
     if (message->kind == MESSAGE_READ_INDEX || message->kind == MESSAGE_READ_INDEX_ECHO)
         CHECK(message->read_index.round >= 1);
+    if (message->kind == MESSAGE_REACH)
+        CHECK(message->reach.count <= NODES_MAX);
     if (message->kind == MESSAGE_QUERY)
         CHECK(message->query->limit >= 1 && message->query->limit <= ASK_LIMIT_MAX);
     if (message->kind == MESSAGE_QUERY_REPLY)
@@ -84,8 +86,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct reader body;
     struct peer_frame frame;
     reader_init(&body, copy, bytes);
-    while (peer_frame_next(&body, &frame))
-        read_frame(&arena, &frame);
+    while (peer_frame_next(&body, &frame)) {
+        struct peer_relayed relayed;
+        const bool wrapped =
+            frame.kind == PEER_FRAME_RELAYED && peer_relayed_read(&relayed, &frame);
+        read_frame(&arena, wrapped ? &relayed.frame : &frame);
+    }
     CHECK(!reader_ok(&body) || reader_done(&body));
     arena_fini(&arena);
     free(copy);

@@ -514,6 +514,8 @@ static void write_peer_rest(void)
          .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
         {.kind = MESSAGE_ERASED_START,
          .erased_start = {.hunt = HUNTS_MAX - 1, .hashed = {{1, 2, 3}}}},
+        {.kind = MESSAGE_REACH,
+         .reach = {.hears = true, .list = &(struct reach_entry){1, 2, 3, true}, .count = 1}},
         {.kind = MESSAGE_RANGE_SIZES},
         {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},

@@ -17,6 +17,11 @@ static const struct log_entry entries[] = {
     {.term = 8, .type = ENTRY_CHANGE, .data = blob, .bytes = 24},
 };
 
+static const struct reach_entry links[NODES_MAX + 1] = {
+    {.node = 1, .boot = UINT64_MAX, .cost_ms = 1000},
+    {.node = UINT64_MAX, .broken = true},
+};
+
 static const struct forwarded_action actions[] = {
     {.number = 1,
      .action = {.kind = ACTION_CLAIM,
@@ -285,6 +290,8 @@ static const struct message samples[] = {
     {.kind = MESSAGE_READ_INDEX, .read_index = {.replica = 1, .term = 2, .round = 3}},
     {.kind = MESSAGE_READ_INDEX_ECHO, .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
     {.kind = MESSAGE_ERASED_START, .erased_start = {.hunt = HUNTS_MAX - 1, .hashed = {{1, 2, 3}}}},
+    {.kind = MESSAGE_REACH},
+    {.kind = MESSAGE_REACH, .reach = {.hears = true, .list = links, .count = NODES_MAX}},
     {.kind = MESSAGE_RANGE_SIZES},
     {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
     {.kind = MESSAGE_SNAPSHOT,
@@ -1002,4 +1009,51 @@ TEST(a_body_that_ends_within_a_frame_fails)
         assert_false(reader_ok(&reader));
     }
     free(body.data);
+}
+
+TEST(a_list_of_too_many_links_is_rejected)
+{
+    struct body body = written(
+        &(struct message){.kind = MESSAGE_REACH, .reach = {.list = links, .count = NODES_MAX + 1}});
+    struct arena arena;
+    struct message read;
+    arena_init(&arena);
+    const struct peer_frame frame = {.kind = MESSAGE_REACH,
+                                     .data = body.data + PEER_FRAME_HEAD,
+                                     .bytes = (uint32_t)body.bytes - PEER_FRAME_HEAD};
+    assert_int_equal(STATUS_INVALID, peer_message_read(&read, &arena, &frame));
+    arena_fini(&arena);
+    free(body.data);
+}
+
+static bool relay(const struct peer_relayed *sent, uint32_t cut, struct peer_relayed *ret_read)
+{
+    static uint8_t data[PEER_RELAYED_HEAD + PEER_FRAME_HEAD + sizeof blob];
+    struct writer writer;
+    struct reader reader;
+    struct peer_frame frame;
+    writer_init(&writer, data, sizeof data);
+    peer_relayed_write(sent, &writer);
+    assert_int_equal(sizeof data, writer.used);
+    reader_init(&reader, data, writer.used);
+    assert_true(peer_frame_next(&reader, &frame) && reader_done(&reader));
+    assert_int_equal(PEER_FRAME_RELAYED, frame.kind);
+    frame.bytes -= cut;
+    return peer_relayed_read(ret_read, &frame);
+}
+
+TEST(a_relayed_frame_arrives_whole_and_cannot_be_nested)
+{
+    struct peer_relayed read, sent = {1, 2, 3, 4, 5, true, {PEER_FRAME_NODE, blob, sizeof blob}};
+    assert_true(relay(&sent, 0, &read));
+    assert_memory_equal(&sent, &read, offsetof(struct peer_relayed, bulk) + 1);
+    assert_int_equal(PEER_FRAME_NODE, read.frame.kind);
+    assert_int_equal(sizeof blob, read.frame.bytes);
+    assert_memory_equal(blob, read.frame.data, sizeof blob);
+    for (uint32_t cut = 1; cut <= PEER_RELAYED_HEAD + sizeof blob; cut++)
+        assert_false(relay(&sent, cut, &read));
+    sent.frame.kind = PEER_FRAME_RELAYED;
+    assert_false(relay(&sent, 0, &read));
+    sent.frame.kind = MESSAGE_REACH;
+    assert_false(relay(&sent, 0, &read));
 }

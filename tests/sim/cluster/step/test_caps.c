@@ -122,3 +122,24 @@ TEST(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns)
     assert_true(rig_result(rig, token, 0)->replayed);
     play_fini(&play);
 }
+
+/* The system group's heartbeats fill a step, and the reports of finished moves fall due with them.
+ */
+TEST(moves_finish_although_heartbeats_use_up_the_capacity_of_a_step)
+{
+    for (uint32_t delay_ms = 0; delay_ms < GROUP_HEARTBEAT_MS; delay_ms += 10) {
+        memset(&play, 0, sizeof play);
+        rig_init_empty(rig, 6, 2, 10 * EPOCH_MS);
+        rig->settings.replicas = 3;
+        rig->caps.step_effects = 4;
+        rig_run(rig, delay_ms);
+        found_three_and_join(0);
+        const uint32_t drained = (rig_leader(rig, GROUP_SYSTEM) + 1) % 6;
+        assert_int_equal(roster_order(&play, drained, MEMBER_STATE_DRAINING, false), STATUS_OK);
+        RIG_POLL(rig,
+                 !placement_has_node(system_state_placement(system_of(drained)),
+                                     rig->members[drained].id),
+                 5000, 10);
+        play_fini(&play);
+    }
+}

@@ -2,6 +2,7 @@
  * the nodes that can serve stay in service, and those that a rolling update or an eviction must
  * wait for do not. */
 #include "cluster/step/replicas/planning.h"
+#include "cluster/hunt_numbers.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
 
@@ -117,19 +118,33 @@ TEST(the_survivors_take_traffic_throughout_the_outage_of_the_system_group)
     check_outage_and_recovery(GROUP_SYSTEM);
 }
 
-TEST(a_node_that_restarts_with_a_lost_range_stays_out)
+static void restart_the_survivors(uint32_t group)
 {
-    lose_quorum(0);
-    rig_off(&rig, voters.survivor);
-    rig_restart(&rig, voters.survivor);
-    for (uint32_t ms = 0; ms < 20000; ms += LOOK_MS) {
-        rig_run(&rig, LOOK_MS);
-        assert_false(takes_traffic(voters.survivor));
+    lose_quorum(group);
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (is_lost(node))
+            continue;
+        rig_restart(&rig, node);
+        assert_false(takes_traffic(node));
+        rig_run(&rig, 5000);
+        run_while_the_others_take_traffic(1000);
     }
-    rig_restart(&rig, voters.lost[0]);
-    rig_restart(&rig, voters.lost[1]);
-    rig_run(&rig, DETECT_MS);
-    assert_true(takes_traffic(voters.survivor));
+    assert_false(stays_ready(voters.survivor));
+}
+
+TEST(survivors_that_restart_beside_a_lost_range_take_traffic_again)
+{
+    restart_the_survivors(0);
+}
+
+TEST(survivors_that_restart_without_the_system_group_take_traffic_again)
+{
+    restart_the_survivors(GROUP_SYSTEM);
+    const struct cluster *replica = rig.nodes[voters.survivor].core;
+    struct cluster_backup backup;
+    assert_false(cluster_backup(replica, GROUP_SYSTEM, 0, &backup));
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(is_lost(node) || !cluster_system_current(rig.nodes[node].core));
 }
 
 TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/snapshots/test_snapshot_send.c -- Snapshot transfer: a replica that needs
  * compacted entries catches up despite crashes, full disks and lost messages. */
 #include "cluster/ranges/range_state.h"
+#include "cluster/step/snapshots/snapshot_send.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
@@ -548,5 +549,43 @@ TEST(a_stopping_leader_whose_only_follower_needs_a_snapshot_answers_and_finishes
 
     RIG_AWAIT(rig, !cluster_busy(core(leader)), 4500);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
+    play_fini(&play);
+}
+
+static enum rig_fate lose_chunks_of_range_1(const struct message *message)
+{
+    return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == 1 ? RIG_LOST
+                                                                             : RIG_ARRIVES;
+}
+
+/* The first node leads all groups. Its transfer of range 1 stands for a large or slow one. */
+TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_groups)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
+    rig->spread_after_ms = 0;
+    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
+    rig_settle(rig);
+    rig_join(rig, 1, 0);
+    rig_join(rig, 2, 0);
+    RIG_POLL(rig, votes_everywhere(3), CAUGHT_UP_MS, 10);
+    rig_run(rig, 1000);
+    rig_off(rig, 2);
+    RIG_POLL(rig,
+             stored(0, 0)->compacted > stored(2, 0)->count &&
+                 stored(0, 1)->compacted > stored(2, 1)->count,
+             AWAY_MS, 100);
+    rig->fate = lose_chunks_of_range_1;
+    rig->nodes[2].deaf_to = 0;
+    rig_restart(rig, 2);
+    assert_int_equal(rig_leader(rig, 0), 0);
+    assert_int_equal(rig_leader(rig, 1), 0);
+    RIG_POLL(rig, snapshot_send_is_active(core(0), 1), CAUGHT_UP_MS, 10);
+
+    rig->nodes[2].deaf_to = RIG_NO_GROUP;
+    rig->nodes[1].deaf_to = 0;
+    const uint64_t applied = cluster_applied(core(0), 0);
+    RIG_POLL(rig, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
+    assert_true(snapshot_send_is_active(core(0), 1));
     play_fini(&play);
 }
