@@ -188,6 +188,17 @@ static void watch_freeze(struct outage *outage, const struct played_hunt *played
     }
 }
 
+static void check_final(struct world *world, const struct played_hunt *hunt)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        struct global_board *board = final_complete_board(world->nodes[i].core);
+        if (board == NULL || !cluster_board_final(world->nodes[i].core, board, hunt->number))
+            world_fail(world, "P5: %s has ended, but its board is not final on n%u", hunt->name,
+                       i + 1);
+        global_board_release(board);
+    }
+}
+
 /* A range that misses this version plays on, so the board must not become final (world_final.c). */
 static void end_and_freeze(struct outage *outage, struct node *node, const struct played_hunt *hunt)
 {
@@ -207,9 +218,8 @@ static void end_and_freeze(struct outage *outage, struct node *node, const struc
     wait_for_epoch(world, answer.active_from_epoch);
     world_wait(world, probes_lag_us(world));
     watch_freeze(outage, hunt);
-    if (outage->lost == 0 && outage->deaf == NULL &&
-        !final_reached(world, answer.active_from_epoch))
-        world_fail(world, "P5: a hunt has ended, but its board is not final on every node");
+    if (outage->lost == 0 && outage->deaf == NULL)
+        check_final(world, hunt);
 }
 
 enum service probe_delete(struct outage *outage, struct node *node)
