@@ -363,6 +363,8 @@ const struct timeouts *cluster_timeouts(const struct cluster *cluster);
  * rules that judge it (values/record.h). A request that needs a higher level is rejected with that
  * level. */
 uint32_t cluster_level(const struct cluster *cluster);
+/* Returns true if the node is known to run a program below LEVEL_PEERS_MIN. */
+bool cluster_peer_outdated(const struct cluster *cluster, uint64_t node);
 
 /* Why the level is not rising; the first reason that applies. */
 enum level_waits {
@@ -438,8 +440,7 @@ bool cluster_system_caught_up(const struct cluster *cluster);
 
 /* A read of the system state that must reflect every write acknowledged before it began. */
 struct system_read {
-    uint64_t since_ms;
-    uint64_t round, index; /* that it waits for; 0 below LEVEL_READ_INDEX */
+    uint64_t round, index; /* that it waits for */
 };
 
 enum system_read_state {
@@ -449,8 +450,7 @@ enum system_read_state {
 };
 
 /* Polls a read, which begins with the first call and must be zeroed before it. Only the leader
- * confirms one, and it logs nothing (step/nodes/read_index.h). Below LEVEL_READ_INDEX a reply that
- * was long in transit can mislead the leader, and any node that has caught up confirms too. */
+ * confirms one, and it logs nothing (step/nodes/read_index.h). */
 enum system_read_state cluster_system_read(const struct cluster *cluster, struct system_read *read);
 
 /* Returns true if every local replica has a leader and has caught up (group_in_sync). Otherwise

@@ -33,7 +33,7 @@ else()
         full "sim__level_1_.*"
         soak "sim__.*"
         # The gate upgrades from the latest release, and opens stored data of all.
-        soak "integration_(first_release|level_(5|11)_.*|mixed|poll_upgrade|relay_upgrade|upgrade)"
+        soak "integration_(first_release|level_(5|11)_.*|poll_upgrade|relay_upgrade|upgrade)"
         fast "integration_(browser_(player|organiser)|cluster_(hunts|kill|rpc|status)|contract)"
         fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|tls|tools_ctl|transport)"
         fast "integration_(codes|import|late|organiser|proof|results|teams|up_island)"
@@ -169,9 +169,7 @@ add_subdirectory(fuzz)
 
 # These test scripts, pages and packages, or measure memory: a sanitizer adds nothing, or is in the way.
 if(NOT CAIRN_SANITIZE)
-    foreach(folder IN ITEMS mixed bench browser chaos clients harness kubernetes package style up)
+    foreach(folder IN ITEMS bench browser chaos clients harness kubernetes package style up)
         add_subdirectory(${folder})
     endforeach()
-else()
-    cairn_listed(mixed/actor.c mixed/world.c)
 endif()

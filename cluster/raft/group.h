@@ -310,11 +310,6 @@ bool group_stranded(const struct group *group, uint64_t replica);
 /* Returns when a replica last replied, or 0 if that was long ago or not in our current term. */
 uint64_t group_heard_ms(const struct group *group, uint64_t replica);
 
-/* Returns true if we lead, and form a quorum with the voters whose replies arrived after
- * `since_ms`. They may have been sent before, so this is no proof of leadership. Only below
- * LEVEL_READ_INDEX. */
-bool group_heard_quorum(const struct group *group, uint64_t since_ms);
-
 /* Returns true if this replica leads and has applied all entries that it had when elected, so that
  * its reads include every earlier acknowledged write. */
 bool group_ready_to_lead(const struct group *group);

@@ -43,20 +43,6 @@ uint64_t group_heard_ms(const struct group *group, uint64_t replica)
                                                                      : 0;
 }
 
-bool group_heard_quorum(const struct group *group, uint64_t since_ms)
-{
-    uint32_t voters = 0, heard = 0;
-    for (uint32_t i = 0; i < group->replicas.count; i++) {
-        const struct replica *replica = &group->replicas.list[i];
-        if (replica->role != REPLICA_VOTER)
-            continue;
-        voters++;
-        heard += replica->number == group->config.replica ||
-                 group_heard_ms(group, replica->number) > since_ms;
-    }
-    return group_role(group) == GROUP_LEADER && 2 * heard > voters;
-}
-
 /* --- Lag -------------------------------------------------------------------------------------- */
 
 /* A follower can apply an entry a round trip after receiving it, at the earliest. */

@@ -62,7 +62,6 @@
 #define LEVEL_SUMMARY_DIGESTS 9 /* epoch summaries omit hunts that have not changed */
 #define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state are updated with log entries */
 #define LEVEL_RANGE_SIZES     9 /* ranges report their sizes, so that small ones move together */
-#define LEVEL_PAGE_EXTRAS     9 /* leaders add `info` and `neighbours` to a player's page */
 #define LEVEL_PACKED_CURSORS  9 /* an event cursor holds more than 64 ranges */
 
 /* Level 10. */
@@ -78,7 +77,6 @@
 
 /* Level 12. */
 #define LEVEL_VERSIONS        12 /* hunt versions are decided first, and ranges follow (rollout.h) */
-#define LEVEL_READ_INDEX      12 /* the system group's leader confirms its leadership in rounds */
 #define LEVEL_EXTEND_PHASE    12 /* `resume --extend` goes by the phase in which the pause began */
 #define LEVEL_TOKEN_INSTANCE  12 /* a player token is valid for one creation of a hunt */
 #define LEVEL_HASHED_STARTS   12 /* `route.starts` holds no erased player's id */

@@ -225,7 +225,7 @@ struct system_changes_message {
     uint32_t count; /* 1 to SYSTEM_CHANGES_MAX */
 };
 
-/* A round in which the system group's leader confirms its leadership, from LEVEL_READ_INDEX on. A
+/* A round in which the system group's leader confirms its leadership. A
  * voter returns it unchanged, as MESSAGE_READ_INDEX_ECHO, if `term` is its current term. */
 struct read_index_message {
     uint64_t replica; /* the voter's number */

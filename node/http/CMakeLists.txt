@@ -27,5 +27,4 @@ cairn_sources(cairn_node
     http_target.c
     http_trust.c
     http_url.c
-    http_workers.c
-    proxy.c)
+    http_workers.c)

@@ -1,5 +1,5 @@
-/* node/http/http_amendment.h -- Amendment of a forwarded GET: the forwarding node adds to the
- * response what the upstream node, of an older release, cannot.
+/* node/http/http_amendment.h -- Amendment of a forwarded GET: the forwarding node takes the
+ * upstream node's response, for instance to cache it, and replies itself.
  *
  * The request is forwarded with another query, and without its conditions and accepted codings, so
  * that a successful response is a 200 with a plain body. */
@@ -15,7 +15,6 @@ struct http_amendment {
     void (*reply)(struct http_request *request, const struct http_answer *answer,
                   const struct http_amendment *amendment);
     const void *context; /* must outlive the request */
-    uint64_t argument;
 };
 
 /* Return the query, and a header's value or NULL, to forward. */

@@ -71,11 +71,11 @@ struct http_response {
     enum http_failure failure;
     const char *problem; /* describes the failure; if set, the fields below are not */
     int status;
-    const char *content_type;                /* "" if absent; truncated if unusually long */
-    const char *content_coding;              /* likewise */
-    const char *etag, *cache_control, *vary; /* likewise */
-    uint32_t retry_after_s;                  /* 0: none */
-    const char *body;                        /* followed by a zero that is not counted */
+    const char *content_type;   /* "" if absent; truncated if unusually long */
+    const char *content_coding; /* likewise */
+    const char *etag;           /* likewise */
+    uint32_t retry_after_s;     /* 0: none */
+    const char *body;           /* followed by a zero that is not counted */
     size_t body_bytes;
 };
 

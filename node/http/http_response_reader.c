@@ -34,8 +34,6 @@ static void reset(struct http_response_reader *reader)
     reader->content_type[0] = '\0';
     reader->content_coding[0] = '\0';
     reader->etag[0] = '\0';
-    reader->cache_control[0] = '\0';
-    reader->vary[0] = '\0';
     reader->retry_after_s = 0;
     reader->body.used = 0;
 }
@@ -70,8 +68,6 @@ static enum http_client_header header_of(const struct http_response_reader *read
         {"content-length", HEADER_CONTENT_LENGTH},
         {"retry-after", HEADER_RETRY_AFTER},
         {"etag", HEADER_ETAG},
-        {"cache-control", HEADER_CACHE_CONTROL},
-        {"vary", HEADER_VARY},
     };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         if (http_text_equal(reader->header_name, reader->header_name_bytes, known[i].name))
@@ -117,12 +113,6 @@ static int on_header_value(http_parser *parser, const char *text, size_t bytes)
         break;
     case HEADER_ETAG:
         append_truncated(reader->etag, sizeof reader->etag, text, bytes);
-        break;
-    case HEADER_CACHE_CONTROL:
-        append_truncated(reader->cache_control, sizeof reader->cache_control, text, bytes);
-        break;
-    case HEADER_VARY:
-        append_truncated(reader->vary, sizeof reader->vary, text, bytes);
         break;
     case HEADER_RETRY_AFTER:
         read_seconds(reader, text, bytes);
@@ -230,8 +220,6 @@ struct http_response http_response_reader_result(const struct http_response_read
         .content_type = reader->content_type,
         .content_coding = reader->content_coding,
         .etag = reader->etag,
-        .cache_control = reader->cache_control,
-        .vary = reader->vary,
         .retry_after_s = reader->retry_after_s,
         .body = reader->body.used > 0 ? reader->body.data : "",
         .body_bytes = reader->body.used,

@@ -29,8 +29,6 @@ enum http_client_header {
     HEADER_CONTENT_LENGTH,
     HEADER_RETRY_AFTER,
     HEADER_ETAG,
-    HEADER_CACHE_CONTROL,
-    HEADER_VARY,
 };
 
 #define HEADER_NAME_BYTES 32
@@ -52,7 +50,7 @@ struct http_response_reader {
     enum http_client_header header;
     char content_type[HTTP_CONTENT_TYPE_BYTES];
     char content_coding[HTTP_CONTENT_CODING_BYTES];
-    char etag[HTTP_FIELD_BYTES], cache_control[HTTP_FIELD_BYTES], vary[HTTP_FIELD_BYTES];
+    char etag[HTTP_FIELD_BYTES];
     uint32_t retry_after_s;
     struct http_client_buffer body;
 };

@@ -1,6 +1,6 @@
 /* node/peers/peer_conn.h -- The main outgoing connection to a peer (peers.h): plain TCP on the
  * event loop, so a message costs one system call and wakes no other thread. It uses nng's wire
- * format (sp.h), so nodes of release 0.1.0, which listen with nng, accept it.
+ * format (sp.h), like the bulk connections, so that one listener serves both.
  *
  *    PEER_CONN_CONNECTING --accepted--> PEER_CONN_GREETING --greeted back--> PEER_CONN_UP
  *          \______________________________\______________________/

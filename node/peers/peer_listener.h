@@ -1,10 +1,10 @@
 /* node/peers/peer_listener.h -- The peer port: accepts connections from other nodes and reads their
  * messages on the event loop. It uses nng's wire format (sp.h), and so serves main connections
- * (peer_conn.h), bulk connections (bulk.h) and nodes of release 0.1.0 alike.
+ * (peer_conn.h) and bulk connections (bulk.h) alike.
  *
  * After the greeting it sends two notices, which bulk connections discard. The first identifies
  * this node. The second says that bulk may use a separate connection with its own sequence numbers
- * (peers.h). Older versions send only the second, and read only the last.
+ * (peers.h).
  *
  *    0  "CRNI"   4  u64 the id of this node, little-endian
  *    0  "CRNB"   4  u64 its boot counter

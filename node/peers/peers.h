@@ -9,8 +9,8 @@
  *
  * A link has two connections: the main one on the event loop (peer_conn.h), and an nng one for bulk
  * (bulk.h), that is, epoch summaries, snapshots and forwarded requests. Bulk has its own queue and
- * sequence numbers, so neither blocks the other. Nodes of release 0.1.0 accept only one sequence,
- * so their bulk shares the main connection: about PEERS_BULK_BYTES per message, with at most two
+ * sequence numbers, so neither blocks the other. Until the peer's current boot has been heard,
+ * bulk shares the main connection: about PEERS_BULK_BYTES per message, with at most two
  * such messages unacknowledged. A heartbeat thus never waits behind megabytes, in our queue or the
  * kernel's.
  *

@@ -1,5 +1,5 @@
 /* Outgoing messages. A link's queued frames are sent as one message once the previous is written.
- * Bulk uses its own connection if the peer supports it, or else follows the other frames. */
+ * Bulk uses its own connection once the peer's boot is known, or else follows the other frames. */
 #include "cluster/base/check.h"
 #include "node/peers/peers_parts.h"
 
@@ -79,9 +79,8 @@ static void drop_stale(const struct link *link, struct frame_queue *queue, uint6
 
 /* --- Bulk on its own connection --------------------------------------------------------------- */
 
-/* Returns true if the known boot of the peer offered a bulk connection. An older program would
- * treat bulk numbers as newer than all later messages, so the message must name this boot and be
- * rejected by any other. */
+/* Returns true if the known boot of the peer offered a bulk connection. Its messages must name
+ * that boot. */
 static bool has_bulk_conn(struct peers *peers, const struct link *link)
 {
     const uint64_t boot = link->up ? peer_conn_boot(link->conn) : 0;

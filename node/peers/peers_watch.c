@@ -4,7 +4,7 @@
  * replaced.
  *
  * Addresses get reassigned, so a different node at the peer's address counts as a failed attempt.
- * While the other end is unidentified (an older version, or a link to an address), the name is
+ * While the other end is unidentified (as on a link to an address), the name is
  * resolved repeatedly and the link follows it. */
 #include <errno.h>
 #include <stdio.h>

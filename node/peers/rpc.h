@@ -14,8 +14,8 @@
  * Nothing is retransmitted. The caller gets RPC_LOST when the call times out or the other node
  * restarts, and decides whether to retry. Duplicate and late frames are ignored.
  *
- * A node is called only after its current boot (process run) has sent HELLO, since release 0.1.0
- * has no RPC. Integers are little-endian. Call numbers increase within one boot of the client.
+ * A node is called only after its current boot (process run) has sent HELLO, which shows that it
+ * serves requests. Integers are little-endian. Call numbers increase within one boot of the client.
  *
  *    HELLO           u8   1: the sender has received ours
  *    REQUEST,        u64  call number

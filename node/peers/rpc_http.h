@@ -18,7 +18,7 @@ struct http_request;
 #define RPC_SEES_ALL   "Cairn-Sees-All"
 #define RPC_SECOND_HOP "Cairn-Second-Hop" /* marks a request that is forwarded again */
 /* In a response: the system log index that the responding node had applied. It is sent only if the
- * request has this header too, because releases up to 0.3.0 would pass it on. */
+ * request has this header too. */
 #define RPC_SYSTEM_INDEX "Cairn-System-Index"
 
 struct rpc_marks {

@@ -27,9 +27,6 @@ info:
     - `""` removes a player's `name` or the `preferred_zone`, and is a wrong join `code`. Any other `0` is a number.
     - In a query, `cursor=` is absent. Other empty parameters are not, because that would drop a filter or a limit.
 
-    Nodes of 0.3.0 and earlier reject these forms, also in a request that a newer node forwards to them, so rely on them
-    only once every node is upgraded.
-
     **Errors** are always `application/problem+json` (RFC 9457). `code` is a stable identifier for programs, `detail` is
     a human-readable message, and `field` locates the error in the request. 429 and 503 responses carry `Retry-After`
     and `retryable`. On any path, a request can be rejected before it is routed: 400 (malformed HTTP), 408, 411, 413,
@@ -178,7 +175,7 @@ paths:
         group, and a back-end token is configured, an unknown player's `open` is empty without that or the admin token.
 
         With `info` and `neighbours`, one request is enough for a client that polls, and it reaches only the player's
-        range. A node of an earlier release rejects them with 400 `unknown_field`.
+        range.
       security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }

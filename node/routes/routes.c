@@ -9,7 +9,6 @@
 #include "node/config/config.h"
 #include "node/feed/feeds.h"
 #include "node/http/gzip.h"
-#include "node/http/proxy.h"
 #include "node/routes/cache/file_cache.h"
 #include "node/routes/cache/origins.h"
 #include "node/routes/cache/page_cache.h"
@@ -60,7 +59,6 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->node = node;
     routes->pages = calloc(1, sizeof *routes->pages);
     routes->scratch = calloc(1, sizeof *routes->scratch);
-    routes->proxy = proxy_new(node_base(node));
     routes->forwarder = routes_forwarder_new(routes);
     routes->player_keys = calloc(1, sizeof *routes->player_keys);
     routes->join_budget = join_budget_new();
@@ -75,12 +73,12 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->imports = hunt_queue_new(node_base(node), &hunt_queue_imports);
     routes->drafts = hunt_queue_new(node_base(node), &hunt_queue_drafts);
     routes->usage = usage_cache_new(node);
-    if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
-        routes->forwarder == NULL || routes->body_reader == NULL || routes->player_keys == NULL ||
-        routes->join_budget == NULL || routes->player_writes == NULL || routes->feeds == NULL ||
-        routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
-        routes->files == NULL || routes->file_uploads == NULL || routes->imports == NULL ||
-        routes->drafts == NULL || routes->usage == NULL)
+    if (routes->pages == NULL || routes->scratch == NULL || routes->forwarder == NULL ||
+        routes->body_reader == NULL || routes->player_keys == NULL || routes->join_budget == NULL ||
+        routes->player_writes == NULL || routes->feeds == NULL || routes->proofs == NULL ||
+        routes->shares == NULL || routes->origins == NULL || routes->files == NULL ||
+        routes->file_uploads == NULL || routes->imports == NULL || routes->drafts == NULL ||
+        routes->usage == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -174,7 +172,6 @@ void routes_free(struct routes *routes)
     body_reader_free(routes->body_reader);
     feeds_free(routes->feeds);
     proofs_free(routes->proofs);
-    proxy_free(routes->proxy);
     routes_forwarder_free(routes->forwarder);
     if (routes->pages != NULL)
         page_cache_fini(routes->pages);

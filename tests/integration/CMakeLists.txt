@@ -262,34 +262,36 @@ else()
         COMMAND ${browser} "--earlier=${level_5}/bin/cairnd" upgrade NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_page_long PROPERTIES FIXTURES_REQUIRED level_5_release)
     cairn_test(integration_upgrade_tabs_long integration 300
-        COMMAND ${browser} "--earlier=${level_11}/bin/cairnd" rolling_upgrade upgrade_answers upgrade_tabs
+        COMMAND ${browser} "--earlier=${level_11}/bin/cairnd" upgrade_answers upgrade_tabs
         NEEDS cairnd cairnctl cairn-replay)
     set_tests_properties(integration_upgrade_tabs_long PROPERTIES FIXTURES_REQUIRED level_11_release)
 
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     cairn_python_test(integration_upgrade_boards_long integration 240 integration/test_upgrade_boards.py
-        "${level_5}/bin/cairnd" NEEDS cairnd)
+        "${latest}/bin/cairnd" 5 NEEDS cairnd)
     cairn_python_test(integration_upgrade_results integration 240 integration/test_upgrade_results.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade integration 240 integration/test_files.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade_long integration 900 integration/test_files.py
-        "${level_5}/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
-    set_tests_properties(integration_upgrade_boards integration_upgrade_results integration_files_upgrade PROPERTIES
-        FIXTURES_REQUIRED latest_release)
-    set_tests_properties(integration_upgrade_boards_long integration_files_upgrade_long PROPERTIES
-        FIXTURES_REQUIRED level_5_release)
+        "${latest}/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
+    set_tests_properties(integration_upgrade_boards integration_upgrade_results integration_files_upgrade
+        integration_upgrade_boards_long integration_files_upgrade_long PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(chaos_target_long chaos 600 chaos/test_target_long.py "${level_11}/bin/cairnd"
         NEEDS cairnd cairn-load)
     set_tests_properties(chaos_target_long PROPERTIES FIXTURES_REQUIRED level_11_release)
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
-        "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" NEEDS cairnd)
-    set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
+        "${latest}/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_python_test(integration_upgrade_outdated_long integration 240 integration/test_upgrade_outdated.py
+        "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" "${level_11}/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_upgrade_outdated_long PROPERTIES
+        FIXTURES_REQUIRED "first_release;level_5_release;level_11_release")
 
     cairn_integration_test(upgrade cairn_process)
     cairn_integration_test(upgrade_five cairn_process)
-    set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)
+    set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED "first_release;latest_release")
     set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_test(integration_upgrade_five_long integration 900
         COMMAND integration_upgrade_five --long NEEDS integration_upgrade_five)

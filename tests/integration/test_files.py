@@ -1,7 +1,7 @@
 """Pictures on real nodes.
 
     test_files.py                    cairnctl, and the limits on fetching from another node
-    test_files.py CAIRND [--long]    five nodes, upgraded under load from CAIRND, an earlier release
+    test_files.py CAIRND [--long]    five nodes, upgraded under load from CAIRND, the previous release
 
 The five nodes store 3 MiB of pictures, or all 64 MiB with --long. Every node must serve all of them, also after the
 system group has moved, after a restore and without a quorum, while following the system group stays cheap.
@@ -243,12 +243,11 @@ def grow_to_five(cluster):
 
 
 def upgrade_all(nodes):
-    has_pictures = nodes[0].get("/v1/cluster/level")[1]["level"] >= 10
     for node in reversed(nodes):
         upgrade(node)
-        for method in ("PUT", "DELETE") if has_pictures else ("PUT",):
+        for method in ("PUT", "DELETE"):
             answer = insist(node, method, target_of("rush", PNG), PNG if method == "PUT" else None)
-            assert answer.status == (200 if has_pictures else 501), answer.body
+            assert answer.status == 200, answer.body
     wait_until("the level", lambda: send(nodes[0], "POST", "/v1/cluster/level/raise", body=b"")
                and all(map(has_risen, nodes)))
 

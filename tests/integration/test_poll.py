@@ -1,19 +1,18 @@
 """The poll of a phone: a player's page with the hunt's description and the neighbours, compared with the separate
 routes. Requests go to a node that leads no range.
 
-    test_poll.py              the leader adds the extras (level 9), or the forwarding node does (level 8)
-    test_poll.py CAIRND ...   each of these programs, of an earlier release, leads all ranges
+    test_poll.py           this build leads all ranges
+    test_poll.py CAIRND    that program, of the previous release, does
 """
 
 import gzip
 import json
-import tempfile
 import time
 
 from harness import Node, send, wait_until
 from harness.cases import ARGUMENTS, main, only_if
 from stored import park
-from stored.directory import ask, player, stored_node
+from stored.directory import ask, player
 from stored.make import act, put
 
 POLL = "?info=true&neighbours=5"
@@ -153,39 +152,21 @@ def a_stale_read_says_so(leader, node):
     wait_until("no instance", lambda: "instance" not in poll(node, "crowd", player(1))["info"])
 
 
-def with_this_release(level):
-    with Node(level=level, players_max=10000) as leader, Node(name="n2", join=leader.peer) as node:
+@only_if(not ARGUMENTS)
+def test_the_leader_adds_the_extras():
+    with Node(level=9, players_max=10000) as leader, Node(name="n2", join=leader.peer) as node:
         it_equals_the_separate_routes(node)
         http_works_as_on_the_plain_page(node)
         tokens_bans_and_erasure_hold(node)
         a_freeze_hides_later_scores(node)
-        assert node.get("/v1/cluster/level")[1]["level"] == level
-        if level == 9:
-            a_stale_read_says_so(leader, node)
-
-
-def with_an_earlier_leader(program):
-    with tempfile.TemporaryDirectory() as folder, stored_node(folder, program=program, epoch_ms=200) as leader:
-        with Node(name="n2", join=leader.peer) as node:
-            it_equals_the_separate_routes(node)
-            http_works_as_on_the_plain_page(node)
-            assert ask(leader, "/v1/hunts/crowd/players/" + player(1) + POLL) == [400, "unknown_field"]
-
-
-@only_if(not ARGUMENTS)
-def test_the_forwarding_node_adds_the_extras_at_level_8():
-    with_this_release(8)
-
-
-@only_if(not ARGUMENTS)
-def test_the_leader_adds_the_extras_at_level_9():
-    with_this_release(9)
+        a_stale_read_says_so(leader, node)
 
 
 @only_if(ARGUMENTS)
-def test_the_forwarding_node_adds_the_extras_for_an_earlier_leader():
-    for program in ARGUMENTS:
-        with_an_earlier_leader(program)
+def test_a_leader_of_the_previous_release_adds_the_extras_at_the_first_level():
+    with Node(level=1, players_max=10000, program=ARGUMENTS[0]) as leader, Node(name="n2", join=leader.peer) as node:
+        it_equals_the_separate_routes(node)
+        http_works_as_on_the_plain_page(node)
 
 
 if __name__ == "__main__":

@@ -1,9 +1,9 @@
-/* Rolling upgrade from the first release under load, with real processes in every mix of versions,
- * kills and a downgrade. Nothing acknowledged is lost, all nodes agree, and limited treasures are
- * awarded exactly to their supply.
+/* Upgrades of a cluster at level 1 under load, with real processes: node by node from the previous
+ * release, with kills and a downgrade, and all at once from the first. Nothing acknowledged is
+ * lost, all nodes agree, and limited treasures are awarded exactly to their supply.
  *
- * CAIRN_FIRST_RELEASE: that release's cairnd, built by tests/earlier/build. The tests are skipped
- * without it. */
+ * CAIRN_FIRST_RELEASE and CAIRN_LATEST_RELEASE: their cairnd, built by tests/earlier/build. A test
+ * is skipped without it. */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,23 +19,34 @@
 /* Maximum duration of the load between two changes. */
 #define BETWEEN_MAX_MS 600
 
-/* Returns NULL if it is not available. */
+static const char *release_in(const char *variable)
+{
+    const char *program = getenv(variable);
+    if (program == NULL || access(program, X_OK) != 0)
+        skip();
+    return program;
+}
+
 static const char *first_release(void)
 {
-    const char *program = getenv("CAIRN_FIRST_RELEASE");
-    return program != NULL && access(program, X_OK) == 0 ? program : NULL;
+    return release_in("CAIRN_FIRST_RELEASE");
 }
 
-static int setup(void **state)
+static void use_program(struct trio *trio, const char *program)
 {
-    const int status = trio_setup(state);
-    struct trio *trio = *state;
     for (uint32_t i = 0; i < CLUSTER_NODES; i++)
-        trio->nodes.list[i].program = first_release();
-    return status;
+        trio->nodes.list[i].program = program;
 }
 
-TEST_FIXTURE(setup, trio_teardown);
+static const char *use_previous_release(struct trio *trio)
+{
+    static const char *const arguments[] = {"--set=cluster.level=1", NULL};
+    trio->nodes.arguments = arguments;
+    use_program(trio, release_in("CAIRN_LATEST_RELEASE"));
+    return trio->nodes.list[0].program;
+}
+
+TEST_FIXTURE(trio_setup, trio_teardown);
 
 /* Stops the node gracefully, and restarts it as `program`. */
 static void change_program(struct trio *trio, uint32_t number, const char *program)
@@ -51,8 +62,7 @@ static void change_program(struct trio *trio, uint32_t number, const char *progr
 TEST(a_cluster_is_upgraded_node_by_node_while_people_play)
 {
     struct trio *trio = *state;
-    if (first_release() == NULL)
-        skip();
+    (void)use_previous_release(trio);
     trio_begin(trio);
     const uint32_t first = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
     for (uint32_t i = 0; i < CLUSTER_NODES; i++) {
@@ -95,12 +105,16 @@ static void raise_level(struct trio *trio)
 TEST(once_the_level_has_risen_the_first_release_is_refused_its_directory)
 {
     struct trio *trio = *state;
-    if (first_release() == NULL)
-        skip();
+    use_program(trio, first_release());
     trio_begin(trio);
     trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
     for (uint32_t number = 0; number < CLUSTER_NODES; number++)
-        change_program(trio, number, NULL);
+        process_kill(&trio->nodes.list[number]);
+    use_program(trio, NULL);
+    for (uint32_t number = 0; number < CLUSTER_NODES; number++)
+        nodes_launch(&trio->nodes, number, CLUSTER_PEER_PORT);
+    for (uint32_t number = 0; number < CLUSTER_NODES; number++)
+        process_wait_ready(&trio->nodes.list[number]);
     raise_level(trio);
     trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
     const uint32_t number = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
@@ -115,17 +129,16 @@ TEST(once_the_level_has_risen_the_first_release_is_refused_its_directory)
     trio_compare(trio);
 }
 
-TEST(an_upgraded_node_goes_back_to_the_first_release)
+TEST(an_upgraded_node_goes_back_to_the_previous_release)
 {
     struct trio *trio = *state;
-    if (first_release() == NULL)
-        skip();
+    const char *const previous = use_previous_release(trio);
     trio_begin(trio);
     const uint32_t number = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
     trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
     change_program(trio, number, NULL);
     trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
-    change_program(trio, number, first_release());
+    change_program(trio, number, previous);
     trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
     trio_compare(trio);
 }
@@ -135,8 +148,7 @@ TEST(what_is_left_of_the_first_release_becomes_a_new_cluster)
 {
     struct trio *trio = *state;
     struct process *left = &trio->nodes.list[2];
-    if (first_release() == NULL)
-        skip();
+    use_program(trio, first_release());
     trio_begin(trio);
     trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
     trio_compare(trio);
@@ -159,8 +171,7 @@ TEST(three_win_a_treasure_for_three_in_every_mix)
 {
     struct trio *trio = *state;
     struct gold gold;
-    if (first_release() == NULL)
-        skip();
+    (void)use_previous_release(trio);
     gold_begin(&gold, &trio->nodes);
     for (uint32_t number = 0; number < CLUSTER_NODES; number++) {
         struct process *process = &trio->nodes.list[number];
@@ -238,8 +249,6 @@ TEST_WITH(a_player_with_an_exhausted_seq_can_play_after_the_upgrade, single_setu
     struct single *test = *state;
     struct process *process = &test->process;
     uint64_t last_seq = 0;
-    if (first_release() == NULL)
-        skip();
     process->program = first_release();
     process_start(process);
     load_put_hunt(process);

@@ -1,4 +1,5 @@
-"""Boards during a rolling upgrade from the release whose cairnd is the argument.
+"""Boards during a rolling upgrade from the release whose cairnd is the first argument. A second one is the level at
+which the cluster is founded.
 
 Four nodes hold three replicas of each range, so each also depends on the others' summaries. Of several hunts only some
 change. In every mix of releases, and while the level rises, all nodes must report the same boards and summaries for
@@ -70,7 +71,8 @@ def play_and_compare(nodes):
 
 
 def test_all_nodes_agree_throughout_the_upgrade():
-    with Cluster(4, {"epoch_ms": 400}, program=ARGUMENTS[0]) as cluster:
+    level = {"level": int(ARGUMENTS[1])} if ARGUMENTS[1:] else {}
+    with Cluster(4, {"epoch_ms": 400, **level}, program=ARGUMENTS[0]) as cluster:
         nodes = cluster.nodes
         wait_until("the replicas", lambda: is_placed(nodes[0]))
         for hunt in (*BUSY, *IDLE, EMPTY):

@@ -1,7 +1,8 @@
 /* The aged cluster of an earlier release is upgraded node by node, under load. Two nodes have no
  * replica of the system group, and each node must be ready before the next is stopped. One node
  * goes back. A hunt stays paused until the level has risen, and another is published over and over.
- * With --long, every release is upgraded, and the features that came later are used.
+ * With --long, every release is upgraded, those before 0.4.0 by restarting all nodes together, and
+ * the features that came later are used.
  *
  * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_5_RELEASE, CAIRN_LEVEL_11_RELEASE and CAIRN_LATEST_RELEASE:
  * their cairnd, which tests/earlier/build makes; without it a test is skipped. */
@@ -146,30 +147,6 @@ static bool is_short(void)
     return !long_run;
 }
 
-/* With this many hunts the release cannot restart the two nodes without the system group. */
-TEST_IF(level_5_is_upgraded_while_two_nodes_are_stuck, is_long)
-{
-    struct fleet *fleet = *state;
-    use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
-    aged_build(fleet, AGED_REPLACED_NODE);
-    aged_reset(fleet);
-    for (uint32_t number = 0; number < AGED_NODES; number++) {
-        if (aged_holds_system_group(fleet, number))
-            continue;
-        process_await_said(&fleet->list[number], "going back to the cluster");
-        process_kill(&fleet->list[number]);
-        fleet->list[number].program = NULL;
-        fleet_launch(fleet, number);
-    }
-    fleet_wait_all_ready(fleet);
-
-    /* Until the level rises, a node can go back. */
-    const uint32_t holder = aged_find_node(fleet, true);
-    restart_under_load(fleet, holder, NULL);
-    restart_under_load(fleet, holder, fleet->program);
-    finish_upgrade(fleet);
-}
-
 TEST_IF(hunts_change_during_and_after_an_upgrade_from_the_latest_release, is_short)
 {
     struct fleet *fleet = *state;
@@ -187,24 +164,44 @@ TEST_IF(hunts_change_during_and_after_an_upgrade_from_the_latest_release, is_sho
 
 /* --- With the new features -------------------------------------------------------------------- */
 
-/* `mixed` is the step to run while nodes of both releases are members. The first release cannot
- * pause a hunt. */
-static void upgrade_and_use_the_new_features(struct fleet *fleet, const char *mixed, bool pauses)
+static void upgrade_all_but_one(struct fleet *fleet, uint32_t holder)
 {
-    const char *const release = fleet->program;
-    const uint32_t holder = aged_find_node(fleet, true);
-    if (pauses)
-        run_features_on(fleet, "pause", release);
     const struct publisher publisher = publisher_start(fleet, 0);
     restart_under_load(fleet, aged_find_node(fleet, false), NULL);
     restart_under_load(fleet, holder, NULL);
-    run_features(fleet, mixed);
-    restart_under_load(fleet, holder, release);
+    run_features(fleet, "change");
+    restart_under_load(fleet, holder, fleet->program);
     aged_check(fleet, holder);
 
     upgrade_down_to(fleet, 1);
-    run_features(fleet, mixed);
+    run_features(fleet, "change");
     publisher_stop(publisher);
+}
+
+static void upgrade_all_at_once(struct fleet *fleet, uint32_t level)
+{
+    fleet_begin_load(fleet, PLAY_MS);
+    fleet_kill_all(fleet);
+    for (uint32_t number = 0; number < fleet->count; number++)
+        fleet->list[number].program = NULL;
+    fleet_launch_all(fleet);
+    fleet_wait_all_ready(fleet);
+    aged_check(fleet, 0);
+    run_features(fleet, level >= LEVEL_ORGANISERS ? "change" : "rejected");
+}
+
+/* `level` is that of the fleet's release. */
+static void upgrade_and_use_the_new_features(struct fleet *fleet, uint32_t level)
+{
+    const char *const release = fleet->program;
+    const uint32_t holder = aged_find_node(fleet, true);
+    const bool pauses = level >= LEVEL_HUNT_COMMANDS;
+    if (pauses)
+        run_features_on(fleet, "pause", release);
+    if (level >= LEVEL_PEERS_MIN)
+        upgrade_all_but_one(fleet, holder);
+    else
+        upgrade_all_at_once(fleet, level);
     finish_upgrade(fleet);
     if (pauses)
         run_features(fleet, "resume");
@@ -230,7 +227,7 @@ TEST_IF(the_first_release_is_upgraded_and_gets_the_new_features, is_long)
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_FIRST_RELEASE");
     aged_build(fleet, AGED_FIXED_REPLICAS);
-    upgrade_and_use_the_new_features(fleet, "rejected", false);
+    upgrade_and_use_the_new_features(fleet, 1);
 }
 
 TEST_IF(level_5_is_upgraded_and_gets_the_new_features, is_long)
@@ -238,7 +235,7 @@ TEST_IF(level_5_is_upgraded_and_gets_the_new_features, is_long)
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
     aged_build(fleet, AGED_REPLACED_NODE);
-    upgrade_and_use_the_new_features(fleet, "rejected", true);
+    upgrade_and_use_the_new_features(fleet, 5);
 }
 
 TEST_IF(level_11_is_upgraded_and_keeps_its_features, is_long)
@@ -246,7 +243,7 @@ TEST_IF(level_11_is_upgraded_and_keeps_its_features, is_long)
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LEVEL_11_RELEASE");
     aged_build(fleet, AGED_REPLACED_NODE);
-    upgrade_and_use_the_new_features(fleet, "change", true);
+    upgrade_and_use_the_new_features(fleet, 11);
 }
 
 TEST_IF(the_latest_release_is_upgraded_and_keeps_its_features, is_long)
@@ -254,7 +251,7 @@ TEST_IF(the_latest_release_is_upgraded_and_keeps_its_features, is_long)
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LATEST_RELEASE");
     aged_build(fleet, AGED_REPLACED_NODE);
-    upgrade_and_use_the_new_features(fleet, "change", true);
+    upgrade_and_use_the_new_features(fleet, 12);
 }
 
 int main(int argc, char **argv)

@@ -5,7 +5,7 @@
 
 pause     before the upgrade: a hunt is paused
 publish   keeps a publication in flight until standard input, a socket, is closed. It writes a byte there at the start
-rejected  an older node is still a member, and each given node rejects requests for the features
+rejected  the level has not risen yet, and each given node rejects requests for the features
 change    from level 11 on, with or without older members: a hunt is published, paused and resumed, and one is deleted
 resume    after the level has risen: the hunt of `pause` is still paused, and is resumed and extended
 use       after the level has risen: uses the features through the last node, until all groups have a newer snapshot
@@ -120,10 +120,7 @@ def rejected(nodes):
                 (8, "PUT", BASE, small_hunt(AGED, listed=False)),
                 (7, "POST", BASE + "/bans", {"joined_from_ms": 1, "joined_to_ms": 2})):
             answer = insist(node, method, target, body)
-            # The system group's leader parses hunt files, and an older one does not know the key.
-            named = b"level %d" % level in answer.body or (target == BASE and b"is no key that" in answer.body)
-            assert answer.status in (422, 501) and named, (target, answer.body)
-        # An older leader would ignore the token of a forwarded request.
+            assert answer.status in (422, 501) and b"level %d" % level in answer.body, (target, answer.body)
         assert park.request(node, "PUT", BASE, "o1." + "A" * 43, **small_hunt(AGED, title="Mine"))[0] == 401
 
 

@@ -42,7 +42,7 @@ cairn_unit_tests(node/hunts codes display_json event_cursor hunt_empty hunt_exte
 cairn_unit_tests(node/import import import_maps import_notations import_quiz import_random import_tables
     import_workbooks LINKS cairn_import_checks)
 cairn_unit_tests(node/import import_words LINKS cairn_node)
-cairn_unit_tests(node/http http_client http_last http_received http_target proxy LINKS cairn_node)
+cairn_unit_tests(node/http http_client http_last http_received http_target LINKS cairn_node)
 cairn_unit_tests(node/http http http_limits http_workers LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/store archive fsyncs LINKS cairn_fsync_fault cairn_scratch)
 cairn_unit_tests(node/store disk_space store_fill store_marks store_recovery LINKS cairn_scratch)

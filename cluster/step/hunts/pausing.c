@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "cluster/ranges/range_pauses.h"
-#include "cluster/step/nodes/membership.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
@@ -91,17 +90,11 @@ void pausing_received(struct cluster *cluster, const struct paused_message *mess
     reports->taken[message->range] = true;
 }
 
-/* Earlier releases do not report an old pause when it is repeated. While they may run, assume that
- * every range with a leader has it. */
 bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t range)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, number);
     const struct pause_reports *reports = cluster->pausing.reports[hunt->number];
-    if (reports != NULL && reports->number == hunt->pause.number && reports->taken[range])
-        return false;
-    const uint64_t leader = cluster_range_leader(cluster, range);
-    return cluster_level(cluster) >= LEVEL_VERSIONS || is_young(cluster, &hunt->pause) ||
-           leader == 0 || membership_gone(cluster, leader);
+    return reports == NULL || reports->number != hunt->pause.number || !reports->taken[range];
 }
 
 void pausing_free(struct cluster *cluster)

@@ -292,6 +292,12 @@ static bool is_older(const struct level_peer *peer)
     return peer->known > RULES_FIRST || peer->active_ms >= SILENT_MS;
 }
 
+bool cluster_peer_outdated(const struct cluster *cluster, uint64_t node)
+{
+    const struct level_peer *peer = find_peer(cluster, node);
+    return peer != NULL && is_older(peer) && peer->known < required_at(cluster, RULES_FIRST);
+}
+
 /* Returns true if state-changing messages may be exchanged with this node. */
 static bool is_heard(const struct cluster *cluster, uint64_t node)
 {

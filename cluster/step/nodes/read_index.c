@@ -122,22 +122,8 @@ void read_index_received(struct cluster *cluster, uint64_t from, const struct me
 
 /* --- Reads ------------------------------------------------------------------------------------ */
 
-/* Below LEVEL_READ_INDEX, any reply that arrives after the read counts, however old it is. */
-static enum system_read_state read_by_heartbeats(const struct cluster *cluster, uint64_t since_ms)
-{
-    const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
-    if (group != NULL && group_role(group) == GROUP_LEADER &&
-        !(group_ready_to_lead(group) && group_heard_quorum(group, since_ms)))
-        return SYSTEM_READ_PENDING;
-    return cluster_system_caught_up(cluster) ? SYSTEM_READ_CONFIRMED : SYSTEM_READ_NO_LEADER;
-}
-
 enum system_read_state cluster_system_read(const struct cluster *cluster, struct system_read *read)
 {
-    if (read->since_ms == 0)
-        read->since_ms = cluster_raft_ms(cluster);
-    if (cluster_level(cluster) < LEVEL_READ_INDEX)
-        return read_by_heartbeats(cluster, read->since_ms);
     struct group_view view;
     if (!view_as_leader(cluster, &view))
         return SYSTEM_READ_NO_LEADER;

@@ -1,8 +1,5 @@
 /* A player's page: their score, their finds, and the treasures that are open to them. On request it
  * includes the hunt's description and the player's neighbours, so that a poll is one request. */
-#include <stdlib.h>
-#include <string.h>
-
 #include "cluster/base/check.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt_numbers.h"
@@ -116,57 +113,6 @@ static void get_page(const struct call *call, struct query query)
     routes_query(call, &query, on_page, &read, sizeof read);
 }
 
-/* --- Leaders below LEVEL_PAGE_EXTRAS, which may reject the parameters ------------------------- */
-
-/* Returns the hunt in the path, or NULL if this node does not know it or may be outdated. */
-static const struct hunt *known_hunt(const struct call *call)
-{
-    const struct cluster *cluster = node_cluster(call->routes->node);
-    const struct hunt *hunt =
-        system_state_find_hunt(cluster_system(cluster), call->path->segments[2]);
-    return hunt != NULL && !hunt_cancelled(hunt) && !cluster_hunt_outdated(cluster, hunt) ? hunt
-                                                                                          : NULL;
-}
-
-/* Adds the extras to another node's page, unless they could be those of another hunt with the same
- * id: `argument` is the hunt's number when the request was forwarded. */
-static void amend_page(struct http_request *request, const struct http_answer *answer,
-                       const struct http_amendment *amendment)
-{
-    struct http_path path;
-    struct player_id player;
-    const struct call call = {.routes = amendment->context, .request = request, .path = &path};
-    const bool valid = http_path_segments(&path, http_request_path(request)) == STATUS_OK &&
-                       routes_path_player(&call, 4, &player);
-    CHECK(valid); /* the handler has validated the path */
-    const struct hunt *hunt = known_hunt(&call);
-    const char *body = answer->body;
-    if (hunt == NULL || hunt->number != amendment->argument) {
-        routes_refuse_stale(request);
-        return;
-    }
-    if (answer->body_bytes == 0 || body[answer->body_bytes - 1] != '}') {
-        routes_refuse_leaderless(request);
-        return;
-    }
-    struct json_text text = {0};
-    char *open = strndup(body, answer->body_bytes - 1);
-    text.failed = open == NULL;
-    if (open != NULL)
-        json_text_json(&text, open);
-    free(open);
-    finish_page(&call, hunt, &player, &text, ROUTES_CACHE_CHECKED);
-}
-
-static struct http_amendment make_amendment(const struct call *call, bool consistent)
-{
-    const struct hunt *hunt = known_hunt(call);
-    return (struct http_amendment){.query = consistent ? "consistent=true" : "",
-                                   .reply = amend_page,
-                                   .context = call->routes,
-                                   .argument = hunt != NULL ? hunt->number : UINT64_MAX};
-}
-
 void routes_get_player(const struct call *call)
 {
     struct query query = {.kind = QUERY_PLAYER};
@@ -175,10 +121,5 @@ void routes_get_player(const struct call *call)
         !routes_flag_parameter(call, "consistent", &query.consistent) ||
         !take_extras(call, &extras))
         return;
-    char value[HTTP_PARAMETER_VALUE_BYTES];
-    struct call amended = *call;
-    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_PAGE_EXTRAS &&
-        (extras.neighbours > 0 || routes_text_parameter(call, "info", value)))
-        amended.amendment = make_amendment(call, query.consistent);
-    get_page(&amended, query);
+    get_page(call, query);
 }

@@ -112,12 +112,9 @@ void routes_challenge_organiser(struct http_request *request)
 
 void routes_refuse_organiser(const struct call *call)
 {
-    const struct cluster *cluster = node_cluster(call->routes->node);
     if (routes_settings(call) == NULL)
         return;
-    /* A leader of an older release would ignore the token, and trust the forwarded request. */
-    const uint64_t leader =
-        cluster_level(cluster) >= LEVEL_ORGANISERS ? routes_system_node(call) : 0;
+    const uint64_t leader = routes_system_node(call);
     if (!routes_may_be_organiser(call) || (leader == 0 && routes_confirm_system(call)))
         routes_challenge_organiser(call->request);
     else if (leader != 0 && !routes_forward_unknown_token(call, leader))

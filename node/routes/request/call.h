@@ -17,7 +17,6 @@
 
 struct routes {
     struct node *node;
-    struct proxy *proxy;
     struct forwarder *forwarder;
     struct page_cache *pages;            /* pages of complete boards */
     struct wire_scratch *scratch;        /* buffers for POST /hunt */

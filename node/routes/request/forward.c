@@ -2,8 +2,7 @@
  *
  * A request is forwarded once: a node that receives it because of a wrong hint replies 503. The
  * exception is a follower of the system group, which forwards it to its leader (may_forward()).
- * Requests travel as RPCs over the peer connections (rpc.h). Nodes of release 0.1.0 do not support
- * RPCs, so while the cluster's level admits them, they are reached over HTTP (proxy.h).
+ * Requests travel as RPCs over the peer connections (rpc.h).
  *
  * A read is retried once if the RPC or its response is lost. A write is not, even if it is
  * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
@@ -13,8 +12,7 @@
  * (held_responses.h).
  *
  * The body of a request with an organiser token that this node does not know is forwarded only
- * after the system group's leader has accepted the token. The check is an ordinary read, which
- * every release with organisers answers.
+ * after the system group's leader has accepted the token. The check is an ordinary read.
  *
  * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
@@ -31,10 +29,8 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "node/base/address.h"
 #include "node/base/loop.h"
 #include "node/http/http_head.h"
-#include "node/http/proxy.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
 #include "node/routes/request/admit.h"
@@ -179,8 +175,7 @@ uint64_t routes_retry_deadline_ms(const struct call *call)
         return forwarder->retry_until_ms;
     const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
     const uint32_t retry_ms = is_read(call->request) ? RETRY_MS : write_ms;
-    if (retry_ms == 0 || http_request_is_inside(call->request) ||
-        proxy_was_forwarded(call->request) || is_for_lost_range(call))
+    if (retry_ms == 0 || http_request_is_inside(call->request) || is_for_lost_range(call))
         return 0;
     return forwarder_now_ms(call->routes) +
            timeouts_extend(cluster_timeouts(core_of(call)), retry_ms, TIMEOUTS_FAILOVER_TRIPS);
@@ -424,43 +419,17 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
     reject_overload(request);
 }
 
-/* --- Forwarding over HTTP */
-
-/* For a node that listens on a wildcard address, uses the host of its peer address. */
-static bool http_address(const struct member *member, char *text, size_t bytes)
-{
-    struct address http, peer;
-    if (address_parse(&http, member->http) != STATUS_OK ||
-        address_parse_peer(&peer, member->peer) != STATUS_OK)
-        return false;
-    const bool everywhere = strcmp(http.host, "0.0.0.0") == 0 || strcmp(http.host, "::") == 0;
-    const char *host = everywhere ? peer.host : http.host;
-    const bool brackets = strchr(host, ':') != NULL;
-    const int used = snprintf(text, bytes, "%s%s%s:%u", brackets ? "[" : "", host,
-                              brackets ? "]" : "", (unsigned)http.port);
-    return used > 0 && (size_t)used < bytes;
-}
-
-static bool forward_over_http(const struct call *call, uint64_t node)
-{
-    char address[ADDRESS_LENGTH_MAX + 1];
-    const struct member *member = system_state_find_member(cluster_system(core_of(call)), node);
-    if (cluster_level(core_of(call)) != RULES_FIRST || member == NULL ||
-        !http_address(member, address, sizeof address))
-        return false;
-    proxy_forward(call->routes->proxy, call->request, &call->amendment, address);
-    return true;
-}
-
 /* Allows a second hop to the system group's leader: a node without a replica of that group knows
  * its holders, but not its leader. */
 static bool may_forward(const struct call *call, uint64_t node)
 {
+    if (!rpc_supported(call->routes->forwarder->rpc, node) ||
+        cluster_peer_outdated(core_of(call), node))
+        return false;
     if (!http_request_is_inside(call->request))
-        return !proxy_was_forwarded(call->request);
+        return true;
     return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
-           http_request_header(call->request, RPC_SECOND_HOP) == NULL &&
-           rpc_supported(call->routes->forwarder->rpc, node);
+           http_request_header(call->request, RPC_SECOND_HOP) == NULL;
 }
 
 static bool forward(const struct call *call, uint64_t node, bool checks_token)
@@ -471,8 +440,6 @@ static bool forward(const struct call *call, uint64_t node, bool checks_token)
     if (!routes_admit_share(call,
                             &(struct share_need){.kind = SHARE_FORWARDS, .units = (uint32_t)units}))
         return true;
-    if (!rpc_supported(call->routes->forwarder->rpc, node))
-        return forward_over_http(call, node);
     if (http_request_body_bytes(call->request) > FORWARDED_BYTES_MAX) {
         routes_refuse(call->request, 413, "body_too_large", NULL,
                       "the body is too large to forward");

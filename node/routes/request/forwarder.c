@@ -6,7 +6,6 @@
 
 #include "cluster/base/check.h"
 #include "node/base/loop.h"
-#include "node/http/proxy.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
 #include "node/routes/request/forward_internal.h"
@@ -111,7 +110,6 @@ static void on_tick(void *context)
     forwarder->ticks++;
     rpc_set_timeouts(forwarder->rpc, cluster_timeouts(node_cluster(forwarder->routes->node)));
     rpc_tick(forwarder->rpc, forwarder_now_ms(forwarder->routes));
-    proxy_tick(forwarder->routes->proxy, forwarder_now_ms(forwarder->routes));
     if (!TAILQ_EMPTY(&forwarder->retries))
         loop_timer_now(forwarder->work);
     routes_update_origins(forwarder->routes);

@@ -264,9 +264,12 @@ export class Cluster {
     await this.becomeWhole();
   }
 
-  /** Upgrades every node, and raises the level to the newest. */
+  /** Stops all nodes, starts them as this build, and raises the level to the newest. */
   async upgradeAndRise() {
-    for (const node of this.nodes) await this.upgrade(node);
+    await Promise.all(this.nodes.map((node) => node.kill()));
+    for (const node of this.nodes) node.program = programOf("cairnd");
+    await Promise.all(this.nodes.map((node) => node.start(this.nodes.find((one) => one !== node).peer, node.peer)));
+    await this.becomeWhole();
     await this.nodes[0].ask("POST", "/v1/cluster/level/raise", "");
     for (const node of this.nodes)
       await waitUntil("the newest level", async () => {

@@ -23,12 +23,11 @@ void system_reads_draw(struct world *world)
     reads->lags_at_end = lags;
 }
 
-/* Returns true if the node believes that it leads, in a cluster that has ReadIndex. */
+/* Returns true if the node believes that it leads. */
 static bool leads(const struct node *node)
 {
     uint64_t term;
-    return cluster_level(node->core) >= LEVEL_READ_INDEX &&
-           cluster_leads(node->core, GROUP_SYSTEM, &term);
+    return cluster_leads(node->core, GROUP_SYSTEM, &term);
 }
 
 /* --- Delays ----------------------------------------------------------------------------------- */

@@ -7,7 +7,6 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/values/settings.h"
-#include "node/http/proxy.h"
 #include "node/peers/rpc.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
@@ -34,9 +33,8 @@ struct frame {
 static struct frame frames[FRAMES_MAX];
 static uint32_t frame_count;
 
-/* A server that forwards every request, and the other node's HTTP server. */
-static struct http_server *forwarder, *other;
-static uint32_t other_asked;
+/* A server that forwards every request. */
+static struct http_server *forwarder;
 static uint64_t waits_since_us; /* of the last forwarded request */
 
 /* --- The other node --------------------------------------------------------------------------- */
@@ -94,14 +92,6 @@ static void say_refused(struct stage *stage, uint64_t number)
     say(stage, RPC_FRAME_REJECTED, data, sizeof data);
 }
 
-static void take_http(struct http_request *request, void *context)
-{
-    (void)context;
-    other_asked++;
-    assert_string_equal(http_request_header(request, "Cairn-Forwarded"), "1");
-    http_reply(request, &(struct http_answer){.status = 200, .body = "by http", .body_bytes = 7});
-}
-
 /* --- This node */
 
 static void forward_all(struct http_request *request, void *context)
@@ -138,10 +128,8 @@ static int open_strangers(void **state)
     (void)open_stage(state);
     struct stage *stage = *state;
     frame_count = 0;
-    other_asked = 0;
     stage->node.sends = take_frame;
     forwarder = serve(stage, forward_all, stage->routes);
-    other = serve(stage, take_http, NULL);
     return 0;
 }
 
@@ -156,43 +144,6 @@ static void say_to_core(struct stage *stage, const struct message *message)
     stage_step(&stage->node, &event);
 }
 
-/* The other node is a member with a known HTTP address, and has not announced RPC support. */
-static int open_members(void **state)
-{
-    static const struct level_command none;
-    uint8_t data[1024];
-    struct writer writer;
-    (void)open_strangers(state);
-    struct stage *stage = *state;
-    struct member member = {.id = OTHER_NODE, .boot = BOOT, .peer = "tcp://127.0.0.1:7902"};
-    (void)snprintf(member.http, sizeof member.http, "%s", http_server_address(other));
-    assert_int_equal(name_set(&member.name, "n2", 2), STATUS_OK);
-    writer_init(&writer, data, sizeof data);
-    member_encode(&member, &writer);
-    assert_true(writer_ok(&writer));
-    if (stage_level != RULES_FIRST)
-        say_to_core(stage, &(struct message){.kind = MESSAGE_LEVEL,
-                                             .level = {.node = OTHER_NODE,
-                                                       .boot = BOOT,
-                                                       .known = RULES_NEWEST,
-                                                       .marked = RULES_NEWEST,
-                                                       .command = &none}});
-    say_to_core(stage, &(struct message){.kind = MESSAGE_JOIN,
-                                         .join = {.member = data, .bytes = (uint32_t)writer.used}});
-    stage_pass(&stage->node, STEP_US);
-    assert_non_null(system_state_find_member(cluster_system(stage->node.cluster), OTHER_NODE));
-    return 0;
-}
-
-/* The same for a node of release 0.1.0, which does not announce a level either. */
-static int open_first_level(void **state)
-{
-    stage_level = RULES_FIRST;
-    const int status = open_members(state);
-    stage_level = 0;
-    return status;
-}
-
 /* The other node has announced RPC support. */
 static int open_pair(void **state)
 {
@@ -205,7 +156,6 @@ static int open_pair(void **state)
 static int close_pair(void **state)
 {
     http_server_close(forwarder);
-    http_server_close(other);
     return close_stage(state);
 }
 
@@ -399,52 +349,29 @@ TEST(head_is_asked_as_get_and_has_no_body)
     assert_int_equal(reply.body_bytes, 0);
 }
 
-TEST_WITH(a_peer_without_rpc_is_reached_over_http, open_first_level, close_pair)
-{
-    struct stage *stage = *state;
-    end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
-    assert_status(200);
-    assert_string_equal(reply.body, "by http");
-    assert_int_equal(other_asked, 1);
-    assert_int_equal(frame_count, 0);
-}
-
-TEST_WITH(an_unused_http_connection_to_a_member_is_closed, open_first_level, close_pair)
-{
-    struct stage *stage = *state;
-    const time_t since = time(NULL);
-    end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
-    assert_int_equal(http_server_counters(other)->connections_open, 1);
-    stage->node.frozen = true;
-    stage_pass(&stage->node, PROXY_IDLE_MS * UINT64_C(1000));
-    while (http_server_counters(other)->connections_open > 0)
-        turn(stage, since);
-}
-
-/* Such a cluster has no 0.1.0 nodes, so the peer has just started and will announce RPC support
- * soon. */
-TEST_WITH(http_forwarding_is_off_above_level_one, open_members, close_pair)
+/* The peer has just started, and will announce RPC support soon. */
+TEST_WITH(a_peer_that_has_not_greeted_gets_no_request, open_strangers, close_pair)
 {
     struct stage *stage = *state;
     end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
     assert_problem(503, "no_leader", "");
-    assert_int_equal(other_asked, 0);
+    assert_int_equal(frame_count, 0);
 }
 
-/* Two nodes that each believe the other leads must not bounce a request between them, which would
- * amplify the load during an election. */
-TEST(a_proxied_request_is_not_forwarded_again)
+TEST(an_outdated_peer_gets_no_request)
 {
+    static const struct level_command none;
     struct stage *stage = *state;
-    const struct asking asking = {
-        .method = "GET", .path = "/v1/hunts/a", .headers = "Cairn-Forwarded: 1\r\n"};
-    end(stage, begin(stage, &asking));
+    say_to_core(stage, &(struct message){.kind = MESSAGE_LEVEL,
+                                         .level = {.node = OTHER_NODE,
+                                                   .boot = BOOT,
+                                                   .known = LEVEL_PEERS_MIN - 1,
+                                                   .marked = RULES_FIRST,
+                                                   .command = &none}});
+    end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 0);
-    assert_int_equal(other_asked, 0);
 }
-
-TEST_AGAIN(a_proxied_request_is_not_forwarded_again, open_first_level, close_pair);
 
 /* The leader may have changed, even to this node, so the request is dispatched from the start. */
 TEST(a_lost_read_is_retried_once)
@@ -746,7 +673,6 @@ TEST(an_rpc_is_not_forwarded_again)
     assert_int_equal(frames[0].kind, RPC_FRAME_RESPONSE);
     assert_true(says(frames[0].text, "HTTP/1.1 503 "));
     assert_true(says(frames[0].text, "no_leader"));
-    assert_int_equal(other_asked, 0);
 }
 
 /* --- Read-your-write */

@@ -210,9 +210,9 @@ TEST(half_of_the_voters_confirm_no_read)
     assert_one_of_two_voters_is_no_quorum(0);
 }
 
-TEST(half_of_the_voters_confirm_no_read_by_heartbeats)
+TEST(half_of_the_voters_confirm_no_read_at_the_first_level)
 {
-    assert_one_of_two_voters_is_no_quorum(LEVEL_READ_INDEX - 1);
+    assert_one_of_two_voters_is_no_quorum(RULES_FIRST);
 }
 
 TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
@@ -237,14 +237,4 @@ TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
     assert_int_equal(echoes, network.echoes);
     rig_run(&rig, 3 * GROUP_ELECTION_MS);
     assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(leader, &read));
-}
-
-TEST(below_its_level_a_read_waits_for_heartbeat_replies)
-{
-    struct system_read read = {0};
-    start(NODES, LEVEL_READ_INDEX - 1);
-    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
-    rig_run(&rig, GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
-    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
-    assert_int_equal(0, network.requests);
 }
