@@ -4902,12 +4902,19 @@ components:
           enum: [healthy, degraded, down, unknown]
           description: |
             `down`: some ranges have no quorum or no leader, and accept no claims. `degraded`: a member is down or
-            suspected, or a warning affects redundancy or service. `unknown`: the responding node is starting, or was
-            left out of the cluster, so its view of the members and ranges may be out of date.
+            suspected, a link is broken, or a warning affects redundancy or service. `unknown`: the responding node is
+            starting, or was left out of the cluster, so its view of the members and ranges may be out of date.
         text: { type: string, description: "The verdict as an English sentence, which may change between releases." }
-        survives: { $ref: "#/components/schemas/Count", description: How many more nodes can fail before some range may lose its quorum. }
+        survives: { $ref: "#/components/schemas/Count", description: How many more nodes can fail before some range may lose its quorum. It is 0 while a link is broken. }
         down: { type: array, items: { $ref: "#/components/schemas/Id" }, description: "The members that have failed or were stopped, except for drained ones." }
         suspected: { type: array, items: { $ref: "#/components/schemas/Id" }, description: "The voters that do not respond, but do not count as failed yet." }
+        broken_link_count: { type: integer, minimum: 1, description: The number of pairs of members that reach each other only through a third. Absent if there is none. }
+        broken_links:
+          description: The first 16 of those pairs.
+          type: array
+          minItems: 1
+          maxItems: 16
+          items: { type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/Id" } }
         cause: { type: string, description: The `cause` of the warning that decided the verdict. Absent if none did. }
         next:
           description: What happens next, or what the operator should do. Absent if there is nothing to say.
@@ -4916,11 +4923,11 @@ components:
           required: [step, text]
           properties:
             step:
-              enum: [start, rebuild, move, remove, add]
+              enum: [start, rebuild, move, remove, add, network]
               description: |
                 `start`: start `nodes`. `rebuild`: the replicas of a node that is down will be rebuilt on `nodes`.
                 `move`: `count` ranges are moving. `remove`: `nodes` are down and hold no replicas. `add`: add `count`
-                nodes to reach the replication factor.
+                nodes to reach the replication factor. `network`: repair the broken links between `nodes`.
             nodes: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Id" } }
             in_ms: { type: integer, minimum: 0, description: "With `rebuild`, an estimate of the time until it begins." }
             count: { type: integer, minimum: 1 }
@@ -4970,11 +4977,14 @@ components:
             properties:
               time_ms: { type: integer, minimum: 0 }
               type:
-                enum: [joined, failed, left, back, removed, leaders_moved, moves_began, moves_ended, quorum_lost, quorum_back]
+                enum: [joined, failed, left, back, removed, leaders_moved, moves_began, moves_ended, quorum_lost, quorum_back, link_broken, detour_ended]
                 description: |
                   The first five concern `node`; `back` also reports a restart that was not seen as a failure. The next
-                  three concern `count` ranges. The last two mark the start and the end of the state `down`.
+                  three concern `count` ranges. The next two mark the start and the end of the state `down`. The last
+                  two concern `count` links, of which the first is between `node` and `peer`. A detour ends when its link
+                  works again, or one of its nodes is down.
               node: { $ref: "#/components/schemas/Id" }
+              peer: { $ref: "#/components/schemas/Id" }
               count: { type: integer, minimum: 1 }
     Settings:
       description: The cluster's settings, named as in the `cluster` section of the configuration.

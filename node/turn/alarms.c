@@ -7,7 +7,11 @@
 
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/values/levels.h"
+#include "node/turn/survey.h"
 #include "node/turn/zone_watch.h"
+
+/* A sentence names this many broken links, and counts the rest. */
+#define LINKS_NAMED 3
 
 const char *alarm_cause(enum alarm_kind kind)
 {
@@ -34,6 +38,7 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_MEMORY] = "memory_limit",
         [ALARM_DISK_SLOW] = "disk_slow",
         [ALARM_ZONE_QUORUM] = "zone_quorum",
+        [ALARM_BROKEN_LINK] = "broken_link",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];
@@ -247,6 +252,21 @@ static void add_few_ranges(char text[ALARM_BYTES], const struct system_state *sy
               "), so some nodes lead no range and add no write throughput; cluster.ranges can "
               "only be chosen when a cluster is founded",
               nodes, settings->ranges);
+}
+
+void alarms_add_links(char text[ALARM_BYTES], const struct broken_links *links)
+{
+    if (links->count == 1)
+        alarm_add(text, "the link between %s and %s is broken, so their traffic takes a detour",
+                  links->list[0].a, links->list[0].b);
+    if (links->count <= 1)
+        return;
+    alarm_add(text, "%" PRIu32 " links are broken, so their traffic takes detours", links->count);
+    for (uint32_t i = 0; i < links->listed && i < LINKS_NAMED; i++)
+        alarm_add(text, "%s between %s and %s", i == 0 ? ":" : ",", links->list[i].a,
+                  links->list[i].b);
+    if (links->count > LINKS_NAMED)
+        alarm_add(text, ", and %" PRIu32 " more", links->count - LINKS_NAMED);
 }
 
 void alarms_add_zones(char text[ALARM_BYTES], const struct zone_quorums *quorums)

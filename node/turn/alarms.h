@@ -31,6 +31,7 @@ enum alarm_kind {
     ALARM_MEMORY,         /* this node's share of players_max does not fit its memory */
     ALARM_DISK_SLOW,      /* the disk is too slow for the load */
     ALARM_ZONE_QUORUM,    /* one of several zones holds a quorum of some group */
+    ALARM_BROKEN_LINK,    /* members reach each other only through a third */
     ALARM_COUNT,
 };
 
@@ -54,6 +55,9 @@ void alarms_add_health(struct alarms *alarms, const struct cluster *cluster,
                        const struct cluster_health *health);
 void alarms_add_stalls(struct alarms *alarms, const struct cluster *cluster,
                        const struct cluster_stalls *stalls);
+
+struct broken_links;
+void alarms_add_links(char text[ALARM_BYTES], const struct broken_links *links);
 
 struct zone_quorums;
 void alarms_add_zones(char text[ALARM_BYTES], const struct zone_quorums *quorums);

@@ -20,6 +20,8 @@ const char *history_event_name(enum history_event_type type)
         [HISTORY_MOVES_ENDED] = "moves_ended",
         [HISTORY_QUORUM_LOST] = "quorum_lost",
         [HISTORY_QUORUM_BACK] = "quorum_back",
+        [HISTORY_LINK_BROKEN] = "link_broken",
+        [HISTORY_DETOUR_ENDED] = "detour_ended",
     };
     CHECK(type < HISTORY_EVENT_TYPES);
     return names[type];
@@ -116,6 +118,31 @@ static bool is_listed(const struct survey *survey, uint64_t id)
     return false;
 }
 
+/* Adds one event for all links that have changed in this way, so that they displace no others. */
+static void compare_links(struct history *history, const struct survey *survey,
+                          enum history_event_type type)
+{
+    const struct history_member *before[NODES_MAX];
+    struct history_event *event = NULL;
+    for (uint32_t j = 0; j < survey->member_count; j++) {
+        before[j] = find_member(history, survey->members[j].id);
+        for (uint32_t i = 0; i < j; i++) {
+            const bool broken = (survey->members[i].broken >> j & 1) != 0;
+            const bool was_broken =
+                before[i] != NULL && before[j] != NULL &&
+                (before[i]->last.broken >> (before[j] - history->members) & 1) != 0;
+            if (broken == was_broken || broken != (type == HISTORY_LINK_BROKEN))
+                continue;
+            if (event == NULL) {
+                event = add_event(history, survey, type);
+                event->node = survey->members[i].name;
+                event->peer = survey->members[j].name;
+            }
+            event->count++;
+        }
+    }
+}
+
 static void compare_members(struct history *history, const struct survey *survey)
 {
     for (uint32_t i = 0; history->current && i < history->member_count; i++) {
@@ -195,6 +222,8 @@ void history_add(struct history *history, const struct survey *survey, bool down
         history->events_from_ms = survey->time_ms;
     }
     add_rate(history, second, survey->actions_per_s);
+    compare_links(history, survey, HISTORY_DETOUR_ENDED);
+    compare_links(history, survey, HISTORY_LINK_BROKEN);
     compare_members(history, survey);
     if (down != history->down)
         add_event(history, survey, down ? HISTORY_QUORUM_LOST : HISTORY_QUORUM_BACK);

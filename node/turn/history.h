@@ -26,14 +26,17 @@ enum history_event_type {
     HISTORY_MOVES_ENDED,
     HISTORY_QUORUM_LOST,
     HISTORY_QUORUM_BACK,
+    HISTORY_LINK_BROKEN,
+    HISTORY_DETOUR_ENDED, /* the link works again, or a node of the detour is down */
     HISTORY_EVENT_TYPES,
 };
 
 struct history_event {
     uint64_t time_ms;
     enum history_event_type type;
-    uint32_t count;   /* of ranges; 0 for other events */
+    uint32_t count;   /* of ranges or links; 0 for other events */
     struct name node; /* empty unless it concerns a member */
+    struct name peer; /* with `node`, the ends of the first link */
 };
 
 struct history_member {

@@ -141,8 +141,11 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
 {
     if (node->running) {
         struct cluster_health health;
+        struct broken_links links;
         cluster_health(node->cluster, &health);
         alarms_add_health(alarms, node->cluster, &health);
+        survey_broken_links(&links, node->cluster);
+        alarms_add_links(alarms->text[ALARM_BROKEN_LINK], &links);
     }
     if (clock_monotonic_us() - node->metrics.started.monotonic_us < joining_us(node))
         return;

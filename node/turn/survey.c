@@ -21,7 +21,9 @@ static void survey_members(struct survey *survey, const struct cluster *cluster)
 {
     const struct placement *placement = system_state_placement(cluster_system(cluster));
     struct cluster_member members[NODES_MAX];
+    uint64_t broken[NODES_MAX];
     survey->member_count = cluster_members(cluster, members);
+    cluster_broken_links(cluster, broken);
     survey->actions_per_s = 0;
     for (uint32_t i = 0; i < survey->member_count; i++) {
         struct survey_member *member = &survey->members[i];
@@ -29,6 +31,7 @@ static void survey_members(struct survey *survey, const struct cluster *cluster)
             .id = members[i].id,
             .boot = members[i].boot,
             .liveness = members[i].liveness,
+            .broken = broken[i],
             .drains = members[i].member_state == MEMBER_STATE_DRAINING,
             .placed = placement_has_node(placement, members[i].id),
             .votes = has_old_replica(placement, survey->copies_wanted, members[i].id),
@@ -81,6 +84,27 @@ static void survey_ranges(struct survey *survey, const struct cluster *cluster)
         };
         survey->moving += survey->ranges[range].moving;
     }
+}
+
+void survey_list_links(struct broken_links *ret_links, const struct cluster_member *members,
+                       uint32_t count, const uint64_t *rows)
+{
+    *ret_links = (struct broken_links){0};
+    for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t j = i + 1; j < count; j++) {
+            if ((rows[i] >> j & 1) != 0 && ret_links->count++ < BROKEN_LINKS_LISTED)
+                ret_links->list[ret_links->listed++] =
+                    (struct broken_link){members[i].name, members[j].name};
+        }
+    }
+}
+
+void survey_broken_links(struct broken_links *ret_links, const struct cluster *cluster)
+{
+    struct cluster_member members[NODES_MAX];
+    uint64_t rows[NODES_MAX];
+    cluster_broken_links(cluster, rows);
+    survey_list_links(ret_links, members, cluster_members(cluster, members), rows);
 }
 
 void survey_take(struct survey *ret_survey, const struct cluster *cluster, uint64_t time_ms)

@@ -9,6 +9,7 @@ struct survey_member {
     uint64_t id, boot;
     struct name name;
     enum liveness liveness;
+    uint64_t broken; /* a bit for each member to which its link is broken, by position */
     bool drains;
     bool placed;      /* it has a replica of some group */
     bool votes;       /* one of them is not just being added */
@@ -38,6 +39,23 @@ struct survey {
 
 /* Needs the cluster's settings. Call it on the event-loop thread, between steps. */
 void survey_take(struct survey *ret_survey, const struct cluster *cluster, uint64_t time_ms);
+
+/* Reports name this many broken links, and count the rest. */
+#define BROKEN_LINKS_LISTED 16
+
+struct broken_links {
+    uint32_t count, listed;
+    struct broken_link {
+        const char *a, *b; /* the members' names, valid until the next step */
+    } list[BROKEN_LINKS_LISTED];
+};
+
+/* The part of a survey that alarms and metrics need. */
+void survey_broken_links(struct broken_links *ret_links, const struct cluster *cluster);
+
+/* The same, from the results of cluster_members() and cluster_broken_links(). */
+void survey_list_links(struct broken_links *ret_links, const struct cluster_member *members,
+                       uint32_t count, const uint64_t *rows);
 
 static inline bool liveness_is_down(enum liveness liveness)
 {

@@ -17,11 +17,9 @@ const char *verdict_state_name(enum verdict_state state)
 
 const char *verdict_step_name(enum verdict_step step)
 {
-    static const char *const names[] = {[STEP_START] = "start",
-                                        [STEP_REBUILD] = "rebuild",
-                                        [STEP_MOVE] = "move",
-                                        [STEP_REMOVE] = "remove",
-                                        [STEP_ADD] = "add"};
+    static const char *const names[] = {
+        [STEP_START] = "start",   [STEP_REBUILD] = "rebuild", [STEP_MOVE] = "move",
+        [STEP_REMOVE] = "remove", [STEP_ADD] = "add",         [STEP_NETWORK] = "network"};
     CHECK(step != STEP_NONE);
     return names[step];
 }
@@ -41,9 +39,9 @@ bool verdict_is_down(const struct alarms *alarms)
 static enum alarm_kind find_cause(const struct alarms *alarms)
 {
     static const enum alarm_kind causes[] = {
-        ALARM_MAJORITY, ALARM_NO_LEADER,     ALARM_SYSTEM_MAJORITY, ALARM_OTHER_CLUSTER,
-        ALARM_DISK,     ALARM_CAPACITY_FULL, ALARM_REPLICA_FAILED,  ALARM_NOT_STARTED,
-        ALARM_SETTLING, ALARM_VOTER_LAGS,
+        ALARM_MAJORITY,    ALARM_NO_LEADER,     ALARM_SYSTEM_MAJORITY, ALARM_OTHER_CLUSTER,
+        ALARM_DISK,        ALARM_CAPACITY_FULL, ALARM_REPLICA_FAILED,  ALARM_NOT_STARTED,
+        ALARM_BROKEN_LINK, ALARM_SETTLING,      ALARM_VOTER_LAGS,
     };
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         if (is_active(alarms, causes[i]))
@@ -82,6 +80,11 @@ static bool is_removable(const struct survey_member *member)
 static bool is_replacement(const struct survey_member *member)
 {
     return member->replacement;
+}
+
+static bool has_broken_link(const struct survey_member *member)
+{
+    return member->broken != 0;
 }
 
 static struct verdict_nodes select_nodes(const struct survey *survey,
@@ -160,7 +163,8 @@ static void decide_state(struct cluster_verdict *verdict, const struct survey *s
     }
     if (incomplete || verdict->cause != ALARM_COUNT)
         verdict->state = VERDICT_DEGRADED;
-    if (survey->spare_voters > verdict->suspected.count)
+    /* A detour depends on its middle node. */
+    if (survey->spare_voters > verdict->suspected.count && !is_active(alarms, ALARM_BROKEN_LINK))
         verdict->survives = survey->spare_voters - verdict->suspected.count;
 }
 
@@ -250,6 +254,15 @@ static void advise_outage(struct verdict_next *next, const struct survey *survey
         advise_start(next, &silent, "check the network");
 }
 
+static void advise_network(struct verdict_next *next, const struct survey *survey)
+{
+    next->step = STEP_NETWORK;
+    next->nodes = select_nodes(survey, has_broken_link);
+    alarm_add(next->text, "Check the network between ");
+    add_names(next->text, &next->nodes);
+    alarm_add(next->text, " before you stop any node");
+}
+
 void verdict_decide(struct cluster_verdict *ret_verdict, const struct survey *survey,
                     const struct alarms *alarms, const struct history *history)
 {
@@ -268,6 +281,8 @@ void verdict_decide(struct cluster_verdict *ret_verdict, const struct survey *su
     describe_state(ret_verdict, alarms);
     if (verdict_is_down(alarms) || is_active(alarms, ALARM_SYSTEM_MAJORITY))
         advise_outage(&ret_verdict->next, survey);
+    else if (is_active(alarms, ALARM_BROKEN_LINK) && ret_verdict->down.count == 0)
+        advise_network(&ret_verdict->next, survey);
     else
         advise_repair(&ret_verdict->next, survey, history);
 }

@@ -20,6 +20,7 @@ enum verdict_step {
     STEP_MOVE,    /* the cluster is moving `count` ranges */
     STEP_REMOVE,  /* the operator removes `nodes`, which are down and have no replicas */
     STEP_ADD,     /* the operator adds `count` nodes */
+    STEP_NETWORK, /* the operator repairs the links between `nodes` */
 };
 
 /* Pointers into the survey. */

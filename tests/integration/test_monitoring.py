@@ -85,7 +85,7 @@ def write_queries_test(path: str, page: str) -> None:
 
 
 def test_every_metric_that_is_named_exists(page: str) -> None:
-    known = {name for name, _, _ in samples(page)}
+    known = {name for name, _, _ in samples(page)} | set(re.findall(r"(?m)^# TYPE (\w+)", page))
     faults = unknown_metrics(ALERTS, known) + unknown_metrics(DASHBOARD, known)
     assert not faults, "\n".join(faults)
 

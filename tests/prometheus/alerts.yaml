@@ -375,3 +375,17 @@ tests:
         exp_samples:
           - { labels: '{alertname="CairnZoneHoldsQuorum", severity="warning"}', value: 1 }
       - { expr: 'ALERTS', eval_time: 26m }
+
+  - name: a lasting broken link fires once, whichever nodes report it, and a short one does not
+    interval: 1m
+    input_series:
+      - { series: 'cairn_broken_link{job="cairn", instance="n1", pair="n1/n2"}', values: "1 1 stale" }
+      - { series: 'cairn_broken_link{job="cairn", instance="n2", pair="n1/n2"}', values: "1+0x5 stale" }
+      - { series: 'cairn_broken_link{job="cairn", instance="n3", pair="n1/n2"}', values: "1+0x5 stale" }
+      - { series: 'cairn_broken_link{job="cairn", instance="n3", pair="n2/n4"}', values: "_ _ _ 1 stale" }
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[10m]) > bool 0
+        eval_time: 7m
+        exp_samples:
+          - { labels: '{alertname="CairnLinkBroken", alertstate="firing", job="cairn", pair="n1/n2", severity="warning"}', value: 1 }
+      - { expr: 'ALERTS', eval_time: 7m }

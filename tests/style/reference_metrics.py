@@ -75,7 +75,8 @@ def row(name: str, metric: Metric) -> list[str]:
     labels = (code(label) if label == "version" else f"{code(label)}: {', '.join(map(code, values))}"
               for label, values in metric.labels.items())
     by_hunt = name.startswith("cairn_hunt_") and name != "cairn_hunt_missing_ranges"
-    return [code(name), metric.type, code("hunt") if by_hunt else "; ".join(labels), metric.help]
+    open_label = "hunt" if by_hunt else "pair" if name == "cairn_broken_link" else ""
+    return [code(name), metric.type, code(open_label) if open_label else "; ".join(labels), metric.help]
 
 
 def page_blocks(root: Path) -> Iterator[str]:
@@ -84,12 +85,13 @@ def page_blocks(root: Path) -> Iterator[str]:
         sys.exit(f"the node's /metrics and the source disagree about: {', '.join(different)}")
     yield "# Metrics reference"
     yield from prose("Each node serves these metrics at `GET /metrics`, in the Prometheus text format. They describe "
-                     "that node and its view of the cluster. Every label but `hunt` has a fixed set of values. "
-                     "Histograms have the usual `_bucket`, `_sum` and `_count` series. The [glossary](glossary.md) "
-                     "defines the terms.")
+                     "that node and its view of the cluster. Every label but `hunt` and `pair` has a fixed set of "
+                     "values. Histograms have the usual `_bucket`, `_sum` and `_count` series. The "
+                     "[glossary](glossary.md) defines the terms.")
     yield from prose("The metrics under Epochs, Ranges and Hunts appear once the node has joined a cluster, and "
-                     "`cairn_last_backup_seconds` from [level](releases.md#levels) 3 on. All others are always "
-                     "present. Those of an unused feature (peers, TLS, the archive) are 0.")
+                     "`cairn_last_backup_seconds` from [level](releases.md#levels) 3 on. `cairn_broken_link` has "
+                     "series only while a link is broken. All others are always present. Those of an unused feature "
+                     "(peers, TLS, the archive) are 0.")
     yield from prose("Those under Hunts are cluster-wide and refreshed every five seconds, so aggregate them with "
                      "`max by (hunt)`. Each has one series for each of up to 64 hunts, which ends when the hunt is "
                      "deleted. Unlisted and frozen hunts appear only if the scrape has the admin or back-end token. "

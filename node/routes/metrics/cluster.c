@@ -1,4 +1,6 @@
 /* The metrics of peers, members, epochs and this node's replicas. */
+#include <stdio.h>
+
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "node/base/metrics_text.h"
@@ -6,6 +8,7 @@
 #include "node/routes/metrics/page.h"
 #include "node/routes/request/reply.h"
 #include "node/routes/views/cluster_health.h"
+#include "node/turn/survey.h"
 
 /* Incoming peer messages that were rejected. */
 static void write_refused(const struct metrics_page *page, const struct peers_measures *peers)
@@ -104,6 +107,20 @@ static void write_health(const struct metrics_page *page)
           "1 if the kernel reports the machine's clock as synchronised.");
     gauge_seconds(page, "cairn_clock_uncertainty_seconds", page->now.uncertainty_us,
                   "Error bound of this node's clock, as recorded in awards.");
+}
+
+static void write_broken_links(const struct metrics_page *page)
+{
+    struct broken_links links;
+    char pair[2 * (NAME_LENGTH_MAX + 1)];
+    survey_broken_links(&links, node_cluster(page->node));
+    metrics_text_family(page->text, "cairn_broken_link", METRICS_GAUGE,
+                        "1 for each of up to 16 pairs of members, such as n1/n2, that reach each "
+                        "other only through a third.");
+    for (uint32_t i = 0; i < links.listed; i++) {
+        (void)snprintf(pair, sizeof pair, "%s/%s", links.list[i].a, links.list[i].b);
+        labelled(page, "pair", pair, 1);
+    }
 }
 
 /* Rebalancing and availability of ranges. */
@@ -275,6 +292,7 @@ void metrics_page_cluster(const struct metrics_page *page)
     write_members(page);
     write_level(page);
     write_health(page);
+    write_broken_links(page);
     write_pools(page);
     if (settings != NULL) {
         write_epochs(page, settings);

@@ -23,6 +23,23 @@ static void write_names(struct json_text *text, const char *key, const struct ve
     json_text_array_end(text);
 }
 
+static void write_broken_links(struct json_text *text, const struct cluster *cluster)
+{
+    struct broken_links links;
+    survey_broken_links(&links, cluster);
+    if (links.count == 0)
+        return;
+    json_text_add_number(text, "broken_link_count", links.count);
+    json_text_add_array(text, "broken_links");
+    for (uint32_t i = 0; i < links.listed; i++) {
+        json_text_array(text);
+        json_text_string(text, links.list[i].a);
+        json_text_string(text, links.list[i].b);
+        json_text_array_end(text);
+    }
+    json_text_array_end(text);
+}
+
 static void write_next(struct json_text *text, const struct verdict_next *next)
 {
     json_text_add_object(text, "next");
@@ -66,6 +83,7 @@ void routes_write_health(struct json_text *text, const struct node *node,
     json_text_add_number(text, "survives", verdict.survives);
     write_names(text, "down", &verdict.down);
     write_names(text, "suspected", &verdict.suspected);
+    write_broken_links(text, node_cluster(node));
     if (verdict.cause != ALARM_COUNT)
         json_text_add_string(text, "cause", alarm_cause(verdict.cause));
     if (verdict.next.step != STEP_NONE)
@@ -81,6 +99,8 @@ static void write_event(struct json_text *text, const struct history_event *even
     json_text_add_string(text, "type", history_event_name(event->type));
     if (event->node.text[0] != '\0')
         json_text_add_string(text, "node", event->node.text);
+    if (event->peer.text[0] != '\0')
+        json_text_add_string(text, "peer", event->peer.text);
     if (event->count > 0)
         json_text_add_number(text, "count", event->count);
     json_text_object_end(text);

@@ -21,7 +21,6 @@ async function speak(language) {
 }
 await speak("en");
 
-const NO_QUORUM = "ranges 0-1 have no majority: their claims are refused until n2 or n3 is back";
 const FEW_COPIES = "2 ranges have fewer copies than wanted: 2 of 3; add nodes, or restart those that are down";
 const namesOf = (count) => Array.from({ length: count }, (_, index) => `n${index + 1}`);
 const json = (status, body) => ({ status, text: JSON.stringify(body) });
@@ -256,30 +255,6 @@ test("a node that takes no part in the cluster is not believed", async () => {
   assert.deepEqual(world.monitor.view().failures, [{ url: "n1", reasons: ["waiting for n2"] }]);
 });
 
-test("an older node's verdict comes from its warnings, also in a 503", async () => {
-  const world = new World(3, ["n1"]);
-  const older = (ready) => (path) => {
-    if (path.includes("?")) return json(400, { code: "unknown_field" });
-    const report = { ...world.report("n1", path), health: undefined, time_ms: undefined, epoch: "7", epoch_ms: 1000 };
-    return path === "/readyz" ? ready : json(200, report);
-  };
-  const stages = [
-    [[], json(200, { warnings: ["the clock is not synchronised"] }), "healthy", ""],
-    [["n2"], json(200, { warnings: [FEW_COPIES] }), "degraded", "n2 is down"],
-    [["n2", "n3"], json(503, { detail: NO_QUORUM, warnings: [NO_QUORUM, FEW_COPIES] }), "down", NO_QUORUM],
-  ];
-  for (const [failed, ready, state, text] of stages) {
-    world.set(["n1"], { failed, responds: older(ready) });
-    await world.run(3000);
-    const view = world.monitor.view();
-    assert.deepEqual(
-      [view.state, describeVerdict(view.cluster.health).text, view.cluster.time_ms],
-      [state, text, 7000],
-    );
-    assert.equal(notesOf(view.cluster.health).length, 1);
-  }
-});
-
 const healthOf = (more) => ({ state: "degraded", survives: 0, down: [], suspected: [], warnings: [], ...more });
 
 test("the verdict names the nodes and the failures that the cluster survives", () => {
@@ -295,6 +270,23 @@ test("the verdict names the nodes and the failures that the cluster survives", (
     [{ cause: "few_copies" }, "some ranges have too few copies; survives no further failure"],
   ];
   for (const [health, text] of verdicts) assert.equal(describeVerdict(healthOf(health)).text, text);
+});
+
+const brokenOf = (count) =>
+  healthOf({
+    cause: "broken_link",
+    warnings: [{ cause: "broken_link", text: "in English" }],
+    broken_links: namesOf(Math.min(count, 16)).map((name) => ["x", name]),
+    broken_link_count: count,
+  });
+
+test("the verdict names a few broken links, and promises no failure that the cluster survives", () => {
+  assert.deepEqual(describeVerdict(brokenOf(1)), { text: "the link between x and n1 is broken", cause: undefined });
+  assert.deepEqual(notesOf(brokenOf(1)), []);
+  assert.equal(
+    describeVerdict(brokenOf(40)).text,
+    "40 links are broken: between x and n1, between x and n2, between x and n3 and 37 more",
+  );
 });
 
 test("the cause of a degraded state is shown once, and outside the live region", () => {
@@ -321,6 +313,10 @@ const STEPS = [
   [{ step: "move", count: 5 }, "Moving 5 ranges."],
   [{ step: "remove", nodes: ["n2"] }, "n2 holds no replicas. Start it again, or remove it:"],
   [{ step: "add", count: 1 }, "Add 1 node, so that every range has all its copies."],
+  [
+    { step: "network", nodes: ["n1", "n2"] },
+    "Check the network between n1 and n2 before you stop any node. Play goes on over a detour.",
+  ],
   [{ step: "of a later release", text: "Do this" }, "Do this"],
 ];
 
@@ -339,6 +335,14 @@ test("every language names the node or the number of each step and event", async
     for (const type of ofNodes) assert.match(describeEvent({ type, node: "n7" }), /n7/);
     for (const type of ["leaders_moved", "moves_began", "moves_ended"])
       assert.match(describeEvent({ type, count: 6 }), /6/);
+    for (const [count, pattern] of [
+      [1, /^\D*x \S+ n1/],
+      [6, /6.*x \S+ n1/],
+    ]) {
+      assert.match(describeVerdict(brokenOf(count)).text, pattern);
+      for (const type of ["link_broken", "detour_ended"])
+        assert.match(describeEvent({ type, node: "x", peer: "n1", count }), pattern);
+    }
   }
 });
 

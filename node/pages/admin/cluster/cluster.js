@@ -57,7 +57,6 @@ function Details({ cluster, history }) {
     <div class="panels">
       <${Ranges} cluster=${cluster} />
       ${history && html`<${Chart} history=${history} /><${Timeline} ...${{ cluster, history }} />`}
-      ${cluster.actions_per_s === undefined && html`<p class="card help">${t.olderNode(cluster.node)}</p>`}
     </div>
     <${Members} cluster=${cluster} />
     <p class="help">

@@ -1,4 +1,4 @@
-/** The cluster's key figures. Those that an older node does not report are left out. */
+/** The cluster's key figures. */
 import { html } from "../../vendor/preact.js";
 import { age, number, w } from "../words.js";
 import { t } from "./cluster-words.js";
@@ -12,7 +12,7 @@ export function Figures({ cluster }) {
   const alive = members.filter((member) => member.state === "alive").length;
   const led = ranges.filter((range) => conditionOf(range, down) !== "leaderless").length;
   /** A board is due one epoch after the previous one. */
-  const lateMs = Math.max(0, (lagMs ?? 0) - cluster.epoch_ms);
+  const lateMs = Math.max(0, lagMs - cluster.epoch_ms);
   /** @type {(id: string, label: string, value: string, warns?: boolean) => unknown} */
   const figure = (id, label, value, warns = false) =>
     html`<div data-figure=${id} class=${warns ? "warn" : ""}>
@@ -22,10 +22,10 @@ export function Figures({ cluster }) {
   const lag = `${number(Math.round(lateMs / 100) / 10)} s`;
   return html`<section aria-label=${w.figures}>
     <dl class="figures">
-      ${rate !== undefined && figure("rate", t.rate, number(rate))}
+      ${figure("rate", t.rate, number(rate))}
       ${figure("nodes", t.nodesAlive, `${number(alive)} / ${number(members.length)}`, alive < members.length)}
       ${figure("ranges", t.rangesLed, `${number(led)} / ${number(ranges.length)}`, led < ranges.length)}
-      ${lagMs !== undefined && figure("lag", w.boardsLate, lag, lateMs > cluster.epoch_ms)}
+      ${figure("lag", w.boardsLate, lag, lateMs > cluster.epoch_ms)}
       ${figure("backup", w.backup, backup ? age(backup, cluster.time_ms) : w.none, !backup)}
     </dl>
   </section>`;

@@ -29,7 +29,6 @@ const Address = ({ member }) =>
 /** @param {{ cluster: import("./report.js").Cluster }} props */
 export function Members({ cluster }) {
   const coloured = fitsRing(cluster);
-  const hasRates = cluster.actions_per_s !== undefined;
   // The rows follow the ring's tracks. Without a ring the table is long, and the nodes that need attention come first.
   const isAlive = (/** @type {Member} */ member) => Number(member.state === "alive");
   const members = coloured ? cluster.members : [...cluster.members].sort((a, b) => isAlive(a) - isAlive(b));
@@ -45,7 +44,7 @@ export function Members({ cluster }) {
       <td><${State} member=${member} now=${cluster.time_ms} /></td>
       <td class="number">${isDown(member) ? "–" : number(member.leads)}</td>
       <td class="number">${number(member.replicas)}</td>
-      ${hasRates && html`<td class="number">${isDown(member) ? "–" : number(member.actions_per_s ?? 0)}</td>`}
+      <td class="number">${isDown(member) ? "–" : number(member.actions_per_s ?? 0)}</td>
       <td class="number">${milliseconds(isDown(member) ? undefined : member.clock_offset_us)}</td>
       <td>${member.version ?? "–"}</td>
       <td><${Address} member=${member} /></td>
@@ -60,7 +59,7 @@ export function Members({ cluster }) {
             <th scope="col">${w.state}</th>
             <th scope="col" class="number">${w.leads}</th>
             <th scope="col" class="number">${w.holds}</th>
-            ${hasRates && html`<th scope="col" class="number">${t.rateShort}</th>`}
+            <th scope="col" class="number">${t.rateShort}</th>
             <th scope="col" class="number">${w.clockOffset}</th>
             <th scope="col">${w.version}</th>
             <th scope="col">${w.address}</th>

@@ -68,7 +68,12 @@ const historySeconds = ({ cluster }) => cluster.history?.actions_per_s.length ??
 
 /** @param {Cluster} cluster What the timeline records the changes of. */
 const fingerprint = ({ health, members, ranges_moving }) =>
-  JSON.stringify([health.state, ranges_moving > 0, members.map(({ name, state, leads }) => [name, state, leads])]);
+  JSON.stringify([
+    health.state,
+    health.broken_links,
+    ranges_moving > 0,
+    members.map(({ name, state, leads }) => [name, state, leads]),
+  ]);
 
 export class Monitor {
   /** @type {Map<string, Report>} the newest of each node */

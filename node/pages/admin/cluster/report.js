@@ -1,4 +1,4 @@
-/** One node's report on the cluster, also from a node that is too old to give a verdict. */
+/** One node's report on the cluster. */
 
 /**
  * @typedef {{ name: string, state: string, draining: boolean, drained?: boolean, zone?: string, http: string,
@@ -8,11 +8,12 @@
  *             joining?: string[], leaving?: string[] }} Range
  * @typedef {{ step: string, nodes?: string[], in_ms?: number, count?: number, command?: string, text: string }} Step
  * @typedef {{ state: "healthy" | "degraded" | "down", survives?: number, down: string[], suspected?: string[],
+ *             broken_links?: [string, string][], broken_link_count?: number,
  *             cause?: string, next?: Step, warnings: { cause?: string, text: string }[] }} Health
- * @typedef {{ time_ms: number, type: string, node?: string, count?: number }} ClusterEvent
+ * @typedef {{ time_ms: number, type: string, node?: string, peer?: string, count?: number }} ClusterEvent
  * @typedef {{ from_ms: number, actions_per_s: (number | null)[], events: ClusterEvent[], events_from_ms: number }} History
- * @typedef {{ cluster_id: string, node: string, time_ms: number, epoch: string, epoch_ms: number, epoch_lag_ms?: number,
- *             members: Member[], ranges: Range[], ranges_moving: number, actions_per_s?: number,
+ * @typedef {{ cluster_id: string, node: string, time_ms: number, epoch: string, epoch_ms: number, epoch_lag_ms: number,
+ *             members: Member[], ranges: Range[], ranges_moving: number, actions_per_s: number,
  *             last_backup_ms?: number, certificate_end_ms?: number, health: Health, history?: History }} Cluster
  *
  * @typedef {(url: string) => Promise<{ status: number, text: string }>} Request Rejects if there is no response.
@@ -29,34 +30,6 @@ export class NoReport extends Error {
 
 /** @param {Member} member */
 export const isDown = (member) => member.state === "failed" || member.state === "left";
-
-/**
- * The warnings of releases up to 0.3.0 that decide the verdict, the gravest first. They come without their causes.
- *
- * @type {{ cause: string, state: Health["state"], pattern: RegExp }[]}
- */
-const OLDER_WARNINGS = [
-  { cause: "no_quorum", state: "down", pattern: / have no majority: their claims / },
-  { cause: "no_leader", state: "down", pattern: / have no leader although / },
-  { cause: "system_no_quorum", state: "degraded", pattern: / has no majority: nodes cannot join / },
-  { cause: "replica_failed", state: "degraded", pattern: / have stopped after an error/ },
-  { cause: "settling_stalled", state: "degraded", pattern: /^settling (is|has) / },
-  { cause: "few_copies", state: "degraded", pattern: / have fewer copies than wanted/ },
-];
-
-/**
- * @param {Member[]} members
- * @param {string[]} texts
- * @returns {Health}
- */
-function deriveHealth(members, texts) {
-  const down = members.filter(isDown).map((member) => member.name);
-  const warnings = texts.map((text) => ({ text, cause: OLDER_WARNINGS.find((one) => one.pattern.test(text))?.cause }));
-  const gravest = OLDER_WARNINGS.find(({ cause }) => warnings.some((warning) => warning.cause === cause));
-  if (gravest === undefined || (gravest.cause === "few_copies" && members.length === 1))
-    return { state: down.length > 0 ? "degraded" : "healthy", down, warnings };
-  return { state: gravest.state, cause: gravest.cause, down, warnings };
-}
 
 /**
  * @param {Request} request
@@ -93,17 +66,14 @@ async function readWarnings(request, node) {
  */
 export async function readCluster(request, node, withHistory) {
   const { status, body } = await getJson(request, `${node}/v1/cluster${withHistory ? "?history=true" : ""}`);
-  if (status === 400 && withHistory) return readCluster(request, node, false);
   if (!Array.isArray(body.members)) {
     const warnings = body.code === "not_ready" ? await readWarnings(request, node).catch(() => []) : [];
     throw new NoReport([...new Set([body.detail ?? `HTTP ${status}`, ...warnings])]);
   }
   // The node is not in the cluster at present, so its view is old.
-  if (body.health?.state === "unknown") throw new NoReport(await readWarnings(request, node));
+  if ((body.health?.state ?? "unknown") === "unknown") throw new NoReport(await readWarnings(request, node));
   /** @type {Cluster} */
   const cluster = body;
   cluster.members.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
-  cluster.health ??= deriveHealth(cluster.members, await readWarnings(request, node));
-  cluster.time_ms ??= Number(cluster.epoch) * cluster.epoch_ms;
   return cluster;
 }

@@ -9,6 +9,14 @@ import { duration, nameList, t } from "./cluster-words.js";
 /** @param {Health} health */
 const causeOf = ({ cause, warnings }) => warnings.find((warning) => cause !== undefined && warning.cause === cause);
 
+const LINKS_NAMED = 3;
+
+/** @param {Health} health */
+function describeLinks({ broken_links: links = [], broken_link_count: count = 0 }) {
+  const named = links.slice(0, LINKS_NAMED).map(([a, b]) => t.between(a, b));
+  return t.linksBroken(nameList(count > named.length ? [...named, t.more(count - named.length)] : named), count);
+}
+
 /**
  * What follows the state in the headline. Screen readers announce each change of it, so the cause of a degraded state,
  * which may count epochs, is apart from it.
@@ -18,13 +26,14 @@ const causeOf = ({ cause, warnings }) => warnings.find((warning) => cause !== un
  */
 export function describeVerdict(health) {
   const { state, survives, down, suspected = [] } = health;
-  const cause = health.cause === "few_copies" ? undefined : causeOf(health)?.text;
+  const cause = health.cause === "few_copies" || health.cause === "broken_link" ? undefined : causeOf(health)?.text;
   if (state === "down" && cause) return { text: cause, lang: "en" };
   const parts = [];
   if (down.length > 0) parts.push(t.areDown(nameList(down), down.length));
   if (suspected.length > 0) parts.push(t.areSuspected(nameList(suspected), suspected.length));
   if (parts.length === 0 && health.cause === "few_copies") parts.push(t.fewCopies);
-  if (survives !== undefined && !cause) parts.push(t.survives(survives, state !== "healthy"));
+  if (health.broken_links) parts.push(describeLinks(health));
+  else if (survives !== undefined && !cause) parts.push(t.survives(survives, state !== "healthy"));
   return { text: parts.join(t.semicolon), cause };
 }
 
@@ -52,6 +61,8 @@ export function describeStep({ state, cause, next }) {
       return { text: t.remove(names, nodes.length), command };
     case "add":
       return { text: t.add(count) };
+    case "network":
+      return { text: t.network(names) };
   }
   return { text: next.text, lang: "en", command };
 }

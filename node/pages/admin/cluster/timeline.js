@@ -21,6 +21,8 @@ const SYMBOLS = {
   moves_ended: { tone: "plain", path: CHECK },
   quorum_lost: { tone: "bad", path: "M0-5v6M0 5v.1" },
   quorum_back: { tone: "good", path: CHECK },
+  link_broken: { tone: "warn", path: "M-5.5 0h2M3.5 0h2M1.5-4l-3 8" },
+  detour_ended: { tone: "plain", path: "M-4.5 0h9" },
 };
 const OTHER = { tone: "plain", path: "M0 0v.1" };
 
@@ -28,8 +30,8 @@ const OTHER = { tone: "plain", path: "M0 0v.1" };
 export const symbolOf = (event) => SYMBOLS[event.type] ?? OTHER;
 
 /** @param {ClusterEvent} event A newer node may know other types. */
-export const describeEvent = ({ type, node = "", count = 0 }) =>
-  t.events[type]?.({ node, count }) ?? `${node} ${type}`.trim();
+export const describeEvent = ({ type, node = "", peer = "", count = 0 }) =>
+  t.events[type]?.({ node, peer, count }) ?? `${node} ${type}`.trim();
 
 /** @param {{ cluster: import("./report.js").Cluster, history: import("./report.js").History }} props */
 export function Timeline({ cluster, history }) {

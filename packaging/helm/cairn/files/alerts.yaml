@@ -113,6 +113,16 @@ groups:
           description: The leader's /readyz names the node. Until it has caught up, one more failure may stop claims.
           runbook: docs/troubleshoot.md#health-warnings
 
+      # Every node reports every broken link, so there is one alert for each pair.
+      - alert: CairnLinkBroken
+        expr: max by (job, pair) (cairn_broken_link) == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The link {{ $labels.pair }} is broken
+          description: The two nodes reach each other only through a third. Play goes on, but one more failure may stop claims.
+          runbook: docs/troubleshoot.md#a-link-is-broken
+
       - alert: CairnSlowPings
         expr: cairn_warning{cause="slow_pings"} == 1
         for: 5m

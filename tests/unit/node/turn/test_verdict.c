@@ -77,6 +77,8 @@ static void assert_events(const char *expected)
                   history_event_name(event->type));
         if (event->node.text[0] != '\0')
             alarm_add(text, " %s", event->node.text);
+        if (event->peer.text[0] != '\0')
+            alarm_add(text, " %s", event->peer.text);
         if (event->count > 0)
             alarm_add(text, " %u", event->count);
     }
@@ -327,4 +329,69 @@ TEST(only_alarms_about_service_or_redundancy_change_the_state)
         assert_int_equal(verdict.state == VERDICT_HEALTHY, is_note);
         assert_int_equal(verdict.cause, is_note ? ALARM_COUNT : kind);
     }
+}
+
+/* --- Broken links ----------------------------------------------------------------------------- */
+
+static struct broken_links toggle_link(uint32_t a, uint32_t b)
+{
+    struct cluster_member members[NODES_MAX];
+    uint64_t rows[NODES_MAX];
+    struct broken_links links;
+    node(a)->broken ^= UINT64_C(1) << (b - 1);
+    node(b)->broken ^= UINT64_C(1) << (a - 1);
+    for (uint32_t i = 0; i < survey.member_count; i++) {
+        members[i].name = survey.members[i].name.text;
+        rows[i] = survey.members[i].broken;
+    }
+    survey_list_links(&links, members, survey.member_count, rows);
+    alarms.text[ALARM_BROKEN_LINK][0] = '\0';
+    alarms_add_links(alarms.text[ALARM_BROKEN_LINK], &links);
+    return links;
+}
+
+TEST(a_broken_link_is_named_and_recorded)
+{
+    begin(3);
+    pass(1);
+    (void)toggle_link(3, 1);
+    raise_alarm(ALARM_VOTER_LAGS);
+    pass(3);
+    assert_verdict(
+        "Degraded: the link between n1 and n3 is broken, so their traffic takes a detour",
+        "Check the network between n1 and n3 before you stop any node");
+    assert_int_equal(verdict.survives, 0);
+    (void)toggle_link(3, 1);
+    alarms.text[ALARM_VOTER_LAGS][0] = '\0';
+    pass(2);
+    assert_verdict("Healthy: survives 1 failure", "");
+    assert_events("1 link_broken n1 n3 1, 4 detour_ended n1 n3 1");
+}
+
+TEST(many_broken_links_make_one_sentence_and_one_event)
+{
+    struct broken_links links = {0};
+    begin(NODES_MAX);
+    for (uint32_t a = 2; a <= NODES_MAX; a++) {
+        for (uint32_t b = a + 1; b <= NODES_MAX; b++)
+            links = toggle_link(a, b);
+    }
+    pass(2);
+    assert_int_equal(links.listed, BROKEN_LINKS_LISTED);
+    assert_verdict("Degraded: 1953 links are broken, so their traffic takes detours: between n2 "
+                   "and n3, between n2 and n4, between n2 and n5, and 1950 more",
+                   "Check the network between n2, n3, n4, n5 and 59 more before you stop any node");
+    assert_events("0 link_broken n2 n3 1953");
+}
+
+TEST(a_broken_link_is_no_news_when_its_ends_change_position)
+{
+    begin(4);
+    (void)toggle_link(3, 4);
+    pass(1);
+    memmove(node(1), node(2), --survey.member_count * sizeof *node(1));
+    node(2)->broken >>= 1;
+    node(3)->broken >>= 1;
+    pass(1);
+    assert_events("0 link_broken n3 n4 1, 1 removed n1");
 }

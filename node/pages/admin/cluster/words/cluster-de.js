@@ -16,6 +16,13 @@ export default {
   more: (nodes) => `${count(nodes)} weitere`,
   areDown: (names, nodes) => `${names} ${plural(nodes, "läuft", "laufen")} nicht`,
   areSuspected: (names, nodes) => `${names} ${plural(nodes, "antwortet", "antworten")} nicht`,
+  between: (a, b) => `zwischen ${a} und ${b}`,
+  linksBroken: (pairs, links) =>
+    plural(
+      links,
+      `die Verbindung ${pairs} ist unterbrochen`,
+      `${count(links)} Verbindungen sind unterbrochen: ${pairs}`,
+    ),
   fewCopies: "einige Bereiche haben zu wenige Kopien",
   survives: (failures, further) =>
     failures > 1
@@ -30,7 +37,6 @@ export default {
   noResponse: "keine Antwort",
   outdated: (age) => `Die folgenden Daten sind ${age} alt.`,
   lastVerdict: (node, state) => `Letzte Meldung von ${node}: ${state}.`,
-  olderNode: (node) => `Auf ${node} läuft eine ältere Version, die keinen Verlauf speichert.`,
   notes: "Warnungen",
 
   nextStep: "Nächster Schritt",
@@ -48,6 +54,8 @@ export default {
       `${names} haben keine Replikate. Wieder starten oder einzeln entfernen:`,
     ),
   add: (nodes) => `${count(nodes)} Knoten hinzufügen, damit jeder Bereich alle Kopien hat.`,
+  network: (names) =>
+    `Vor dem Stoppen eines Knotens das Netzwerk zwischen ${names} prüfen. Das Spiel läuft über einen Umweg weiter.`,
   copy: "Kopieren",
   copied: "Kopiert.",
   notCopied: "Kopieren fehlgeschlagen. Bitte den Befehl markieren.",
@@ -103,5 +111,17 @@ export default {
     history_began: ({ node }) => `${node} beginnt die Aufzeichnung`,
     quorum_lost: () => "Quorum verloren",
     quorum_back: () => "Quorum wiederhergestellt",
+    link_broken: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Verbindung zwischen ${node} und ${peer} unterbrochen`,
+        `${count(links)} Verbindungen unterbrochen, etwa zwischen ${node} und ${peer}`,
+      ),
+    detour_ended: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Umweg zwischen ${node} und ${peer} beendet`,
+        `${count(links)} Umwege beendet, etwa zwischen ${node} und ${peer}`,
+      ),
   },
 };

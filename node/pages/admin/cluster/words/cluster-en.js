@@ -1,7 +1,7 @@
 /** The texts of the Cluster page in English. */
 import { count, counted, plural } from "../../../shared/words.js";
 
-/** @typedef {Record<string, (event: { node: string, count: number }) => string>} Events */
+/** @typedef {Record<string, (event: { node: string, peer: string, count: number }) => string>} Events */
 
 export default {
   live: (/** @type {string} */ node, /** @type {string} */ time) => `Live from ${node} · ${time}`,
@@ -12,6 +12,9 @@ export default {
   areDown: (/** @type {string} */ names, /** @type {number} */ nodes) => `${names} ${plural(nodes, "is", "are")} down`,
   areSuspected: (/** @type {string} */ names, /** @type {number} */ nodes) =>
     `${names} ${plural(nodes, "is", "are")} not responding`,
+  between: (/** @type {string} */ a, /** @type {string} */ b) => `between ${a} and ${b}`,
+  linksBroken: (/** @type {string} */ pairs, /** @type {number} */ links) =>
+    plural(links, `the link ${pairs} is broken`, `${count(links)} links are broken: ${pairs}`),
   fewCopies: "some ranges have too few copies",
   /** @type {(failures: number, further: boolean) => string} */
   survives: (failures, further) =>
@@ -24,7 +27,6 @@ export default {
   noResponse: "no response",
   outdated: (/** @type {string} */ age) => `The data below is ${age} old.`,
   lastVerdict: (/** @type {string} */ node, /** @type {string} */ state) => `Last report from ${node}: ${state}.`,
-  olderNode: (/** @type {string} */ node) => `${node} runs an older release, which keeps no history.`,
   notes: "Warnings",
 
   nextStep: "Next step",
@@ -43,6 +45,8 @@ export default {
     ),
   add: (/** @type {number} */ nodes) =>
     `Add ${counted(nodes, "node", "nodes")}, so that every range has all its copies.`,
+  network: (/** @type {string} */ names) =>
+    `Check the network between ${names} before you stop any node. Play goes on over a detour.`,
   copy: "Copy",
   copied: "Copied.",
   notCopied: "Copying failed. Select the command instead.",
@@ -90,5 +94,17 @@ export default {
     history_began: ({ node }) => `${node} began recording`,
     quorum_lost: () => "Quorum lost",
     quorum_back: () => "Quorum restored",
+    link_broken: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Link between ${node} and ${peer} broke`,
+        `${count(links)} links broke, such as between ${node} and ${peer}`,
+      ),
+    detour_ended: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Detour between ${node} and ${peer} ended`,
+        `${count(links)} detours ended, such as between ${node} and ${peer}`,
+      ),
   }),
 };

@@ -16,6 +16,9 @@ export default {
   more: (nodes) => `${count(nodes)} más`,
   areDown: (names, nodes) => `${names} ${plural(nodes, "está", "están")} fuera de servicio`,
   areSuspected: (names, nodes) => `${names} no ${plural(nodes, "responde", "responden")}`,
+  between: (a, b) => `entre ${a} y ${b}`,
+  linksBroken: (pairs, links) =>
+    plural(links, `la conexión ${pairs} está cortada`, `${count(links)} conexiones están cortadas: ${pairs}`),
   fewCopies: "a algunos rangos les faltan copias",
   survives: (failures, further) =>
     `${failures === 0 ? "no tolera ningún fallo" : `tolera ${counted(failures, "fallo", "fallos")}`}${further ? " más" : ""}`,
@@ -28,7 +31,6 @@ export default {
   noResponse: "sin respuesta",
   outdated: (age) => `Los datos siguientes son de hace ${age}.`,
   lastVerdict: (node, state) => `Último informe de ${node}: ${state}.`,
-  olderNode: (node) => `${node} ejecuta una versión anterior, que no guarda historial.`,
   notes: "Avisos",
 
   nextStep: "Siguiente paso",
@@ -46,6 +48,7 @@ export default {
       `${names} no tienen réplicas. Vuelve a iniciarlos, o elimínalos uno a uno:`,
     ),
   add: (nodes) => `Añade ${counted(nodes, "nodo", "nodos")} para que cada rango tenga todas sus copias.`,
+  network: (names) => `Revisa la red entre ${names} antes de detener un nodo. El juego sigue por un desvío.`,
   copy: "Copiar",
   copied: "Copiado.",
   notCopied: "No se ha podido copiar. Selecciona el comando.",
@@ -91,5 +94,17 @@ export default {
     history_began: ({ node }) => `Inicio del historial de ${node}`,
     quorum_lost: () => "Quórum perdido",
     quorum_back: () => "Quórum recuperado",
+    link_broken: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Se cortó la conexión entre ${node} y ${peer}`,
+        `Se cortaron ${count(links)} conexiones, por ejemplo entre ${node} y ${peer}`,
+      ),
+    detour_ended: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Terminó el desvío entre ${node} y ${peer}`,
+        `Terminaron ${count(links)} desvíos, por ejemplo entre ${node} y ${peer}`,
+      ),
   },
 };

@@ -10,6 +10,9 @@ export default {
   more: (nodes) => counted(nodes, "autre", "autres"),
   areDown: (names, nodes) => `${names} ${plural(nodes, "est", "sont")} hors service`,
   areSuspected: (names, nodes) => `${names} ne ${plural(nodes, "répond", "répondent")} pas`,
+  between: (a, b) => `entre ${a} et ${b}`,
+  linksBroken: (pairs, links) =>
+    plural(links, `la liaison ${pairs} est coupée`, `${count(links)} liaisons sont coupées\u00a0: ${pairs}`),
   fewCopies: "certaines plages manquent de copies",
   survives: (failures, further) =>
     failures === 0
@@ -24,7 +27,6 @@ export default {
   noResponse: "pas de réponse",
   outdated: (age) => `Les données ci-dessous datent de ${age}.`,
   lastVerdict: (node, state) => `Dernier rapport de ${node}\u00a0: ${state}.`,
-  olderNode: (node) => `${node} exécute une version antérieure, qui ne garde pas d’historique.`,
   notes: "Avertissements",
 
   nextStep: "Prochaine étape",
@@ -42,6 +44,7 @@ export default {
       `${names} n’ont aucune réplique. Redémarrez-les, ou retirez-les un par un\u00a0:`,
     ),
   add: (nodes) => `Ajoutez ${counted(nodes, "nœud", "nœuds")} pour que chaque plage ait toutes ses copies.`,
+  network: (names) => `Vérifiez le réseau entre ${names} avant d’arrêter un nœud. Le jeu continue par un détour.`,
   copy: "Copier",
   copied: "Copié.",
   notCopied: "La copie a échoué. Sélectionnez la commande.",
@@ -93,5 +96,17 @@ export default {
     history_began: ({ node }) => `Début de l’historique de ${node}`,
     quorum_lost: () => "Quorum perdu",
     quorum_back: () => "Quorum rétabli",
+    link_broken: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Liaison coupée entre ${node} et ${peer}`,
+        `${count(links)} liaisons coupées, par exemple entre ${node} et ${peer}`,
+      ),
+    detour_ended: ({ node, peer, count: links }) =>
+      plural(
+        links,
+        `Fin du détour entre ${node} et ${peer}`,
+        `Fin de ${count(links)} détours, par exemple entre ${node} et ${peer}`,
+      ),
   },
 };
