@@ -27,7 +27,7 @@ from scenario import Scenario, Step
 from stage.cluster import Cluster
 from stage.disk import thaw_leftovers
 from stage.node import Node
-from stage.programs import Programs
+from stage.programs import EARLIER_NAME, Programs
 from stage.server import Server
 
 HUNT = "chaos"
@@ -99,7 +99,7 @@ class Run:
         except Failure as failure:
             if not is_earlier:
                 raise
-            raise Failure(f"{failure}\nThe scenario {self.scenario.name} begins with release {programs.release.name}. "
+            raise Failure(f"{failure}\nThe scenario {self.scenario.name} begins with release {EARLIER_NAME}. "
                           "If the file uses newer features, choose a scenario without an upgrade.") from failure
 
     def _age(self, cluster: Cluster) -> None:

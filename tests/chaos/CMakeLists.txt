@@ -6,6 +6,7 @@ cairn_python_test(unit_chaos_output unit 120 chaos/test_output.py)
 cairn_python_test(unit_chaos_preflight unit 120 chaos/test_preflight.py)
 cairn_python_test(chaos_installed chaos 240 chaos/test_installed.py "${CMAKE_COMMAND}" "${PROJECT_BINARY_DIR}"
     NEEDS installed)
+cairn_python_test(chaos_broken_link chaos 240 chaos/test_broken_link.py NEEDS cairnd cairnctl)
 cairn_python_test(chaos_leftovers chaos 60 chaos/test_disk.py)
 cairn_python_test(chaos_planted chaos 60 chaos/test_planted.py $<TARGET_FILE:cairnd-planted> NEEDS cairnd-planted)
 cairn_python_test(chaos_short chaos 240 chaos/test_short.py "${PROJECT_SOURCE_DIR}/chaos/scenarios/short"

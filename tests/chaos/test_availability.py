@@ -3,11 +3,13 @@ of a healthy range. The choice of nodes to take down causes exactly the outage t
 
 import json
 import lzma
+import random
 import unittest
 from pathlib import Path
 from typing import Any
 
 import availability_table
+from faults.broken_links import choose_pairs
 from faults.quorums import outages
 from harness.cases import main
 from judge import availability
@@ -21,11 +23,12 @@ HERE = Path(__file__).resolve().parent
 Json = dict[str, Any]
 
 TABLE = availability_table.read()
-FAULTS = ("R", "S", "RS", "M")
+FAULTS = ("R", "S", "RS", "M", "L")
 SECOND = 1000000  # also the length of an epoch
 NOW = 30  # the second of the probes, in an outage from 0 to 60
+SERVING = ["n3", "n4", "n5"]
 RANGES = {"anna": 0, "lost": 1}
-FACTS = {"closes_us": SECOND, "picture": "abc", "name": "Cleo", "corrected_us": 6 * SECOND,
+FACTS = {"closes_us": SECOND, "picture": "abc", "name": "Cleo", "corrected_us": 6 * SECOND, "places": 2,
          "frozen": {"claims": ["anna"], "banned": ["bo"], "erased": ["dan"], "renamed": ["cleo"]}}
 ANNA, CLEO = {"player": "anna", "score": "10"}, {"player": "cleo", "score": "10", "name": "Cleo"}
 
@@ -41,6 +44,11 @@ def result(outcome: str, **more: Any) -> Json:
 def board(missing: list[int], **more: Any) -> Json:
     return response(**{"state": "partial" if missing else "complete", "missing_ranges": missing, "epoch": str(NOW - 1),
                        "frozen_epoch": "0", "entries": [ANNA, CLEO], **more})
+
+
+def view(node: str, at_s: int = NOW, **health: Any) -> Json:
+    return {"page": "cluster", "node": node, "asked_us": at_s * SECOND, "at_us": at_s * SECOND + 1, "body": {
+        "health": {"state": "degraded", "survives": 0, "text": "", "broken_links": [["n3", "n4"]], **health}}}
 
 
 def prize(outcome: str) -> Json:
@@ -70,7 +78,7 @@ EXAMPLES = {
     "fails": [backup("range 1"), {**OK, "files": ["backup"]}, backup("range 1", "backup.part"),
               {**response(0, code="timeout"), "files": []}],
     "stale": [STALE, OK, UNAVAILABLE, {**STALE, "consistent": True}],
-    "complete": [board([]), board([1]), board([], epoch="9"), UNAVAILABLE],
+    "complete": [board([]), board([1]), UNAVAILABLE],
     "partial": [board([1]), board([]), board([0, 1]), board([1], final=True), UNAVAILABLE],
     "complete_or_partial": [board([]), UNAVAILABLE],
     "last": [board([], behind_since_ms=1), board([]), board([1], final=True), UNAVAILABLE],
@@ -90,13 +98,17 @@ def cells(fault: str) -> dict[str, str]:
     return {name: row[fault].expectation for name, row in TABLE.items() if row[fault].expectation != "none"}
 
 
-def outage(fault: str, **replaced: Json | None) -> Json:
+def outage(fault: str, ended_is_final: bool = True, **replaced: Json | None) -> Json:
     """With one probe for each cell, which meets it unless it is replaced. None leaves it out."""
     examples = {name: EXAMPLES[expectation][0] for name, expectation in cells(fault).items()} | replaced
     probes = [{"operation": name, "node": "n3", "invoked_us": NOW * SECOND, "returned_us": NOW * SECOND + 1, "range": 1,
                "consistent": False, **example} for name, example in examples.items() if example]
-    lost = {"fault": fault, "ranges": [] if fault == "S" else [1], "voters": [["n3", "n4", "n5"], ["n1", "n2", "n3"]],
-            "system": ["n1", "n2", "n3"], "serving": ["n3", "n4", "n5"], "addresses": ["c", "d", "e"]}
+    lost = {"fault": fault, "voters": [["n3", "n4", "n5"], ["n1", "n2", "n3"]], "system": ["n1", "n2", "n3"],
+            "ranges": [] if fault in ("S", "L") else [1], "serving": SERVING, "addresses": ["c", "d", "e"]}
+    if fault == "L":
+        lost["links"] = [["n4", "n3"]]
+        probes += [{**one, "node": node, "ending": True, "body": {"final": ended_is_final, **one["body"]}}
+                   for one in probes if one["operation"] == "board" for node in SERVING]
     return {"kind": "lost", "nodes": ["n1", "n2"], "begun_us": 0, "ended_us": 60 * SECOND, "effect": "seen",
             "skipped": "", "lost": lost, "probes": probes, "probed": FACTS}
 
@@ -106,10 +118,11 @@ def action(player: str, at_s: int = NOW, **more: Any) -> Json:
             "result": {"range": RANGES[player]}, **more}
 
 
-def check(fault: Json, *history: Json, **run: Any) -> tuple[list[str], list[str]]:
+def check(fault: Json, *history: Json, views: list[Json] | None = None, **run: Any) -> tuple[list[str], list[str]]:
     """Returns the violations, and what was not exercised."""
     findings = Findings()
-    evidence = Evidence({"epoch_ms": 1000, "faults": [fault], **run}, list(history or map(action, RANGES)), [])
+    evidence = Evidence({"epoch_ms": 1000, "faults": [fault], **run}, list(history or map(action, RANGES)),
+                        list(map(view, SERVING)) if views is None else views)
     (figures,) = availability.check(evidence, RANGES, findings, findings)
     assert all(one["operations"] for one in findings.examples)
     return [one["sentence"] for one in findings.examples], figures["unexercised"]
@@ -148,6 +161,7 @@ class Cells(unittest.TestCase):
 
     def test_a_live_board_must_be_current(self) -> None:
         self.assertTrue(check(outage("R", board=board([1], epoch="9")))[0])
+        self.assertTrue(check(outage("S", board=board([], epoch="9")))[0])
 
     def test_a_backup_must_name_the_lost_range(self) -> None:
         self.assertTrue(check(outage("R", backup=backup("range 0")))[0])
@@ -178,6 +192,65 @@ class Players(unittest.TestCase):
 
     def test_an_editor_must_publish_pause_and_resume_during_the_outage(self) -> None:
         self.assertEqual(len(check(outage("R"), editor=1)[1]), 3)
+
+
+class BrokenLinks(unittest.TestCase):
+    def test_a_change_must_reach_every_range_and_be_in_force(self) -> None:
+        for operation in availability.CHANGES:
+            self.assertEqual(check(outage("L", True, **{operation: change([], IN_FORCE)})), ([], []))
+            for wrong in (change([1], IN_FORCE), change([], result("already", definition_version=1))):
+                self.assertIn("expected: works", check(outage("L", True, **{operation: wrong}))[0][0])
+
+    def test_a_hunt_that_has_ended_must_become_final(self) -> None:
+        self.assertIn("'live board' got", check(outage("L", ended_is_final=False))[0][0])
+        late = {**outage("L", ended_is_final=False), "probed": {**FACTS, "closes_us": (NOW - 1) * SECOND}}
+        self.assertEqual([len(found) for found in check(late)], [0, len(SERVING)])
+
+    def test_a_hunt_is_full_only_at_its_maximum(self) -> None:
+        for joined, violations in ((1, 1), (2, 0)):
+            fault = outage("L")
+            join = next(one for one in fault["probes"] if one["operation"] == "join_limited")
+            fault["probes"] += [*[join] * (joined - 1), {**join, **FULL}]
+            self.assertEqual(len(check(fault)[0]), violations)
+
+    def test_every_verdict_must_be_a_warning_about_exactly_those_links(self) -> None:
+        right = [view("n3"), view("n4"), view("n5", 6, state="healthy")]
+        self.assertEqual(check(outage("L"), views=right), ([], ["during lost, n5 was never asked for its verdict"]))
+        for wrong in (view("n5", state="healthy"), view("n5", survives=1), view("n5", broken_links=[]),
+                      view("n5", broken_links=[["n3", "n4"], ["n3", "n5"]])):
+            self.assertIn("the verdict of n5", "".join(check(outage("L"), views=[*right, wrong])[0]))
+
+    def test_each_broken_link_keeps_a_third_node(self) -> None:
+        for seed in range(100):
+            names = list("abcdefg"[:3 + seed % 5])
+            pairs = [set(pair) for pair in choose_pairs(names, "c", 4, random.Random(seed))]
+            self.assertIn("c", pairs[0])
+            self.assertIn(len(pairs), {3: [1], 4: [2, 3]}.get(len(names), [3, 4]))
+            for a, b in pairs:
+                self.assertTrue(any({a, via} not in pairs and {b, via} not in pairs for via in names), pairs)
+
+
+class Restarts(unittest.TestCase):
+    """n4 restarts in second 40, and responds in second 42."""
+
+    def check(self, claims: dict[int, Json], *history: Json) -> tuple[list[str], list[str]]:
+        """claims: by second, the response of every node."""
+        fault = outage("S") | {"restarts": [{"node": "n4", "begun_us": 40 * SECOND, "started_us": 42 * SECOND}]}
+        fault["probes"] += [{"operation": "claim", "node": node, "invoked_us": at_s * SECOND,
+                             "returned_us": at_s * SECOND + 1, **claim}
+                            for at_s, claim in claims.items() for node in SERVING]
+        return check(fault, *map(action, RANGES), *history)
+
+    def test_the_table_holds_again_five_seconds_after_the_start(self) -> None:
+        played = [action(player, 47) for player in RANGES]
+        self.assertEqual(self.check({46: UNAVAILABLE, 47: OK}, *played, action("anna", 46, failed_at=["d"])), ([], []))
+        self.assertIn("got 503", self.check({47: UNAVAILABLE}, *played)[0][0])
+        self.assertIn("got an error", self.check({47: OK}, *played, action("anna", 47, failed_at=["d"]))[0][0])
+
+    def test_every_node_and_range_must_be_tried_afterwards(self) -> None:
+        self.assertEqual(self.check({46: OK}, action("anna", 47))[1], [
+            f"during lost, after the restart of n4, {what}"
+            for what in (*(f"{node} got no claim" for node in SERVING), "no player of range 1 got a result")])
 
 
 class Verdicts(unittest.TestCase):

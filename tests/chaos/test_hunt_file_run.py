@@ -20,7 +20,7 @@ from play.hunt_file import BYTES_MAX, HuntFile
 from play.rehearsal import ROSTER
 from run import Options, Run
 from scenario import SETTINGS, Scenario
-from stage.programs import RELEASES, Programs
+from stage.programs import Programs
 from stage.server import Server
 
 LONG = ARGUMENTS == ["long"]
@@ -98,9 +98,7 @@ def test_errors_name_their_lines(node, folder):
 
 @only_if(not LONG)
 def test_what_cannot_be_played_is_refused_with_the_reason(folder):
-    Path(folder, "old").write_text("release 2\nupgrade any from 3\n")
     for words, reason in ((["edits", "--hunt-file", EVENT], "`editor 1` edits the rig's built-in hunt"),
-                          ([Path(folder, "old"), "--hunt-file", EVENT], "it upgrades from release 0.2.0"),
                           (["short", "--hunt-file", EVENT, "--redis"], "cannot be combined with --redis"),
                           (["short", "--hunt-file", "gone.yaml", "--seeds", "2"], "gone.yaml: No such file"),
                           (["short", "--hunt-file", EVENT, "--players", "10001"], "from 1 to 10000")):
@@ -109,18 +107,17 @@ def test_what_cannot_be_played_is_refused_with_the_reason(folder):
     Path(folder, "edited").write_text("editor 1\n")
     told = chaos("all", folder, "--hunt-file", EVENT).stdout
     assert "Skipping edited: its setting `editor 1`" in told, told
-    assert "Skipping old: it upgrades from release 0.2.0" in told, told
 
 
 @only_if(not LONG)
 def test_a_rejection_by_an_earlier_release_names_it(node, folder):
     path = Path(folder, "park.yaml")
     path.write_text("hunt: park\nnewer: true\n")
-    programs = Programs(Path("cairnd"), Path("cairn-load"), None, Path("earlier"), RELEASES[3])
+    programs = Programs(Path("cairnd"), Path("cairn-load"), None, Path("earlier"))
     run = Run(Scenario("mine"), Options(programs, Path(folder), 1, True, "", hunt_file=HuntFile(path, False)))
     server = Server("n1", node.http, None)
     server.program = programs.earlier
-    with TestCase().assertRaisesRegex(Failure, "(?s)newer.*The scenario mine begins with release 0.3.0"):
+    with TestCase().assertRaisesRegex(Failure, "(?s)newer.*The scenario mine begins with release 0.4.0"):
         run._parse_hunt_file(server, None)
 
 

@@ -17,13 +17,13 @@ from harness import SOURCE
 from harness.cases import main, skip, unshared_fixture
 from host import Failure
 from stage import network, tools
-from stage.programs import RELEASES, Programs
+from stage.programs import Programs
 
 RIG = SOURCE / "chaos/rig"
 ESSENTIAL = {"coreutils", "util-linux"}
 TOOLS = {tool for value in vars(tools).values() for tool in (value if isinstance(value, tuple) else [value])
          if isinstance(tool, tools.Tool)}
-CHECKOUT = Programs(Path("cairnd"), Path("cairn-load"), Path("planted"), Path("earlier"), RELEASES[1])
+CHECKOUT = Programs(Path("cairnd"), Path("cairn-load"), Path("planted"), Path("earlier"))
 
 
 class Machine:
@@ -144,7 +144,7 @@ def test_missing_builds_are_announced(machine):
     machine.programs = replace(CHECKOUT, planted=None, earlier=None)
     notices, refusal = machine.check("kill any from 3\ncrash-point any from 5\nupgrade any from 7")
     assert "crash-point: needs a cairnd with crash points" in notices and not refusal
-    assert "upgrade: needs cairnd of release 0.1.0" in notices
+    assert "upgrade: needs cairnd of release 0.4.0" in notices
 
 
 def test_a_run_that_can_only_be_inconclusive_does_not_start(machine):
@@ -164,7 +164,7 @@ def test_an_installation_runs_no_cairnd_from_beside_its_prefix(folder):
     for name in ("prefix/bin/cairn-load", "prefix/planted/cairnd"):
         Path(folder, name).parent.mkdir(parents=True)
         Path(folder, name).touch(0o755)
-    arguments = Path(folder, "prefix/bin"), None, RELEASES[1]
+    arguments = Path(folder, "prefix/bin"), None
     assert Programs.find(*arguments, ["cairn-load"]).planted is None
     Path(folder, "prefix/CMakeCache.txt").touch()
     assert Programs.find(*arguments, ["cairn-load"]).planted is not None

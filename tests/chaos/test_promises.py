@@ -291,6 +291,12 @@ class Progress(Case):
         self.accepts(line, awards(58, 49))
         self.rejects("settled", line, awards(270, 49), faults=[PARTITION])
 
+    def test_a_broken_link_excuses_no_delay_after_its_first_seconds(self) -> None:
+        [line] = race(50, "pending")
+        link = {**PARTITION, "begun_us": us(49), "lost": {"links": [["n1", "n2"]]}}
+        self.rejects("settled: .* still pending after", line, awards(60, 49), faults=[link])
+        self.accepts(line, awards(60, 49), faults=[{**link, "begun_us": us(55)}])
+
     def test_an_ended_hunt_must_become_final_unless_it_is_changed_or_paused(self) -> None:
         waiting = board(210, final=False)
         self.rejects("settled: .* not final", waiting)

@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 from faults import KINDS, MIX
+from faults.broken_links import BrokenLink
 from faults.quorums import QuorumLoss
 from harness import Failure
 from harness.cases import main
@@ -82,14 +83,15 @@ class Scenarios(unittest.TestCase):
     def test_everything_mixes_all_faults_that_its_cluster_can_take(self) -> None:
         made = read(SCENARIOS / "everything", sorted(KINDS))
         kinds = {step.kind for seed in range(10) for part in (made.prelude, made) for step in part.plan(seed, MIX)}
-        self.assertEqual(set(KINDS) - kinds, {"region-down", "lost-system", "noisy-neighbour"})
+        self.assertEqual(set(KINDS) - kinds, {"region-down", "lost-system", "lost-system-restarts",
+                                              "lost-both-restarts", "noisy-neighbour"})
 
-    def test_every_run_of_everything_requires_a_throttle_an_organiser_and_an_outage(self) -> None:
+    def test_every_run_of_everything_requires_a_throttle_an_organiser_a_broken_link_and_an_outage(self) -> None:
         made = read(SCENARIOS / "everything", sorted(KINDS))
         for seed in range(100):
-            throttle, organiser, outage = made.required(seed)
+            throttle, organiser, link, outage = made.required(seed)
             self.assertEqual((throttle, organiser), ("throttled-volume", "greedy-organiser"))
-            self.assertTrue(issubclass(KINDS[outage], QuorumLoss))
+            self.assertTrue(issubclass(KINDS[link], BrokenLink) and issubclass(KINDS[outage], QuorumLoss))
             self.assertEqual(made.omitted(made.plan(seed, MIX)), [])
 
     def test_all_scenarios_can_be_read_and_do_something(self) -> None:

@@ -14,17 +14,17 @@ from reference_api import check_or_update, table
 
 PAGE = "docs/guarantees.md"
 UPDATE = "tests/style/reference_availability.py . --update"
-COLUMNS = {"title": "operation", "R": "R", "S": "S", "RS": "R and S", "M": "M"}
+COLUMNS = {"title": "operation", "R": "R", "S": "S", "RS": "R and S", "M": "M", "L": "L"}
+HEAD = "| operation | R |"
 
 
 def page_blocks(root: Path) -> Iterator[str]:
     cells = availability_table.read(root / "chaos" / "availability.tsv")
     (generated,) = table(list(COLUMNS.values()), ([row[key].wording for key in COLUMNS] for row in cells.values()))
-    head = generated.partition("\n")[0]
     blocks = (root / PAGE).read_text(encoding="utf-8").rstrip("\n").split("\n\n")
-    if not any(block.startswith(head) for block in blocks):
-        sys.exit(f"{PAGE} has no table that begins with: {head}")
-    return (generated if block.startswith(head) else block for block in blocks)
+    if not any(block.startswith(HEAD) for block in blocks):
+        sys.exit(f"{PAGE} has no table that begins with: {HEAD}")
+    return (generated if block.startswith(HEAD) else block for block in blocks)
 
 
 if __name__ == "__main__":

@@ -283,6 +283,28 @@ class Finds(Noise):
                 self.wanted.remove(claim["code"])
 
 
+class Answers(Noise):
+    """Types the wrong answers that cost most to compare: U+FDFA has three bytes, and folds to 18 characters."""
+
+    connections = 25
+    steps_per_s = 15
+    ligature = "\ufdfa"
+
+    async def prepare(self) -> None:
+        question = {"id": "question", "question": "?", "match": "auto", "points": 1,
+                    "answers": [first + 66 * self.ligature for first in "abcdefgh"]}
+        publish = self.tenant.request("PUT", "", {**self.tenant.definition, "treasures": [question]})
+        while (await ask_once(self.paths[0], publish)).status != 200:
+            await asyncio.sleep(REST_S)
+
+    async def step(self, client: Client) -> None:
+        answers = ACTIONS * [{"treasure": "question", "answer": 21 * self.ligature}]
+        response = await self.ask(client, actions(self.tenant.player, "claims", answers))
+        if response.status == 200:
+            # Before the version is active, a miss names no treasure.
+            self.count(*("wrong" if "treasure" in one else one["outcome"] for one in response.value["results"]))
+
+
 class Reactions(Noise):
     """Reacts to made-up players."""
 
@@ -333,6 +355,6 @@ class Pipelining(Noise):
 Group = tuple[type[Noise], ...]  # the loads of one process
 
 ORGANISER: Group = (Pictures, Publishing, Messages, Previews, Imports, Runs, Uploads, Corrections, Erasures, Joins,
-                    Finds)
+                    Finds, Answers)
 # The first two keep a process busy by themselves.
 GROUPS: tuple[Group, ...] = ((Pipelining,), (Reactions,), (*ORGANISER, Names, Commands))

@@ -1,5 +1,6 @@
 """All kinds of faults that scenarios may name."""
 
+from faults.broken_links import BrokenLink, BrokenLinks, FlappingLink, OneWayLink
 from faults.clocks import Clock, ClockJump, Drift
 from faults.directories import Clone, FlippedBit, LostDirectory, OldDirectory
 from faults.disks import (DeadDisk, DiskFull, Frozen, PowerCut, ReadOnly, SlowDisk, SyncError,
@@ -12,7 +13,8 @@ from faults.neighbour import GreedyOrganiser, NoisyNeighbour
 from faults.points import CrashPoint
 from faults.processes import Crash, Kill, Pause, Stop
 from faults.programs import Downgrade, RaiseLevel, Upgrade
-from faults.quorums import CutOffNode, CutOffRange, LostBoth, LostRange, LostSystem
+from faults.quorums import (CutOffNode, CutOffRange, LostBoth, LostBothRestarts, LostRange, LostSystem,
+                            LostSystemRestarts)
 from faults.regions import RegionDown
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
@@ -26,6 +28,11 @@ KINDS: dict[str, type[Fault]] = {
     "kill": Kill,
     "pause": Pause,
     "stop": Stop,
+    # broken links
+    "broken-link": BrokenLink,
+    "broken-links": BrokenLinks,
+    "flapping-link": FlappingLink,
+    "one-way-link": OneWayLink,
     # clocks
     "clock": Clock,
     "clock-jump": ClockJump,
@@ -68,8 +75,10 @@ KINDS: dict[str, type[Fault]] = {
     "cut-off-node": CutOffNode,
     "cut-off-range": CutOffRange,
     "lost-both": LostBoth,
+    "lost-both-restarts": LostBothRestarts,
     "lost-range": LostRange,
     "lost-system": LostSystem,
+    "lost-system-restarts": LostSystemRestarts,
     # regions
     "region-down": RegionDown,
     # scarcity

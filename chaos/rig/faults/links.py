@@ -98,7 +98,8 @@ class HalfPartition(Firewalled):
 
 
 class CutOffSystem(Partition):
-    """Only the system group's replicas are out of reach, so the node can still get every range's summaries."""
+    """Only the system group's replicas are out of direct reach. Without detours, the node would still get every
+    range's summaries, but no new version."""
 
     @cached_property
     def voters(self) -> list[set[str]]:

@@ -1,7 +1,8 @@
 """The check of lasting outages against the availability table.
 
 Each probe of play/probes.py must meet its cell's expectation, and each cell of the outage's column must have had a
-probe. The simulated players of the healthy ranges must get no error from a node on the majority side."""
+probe. The simulated players of the healthy ranges must get no error from a node on the majority side. After a restart
+during the outage, all of this holds again from five seconds after the process responds."""
 
 import re
 from collections import Counter
@@ -15,10 +16,25 @@ from judge.findings import Findings
 
 FAST_US = 1000000  # a third of a request's deadline
 LAG_EPOCHS, LAG_US = 2, 3000000  # a current board is no older than both together
+FINAL_EPOCHS = 2  # from a hunt's end to the first final board
+NAMED_US = 8000000  # until every verdict names a broken link: it is reported after three seconds, and the news spreads
+CHANGES = ("pause", "publish", "publish_strict", "delete")
 FROZEN_SCORE = "10"
 JUDGED = ("found", "already", "pending")
 # With these, a node that never succeeds would pass every single probe.
 SOMETIMES = ("works_or_full", "works_or_conflict", "works_or_unavailable")
+
+
+@dataclass(frozen=True)
+class Period:
+    """A time in which the table holds."""
+
+    name: str
+    from_us: int
+    until_us: int
+
+    def contains(self, record: Json) -> bool:
+        return bool(self.from_us <= record["invoked_us"] and record["returned_us"] <= self.until_us)
 
 
 @dataclass(frozen=True)
@@ -56,6 +72,12 @@ class Probe:
         """Whether a current board must show what happened at that time."""
         return bool(self.record["invoked_us"] > time_us + LAG_EPOCHS * self.epoch_us + LAG_US)
 
+    @property
+    def must_be_final(self) -> bool:
+        """With all quorums, the board of a hunt that has ended."""
+        return self.lost["fault"] == "L" and "ending" in self.record and self.is_after(
+            self.facts["closes_us"] + FINAL_EPOCHS * self.epoch_us)
+
     def __str__(self) -> str:
         detail = self.result.get("outcome") or self.body.get("code") or self.body.get("state") or ""
         return f"{self.status or 'no success'} {detail}".rstrip()
@@ -65,6 +87,9 @@ class Probe:
 
 
 def works(probe: Probe) -> bool:
+    if probe.record["operation"] in CHANGES and (
+            probe.body.get("missing_ranges") or ("effect" in probe.record and not is_in_force(probe))):
+        return False
     return (probe.status == 200 and "behind_since_ms" not in probe.body
             and probe.result.get("outcome", "found") in JUDGED and probe.record.get("files") != []
             and (not probe.record.get("picture") or probe.body["sha256"] == probe.facts["picture"]))
@@ -95,7 +120,8 @@ def is_newly_final(probe: Probe) -> bool:
 
 
 def complete(probe: Probe) -> bool:
-    return is_current(probe) and probe.body["state"] == "complete" and "behind_since_ms" not in probe.body
+    return (is_current(probe) and probe.body["state"] == "complete" and "behind_since_ms" not in probe.body
+            and (probe.body.get("final") or not probe.must_be_final))
 
 
 def partial(probe: Probe) -> bool:
@@ -180,12 +206,16 @@ class Outage:
         self.evidence, self.fault, self.lost = evidence, fault, fault["lost"]
         self.name = f"during {fault['kind']}"
         self.from_us, self.until_us = fault["begun_us"] + GRACE_US, fault["ended_us"]
+        restarts = fault.get("restarts", [])
+        ends = [*(one["begun_us"] for one in restarts), self.until_us]
+        self.periods = [Period(self.name, self.from_us, ends[0]), *(
+            Period(f"{self.name}, after the restart of {one['node']}", one["started_us"] + GRACE_US, until_us)
+            for one, until_us in zip(restarts, ends[1:]))]
         self.table = availability_table.read()
         self.expectations = {operation: row[self.lost["fault"]].expectation for operation, row in self.table.items()
                              if row[self.lost["fault"]].expectation != "none"}
         self.probes = [Probe(record, self.lost, fault["probed"], fault["begun_us"], 1000 * evidence.run["epoch_ms"])
-                       for record in fault["probes"]
-                       if self.from_us <= record["invoked_us"] and record["returned_us"] <= self.until_us]
+                       for record in fault["probes"] if any(period.contains(record) for period in self.periods)]
 
     def _title(self, operation: str) -> str:
         return f"'{self.table[operation]['title'].wording}'"
@@ -218,6 +248,29 @@ class Outage:
                       at=[probe.record for probe in self.probes if probe.record["node"] == node and probe.status != 200
                           and self.expectations[probe.record["operation"]] == "unready_if_replica"])
 
+    def check_places(self, timed: Findings) -> None:
+        """With all quorums, a hunt is full only at `join.max`."""
+        joins = [one for one in self.fault["probes"] if one["operation"] == "join_limited"]
+        for full in (one for one in joins if one["body"].get("code") == "full"):
+            taken = sum(one["status"] != 422 and one["invoked_us"] <= full["returned_us"] for one in joins)
+            if taken < self.fault["probed"]["places"]:
+                timed.add("contained", f"{self.name}, a hunt was full with {taken} of "
+                          f"{self.fault['probed']['places']} players", answer=full)
+
+    def views(self) -> list[Json]:
+        """Those that must name the broken links."""
+        return [page for page in self.evidence.shown("cluster") if page["node"] in self.lost["serving"]
+                and self.fault["begun_us"] + NAMED_US <= page["asked_us"] and page["at_us"] <= self.until_us]
+
+    def check_verdicts(self, timed: Findings) -> None:
+        links = sorted(map(sorted, self.lost["links"]))
+        wrong = {page["node"]: page for page in reversed(self.views()) for health in [page["body"]["health"]]
+                 if (health["state"], health["survives"], sorted(map(sorted, health.get("broken_links", ()))))
+                 != ("degraded", 0, links)}
+        for node, page in wrong.items():
+            timed.add("contained", f"{self.name}, the verdict of {node} was not a warning about exactly the broken "
+                      f"links: {page['body']['health']['text']}", [page])
+
     def healthy_actions(self, ranges: dict[str, int], from_us: int, until_us: int) -> list[Json]:
         """Of the simulated players. A player whose range is unknown never got a result, and counts."""
         return [line for line in self.evidence.history if "phase" not in line
@@ -227,21 +280,41 @@ class Outage:
         """An attempt at a node that is down or cut off is no error of the cluster."""
         return "result" not in line or bool(set(line.get("failed_at", ())) & set(self.lost["addresses"]))
 
-    def unexercised(self, played: list[Json], ranges: dict[str, int]) -> Iterator[str]:
+    def played(self, ranges: dict[str, int], period: Period) -> list[Json]:
+        """A restart may interrupt the actions that were sent just before it."""
+        until_us = period.until_us - FAST_US * (period is not self.periods[-1])
+        return self.healthy_actions(ranges, period.from_us, until_us) if self.lost["fault"] != "M" else []
+
+    def unexercised_in_l(self) -> Iterator[str]:
+        final = {probe.record["node"] for probe in self.probes if probe.must_be_final}
+        for nodes, what in ((final, "the board of a hunt that had ended"),
+                            ({page["node"] for page in self.views()}, "its verdict")):
+            for node in sorted(set(self.lost["serving"]) - nodes):
+                yield f"{self.name}, {node} was never asked for {what}"
+
+    def unexercised(self, ranges: dict[str, int]) -> Iterator[str]:
         probed = {probe.record["operation"] for probe in self.probes}
         for operation in self.expectations:
             if operation not in probed:
                 yield f"{self.name}, {self._title(operation)} was never exercised"
         if self.lost["fault"] == "M":
             return
+        if self.lost["fault"] == "L":
+            yield from self.unexercised_in_l()
+        for period in self.periods[1:]:
+            claimed = {probe.record["node"] for probe in self.probes
+                       if probe.record["operation"] == "claim" and period.contains(probe.record)}
+            for node in sorted(set(self.lost["serving"]) - claimed):
+                yield f"{period.name}, {node} got no claim"
         if not any(probe.record["operation"] == "frozen_board" and probe.is_after(
                 probe.facts.get("corrected_us", self.until_us)) for probe in self.probes):
             yield f"{self.name}, no frozen board was read after its corrections"
         # With few players, a range may have none, or only scripted ones, who are idle in an outage.
         scripted = {line["player"] for line in self.evidence.history if line.get("phase") == "script"}
         healthy = {number for player, number in ranges.items() if player not in scripted} - set(self.lost["ranges"])
-        if idle := healthy - {line["result"].get("range") for line in played if "result" in line}:
-            yield f"{self.name}, no player of range {min(idle)} got a result"
+        for period in self.periods:
+            if idle := healthy - {line.get("result", {}).get("range") for line in self.played(ranges, period)}:
+                yield f"{period.name}, no player of range {min(idle)} got a result"
         if self.evidence.run.get("editor") and self.lost["fault"] == "R":
             done = {one["body"]["what"] for one in self.evidence.shown("hand") if one["body"]["status"] == 200
                     and self.from_us <= one["asked_us"] and one["at_us"] <= self.until_us}
@@ -251,7 +324,10 @@ class Outage:
     def check(self, ranges: dict[str, int], findings: Findings, timed: Findings) -> Json:
         self.check_probes(findings, timed)
         self.check_others_ready(timed)
-        played = self.healthy_actions(ranges, self.from_us, self.until_us) if self.lost["fault"] != "M" else []
+        if self.lost["fault"] == "L":
+            self.check_places(timed)
+            self.check_verdicts(timed)
+        played = [line for period in self.periods for line in self.played(ranges, period)]
         errors = [line for line in played if self.had_error(line)]
         for line in errors:
             timed.add("contained", f"{self.name}, a player of a healthy range got an error", answer=line)
@@ -260,7 +336,7 @@ class Outage:
                 "lost_ranges": self.lost["ranges"], "healthy_actions": len(played), "healthy_errors": len(errors),
                 "errors_while_failing_over": sum(map(self.had_error, early)),
                 "probes": dict(Counter(probe.record["operation"] for probe in self.probes)),
-                "unexercised": list(self.unexercised(played, ranges))}
+                "unexercised": list(self.unexercised(ranges))}
 
 
 def check(evidence: Evidence, ranges: dict[str, int], findings: Findings, timed: Findings) -> list[Json]:

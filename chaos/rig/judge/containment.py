@@ -11,12 +11,13 @@ from judge.evidence import Evidence, Json
 from judge.findings import Findings
 from judge.operations import event, showing
 
-# The results that show that a load has met its bound. No bound rejects repeated erasures, commands or pipelining.
+# The results that show that a load has met its bound. No bound rejects repeated erasures, costly answers, commands or
+# pipelining.
 ORGANISER_REACHED = (
     "publishing 429 too_many_changes bytes", "messages 429 too_many_changes changes", "messages 503 overloaded",
     "uploads 503 overloaded queue", "runs 409 conflict", "pictures 422 full", "pictures evicted",
     "previews 503 overloaded", "imports 503 overloaded", "corrections 409 full", "names 429 too_many_changes players",
-    "joins 422 full", "finds full", "erasures repeated")
+    "joins 422 full", "finds full", "erasures repeated", "answers wrong")
 # An organiser's allowance of bytes grows with the ranges, and pictures use it up quickly only if there are few.
 REACHED = (*ORGANISER_REACHED, "pictures 429 too_many_changes bytes", "reactions 503 unavailable", "commands 200",
            "pipelining 200")

@@ -5,7 +5,7 @@ from dataclasses import dataclass, fields
 
 from availability_table import GRACE_US
 from judge import closing
-from judge.evidence import Evidence
+from judge.evidence import Evidence, Json
 from judge.fairness import RECOVERY_US, undone_us
 from judge.finals import Finals
 from judge.findings import Findings
@@ -45,9 +45,16 @@ class Coverage:
         return [f"no hunt had {what}" for what, count in counts.items() if not count]
 
 
+def recovered_us(fault: Json, at_us: int) -> int:
+    """From when the fault explains no delay, as seen at that time. Broken links that have detours explain none."""
+    if "links" in fault.get("lost", ()) and at_us <= fault["ended_us"]:
+        return int(fault["begun_us"]) + GRACE_US
+    return undone_us(fault) + RECOVERY_US
+
+
 def is_overdue(timeline: Timeline, since_us: float, asked_us: int, returned_us: int) -> bool:
     """Whether the cluster had been healthy for long enough since then, at the time of a read."""
-    from_us = max([since_us + GRACE_US, *(undone_us(fault) + RECOVERY_US for fault in timeline.evidence.run["faults"]
+    from_us = max([since_us + GRACE_US, *(recovered_us(fault, returned_us) for fault in timeline.evidence.run["faults"]
                                           if not fault["skipped"] and fault["begun_us"] <= returned_us)])
     return asked_us > from_us + DUE_EPOCHS * timeline.epoch_us
 

@@ -7,19 +7,16 @@ from pathlib import Path
 from typing import Any
 
 from asking import RETRIED, Answer
-from faults import KINDS
 from host import Failure, wait_until
 from play.hunt_keys import review
 from report.terminal import printable
 from scenario import Scenario
-from stage.programs import RELEASES
 from stage.server import Server
 
 Json = dict[str, Any]
 
 BYTES_MAX = 1 << 20
 PARSE_S = 30.0
-RELEASE_MIN = 3  # the first whose dry run returns the parsed hunt
 CONFLICTS = {
     "routes": "adds a route to the rig's built-in hunt",
     "questions": "adds questions to the rig's built-in hunt",
@@ -28,12 +25,8 @@ CONFLICTS = {
 }
 
 
-def conflict_with(scenario: Scenario, is_local: bool = True) -> str:
+def conflict_with(scenario: Scenario) -> str:
     """Returns why the scenario cannot play a hunt file, or ""."""
-    release = (scenario.prelude or scenario).settings["release"]
-    if is_local and release < RELEASE_MIN and any(kind in KINDS and KINDS[kind].needs_earlier
-                                                  for line in scenario.lines for kind in line.kinds):
-        return f"it upgrades from release {RELEASES[release].name}, whose nodes cannot read a hunt file for the rig"
     return next((f"its setting `{name} 1` {does}" for name, does in CONFLICTS.items() if scenario.settings[name]), "")
 
 
@@ -110,7 +103,7 @@ def from_arguments(given: argparse.Namespace, scenario: Scenario) -> HuntFile | 
         return None
     if given.redis:
         raise Failure("--hunt-file cannot be combined with --redis, whose script judges only plain treasures")
-    if conflict := conflict_with(scenario, is_local=not given.target):
+    if conflict := conflict_with(scenario):
         raise Failure(f"the scenario {scenario.name} cannot play a hunt file: {conflict}; choose another scenario, or "
                       "change that in a copy of it")
     return HuntFile(given.hunt_file, keeps_rate=given.rate is not None)

@@ -21,7 +21,6 @@ PLACES = {one["id"]: one["at"] for one in TREASURES}
 PICTURE = b"\x89PNG\r\n\x1a\n" + bytes(2000)
 PICTURE_HASH = hashlib.sha256(PICTURE).hexdigest()
 ROLES = ("claims", "banned", "erased", "winner", "renamed")  # each range has one player in each role, for each node
-PLACES_PER_RANGE = 4  # of `join.max`: few, so that ranges run out of them
 BATCH = 200
 FREEZE_EPOCHS = 3
 CLOSES_MS = 8000  # after its publication, which the outage follows at once
@@ -82,10 +81,10 @@ class ProbeHunts:
     def on_frozen_board(self, number: int) -> list[str]:
         return self.players[number][:len(ROLES)]
 
-    def create(self, nodes: int) -> None:
-        """nodes: the number that will be probed."""
+    def create(self, nodes: int, places: int) -> None:
+        """nodes: the number that need players of their own. places: `join.max`."""
         sleep_until(max(self.publish("play"), self.publish("open", join={"code": CODE}), self.publish("spare"),
-                        self.publish("limited", join={"code": CODE, "max": PLACES_PER_RANGE * self.ranges}),
+                        self.publish("limited", join={"code": CODE, "max": places}),
                         self.publish("changed"), self.publish("frozen")))
         self.require("PUT", self.path("play", f"/files/{PICTURE_HASH}"), PICTURE)
         while min(map(len, self.players)) < nodes * len(ROLES):

@@ -7,10 +7,12 @@ import hashlib
 import json
 import secrets
 import subprocess
+import tempfile
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from asking import ask
@@ -25,7 +27,8 @@ from stage.node import Node
 Json = dict[str, Any]
 
 PAUSE_S = 2.0  # between a thread's rounds
-JOIN_ROUNDS = 6
+PLACES_PER_RANGE = 4  # of `join.max`: few, so that ranges run out of them
+JOIN_ROUNDS = 6  # with `join.max`, unless every group has its quorum
 SETTLE_EPOCHS, SETTLE_S = 3, 3.0  # the time in which a prize is decided, if it can be
 SKEW_MS = 250
 WEB_PAGES = ("/", "/admin", "/play/{hunt}", "/screen/{hunt}", "/pages/style.css")
@@ -44,6 +47,9 @@ class Probes:
         self.hunts = ProbeHunts(self.nodes[0], prefix, cluster.settings)
         # A node that is cut off has lost every range, and gets the probes of both kinds.
         self.healthy = [number for number in range(self.hunts.ranges) if number not in lost["ranges"]] or lost["ranges"]
+        self.has_quorums = lost["fault"] == "L"
+        # A replica of the system group that has not restarted can be reached.
+        self.has_files = lost["fault"] != "M" and not set(lost["system"]).isdisjoint(lost["serving"])
         self.records: list[Json] = []
         self.facts: Json = {}  # about the hunts, for the judge
         self.over = threading.Event()
@@ -52,11 +58,15 @@ class Probes:
         self.rounds = [0] * len(self.loops)
         self.threads: list[Future[None]] = []
 
-    def prepare(self) -> None:
-        self.hunts.create(len(self.nodes))
-        self.facts = {"closes_us": 1000 * self.hunts.closes_ms, "picture": PICTURE_HASH, "name": NAME, "frozen": {
-            role: [self.hunts.player(number, role) for number in self.healthy]
-            for role in ("claims", "banned", "erased", "renamed")}}
+    def prepare(self, seconds: float) -> None:
+        """seconds: of the outage. With all quorums, `join.max` lasts for most of it."""
+        joins = int(len(self.nodes) * seconds / (1.5 * PAUSE_S)) if self.has_quorums else 0
+        places = max(joins, PLACES_PER_RANGE * self.hunts.ranges)
+        self.hunts.create(2 * len(self.nodes), places)  # the second half is for probe_restarted()
+        frozen = {role: [self.hunts.player(number, role) for number in self.healthy]
+                  for role in ("claims", "banned", "erased", "renamed")}
+        self.facts = {"closes_us": 1000 * self.hunts.closes_ms, "picture": PICTURE_HASH, "name": NAME, "frozen": frozen,
+                      "places": places}
 
     def start(self) -> None:
         pool = ThreadPoolExecutor(len(self.loops))
@@ -74,6 +84,14 @@ class Probes:
     def have_all_run(self) -> bool:
         """Twice, because the second round sees the effects of the first. A thread that has failed ends the outage."""
         return min(self.rounds) >= 2 or any(thread.done() for thread in self.threads)
+
+    def probe_restarted(self, node: Node) -> None:
+        """Repeats the probes that are sent only once. Returns when every node has also had a whole round."""
+        rounds = self.rounds[:len(self.nodes)]
+        if self.has_files and not self.lost["ranges"]:
+            self._probe_backup(node)
+        self._probe_prize(node, self.hunts.player(self.healthy[0], "winner", len(self.nodes) + self.nodes.index(node)))
+        wait_until("a round of probes", lambda: all(now >= then + 2 for now, then in zip(self.rounds, rounds)))
 
     def stop(self) -> None:
         self.over.set()
@@ -110,12 +128,11 @@ class Probes:
             lost = self.lost["ranges"][turn % len(self.lost["ranges"])]
             self._probe_range(at, lost, "write_lost", "write_lost", "write_lost", "page_lost")
         self._probe_range(at, healthy, "claim", "ban", "erase", "page")
-        if turn < JOIN_ROUNDS:
-            for operation, hunt in (("join", "open"), ("join_limited", "limited")):
-                body = {"key": secrets.token_urlsafe(18), "code": CODE}
-                self._probe(operation, node, "POST", self.hunts.path(hunt, "/join"), body, public=True, join=body)
+        self._probe_join("join", node, "open")
+        if turn < JOIN_ROUNDS or self.has_quorums:
+            self._probe_join("join_limited", node, "limited")
         self._probe("board", node, "GET", self.hunts.path("play", "/leaderboard?limit=1"), public=True)
-        self._probe("board", node, "GET", self.hunts.path("ending", "/leaderboard"), public=True)
+        self._probe("board", node, "GET", self.hunts.path("ending", "/leaderboard"), public=True, ending=True)
         self._probe("frozen_board", node, "GET", self.hunts.path("frozen", "/leaderboard?limit=1000"), public=True)
         self._probe_web(node, turn)
         if turn == 0:
@@ -133,10 +150,14 @@ class Probes:
         self._probe(page, node, "GET", path, range=number, consistent=False)
         self._probe(page, node, "GET", f"{path}?consistent=true", range=number, consistent=True)
 
+    def _probe_join(self, operation: str, node: Node, hunt: str) -> None:
+        body = {"key": secrets.token_urlsafe(18), "code": CODE}
+        self._probe(operation, node, "POST", self.hunts.path(hunt, "/join"), body, public=True, join=body)
+
     def _probe_web(self, node: Node, turn: int) -> None:
         page = WEB_PAGES[turn % len(WEB_PAGES)].format(hunt=self.hunts.name("play"))
         self._probe("web", node, "GET", page, public=True, read=digest)
-        if self.lost["fault"] != "M" and set(self.lost["system"]) & set(self.lost["serving"]):
+        if self.has_files:
             self._probe("web", node, "GET", self.hunts.path("play", f"/files/{PICTURE_HASH}"), public=True,
                         read=digest, picture=True)
 
@@ -182,25 +203,34 @@ class Probes:
         closed = {"join": {"code": CODE, "closed": True}}
         return [text | frozen, text | frozen | closed, text | closed]
 
+    def _end_now(self, node: Node) -> None:
+        closes_ms = now_us() // 1000
+        ended = self.hunts.definition("ending", closes_at=moment(closes_ms))
+        record = self._probe("publish_strict", node, "PUT", self.hunts.path("ending"), ended)
+        self.facts["closes_us"] = 1000 * int(record["body"].get("active_from_ms", closes_ms))
+
     def _change_round(self, turn: int) -> None:
         node, path = self.nodes[turn % len(self.nodes)], self.hunts.path("changed")
+        if turn == 0 and self.has_quorums:
+            self._end_now(node)
         self._change("pause", node, "PUT", "changed", "/pause")
         self._change("pause", node, "DELETE", "changed", "/pause")
         for edit in self._edits(turn):
             self._change("publish", node, "PUT", "changed", "?allow_missing=true", edit)
         before = node.page(path, TIMEOUT_S)
-        refused = self._probe("publish_strict", node, "PUT", path, self.hunts.definition("changed", title="Strict"))
-        refused["unchanged"] = before is not None and node.page(path, TIMEOUT_S) == before
+        edit = self.hunts.definition("changed", title="Strict")
+        strict = self._change("publish_strict", node, "PUT", "changed", "", edit)
+        strict["unchanged"] = before is not None and node.page(path, TIMEOUT_S) == before
         if turn == 0:
             self._change("delete", node, "DELETE", "spare", "")
 
     def _backup_round(self, turn: int) -> None:
         """One is enough: it takes a minute to give up on a range."""
-        if turn > 0:
-            return
-        node = self.nodes[-1]
-        folder = node.folder / self.hunts.name("backup")
-        folder.mkdir()
+        if turn == 0:
+            self._probe_backup(self.nodes[-1])
+
+    def _probe_backup(self, node: Node) -> None:
+        folder = Path(tempfile.mkdtemp(prefix=self.hunts.name("backup-"), dir=node.folder))
         record: Json = {"operation": "backup", "request": "cairnctl backup", "node": node.name, "invoked_us": now_us()}
         try:
             self.cluster.back_up(folder / "backup.cairn", node, ("--now",))

@@ -58,7 +58,7 @@ class Cluster:
             archives.mkdir()
         for at, node in enumerate(self.nodes):
             node.settings = {**(limits or {}), **({"archive.directory": archives} if archives else {})}
-            node.earlier, node.earlier_keys = programs.earlier, programs.release.keys
+            node.earlier = programs.earlier
             if zoned:
                 node.zone = zones.zone_of(at)
                 node.settings.update(zones.node_settings(node.zone))

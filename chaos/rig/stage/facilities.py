@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from stage import network, tools
-from stage.programs import Programs
+from stage.programs import EARLIER_NAME, Programs
 
 PTRACE_SCOPE = Path("/proc/sys/kernel/yama/ptrace_scope")
 
@@ -50,7 +50,7 @@ def _planted(programs: Programs) -> str:
 
 
 def _earlier(programs: Programs) -> str:
-    return "" if programs.earlier else (f"needs cairnd of release {programs.release.name}; give it with --earlier, or "
+    return "" if programs.earlier else (f"needs cairnd of release {EARLIER_NAME}; give it with --earlier, or "
                                         "let ./dev chaos build it in a checkout")
 
 

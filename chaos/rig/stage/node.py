@@ -31,8 +31,7 @@ class Node(Process, Server):
         self.disk: Disk | None = None
         self.zone = ""
         self.settings: dict[str, Any] = {}  # for --set
-        self.earlier: Path | None = None  # a program that does not know them,
-        self.earlier_keys: tuple[str, ...] = ()  # except for these
+        self.earlier: Path | None = None  # cairnd of the release that upgrades begin with
 
     def configure(self, cluster: dict[str, Any], key: Path, name: str = "") -> None:
         """YAML takes JSON."""
@@ -45,10 +44,8 @@ class Node(Process, Server):
         }, indent=1) + "\n", encoding="utf-8")
 
     def command(self) -> list[str]:
-        settings = {key: value for key, value in self.settings.items()
-                    if self.program != self.earlier or key in self.earlier_keys}
         return [*self.place.prefix, str(self.program), "--config", str(self.folder / "config.yaml"),
-                *(f"--set={key}={value}" for key, value in settings.items())]
+                *(f"--set={key}={value}" for key, value in self.settings.items())]
 
     # --- Its process ------------------------------------------------------------------------------
 

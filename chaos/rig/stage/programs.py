@@ -6,18 +6,7 @@ from pathlib import Path
 
 from host import Failure
 
-
-@dataclass(frozen=True)
-class Release:
-    name: str
-    commit: str
-    keys: tuple[str, ...]  # the rig's settings that it has too
-
-
-ALL_KEYS = ("archive.directory", "http.threads", "limits.connections", "limits.readers", "node.zone",
-            "cluster.round_trip_ms", "cluster.preferred_zone")
-RELEASES = {1: Release("0.1.0", "f6ad2cb", ()), 2: Release("0.2.0", "bb513f9", ("archive.directory",)),
-            3: Release("0.3.0", "065bc301", ALL_KEYS), 4: Release("0.4.0", "e120b04f", ALL_KEYS)}
+EARLIER_NAME, EARLIER_COMMIT = "0.4.0", "e120b04f"  # the release that upgrades begin with
 
 
 def if_there(path: Path) -> Path | None:
@@ -29,11 +18,10 @@ class Programs:
     node: Path  # cairnd
     load: Path  # cairn-load
     planted: Path | None  # a cairnd with faults on purpose, the target cairnd-planted
-    earlier: Path | None  # cairnd of `release`
-    release: Release
+    earlier: Path | None  # cairnd of the release EARLIER_NAME
 
     @staticmethod
-    def find(folder: Path, earlier: Path | None, release: Release, names: list[str]) -> "Programs":
+    def find(folder: Path, earlier: Path | None, names: list[str]) -> "Programs":
         """folder: as build/release/bin or /usr/bin. names: the programs that it must have."""
         for name in names:
             if if_there(folder / name) is None:
@@ -43,6 +31,6 @@ class Programs:
         build, planted = folder.resolve().parent, None
         if (build / "CMakeCache.txt").exists():  # the neighbours of an installation's prefix may be anybody's
             planted = if_there(build / "planted" / "cairnd")
-            earlier = earlier or build / "earlier" / release.commit / "bin" / "cairnd"
+            earlier = earlier or build / "earlier" / EARLIER_COMMIT / "bin" / "cairnd"
         return Programs((folder / "cairnd").resolve(), (folder / "cairn-load").resolve(), planted,
-                        if_there(earlier) if earlier else None, release)
+                        if_there(earlier) if earlier else None)

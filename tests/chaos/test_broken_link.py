@@ -1,0 +1,162 @@
+"""Three real nodes work around a broken link between the system group's leader and another node, and report it.
+
+They run in the rig's network namespaces, so the test needs root, and is skipped without."""
+
+import hashlib
+import itertools
+import secrets
+import subprocess
+import sys
+import uuid
+from collections.abc import Iterable
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from clock import now_us
+from faults.broken_links import Link, Mode
+from harness import BIN, wait_until
+from harness.cases import fixture, main, needs, skip
+from play.hunt import moment
+from play.probe_hunts import CODE, ProbeHunts
+from stage import network, tools
+from stage.cluster import Cluster
+from stage.node import Node
+from stage.programs import Programs
+
+SETTINGS = {"ranges": 6, "epoch_ms": 400}
+PLACES = 30
+WARNING = "the link between {} and {} is broken"
+
+
+@dataclass
+class Trio:
+    nodes: list[Node]
+    link: Link  # `a` leads the system group
+    hunts: ProbeHunts
+    players: list[str]  # one in each range
+
+    @property
+    def pair(self) -> list[str]:
+        return sorted((self.link.a.name, self.link.b.name))
+
+
+def succeed(node: Node, method: str, path: str, body: Any = None, token: str | None = None) -> Any:
+    """Without a retry."""
+    answer = node.request(method, path, body, token, wait_s=30)
+    assert answer is not None and answer.status == 200, (node.name, method, path, answer)
+    return answer.value
+
+
+def await_claims(trio: Trio) -> None:
+    """Until every range answers through every node at once, which no choice of leaders achieves without a detour."""
+    def outcomes(node: Node) -> Iterable[str]:
+        answer = node.request("POST", trio.hunts.path("play", "/claims"), trio.hunts.claims(trio.players))
+        return (one["outcome"] for one in answer.value["results"]) if answer and answer.status == 200 else ["error"]
+
+    wait_until("claims in all ranges through all nodes",
+               lambda: all(outcome == "already" for node in trio.nodes for outcome in outcomes(node)))
+
+
+def await_links(trio: Trio, links: list[list[str]] | None) -> None:
+    def names_them(node: Node) -> bool:
+        view = node.page("/v1/cluster")
+        return view is not None and view["health"].get("broken_links") == links
+
+    for node in trio.nodes:
+        wait_until(f"{node.name} to report the broken links {links}", lambda: names_them(node))
+
+
+def link_series(node: Node) -> list[str]:
+    return [line for line in node.metrics(30) if "broken_link" in line and line.endswith(" 1")]
+
+
+def await_event(node: Node, kind: str, pair: list[str]) -> None:
+    wait_until(f"{kind} in the history of {node.name}", lambda: any(
+        (one["type"], [one.get("node"), one.get("peer")]) == (kind, pair)
+        for one in succeed(node, "GET", "/v1/cluster?history=true")["history"]["events"]))
+
+
+def test_claims_work_through_every_node(trio: Trio) -> None:
+    trio.link.cut()
+    await_claims(trio)
+
+
+@needs(test_claims_work_through_every_node)
+def test_every_node_names_the_pair(trio: Trio) -> None:
+    await_links(trio, [trio.pair])
+    for node in trio.nodes:
+        health = succeed(node, "GET", "/v1/cluster")["health"]
+        assert (health["state"], health["survives"], health["next"]["nodes"]) == ("degraded", 0, trio.pair), health
+        assert link_series(node) == ['cairn_warning{cause="broken_link"} 1',
+                                     f'cairn_broken_link{{pair="{"/".join(trio.pair)}"}} 1'], link_series(node)
+        status = subprocess.run([BIN + "/cairnctl", "--node", node.url, "status"], capture_output=True, text=True)
+        assert f"\nhealth   Degraded: {WARNING.format(*trio.pair)}" in status.stdout, status
+        await_event(node, "link_broken", trio.pair)
+        wait_until(f"{node.name} to take traffic", lambda: node.page("/readyz?scope=traffic"))
+
+
+@needs(test_every_node_names_the_pair)
+def test_joins_fill_a_hunt_exactly(trio: Trio) -> None:
+    """The ranges get their places from the system group's leader."""
+    path = trio.hunts.path("limited", "/join")
+    for node in itertools.islice(itertools.cycle(trio.nodes), PLACES):
+        succeed(node, "POST", path, {"key": secrets.token_urlsafe(18), "code": CODE}, token="")
+    refused = trio.link.b.request("POST", path, {"key": secrets.token_urlsafe(18), "code": CODE}, token="")
+    assert refused is not None and refused.value.get("code") == "full", refused
+
+
+@needs(test_every_node_names_the_pair)
+def test_changes_reach_the_leader_and_every_range(trio: Trio) -> None:
+    """The far end forwards them by RPC, on the bulk connection."""
+    picture = b"\x89PNG\r\n\x1a\n" + secrets.token_bytes(500000)
+    path = trio.hunts.path("limited", f"/files/{hashlib.sha256(picture).hexdigest()}")
+    succeed(trio.link.b, "PUT", path, picture)
+    ended = trio.hunts.definition("limited", closes_at=moment(now_us() // 1000))
+    published = succeed(trio.link.b, "PUT", trio.hunts.path("limited"), ended)
+    assert published["missing_ranges"] == [], published
+    for node in trio.nodes:
+        wait_until(f"a final board at {node.name}",
+                   lambda: succeed(node, "GET", trio.hunts.path("limited", "/leaderboard")).get("final"))
+
+
+@needs(test_every_node_names_the_pair)
+def test_one_end_restarts_while_the_link_is_broken(trio: Trio) -> None:
+    trio.link.b.restart()
+    await_claims(trio)
+    await_links(trio, [trio.pair])
+
+
+@needs(test_one_end_restarts_while_the_link_is_broken)
+def test_the_warning_ends_after_the_repair(trio: Trio) -> None:
+    trio.link.repair()
+    await_links(trio, None)
+    for node in trio.nodes:
+        wait_until(f"{node.name} to be healthy",
+                   lambda: succeed(node, "GET", "/v1/cluster")["health"]["text"] == "Healthy: survives 1 failure")
+        assert not link_series(node), link_series(node)
+    await_event(trio.link.a, "detour_ended", trio.pair)
+    await_claims(trio)
+
+
+@fixture
+def trio(stack: ExitStack, folder: str) -> Trio:
+    if not network.may_separate() or tools.NFT.find() is None:
+        skip("needs root, network namespaces and nft")
+    cluster = stack.enter_context(Cluster(Path(folder), Programs.find(Path(BIN), None, ["cairnd"]), 3, SETTINGS))
+    hunts = ProbeHunts(cluster.nodes[0], "link", SETTINGS)
+    hunts.publish("limited", join={"code": CODE, "max": PLACES})
+    begins_ms = hunts.publish("play")
+    cluster.wait_recovered()
+    wait_until("the hunts to begin", lambda: now_us() // 1000 > begins_ms)
+    by_range = {one["range"]: one["player"] for one in hunts.play("play", [str(uuid.uuid4()) for _ in range(200)])}
+    leader = wait_until("a leader", lambda: hunts.require("GET", "/v1/cluster")["system"].get("leader"))
+    a, b, _ = sorted(cluster.nodes, key=lambda node: node.name != leader)
+    return Trio(cluster.nodes, Link(a, b, Mode.TWO_WAY), hunts, list(by_range.values()))
+
+
+if __name__ == "__main__":
+    tools.extend_path()
+    network.enter(sys.argv)
+    main()
