@@ -98,12 +98,12 @@ def the_survivors_of_a_lost_quorum_stay_in_the_service(release: Release, manual:
 
         wait_until("finds in the other ranges", have_found)
 
-        # A replaced pod must pass the strict check first.
         replaced = release.kubelet.pod(holder)
         manual.shell("kubectl delete pod " + holder)
         wait_until("the new pod", lambda: release.kubelet.pod(holder) is not replaced and
                    release.kubelet.pod(holder).address and release.get(holder, "/v1/cluster")[0] == 200)
-        assert probes(holder) == [503, 503] and holder not in release.endpoints()
+        wait_until("the new pod to take traffic", lambda: probes(holder) == [503, 200])
+        wait_until("the new pod to be in the Service", lambda: release.endpoints() == survivors)
         manual.run("publishNotReadyAddresses=true")
         wait_until("all pods to be in the Service", lambda: release.endpoints() == everyone)
     release.settle(5)

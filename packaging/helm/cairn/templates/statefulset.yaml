@@ -148,8 +148,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # A group without a quorum does not take the surviving pods out of the Service. A new pod must first pass the
-          # strict check, which is all that releases up to 0.3.0 have.
+          # A group without a quorum does not keep the surviving pods out of the Service, even if they restart.
           readinessProbe:
             httpGet: { path: "/readyz?scope=traffic", port: http, scheme: {{ $scheme }} }
             periodSeconds: 2
