@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "cluster/hunt/answer_normal.h"
 #include "cluster/hunt/answer_number.h"
 #include "cluster/hunt/answer_words.h"
 #include "cluster/values/answer_text.h"
@@ -21,7 +20,7 @@ static struct digit_chain read_chain(const char *text)
 {
     struct digit_chain chain = {.bytes = strspn(text, NORMAL_DIGITS), .runs = 1, .date = true};
     while (normal_is_in(text[chain.bytes], NORMAL_PUNCTUATION) &&
-           normal_is_in(text[chain.bytes + 1], NORMAL_DIGITS)) {
+           normal_is_digit(text[chain.bytes + 1])) {
         const size_t digits = strspn(text + chain.bytes + 1, NORMAL_DIGITS);
         chain.runs++;
         if (!normal_is_in(text[chain.bytes], ".,/-") || (chain.runs == 2 && digits > 2))
@@ -44,18 +43,18 @@ static bool needs_exact(const char *text)
     if (!has_words(text, strlen(text)))
         return true;
     for (size_t at = 0; text[at] != '\0';) {
-        if (normal_is_in(text[at], NORMAL_DIGITS)) {
+        if (normal_is_digit(text[at])) {
             const struct digit_chain chain = read_chain(text + at);
             if (chain.runs > 1 && !answer_number_is_grouped(text + at, chain.bytes))
                 return true;
             at += chain.bytes;
             continue;
         }
-        const bool begins_word = at == 0 || normal_is_in(text[at - 1], " (=");
         const char character = text[at++];
-        if ((normal_is_in(character, LETTERS) && text[at] == '#') ||
-            (normal_is_in(character, "-*") && text[at] == '\0') ||
-            (normal_is_in(character, "-.") && begins_word && normal_is_in(text[at], NORMAL_DIGITS)))
+        if ((text[at] == '#' && normal_is_in(character, LETTERS)) ||
+            (text[at] == '\0' && normal_is_in(character, "-*")) ||
+            (normal_is_digit(text[at]) && normal_is_in(character, "-.") &&
+             (at == 1 || normal_is_in(text[at - 2], " (="))))
             return true;
     }
     return false;
@@ -67,11 +66,11 @@ static char *copy_chain(char *out, const char *text, struct digit_chain chain)
 {
     bool in_padding = chain.runs > 1;
     for (size_t at = 0; at < chain.bytes; at++) {
-        if (!normal_is_in(text[at], NORMAL_DIGITS)) {
+        if (!normal_is_digit(text[at])) {
             const bool point = normal_is_in(text[at], ".,");
             *out++ = (char)(point || chain.date ? '.' : text[at]);
             in_padding = chain.date || !point; /* decimals keep their zeros */
-        } else if (!in_padding || text[at] != '0' || !normal_is_in(text[at + 1], NORMAL_DIGITS)) {
+        } else if (!in_padding || text[at] != '0' || !normal_is_digit(text[at + 1])) {
             *out++ = text[at];
             in_padding = false;
         }
@@ -84,7 +83,7 @@ static void make_exact_form(char ret_form[NORMAL_BYTES_MAX + 1], const char *tex
     char joined[NORMAL_BYTES_MAX + 1];
     normal_copy_without(joined, text, " ");
     for (const char *at = joined; *at != '\0';) {
-        if (normal_is_in(*at, NORMAL_DIGITS)) {
+        if (normal_is_digit(*at)) {
             const struct digit_chain chain = read_chain(at);
             ret_form = copy_chain(ret_form, at, chain);
             at += chain.bytes;
@@ -113,11 +112,12 @@ static void drop_decoration(struct normal_answer *a, struct normal_answer *b)
     b->text[b->bytes = b->plain_bytes] = '\0';
 }
 
-bool answer_matches(const struct answer_rule *rule, const char *key, const char *typed)
+bool answer_matches_normal(const struct answer_rule *rule, const char *key,
+                           const struct normal_answer *typed)
 {
     struct normal_answer of_key, of_typed;
     answer_normalise(&of_key, key);
-    answer_normalise(&of_typed, typed);
+    memcpy(&of_typed, typed, offsetof(struct normal_answer, text) + typed->bytes + 1);
     struct number_key number;
     const bool numeric = rule->match != MATCH_EXACT && answer_number_read_key(&number, of_key.text);
     drop_decoration(&of_key, &of_typed);
@@ -126,6 +126,13 @@ bool answer_matches(const struct answer_rule *rule, const char *key, const char 
     if (rule->match == MATCH_EXACT || needs_exact(of_key.text) || needs_exact(of_typed.text))
         return matches_exactly(of_key.text, of_typed.text);
     return answer_words_match(of_key.text, of_typed.text, rule->match == MATCH_TYPOS);
+}
+
+bool answer_matches(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    struct normal_answer normal;
+    answer_normalise(&normal, typed);
+    return answer_matches_normal(rule, key, &normal);
 }
 
 bool answer_code_decides(const struct answer_rule *rule, const char *key)

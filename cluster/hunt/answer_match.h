@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/hunt/answer_normal.h"
 #include "cluster/hunt/definition.h"
 
 struct answer_rule {
@@ -16,6 +17,9 @@ struct answer_rule {
 
 /* Both texts are whole, valid UTF-8 of at most ANSWER_BYTES_MAX bytes. */
 bool answer_matches(const struct answer_rule *rule, const char *key, const char *typed);
+/* The same, for an answer that is compared with several keys. */
+bool answer_matches_normal(const struct answer_rule *rule, const char *key,
+                           const struct normal_answer *typed);
 
 /* Returns true if an answer that is too long to be logged whole matches the key when their codes
  * are equal: the key is compared as words, or is itself too long. */

@@ -1,6 +1,7 @@
 #include "cluster/hunt/answer_normal.h"
 
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -14,75 +15,37 @@ struct replacement {
     const char *text;
 };
 
-/* It applies to a character before folding, and again to what folding makes of any other. */
+/* It applies to a character before folding, and again to what folding makes of any other. It is
+ * sorted, for bisection, and has:
+ *
+ *   - control characters, spaces, dashes, quotation marks, points and commas of all scripts;
+ *   - apostrophes, what is typed for them, the okina, and the Arabic thousands separator;
+ *   - signs of mathematics and music;
+ *   - Latin letters that have no decomposition: eth, thorn, and h and t with a stroke;
+ *   - Cyrillic letters of their own, which folding takes for accented ones;
+ *   - Arabic: teh marbuta is heh, alef maksura is yeh, and alef wasla is alef;
+ *   - Indic scripts: the candrabindu is the anusvara, and the nukta is optional;
+ *   - emoji: the keycap around a digit, and skin tones. */
 static const struct replacement replacements[] = {
-    /* Control characters and spaces. */
-    {0x0001, 0x0020, " "},
-    {0x007f, 0x00a0, " "},
-    {0x1680, 0x1680, " "},
-    {0x2000, 0x200a, " "},
-    {0x2028, 0x2029, " "},
-    {0x202f, 0x202f, " "},
-    {0x205f, 0x205f, " "},
-    {0x3000, 0x3000, " "},
-    /* Dashes and the minus sign. */
-    {0x2010, 0x2015, "-"},
-    {0x2212, 0x2212, "-"},
-    /* Apostrophes, what is typed for them, the okina, and the Arabic thousands separator. */
-    {0x0060, 0x0060, "'"},
-    {0x00b4, 0x00b4, "'"},
-    {0x02b9, 0x02b9, "'"},
-    {0x02bb, 0x02bf, "'"},
-    {0x066c, 0x066c, "'"},
-    {0x2018, 0x201b, "'"},
-    {0x2032, 0x2032, "'"},
-    /* Quotation marks. */
-    {0x00ab, 0x00ab, "\""},
-    {0x00bb, 0x00bb, "\""},
-    {0x201c, 0x201f, "\""},
-    {0x2033, 0x2033, "\""},
-    /* Points and commas: raised, Arabic and ideographic. */
-    {0x00b7, 0x00b7, "."},
-    {0x066b, 0x066b, "."},
-    {0x3002, 0x3002, "."},
-    {0x30fb, 0x30fb, "."},
-    {0x060c, 0x060c, ","},
-    {0x3001, 0x3001, ","},
-    /* Signs of mathematics and music. */
-    {0x00d7, 0x00d7, "x"},
-    {0x02da, 0x02da, "°"},
-    {0x066a, 0x066a, "%"},
-    {0x2044, 0x2044, "/"},
-    {0x2215, 0x2215, "/"},
-    {0x2236, 0x2236, ":"},
-    {0x266d, 0x266d, "b"},
-    {0x266f, 0x266f, "#"},
-    /* Latin letters that have no decomposition: eth, thorn, and h and t with a stroke. */
-    {0x00f0, 0x00f0, "d"},
-    {0x00fe, 0x00fe, "th"},
-    {0x0127, 0x0127, "h"},
-    {0x0167, 0x0167, "t"},
-    /* Cyrillic letters of their own, which folding takes for accented ones. */
-    {0x0419, 0x0419, "й"},
-    {0x0439, 0x0439, "й"},
-    {0x0407, 0x0407, "ї"},
-    {0x0457, 0x0457, "ї"},
-    {0x040e, 0x040e, "ў"},
-    {0x045e, 0x045e, "ў"},
-    /* Arabic: teh marbuta is heh, alef maksura is yeh, and alef wasla is alef. */
-    {0x0629, 0x0629, "\u0647"},
-    {0x0649, 0x0649, "\u064a"},
-    {0x0671, 0x0671, "\u0627"},
-    /* Indic scripts: the candrabindu is the anusvara, and the nukta is optional. */
-    {0x0901, 0x0901, "\u0902"},
-    {0x093c, 0x093c, ""},
-    {0x09bc, 0x09bc, ""},
-    {0x0a3c, 0x0a3c, ""},
-    {0x0abc, 0x0abc, ""},
-    {0x0b3c, 0x0b3c, ""},
-    /* Emoji: the keycap around a digit, and skin tones. */
-    {0x20e3, 0x20e3, ""},
-    {0x1f3fb, 0x1f3ff, ""},
+    {0x0001, 0x0020, " "},      {0x0060, 0x0060, "'"},      {0x007f, 0x00a0, " "},
+    {0x00ab, 0x00ab, "\""},     {0x00b4, 0x00b4, "'"},      {0x00b7, 0x00b7, "."},
+    {0x00bb, 0x00bb, "\""},     {0x00d7, 0x00d7, "x"},      {0x00f0, 0x00f0, "d"},
+    {0x00fe, 0x00fe, "th"},     {0x0127, 0x0127, "h"},      {0x0167, 0x0167, "t"},
+    {0x02b9, 0x02b9, "'"},      {0x02bb, 0x02bf, "'"},      {0x02da, 0x02da, "°"},
+    {0x0407, 0x0407, "ї"},      {0x040e, 0x040e, "ў"},      {0x0419, 0x0419, "й"},
+    {0x0439, 0x0439, "й"},      {0x0457, 0x0457, "ї"},      {0x045e, 0x045e, "ў"},
+    {0x060c, 0x060c, ","},      {0x0629, 0x0629, "\u0647"}, {0x0649, 0x0649, "\u064a"},
+    {0x066a, 0x066a, "%"},      {0x066b, 0x066b, "."},      {0x066c, 0x066c, "'"},
+    {0x0671, 0x0671, "\u0627"}, {0x0901, 0x0901, "\u0902"}, {0x093c, 0x093c, ""},
+    {0x09bc, 0x09bc, ""},       {0x0a3c, 0x0a3c, ""},       {0x0abc, 0x0abc, ""},
+    {0x0b3c, 0x0b3c, ""},       {0x1680, 0x1680, " "},      {0x2000, 0x200a, " "},
+    {0x2010, 0x2015, "-"},      {0x2018, 0x201b, "'"},      {0x201c, 0x201f, "\""},
+    {0x2028, 0x2029, " "},      {0x202f, 0x202f, " "},      {0x2032, 0x2032, "'"},
+    {0x2033, 0x2033, "\""},     {0x2044, 0x2044, "/"},      {0x205f, 0x205f, " "},
+    {0x20e3, 0x20e3, ""},       {0x2212, 0x2212, "-"},      {0x2215, 0x2215, "/"},
+    {0x2236, 0x2236, ":"},      {0x266d, 0x266d, "b"},      {0x266f, 0x266f, "#"},
+    {0x3000, 0x3000, " "},      {0x3001, 0x3001, ","},      {0x3002, 0x3002, "."},
+    {0x30fb, 0x30fb, "."},      {0x1f3fb, 0x1f3ff, ""},
 };
 
 /* The same Cyrillic letters, typed as a base and a combining mark. */
@@ -94,13 +57,16 @@ static const struct {
 
 bool normal_is_in(char character, const char *set)
 {
-    return character != '\0' && strchr(set, character) != NULL;
+    return (signed char)character > 0 && strchr(set, character) != NULL;
 }
 
 void normal_copy_without(char *ret_text, const char *text, const char *dropped)
 {
+    bool drops[UINT8_MAX + 1] = {false};
+    for (; *dropped != '\0'; dropped++)
+        drops[(uint8_t)*dropped] = true;
     for (; *text != '\0'; text++) {
-        if (!normal_is_in(*text, dropped))
+        if (!drops[(uint8_t)*text])
             *ret_text++ = *text;
     }
     *ret_text = '\0';
@@ -144,32 +110,40 @@ static void append(struct normal_answer *normal, const char *text, size_t bytes)
     normal->bytes += bytes;
 }
 
+static int compare_with_replacement(const void *point, const void *entry)
+{
+    const struct replacement *replacement = entry;
+    return (*(const uint32_t *)point > replacement->last) -
+           (*(const uint32_t *)point < replacement->first);
+}
+
 /* Returns false if the character is neither ASCII nor replaced. */
-static bool append_replaced(struct normal_answer *normal, uint32_t point)
+static inline bool append_replaced(struct normal_answer *normal, uint32_t point)
 {
     if (is_between(point, FULL_WIDTH_FIRST, FULL_WIDTH_LAST))
         point = point - FULL_WIDTH_FIRST + '!';
     if (is_between(point, '!', '~') && point != '`') {
-        const char ascii = (char)(is_between(point, 'A', 'Z') ? point - 'A' + 'a' : point);
-        append(normal, &ascii, 1);
+        CHECK(normal->bytes < NORMAL_BYTES_MAX);
+        normal->text[normal->bytes++] =
+            (char)(is_between(point, 'A', 'Z') ? point - 'A' + 'a' : point);
         return true;
     }
-    for (size_t i = 0; i < sizeof replacements / sizeof replacements[0]; i++) {
-        if (is_between(point, replacements[i].first, replacements[i].last)) {
-            append(normal, replacements[i].text, strlen(replacements[i].text));
-            return true;
-        }
-    }
-    return false;
+    const struct replacement *found =
+        bsearch(&point, replacements, sizeof replacements / sizeof replacements[0],
+                sizeof replacements[0], compare_with_replacement);
+    if (found != NULL)
+        append(normal, found->text, strlen(found->text));
+    return found != NULL;
 }
 
-static void append_folded(struct normal_answer *normal, const struct fold_character *character)
+static void append_folded(struct normal_answer *normal, const char *text)
 {
-    for (size_t at = 0; at < character->folded_bytes;) {
-        const struct fold_character part = fold_first(character->folded + at);
-        if (!append_replaced(normal, part.point))
-            append(normal, character->folded + at, part.bytes);
-        at += part.bytes;
+    const struct fold_character character = fold_first(text);
+    for (size_t at = 0; at < character.folded_bytes;) {
+        const char *part = character.folded + at;
+        if (!append_replaced(normal, fold_first_point(part)))
+            append(normal, part, fold_first_bytes(part));
+        at += fold_first_bytes(part);
     }
 }
 
@@ -185,10 +159,10 @@ static void compose(struct normal_answer *normal, uint32_t mark)
     }
 }
 
-static void append_character(struct normal_answer *normal, const struct fold_character *character,
-                             uint32_t previous)
+/* Appends the first character of a text, which is not ASCII. */
+static void append_character(struct normal_answer *normal, const char *text, uint32_t previous)
 {
-    const uint32_t point = character->point;
+    const uint32_t point = fold_first_point(text);
     if (ends_in(normal, NORMAL_DIGITS)) {
         if (point == MASCULINE_ORDINAL) { /* Spanish keyboards have it for the degree sign */
             append(normal, "°", strlen("°"));
@@ -202,22 +176,22 @@ static void append_character(struct normal_answer *normal, const struct fold_cha
     }
     compose(normal, point);
     if (!append_replaced(normal, point))
-        append_folded(normal, character);
+        append_folded(normal, text);
 }
 
 static size_t count_plain_bytes(const struct normal_answer *normal)
 {
-    size_t plain = 0;
     bool decorated = false;
-    for (size_t at = 0; at < normal->bytes;) {
-        const struct fold_character character = fold_first(normal->text + at);
-        if (is_emoji(character.point)) {
+    size_t plain = normal->bytes;
+    while (plain > 0) {
+        size_t last = plain - 1;
+        while (((uint8_t)normal->text[last] & 0xc0) == 0x80)
+            last--;
+        if (is_emoji(fold_first_point(normal->text + last)))
             decorated = true;
-        } else if (!normal_is_in(normal->text[at], " .!")) {
-            decorated = false;
-            plain = at + character.bytes;
-        }
-        at += character.bytes;
+        else if (!normal_is_in(normal->text[last], " .!"))
+            break;
+        plain = last;
     }
     return decorated ? plain : normal->bytes;
 }
@@ -225,11 +199,13 @@ static size_t count_plain_bytes(const struct normal_answer *normal)
 void answer_normalise(struct normal_answer *ret_normal, const char *text)
 {
     ret_normal->bytes = 0;
-    for (uint32_t previous = 0; *text != '\0';) {
-        const struct fold_character character = fold_first(text);
-        append_character(ret_normal, &character, previous);
-        previous = character.point;
-        text += character.bytes;
+    for (uint32_t previous = 0; *text != '\0'; text += fold_first_bytes(text)) {
+        const uint32_t point = fold_first_point(text);
+        if (point < 0x80)
+            (void)append_replaced(ret_normal, point);
+        else
+            append_character(ret_normal, text, previous);
+        previous = point;
     }
     while (ends_in(ret_normal, " ."))
         ret_normal->bytes--;

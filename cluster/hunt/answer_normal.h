@@ -25,8 +25,14 @@ struct normal_answer {
 /* Takes valid UTF-8 of at most ANSWER_BYTES_MAX bytes. */
 void answer_normalise(struct normal_answer *ret_normal, const char *text);
 
-/* Returns true if the character is in the set, which the end of a text never is. */
+/* Returns true if the character is in the set of ASCII characters, which the end of a text never
+ * is. */
 bool normal_is_in(char character, const char *set);
+
+static inline bool normal_is_digit(char character)
+{
+    return character >= '0' && character <= '9';
+}
 
 /* Copies a normal text, or a part of one, without the ASCII characters of `dropped`. */
 void normal_copy_without(char *ret_text, const char *text, const char *dropped);

@@ -47,7 +47,7 @@ static size_t count_body_bytes(const char *text)
     size_t bytes = strlen(text);
     if (bytes >= 2 && text[bytes - 2] == 'm' && normal_is_in(text[bytes - 1], "23"))
         bytes--;
-    while (bytes > 0 && !normal_is_in(text[bytes - 1], NORMAL_DIGITS))
+    while (bytes > 0 && !normal_is_digit(text[bytes - 1]))
         bytes--;
     return bytes;
 }
@@ -80,7 +80,7 @@ static int64_t whole_value(const char *text, size_t bytes)
 {
     int64_t value = 0;
     for (size_t i = 0; i < bytes && value < WHOLE_LIMIT; i++) {
-        if (normal_is_in(text[i], NORMAL_DIGITS))
+        if (normal_is_digit(text[i]))
             value = value * 10 + (text[i] - '0');
     }
     return value < WHOLE_LIMIT ? value : WHOLE_LIMIT;
@@ -88,7 +88,7 @@ static int64_t whole_value(const char *text, size_t bytes)
 
 static bool has_leading_zero(const char *text)
 {
-    return text[0] == '0' && normal_is_in(text[1], NORMAL_DIGITS);
+    return text[0] == '0' && normal_is_digit(text[1]);
 }
 
 /* The last group has three digits, the first up to `width`, and all between exactly `width`. */
@@ -99,7 +99,7 @@ static bool has_groups(const char *text, size_t bytes, char separator, size_t wi
     for (size_t at = 0; at < bytes; at++) {
         const size_t left = bytes - at;
         const bool separates = left >= 4 && (left - 4) % (width + 1) == 0;
-        if (separates ? text[at] != separator : !normal_is_in(text[at], NORMAL_DIGITS))
+        if (separates ? text[at] != separator : !normal_is_digit(text[at]))
             return false;
     }
     return true;
@@ -177,6 +177,8 @@ bool answer_number_read_key(struct number_key *ret_key, const char *key)
 {
     struct number_parts parts;
     struct number_reading readings[2];
+    if (strpbrk(key, NORMAL_DIGITS) == NULL)
+        return false;
     split(&parts, key);
     read_body(readings, parts.body);
     const struct number_reading *reading = &readings[readings[0].valid ? 0 : 1];

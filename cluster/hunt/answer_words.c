@@ -23,6 +23,8 @@ static void make_forms(struct word_forms *ret_forms, const char *text)
     ret_forms->bare = ret_forms->whole;
     text += strspn(text, IGNORED);
     for (size_t i = 0; i < sizeof articles / sizeof articles[0]; i++) {
+        if (text[0] != articles[i][0])
+            continue;
         const size_t letters = strlen(articles[i]) - 1;
         if (strncmp(text, articles[i], letters + 1) == 0 && ret_forms->whole[letters] != '\0')
             ret_forms->bare = ret_forms->whole + letters;
@@ -32,7 +34,7 @@ static void make_forms(struct word_forms *ret_forms, const char *text)
 /* Returns the length of the first character, or 0 at the end of the text. */
 static size_t first_bytes(const char *text)
 {
-    return *text == '\0' ? 0 : fold_first(text).bytes;
+    return *text == '\0' ? 0 : fold_first_bytes(text);
 }
 
 static bool has_characters(const char *text, size_t count)
@@ -93,13 +95,13 @@ static bool splits_digits_differently(const char *a, const char *b)
 
 bool answer_words_match(const char *key, const char *typed, bool typos)
 {
-    if (splits_digits_differently(key, typed))
+    const bool no_digits =
+        strpbrk(key, NORMAL_DIGITS) == NULL && strpbrk(typed, NORMAL_DIGITS) == NULL;
+    if (!no_digits && splits_digits_differently(key, typed))
         return false;
     struct word_forms of_key, of_typed;
     make_forms(&of_key, key);
     make_forms(&of_typed, typed);
-    const bool no_digits =
-        strpbrk(key, NORMAL_DIGITS) == NULL && strpbrk(typed, NORMAL_DIGITS) == NULL;
     const char *const forms[] = {of_typed.whole, of_typed.bare};
     for (size_t i = 0; i < 2; i++) {
         /* An article must not make a short word long enough for a typo: the cat, the car. */

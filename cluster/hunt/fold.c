@@ -16,14 +16,6 @@
 #define VOWEL_COUNT    21u
 #define TRAILING_COUNT 28u
 
-static void decode(struct fold_character *character, const uint8_t *text)
-{
-    character->bytes = text[0] < 0x80 ? 1 : text[0] < 0xe0 ? 2 : text[0] < 0xf0 ? 3 : 4;
-    character->point = character->bytes == 1 ? text[0] : text[0] & (0x7fu >> character->bytes);
-    for (size_t i = 1; i < character->bytes; i++)
-        character->point = character->point << 6 | (text[i] & 0x3fu);
-}
-
 static void append(struct fold_character *character, const void *text, size_t bytes)
 {
     CHECK(bytes <= sizeof character->folded - character->folded_bytes);
@@ -54,8 +46,8 @@ static int compare_with_entry(const void *point, const void *entry)
 
 struct fold_character fold_first(const char *text)
 {
-    struct fold_character character = {0};
-    decode(&character, (const uint8_t *)text);
+    struct fold_character character = {.point = fold_first_point(text),
+                                       .bytes = fold_first_bytes(text)};
     const uint16_t *entry = bsearch(&character.point, fold_characters,
                                     sizeof fold_characters / sizeof fold_characters[0],
                                     sizeof fold_characters[0], compare_with_entry);

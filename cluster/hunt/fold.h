@@ -28,6 +28,23 @@ struct fold_character {
     size_t folded_bytes;
 };
 
+/* Returns the length of the first character of a text, which must be valid UTF-8. */
+static inline size_t fold_first_bytes(const char *text)
+{
+    const uint8_t lead = (uint8_t)text[0];
+    return lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
+}
+
+/* Returns its code point, without folding it. */
+static inline uint32_t fold_first_point(const char *text)
+{
+    const size_t bytes = fold_first_bytes(text);
+    uint32_t point = (uint8_t)text[0] & (bytes == 1 ? 0x7fu : 0x7fu >> bytes);
+    for (size_t i = 1; i < bytes; i++)
+        point = point << 6 | ((uint8_t)text[i] & 0x3fu);
+    return point;
+}
+
 /* Folds the first character of a text, which must be valid UTF-8 and not empty. Each character
  * folds independently of its neighbours. */
 struct fold_character fold_first(const char *text);

@@ -25,24 +25,29 @@ static enum question_verdict judge_choice(const struct treasure *treasure,
     return ANSWER_NO_CHOICE;
 }
 
-static bool accepts(const struct treasure *treasure, const struct treasure_answer *key,
-                    const struct action *claim)
+static bool matches_by_code(const struct treasure *treasure, const struct answer_rule *rule,
+                            const struct code *code)
 {
-    const struct answer_rule rule = {.match = treasure->match, .tolerance = treasure->tolerance};
-    const bool same_code = code_hash(&key->code) == code_hash(&claim->code);
-    if (rule.match == MATCH_TEXT)
-        return same_code;
-    if (claim->answer.cut)
-        return same_code && answer_code_decides(&rule, key->text);
-    return answer_matches(&rule, key->text, claim->answer.text);
+    for (uint16_t i = 0; i < treasure->answer_count; i++) {
+        const struct treasure_answer *key = &treasure->answers[i];
+        if (code_hash(&key->code) == code_hash(code) &&
+            (rule->match == MATCH_TEXT || answer_code_decides(rule, key->text)))
+            return true;
+    }
+    return false;
 }
 
 enum question_verdict question_judge(const struct treasure *treasure, const struct action *claim)
 {
     if (treasure->choice_count > 0)
         return judge_choice(treasure, &claim->answer);
+    const struct answer_rule rule = {.match = treasure->match, .tolerance = treasure->tolerance};
+    if (rule.match == MATCH_TEXT || claim->answer.cut)
+        return matches_by_code(treasure, &rule, &claim->code) ? ANSWER_RIGHT : ANSWER_WRONG;
+    struct normal_answer typed;
+    answer_normalise(&typed, claim->answer.text);
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
-        if (accepts(treasure, &treasure->answers[i], claim))
+        if (answer_matches_normal(&rule, treasure->answers[i].text, &typed))
             return ANSWER_RIGHT;
     }
     return ANSWER_WRONG;
