@@ -14,6 +14,7 @@ struct awards_read {
     const char *field; /* the parameter that pinned the epoch, or NULL */
     uint64_t frozen_epoch;
     bool hides_voids, hides_treasures;
+    bool may_freeze; /* no freeze limited it when it was submitted */
 };
 
 /* What the caller sees of a hunt's winners. */
@@ -137,6 +138,8 @@ static void reply_awards(const struct call *call, const struct awards_read *read
 static void on_awards(const struct call *call, void *state, const struct query_reply *reply)
 {
     const struct awards_read *read = state;
+    if (reply->status == STATUS_OK && read->may_freeze && routes_retry_if_frozen(call, read->hunt))
+        return;
     if (reply->status == STATUS_OK)
         reply_awards(call, read, reply);
     else if (reply->status == STATUS_NOT_FOUND)
@@ -228,6 +231,7 @@ void routes_get_awards(const struct call *call)
                                      .field = field,
                                      .frozen_epoch = routes_frozen_epoch(call->routes, hunt),
                                      .hides_voids = hides_voids,
-                                     .hides_treasures = hides_treasures(call, hunt)};
+                                     .hides_treasures = hides_treasures(call, hunt),
+                                     .may_freeze = query.before == 0};
     routes_query(call, &query, on_awards, &read, sizeof read);
 }

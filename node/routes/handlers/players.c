@@ -55,8 +55,9 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
 struct page_read {
     uint16_t hunt;
     struct player_id player;
-    bool trusted; /* the caller is the player, or sees the whole hunt */
-    bool brief;   /* the caller sees no more than the board shows */
+    bool trusted;    /* the caller is the player, or sees the whole hunt */
+    bool brief;      /* the caller sees no more than the board shows */
+    bool may_freeze; /* a freeze would limit it, but none had begun */
     uint64_t retry_until_ms;
 };
 
@@ -88,6 +89,8 @@ static void reply_page(const struct call *call, const struct page_read *read,
 static void on_page(const struct call *call, void *state, const struct query_reply *reply)
 {
     const struct page_read *read = state;
+    if (read->may_freeze && routes_retry_if_frozen(call, read->hunt))
+        return;
     if (reply->status == STATUS_OK)
         reply_page(call, read, reply);
     else if (reply->status == STATUS_CONFLICT)
@@ -109,6 +112,7 @@ static void get_page(const struct call *call, struct query query)
                                    .player = query.player,
                                    .trusted = trusted,
                                    .brief = !trusted && hunt_requires_tokens(hunt),
+                                   .may_freeze = !trusted && query.before == 0,
                                    .retry_until_ms = routes_retry_deadline_ms(call)};
     routes_query(call, &query, on_page, &read, sizeof read);
 }

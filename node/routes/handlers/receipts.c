@@ -10,6 +10,7 @@
 struct receipt_read {
     uint16_t hunt;
     bool is_signed;
+    bool may_freeze; /* a freeze would limit it, but none had begun */
     uint64_t retry_until_ms;
 };
 
@@ -77,6 +78,8 @@ static const struct refusal receipt_refusals[] = {
 static void on_receipt(const struct call *call, void *state, const struct query_reply *reply)
 {
     const struct receipt_read *read = state;
+    if (read->may_freeze && routes_retry_if_frozen(call, read->hunt))
+        return;
     if (reply->status == STATUS_NOT_LEADER)
         routes_retry_leaderless(call, read->retry_until_ms);
     else if (reply->status == STATUS_UNSUPPORTED)
@@ -117,8 +120,10 @@ static void get_receipt(const struct call *call, bool is_signed)
     query.hunt = hunt->number;
     query.seq = (uint32_t)seq;
     /* A signed receipt is shown to others, so it must agree with the list that they can see. */
-    query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
-    const struct receipt_read read = {hunt->number, is_signed, routes_retry_deadline_ms(call)};
+    const bool is_public = query.generation == 0 || is_signed;
+    query.before = is_public ? routes_frozen_since(call, hunt) : 0;
+    const struct receipt_read read = {hunt->number, is_signed, is_public && query.before == 0,
+                                      routes_retry_deadline_ms(call)};
     routes_query(call, &query, on_receipt, &read, sizeof read);
 }
 

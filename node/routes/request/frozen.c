@@ -2,7 +2,11 @@
 
 #include "cluster/base/hlc.h"
 #include "node/routes/request/caller.h"
+#include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
+
+/* How long a read that a freeze has overtaken may then wait for a leader. */
+#define RETRY_MS 1000
 
 bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
 {
@@ -30,6 +34,14 @@ uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt)
 bool routes_frozen_now(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
 {
     return routes_frozen(call, hunt, ret_last) && routes_frozen_since(call, hunt) != 0;
+}
+
+bool routes_retry_if_frozen(const struct call *call, uint16_t hunt)
+{
+    if (routes_frozen_since(call, routes_hunt(call, hunt)) == 0)
+        return false;
+    routes_retry_leaderless(call, node_monotonic_us(call->routes->node) / 1000 + RETRY_MS);
+    return true;
 }
 
 uint64_t routes_frozen_epoch(const struct routes *routes, const struct hunt *hunt)

@@ -13,6 +13,9 @@ bool routes_frozen_now(const struct call *call, const struct hunt *hunt, uint64_
 /* Returns the first stamp that is hidden from the caller, or 0 if the caller is trusted or the
  * freeze has not begun. */
 uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt);
+/* Call with the reply to a query that no freeze limited when it was submitted. If one has begun
+ * since, the reply may show what it hides: handles the request again, and returns true. */
+bool routes_retry_if_frozen(const struct call *call, uint16_t hunt);
 /* Replies with an uncacheable 403. */
 void routes_refuse_frozen(struct http_request *request);
 

@@ -547,6 +547,38 @@ TEST_WITH(neighbours_that_arrive_after_the_freeze_began_are_frozen, open_early, 
     assert_tells("\"score\":\"1\"");
 }
 
+/* Reads the path from before the freeze until PLAYER has won the prize after it. */
+static void read_across_freeze(struct stage *stage, const char *path)
+{
+    claim_at(stage, PLAYER, 1, 0, 0);
+    pass_epochs(stage, 2);
+    const int fd = start_read(stage, path);
+    pass_epochs(stage, 10);
+    claim_at(stage, PLAYER, 2, 200, 0);
+    pass_epochs(stage, 4);
+    finish_read(stage, fd);
+}
+
+TEST_WITH(awards_that_arrive_after_the_freeze_began_are_frozen, open_early, close_stage)
+{
+    read_across_freeze(*state, PATH "/awards");
+    assert_hides(PLAYER);
+    assert_tells("\"frozen_epoch\":\"1790000009\"");
+}
+
+TEST_WITH(a_page_that_arrives_after_the_freeze_began_is_frozen, open_early, close_stage)
+{
+    read_across_freeze(*state, PATH "/players/" PLAYER);
+    assert_tells("\"score\":\"1\"");
+    assert_hides("rare");
+}
+
+TEST_WITH(a_receipt_that_arrives_after_the_freeze_began_is_hidden, open_early, close_stage)
+{
+    read_across_freeze(*state, PATH "/players/" PLAYER "/actions/2");
+    assert_problem(403, "frozen", "");
+}
+
 #define CLOSES "closes_at: 2026-09-21T14:13:34Z\n"
 
 /* Steps until the public board is final, and requires the winner on the first that is. */
