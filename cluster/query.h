@@ -207,6 +207,7 @@ struct list_line {
 struct list_answer {
     uint64_t epoch; /* PLAYERS: of the board */
     bool final;     /* PLAYERS: the board of `epoch` is final */
+    bool full;      /* WRONG_ANSWERS: a range stores no more of those that are only for this list */
     const struct list_line *lines;
     uint32_t count;
     bool more; /* continue after `next` */
@@ -231,10 +232,11 @@ struct events_answer {
     struct range_set silent; /* ranges that did not respond */
 };
 
-/* What one hunt uses. The first three are sums of engine_hunt_usage(). */
+/* What one hunt uses. All but `throttled` are sums of engine_hunt_usage(). */
 struct hunt_usage {
     uint64_t players, finds, corrections;
     uint64_t throttled; /* cluster_throttled_changes() at the system group's leader */
+    uint64_t attempts;  /* from LEVEL_ATTEMPT_LIMITS on */
 };
 
 /* The usage of all hunts, summed over the ranges that responded in time. Requires LEVEL_USAGE;

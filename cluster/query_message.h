@@ -101,6 +101,7 @@ struct query_reply_message {
     const struct list_line *lines;
     struct list_place through; /* LIST_END: the list is complete */
     bool final;                /* PLAYERS: only nodes of release 0.4.0 and earlier read it */
+    bool full;                 /* WRONG_ANSWERS, from LEVEL_ATTEMPT_LIMITS on: as in list_answer */
     /* EVENTS: in (hlc, range) order, with the cursor that each range has reached. */
     uint32_t event_count;
     const struct hunt_event *events;
@@ -110,6 +111,7 @@ struct query_reply_message {
     uint32_t usage_count;
     const struct hunt_usage *usage;
     bool has_throttled; /* the responder leads the system group */
+    bool has_attempts;  /* from LEVEL_ATTEMPT_LIMITS on */
 };
 
 #endif

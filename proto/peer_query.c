@@ -20,7 +20,8 @@
  *             2 banned, 4 from LEVEL_PROOFS: a tag), u8 length and name, 16 bytes tag, if any
  *    PLACE:   u8 known, the player as a neighbour
  *    AROUND:  u32 before, u32 after, the neighbours
- *    the lists: u64 stamp and u32 range up to which the list is complete, u8 final,
+ *    the lists: u64 stamp and u32 range up to which the list is complete, u8 flags (1 final, 2 from
+ *             LEVEL_ATTEMPT_LIMITS: full),
  *             u32 rows, each: u64 stamp, u32 range, 16 bytes player, u8 length and name, then
  *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
  *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
@@ -29,8 +30,9 @@
  *        LEVEL_AS_OF the byte also has 32: banned, 64: erased, and 128: u64 as_of follows
  *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
  *    EVENTS:  see peer_events.h
- *    USAGE:   u8 1 if the sender leads the system group, u32 hunts, each: u64 players, u64 finds,
- *             u64 corrections, u64 throttled changes */
+ *    USAGE:   u8 flags (1 the sender leads the system group, 2 from LEVEL_ATTEMPT_LIMITS), u32
+ * hunts, each: u64 players, u64 finds, u64 corrections, u64 throttled changes; with flag 2: u64
+ * attempts */
 #include "proto/peer_query.h"
 
 #include <string.h>
@@ -48,7 +50,8 @@
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
 #define LINE_BYTES         58                       /* at most, without treasures and texts */
 #define LINE_BYTES_MIN     32                       /* a wrong answer, without its texts */
-#define USAGE_BYTES        32
+#define USAGE_BYTES        40
+#define USAGE_BYTES_MIN    32
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
                        ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
@@ -494,7 +497,7 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
 {
     CHECK(reply->line_count <= ASK_LIMIT_MAX);
     write_list_place(&reply->through, writer);
-    put_u8(writer, reply->final);
+    put_u8(writer, (uint8_t)(reply->final | reply->full << 1));
     put_u32(writer, reply->line_count);
     for (uint32_t i = 0; i < reply->line_count; i++) {
         const struct list_line *line = &reply->lines[i];
@@ -515,10 +518,11 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
                        struct reader *reader)
 {
     read_list_place(&reply->through, reader);
-    const uint8_t final = take_u8(reader);
+    const uint8_t flags = take_u8(reader);
     const uint32_t count = take_u32(reader);
     const bool players = reply->kind == ASK_PLAYERS;
-    if (final > 1 || count > ASK_LIMIT_MAX || count * (size_t)LINE_BYTES_MIN > reader_left(reader))
+    if (flags > (reply->kind == ASK_WRONG_ANSWERS ? 3 : 1) || count > ASK_LIMIT_MAX ||
+        count * (size_t)LINE_BYTES_MIN > reader_left(reader))
         return false;
     struct list_line *list = arena_take(arena, count * sizeof *list);
     uint16_t *treasures =
@@ -535,7 +539,8 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
                                            : read_wrong_line(&list[i], reader)))
             return false;
     }
-    reply->final = final == 1;
+    reply->final = (flags & 1) != 0;
+    reply->full = (flags & 2) != 0;
     reply->lines = list;
     reply->line_count = count;
     return true;
@@ -544,31 +549,35 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
 static void write_usage(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->usage_count <= HUNTS_MAX);
-    put_u8(writer, reply->has_throttled);
+    put_u8(writer, (uint8_t)(reply->has_throttled | reply->has_attempts << 1));
     put_u32(writer, reply->usage_count);
     for (uint32_t i = 0; i < reply->usage_count; i++) {
         put_u64(writer, reply->usage[i].players);
         put_u64(writer, reply->usage[i].finds);
         put_u64(writer, reply->usage[i].corrections);
         put_u64(writer, reply->usage[i].throttled);
+        if (reply->has_attempts)
+            put_u64(writer, reply->usage[i].attempts);
     }
 }
 
 static bool read_usage(struct query_reply_message *reply, struct arena *arena,
                        struct reader *reader)
 {
-    const uint8_t has_throttled = take_u8(reader);
+    const uint8_t flags = take_u8(reader);
     const uint32_t count = take_u32(reader);
-    if (has_throttled > 1 || count > HUNTS_MAX || count * (size_t)USAGE_BYTES > reader_left(reader))
+    if (flags > 3 || count > HUNTS_MAX || count * (size_t)USAGE_BYTES_MIN > reader_left(reader))
         return false;
+    reply->has_throttled = (flags & 1) != 0;
+    reply->has_attempts = (flags & 2) != 0;
     struct hunt_usage *list = arena_take(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].players = take_u64(reader);
         list[i].finds = take_u64(reader);
         list[i].corrections = take_u64(reader);
         list[i].throttled = take_u64(reader);
+        list[i].attempts = reply->has_attempts ? take_u64(reader) : 0;
     }
-    reply->has_throttled = has_throttled == 1;
     reply->usage = list;
     reply->usage_count = count;
     return true;

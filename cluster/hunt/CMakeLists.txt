@@ -67,4 +67,5 @@ cairn_sources(cairn_cluster
     stations_check.c
     tap_pool.c
     taps.c
-    window.c)
+    window.c
+    work.c)

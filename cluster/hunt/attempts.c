@@ -12,6 +12,10 @@ _Static_assert(sizeof(struct attempt) == 88, "the manual gives a row's size");
 #define AT_LEAST        4096
 #define ATTEMPTS_MAX    (UINT32_C(1) << 30)
 
+/* One hunt's limit in a range. Its player may use as much as 16 ordinary ones. */
+#define HUNT_BASE            4096
+#define HUNT_FOR_EACH_PLAYER 128
+
 void attempts_raise_capacity(struct attempts *attempts, uint32_t players)
 {
     const uint64_t wanted = (uint64_t)players * FOR_EACH_PLAYER + AT_LEAST;
@@ -33,10 +37,9 @@ void attempts_fini(struct attempts *attempts)
     *attempts = (struct attempts){0};
 }
 
-bool attempts_admit(const struct attempts *attempts, uint16_t hunt, bool needs)
+uint64_t attempts_limit(uint32_t ranges, uint64_t players)
 {
-    return share_admits(share_held(&attempts->by_hunt, hunt), attempts->count,
-                        needs ? attempts->capacity : attempts->capacity / 2);
+    return (uint64_t)ranges * HUNT_BASE + players * HUNT_FOR_EACH_PLAYER;
 }
 
 uint32_t attempts_hunt_max(const struct attempts *attempts)

@@ -44,12 +44,11 @@ void attempts_fini(struct attempts *attempts);
 
 void attempts_raise_capacity(struct attempts *attempts, uint32_t players);
 
-/* Returns true if the share rule (base/share.h) gives the hunt another row. Rows that no rule
- * `needs` may fill only half of the capacity. */
-bool attempts_admit(const struct attempts *attempts, uint16_t hunt, bool needs);
+/* Returns the rows that a hunt with this many players may hold in this many ranges, from
+ * LEVEL_ATTEMPT_LIMITS on. Each range enforces its own part, and the share rule (base/share.h). */
+uint64_t attempts_limit(uint32_t ranges, uint64_t players);
 
-/* Returns the rows that a single hunt can have. Below this many, no hunt is refused one it needs.
- */
+/* Returns the rows that the share rule gives a single hunt. */
 uint32_t attempts_hunt_max(const struct attempts *attempts);
 
 /* Adds a copy. The array must not be full. */

@@ -34,7 +34,9 @@ enum status corrections_init(struct corrections *corrections, uint32_t players)
 {
     *corrections = (struct corrections){0};
     corrections_raise_capacity(corrections, players);
-    const enum status status = table_init(&corrections->erasures, CORRECTIONS_STORED_MAX);
+    enum status status = table_init(&corrections->erasures, CORRECTIONS_STORED_MAX);
+    if (status == STATUS_OK)
+        status = table_init(&corrections->by_receipt, CORRECTIONS_STORED_MAX);
     return status == STATUS_OK ? table_init(&corrections->index, CORRECTIONS_STORED_MAX) : status;
 }
 
@@ -44,6 +46,7 @@ void corrections_fini(struct corrections *corrections)
     cut_end(&corrections->text_cut);
     table_fini(&corrections->index);
     table_fini(&corrections->erasures);
+    table_fini(&corrections->by_receipt);
     free(corrections->texts);
     free(corrections->list);
     *corrections = (struct corrections){0};
@@ -143,10 +146,10 @@ bool corrections_nearly_full(const struct corrections *corrections, uint32_t rul
     return corrections_used(corrections, rules) >= corrections_adjustments_max(corrections);
 }
 
-/* Fibonacci hashing spreads consecutive slots over the index. */
-static uint64_t index_hash(uint32_t player)
+/* Fibonacci hashing spreads consecutive slots or references over an index. */
+static uint64_t index_hash(uint32_t number)
 {
-    return (player + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15) >> 32;
+    return (number + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15) >> 32;
 }
 
 static uint64_t key_hash(const struct name *key)
@@ -172,9 +175,23 @@ static void count_use(struct corrections *corrections, const struct corrected *c
 
 static void add_to_indexes(struct corrections *corrections, uint32_t at, const struct name *key)
 {
-    table_insert(&corrections->index, index_hash(corrections->list[at].player), at);
-    if (corrections->list[at].kind == CORRECTED_ERASURE)
+    const struct corrected *corrected = &corrections->list[at];
+    table_insert(&corrections->index, index_hash(corrected->player), at);
+    if (corrected->kind == CORRECTED_ERASURE)
         table_insert(&corrections->erasures, key_hash(key), at);
+    else if (corrected->kind == CORRECTION_VOID || corrected->kind == CORRECTION_GRANT)
+        table_insert(&corrections->by_receipt, index_hash(corrected->of), at);
+}
+
+const struct corrected *corrections_of_receipt(const struct corrections *corrections,
+                                               uint32_t receipt, enum correction_kind kind)
+{
+    struct table_probe probe = table_probe(&corrections->by_receipt, index_hash(receipt));
+    for (uint32_t at; (at = table_next(&corrections->by_receipt, &probe)) != TABLE_NONE;) {
+        if (corrections->list[at].of == receipt && corrections->list[at].kind == kind)
+            return &corrections->list[at];
+    }
+    return NULL;
 }
 
 struct table_probe corrections_probe_erasures(const struct corrections *corrections,

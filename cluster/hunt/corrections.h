@@ -56,6 +56,7 @@ struct corrections {
     struct share_tally by_hunt; /* the costs of all but erasures */
     struct table index;         /* by player */
     struct table erasures;      /* by key */
+    struct table by_receipt;    /* voids and grants */
     struct cut cut, text_cut;   /* while a snapshot is being taken */
 };
 
@@ -110,6 +111,10 @@ const struct corrected *corrections_next(struct corrections_walk *walk);
 /* Returns the latest ban of the player in this slot, who must have had one. */
 const struct corrected *corrections_last_ban(const struct corrections *corrections,
                                              uint32_t player);
+
+/* Returns the void or the grant of a receipt, or NULL. */
+const struct corrected *corrections_of_receipt(const struct corrections *corrections,
+                                               uint32_t receipt, enum correction_kind kind);
 
 /* An iterator over the erasures that may have this key. The caller compares their keys. */
 struct table_probe corrections_probe_erasures(const struct corrections *corrections,

@@ -154,6 +154,13 @@ struct entrance {
     bool fixed_names; /* `rename: false`: players cannot rename themselves */
 };
 
+/* The most that the parts of judging one claim can cost (work.h). */
+struct definition_work {
+    uint32_t position; /* a claim without a code or a name */
+    uint32_t lookup;   /* any other */
+    uint32_t keys;     /* in addition, for an answer: the keys of one question */
+};
+
 struct definition {
     struct name hunt;
     const char *title; /* NULL: none */
@@ -199,6 +206,7 @@ struct definition {
     bool keeps_freeze;    /* with `paused_at_ms`: a `frozen_at` that had passed by then stays */
     bool ends;            /* this version deletes the hunt */
 
+    struct definition_work work;    /* set by definition_decode(); not encoded */
     struct definition_texts *texts; /* storage of texts, answers and the route */
     const void *interned;           /* its encoding, if it is shared (definition_share.h) */
 };
@@ -252,6 +260,9 @@ struct definition_faults {
     struct hunt_fault *list; /* owned by the caller */
     uint32_t capacity;
     uint32_t count; /* faults found; may exceed the capacity */
+    /* Also check that a question with `tolerance` has a number among its answers. That normalises
+     * them all, which takes too long for the core thread, and the rules do not depend on it. */
+    bool reads_answers;
 };
 
 /* Adds a fault. Beyond the capacity, it is only counted. */

@@ -76,7 +76,7 @@ static void check_choices(const struct definition_position *place, const struct 
 static void check_tolerance(const struct definition_position *place,
                             const struct treasure *treasure)
 {
-    bool has_number = false;
+    bool has_number = !place->faults->reads_answers;
     for (uint16_t i = 0; i < treasure->answer_count; i++)
         has_number = has_number || answer_read_key(treasure->answers[i].text).number;
     if (!has_number)

@@ -43,6 +43,7 @@
 #include "cluster/hunt/field_codec.h"
 #include "cluster/hunt/question_codec.h"
 #include "cluster/hunt/route_codec.h"
+#include "cluster/hunt/work.h"
 
 #define DEFINITION_FORMAT 1
 
@@ -638,7 +639,10 @@ static enum status take_definition(struct reader *reader, struct definition *def
 
     struct definition_faults faults = {0};
     definition_check(definition, &faults);
-    return faults.count == 0 ? STATUS_OK : STATUS_INVALID;
+    if (faults.count > 0)
+        return STATUS_INVALID;
+    definition->work = work_of_definition(definition);
+    return STATUS_OK;
 }
 
 enum status definition_decode(struct definition **ret_definition, const void *data, size_t size)

@@ -77,6 +77,7 @@ enum status engine_learn(struct engine *engine, uint16_t hunt, const struct defi
 {
     if (hunt >= HUNTS_MAX)
         return STATUS_INVALID;
+    engine->work += (uint64_t)WORK_TREASURE * definition->treasure_count;
     if (engine->hunts[hunt] != NULL)
         return hunt_state_learn(engine->hunts[hunt], definition);
 

@@ -59,6 +59,25 @@ uint32_t engine_hunt_usage(const struct engine *engine, uint16_t hunt, enum reso
     return share_held(tallies[resource], hunt);
 }
 
+bool engine_admits_attempt(const struct engine *engine, uint16_t hunt, bool needed)
+{
+    const struct attempts *attempts = &engine->attempts;
+    const uint32_t held = share_held(&attempts->by_hunt, hunt);
+    if (engine->rules < LEVEL_ATTEMPT_LIMITS)
+        return share_admits(held, attempts->count, attempts->capacity / (needed ? 1 : 2));
+    const uint64_t limit = attempts_limit(1, share_held(&engine->players.by_hunt, hunt));
+    if (needed)
+        return held < limit && share_admits(held, attempts->count, attempts->capacity);
+    return held < limit / 2 && held < attempts->capacity - attempts->count;
+}
+
+uint64_t engine_take_work(struct engine *engine)
+{
+    const uint64_t work = engine->work;
+    engine->work = 0;
+    return work;
+}
+
 const struct share_tally *engine_pending_claims(const struct engine *engine)
 {
     return &engine->pending_claims;

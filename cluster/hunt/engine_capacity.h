@@ -35,6 +35,17 @@ struct usage engine_usage(const struct engine *engine, enum resource resource);
  * corrections count by corrections_cost(). Constant time. */
 uint32_t engine_hunt_usage(const struct engine *engine, uint16_t hunt, enum resource resource);
 
+/* Returns true if the hunt may store another attempt. `needed`: the rules depend on it; otherwise
+ * it is only for `keep_answers`. */
+bool engine_admits_attempt(const struct engine *engine, uint16_t hunt, bool needed);
+
+/* Returns how many of its player's receipts and corrections judging the action may visit. */
+uint32_t engine_history(const struct engine *engine, const struct action *action);
+
+/* Returns the work (work.h) that the engine has done since the last call, apart from WORK_ACTION
+ * for each action. */
+uint64_t engine_take_work(struct engine *engine);
+
 /* All pending claims; those of the open epoch; and its distinct reactions. */
 const struct share_tally *engine_pending_claims(const struct engine *engine);
 const struct share_tally *engine_open_claims(const struct engine *engine);

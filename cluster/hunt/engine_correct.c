@@ -78,6 +78,7 @@ static void note_change(struct engine *engine, struct player *player, uint64_t f
 void engine_rescore(struct engine *engine, struct player *player, uint64_t from)
 {
     const struct engine_total now = engine_add_up(engine, player);
+    engine->work += (uint64_t)WORK_VISIT * player->history;
     struct board_change change = change_of(engine, player);
     const bool moves = now.score != player->score || now.hlc != player->score_hlc;
     players_touch(&engine->players, player);
@@ -94,6 +95,7 @@ void engine_fill_board(struct engine *engine, uint16_t hunt)
 {
     struct board *board = engine_hunt(engine, hunt)->board;
     board_empty_top(board);
+    engine->work += (uint64_t)WORK_VISIT * engine->players.count;
     for (uint32_t slot = 0; slot < engine->players.count; slot++) {
         const struct player *player = &engine->players.records[slot];
         if (player->hunt != hunt || player->banned || player->score == 0)
@@ -131,6 +133,7 @@ uint32_t engine_add_correction(struct engine *engine, struct player *player,
         decisions_add(&engine->decisions, &decision);
     players_touch(&engine->players, player);
     player->corrected = true;
+    player_extend_history(player);
     return reference;
 }
 
@@ -310,6 +313,7 @@ void engine_correct(struct engine *engine, const struct correction *correction,
          engine_hunt(engine, correction->hunt)->definition == NULL))
         return;
     ret_corrected->known = true;
+    engine->work += (uint64_t)WORK_VISIT * work.player->history;
     if (correction->kind == CORRECTION_GRANT)
         engine_grant(engine, work.player, correction, moment, ret_corrected);
     else
@@ -380,8 +384,10 @@ struct engine_banned engine_ban_joined(struct engine *engine, uint16_t hunt,
             banned.next = records[at].joined;
             break;
         }
+        engine->work += WORK_VISIT;
         if (records[at].hunt != hunt || records[at].banned)
             continue;
+        engine->work += WORK_ACTION;
         struct moment own = *moment;
         own.hlc += banned.count;
         const struct engine_correct_work work = {

@@ -219,6 +219,8 @@ static bool take_all(struct engine *to, struct engine *from, struct remap *remap
     to->tally = from->tally;
     to->rules = from->rules;
     to->pool = from->pool;
+    to->work = from->work + WORK_COPY * ((uint64_t)from->players.count + from->receipts.count +
+                                         from->corrections.count + from->attempts.count);
     take_players(to, from, remap);
     take_claims(to, from, remap);
     take_awards(to, from, remap);

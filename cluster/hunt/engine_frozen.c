@@ -13,12 +13,14 @@ void frozen_view_free(struct frozen_view **view)
     *view = NULL;
 }
 
-static void add_players(struct frozen_view *view, const struct engine *engine, uint16_t hunt)
+static void add_players(struct frozen_view *view, struct engine *engine, uint16_t hunt)
 {
+    engine->work += (uint64_t)WORK_VISIT * engine->players.count;
     for (uint32_t slot = 0; slot < engine->players.count; slot++) {
         const struct player *player = &engine->players.records[slot];
         if (player->hunt != hunt || player->banned || player->joined >= view->before)
             continue;
+        engine->work += WORK_COPY + (uint64_t)WORK_VISIT * player->history;
         const struct engine_total total = engine_total_before(engine, player, view->before);
         const struct board_change change = {
             .slot = slot, .player = player->id, .after = total.score, .hlc = total.hlc};
@@ -41,7 +43,7 @@ static void count_awards(struct frozen_view *view, const struct engine *engine, 
     }
 }
 
-static struct frozen_view *view_new(const struct engine *engine, uint16_t hunt, uint64_t before)
+static struct frozen_view *view_new(struct engine *engine, uint16_t hunt, uint64_t before)
 {
     struct frozen_view *view = calloc(1, sizeof *view);
     if (view == NULL)
@@ -81,7 +83,7 @@ static void update_ids(struct board *board, const struct engine *engine)
     }
 }
 
-bool frozen_view_update(struct frozen_view **view, const struct engine *engine, uint16_t hunt,
+bool frozen_view_update(struct frozen_view **view, struct engine *engine, uint16_t hunt,
                         uint64_t before)
 {
     if (*view != NULL && ((*view)->before != before || bans_changed(*view, engine, hunt)))

@@ -25,7 +25,7 @@ struct frozen_view {
  * and no record with an earlier stamp may follow. Building scans all players of the range, and is
  * repeated after a ban or an unban. A view is valid for one hunt of one engine. Returns false if
  * out of memory. */
-bool frozen_view_update(struct frozen_view **view, const struct engine *engine, uint16_t hunt,
+bool frozen_view_update(struct frozen_view **view, struct engine *engine, uint16_t hunt,
                         uint64_t before);
 /* Sets *view to NULL, which it may already be. */
 void frozen_view_free(struct frozen_view **view);

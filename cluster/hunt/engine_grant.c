@@ -108,12 +108,10 @@ uint64_t engine_as_of(const struct engine *engine, const struct receipt *receipt
 {
     if (!receipt->backdated)
         return 0;
-    struct corrections_walk walk = corrections_of(&engine->corrections, receipt->player);
-    for (const struct corrected *corrected; (corrected = corrections_next(&walk)) != NULL;) {
-        if (corrected->as_of != 0 && receipts_at(&engine->receipts, corrected->of) == receipt)
-            return corrected->as_of;
-    }
-    UNREACHABLE();
+    const struct corrected *grant = corrections_of_receipt(
+        &engine->corrections, receipts_reference(&engine->receipts, receipt), CORRECTION_GRANT);
+    CHECK(grant != NULL);
+    return grant->as_of;
 }
 
 static bool is_given_up(const struct receipt *receipt)

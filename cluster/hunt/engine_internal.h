@@ -15,6 +15,7 @@
 #include "cluster/hunt/players.h"
 #include "cluster/hunt/receipts.h"
 #include "cluster/hunt/received.h"
+#include "cluster/hunt/work.h"
 #include "cluster/values/levels.h"
 
 /* Average capacity for distinct emoji per player; few hunts have more. */
@@ -41,6 +42,7 @@ struct engine {
     uint64_t settled_digest;
     struct engine_tally tally;
     struct engine_rank *ranks;
+    uint64_t work;            /* since engine_take_work() */
     struct intern_pool *pool; /* NULL: none */
 };
 

@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/rules.h"
 #include "cluster/values/record.h"
@@ -193,6 +194,7 @@ static uint32_t add_receipt(struct engine *engine, struct player *player,
         receipts_insert(&engine->receipts, &player->receipts, &receipt);
     receipts_set_owner(&engine->receipts, engine->receipts.count,
                        players_slot(&engine->players, player), player->hunt);
+    player_extend_history(player);
     return engine->receipts.count;
 }
 
@@ -236,7 +238,7 @@ static void add_attempt(struct engine *engine, struct player *player,
                         const struct judgement *judgement)
 {
     const struct verdict *verdict = &judgement->verdict;
-    if (!attempts_admit(&engine->attempts, player->hunt, verdict->needs_row))
+    if (!engine_admits_attempt(engine, player->hunt, verdict->needs_row))
         return;
     struct attempt attempt = {
         .hlc = judgement->moment->hlc,
@@ -337,7 +339,7 @@ static enum outcome find_shortage(const struct engine *engine, const struct play
     if (outcome_accepted(outcome) && receipts_full(&engine->receipts))
         return OUTCOME_FULL;
     if (judgement->verdict.needs_row &&
-        !attempts_admit(&engine->attempts, judgement->action->hunt, true))
+        !engine_admits_attempt(engine, judgement->action->hunt, true))
         return OUTCOME_FULL;
     if (outcome == OUTCOME_REACTED && !given_fits(&engine->given, judgement->action))
         return OUTCOME_UNAVAILABLE;
@@ -434,6 +436,23 @@ static struct result not_open(const struct engine *engine, const struct player *
     };
 }
 
+/* Otherwise the player's record has a bit for each treasure, and few receipts. */
+static uint32_t history_of(const struct hunt_state *hunt, const struct player *player)
+{
+    return player != NULL && (hunt->names_count > PLAYER_BITS || player->corrected)
+               ? player->history
+               : 0;
+}
+
+uint32_t engine_history(const struct engine *engine, const struct action *action)
+{
+    const struct hunt_state *hunt = engine_hunt(engine, action->hunt);
+    if (hunt == NULL || (hunt->names_count <= PLAYER_BITS &&
+                         share_held(&engine->corrections.by_hunt, action->hunt) == 0))
+        return 0; /* fast path without a player lookup */
+    return history_of(hunt, players_find(&engine->players, action->hunt, &action->player));
+}
+
 /* `player` is NULL for a newcomer. */
 static void judge(struct engine *engine, struct player *player, const struct action *action,
                   const struct moment *moment, struct result *ret_result)
@@ -444,6 +463,7 @@ static void judge(struct engine *engine, struct player *player, const struct act
     if (hunt == NULL || hunt->definition == NULL)
         return;
     ret_result->definition_version = hunt->version;
+    engine->work += action_work(hunt->definition, action, history_of(hunt, player));
     if (player != NULL && answer_known_seq(engine, player, action, moment->rules, ret_result))
         return;
     /* Neither case is recorded in the window, so the same seq may be retried. */

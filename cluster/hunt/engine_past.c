@@ -81,14 +81,9 @@ bool engine_voided_before(const struct engine *engine, const struct receipt *rec
 {
     if (receipt->voided == 0)
         return false;
-    struct corrections_walk walk = corrections_of(&engine->corrections, receipt->player);
-    const struct corrected *corrected;
-    while ((corrected = corrections_next(&walk)) != NULL) {
-        if (corrected->kind == CORRECTION_VOID &&
-            receipts_at(&engine->receipts, corrected->of) == receipt)
-            return corrected->hlc < before;
-    }
-    return false;
+    const struct corrected *voiding = corrections_of_receipt(
+        &engine->corrections, receipts_reference(&engine->receipts, receipt), CORRECTION_VOID);
+    return voiding != NULL && voiding->hlc < before;
 }
 
 /* The latest ban or unban before the stamp decides. */

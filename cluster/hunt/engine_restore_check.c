@@ -78,6 +78,7 @@ static bool restore_corrections(const struct engine_restore *restore)
                                 engine->players.records[corrected->player].hunt) != STATUS_OK)
             return false;
         engine->players.records[corrected->player].corrected = true;
+        player_extend_history(&engine->players.records[corrected->player]);
         last = corrected->hlc;
     }
     return true;
@@ -202,6 +203,7 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
         struct receipt *receipt = &receipts->list[at - 1];
         audit->owners[at - 1] = slot + 1;
         receipts_set_owner(&audit->engine->receipts, at, slot, player->hunt);
+        player_extend_history(&audit->engine->players.records[slot]);
         if ((above != 0 && receipt->seq >= above) || !count_receipt(audit, slot, receipt, &sum))
             return false;
         above = receipt->seq;

@@ -348,6 +348,8 @@ enum status engine_settle(struct engine *engine, const struct engine_settlement 
     drop_losers(engine, settlement, &place);
     for (uint32_t i = 0; i < settlement->reaction_count; i++)
         deliver(engine, &settlement->reactions[i]);
+    engine->work +=
+        (uint64_t)WORK_ACTION * (place.hlc - settlement->hlc + settlement->reaction_count);
     engine->settled_next = settlement->through + 1;
     engine->settled_digest = settlement->settled_digest;
     return STATUS_OK;

@@ -61,7 +61,14 @@ struct player {
     uint64_t joined;     /* the stamp of the first judged action */
     uint32_t received;   /* head of the chain of counts by emoji */
     uint16_t generation; /* of the player token; 0: none */
+    uint16_t history;    /* the number of receipts and corrections; saturates; not in snapshots */
 };
+
+static inline void player_extend_history(struct player *player)
+{
+    if (player->history < UINT16_MAX)
+        player->history++;
+}
 
 /* A player's claims that found nothing, from LEVEL_FAIR_PLAY. The counts saturate. */
 struct misses {

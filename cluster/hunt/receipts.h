@@ -76,6 +76,12 @@ bool receipts_full(const struct receipts *receipts);
 /* Returns NULL for reference 0. Follow receipt->next to walk a chain. */
 const struct receipt *receipts_at(const struct receipts *receipts, uint32_t reference);
 
+static inline uint32_t receipts_reference(const struct receipts *receipts,
+                                          const struct receipt *receipt)
+{
+    return (uint32_t)(receipt - receipts->list) + 1;
+}
+
 /* The receipt of this seq in a chain, or NULL. */
 const struct receipt *receipts_find(const struct receipts *receipts, uint32_t head, uint32_t seq);
 

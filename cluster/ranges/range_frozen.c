@@ -33,9 +33,9 @@ void range_frozen_drop_views(struct range_frozen *frozen)
         frozen_view_free(&frozen->views[hunt]);
 }
 
-bool range_frozen_sources(struct range_frozen *frozen, const struct engine *engine,
-                          uint32_t epoch_ms, uint64_t through,
-                          struct summary_freeze_source list[HUNTS_MAX], uint32_t *ret_count)
+bool range_frozen_sources(struct range_frozen *frozen, struct engine *engine, uint32_t epoch_ms,
+                          uint64_t through, struct summary_freeze_source list[HUNTS_MAX],
+                          uint32_t *ret_count)
 {
     *ret_count = 0;
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {

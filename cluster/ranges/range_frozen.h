@@ -40,9 +40,9 @@ void range_frozen_drop_views(struct range_frozen *frozen);
 /* Lists the hunts with `frozen_at` for the summary of a run that ends with epoch `through`. The
  * list is valid until the next change, and marks the boards that are as in the last one. Returns
  * false if out of memory. */
-bool range_frozen_sources(struct range_frozen *frozen, const struct engine *engine,
-                          uint32_t epoch_ms, uint64_t through,
-                          struct summary_freeze_source list[HUNTS_MAX], uint32_t *ret_count);
+bool range_frozen_sources(struct range_frozen *frozen, struct engine *engine, uint32_t epoch_ms,
+                          uint64_t through, struct summary_freeze_source list[HUNTS_MAX],
+                          uint32_t *ret_count);
 
 /* --- Below LEVEL_FROZEN_FIXED ----------------------------------------------------------------- */
 

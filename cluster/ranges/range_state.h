@@ -62,6 +62,10 @@ MUST_USE enum status range_state_apply(struct range_state *state, uint64_t index
                                        const struct log_entry *entry, struct arena *arena,
                                        struct range_applied *ret_applied);
 
+/* Returns the most that action_work() gives under the active version and those that wait. */
+uint32_t range_state_action_work(const struct range_state *state, const struct action *action,
+                                 uint32_t history);
+
 /* Returns the rules for the next record, unless that raises them. For checks. */
 uint32_t range_state_rules(const struct range_state *state);
 

@@ -5,6 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/definition_share.h"
+#include "cluster/hunt/work.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/version_record.h"
 #include "cluster/values/levels.h"
@@ -267,6 +268,21 @@ bool range_state_newest_version(const struct range_state *state, uint16_t hunt,
         return false;
     *ret_version = judging;
     return true;
+}
+
+uint32_t range_state_action_work(const struct range_state *state, const struct action *action,
+                                 uint32_t history)
+{
+    const struct definition *active =
+        action->hunt < HUNTS_MAX ? state->judging[action->hunt] : NULL;
+    uint32_t most = active != NULL ? action_work(active, action, history) : 0;
+    for (uint32_t i = 0; i < state->coming_count; i++) {
+        const struct coming *coming = &state->coming[i];
+        const uint32_t work =
+            coming->hunt == action->hunt ? action_work(coming->definition, action, history) : 0;
+        most = work > most ? work : most;
+    }
+    return most;
 }
 
 uint64_t range_state_outdated_epoch(const struct range_state *state, uint16_t hunt)

@@ -22,6 +22,7 @@
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/requests/forward.h"
 #include "cluster/step/hunts/frozen.h"
+#include "cluster/step/replicas/apply_budget.h"
 #include "cluster/step/replicas/dispatch.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/replicas/grow.h"
@@ -102,6 +103,8 @@ struct cluster {
     struct scatters scatters;
     struct player_commands player_commands;
     struct rank_upkeep rank_upkeep;
+    struct apply_budget apply_budget;
+    struct share_tally waiting_work; /* of the actions that are batched or in flight */
 
     /* Epochs. */
     struct epoch_boards boards;

@@ -100,5 +100,6 @@
 #define LEVEL_RERUN_DELAYS   13 /* a new run drops the decay delays that resumes added */
 #define LEVEL_DETOURS        13 /* of peers only: REACH, and relayed frames */
 #define LEVEL_UNLISTED_COPY  13 /* of a peer only: it takes a system state that lacks its boot */
+#define LEVEL_ATTEMPT_LIMITS 13 /* a hunt's attempts are bounded by its players, and reported */
 
 #endif

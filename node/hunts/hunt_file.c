@@ -150,6 +150,7 @@ static enum status check_definition(const struct tree *tree, const struct defini
     found.list = calloc(found.capacity, sizeof found.list[0]);
     if (found.list == NULL)
         return STATUS_NO_MEMORY;
+    found.reads_answers = true;
     definition_check(definition, &found);
     add_uncovered(tree, &found, faults);
     free(found.list);

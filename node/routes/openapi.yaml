@@ -1952,6 +1952,9 @@ paths:
         - An epoch lasts a millisecond and is settled at once. A claim of a limited treasure is `pending` in `results`,
           and the treasure is `won` before the next action.
         - `player` has joined at `start_ms`, and nobody else has to. There are no names, ranks or frozen boards.
+
+        A game that may take over half a second to judge gets 422 `too_large`. Only hundreds of claims on very long
+        answers or very crowded places reach that.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -4101,6 +4104,7 @@ components:
       required: [wrong_answers]
       properties:
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+        full: { const: true, description: "A range has no space for more of the answers that only `keep_answers` stores, so the list may be incomplete. Requires level 13." }
         wrong_answers:
           type: array
           maxItems: 1000
@@ -4788,6 +4792,8 @@ components:
         players: { $ref: "#/components/schemas/Count", description: Includes banned and erased players. }
         finds: { $ref: "#/components/schemas/Count", description: "Includes pending, lost and voided claims." }
         corrections: { $ref: "#/components/schemas/Count", description: Each 64 bytes of their texts count as one more. }
+        attempts: { $ref: "#/components/schemas/Count", description: Tips taken and wrong answers stored. Requires level 13. }
+        attempts_max: { $ref: "#/components/schemas/Count", description: "The sum of the ranges' limits on `attempts`: 4096 in each, and 128 for each of the hunt's players there." }
         pictures: { $ref: "#/components/schemas/Count" }
         picture_bytes: { $ref: "#/components/schemas/Count" }
         throttled_changes: { $ref: "#/components/schemas/Count", description: "The changes with the present organiser link that the system group's present leader has rejected with 429. Absent if that leader did not respond." }

@@ -60,6 +60,10 @@ static void watch(struct node *node)
     stopped(node->stopped_context);
 }
 
+/* Ticks have priority over requests, which would starve while each tick leaves work for the next.
+ */
+#define TICK_GAP_US 1000
+
 /* Schedules the next tick, or a poll if the core has not started or still has a tick pending. */
 static void arm_ticks(struct node *node)
 {
@@ -68,6 +72,8 @@ static void arm_ticks(struct node *node)
     uint64_t due_us = now_us + IDLE_US;
     if (node->running && !node->tick_due)
         due_us = cluster_next_tick_us(node->cluster);
+    if (due_us < node->ticked_us + TICK_GAP_US)
+        due_us = node->ticked_us + TICK_GAP_US;
     node->tick_at_us = due_us > now_us ? due_us : now_us;
     loop_timer_at(node->ticks, node->tick_at_us);
 }
@@ -103,6 +109,7 @@ static void on_tick(void *context)
     node->flush_due = true; /* retry actions that could not be proposed earlier */
     turn_run(node);
     watch(node);
+    node->ticked_us = clock_monotonic_us();
     arm_ticks(node);
 }
 
@@ -176,7 +183,11 @@ static enum status start(struct node *node, const struct node_settings *settings
     enum status status = make(node);
     if (status == STATUS_OK)
         status = make_events(node);
-    return status == STATUS_OK ? node_open(node, settings, ret_exit_code) : status;
+    if (status == STATUS_OK)
+        status = node_open(node, settings, ret_exit_code);
+    /* Loading the data directory precedes the first turn. */
+    node->metrics.loop_cpu_us = clock_system_us(CLOCK_THREAD_CPUTIME_ID);
+    return status;
 }
 
 enum status node_start(struct node **ret_node, const struct node_settings *settings,

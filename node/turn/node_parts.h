@@ -162,6 +162,7 @@ struct node {
     uint64_t batch_at_us; /* when `batch_timer` is due */
     uint64_t queue_us;    /* time that the last request waited for the event loop */
     uint64_t tick_at_us;  /* when `ticks` is due */
+    uint64_t ticked_us;   /* when the last tick ended */
     uint64_t alarms_due_us;
     uint64_t oversized_due_us; /* earliest time to log another oversized message */
     uint64_t certificate_end_s;

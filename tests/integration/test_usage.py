@@ -15,7 +15,7 @@ ADMIN, BACKEND = "sesame", "poppy"
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(992)
 PLAYERS, QUOTA = 24, 30
 MISSING = "cairn_hunt_missing_ranges"
-HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "PICTURES", "PICTURE", "BYTES", "THROTTLED"]
+HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "ATTEMPTS", "PICTURES", "PICTURE", "BYTES", "THROTTLED"]
 
 
 def call(node, method, target, body=None):
@@ -26,7 +26,7 @@ def call(node, method, target, body=None):
 
 def publish(node, hunt, **keys):
     file = {"hunt": hunt, "plane": "flat", "join": {"code": "HAFEN", "max": QUOTA},
-            "treasures": [{"id": "gate", "code": "GATE", "points": 1}], **keys}
+            "treasures": [{"id": "gate", "code": "GATE", "points": 1, "tips": [{"text": "North"}]}], **keys}
     epoch = int(call(node, "PUT", "/v1/hunts/" + hunt, file)["active_from_epoch"])
     wait_until("the version", lambda: int(request(node, "GET", "/v1/epochs/latest", token=ADMIN).value
                                           .get("epoch", 0)) >= epoch)
@@ -71,6 +71,9 @@ def used(nodes):
     claims = [{"player": player, "seq": 1, "code": "GATE", "time_ms": now_ms} for player in players[5:]]
     wait_until("the finds", lambda: all(result["outcome"] == "found" for result in call(
         node, "POST", "/hunt", {"hunt": "park", "claims": claims})["results"]))
+    tips = [{"player": player, "seq": 1, "treasure": "gate", "tip": 1, "time_ms": now_ms} for player in players[3:5]]
+    wait_until("the tips", lambda: all(result["outcome"] == "revealed" for result in call(
+        node, "POST", "/hunt", {"hunt": "park", "claims": tips})["results"]))
     for player in players[:3]:
         call(node, "PUT", f"/v1/hunts/park/players/{player}/ban", b"")
     throttled = number = 0
@@ -86,15 +89,17 @@ def test_every_node_reports_the_whole_cluster(nodes, used):
     """The metrics come first, so only the timer can have fetched their figures."""
     for node in nodes:
         wait_until("the metrics", lambda: series(node) == {"park": used} and metric(node, MISSING) == 0)
+    hunts = [used | {"attempts": 2, "attempts_max": 4 * 4096 + 128 * PLAYERS}]
     for node in nodes:
-        wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": [used], "missing_ranges": []})
+        wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": hunts, "missing_ranges": []})
 
 
 @needs(test_every_node_reports_the_whole_cluster)
 def test_the_list_of_hunts_adds_the_usage_where_no_script_reads_it(nodes, used):
     node = nodes[1]
     table = wait_until("a whole table", lambda: "-" not in (done := ctl(node, "hunts", "usage")).stdout and done)
-    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2".split()], table
+    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 2 1 1000 2".split()], \
+        table
     assert table.stderr == ""
     plain = ctl(node, "hunts", "list").stdout
     assert [line.split()[0] for line in plain.splitlines()] == ["HUNT", "park"], plain
@@ -125,6 +130,20 @@ def test_lost_ranges_are_named(nodes, used):
     assert usage["missing_ranges"] == [0, 1, 2, 3] and "throttled_changes" not in usage["hunts"][0], usage
     assert metric(node, MISSING) == 4
     assert ctl(node, "hunts", "usage").stderr.endswith("did not respond: 0, 1, 2, 3\n")
+
+
+def test_the_list_of_wrong_answers_says_when_it_has_stopped_growing():
+    """One range with one player keeps 2112 answers: eight for each of 264 questions."""
+    with Node(token=ADMIN, ranges=1) as node:
+        publish(node, "quiz", keep_answers=True,
+                treasures=[{"id": f"q{number}", "answers": ["right"], "points": 1} for number in range(265)])
+        player = call(node, "POST", "/v1/hunts/quiz/join", {"key": str(uuid.uuid4())})["player"]
+        for first in range(0, 265 * 8, 8):
+            assert call(node, "GET", "/v1/hunts/quiz/wrong-answers?limit=1").get("full", False) == (first == 2112), first
+            call(node, "POST", "/hunt", {"hunt": "quiz", "claims": [
+                {"player": player, "seq": first + number + 1, "treasure": f"q{first // 8}", "answer": str(number),
+                 "time_ms": 1} for number in range(8)]})
+        assert call(node, "GET", "/v1/usage")["hunts"][0]["attempts"] == 2112
 
 
 def test_below_level_12_only_the_system_groups_figures_are_known():

@@ -16,7 +16,7 @@ cairn_unit_tests(cluster/hunt board definition definition_game fault names neare
     tap_pool LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt corrections definition_share engine engine_delete_hunt engine_events engine_fair_play
     engine_game engine_rank engine_scan settling LINKS cairn_engine_checks)
-cairn_unit_tests(cluster/hunt backdated_grants grants questions LINKS cairn_engine_checks cairn_proto)
+cairn_unit_tests(cluster/hunt backdated_grants grants questions work LINKS cairn_engine_checks cairn_proto)
 cairn_unit_tests(cluster/hunt answer_match LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt geo LINKS cairn_cluster m)
 cairn_unit_tests(cluster/hunt fold LINKS cairn_proto PkgConfig::UTF8PROC)

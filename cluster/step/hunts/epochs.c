@@ -1,5 +1,6 @@
 #include "cluster/step/hunts/epochs.h"
 
+#include "cluster/hunt/work.h"
 #include "cluster/hunt_numbers.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/hunts/frozen.h"
@@ -13,12 +14,6 @@
 /* How long after an epoch's end its board waits for the last range (at most half an epoch) before
  * it is published as partial. */
 #define PARTIAL_AFTER_MS 1000
-
-/* The work between two ticks. Encoding a byte of a summary costs about one unit. */
-#define WORK_MAX (UINT32_C(1) << 20)
-
-/* The wait for the next tick once that is used up. */
-#define RESUME_US 1000
 
 enum status epochs_begin(struct cluster *cluster)
 {
@@ -137,20 +132,14 @@ enum status epochs_received(struct cluster *cluster, struct summary *summary, bo
     return status;
 }
 
-bool epochs_defer_applying(const struct cluster *cluster)
-{
-    return cluster->boards.deferring;
-}
-
+/* Encoding a byte of a summary costs about one unit. Merging shares the slice of this work. */
 static void count_closing(struct cluster *cluster, const struct summary *summary)
 {
     cluster->boards.work += summary->encoded_bytes;
     if (summary->encoded_bytes == 0 || cluster->boards.work < work_max(cluster))
         return;
-    cluster->boards.deferring = true;
-    const uint64_t resume_us = cluster->now.monotonic_us + RESUME_US;
-    if (resume_us < cluster->next_tick_us)
-        cluster->next_tick_us = resume_us;
+    cluster->boards.closing = true;
+    apply_budget_charge(cluster, summary->range, WORK_MAX);
 }
 
 enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
@@ -267,9 +256,9 @@ void epochs_tick(struct cluster *cluster)
     struct epoch_boards *boards = &cluster->boards;
     if (boards->merge == NULL)
         return;
-    const bool was_closing = boards->deferring;
+    const bool was_closing = boards->closing;
     boards->work = 0;
-    boards->deferring = false;
+    boards->closing = false;
     advance(cluster, work_max(cluster));
     if (boards->merging || was_closing)
         return;

@@ -27,9 +27,9 @@ struct epoch_boards {
     struct global_build *partial_build; /* its successor; NULL: none in progress */
     uint64_t partial_epoch;             /* of the last such build */
     uint32_t partial_missing;           /* the number of ranges that it lacked */
-    size_t work;    /* since the last tick, in the units of global_build_step() */
-    bool merging;   /* the board of a covered epoch is unfinished */
-    bool deferring; /* see epochs_defer_applying() */
+    size_t work;  /* since the last tick, in the units of global_build_step() */
+    bool merging; /* the board of a covered epoch is unfinished */
+    bool closing; /* closing epochs has used up the work, and the apply budget with it */
 };
 
 MUST_USE enum status epochs_begin(struct cluster *cluster);
@@ -38,10 +38,6 @@ void epochs_tick(struct cluster *cluster);
 void epochs_tick_range(struct cluster *cluster, struct range_replica *local);
 /* The monotonic time at which the current epoch ends; UINT64_MAX until the settings are known. */
 uint64_t epochs_next_us(const struct cluster *cluster);
-
-/* Returns true if closing epochs has used up the work of this tick. Ranges then apply no entries
- * until the next one, which is due at once. */
-bool epochs_defer_applying(const struct cluster *cluster);
 
 /* Takes ownership of the references to the summaries. */
 MUST_USE enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,

@@ -201,7 +201,7 @@ static bool closes_soon(const struct cluster *cluster, uint32_t range, uint64_t 
     if (local == NULL || local->state == NULL || range_state_open_epoch(local->state) != epoch)
         return false;
     const struct exchange_announced *announced = &cluster->exchange.announced[range];
-    return (epochs_defer_applying(cluster) && group_has_committed(local->replica.group)) ||
+    return (cluster->apply_budget.spent && group_has_committed(local->replica.group)) ||
            (announced->next > epoch &&
             cluster_now_ms(cluster) - announced->at_ms < ANNOUNCED_WAIT_MS);
 }

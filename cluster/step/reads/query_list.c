@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
@@ -78,12 +79,13 @@ static void lines_merge(struct lines *lines, const struct list_line *more, uint3
 void lines_take(struct lines *lines, const struct query_reply_message *response)
 {
     lines->through = earlier(lines->through, response->through);
+    lines->full |= response->full;
     lines_merge(lines, response->lines, response->line_count);
 }
 
 struct list_answer lines_page(const struct lines *lines, uint32_t limit)
 {
-    struct list_answer page = {.lines = lines->list, .next = lines->through};
+    struct list_answer page = {.lines = lines->list, .next = lines->through, .full = lines->full};
     while (page.count < limit && page.count < lines->count &&
            !list_place_before(&lines->through, &lines->list[page.count].place))
         page.count++;
@@ -243,6 +245,15 @@ static void read_wrong_answers(const struct cluster *cluster, struct lines *line
     }
 }
 
+static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, struct range_set left)
+{
+    for (uint32_t range = 0; range_set_take(&left, &range);) {
+        if (!engine_admits_attempt(engine_of(cluster, range), hunt, false))
+            return true;
+    }
+    return false;
+}
+
 /* A node of an earlier release takes the flag from the responses, not from its own board. */
 static bool is_final_for_older_node(const struct cluster *cluster, const struct query_message *ask)
 {
@@ -271,4 +282,7 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
     response->line_count = lines.count;
     response->through = lines.through;
     response->final = ask->kind == ASK_PLAYERS && is_final_for_older_node(cluster, ask);
+    response->full = ask->kind == ASK_WRONG_ANSWERS &&
+                     cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS &&
+                     has_stopped_keeping(cluster, ask->hunt, response->ranges);
 }

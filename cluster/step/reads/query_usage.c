@@ -11,6 +11,7 @@ static void add_range(struct hunt_usage list[HUNTS_MAX], const struct engine *en
         list[hunt].players += engine_hunt_usage(engine, hunt, RESOURCE_PLAYERS);
         list[hunt].finds += engine_hunt_usage(engine, hunt, RESOURCE_FINDS);
         list[hunt].corrections += engine_hunt_usage(engine, hunt, RESOURCE_CORRECTIONS);
+        list[hunt].attempts += engine_hunt_usage(engine, hunt, RESOURCE_ATTEMPTS);
     }
 }
 
@@ -26,6 +27,7 @@ void query_usage_read(struct cluster *cluster, struct query_reply_message *respo
     for (uint32_t i = 0; response->has_throttled && i < system_state_hunts(cluster->system); i++)
         list[i].throttled =
             cluster_throttled_changes(cluster, system_state_hunt(cluster->system, i));
+    response->has_attempts = cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS;
     response->usage = list;
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         if (list[i].players > 0 || list[i].throttled > 0)
@@ -39,6 +41,7 @@ void query_usage_add(struct usage_sum *sum, const struct query_reply_message *re
         sum->hunts[i].players += response->usage[i].players;
         sum->hunts[i].finds += response->usage[i].finds;
         sum->hunts[i].corrections += response->usage[i].corrections;
+        sum->hunts[i].attempts += response->usage[i].attempts;
         /* The system group's leader responds twice if it also leads ranges. */
         if (response->has_throttled)
             sum->hunts[i].throttled = response->usage[i].throttled;

@@ -1,4 +1,5 @@
 cairn_sources(cairn_cluster
+    apply_budget.c
     capacity.c
     dispatch.c
     grow.c

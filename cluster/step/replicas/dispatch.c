@@ -1,5 +1,7 @@
 #include "cluster/step/replicas/dispatch.h"
 
+#include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/work.h"
 #include "cluster/step/requests/actions.h"
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/requests/player_commands.h"
@@ -294,6 +296,11 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
     if (status != STATUS_OK)
         return status;
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
+    const uint64_t work = engine_take_work(range_state_engine(local->state));
+    local->replica.applied_work += work;
+    apply_budget_charge(cluster, local->replica.number,
+                        work +
+                            (applied.count > 0 ? WORK_ACTION * applied.count : entry->bytes / 4));
     if (group_role(local->replica.group) == GROUP_LEADER)
         range_set_add(&cluster->worklists.active, local->replica.number);
     /* Deleting a hunt replaces the engine (ranges/range_ended.h). An erasure that finds no player
@@ -322,7 +329,7 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
     uint64_t index;
     struct log_entry entry;
     while (!cluster->page_answered && cluster_has_capacity(cluster) &&
-           (local == NULL || !epochs_defer_applying(cluster)) &&
+           (local == NULL || !cluster->apply_budget.spent) &&
            group_next_committed(replica->group, &turn, &index, &entry)) {
         quiesce_wake(cluster);
         const enum status status = local != NULL ? apply_to_range(cluster, local, index, &entry)
@@ -331,6 +338,15 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
             return status;
     }
     return STATUS_OK;
+}
+
+/* Takes the next range that has entries to apply, cyclically. */
+static bool take_ready(struct cluster *cluster, uint32_t *range)
+{
+    if (range_set_take(&cluster->worklists.ready, range))
+        return true;
+    *range = 0;
+    return range_set_take(&cluster->worklists.ready, range);
 }
 
 static enum status apply_all(struct cluster *cluster)
@@ -346,8 +362,8 @@ static enum status apply_all(struct cluster *cluster)
     worklists_update(cluster);
     if (cluster_settings(cluster) == NULL)
         return STATUS_OK;
-    for (uint32_t range = 0;
-         cluster_has_capacity(cluster) && range_set_take(&cluster->worklists.ready, &range);) {
+    for (uint32_t range = cluster->apply_budget.first_range;
+         cluster_has_capacity(cluster) && take_ready(cluster, &range);) {
         worklists_touch(cluster, range); /* lists it again if work remains */
         struct range_replica *local = cluster->range_replicas[range];
         if (local == NULL)
@@ -372,7 +388,7 @@ static bool work_left(const struct cluster *cluster)
     if (cluster->system_replica != NULL && group_has_committed(cluster->system_replica->group))
         return true;
     return cluster_settings(cluster) != NULL && !range_set_empty(&cluster->worklists.ready) &&
-           !epochs_defer_applying(cluster);
+           !cluster->apply_budget.spent;
 }
 
 /* Creating and dropping replicas looks at all ranges, and may have to wait for the disk. */

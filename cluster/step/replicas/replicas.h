@@ -26,7 +26,8 @@ struct cluster_event;
 
 /* The local replica of a range or of the system group. */
 struct local_replica {
-    uint32_t number; /* the range, or GROUP_SYSTEM */
+    uint64_t applied_work; /* engine_take_work(), since the start */
+    uint32_t number;       /* the range, or GROUP_SYSTEM */
     struct group *group;
     struct hard_state hard_state; /* as restored; unused after the start */
     struct snapshot_mark snapshot;

@@ -6,6 +6,8 @@
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/work.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/replicas.h"
@@ -16,6 +18,10 @@
 
 /* The limit on a range's batched and in-flight actions. */
 #define WAITING_MAX (8 * ENTRY_ACTIONS_MAX)
+
+/* The limit on the work of a hunt's batched and in-flight actions, in slices of the apply budget.
+ */
+#define WAITING_SLICES 20
 
 static struct reply make_reply(struct origin origin, const struct result *result)
 {
@@ -102,7 +108,7 @@ static bool counts_in_share(const struct range_replica *local, const struct acti
                            action->seq, &stored) != STATUS_OK);
 }
 
-static void batch_add(struct range_actions *actions, struct batch *batch,
+static void batch_add(struct cluster *cluster, struct range_actions *actions, struct batch *batch,
                       const struct action *action, struct origin origin)
 {
     struct writer writer;
@@ -112,18 +118,24 @@ static void batch_add(struct range_actions *actions, struct batch *batch,
     batch->used += writer.used;
     origin.generation = action->generation;
     origin.reacts = action->kind == ACTION_REACTION;
-    if (origin.hunt < HUNTS_MAX)
+    if (origin.hunt < HUNTS_MAX) {
         share_add(tally_of(actions, &origin), origin.hunt, 1);
+        share_add(&cluster->waiting_work, origin.hunt, origin.work);
+    }
+    batch->work += origin.work;
     batch->origins[batch->count] = origin;
     batch->count++;
 }
 
 /* Stops counting actions that are neither batched nor in flight any more. */
-static void release(struct range_actions *actions, const struct origin *origins, uint32_t count)
+static void release(struct cluster *cluster, struct range_actions *actions,
+                    const struct origin *origins, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        if (origins[i].hunt < HUNTS_MAX)
-            share_remove(tally_of(actions, &origins[i]), origins[i].hunt, 1);
+        if (origins[i].hunt == HUNTS_MAX)
+            continue;
+        share_remove(tally_of(actions, &origins[i]), origins[i].hunt, 1);
+        share_remove(&cluster->waiting_work, origins[i].hunt, origins[i].work);
     }
 }
 
@@ -194,6 +206,48 @@ static struct action at_level(const struct cluster *cluster, const struct action
     return copy;
 }
 
+/* Any version may judge the action, also one that this range has yet to apply. */
+static uint32_t estimate_work(const struct cluster *cluster, const struct range_replica *local,
+                              const struct action *action)
+{
+    const uint32_t history = engine_history(range_state_engine(local->state), action);
+    const uint32_t learned = range_state_learned(local->state, action->hunt);
+    const struct hunt *hunt = system_state_hunt(cluster->system, action->hunt);
+    uint32_t most = range_state_action_work(local->state, action, history);
+    for (uint32_t i = 0; hunt != NULL && hunt->newest > learned && i < hunt->version_count; i++) {
+        const struct hunt_version *version = &hunt->versions[i];
+        const uint32_t work = version->version > learned && version->definition != NULL
+                                  ? action_work(version->definition, action, history)
+                                  : 0;
+        most = work > most ? work : most;
+    }
+    return most;
+}
+
+/* An ordinary action fits beside any costly ones, and a costly one into a batch without others. */
+static bool batch_is_full(const struct cluster *cluster, const struct batch *batch, uint32_t work)
+{
+    return batch->count == caps_or(cluster->config.caps.entry_actions, ENTRY_ACTIONS_MAX) ||
+           (work > 0 && batch->work > 0 && batch->work + work > apply_budget_slice(cluster));
+}
+
+/* Returns false if the action has to be retried later. */
+static bool make_space(struct cluster *cluster, struct range_replica *local, struct batch *batch,
+                       uint16_t hunt, uint32_t work)
+{
+    const struct range_actions *actions = &local->actions;
+    if (work > 0 &&
+        share_held(&cluster->waiting_work, hunt) >= WAITING_SLICES * apply_budget_slice(cluster))
+        return false;
+    if (batch_is_full(cluster, batch, work) &&
+        effects_have_space(cluster->effects, 2 * GROUP_EFFECTS_MAX))
+        actions_flush(cluster, local);
+    return !batch_is_full(cluster, batch, work) &&
+           actions->in_flight + actions_batched(actions) <
+               caps_or(cluster->config.caps.waiting_actions, WAITING_MAX) &&
+           batch_grow(batch);
+}
+
 enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
                                     struct origin origin, struct result *ret_refusal)
 {
@@ -223,14 +277,9 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
 
     struct range_actions *actions = &local->actions;
     struct batch *batch = token == TOKEN_VALID ? &actions->batch : &actions->unknown_tokens;
-    const struct caps *caps = &cluster->config.caps;
-    const uint32_t entry_max = caps_or(caps->entry_actions, ENTRY_ACTIONS_MAX);
-    if (batch->count == entry_max)
-        actions_flush(cluster, local);
-    if (batch->count == entry_max ||
-        actions->in_flight + actions_batched(actions) >=
-            caps_or(caps->waiting_actions, WAITING_MAX) ||
-        !batch_grow(batch)) {
+    origin.hunt = (uint8_t)(counts_in_share(local, action, token) ? action->hunt : HUNTS_MAX);
+    origin.work = token == TOKEN_VALID ? estimate_work(cluster, local, action) : 0;
+    if (!make_space(cluster, local, batch, action->hunt, origin.work)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
     }
@@ -240,8 +289,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
         batch->term = group_term(local->replica.group);
         worklists_touch(cluster, range);
     }
-    origin.hunt = (uint8_t)(counts_in_share(local, action, token) ? action->hunt : HUNTS_MAX);
-    batch_add(actions, batch, &logged, origin);
+    batch_add(cluster, actions, batch, &logged, origin);
     return TAKEN;
 }
 
@@ -309,6 +357,7 @@ static void propose_batch(struct cluster *cluster, struct range_replica *local, 
     local->actions.in_flight += flight->count;
     cluster->worklists.in_flight += flight->count;
     batch->count = 0;
+    batch->work = 0;
     batch->used = 0;
 }
 
@@ -409,7 +458,7 @@ static struct flight *pop_flight(struct cluster *cluster, struct range_replica *
     if (actions->flights == NULL)
         actions->flights_end = &actions->flights;
     actions->in_flight -= flight->count;
-    release(actions, flight->origins, flight->count);
+    release(cluster, actions, flight->origins, flight->count);
     cluster->worklists.in_flight -= flight->count;
     return flight;
 }
@@ -449,8 +498,9 @@ static void drop_batch(struct cluster *cluster, struct range_replica *local, str
         .used = batch->used,
     };
     abandon(cluster, local, &flight);
-    release(&local->actions, batch->origins, batch->count);
+    release(cluster, &local->actions, batch->origins, batch->count);
     batch->count = 0;
+    batch->work = 0;
     batch->used = 0;
 }
 

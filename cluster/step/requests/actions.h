@@ -6,7 +6,11 @@
  *
  * A leader may have been deposed without knowing it, so a token that is newer than any it knows may
  * be valid. Actions with such tokens form a batch of their own, for which only a barrier is
- * proposed. They are rejected once it is applied, and are otherwise retried like any others. */
+ * proposed. They are rejected once it is applied, and are otherwise retried like any others.
+ *
+ * A batch is proposed early once its costly actions (hunt/work.h) fill a slice of the apply budget.
+ * Each hunt may have a bounded amount of such work waiting at a node, because other hunts' claims
+ * queue behind it. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 
@@ -28,6 +32,7 @@ struct origin {
     uint64_t node;       /* 0: this node */
     uint64_t token;      /* the request's token, or the forwarder's id for the action */
     uint32_t place;      /* the index in the request */
+    uint32_t work;       /* in a batch: its action_work() */
     uint16_t generation; /* in a batch: of the player's token, which the log does not hold */
     uint8_t hunt;        /* in a batch: the hunt in whose share it counts; HUNTS_MAX: none */
     bool reacts : 1;     /* in a batch: it is a reaction */
@@ -40,6 +45,7 @@ struct batch {
     size_t used, capacity;
     struct origin *origins;
     uint32_t count, count_max;
+    uint32_t work; /* of its actions */
     uint64_t term; /* in which it was begun */
 };
 

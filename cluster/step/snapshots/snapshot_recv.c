@@ -197,7 +197,7 @@ enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes)
     const enum status status = replica->number == GROUP_SYSTEM
                                    ? adopt_system(cluster, base->index)
                                    : adopt_range(cluster, cluster->range_replicas[replica->number]);
-    mark.log_mark = group_applied_bytes(replica->group);
+    mark.log_mark = snapshots_log_mark(replica);
     snapshots_mark(cluster, replica, &mark);
     return status;
 }

@@ -12,9 +12,17 @@
 /* The limit on chunks per turn. */
 #define TURN_CHUNKS_MAX 2
 
+/* A restart repeats the work of the log. At this rate, SNAPSHOT_LOG_BYTES is about a second. */
+#define WORK_PER_BYTE 16
+
+uint64_t snapshots_log_mark(const struct local_replica *replica)
+{
+    return group_applied_bytes(replica->group) + replica->applied_work / WORK_PER_BYTE;
+}
+
 static uint64_t bytes_behind(const struct local_replica *replica)
 {
-    return group_applied_bytes(replica->group) - replica->snapshot.log_mark;
+    return snapshots_log_mark(replica) - replica->snapshot.log_mark;
 }
 
 /* A range measures the age of its last snapshot, or of its log, in epochs, which survives restarts;
@@ -74,7 +82,7 @@ static void begin(struct cluster *cluster, const struct local_replica *replica)
         snapshot_file_back_off(cluster);
         return;
     }
-    snapshots->log_mark = group_applied_bytes(replica->group);
+    snapshots->log_mark = snapshots_log_mark(replica);
     const struct range_state *range = cluster_range_state(cluster, replica->number);
     snapshots->epoch = range != NULL ? range_state_open_epoch(range) : 0;
     snapshot_file_begin(cluster, SNAPSHOT_OF_OURS, replica->number, &base);

@@ -15,7 +15,7 @@ struct local_replica;
 /* Metadata of a group's last snapshot. */
 struct snapshot_mark {
     uint64_t bytes, stored_us;
-    uint64_t log_mark; /* group_applied_bytes when it was taken */
+    uint64_t log_mark; /* snapshots_log_mark() when it was taken */
     uint64_t epoch;    /* a range's open epoch at the time */
     bool sent;         /* a later state was sent to another replica */
 };
@@ -23,11 +23,15 @@ struct snapshot_mark {
 /* The local snapshot in progress. Its file is cluster->snapshot_file. */
 struct snapshot_schedule {
     struct snapshot_writer *writer; /* NULL: idle, or all chunks are made */
-    uint64_t log_mark;              /* group_applied_bytes at its index */
+    uint64_t log_mark;              /* snapshots_log_mark() at its index */
     uint64_t epoch;                 /* the range's open epoch at its index */
     uint32_t turn_chunks;           /* in this turn */
     uint32_t place;                 /* the first group to check, round robin */
 };
+
+/* Returns the size of the log that the replica has applied, in which costly entries count as more.
+ */
+uint64_t snapshots_log_mark(const struct local_replica *replica);
 
 void snapshots_tick(struct cluster *cluster);
 /* Writes the next chunk or commits, if possible. */

@@ -192,6 +192,7 @@ struct hunt_reading {
     bool dry_run, allow_missing;
     bool wants_all;     /* include `understood` in a dry run's response */
     bool kept_unlisted; /* see keep_unlisted() */
+    bool has_organiser; /* when the request arrived */
     struct name name;
     struct hunt_file file;
     struct tree *tree;  /* so that the event loop need not parse the file for an error's line */
@@ -250,7 +251,9 @@ static void read_file(struct reading *reading)
 {
     struct hunt_reading *hunt = (struct hunt_reading *)reading;
     hunt->status = hunt_file_read(&hunt->definition, &hunt->file, &hunt->faults);
-    if (hunt->status == STATUS_OK && hunt->dry_run)
+    /* The notes cost more than the parsing, and a file that is too large gets none. */
+    if (hunt->status == STATUS_OK && hunt->dry_run &&
+        (!hunt->has_organiser || definition_bytes(hunt->definition) <= ORGANISER_HUNT_BYTES_MAX))
         hunt_file_note(&hunt->file, hunt->definition, &hunt->notes);
 }
 
@@ -391,7 +394,10 @@ static void open_file(const struct call *call, const struct hunt_reading *how)
         routes_refuse_memory(call->request);
         return;
     }
+    const struct hunt *known =
+        system_state_find_hunt(routes_system_state(call->routes), how->name.text);
     *hunt = *how;
+    hunt->has_organiser = known != NULL && known->organiser.players_max != 0;
     hunt->file.hunt = &hunt->name;
     hunt->file.kept = &hunt->tree;
     hunt->reading = (struct reading){.read = read_file, .take = take_file, .free = free_file};

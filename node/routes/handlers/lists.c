@@ -115,6 +115,7 @@ static void write_wrong_answers(struct json_text *text, const struct hunt *hunt,
                                 const struct query_reply *reply)
 {
     routes_write_behind(text, reply->behind_since_ms);
+    routes_write_flag(text, "full", reply->list.full);
     json_text_add_array(text, "wrong_answers");
     for (uint32_t i = 0; i < reply->list.count; i++)
         write_wrong_answer(text, hunt, &reply->list.lines[i]);

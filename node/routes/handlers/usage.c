@@ -1,11 +1,12 @@
 /* GET /v1/usage: what each hunt uses, for the administrator. It reports as much as it can learn,
  * because it is needed most when something is wrong. */
+#include "cluster/hunt/attempts.h"
 #include "node/routes/cache/usage.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/views/hunt_info.h"
 
-static void write_hunt(struct json_text *text, const struct hunt *hunt,
-                       const struct usage_report *report)
+static void write_hunt(struct json_text *text, const struct cluster *cluster,
+                       const struct hunt *hunt, const struct usage_report *report)
 {
     const struct hunt_usage *usage = &report->hunts[hunt->number];
     json_text_object(text);
@@ -16,6 +17,11 @@ static void write_hunt(struct json_text *text, const struct hunt *hunt,
         json_text_add_number(text, "players", usage->players);
         json_text_add_number(text, "finds", usage->finds);
         json_text_add_number(text, "corrections", usage->corrections);
+    }
+    if (report->has_ranges && cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS) {
+        json_text_add_number(text, "attempts", usage->attempts);
+        json_text_add_number(text, "attempts_max",
+                             attempts_limit(cluster_settings(cluster)->ranges, usage->players));
     }
     json_text_add_number(text, "pictures", hunt->files.count);
     json_text_add_number(text, "picture_bytes", hunt->files.bytes);
@@ -36,7 +42,8 @@ static void on_usage(const struct call *call, void *state, const struct query_re
     json_text_add_array(&text, "hunts");
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         if (routes_hunt_exists(system_state_hunt(system, i)))
-            write_hunt(&text, system_state_hunt(system, i), report);
+            write_hunt(&text, node_cluster(call->routes->node), system_state_hunt(system, i),
+                       report);
     }
     json_text_array_end(&text);
     routes_write_numbers(&text, "missing_ranges", missing,

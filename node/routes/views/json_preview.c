@@ -5,11 +5,15 @@
 
 #include <jansson.h>
 
+#include "cluster/hunt/work.h"
 #include "node/hunts/hunt_file.h"
 #include "node/routes/codec/json_actions.h"
 #include "node/routes/codec/json_results.h"
 #include "node/routes/views/hunt_info.h"
 #include "node/routes/views/player_page.h"
+
+/* About half a second. */
+#define PREVIEW_WORK_MAX (100 * WORK_MAX)
 
 /* --- The request */
 
@@ -67,19 +71,32 @@ static bool take_clock(const struct request_reading *reading, const json_t *root
     return take_time(reading, root, "now_ms", clock->start_ms, &clock->now_ms);
 }
 
+/* Other hunts' uploads wait for this thread. */
+static bool admit_work(const struct request_reading *reading, struct json_preview *request)
+{
+    uint64_t work = 0;
+    request->definition->work = work_of_definition(request->definition);
+    for (uint32_t i = 0; i < request->actions.count; i++)
+        work += action_work(request->definition, &request->actions.list[i], 0);
+    return work <= PREVIEW_WORK_MAX ||
+           request_refuse(reading, 422, "too_large", "claims",
+                          "these claims take too long to judge; restart the preview with fewer");
+}
+
 static enum status take_members(struct json_preview *request, const json_t *root)
 {
     const struct request_reading reading = {.fault = &request->fault};
     struct hunt_file file = {.text = "", .hunt = &request->hunt};
     if (!take_draft(&reading, root, &file) || !take_player(&reading, root, &request->player))
         return STATUS_INVALID;
-    const enum status status = hunt_file_read(&request->definition, &file, &request->faults);
+    enum status status = hunt_file_read(&request->definition, &file, &request->faults);
     if (status != STATUS_OK)
         return status;
     if (!take_clock(&reading, root, request))
         return STATUS_INVALID;
-    return json_actions_read_history(&request->actions, root, request->definition->plane,
-                                     &request->fault);
+    status = json_actions_read_history(&request->actions, root, request->definition->plane,
+                                       &request->fault);
+    return status != STATUS_OK || admit_work(&reading, request) ? status : STATUS_INVALID;
 }
 
 enum status json_preview_read(struct json_preview *request, const void *body, size_t bytes)

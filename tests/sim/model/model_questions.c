@@ -38,22 +38,29 @@ static uint32_t tries_of(const struct treasure *treasure)
 
 /* --- Capacity --------------------------------------------------------------------------------- */
 
-/* Returns true if the share rule gives the hunt another row of 1/`part` of the capacity. */
+/* Returns true if the hunt gets another row. `part` is 2 for one that is only kept for the list. */
 static bool has_space(const struct trial *trial, uint64_t part)
 {
     const struct model *model = trial->model;
-    if (model->players_max == 0)
-        return true;
-    const uint64_t capacity = (8 * model_range_capacity(model, trial->place->range) + 4096) / part;
-    uint64_t used = 0, held = 0;
+    /* An optional row is stored after its player, and the others are reserved before. */
+    uint64_t used = 0, held = 0, players = part == 2 && !trial->known;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *record = &model->records[i];
         if (record->range != trial->place->range)
             continue;
         used += record->tried_count;
         held += record->hunt == trial->action->hunt ? record->tried_count : 0;
+        players += record->hunt == trial->action->hunt;
     }
-    return used < capacity && held < 8 * (capacity - used);
+    const bool limited = model->logs[trial->place->range].rules >= 13;
+    if (limited && held >= (4096 + 128 * players) / part)
+        return false;
+    if (model->players_max == 0)
+        return true;
+    const uint64_t table = 8 * model_range_capacity(model, trial->place->range) + 4096;
+    if (limited && part == 2)
+        return used + held < table;
+    return used < table / part && held < 8 * (table / part - used);
 }
 
 static void add_row(struct trial *trial, const struct treasure *treasure, uint32_t cost)

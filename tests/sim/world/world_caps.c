@@ -42,7 +42,7 @@ static void trace(const struct world *world)
         "caps: effects %u, turn %u, entry %u, waiting %u, forwards %u, message %u, commands %u, "
         "queries %u, looks %u, pulls %u, fills %u, chunks %u, window %u, steps %u, "
         "moves %u, ledgers %u, backlog %u, read %u, addresses %u, changes %u of %u, epoch work %u, "
-        "learn %u, snapshot epochs %u, hold %u, organiser %u and %u, reactions %u",
+        "learn %u, snapshot epochs %u, hold %u, organiser %u and %u, reactions %u, apply work %u",
         core->step_effects, core->turn_bytes, core->entry_actions, core->waiting_actions,
         core->forwards, core->message_actions, core->player_commands, core->queries,
         core->query_looks, core->summary_pulls, core->ledger_fills, core->system_copy_chunks,
@@ -50,7 +50,7 @@ static void trace(const struct world *world)
         core->backlog_bytes, caps->read_bytes_max, caps->remembered_max, core->system_changes,
         core->system_changes_kept, core->epoch_work, core->learn_bytes, core->snapshot_epochs,
         core->snapshot_hold_bytes, core->organiser_changes, core->organiser_bytes,
-        core->epoch_reactions);
+        core->epoch_reactions, core->apply_work);
 }
 
 void caps_draw(struct world *world)
@@ -84,10 +84,11 @@ void caps_draw(struct world *world)
     caps->core.organiser_changes = draw(&rng, 2, 20);
     caps->core.organiser_bytes = draw(&rng, 1, 20000);
     caps->core.epoch_reactions = draw(&rng, 4, 20);
+    caps->core.apply_work = draw(&rng, 2000, 20000);
     /* The availability table does not hold under overload. */
     if (world->lasting.kind != OUTAGE_NONE) {
         caps->core.waiting_actions = caps->core.forwards = caps->core.player_commands = 0;
-        caps->core.backlog_bytes = caps->core.epoch_reactions = 0;
+        caps->core.backlog_bytes = caps->core.epoch_reactions = caps->core.apply_work = 0;
         /* With memory for one epoch's ledgers, settlement cannot keep up with a rush. */
         if (world->lasting.kind != OUTAGE_R)
             caps->core.ledgers_bytes = 0;

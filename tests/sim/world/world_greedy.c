@@ -120,6 +120,10 @@ void greedy_run(struct noisy *noisy)
         take_reactions, take_waiting_corrections, take_system_requests_together, take_pictures,
         take_changes,   take_byte_rate,           take_corrections_of_one};
     run(noisy, take_players);
+    if (noisy->level >= LEVEL_ATTEMPT_LIMITS)
+        run(noisy, take_attempts);
+    if (noisy->level >= LEVEL_QUESTIONS)
+        run(noisy, take_work);
     run_shuffled(noisy, first, sizeof first / sizeof first[0]);
     noisy_restart(noisy, 0);
     run_shuffled(noisy, second, sizeof second / sizeof second[0]);

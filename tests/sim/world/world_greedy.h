@@ -28,6 +28,8 @@ attack_fn take_players, take_finds, take_corrections, take_erasures, take_correc
 /* world_greedy_queues.c */
 attack_fn take_reactions, take_backlog_by_reactions, take_backlog_by_prizes, take_player_commands,
     take_waiting_corrections, take_scatter_queries;
+/* world_greedy_work.c. take_attempts comes before take_finds, which stops the finder. */
+attack_fn take_attempts, take_work;
 /* world_greedy_system.c */
 attack_fn take_versions, take_system_requests, take_system_requests_together, take_pictures,
     take_pictures_together, take_log, take_changes, take_numbers_together, take_byte_rate;

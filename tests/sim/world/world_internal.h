@@ -711,6 +711,8 @@ void noisy_run(struct world *world);
 bool noisy_replied(struct world *world, const struct reply *reply);
 bool noisy_queried(struct world *world, const struct effect *effect);
 void noisy_defined(struct world *world, const struct effect *effect);
+/* Checks the work that the node has done since its last tick. */
+void noisy_stepped(struct world *world, const struct node *node, const struct cluster_event *event);
 
 /* world_memory.c. Fails the world if a node takes more memory than is documented. */
 void memory_check(struct world *world);

@@ -40,6 +40,7 @@ static void must_step(struct world *world, struct node *node, const struct clust
     if (missed != NULL)
         world_fail(world, "node %u: step %d: %s", node->number, (int)event->kind, missed);
     observer_step(world, node, event);
+    noisy_stepped(world, node, event);
 }
 
 /* Log reads that the core requested. They are answered after the step's effects are performed. */

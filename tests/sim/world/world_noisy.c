@@ -79,7 +79,8 @@ bool noisy_replied(struct world *world, const struct reply *reply)
     if (tally == NULL)
         return false;
     const enum outcome outcome = reply->result.outcome;
-    const bool counts = outcome_accepted(outcome) || outcome == OUTCOME_REACTED;
+    const bool counts = outcome_accepted(outcome) || outcome == OUTCOME_REACTED ||
+                        (outcome == OUTCOME_NOTHING && tally->action.request == REQUEST_ANSWER);
     if (counts && reply->token != TOKENS + GREEDY)
         clients_remember(world, &tally->action, &reply->result);
     count(world, tally, counts ? NULL : outcome_name(outcome));

@@ -69,6 +69,11 @@ struct noisy {
     struct player_id finder; /* alone in their range */
     struct player_id erased, banned[BANNED], rushers[RUSHERS];
     uint32_t seq;
+
+    bool watches_work;
+    struct judged_answers {
+        uint32_t at_tick, now;
+    } judged[WORLD_NODES_MAX];
 };
 
 /* These send a request, and do not wait for the reply. As in the routes, a correction goes to the

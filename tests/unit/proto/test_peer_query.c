@@ -281,9 +281,27 @@ TEST(usage_is_bounded_by_the_number_of_hunts)
     assert_int_equal(reply.usage_count, HUNTS_MAX);
     assert_memory_equal(reply.usage, usage, sizeof usage);
     written.data[COUNT_AT + 1]++;
-    put_bytes(&written, usage, sizeof usage[0]);
+    put_bytes(&written, usage, 4 * sizeof(uint64_t));
     assert_true(writer_ok(&written));
     assert_false(read_answer(&written, &reply, &arena));
+    arena_fini(&arena);
+    free(written.data);
+}
+
+TEST(usage_has_attempts_and_wrong_answers_say_that_they_are_full)
+{
+    const struct hunt_usage usage = {.players = 1, .attempts = 5};
+    struct query_reply_message reply = {
+        .kind = ASK_USAGE, .usage = &usage, .usage_count = 1, .has_attempts = true};
+    struct writer written = write_answer(&reply);
+    struct arena arena;
+    arena_init(&arena);
+    assert_true(read_answer(&written, &reply, &arena));
+    assert_memory_equal(reply.usage, &usage, sizeof usage);
+    free(written.data);
+    written = write_answer(&(struct query_reply_message){.kind = ASK_WRONG_ANSWERS, .full = true});
+    assert_true(read_answer(&written, &reply, &arena));
+    assert_true(reply.full && !reply.final);
     arena_fini(&arena);
     free(written.data);
 }

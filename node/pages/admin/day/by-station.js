@@ -172,6 +172,7 @@ export function ByStation({ roster, events, ...day }) {
   const players = roster?.complete ? new Set(roster.people.map((one) => one.player)) : undefined;
   return html`<${Trouble} trouble=${trouble} />
     ${wrong && html`<${KeepAnswers} ...${day} />`}
+    ${wrong?.full && file.keep_answers && html`<p class="advice obstacle">${w.answersFull}</p>`}
     ${wrong?.complete === false && html`<p class="advice">${w.firstAnswers(WRONG_ANSWERS_MAX)}</p>`}
     <ol class="by-station" role="list" tabindex="-1" ref=${list}>
       ${inView.map((station) => {

@@ -21,22 +21,24 @@ export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_A
  *
  * @param {string} hunt
  * @param {{ player?: string, max?: number, signal?: AbortSignal }} options
- * @returns {Promise<{ list: WrongAnswer[], complete: boolean } | undefined>}
+ * @returns {Promise<{ list: WrongAnswer[], complete: boolean, full: boolean } | undefined>}
  */
 export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, signal } = {}) {
   /** @type {WrongAnswer[]} */
   const list = [];
+  let full = false;
   try {
     for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${player ? `?player=${player}` : ""}`, signal)) {
       list.push(...page.wrong_answers);
-      if (list.length > max) return { list: list.slice(0, max), complete: false };
+      full ||= page.full === true;
+      if (list.length > max) return { list: list.slice(0, max), complete: false, full };
     }
   } catch (error) {
     const { code } = /** @type {Refusal} */ (error);
     if (code === "not_supported" || code === "unknown_path") return undefined;
     throw error;
   }
-  return { list, complete: true };
+  return { list, complete: true, full };
 }
 
 /** @type {(hunt: string, player: string, seq: string, reason: unknown) => Promise<unknown>} */

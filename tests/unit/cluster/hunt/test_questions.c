@@ -328,6 +328,50 @@ TEST(a_greedy_hunt_leaves_attempts_to_its_neighbour)
     stage_fini(&quiz.stage);
 }
 
+static void raise_to_attempt_limits(void)
+{
+    quiz.stage.rules = LEVEL_ATTEMPT_LIMITS;
+    (void)engine_raise(quiz.stage.engine, quiz.stage.rules, 0, 0);
+}
+
+TEST(a_hunt_keeps_its_answers_beside_one_that_holds_most_attempts)
+{
+    quiz_init(&quiz);
+    quiz.stage.definition.keep_answers = true;
+    raise_to_attempt_limits();
+    stage_activate(&quiz.stage);
+    fill_attempts(STAGE_HUNT + 1, true);
+    assert_miss(quiz_answer(&quiz, 1, 0, "51"), false);
+    assert_string_equal(listed(quiz.stage.engine, NULL), "51 ");
+    stage_fini(&quiz.stage);
+}
+
+TEST(the_attempts_of_a_hunt_are_bounded_by_its_players)
+{
+    quiz_init(&quiz);
+    raise_to_attempt_limits();
+    engine_raise_capacity(quiz.stage.engine, 100000, 100);
+    fill_attempts(STAGE_HUNT + 1, false);
+    assert_int_equal(rows(), (4096 + 128) / 2);
+    assert_false(engine_admits_attempt(quiz.stage.engine, STAGE_HUNT + 1, false));
+    fill_attempts(STAGE_HUNT + 1, true); /* as another player */
+    assert_int_equal(rows(), 4096 + 2 * 128);
+    stage_fini(&quiz.stage);
+}
+
+TEST(kept_answers_leave_space_for_those_that_the_rules_need)
+{
+    quiz_init(&quiz);
+    raise_to_attempt_limits();
+    for (uint16_t hunt = 0; hunt < 3; hunt++)
+        fill_attempts(hunt, false);
+    assert_in_range(rows(), quiz.stage.engine->attempts.capacity * 6 / 7,
+                    quiz.stage.engine->attempts.capacity * 7 / 8);
+    for (uint16_t hunt = 0; hunt < 3; hunt++)
+        assert_true(engine_admits_attempt(quiz.stage.engine, hunt, true));
+    stage_fini(&quiz.stage);
+}
+
 TEST(a_full_list_refuses_right_and_wrong_answers_alike)
 {
     struct treasure *treasures = quiz_init(&quiz);

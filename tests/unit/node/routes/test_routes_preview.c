@@ -338,6 +338,28 @@ TEST_WITH(the_draft_and_the_body_have_limits, open_roomy_stage, close_stage)
     assert_rejects(stage, 413, "body_too_large", "");
 }
 
+TEST(a_game_that_takes_too_long_to_judge_is_rejected)
+{
+    struct stage *stage = *state;
+    char draft[4096] = HEAD "treasures:\n- { id: q, match: auto, points: 1, answers: [";
+    char *end = draft + strlen(draft);
+    for (int key = 0; key < ANSWERS_MAX; key++) {
+        *end++ = (char)('a' + key);
+        for (int i = 0; i < 66; i++)
+            end = stpcpy(end, "\ufdfa");
+        end = stpcpy(end, key + 1 < ANSWERS_MAX ? ", " : "] }\n");
+    }
+    const char *const answer =
+        "{\"treasure\":\"q\",\"answer\":\"\ufdfa\ufdfa\ufdfa\ufdfa\ufdfa\ufdfa\ufdfa\ufdfa\"}";
+    begin(draft);
+    for (int i = 0; i < ACTIONS_PER_REQUEST_MAX; i++) {
+        (void)add("claims", PLAYER, answer, 0);
+        if (i == 10)
+            assert_plays(stage, "\"nothing\"");
+    }
+    assert_rejects(stage, 422, "too_large", "claims");
+}
+
 static void await_post(void *context)
 {
     (void)sem_wait(context);

@@ -16,6 +16,7 @@ export default {
   andMore: (others) => `und ${count(others)} weitere`,
   moreAnswers: (left) => `Mehr Antworten anzeigen (noch ${count(left)})`,
   firstAnswers: (max) => `Nur die ersten ${count(max)} falschen Antworten werden aufgeführt.`,
+  answersFull: "Der Speicher für falsche Antworten ist voll. Neuere können in dieser Liste fehlen.",
   notKept:
     "Diese Suche speichert keine falschen Antworten. Tut sie es, erfahren die Spieler, dass du sie sehen kannst.",
   keep: "Falsche Antworten speichern",

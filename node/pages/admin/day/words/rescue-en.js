@@ -15,6 +15,7 @@ export default {
   andMore: (/** @type {number} */ others) => `and ${count(others)} more`,
   moreAnswers: (/** @type {number} */ left) => `Show more answers (${count(left)} left)`,
   firstAnswers: (/** @type {number} */ max) => `Only the first ${count(max)} wrong answers are listed.`,
+  answersFull: "The storage for wrong answers is full, so newer ones may be missing from this list.",
   notKept: "This hunt does not keep wrong answers. If it does, players are told that you can see them.",
   keep: "Keep wrong answers",
   isKeeping: "Wrong answers will be listed from now on.",

@@ -16,6 +16,7 @@ export default {
   andMore: (others) => `y ${count(others)} más`,
   moreAnswers: (left) => `Mostrar más respuestas (${count(left)})`,
   firstAnswers: (max) => `Solo se muestran las primeras ${count(max)} respuestas incorrectas.`,
+  answersFull: "El espacio para respuestas incorrectas está lleno. Pueden faltar las más recientes en esta lista.",
   notKept:
     "Esta búsqueda no guarda las respuestas incorrectas. Si lo hace, se avisa a quienes juegan de que puedes verlas.",
   keep: "Guardar las respuestas incorrectas",

@@ -16,6 +16,7 @@ export default {
   andMore: (others) => `et ${counted(others, "autre", "autres")}`,
   moreAnswers: (left) => `Afficher d’autres réponses (encore ${count(left)})`,
   firstAnswers: (max) => `Seules les ${count(max)} premières mauvaises réponses sont affichées.`,
+  answersFull: "L’espace réservé aux mauvaises réponses est plein. Les plus récentes peuvent manquer dans cette liste.",
   notKept:
     "Cette chasse ne conserve pas les mauvaises réponses. Si elle le fait, les joueurs sont avertis que vous pouvez les voir.",
   keep: "Conserver les mauvaises réponses",

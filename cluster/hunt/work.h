@@ -1,0 +1,34 @@
+/* cluster/hunt/work.h -- Estimates of the CPU time that applying the log takes.
+ *
+ * The core has no clock within a step, so it bounds its turns by these estimates. A unit is about
+ * 5 ns. They only decide when work is done, never its result, so releases need not agree on them.
+ * `./dev bench turns` measures the worst cases. */
+#ifndef CAIRN_CLUSTER_HUNT_WORK_H
+#define CAIRN_CLUSTER_HUNT_WORK_H
+
+#include <stdint.h>
+
+#include "cluster/hunt/definition.h"
+#include "cluster/values/action.h"
+
+/* A slice of about 5 ms. */
+#define WORK_MAX (UINT32_C(1) << 20)
+
+/* Any action, or a claim that is settled. A full entry of them is one slice. */
+#define WORK_ACTION (WORK_MAX / ENTRY_ACTIONS_MAX)
+/* Visiting a record: a player in a scan, or a receipt or correction of one player. */
+#define WORK_VISIT 4
+/* Copying a record to another table, or ranking a player anew. */
+#define WORK_COPY 64
+/* Learning or activating one treasure of a version. */
+#define WORK_TREASURE 128
+
+/* The definition must be valid. */
+struct definition_work work_of_definition(const struct definition *definition);
+
+/* Returns an upper estimate for judging the action, or 0 if WORK_ACTION covers it. `history` is
+ * that of engine_history(). */
+uint32_t action_work(const struct definition *definition, const struct action *action,
+                     uint32_t history);
+
+#endif
