@@ -1,0 +1,97 @@
+"""The longest turn of a core thread, under the worst input that the documented limits allow, on three nodes.
+
+    turns.py --bin DIR --out DIR [--short] [CASE...]
+
+Each case (turn_cases.py) prepares a hunt, waits until that has left cairn_tick_cpu_max_seconds, and runs its load. The
+gauge has all CPU time of the thread between two ticks, so it bounds every turn. The case `ordinary` compares the CPU
+time of typed answers and of positions. --short is a smoke test, whose figures mean nothing. DIR/turns-table.md gets
+the table. Exit code 1: a bound was missed, a request got a wrong result, or something could not be measured."""
+
+import argparse
+import sys
+import time
+from collections.abc import Sequence
+from functools import partial
+from pathlib import Path
+
+import bench
+from bench.node import BenchNode
+from bench.prize import terms
+from bench.rows import Row
+from bench.running import BenchCluster
+from bench.turn_cases import CASES, FULL, SHORT, Case, Game, Member, at, question
+
+TURN_MS_MAX = 30
+QUIET_MS = 8  # a preparation's turns that are shorter may stay in the gauge
+GAUGE_S = 16
+
+ROWS = {row.key: row for row in (
+    *(Row(case.name, case.title, "ms", ("<=", TURN_MS_MAX), pick=max) for case in CASES),
+    Row("elections", "elections", "", ("<=", 0), digits=0, pick=sum),
+    Row("position", "core threads' CPU per position, 100 per request", "us", digits=2),
+    Row("answer", "  per typed answer with three keys", "us", digits=2),
+    Row("answer_ratio", "  ratio", "", ("<=", 2), digits=2, shows_range=True),
+)}
+
+
+def longest_turn_ms(nodes: Sequence[BenchNode]) -> float:
+    return 1000 * float(max(node.metrics()["cairn_tick_cpu_max_seconds"] for node in nodes))
+
+
+def measure(game: Game, case: Case, short: bool) -> None:
+    for _ in case.run(game):
+        give_up = time.monotonic() + (0 if short else GAUGE_S)
+        while longest_turn_ms(game.nodes) > QUIET_MS and time.monotonic() < give_up:
+            time.sleep(0.5)
+        before = terms(game.nodes)
+    game.await_epochs(1)
+    ROWS[case.name].values.append(longest_turn_ms(game.nodes))
+    if not case.restarts:
+        ROWS["elections"].values.append(terms(game.nodes) - before)
+    bench.say(f"{case.name}: {ROWS[case.name].values[-1]:.1f} ms, {terms(game.nodes) - before} elections")
+
+
+def core_cpu_s(nodes: Sequence[BenchNode]) -> float:
+    return float(sum(node.metrics()['cairn_thread_cpu_seconds_total{thread="core"}'] for node in nodes))
+
+
+def compare_ordinary(game: Game) -> None:
+    """Both kinds of claim find nothing. The bodies are small, so that the core thread parses them."""
+    game.publish("ordinary", [at("place", 0), question("quiz", ["Eiffel Tower", "la tour Eiffel", "1889"])])
+    claims: dict[str, Member] = {"position": {"x": 999, "y": 999},
+                                 "answer": {"treasure": "quiz", "answer": "Arc de Triomphe"}}
+    for key in bench.alternate(list(claims), game.extent.pairs):
+        before_s = core_cpu_s(game.nodes)
+        count = game.flood("ordinary", claims[key], "nothing", batch=100, scale=8)
+        ROWS[key].values.append(1e6 * (core_cpu_s(game.nodes) - before_s) / count)
+    ROWS["answer_ratio"].values = [one / other for one, other in zip(ROWS["answer"].values, ROWS["position"].values)]
+
+
+def main() -> int:
+    names = ["ordinary", *(case.name for case in CASES)]
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--bin", required=True)
+    parser.add_argument("--out", required=True, type=Path)
+    parser.add_argument("--short", action="store_true")
+    parser.add_argument("cases", nargs="*", metavar="CASE", help=", ".join(names))
+    given = parser.parse_args()
+    if unknown := set(given.cases) - set(names):
+        parser.error("unknown case: " + ", ".join(sorted(unknown)))
+    given.out.mkdir(parents=True, exist_ok=True)
+    out, extent, about = str(given.out.resolve()), SHORT if given.short else FULL, bench.machine()
+    with BenchCluster(given.bin, out, extent.epoch_ms) as cluster:
+        game = Game(cluster, extent)
+        for node in game.nodes:
+            node.may_shed = True
+        parts = [("ordinary", partial(compare_ordinary, game)),
+                 *((case.name, partial(measure, game, case, given.short)) for case in CASES)]
+        failed = bench.measure_all([part for part in parts if part[0] in (given.cases or names)])
+    rows = [row for row in ROWS.values() if row.values]
+    Path(out, "turns-table.md").write_text(bench.markdown(rows) + "\n", encoding="utf-8")
+    print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
+          f"load {about['load_before']:.1f} before\n\n{bench.table(rows)}")
+    return 1 if failed or bench.misses_bound(rows, given.short) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(bench.exit_code(main()))
