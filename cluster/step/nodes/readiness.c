@@ -47,7 +47,7 @@ bool cluster_system_caught_up(const struct cluster *cluster)
 
 /* The failure detector is slow to give up on peers when it hears from none, so silence counts too.
  */
-static bool sees_majority(const struct cluster *cluster)
+bool readiness_sees_majority(const struct cluster *cluster)
 {
     const uint32_t count = system_state_members(cluster->system);
     uint32_t live = 0;
@@ -78,7 +78,7 @@ static void watch_outages(struct cluster *cluster)
 void readiness_tick(struct cluster *cluster)
 {
     const char *reason;
-    if (cluster->dispatch.full_tick && cluster->started && sees_majority(cluster))
+    if (cluster->dispatch.full_tick && cluster->started && readiness_sees_majority(cluster))
         watch_outages(cluster);
     if (!cluster->readiness.was_ready)
         cluster->readiness.was_ready = is_ready(cluster, TOLERATE_OUTAGES, &reason);
@@ -180,7 +180,7 @@ bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reaso
 {
     if (!cluster->readiness.was_ready)
         return cluster_ready(cluster, ret_reason);
-    if (sees_majority(cluster))
+    if (readiness_sees_majority(cluster))
         return is_ready(cluster, TOLERATE_BOTH, ret_reason);
     /* A node without replicas passes the other checks even when it is cut off. */
     *ret_reason = "this node reaches neither a majority of the members nor a quorum of any range";

@@ -24,4 +24,7 @@ struct readiness {
 
 void readiness_tick(struct cluster *cluster);
 
+/* Returns true if more than half of the members are alive and have been heard lately. */
+bool readiness_sees_majority(const struct cluster *cluster);
+
 #endif

@@ -2,8 +2,10 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
+#include "cluster/step/replicas/moves.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/readiness.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/nodes/system_copy.h"
@@ -55,16 +57,26 @@ static bool follows_system(const struct cluster *cluster)
                                        : !system_copy_coming(cluster);
 }
 
+static uint32_t catch_up_ms(const struct cluster *cluster)
+{
+    return timeouts_extend(&cluster->timeouts, CATCH_UP_MS, 4);
+}
+
 static void watch_system(struct cluster *cluster)
 {
     struct stale_reads *stale_reads = &cluster->stale_reads;
-    const uint64_t now_ms = cluster_now_ms(cluster);
+    const uint64_t now_ms = cluster_now_ms(cluster), due_ms = now_ms + catch_up_ms(cluster);
+    const bool quorum = reaches_system_quorum(cluster);
     if (follows_system(cluster))
         stale_reads->system_ms = now_ms;
     if (was_paused(cluster))
-        stale_reads->pause_due_ms = now_ms + timeouts_extend(&cluster->timeouts, CATCH_UP_MS, 4);
-    if (stale_reads->system_ms != 0 && !reaches_system_quorum(cluster))
-        stale_reads->quorum_due_ms = now_ms + timeouts_extend(&cluster->timeouts, CATCH_UP_MS, 4);
+        stale_reads->pause_due_ms = due_ms;
+    if (stale_reads->system_ms != 0 && !quorum)
+        stale_reads->quorum_due_ms = due_ms;
+    if (quorum || cluster_level(cluster) < LEVEL_UNLISTED_COPY || system_copy_coming(cluster) ||
+        !readiness_sees_majority(cluster) || was_paused(cluster) ||
+        (system_is_ours(cluster) && !moves_system_replica_isolated(cluster)))
+        stale_reads->copy_due_ms = due_ms;
 }
 
 /* Returns when the range last had a live leader, or else when tracking began. */
@@ -117,11 +129,15 @@ bool stale_reads_returned_within(const struct cluster *cluster, uint32_t range, 
            stale_reads_cut_off(cluster, range);
 }
 
+/* Without a quorum of the system group, there is no election to wait for. A node has the newest
+ * state once it has been able to pull it from a majority of the members for a while. */
 bool stale_reads_reconnected(const struct cluster *cluster)
 {
-    const uint64_t reconnected_ms = cluster->stale_reads.reconnected_ms;
-    return was_paused(cluster) || (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms <
-                                                              stale_after_ms(cluster));
+    const struct stale_reads *stale_reads = &cluster->stale_reads;
+    const uint64_t now_ms = cluster_now_ms(cluster), reconnected_ms = stale_reads->reconnected_ms;
+    const uint32_t wait_ms =
+        now_ms >= stale_reads->copy_due_ms ? catch_up_ms(cluster) : stale_after_ms(cluster);
+    return was_paused(cluster) || (reconnected_ms != 0 && now_ms - reconnected_ms < wait_ms);
 }
 
 /* If no leader was seen since boot, falls back to the last applied stamp or the newest board. */

@@ -147,6 +147,35 @@ TEST(survivors_that_restart_without_the_system_group_take_traffic_again)
         assert_true(is_lost(node) || !cluster_system_current(rig.nodes[node].core));
 }
 
+static bool distrusts_its_hunts(uint32_t node)
+{
+    return cluster_hunt_outdated(rig.nodes[node].core, &(struct hunt){.newest = 1});
+}
+
+/* A request for such a hunt needs the system group's leader, so it fails. The wait follows the
+ * start, a copy of the state and an election, and must leave a margin within five seconds. */
+TEST(without_the_system_group_nodes_trust_their_hunts_soon_after_a_restart)
+{
+    lose_quorum(GROUP_SYSTEM);
+    for (uint32_t restarted = 0; restarted < NODES; restarted++) {
+        if (is_lost(restarted))
+            continue;
+        rig_off(&rig, restarted);
+        rig_run(&rig, DETECT_MS);
+        rig_restart(&rig, restarted);
+        uint32_t last_ms = 0;
+        for (uint32_t ms = 0; ms < 2 * DETECT_MS; ms += LOOK_MS) {
+            rig_run(&rig, LOOK_MS);
+            for (uint32_t node = 0; node < NODES; node++) {
+                if (!is_lost(node) && cluster_settings(rig.nodes[node].core) != NULL &&
+                    distrusts_its_hunts(node))
+                    last_ms = ms;
+            }
+        }
+        assert_in_range(last_ms, 900, 3500);
+    }
+}
+
 TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)
 {
     choose_voters(0);
