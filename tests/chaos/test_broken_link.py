@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from asking import Answer
 from clock import now_us
 from faults.broken_links import Link, Mode
 from harness import BIN, wait_until
@@ -42,10 +43,14 @@ class Trio:
         return sorted((self.link.a.name, self.link.b.name))
 
 
-def succeed(node: Node, method: str, path: str, body: Any = None, token: str | None = None) -> Any:
-    """Without a retry."""
-    answer = node.request(method, path, body, token, wait_s=30)
-    assert answer is not None and answer.status == 200, (node.name, method, path, answer)
+def succeed(node: Node, method: str, path: str, body: Any = None, token: str | None = None, status: int = 200) -> Any:
+    """Retries at the same node, because a busy machine causes elections. Without a detour, no retry would help."""
+    def attempt() -> Answer | None:
+        answer = node.request(method, path, body, token)
+        return answer if answer is not None and answer.status not in (503, 504) else None
+
+    answer = wait_until(f"{method} {path} at {node.name}", attempt)
+    assert answer is not None and answer.status == status, (node.name, method, path, answer)
     return answer.value
 
 
@@ -103,8 +108,8 @@ def test_joins_fill_a_hunt_exactly(trio: Trio) -> None:
     path = trio.hunts.path("limited", "/join")
     for node in itertools.islice(itertools.cycle(trio.nodes), PLACES):
         succeed(node, "POST", path, {"key": secrets.token_urlsafe(18), "code": CODE}, token="")
-    refused = trio.link.b.request("POST", path, {"key": secrets.token_urlsafe(18), "code": CODE}, token="")
-    assert refused is not None and refused.value.get("code") == "full", refused
+    refused = succeed(trio.link.b, "POST", path, {"key": secrets.token_urlsafe(18), "code": CODE}, token="", status=422)
+    assert refused["code"] == "full", refused
 
 
 @needs(test_every_node_names_the_pair)
