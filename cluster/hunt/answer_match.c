@@ -34,7 +34,10 @@ static struct digit_chain read_chain(const char *text)
 /* Returns true if the first bytes of the text have more than spaces and punctuation. */
 static bool has_words(const char *text, size_t bytes)
 {
-    return strspn(text, " " NORMAL_PUNCTUATION) < bytes;
+    size_t at = 0;
+    while (normal_is_in(text[at], " " NORMAL_PUNCTUATION))
+        at++;
+    return at < bytes;
 }
 
 /* Returns true if the punctuation of the text has a meaning, which words would lose. */

@@ -30,7 +30,7 @@ struct number_reading {
 static const char *find(const char *const *entries, size_t count, const char *text, bool whole)
 {
     for (size_t i = 0; i < count; i++) {
-        if (strncmp(text, entries[i], strlen(entries[i]) + whole) == 0)
+        if (text[0] == entries[i][0] && strncmp(text, entries[i], strlen(entries[i]) + whole) == 0)
             return entries[i];
     }
     return NULL;

@@ -21,7 +21,7 @@ static void make_forms(struct word_forms *ret_forms, const char *text)
 {
     normal_copy_without(ret_forms->whole, text, IGNORED);
     ret_forms->bare = ret_forms->whole;
-    text += strspn(text, IGNORED);
+    text = strchr(text, ret_forms->whole[0]); /* past what is ignored */
     for (size_t i = 0; i < sizeof articles / sizeof articles[0]; i++) {
         if (text[0] != articles[i][0])
             continue;
@@ -47,7 +47,7 @@ static bool has_characters(const char *text, size_t count)
 static bool is_plural_of(const char *plural, const char *singular)
 {
     const size_t bytes = strlen(singular);
-    if (!has_characters(singular, SINGULAR_LENGTH_MIN) || strncmp(plural, singular, bytes) != 0)
+    if (strncmp(plural, singular, bytes) != 0 || !has_characters(singular, SINGULAR_LENGTH_MIN))
         return false;
     const char last = singular[bytes - 1];
     if (strcmp(plural + bytes, "s") == 0)
@@ -58,7 +58,8 @@ static bool is_plural_of(const char *plural, const char *singular)
 
 static bool is_same_word(const char *a, const char *b, bool plurals)
 {
-    return strcmp(a, b) == 0 || (plurals && (is_plural_of(a, b) || is_plural_of(b, a)));
+    return a[0] == b[0] &&
+           (strcmp(a, b) == 0 || (plurals && (is_plural_of(a, b) || is_plural_of(b, a))));
 }
 
 /* Allows one insertion, deletion, replacement or swap of neighbours, after the first character. */

@@ -78,6 +78,7 @@ void cluster_free(struct cluster *cluster)
     restore_free(cluster);
     moves_turn_end(cluster);
     scatter_free(cluster);
+    serving_free(cluster);
     player_commands_free(cluster);
     replicas_free(cluster);
     forward_free(cluster);

@@ -89,7 +89,7 @@ static void receive_for_requests(struct cluster *cluster, uint64_t from,
         forward_remarked(cluster, from, &message->remarks);
         break;
     case MESSAGE_QUERY:
-        scatter_serve(cluster, from, message->query);
+        serving_take(cluster, from, message->query);
         break;
     case MESSAGE_QUERY_REPLY:
         scatter_answered(cluster, from, message->query_reply);

@@ -13,6 +13,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/cluster.h"
 #include "cluster/step/snapshots/backup.h"
+#include "cluster/step/reads/serving.h"
 #include "cluster/step/reads/stale_reads.h"
 #include "cluster/step/nodes/time_jump.h"
 #include "cluster/step/nodes/clocks.h"
@@ -101,6 +102,7 @@ struct cluster {
     struct lost_ranges lost_ranges;
     struct forwards forwards;
     struct scatters scatters;
+    struct serving serving;
     struct player_commands player_commands;
     struct rank_upkeep rank_upkeep;
     struct apply_budget apply_budget;

@@ -25,7 +25,7 @@ struct caps {
     uint32_t summary_pulls;   /* requested in one round */
     uint32_t ledger_fills;    /* taken from a local replica in one round */
     uint32_t epoch_work;      /* of closing epochs and merging boards, between two ticks */
-    uint32_t apply_work;      /* of costly actions in one entry, and applied between two ticks */
+    uint32_t apply_work;      /* in an entry, and applied or served between two ticks */
     uint32_t system_copy_chunks;   /* in one response of a system state transfer */
     uint32_t system_changes;       /* system log entries in one response */
     uint32_t system_changes_kept;  /* for such responses */

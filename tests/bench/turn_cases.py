@@ -31,11 +31,16 @@ class Extent:
     treasures: int  # a multiple of 16
     claims: int  # of a flood
     players: int  # of the crowd
+    readers: int  # at once
     pairs: int
 
 
-FULL = Extent(epoch_ms=1000, treasures=1024, claims=6000, players=200000, pairs=7)
-SHORT = Extent(epoch_ms=100, treasures=80, claims=64, players=300, pairs=1)
+FULL = Extent(epoch_ms=1000, treasures=1024, claims=6000, players=200000, readers=48, pairs=7)
+SHORT = Extent(epoch_ms=100, treasures=80, claims=64, players=300, readers=3, pairs=1)
+
+
+def encode(file: object) -> bytes:
+    return json.dumps(file, ensure_ascii=False, separators=(",", ":")).encode()
 
 
 def player_id(number: int) -> str:
@@ -76,8 +81,9 @@ class Game:
         with ThreadPoolExecutor(lanes) as pool:
             list(pool.map(function, items))
 
-    def read(self, path: str, count: int = 2 * LANES) -> None:
-        self.each(lambda _: self.call("GET", path), range(count))
+    def read(self, path: str) -> None:
+        count = self.extent.readers
+        self.each(lambda _: self.call("GET", path), range(count), count)
 
     def await_epoch(self, epoch: int) -> None:
         for node in self.nodes:
@@ -89,8 +95,7 @@ class Game:
 
     def publish(self, hunt: str, treasures: Sequence[Member], **keys: object) -> None:
         file = {"hunt": hunt, "plane": "flat", "treasures": treasures, **keys}
-        body = json.dumps(file, ensure_ascii=False, separators=(",", ":")).encode()
-        self.await_epoch(int(self.call("PUT", hunt, body).value["active_from_epoch"]) - 1)
+        self.await_epoch(int(self.call("PUT", hunt, encode(file)).value["active_from_epoch"]) - 1)
         self.published.add(hunt)
 
     def claim(self, hunt: str, claims: Sequence[Member], *outcomes: str) -> None:
@@ -189,10 +194,10 @@ def attempts(game: Game) -> Iterator[None]:
 def publish_keys(game: Game, hunt: str, count: int) -> None:
     """Only the last key of each question is the number that `tolerance` needs."""
     for version in range(2):
-        treasures = [question(f"q{number}", [*(key[:1 + 3 * 40] for key in LONG_KEYS[1:]), str(version)], tolerance=1)
+        treasures = [question(f"q{number}", [*(key[:41] for key in LONG_KEYS[1:]), str(version)], tolerance=1)
                      for number in range(count)]
         file = {"hunt": hunt, "plane": "flat", "treasures": treasures}
-        game.call("PUT", hunt + "?dry_run=true&understood=true", file)
+        game.call("PUT", hunt + "?dry_run=true&understood=true", encode(file))
         game.publish(hunt, treasures)
     game.call("GET", hunt)
     game.call("PUT", hunt + "/pause")
@@ -202,7 +207,7 @@ def publish_keys(game: Game, hunt: str, count: int) -> None:
 
 def organiser_file(game: Game) -> Iterator[None]:
     yield
-    publish_keys(game, "small-file", game.extent.treasures // 9)
+    publish_keys(game, "small-file", game.extent.treasures // 8)
 
 
 def largest_file(game: Game) -> Iterator[None]:

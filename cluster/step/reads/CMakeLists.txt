@@ -8,4 +8,5 @@ cairn_sources(cairn_cluster
     query_read.c
     query_usage.c
     scatter.c
+    serving.c
     stale_reads.c)

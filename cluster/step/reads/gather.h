@@ -28,6 +28,7 @@ struct scatter {
     struct asked asked[NODES_MAX];
 
     /* The merged responses. */
+    uint64_t work; /* of the largest */
     uint64_t behind_since_ms;
     uint64_t settled_next;
     bool known;

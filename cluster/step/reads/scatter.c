@@ -132,6 +132,8 @@ static void end_scatter(struct cluster *cluster, struct scatter *scatter,
     scatter->next = scatters->ended;
     scatters->ended = scatter;
     scatters->count--;
+    if (reply->status == STATUS_OK) /* the route encodes it */
+        scatters->work += scatter->work;
     query_answer(cluster, scatter->query.token, reply);
 }
 
@@ -142,6 +144,20 @@ static void refuse(struct cluster *cluster, struct scatter *scatter, enum status
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
+static void add_response(struct cluster *cluster, struct scatter *scatter,
+                         const struct query_reply_message *response)
+{
+    gather_add(scatter, response);
+    const uint64_t work = serving_work(response);
+    cluster->scatters.work += work;
+    scatter->work = work > scatter->work ? work : scatter->work;
+}
+
+static bool may_advance(const struct cluster *cluster)
+{
+    return cluster->scatters.work < apply_budget_slice(cluster);
+}
+
 /* Reads the outstanding ranges that this node can serve. */
 static void read_here(struct cluster *cluster, struct scatter *scatter)
 {
@@ -150,7 +166,7 @@ static void read_here(struct cluster *cluster, struct scatter *scatter)
     if (range_set_empty(&response.ranges))
         return;
     range_set_remove(&scatter->ask.ranges, &response.ranges);
-    gather_add(scatter, &response);
+    add_response(cluster, scatter, &response);
 }
 
 /* Finds or adds the node's request from `first` on. Returns NULL if the table is full. */
@@ -439,16 +455,6 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     advance(cluster, scatter);
 }
 
-void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask)
-{
-    if (cluster_settings(cluster) == NULL || node == 0)
-        return;
-    struct query_reply_message *response = arena_take(&cluster->arena, sizeof *response);
-    query_read(cluster, ask, response);
-    cluster_send(cluster, node,
-                 &(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = response});
-}
-
 /* Returns NULL if the request was retried or is unknown. */
 static struct asked *find_number(struct scatter *scatter, uint64_t node, uint64_t number)
 {
@@ -476,9 +482,9 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
     range_set_remove(&left, &response->ranges);
     drop_asked(scatter, asked);
     if (!range_set_empty(&response->ranges) || response->has_throttled)
-        gather_add(scatter, response);
+        add_response(cluster, scatter, response);
     requeue(cluster, scatter, &left, node);
-    if (is_answered(scatter))
+    if (is_answered(scatter) && may_advance(cluster))
         advance(cluster, scatter);
 }
 
@@ -503,7 +509,7 @@ static bool is_hopeless(const struct cluster *cluster, const struct scatter *sca
             leaders_live_holder(cluster, range, 0) != 0)
             return false;
     }
-    return scatter->asked_count == 0;
+    return scatter->asked_count == 0 && !is_answered(scatter);
 }
 
 /* Ends the query, listing the ranges that did not respond. */
@@ -532,12 +538,15 @@ void scatter_tick(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
     struct scatter *scatter = cluster->scatters.open;
+    cluster->scatters.work = 0;
     while (scatter != NULL && cluster_has_capacity(cluster)) {
         struct scatter *following = scatter->next;
         requeue_overdue(cluster, scatter);
+        const bool due = is_answered(scatter) || (!range_set_empty(&scatter->ask.ranges) &&
+                                                  now_ms >= scatter->not_before_ms);
         if (now_ms >= scatter->deadline_ms || !cluster->started || is_hopeless(cluster, scatter))
             give_up(cluster, scatter);
-        else if (!range_set_empty(&scatter->ask.ranges) && now_ms >= scatter->not_before_ms)
+        else if (due && may_advance(cluster))
             advance(cluster, scatter);
         scatter = following;
     }

@@ -30,12 +30,12 @@ struct scatters {
     struct scatter *ended; /* freed after the turn, as effects point into them */
     uint32_t count;        /* of open queries */
     uint32_t last_number;  /* the last request id */
+    uint64_t work; /* since the last tick; beyond a slice, the next round waits for a tick */
 };
 
 void scatter_start(struct cluster *cluster, const struct query *query);
 
-/* Handle a peer's request and response. */
-void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask);
+/* Handles a peer's response (serving.h). */
 void scatter_answered(struct cluster *cluster, uint64_t node,
                       const struct query_reply_message *response);
 

@@ -138,6 +138,7 @@ static void tick_requests(struct cluster *cluster)
         erased_starts_tick(cluster);
     }
     scatter_tick(cluster);
+    serving_tick(cluster);
     player_commands_tick(cluster);
 }
 

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/reads/test_queries_lists.c -- Lists of a hunt's players and of a
  * treasure's claimants, when no node holds all ranges. The lists are compared with the results that
  * the players received. */
+#include "cluster/step/state.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
 #include "tests/sim/lib/scenario.h"
@@ -196,6 +197,48 @@ TEST(pages_put_together_are_the_whole_list)
         for (uint32_t i = 1; i < count; i++)
             assert_true(by_place(&list[i - 1], &list[i]) < 0);
     }
+}
+
+#define FLOOD 300
+
+static uint32_t served, smallest_served_as;
+
+static enum rig_fate count_served(const struct message *message)
+{
+    if (message->kind != MESSAGE_QUERY_REPLY)
+        return RIG_ARRIVES;
+    served++;
+    if (message->query_reply->line_count == 1)
+        smallest_served_as = served;
+    return RIG_LOST;
+}
+
+TEST(a_flood_of_requests_is_served_over_many_ticks_and_the_smallest_first)
+{
+    const uint32_t leader = rig_leader(rig, 0);
+    const struct member *sender = &rig->nodes[(leader + 1) % NODES].core->config.self;
+    struct caps *caps = &rig->nodes[leader].core->config.caps;
+    rig_run(rig, 100); /* a tick forgets the earlier requests */
+    caps->apply_work = 1;
+    rig->fate = count_served;
+    for (uint32_t i = 0; i < FLOOD; i++) {
+        struct query_message ask = {
+            .kind = ASK_FINDERS, .hunt = PLAY_HUNT, .treasure = PLAY_OWN, .limit = 100};
+        ask.limit = i == SERVING_WAITING_MAX ? 1 : ask.limit;
+        range_set_add(&ask.ranges, 0);
+        const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
+        rig_event(rig, leader,
+                  &(struct cluster_event){
+                      .kind = EVENT_MESSAGE,
+                      .received = {.node = sender->id, .boot = sender->boot, .message = &message}});
+    }
+    rig_run(rig, 50);
+    assert_in_range(served, 2, 50);
+    assert_int_equal(smallest_served_as, 2);
+    caps->apply_work = 0;
+    rig_run(rig, 200);
+    assert_int_equal(served, 1 + SERVING_WAITING_MAX);
+    rig->fate = NULL;
 }
 
 static uint32_t newcomer;

@@ -1,0 +1,98 @@
+#include "cluster/step/reads/serving.h"
+
+#include <stdlib.h>
+
+#include "cluster/hunt/work.h"
+#include "cluster/step/reads/query_read.h"
+#include "cluster/step/replicas/quiesce.h"
+#include "cluster/step/state.h"
+
+struct waiting_ask {
+    struct waiting_ask *next;
+    uint64_t node;
+    struct query_message ask;
+    struct event_positions cursor[]; /* if the request has one */
+};
+
+/* Each range may have offered as many rows as the response has. */
+uint64_t serving_work(const struct query_reply_message *response)
+{
+    uint64_t row = 4 * WORK_COPY;
+    struct range_set left = response->ranges;
+    for (uint32_t range = 0; range_set_take(&left, &range);)
+        row += response->kind == ASK_AROUND ? 3 * WORK_COPY : WORK_COPY / 2;
+    uint64_t work = row * (response->line_count + response->winner_count + response->event_count +
+                           response->above_count + response->below_count);
+    for (uint32_t i = 0; i < response->line_count; i++)
+        work += (uint64_t)WORK_COPY / 2 * (response->lines[i].found + response->lines[i].won);
+    return work;
+}
+
+static bool may_serve(const struct cluster *cluster)
+{
+    return cluster->serving.work < apply_budget_slice(cluster);
+}
+
+static void serve(struct cluster *cluster, uint64_t node, const struct query_message *ask)
+{
+    struct query_reply_message *response = arena_take(&cluster->arena, sizeof *response);
+    query_read(cluster, ask, response);
+    cluster->serving.work += serving_work(response);
+    cluster_send(cluster, node,
+                 &(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = response});
+}
+
+static void enqueue(struct serving *serving, uint64_t node, const struct query_message *ask)
+{
+    const size_t bytes =
+        sizeof(struct waiting_ask) + (ask->cursor != NULL ? sizeof *ask->cursor : 0);
+    struct waiting_ask *waiting = serving->count < SERVING_WAITING_MAX ? malloc(bytes) : NULL;
+    if (waiting == NULL)
+        return;
+    *waiting = (struct waiting_ask){.node = node, .ask = *ask};
+    if (ask->cursor != NULL) {
+        waiting->cursor[0] = *ask->cursor;
+        waiting->ask.cursor = waiting->cursor;
+    }
+    struct waiting_ask **link = &serving->first;
+    while (*link != NULL && (*link)->ask.limit <= ask->limit)
+        link = &(*link)->next;
+    waiting->next = *link;
+    *link = waiting;
+    serving->count++;
+}
+
+static void dequeue(struct serving *serving)
+{
+    struct waiting_ask *waiting = serving->first;
+    serving->first = waiting->next;
+    serving->count--;
+    free(waiting);
+}
+
+void serving_take(struct cluster *cluster, uint64_t node, const struct query_message *ask)
+{
+    if (cluster_settings(cluster) == NULL || node == 0)
+        return;
+    if (cluster->serving.count == 0 && may_serve(cluster))
+        serve(cluster, node, ask);
+    else
+        enqueue(&cluster->serving, node, ask);
+}
+
+void serving_tick(struct cluster *cluster)
+{
+    struct serving *serving = &cluster->serving;
+    serving->work = 0;
+    while (serving->count > 0 && may_serve(cluster) && cluster_has_capacity(cluster)) {
+        serve(cluster, serving->first->node, &serving->first->ask);
+        dequeue(serving);
+        quiesce_wake(cluster);
+    }
+}
+
+void serving_free(struct cluster *cluster)
+{
+    while (cluster->serving.count > 0)
+        dequeue(&cluster->serving);
+}
