@@ -26,8 +26,7 @@ struct stale_reads {
     uint64_t system_ms;      /* when the system state was last current */
     /* After a process pause or a partition, the system state is not current before these times. */
     uint64_t pause_due_ms, quorum_due_ms;
-    uint64_t
-        copy_due_ms; /* in an outage of the system group: when peers will have sent the state */
+    uint64_t copy_due_ms; /* without a system quorum: when peers will have sent their state */
 };
 
 void stale_reads_tick(struct cluster *cluster);

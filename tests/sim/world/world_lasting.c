@@ -295,6 +295,9 @@ static void restart_survivors(struct outage *outage)
         world->report->restarts_in_s += outage->system_lost;
         wait_until_noticed(world);
         check_converged(outage);
+        if (!world->report->failed && kind_of(outage) != OUTAGE_M &&
+            probe_claim(outage, node) != SERVICE_WORKS)
+            world_fail(world, "P5: n%u does not take claims after its restart", node->number + 1);
     }
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/hash.h"
+#include "cluster/hunt_numbers.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/replicas/replicas.h"
 #include "tests/sim/world/world_lasting.h"
@@ -121,8 +122,12 @@ const struct call_answer *probes_claim(struct outage *outage, struct node *node,
     return answer;
 }
 
+/* The routes refuse a hunt that the node does not know, or whose number it cannot trust. */
 static enum service claim(struct outage *outage, struct node *node, const struct player_id *player)
 {
+    const struct hunt *hunt = system_state_hunt(cluster_system(node->core), outage->steady->number);
+    if (hunt == NULL || cluster_hunt_outdated(node->core, hunt))
+        return SERVICE_FAILS_FAST;
     const struct call_answer *answer = probes_claim(outage, node, outage->steady, player, 0);
     return classify(outage->world, answer,
                     answer->result.outcome == OUTCOME_FOUND ? STATUS_OK : STATUS_INVALID);
