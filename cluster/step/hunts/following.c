@@ -241,6 +241,6 @@ bool following_lacks_hunt(const struct cluster *cluster, const struct range_repl
     /* The request's sender may have a newer system state than this node. */
     if (hunt == NULL)
         return learned == 0;
-    return cluster_level(cluster) >= LEVEL_VERSIONS && hunt->ended_from == 0 &&
+    return cluster_level(cluster) >= LEVEL_VERSIONS && (hunt->ended_from == 0 || learned == 0) &&
            learned < hunt->newest && range_state_hunt_id(local->state, number) == NULL;
 }

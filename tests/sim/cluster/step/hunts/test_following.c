@@ -122,6 +122,27 @@ TEST(a_hunt_is_published_paused_and_resumed_while_a_range_is_lost)
     assert_int_equal(0, command(HUNT_AWAIT_RANGES, false)->missing_count);
 }
 
+TEST(a_returning_range_logs_no_name_for_a_hunt_that_came_and_went_meanwhile)
+{
+    lose_a_range(play_hunt(1));
+    assert_int_equal(STATUS_OK, publish(other_hunt(1), true)->status);
+    run_until_in_force(OTHER);
+    const struct hunt_command deletion = {
+        .token = ++play.token, .kind = HUNT_DELETE, .hunt = OTHER};
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM),
+              &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = deletion});
+    rig_run(rig, 3 * EPOCH_MS);
+    regain_the_range();
+    const uint32_t leader = rig_leader(rig, late_range);
+    assert_int_equal(0, range_state_learned(leading(late_range), OTHER));
+    assert_int_not_equal(0, system_state_hunt(core(leader)->system, OTHER)->ended_from);
+    struct player_command naming = play_naming(&play.players[late_range][0], "late");
+    naming.hunt = OTHER;
+    play_ask_player_command(&play, leader, &naming);
+    assert_int_equal(play.token, rig->answer_token);
+    assert_int_equal(STATUS_NOT_LEADER, rig->answer.done.status);
+}
+
 TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed)
 {
     lose_a_range(play_hunt(1));
