@@ -62,7 +62,7 @@ void caps_draw(struct world *world)
         (struct world_caps){.read_bytes_max = UINT32_MAX, .remembered_max = CONTACTS_REMEMBERED};
     /* Queues keep their size, so that a ninth of each is enough for an honest hunt. */
     if (world->noisy.happens) {
-        caps->core.backlog_bytes = (uint32_t)rng_between(&rng, 4000, 6000);
+        caps->core.backlog_bytes = (uint32_t)rng_between(&rng, 6000, 7000);
         caps->core.epoch_reactions = (uint32_t)rng_between(&rng, 500, 1000);
         caps->core.organiser_bytes = 9 << 20;
         return;
