@@ -327,6 +327,14 @@ class Judge(unittest.TestCase):
             prove(made, node, lines)
         self.assertEqual(judge(made.evidence)["verdict"], "held")
 
+    def test_a_player_who_was_never_created_has_an_empty_state(self) -> None:
+        empty = {"player": "stranger", "score": "0", "last_seq": "0", "found": [], "won": []}
+        for change, verdict in (({}, "held"), ({"last_seq": "1"}, "broken"), ({"found": ["gate"]}, "broken")):
+            made = Copy()
+            made.evidence.pages.append({"at_us": 2, "asked_us": 1, "node": "n1", "page": "player",
+                                        "body": empty | change})
+            self.assertEqual(judge(made.evidence)["verdict"], verdict)
+
     def test_hunts_that_a_restarted_node_cannot_name_yet_are_not_one_hunt(self) -> None:
         made = Copy()
         epoch = next(body for body in made.bodies("epoch") if body["state"] == "complete")

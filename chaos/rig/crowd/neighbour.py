@@ -289,20 +289,22 @@ class Answers(Noise):
     connections = 25
     steps_per_s = 15
     ligature = "\ufdfa"
+    version = 0  # that has the question
 
     async def prepare(self) -> None:
         question = {"id": "question", "question": "?", "match": "auto", "points": 1,
                     "answers": [first + 66 * self.ligature for first in "abcdefgh"]}
         publish = self.tenant.request("PUT", "", {**self.tenant.definition, "treasures": [question]})
-        while (await ask_once(self.paths[0], publish)).status != 200:
+        while (published := await ask_once(self.paths[0], publish)).status != 200:
             await asyncio.sleep(REST_S)
+        self.version = published.value["version"]
 
     async def step(self, client: Client) -> None:
         answers = ACTIONS * [{"treasure": "question", "answer": 21 * self.ligature}]
         response = await self.ask(client, actions(self.tenant.player, "claims", answers))
         if response.status == 200:
-            # Before the version is active, a miss names no treasure.
-            self.count(*("wrong" if "treasure" in one else one["outcome"] for one in response.value["results"]))
+            self.count(*("wrong" if (one["outcome"], one.get("definition_version")) == ("nothing", self.version)
+                         else one["outcome"] for one in response.value["results"]))
 
 
 class Reactions(Noise):

@@ -399,7 +399,10 @@ class Replay:
         """A player's page, when nothing of his waits to be settled."""
         player, read = self.players.get(page["player"]), self.evidence.page_of(page)
         if player is None:
-            self.findings.add("exact", "a node returned state for a player who never played", page=page, at=[read])
+            # Actions after the end create no player, and an unknown player's state is empty.
+            if (page["score"], page["last_seq"]) != ("0", "0") or any(
+                    page.get(key) for key in ("name", "banned", "found", "pending", "won", "lost", "reactions")):
+                self.findings.add("exact", "a node returned state for a player who never played", page=page, at=[read])
             return
         settled = int(page.get("settled_through_epoch", -1))
         if player.id in self.hand.erased:
