@@ -286,8 +286,8 @@ class Finds(Noise):
 class Answers(Noise):
     """Types the wrong answers that cost most to compare: U+FDFA has three bytes, and folds to 18 characters."""
 
-    connections = 25
-    steps_per_s = 15
+    steps_per_s = 0.2
+    requests = 24  # at once, because a burst is what stalls a node
     ligature = "\ufdfa"
     version = 0  # that has the question
 
@@ -301,10 +301,11 @@ class Answers(Noise):
 
     async def step(self, client: Client) -> None:
         answers = ACTIONS * [{"treasure": "question", "answer": 21 * self.ligature}]
-        response = await self.ask(client, actions(self.tenant.player, "claims", answers))
-        if response.status == 200:
+        sent = [ask_once(client.path, actions(self.tenant.player, "claims", answers)) for _ in range(self.requests)]
+        for response in await asyncio.gather(*sent):
+            self.count(label_of(response))
             self.count(*("wrong" if (one["outcome"], one.get("definition_version")) == ("nothing", self.version)
-                         else one["outcome"] for one in response.value["results"]))
+                         else one["outcome"] for one in (response.value["results"] if response.status == 200 else ())))
 
 
 class Reactions(Noise):
