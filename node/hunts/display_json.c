@@ -26,12 +26,24 @@ const struct treasure *display_treasure(const struct definition *definition, uin
     return NULL;
 }
 
-const char *display_title(const struct definition *definition, const struct definition_names *names,
-                          uint16_t number)
+void display_index_init(struct display_index *index, const struct definition *definition)
 {
-    const struct treasure *treasure = display_treasure(definition, number);
-    if (treasure != NULL)
-        return treasure->title;
+    *index = (struct display_index){.definition = definition};
+    for (uint16_t i = 0; definition != NULL && i < definition->treasure_count; i++) {
+        if (definition->treasures[i].number < TREASURE_NUMBERS_MAX)
+            index->places[definition->treasures[i].number] = (uint16_t)(i + 1);
+    }
+}
+
+const struct treasure *display_index_find(const struct display_index *index, uint16_t number)
+{
+    const uint16_t place = number < TREASURE_NUMBERS_MAX ? index->places[number] : 0;
+    return place != 0 ? &index->definition->treasures[place - 1] : NULL;
+}
+
+const char *display_retired_title(const struct definition *definition,
+                                  const struct definition_names *names, uint16_t number)
+{
     const uint16_t count =
         definition != NULL && number < names->count ? definition->retired_count : 0;
     for (uint16_t i = 0; i < count; i++) {
@@ -44,7 +56,9 @@ const char *display_title(const struct definition *definition, const struct defi
 void display_write_title(struct json_text *text, const struct definition *definition,
                          const struct definition_names *names, uint16_t number)
 {
-    const char *title = display_title(definition, names, number);
+    const struct treasure *treasure = display_treasure(definition, number);
+    const char *title =
+        treasure != NULL ? treasure->title : display_retired_title(definition, names, number);
     if (title != NULL)
         json_text_add_string(text, "title", title);
 }

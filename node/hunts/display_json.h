@@ -16,12 +16,19 @@ const struct definition *display_definition(const struct hunt *hunt);
 /* Returns NULL if `definition` is NULL or has no treasure with this number. */
 const struct treasure *display_treasure(const struct definition *definition, uint16_t number);
 
-/* Returns the treasure's title, or the one that `retired` keeps for it; NULL if it has none.
- * `definition` may be NULL. */
-const char *display_title(const struct definition *definition, const struct definition_names *names,
-                          uint16_t number);
+/* The same in constant time, for a response that names thousands. It retains the definition. */
+struct display_index {
+    const struct definition *definition;
+    uint16_t places[TREASURE_NUMBERS_MAX]; /* by number, plus 1; 0: none */
+};
+void display_index_init(struct display_index *index, const struct definition *definition);
+const struct treasure *display_index_find(const struct display_index *index, uint16_t number);
 
-/* Writes the member `title` if display_title() finds one. */
+/* Returns the title that `retired` keeps for a treasure, or NULL. `definition` may be NULL. */
+const char *display_retired_title(const struct definition *definition,
+                                  const struct definition_names *names, uint16_t number);
+
+/* Writes the member `title` if the treasure has one, or `retired` keeps one. */
 void display_write_title(struct json_text *text, const struct definition *definition,
                          const struct definition_names *names, uint16_t number);
 

@@ -101,7 +101,7 @@ static void write_open(struct json_text *text, const struct player_answer *answe
 /* An object that is keyed by the ids of claimed treasures, and omitted if it has no member. */
 struct claimed_map {
     struct json_text *text;
-    const struct definition *definition;
+    const struct display_index *index;
     const struct definition_names *names;
     const char *key;
     bool begun;
@@ -133,14 +133,19 @@ static void add_text(struct claimed_map *map, uint16_t number, const char *value
 
 static void add_titles(struct claimed_map *map, const uint16_t *numbers, uint16_t count)
 {
-    for (uint16_t i = 0; i < count; i++)
-        add_text(map, numbers[i], display_title(map->definition, map->names, numbers[i]));
+    for (uint16_t i = 0; i < count; i++) {
+        const struct treasure *treasure = display_index_find(map->index, numbers[i]);
+        add_text(map, numbers[i],
+                 treasure != NULL
+                     ? treasure->title
+                     : display_retired_title(map->index->definition, map->names, numbers[i]));
+    }
 }
 
 static void add_afters(struct claimed_map *map, const uint16_t *numbers, uint16_t count)
 {
     for (uint16_t i = 0; i < count; i++) {
-        const struct treasure *treasure = display_treasure(map->definition, numbers[i]);
+        const struct treasure *treasure = display_index_find(map->index, numbers[i]);
         add_text(map, numbers[i], treasure != NULL ? treasure->after : NULL);
     }
 }
@@ -149,12 +154,12 @@ static void add_afters(struct claimed_map *map, const uint16_t *numbers, uint16_
 static void add_places(struct claimed_map *map, const uint16_t *numbers, uint16_t count)
 {
     for (uint16_t i = 0; i < count; i++) {
-        const struct treasure *treasure = display_treasure(map->definition, numbers[i]);
+        const struct treasure *treasure = display_index_find(map->index, numbers[i]);
         if (treasure == NULL || !treasure->shown)
             continue;
         map_key(map, &treasure->id);
         json_text_object(map->text);
-        write_position(map->text, map->definition->plane, treasure);
+        write_position(map->text, map->index->definition->plane, treasure);
         json_text_object_end(map->text);
     }
 }
@@ -163,9 +168,12 @@ static void write_claimed(struct json_text *text, const struct hunt *hunt,
                           const struct player_answer *answer)
 {
     const struct player_page *page = &answer->page;
+    struct display_index index;
+    display_index_init(&index,
+                       answer->definition != NULL ? answer->definition : display_definition(hunt));
     struct claimed_map map = {
         .text = text,
-        .definition = answer->definition != NULL ? answer->definition : display_definition(hunt),
+        .index = &index,
         .names = &hunt->names,
         .key = "titles",
     };
@@ -255,9 +263,13 @@ bool player_page_write_vouchers(struct json_text *text, const struct player_keys
                                 const struct player_id *player, const struct player_answer *answer)
 {
     const struct definition *definition = answer->definition;
+    if (definition == NULL || answer->page.won_count == 0)
+        return false;
+    struct display_index index;
+    display_index_init(&index, definition);
     bool begun = false;
-    for (uint16_t i = 0; definition != NULL && i < answer->page.won_count; i++) {
-        const struct treasure *treasure = display_treasure(definition, answer->page.won[i]);
+    for (uint16_t i = 0; i < answer->page.won_count; i++) {
+        const struct treasure *treasure = display_index_find(&index, answer->page.won[i]);
         if (treasure == NULL || !treasure->voucher)
             continue;
         char code[VOUCHER_CODE_BYTES];
