@@ -4,8 +4,9 @@
 
 Each case (turn_cases.py) prepares a hunt, waits until that has left cairn_tick_cpu_max_seconds, and runs its load. The
 gauge has all CPU time of the thread between two ticks, so it bounds every turn. The case `ordinary` compares the CPU
-time of typed answers and of positions. --short is a smoke test, whose figures mean nothing. DIR/turns-table.md gets
-the table. Exit code 1: a bound was missed, a request got a wrong result, or something could not be measured."""
+time of typed answers and of positions, and `dry-run` measures the thread for drafts. --short is a smoke test, whose
+figures mean nothing. DIR/turns-table.md gets the table. Exit code 1: a bound was missed, a request got a wrong result,
+or something could not be measured."""
 
 import argparse
 import sys
@@ -15,11 +16,12 @@ from functools import partial
 from pathlib import Path
 
 import bench
+from bench.events import cpu_s
 from bench.node import BenchNode
 from bench.prize import terms
 from bench.rows import Row
 from bench.running import BenchCluster
-from bench.turn_cases import CASES, FULL, SHORT, Case, Game, Member, at, question
+from bench.turn_cases import CASES, FULL, LONG_KEYS, SHORT, Case, Game, Member, at, encode, question
 
 TURN_MS_MAX = 30
 QUIET_MS = 8  # a preparation's turns that are shorter may stay in the gauge
@@ -31,6 +33,8 @@ ROWS = {row.key: row for row in (
     Row("position", "core threads' CPU per position, 100 per request", "us", digits=2),
     Row("answer", "  per typed answer with three keys", "us", digits=2),
     Row("answer_ratio", "  ratio", "", ("<=", 2), digits=2, shows_range=True),
+    Row("dry_run", "CPU to reject a file that is too large: ratio of a dry run to a publication", "", ("<=", 1.5),
+        digits=2),
 )}
 
 
@@ -67,8 +71,23 @@ def compare_ordinary(game: Game) -> None:
     ROWS["answer_ratio"].values = [one / other for one, other in zip(ROWS["answer"].values, ROWS["position"].values)]
 
 
+def compare_dry_run(game: Game) -> None:
+    """An organiser's file that is too large is only parsed, whether it is to be checked or published."""
+    join = {"code": "HARBOUR", "max": 1}
+    game.publish("draft", [at("place", 0)], join=join)
+    game.call("PUT", "draft/organiser", {"players_max": 1})
+    file = encode({"hunt": "draft", "plane": "flat", "join": join, "treasures": [
+        question(f"q{number}", LONG_KEYS, title=LONG_KEYS[0]) for number in range(game.extent.treasures // 2 + 40)]})
+    took_s: dict[str, list[float]] = {"draft": [], "draft?dry_run=true": []}
+    for path in bench.alternate(list(took_s), game.extent.pairs):
+        before_s = cpu_s(game.nodes) - core_cpu_s(game.nodes)
+        game.call("PUT", path, file, status=422)
+        took_s[path].append(cpu_s(game.nodes) - core_cpu_s(game.nodes) - before_s)
+    ROWS["dry_run"].values = [dry / max(real, 1e-3) for real, dry in zip(*took_s.values())]
+
+
 def main() -> int:
-    names = ["ordinary", *(case.name for case in CASES)]
+    names = ["ordinary", "dry-run", *(case.name for case in CASES)]
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bin", required=True)
     parser.add_argument("--out", required=True, type=Path)
@@ -83,7 +102,7 @@ def main() -> int:
         game = Game(cluster, extent)
         for node in game.nodes:
             node.may_shed = True
-        parts = [("ordinary", partial(compare_ordinary, game)),
+        parts = [("ordinary", partial(compare_ordinary, game)), ("dry-run", partial(compare_dry_run, game)),
                  *((case.name, partial(measure, game, case, given.short)) for case in CASES)]
         failed = bench.measure_all([part for part in parts if part[0] in (given.cases or names)])
     rows = [row for row in ROWS.values() if row.values]

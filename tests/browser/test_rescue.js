@@ -439,6 +439,28 @@ export const longTests = {
     );
   },
 
+  async "By station warns once a hunt can keep no more wrong answers"(stage) {
+    const [home] = stage.cluster.nodes;
+    const treasures = range(264).map((i) => question(`s${i}`, `Riddle ${i}`, ["right"]));
+    await stage.cluster.play(rallyOf("hoard", treasures, { join: undefined }));
+    // A range with one player keeps 2112: eight for each question.
+    for (const batch of range(132)) {
+      const claims = range(16).map((i) => ({
+        player: idOf(1),
+        seq: 16 * batch + i + 1,
+        time_ms: Date.now(),
+        treasure: `s${2 * batch + (i >> 3)}`,
+        answer: `${i}`,
+      }));
+      await waitUntil("judged claims", async () => {
+        const { results } = await home.ask("POST", "/v1/hunts/hoard/claims", { claims });
+        return results.every((one) => one.outcome === "nothing");
+      });
+    }
+    const page = await visitAdmin(stage, "/hunt/hoard/stations");
+    await page.getByText("The storage for wrong answers is full").waitFor();
+  },
+
   async "a workbook holds 100 000 finds, and beyond them the CSV files are offered"(stage) {
     const [home] = stage.cluster.nodes;
     const treasures = range(50).map((i) => ({ id: `s${i}`, points: 1 }));

@@ -26,7 +26,7 @@ def call(node, method, target, body=None):
 
 def publish(node, hunt, **keys):
     file = {"hunt": hunt, "plane": "flat", "join": {"code": "HAFEN", "max": QUOTA},
-            "treasures": [{"id": "gate", "code": "GATE", "points": 1, "tips": [{"text": "North"}]}], **keys}
+            "treasures": [{"id": "gate", "code": "GATE", "points": 1}], **keys}
     epoch = int(call(node, "PUT", "/v1/hunts/" + hunt, file)["active_from_epoch"])
     wait_until("the version", lambda: int(request(node, "GET", "/v1/epochs/latest", token=ADMIN).value
                                           .get("epoch", 0)) >= epoch)
@@ -62,7 +62,7 @@ def on_terminal(node, *words, token=ADMIN):
 def used(nodes):
     """Plays the hunt, and returns what it then uses."""
     node = nodes[0]
-    publish(node, "park")
+    publish(node, "park", treasures=[{"id": "gate", "code": "GATE", "points": 1, "tips": [{"text": "North"}]}])
     token = call(node, "PUT", "/v1/hunts/park/organiser", {"players_max": QUOTA})["token"]
     call(node, "PUT", "/v1/hunts/park/files/" + hashlib.sha256(PNG).hexdigest(), PNG)
     players = [call(node, "POST", "/v1/hunts/park/join", {"key": str(uuid.UUID(int=number))})["player"]
@@ -139,7 +139,8 @@ def test_the_list_of_wrong_answers_says_when_it_has_stopped_growing():
                 treasures=[{"id": f"q{number}", "answers": ["right"], "points": 1} for number in range(265)])
         player = call(node, "POST", "/v1/hunts/quiz/join", {"key": str(uuid.uuid4())})["player"]
         for first in range(0, 265 * 8, 8):
-            assert call(node, "GET", "/v1/hunts/quiz/wrong-answers?limit=1").get("full", False) == (first == 2112), first
+            page = call(node, "GET", "/v1/hunts/quiz/wrong-answers?limit=1")
+            assert page.get("full", False) == (first == 2112), (first, page)
             call(node, "POST", "/hunt", {"hunt": "quiz", "claims": [
                 {"player": player, "seq": first + number + 1, "treasure": f"q{first // 8}", "answer": str(number),
                  "time_ms": 1} for number in range(8)]})
