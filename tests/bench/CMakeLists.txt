@@ -10,7 +10,7 @@ endfunction()
 cairn_bench_test(bench smoke)
 cairn_bench_test(bench_cluster cluster-smoke)
 
-foreach(name IN ITEMS archive batching events greedy moves replay scale turns)
+foreach(name IN ITEMS archive batching events greedy moves replay scale)
     cairn_python_test(integration_bench_${name} integration 240 bench/${name}.py --short
         --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_${name}" NEEDS programs)
 endforeach()
@@ -37,6 +37,9 @@ cairn_python_test(integration_bench_compare integration 240 bench/compare.py --s
 cairn_python_test(integration_bench_prize integration 240 bench/prize.py --short
     --baseline "${PROJECT_BINARY_DIR}/bin"
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_prize" NEEDS programs)
+cairn_python_test(integration_bench_turns integration 240 bench/turns.py --short
+    --baseline "${PROJECT_BINARY_DIR}/bin"
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_turns" NEEDS programs)
 cairn_python_test(integration_bench_cores_shares integration 240 bench/cores --short --shares scaling
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_cores_shares" NEEDS programs)
 set_property(TEST integration_bench_cores_shares PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")

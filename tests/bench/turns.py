@@ -1,23 +1,28 @@
 """The longest turn of a core thread, under the worst input that the documented limits allow, on three nodes.
 
-    turns.py --bin DIR --out DIR [--short] [CASE...]
+    turns.py --bin DIR --out DIR [--short] [--baseline DIR] [CASE...]
 
 Each case (turn_cases.py) prepares a hunt, waits until that has left cairn_tick_cpu_max_seconds, and runs its load. The
 gauge has all CPU time of the thread between two ticks, so it bounds every turn. The case `ordinary` compares the CPU
 time of typed answers and of positions, and `dry-run` measures the thread for drafts. --short is a smoke test, whose
 figures mean nothing. DIR/turns-table.md gets the table. Exit code 1: a bound was missed, a request got a wrong result,
-or something could not be measured."""
+or something could not be measured.
+
+--baseline names the programs of another build, and adds the case `positions`. It loads a cluster of each build at the
+same time and rate, so that the machine's other work affects both alike."""
 
 import argparse
 import sys
 import time
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
 import bench
 from bench.events import cpu_s
-from bench.node import BenchNode
+from bench.node import BenchNode, check_report, load_command, run_json
+from bench.paired import build_folder
 from bench.prize import terms
 from bench.rows import Row
 from bench.running import BenchCluster
@@ -33,6 +38,8 @@ ROWS = {row.key: row for row in (
     Row("position", "core threads' CPU per position, 100 per request", "us", digits=2),
     Row("answer", "  per typed answer with three keys", "us", digits=2),
     Row("answer_ratio", "  ratio", "", ("<=", 2), digits=2, shows_range=True),
+    Row("positions", "core threads' CPU per position at 10 000/s: ratio to the baseline", "", ("<=", 1.05), digits=2,
+        shows_range=True),
     Row("dry_run", "CPU to reject a file that is too large: ratio of a dry run to a publication", "", ("<=", 1.5),
         digits=2),
 )}
@@ -71,6 +78,22 @@ def compare_ordinary(game: Game) -> None:
     ROWS["answer_ratio"].values = [one / other for one, other in zip(ROWS["answer"].values, ROWS["position"].values)]
 
 
+def compare_positions(game: Game, baseline: str, out: str) -> None:
+    options = {"rate": 10000, "batch": 100, "connections": 12, "players": game.extent.players // 2,
+               "seconds": 3 * game.extent.epoch_ms // 1000 or 1, "format": "protobuf+lz4"}
+
+    def cpu_per_claim_s(nodes: Sequence[BenchNode]) -> float:
+        before_s = core_cpu_s(nodes)
+        report = run_json(load_command(game.nodes[0].bin, nodes, options), 60)
+        check_report(report)
+        return (core_cpu_s(nodes) - before_s) / int(report["acknowledged"])
+
+    with BenchCluster(baseline, out, game.extent.epoch_ms) as other, ThreadPoolExecutor(2) as pool:
+        for _ in range(game.extent.pairs):
+            ours, theirs = pool.map(cpu_per_claim_s, (game.nodes, other.nodes))
+            ROWS["positions"].values.append(ours / theirs)
+
+
 def compare_dry_run(game: Game) -> None:
     """An organiser's file that is too large is only parsed, whether it is to be checked or published."""
     join = {"code": "HARBOUR", "max": 1}
@@ -87,11 +110,12 @@ def compare_dry_run(game: Game) -> None:
 
 
 def main() -> int:
-    names = ["ordinary", "dry-run", *(case.name for case in CASES)]
+    names = ["positions", "ordinary", "dry-run", *(case.name for case in CASES)]
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bin", required=True)
     parser.add_argument("--out", required=True, type=Path)
     parser.add_argument("--short", action="store_true")
+    parser.add_argument("--baseline", type=build_folder)
     parser.add_argument("cases", nargs="*", metavar="CASE", help=", ".join(names))
     given = parser.parse_args()
     if unknown := set(given.cases) - set(names):
@@ -104,6 +128,8 @@ def main() -> int:
             node.may_shed = True
         parts = [("ordinary", partial(compare_ordinary, game)), ("dry-run", partial(compare_dry_run, game)),
                  *((case.name, partial(measure, game, case, given.short)) for case in CASES)]
+        if given.baseline:
+            parts.insert(0, ("positions", partial(compare_positions, game, given.baseline, out)))
         failed = bench.measure_all([part for part in parts if part[0] in (given.cases or names)])
     rows = [row for row in ROWS.values() if row.values]
     Path(out, "turns-table.md").write_text(bench.markdown(rows) + "\n", encoding="utf-8")
