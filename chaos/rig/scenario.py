@@ -15,6 +15,7 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `threads 3`: each node has so many HTTP worker threads.
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
 `contests 1`: so are short hunts whose supplies and closing times change (play/contest.py).
+`release 3` is accepted, and has no effect: upgrades begin with release 0.4.0.
 `after NAME`: the scenario NAME of the same folder is played first, as a prelude on the same cluster.
 
 A fault is its kind, whom it hits (any, busiest, all, two, others, n2), and then, in seconds: `from`
@@ -33,7 +34,7 @@ from stage.zones import ZONES
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (1, 10000), "rate": (10, 5000),
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
             "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1),
-            "editor": (0, 1), "questions": (0, 1), "contests": (0, 1)}
+            "editor": (0, 1), "questions": (0, 1), "contests": (0, 1), "release": (1, 4)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 REQUIRED = "required"

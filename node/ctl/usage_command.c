@@ -27,12 +27,12 @@ static void warn_incomplete(const json_t *object)
 
 static void show_usage(const json_t *object)
 {
-    static const char *const heads[] = {"HUNT",         ">PLAYERS",  ">QUOTA",    ">FINDS",
-                                        ">CORRECTIONS", ">ATTEMPTS", ">PICTURES", ">PICTURE BYTES",
-                                        ">THROTTLED",   NULL};
-    static const char *const keys[] = {"hunt",     "players",       "players_max",
-                                       "finds",    "corrections",   "attempts",
-                                       "pictures", "picture_bytes", "throttled_changes"};
+    static const char *const heads[] = {"HUNT",         ">PLAYERS",  ">QUOTA",         ">FINDS",
+                                        ">CORRECTIONS", ">PICTURES", ">PICTURE BYTES", ">THROTTLED",
+                                        ">ATTEMPTS",    NULL};
+    static const char *const keys[] = {"hunt",          "players",           "players_max",
+                                       "finds",         "corrections",       "pictures",
+                                       "picture_bytes", "throttled_changes", "attempts"};
     const json_t *hunts = json_object_get(object, "hunts");
     print_table(hunts, heads, keys);
     if (json_array_size(hunts) > 0)

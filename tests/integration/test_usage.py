@@ -15,7 +15,7 @@ ADMIN, BACKEND = "sesame", "poppy"
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(992)
 PLAYERS, QUOTA = 24, 30
 MISSING = "cairn_hunt_missing_ranges"
-HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "ATTEMPTS", "PICTURES", "PICTURE", "BYTES", "THROTTLED"]
+HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "PICTURES", "PICTURE", "BYTES", "THROTTLED", "ATTEMPTS"]
 
 
 def call(node, method, target, body=None):
@@ -98,7 +98,7 @@ def test_every_node_reports_the_whole_cluster(nodes, used):
 def test_the_list_of_hunts_adds_the_usage_where_no_script_reads_it(nodes, used):
     node = nodes[1]
     table = wait_until("a whole table", lambda: "-" not in (done := ctl(node, "hunts", "usage")).stdout and done)
-    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 2 1 1000 2".split()], \
+    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2 2".split()], \
         table
     assert table.stderr == ""
     plain = ctl(node, "hunts", "list").stdout
