@@ -4797,7 +4797,7 @@ components:
         pictures: { $ref: "#/components/schemas/Count" }
         picture_bytes: { $ref: "#/components/schemas/Count" }
         throttled_changes: { $ref: "#/components/schemas/Count", description: "The changes with the present organiser link that the system group's present leader has rejected with 429. Absent if that leader did not respond." }
-      dependentRequired: { players: [finds, corrections], finds: [players], corrections: [players] }
+      dependentRequired: { players: [finds, corrections], finds: [players], corrections: [players], attempts: [attempts_max], attempts_max: [attempts] }
     HuntInfo:
       allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
       required: [placed_codes]

@@ -189,7 +189,7 @@ static void queue_retry(struct forwarded_request *forwarded, uint32_t backoff_ms
     loop_timer_now(forwarder->work);
 }
 
-static void retry_later(const struct call *call, uint64_t retry_until_ms,
+static void retry_later(const struct call *call, uint32_t backoff_ms, uint64_t retry_until_ms,
                         struct confirmation confirmation)
 {
     if (!routes_admit_share(call, &(struct share_need){.kind = SHARE_FORWARDS}))
@@ -204,7 +204,7 @@ static void retry_later(const struct call *call, uint64_t retry_until_ms,
                                             .retry_until_ms = retry_until_ms,
                                             .confirmation = confirmation};
     http_request_hold(call->request, forwarded, on_released);
-    queue_retry(forwarded, BACKOFF_MS);
+    queue_retry(forwarded, backoff_ms);
 }
 
 void routes_retry_leaderless(const struct call *call, uint64_t until_ms)
@@ -212,7 +212,12 @@ void routes_retry_leaderless(const struct call *call, uint64_t until_ms)
     if (forwarder_now_ms(call->routes) >= until_ms)
         routes_refuse_leaderless(call->request);
     else
-        retry_later(call, until_ms, (struct confirmation){0});
+        retry_later(call, BACKOFF_MS, until_ms, (struct confirmation){0});
+}
+
+void routes_retry_at_once(const struct call *call)
+{
+    retry_later(call, 0, routes_retry_deadline_ms(call), (struct confirmation){0});
 }
 
 struct confirmation routes_confirmation(const struct call *call)
@@ -241,7 +246,7 @@ bool routes_confirm_system(const struct call *call)
     /* Stepping the core here could free the state that the handler points into. */
     if (confirmation.read.round > forwarder->round)
         forwarder->round = confirmation.read.round;
-    retry_later(call, routes_retry_deadline_ms(call), confirmation);
+    retry_later(call, BACKOFF_MS, routes_retry_deadline_ms(call), confirmation);
     return false;
 }
 

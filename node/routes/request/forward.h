@@ -35,6 +35,8 @@ uint64_t routes_retry_deadline_ms(const struct call *call);
 /* Handles a call that the core rejected for lack of a leader: dispatches it again after a backoff,
  * or replies 503 once the deadline from routes_retry_deadline_ms() has passed. */
 void routes_retry_leaderless(const struct call *call, uint64_t until_ms);
+/* Dispatches the call again, without a backoff. */
+void routes_retry_at_once(const struct call *call);
 
 /* Returns NULL if out of memory. */
 struct forwarder *routes_forwarder_new(struct routes *routes);

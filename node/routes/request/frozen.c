@@ -5,9 +5,6 @@
 #include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
 
-/* How long a read that a freeze has overtaken may then wait for a leader. */
-#define RETRY_MS 1000
-
 bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
@@ -40,7 +37,7 @@ bool routes_retry_if_frozen(const struct call *call, uint16_t hunt)
 {
     if (routes_frozen_since(call, routes_hunt(call, hunt)) == 0)
         return false;
-    routes_retry_leaderless(call, node_monotonic_us(call->routes->node) / 1000 + RETRY_MS);
+    routes_retry_at_once(call);
     return true;
 }
 

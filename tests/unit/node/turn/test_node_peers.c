@@ -141,7 +141,7 @@ TEST(oversized_messages_are_all_counted_and_logged_once)
     send_summary(ENVELOPE_BODY_MAX);
     end_capture();
     assert_int_equal(2, stage.node.metrics.messages_dropped);
-    assert_int_equal(1, count_said("a summary is too large"));
+    assert_int_equal(1, count_said("a message is too large"));
     assert_int_equal(1, count_said("limit=4194304"));
 }
 
@@ -191,7 +191,7 @@ TEST(dropped_incoming_frames_are_logged)
     writer_init(&writer, body, sizeof body);
     /* It is sent to an address, so it names no boot of the node. */
     peer_message_write(&(struct message){.kind = MESSAGE_PULL}, &writer);
-    peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_NODE - 1, .data = body}, &writer);
+    peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_RELAYED - 1, .data = body}, &writer);
     peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_NODE, .data = body}, &writer);
     peer_frame_write(&(struct peer_frame){.kind = MESSAGE_PULL, .data = body}, &writer);
     capture_begin(&stage.capture);
