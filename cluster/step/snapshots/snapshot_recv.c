@@ -51,11 +51,21 @@ static bool is_of_this(const struct cluster *cluster, uint64_t node,
            cluster->snapshot_recv.raft_term == message->raft_term;
 }
 
+/* A voter's group may have no quorum until it has the snapshot; a learner's only waits to move. */
+static bool outranks_present(const struct cluster *cluster, uint32_t group)
+{
+    const struct snapshot_file *file = &cluster->snapshot_file;
+    return cluster_settings(cluster) != NULL && cluster_now_ms(cluster) >= file->retry_ms &&
+           group_votes(replicas_group(cluster, group)) &&
+           !group_votes(replicas_group(cluster, file->group));
+}
+
 /* A new snapshot of the same group replaces an unfinished one. */
 static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_message *message)
 {
     if (snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_LEADER) &&
-        cluster->snapshot_file.group == message->group)
+        (cluster->snapshot_file.group == message->group ||
+         outranks_present(cluster, message->group)))
         snapshot_file_abort(cluster, "superseded by another snapshot");
     /* A range's snapshot needs the settings. A restarted node gets them from the system group's
      * first commit, or from that group's snapshot. */

@@ -1,7 +1,7 @@
 /* tests/sim/cluster/step/snapshots/test_snapshot_send.c -- Snapshot transfer: a replica that needs
  * compacted entries catches up despite crashes, full disks and lost messages. */
 #include "cluster/ranges/range_state.h"
-#include "cluster/step/snapshots/snapshot_send.h"
+#include "cluster/step/state.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
@@ -587,5 +587,40 @@ TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_group
     const uint64_t applied = cluster_applied(core(0), 0);
     RIG_POLL(rig, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
     assert_true(snapshot_send_is_active(core(0), 1));
+    play_fini(&play);
+}
+
+static enum rig_fate stall_range_1(const struct message *message)
+{
+    return message->kind == MESSAGE_SNAPSHOT && message->snapshot.chunk > 0
+               ? lose_chunks_of_range_1(message)
+               : RIG_ARRIVES;
+}
+
+/* The last node is a voter of range 0, and stays a learner of range 1. */
+TEST(a_receiver_puts_a_voters_snapshot_before_a_learners)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
+    rig->spread_after_ms = 0;
+    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
+    rig_settle(rig);
+    rig_run(rig, 20000);
+    rig->fate = lose_chunks_of_range_1;
+    rig_join(rig, 1, 0);
+    rig_join(rig, 2, 0);
+    RIG_POLL(rig, cluster_voters(core(2), 0) == 3, AWAY_MS, 10);
+    rig->nodes[2].deaf_to = 0;
+    RIG_POLL(rig, stored(0, 0)->compacted > stored(2, 0)->count, AWAY_MS, 100);
+    rig->fate = stall_range_1;
+    const struct snapshot_file *file = &core(2)->snapshot_file;
+    RIG_POLL(rig, file->phase == SNAPSHOT_WRITING && file->source == SNAPSHOT_OF_LEADER, AWAY_MS,
+             10);
+    assert_int_equal(file->group, 1);
+
+    rig->nodes[2].deaf_to = RIG_NO_GROUP;
+    rig->nodes[1].deaf_to = 0;
+    const uint64_t applied = cluster_applied(core(0), 0);
+    RIG_POLL(rig, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
     play_fini(&play);
 }
