@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/step/replicas/replicas.h"
 
 static void snapshot_free(struct disk_snapshot *snapshot)
 {
@@ -181,6 +182,9 @@ void disk_snapshot_add(struct disk *disk, const struct effect *effect, uint64_t 
 
 void disk_snapshot_check(const struct cluster *core, const struct effect *effect)
 {
+    /* The step may have gone on to remove the replica, and to abort its snapshot. */
+    if (replicas_group(core, effect->group) == NULL)
+        return;
     const bool applied = effect->snapshot.index <= cluster_applied(core, effect->group);
     CHECK(effect->kind != EFFECT_SNAPSHOT_BEGIN || effect->snapshot.ours == applied);
 }
