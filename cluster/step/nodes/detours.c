@@ -109,8 +109,13 @@ static void update_linked(struct cluster *cluster, struct node_link *link)
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (reach->linked_ms == 0)
         reach->linked_ms = now_ms;
-    if (!reach->was_linked || now_ms - reach->linked_ms >= DETOURS_HOLD_MS ||
-        reach->down_ms < GLITCH_MS)
+    if (!reach->was_linked || reach->down_ms < GLITCH_MS)
+        reach->down_ms = 0;
+    /* After a restart, only the other end remembers that the link flaps. */
+    const struct reach_entry *theirs = find_linked(reach, cluster->config.node);
+    if (reach->down_ms == 0 && theirs != NULL && theirs->broken)
+        reach->down_ms = GLITCH_MS;
+    if (now_ms - reach->linked_ms >= DETOURS_HOLD_MS)
         reach->down_ms = 0;
     reach->was_linked = true;
     reach->detour = reach->down_ms == 0
@@ -203,7 +208,8 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     if (at == cluster->links.count || event->received.boot < cluster->links.list[at].reach.boot)
         return;
     struct reach *reach = &cluster->links.list[at].reach;
-    reach->was_linked &= reach->boot == event->received.boot;
+    /* A restart explains a short gap, but does not repair a link that is broken. */
+    reach->was_linked &= reach->boot == event->received.boot || reach->down_ms >= BROKEN_MS;
     reach->boot = event->received.boot;
     reach->heard_ms = cluster_now_ms(cluster);
     reach->hears_us = message->hears;
