@@ -8,9 +8,6 @@
 /* One lost REACH unlinks a peer, so that short, repeated faults are noticed too. */
 #define HEARD_MS 1500
 
-/* When a node stalls, its peers notice at slightly different times. That is no fault of a link. */
-#define GLITCH_MS 200
-
 /* A link is reported as broken once it has been down for this long. */
 #define BROKEN_MS 3000
 
@@ -23,10 +20,15 @@
 /* The cost of a link that is in doubt, which is more than any round trip. */
 #define DOUBTFUL_MS 1000
 
+static bool is_recent(const struct cluster *cluster, uint64_t ms)
+{
+    return ms != 0 &&
+           cluster_now_ms(cluster) - ms < timeouts_extend(&cluster->timeouts, HEARD_MS, 1);
+}
+
 static bool is_heard(const struct cluster *cluster, const struct reach *reach)
 {
-    return reach->heard_ms != 0 && cluster_now_ms(cluster) - reach->heard_ms <
-                                       timeouts_extend(&cluster->timeouts, HEARD_MS, 1);
+    return is_recent(cluster, reach->heard_ms);
 }
 
 static bool is_linked(const struct cluster *cluster, const struct reach *reach)
@@ -102,19 +104,28 @@ static void note_broken(struct cluster *cluster, struct node_link *link)
     reach->broken = broken;
 }
 
+/* A restart or a stall of either end explains a short gap, but does not repair a broken link. */
+static bool is_link_at_fault(const struct cluster *cluster, const struct reach *reach)
+{
+    return reach->was_linked &&
+           (reach->gap_ms >= BROKEN_MS || (!is_recent(cluster, reach->stalled_ms) &&
+                                           !is_recent(cluster, cluster->detours.stalled_ms)));
+}
+
 /* A link that works is avoided only for a detour that the timeouts allow for. */
 static void update_linked(struct cluster *cluster, struct node_link *link)
 {
     struct reach *reach = &link->reach;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (reach->linked_ms == 0)
+    if (reach->linked_ms == 0) {
         reach->linked_ms = now_ms;
-    if (!reach->was_linked || reach->down_ms < GLITCH_MS)
-        reach->down_ms = 0;
+        reach->down_ms -= is_link_at_fault(cluster, reach) ? 0 : reach->gap_ms;
+        reach->gap_ms = 0;
+    }
     /* After a restart, only the other end remembers that the link flaps. */
     const struct reach_entry *theirs = find_linked(reach, cluster->config.node);
     if (reach->down_ms == 0 && theirs != NULL && theirs->broken)
-        reach->down_ms = GLITCH_MS;
+        reach->down_ms = 1;
     if (now_ms - reach->linked_ms >= DETOURS_HOLD_MS)
         reach->down_ms = 0;
     reach->was_linked = true;
@@ -134,6 +145,7 @@ static void update_unlinked(struct cluster *cluster, struct node_link *link, uin
     if (reach->detour.via == 0)
         return;
     reach->down_ms += elapsed_ms;
+    reach->gap_ms += elapsed_ms;
     if (before.boot != reach->detour.boot && cluster_has_capacity(cluster))
         starts_link(cluster,
                     &(struct cluster_event){.kind = EVENT_LINK,
@@ -155,7 +167,8 @@ static struct reach_message describe(struct cluster *cluster)
                                                  .cost_ms = cost_ms(cluster, link),
                                                  .broken = link->reach.broken};
     }
-    return (struct reach_message){.list = list, .count = count};
+    return (struct reach_message){
+        .stalled = is_recent(cluster, cluster->detours.stalled_ms), .list = list, .count = count};
 }
 
 /* A peer learns at once that it is heard again, or no longer. */
@@ -184,6 +197,8 @@ void detours_tick(struct cluster *cluster)
     if (!to_all && !cluster->dispatch.full_tick)
         return;
     detours->ticked_ms = now_ms;
+    if (gap_ms > TICK_GAP_MS)
+        detours->stalled_ms = now_ms;
     detours->any = false;
     for (uint32_t i = 0; i < cluster->links.count; i++) {
         struct node_link *link = &cluster->links.list[i];
@@ -208,8 +223,8 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     if (at == cluster->links.count || event->received.boot < cluster->links.list[at].reach.boot)
         return;
     struct reach *reach = &cluster->links.list[at].reach;
-    /* A restart explains a short gap, but does not repair a link that is broken. */
-    reach->was_linked &= reach->boot == event->received.boot || reach->down_ms >= BROKEN_MS;
+    if (message->stalled || reach->boot != event->received.boot)
+        reach->stalled_ms = cluster_now_ms(cluster);
     reach->boot = event->received.boot;
     reach->heard_ms = cluster_now_ms(cluster);
     reach->hears_us = message->hears;

@@ -6,7 +6,8 @@
  * heard the receiver's lately, and lists the nodes to which the sender is linked. Two nodes are
  * linked while each hears the other, so a one-way fault unlinks both ends. A node that is not
  * linked to a peer picks the middle node with the shortest round trips; a hash spreads ties. It
- * keeps the detour for a while after the link has returned, because links flap.
+ * keeps the detour for a while after the link has returned, because links flap, unless a stall
+ * or restart of either end explains the gap.
  *
  * The driver asks cluster_detour() for every frame, and relays the frames of others without
  * stepping its core. Nothing is replicated, so any three nodes that support LEVEL_DETOURS can form
@@ -27,10 +28,12 @@ struct reach {
     uint64_t boot, heard_ms; /* of its last REACH; 0: none */
     bool hears_us;           /* by that message */
     bool told_heard;         /* what our last one said of it */
-    bool was_linked;         /* in that boot */
+    bool was_linked;         /* ever */
     bool broken;             /* reported to operators */
     uint64_t linked_ms;      /* since when; 0: it is not linked */
     uint64_t down_ms;        /* time for which only a middle node reached it, of late */
+    uint64_t gap_ms;         /* the part of that since it was last linked */
+    uint64_t stalled_ms;     /* when it last showed that it had stalled or restarted */
     struct cluster_detour detour;
     uint32_t count;
     struct reach_entry list[NODES_MAX];
@@ -38,7 +41,8 @@ struct reach {
 
 struct detours {
     uint64_t send_ms, ticked_ms;
-    bool any; /* false: no link has a detour */
+    uint64_t stalled_ms; /* the end of this node's last stall */
+    bool any;            /* false: no link has a detour */
 };
 
 void detours_tick(struct cluster *cluster);

@@ -188,8 +188,8 @@ static void post(struct rig *rig, uint32_t from, const struct effect *effect)
     const char *address = address_of(rig, from, effect);
     const uint32_t to =
         address != NULL ? find_address(rig, address) : find_node(rig, effect->send.node);
-    if (to == RIG_NO_NODE || rig->nodes[from].mute || rig->nodes[to].deaf ||
-        (address == NULL && !reaches(rig, from, to)))
+    if (to == RIG_NO_NODE || rig->nodes[from].mute || rig->nodes[from].mute_to[to] ||
+        rig->nodes[to].deaf || (address == NULL && !reaches(rig, from, to)))
         return;
     if (message->kind == MESSAGE_GROUP && message->group.group == rig->nodes[to].deaf_to)
         return;
@@ -729,7 +729,8 @@ static void deliver(struct rig *rig)
                          .message = &letter->mail.message},
         };
         const struct rig_node *to = &rig->nodes[letter->to];
-        const bool arrives = !to->deaf && !to->off && !rig->nodes[letter->from].mute;
+        const bool arrives =
+            !to->deaf && !to->off && !to->stalled && !rig->nodes[letter->from].mute;
         if (arrives)
             overhear(rig, letter, event.received.node);
         if (arrives && is_taken(rig, letter))
@@ -826,7 +827,7 @@ void rig_run(struct rig *rig, uint32_t ms)
         deliver(rig);
         watch_links(rig);
         for (uint32_t node = 0; node < rig->count; node++) {
-            if (!rig->nodes[node].off)
+            if (!rig->nodes[node].off && !rig->nodes[node].stalled)
                 wake(rig, node);
             if (!rig->nodes[node].off)
                 found_if_due(rig, node);

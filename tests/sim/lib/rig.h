@@ -32,6 +32,8 @@ struct rig_node {
     bool off;                          /* powered off until rig_restart */
     bool stuck;                        /* its disk completes no writes */
     bool mute, deaf;                   /* drops outgoing; drops incoming messages */
+    bool stalled;                      /* its core does not run, and misses its messages */
+    bool mute_to[RIG_NODES_MAX];       /* drops its messages to that node */
     uint32_t deaf_to;                  /* drops this group's messages; or RIG_NO_GROUP */
     int64_t offset_us;                 /* of its clock */
     bool unsynchronised;               /* its kernel has no error bound for the clock */
