@@ -225,7 +225,7 @@ struct definition_feature definition_feature(const struct definition *definition
 /* Returns true if the hunt has `frozen_at`, and sets *ret_last to the last public board's epoch. */
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last);
 
-/* Returns a deep copy, or NULL if out of memory. */
+/* Returns a deep copy of a valid definition, or NULL if out of memory. */
 struct definition *definition_copy(const struct definition *definition);
 
 /* Returns true if the treasure decays, and neither a window nor the hunt's opening starts that. */
@@ -312,5 +312,9 @@ uint8_t *definition_encoded(const struct definition *definition, size_t *ret_byt
  * Returns STATUS_INVALID for any other input, or STATUS_NO_MEMORY. */
 MUST_USE enum status definition_decode(struct definition **ret_definition, const void *data,
                                        size_t size);
+/* The same for the encoding of a definition that has passed that check, which is most of the cost.
+ */
+MUST_USE enum status definition_decode_valid(struct definition **ret_definition, const void *data,
+                                             size_t size);
 
 #endif

@@ -627,7 +627,8 @@ static enum status take_treasures(struct reader *reader, struct definition *defi
     return STATUS_OK;
 }
 
-static enum status take_definition(struct reader *reader, struct definition *definition)
+static enum status take_definition(struct reader *reader, struct definition *definition,
+                                   bool checks)
 {
     enum status status = take_head(reader, definition);
     if (status == STATUS_OK)
@@ -636,16 +637,17 @@ static enum status take_definition(struct reader *reader, struct definition *def
         return status;
     if (!reader_done(reader))
         return STATUS_INVALID;
-
     struct definition_faults faults = {0};
-    definition_check(definition, &faults);
+    if (checks)
+        definition_check(definition, &faults);
     if (faults.count > 0)
         return STATUS_INVALID;
     definition->work = work_of_definition(definition);
     return STATUS_OK;
 }
 
-enum status definition_decode(struct definition **ret_definition, const void *data, size_t size)
+static enum status decode(struct definition **ret_definition, const void *data, size_t size,
+                          bool checks)
 {
     CHECK(ret_definition != NULL);
     CHECK(data != NULL || size == 0);
@@ -654,11 +656,22 @@ enum status definition_decode(struct definition **ret_definition, const void *da
         return STATUS_NO_MEMORY;
     struct reader reader;
     reader_init(&reader, data, size);
-    const enum status status = take_definition(&reader, definition);
+    const enum status status = take_definition(&reader, definition, checks);
     if (status != STATUS_OK) {
         definition_free(definition);
         return status;
     }
     *ret_definition = definition;
     return STATUS_OK;
+}
+
+enum status definition_decode(struct definition **ret_definition, const void *data, size_t size)
+{
+    return decode(ret_definition, data, size, true);
+}
+
+enum status definition_decode_valid(struct definition **ret_definition, const void *data,
+                                    size_t size)
+{
+    return decode(ret_definition, data, size, false);
 }

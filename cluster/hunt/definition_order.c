@@ -24,7 +24,7 @@ struct definition *definition_copy(const struct definition *definition)
     if (data == NULL)
         return NULL;
     struct definition *copy = NULL;
-    const enum status status = definition_decode(&copy, data, bytes);
+    const enum status status = definition_decode_valid(&copy, data, bytes);
     free(data);
     CHECK(status == STATUS_OK || status == STATUS_NO_MEMORY);
     return status == STATUS_OK ? copy : NULL;

@@ -32,14 +32,16 @@ static void free_decoded(void *derived)
     free(decoded);
 }
 
-static enum status decode_once(const void *encoding, size_t size)
+typedef enum status decode_fn(struct definition **ret_definition, const void *data, size_t size);
+
+static enum status decode_once(decode_fn *decode, const void *encoding, size_t size)
 {
     if (*intern_derived(encoding) != NULL)
         return STATUS_OK;
     struct decoded_definition *decoded = calloc(1, sizeof *decoded);
     if (decoded == NULL)
         return STATUS_NO_MEMORY;
-    const enum status status = definition_decode(&decoded->definition, encoding, size);
+    const enum status status = decode(&decoded->definition, encoding, size);
     if (status != STATUS_OK) {
         free(decoded);
         return status;
@@ -49,15 +51,13 @@ static enum status decode_once(const void *encoding, size_t size)
     return STATUS_OK;
 }
 
-enum status definition_decode_shared(struct intern_pool *pool, struct definition **ret_definition,
-                                     const void *data, size_t size)
+static enum status decode_shared(struct intern_pool *pool, decode_fn *decode,
+                                 struct definition **ret_definition, const void *data, size_t size)
 {
-    if (pool == NULL || size == 0)
-        return definition_decode(ret_definition, data, size);
     const void *encoding = intern(pool, data, size, free_decoded);
     if (encoding == NULL)
         return STATUS_NO_MEMORY;
-    const enum status status = decode_once(encoding, size);
+    const enum status status = decode_once(decode, encoding, size);
     if (status != STATUS_OK) {
         intern_release(encoding);
         return status;
@@ -65,6 +65,14 @@ enum status definition_decode_shared(struct intern_pool *pool, struct definition
     const struct decoded_definition *decoded = *intern_derived(encoding);
     *ret_definition = decoded->definition;
     return STATUS_OK;
+}
+
+enum status definition_decode_shared(struct intern_pool *pool, struct definition **ret_definition,
+                                     const void *data, size_t size)
+{
+    if (pool == NULL || size == 0)
+        return definition_decode(ret_definition, data, size);
+    return decode_shared(pool, definition_decode, ret_definition, data, size);
 }
 
 /* Frees a valid definition, and returns its shared equal. Returns NULL for NULL, or if out of
@@ -75,7 +83,8 @@ static struct definition *share(struct intern_pool *pool, struct definition *def
     uint8_t *data = definition != NULL ? definition_encoded(definition, &size) : NULL;
     struct definition *shared = NULL;
     if (data != NULL) {
-        const enum status status = definition_decode_shared(pool, &shared, data, size);
+        const enum status status =
+            decode_shared(pool, definition_decode_valid, &shared, data, size);
         CHECK(status == STATUS_OK || status == STATUS_NO_MEMORY);
     }
     free(data);
