@@ -66,11 +66,6 @@ bool engine_changes_supply(const struct engine *engine, uint16_t hunt,
 /* Ends the hunt permanently: it has no active version from here on. */
 void engine_end(struct engine *engine, uint16_t hunt);
 
-/* Returns a new engine with all state except that of `hunts` (a bit mask). The old engine then
- * serves only a snapshot in progress and the names that it has returned, until engine_free. Returns
- * NULL if out of memory, and the old engine is then unusable too. */
-struct engine *engine_delete_hunt(struct engine *engine, uint64_t hunts);
-
 /* Frees everything except the names that the engine has returned. Only engine_free may follow. */
 void engine_strip(struct engine *engine);
 

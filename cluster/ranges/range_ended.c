@@ -10,6 +10,8 @@ static void free_retired(struct retired *retired)
 
 void range_ended_fini(struct range_ended *ended)
 {
+    engine_deletion_free(ended->deletion);
+    free(ended->retiring);
     while (ended->retired != NULL) {
         struct retired *next = ended->retired->next;
         free_retired(ended->retired);
@@ -25,27 +27,26 @@ uint64_t range_ended_due(const struct range_ended *ended, uint64_t settled_next)
     return due;
 }
 
-bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,
-                         bool snapshot_open, uint64_t *ret_gone)
+bool range_ended_begin(struct range_ended *ended, uint64_t gone, struct engine *engine)
 {
-    const uint64_t gone = range_ended_due(ended, settled_next);
-    *ret_gone = gone;
-    if (gone == 0)
-        return true;
-    for (uint32_t i = 0; i < HUNTS_MAX; i++) {
-        if ((gone >> i & 1) != 0)
-            ended->from[i] = 0;
-    }
-    struct retired *retired = calloc(1, sizeof *retired);
-    struct engine *left = retired != NULL ? engine_delete_hunt(*engine, gone) : NULL;
-    if (left == NULL) {
-        free(retired);
+    ended->retiring = calloc(1, sizeof *ended->retiring);
+    ended->deletion = engine_deletion_new(engine, gone);
+    return ended->retiring != NULL && ended->deletion != NULL;
+}
+
+bool range_ended_continue(struct range_ended *ended, uint64_t work, struct engine **engine,
+                          bool snapshot_open)
+{
+    struct engine *left = engine_deletion_continue(ended->deletion, work);
+    if (left == NULL)
         return false;
-    }
-    *retired = (struct retired){.next = ended->retired, .engine = *engine};
+    engine_deletion_free(ended->deletion);
+    ended->deletion = NULL;
+    *ended->retiring = (struct retired){.next = ended->retired, .engine = *engine};
+    ended->retired = ended->retiring;
+    ended->retiring = NULL;
     if (!snapshot_open)
-        engine_strip(retired->engine);
-    ended->retired = retired;
+        engine_strip(*engine);
     *engine = left;
     return true;
 }

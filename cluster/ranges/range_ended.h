@@ -14,7 +14,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/bytes.h"
-#include "cluster/hunt/engine.h"
+#include "cluster/hunt/engine_delete_hunt.h"
 
 /* An engine that a purge has replaced. This turn's results may still point to its treasures, and a
  * snapshot in progress reads its lists. */
@@ -32,17 +32,22 @@ struct retired {
 struct range_ended {
     uint64_t from[HUNTS_MAX]; /* epoch of the deletion, or ENDED_AWAITS_DROP; 0: not deleted */
     struct retired *retired;
+    struct engine_deletion *deletion; /* the purge in progress; NULL: none */
+    struct retired *retiring;         /* allocated for its end */
 };
 
 void range_ended_fini(struct range_ended *ended);
 
-/* Returns the bitmap of the hunts that range_ended_settled() would purge. */
+/* Returns the bitmap of the hunts to purge once the epochs before `settled_next` are settled. */
 uint64_t range_ended_due(const struct range_ended *ended, uint64_t settled_next);
 
-/* Call when all epochs before `settled_next` are settled. Purges the hunts that ended by then (the
- * bitmap *ret_gone), replacing *engine. Returns false if out of memory. */
-bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,
-                         bool snapshot_open, uint64_t *ret_gone);
+/* Begins to purge these hunts. Returns false if out of memory. */
+bool range_ended_begin(struct range_ended *ended, uint64_t gone, struct engine *engine);
+
+/* Does about `work` units of that purge. Returns true if it is complete, and has replaced *engine.
+ */
+bool range_ended_continue(struct range_ended *ended, uint64_t work, struct engine **engine,
+                          bool snapshot_open);
 
 /* Call when an epoch closes. Retired engines are stripped or freed only if no snapshot is open. */
 void range_ended_closed(struct range_ended *ended, bool snapshot_open);

@@ -1,5 +1,6 @@
 #include "cluster/ranges/range_recover.h"
 
+#include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"

@@ -167,7 +167,7 @@ static enum status add_all(const struct range_state *state, const struct snapsho
 enum status range_snapshot_begin(struct range_state *state, const struct settings *settings,
                                  const struct group_base *base, struct snapshot_writer **ret_writer)
 {
-    CHECK(!state->graveyard.open);
+    CHECK(!state->graveyard.open && !range_state_is_deleting(state));
     struct snapshot_writer *snapshot = snapshot_writer_new(state->rules);
     if (snapshot == NULL)
         return STATUS_NO_MEMORY;

@@ -381,19 +381,29 @@ static enum status settle_whole(struct range_state *state, const struct moment *
                                                                          : state->settle_next;
     range_kept_settled(&state->kept, next);
     state->digest = hash_chain(state->digest, &settlement.settled_digest, sizeof(uint64_t));
-    uint64_t gone;
-    if (!range_ended_settled(&state->ended, state->settle_next, &state->engine,
-                             state->graveyard.open, &gone))
-        return STATUS_NO_MEMORY;
-    if (gone == 0)
-        return STATUS_OK;
+    const uint64_t gone = range_ended_due(&state->ended, state->settle_next);
+    return gone == 0 || range_ended_begin(&state->ended, gone, state->engine) ? STATUS_OK
+                                                                              : STATUS_NO_MEMORY;
+}
+
+bool range_state_is_deleting(const struct range_state *state)
+{
+    return state->ended.deletion != NULL;
+}
+
+void range_state_continue_deleting(struct range_state *state, uint64_t work)
+{
+    if (!range_ended_continue(&state->ended, work, &state->engine, state->graveyard.open))
+        return;
+    const uint64_t gone = range_ended_due(&state->ended, state->settle_next);
     range_frozen_drop_views(&state->frozen);
     range_supplies_drop(&state->supplies, gone);
     for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
-        if ((gone >> hunt & 1) != 0)
-            state->outdated_epoch[hunt] = state->open_epoch;
+        if ((gone >> hunt & 1) == 0)
+            continue;
+        state->ended.from[hunt] = 0;
+        state->outdated_epoch[hunt] = state->open_epoch;
     }
-    return STATUS_OK;
 }
 
 /* Counts the claims that the part decides. Only the last part of a run decides any. */
@@ -510,10 +520,11 @@ static bool moves_clock_here(enum record_kind kind)
            kind == RECORD_DROP || kind == RECORD_RETURN;
 }
 
-enum status range_state_apply(struct range_state *state, uint64_t index,
-                              const struct log_entry *entry, struct arena *arena,
-                              struct range_applied *ret_applied)
+enum status range_state_begin_apply(struct range_state *state, uint64_t index,
+                                    const struct log_entry *entry, struct arena *arena,
+                                    struct range_applied *ret_applied)
 {
+    CHECK(!range_state_is_deleting(state));
     *ret_applied = (struct range_applied){0};
     struct record record;
     if (record_decode(&record, entry->data, entry->bytes) != STATUS_OK) {
@@ -540,6 +551,16 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
                                                ret_applied->ignored};
         state->digest = hash_chain(state->digest, folded, sizeof folded);
     }
+    return status;
+}
+
+enum status range_state_apply(struct range_state *state, uint64_t index,
+                              const struct log_entry *entry, struct arena *arena,
+                              struct range_applied *ret_applied)
+{
+    const enum status status = range_state_begin_apply(state, index, entry, arena, ret_applied);
+    if (status == STATUS_OK && range_state_is_deleting(state))
+        range_state_continue_deleting(state, UINT64_MAX);
     return status;
 }
 

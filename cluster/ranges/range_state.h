@@ -62,6 +62,15 @@ MUST_USE enum status range_state_apply(struct range_state *state, uint64_t index
                                        const struct log_entry *entry, struct arena *arena,
                                        struct range_applied *ret_applied);
 
+/* The same, but leaves the deletion of a hunt (range_ended.h) to range_state_continue_deleting(),
+ * which does about `work` units of it. Until that is complete, the state still has the hunt, and
+ * can be read, but takes no record and no snapshot. */
+MUST_USE enum status range_state_begin_apply(struct range_state *state, uint64_t index,
+                                             const struct log_entry *entry, struct arena *arena,
+                                             struct range_applied *ret_applied);
+bool range_state_is_deleting(const struct range_state *state);
+void range_state_continue_deleting(struct range_state *state, uint64_t work);
+
 /* Returns the most that action_work() gives under the active version and those that wait. */
 uint32_t range_state_action_work(const struct range_state *state, const struct action *action,
                                  uint32_t history);

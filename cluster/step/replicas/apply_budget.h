@@ -3,7 +3,8 @@
  *
  * Once a slice is used up, no range applies another entry until the next tick, which is due at
  * once. Heartbeats and requests are served in between, and applying resumes at the next range. An
- * entry is applied whole, so leaders keep each to about one slice (requests/actions.h). */
+ * entry is applied whole, so leaders keep each to about one slice (requests/actions.h). Only the
+ * deletion of a hunt goes on over several slices. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_APPLY_BUDGET_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_APPLY_BUDGET_H
 

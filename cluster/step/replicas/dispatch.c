@@ -285,30 +285,40 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
     return true;
 }
 
+static void charge(struct cluster *cluster, struct range_replica *local, uint64_t entry_work)
+{
+    const uint64_t work = engine_take_work(range_state_engine(local->state));
+    local->replica.applied_work += work;
+    apply_budget_charge(cluster, local->replica.number, work + entry_work);
+}
+
+static void continue_deleting(struct cluster *cluster, struct range_replica *local)
+{
+    const uint32_t players = engine_players(range_state_engine(local->state));
+    range_state_continue_deleting(local->state,
+                                  apply_budget_slice(cluster) - cluster->apply_budget.work);
+    charge(cluster, local, 0);
+    if (range_state_is_deleting(local->state))
+        return;
+    purge_note_deletion(local, players);
+    hunt_numbers_changed(cluster, local->replica.number);
+}
+
 static enum status apply_to_range(struct cluster *cluster, struct range_replica *local,
                                   uint64_t index, const struct log_entry *entry)
 {
     struct range_applied applied;
-    const struct engine *engine = range_state_engine(local->state);
     const uint64_t open_epoch = range_state_open_epoch(local->state);
-    const uint32_t players = engine_players(engine);
     const enum status status =
-        range_state_apply(local->state, index, entry, &cluster->arena, &applied);
+        range_state_begin_apply(local->state, index, entry, &cluster->arena, &applied);
     if (status != STATUS_OK)
         return status;
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
-    const uint64_t work = engine_take_work(range_state_engine(local->state));
-    local->replica.applied_work += work;
-    apply_budget_charge(cluster, local->replica.number,
-                        work +
-                            (applied.count > 0 ? WORK_ACTION * applied.count : entry->bytes / 4));
+    charge(cluster, local, applied.count > 0 ? WORK_ACTION * applied.count : entry->bytes / 4);
     if (group_role(local->replica.group) == GROUP_LEADER)
         range_set_add(&cluster->worklists.active, local->replica.number);
-    /* Deleting a hunt replaces the engine (ranges/range_ended.h). An erasure that finds no player
-     * needs a purge too: the log has the requests that were refused. */
-    if (engine != range_state_engine(local->state))
-        purge_note_deletion(local, players);
-    else if (applied.kind == RECORD_ERASE && !applied.ignored)
+    /* An erasure that finds no player needs a purge too: the log has the refused requests. */
+    if (range_state_is_deleting(local->state) || (applied.kind == RECORD_ERASE && !applied.ignored))
         purge_note(&local->replica, range_state_open_epoch(local->state));
     if (applied.kind != RECORD_ACTIONS || open_epoch != range_state_open_epoch(local->state))
         hunt_numbers_changed(cluster, local->replica.number);
@@ -330,8 +340,13 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
     uint64_t index;
     struct log_entry entry;
     while (!cluster->page_answered && cluster_has_capacity(cluster) &&
-           (local == NULL || !cluster->apply_budget.spent) &&
-           group_next_committed(replica->group, &turn, &index, &entry)) {
+           (local == NULL || !cluster->apply_budget.spent)) {
+        if (local != NULL && range_state_is_deleting(local->state)) {
+            continue_deleting(cluster, local);
+            continue;
+        }
+        if (!group_next_committed(replica->group, &turn, &index, &entry))
+            break;
         quiesce_wake(cluster);
         const enum status status = local != NULL ? apply_to_range(cluster, local, index, &entry)
                                                  : system_apply(cluster, index, &entry);
@@ -369,7 +384,7 @@ static enum status apply_all(struct cluster *cluster)
         struct range_replica *local = cluster->range_replicas[range];
         if (local == NULL)
             continue;
-        if (group_has_committed(local->replica.group)) {
+        if (worklists_can_apply(local)) {
             const enum status status = apply_group(cluster, &local->replica);
             if (status != STATUS_OK)
                 return status;

@@ -48,6 +48,12 @@ static bool needs_ticks(const struct range_replica *local)
            group_role(group) == GROUP_CANDIDATE || group_has_unsent(group);
 }
 
+bool worklists_can_apply(const struct range_replica *local)
+{
+    return group_has_committed(local->replica.group) ||
+           (local->state != NULL && range_state_is_deleting(local->state));
+}
+
 static void update(struct worklists *lists, uint32_t range, const struct range_replica *local)
 {
     const struct group *group = local != NULL ? local->replica.group : NULL;
@@ -55,7 +61,7 @@ static void update(struct worklists *lists, uint32_t range, const struct range_r
     put(&lists->batched, range, group != NULL && actions_batched(&local->actions) > 0);
     put(&lists->serving, range, group != NULL && is_serving(local));
     put(&lists->ready, range,
-        group != NULL && (group_has_committed(group) || has_lost_requests(local)));
+        group != NULL && (worklists_can_apply(local) || has_lost_requests(local)));
     if (group != NULL && needs_ticks(local))
         range_set_add(&lists->active, range);
     lists->due_ms[range] = group != NULL ? group_next_tick(group) : UINT64_MAX;

@@ -14,6 +14,7 @@
 #include "cluster/base/range_set.h"
 
 struct cluster;
+struct range_replica;
 
 struct worklists {
     struct range_set touched;    /* in this step */
@@ -39,5 +40,8 @@ uint64_t worklists_next_due_ms(const struct cluster *cluster);
 
 /* Adds the ranges whose Raft timer is due to the set. */
 void worklists_add_due(const struct cluster *cluster, uint64_t now_ms, struct range_set *set);
+
+/* Returns true if the replica has committed entries to apply, or a deletion to continue. */
+bool worklists_can_apply(const struct range_replica *local);
 
 #endif

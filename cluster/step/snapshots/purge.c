@@ -36,7 +36,8 @@ static bool awaits_deletion(const struct cluster *cluster)
     const struct range_replica *last = cluster_range_replica(cluster, cluster->purges.last_range);
     return cluster->purges.last_us != cluster->now.monotonic_us && last != NULL &&
            group_leads(last->replica.group) &&
-           last->logged.settle_run.index > group_applied(last->replica.group);
+           (last->logged.settle_run.index > group_applied(last->replica.group) ||
+            (last->state != NULL && range_state_is_deleting(last->state)));
 }
 
 bool purge_admit_settlement(struct cluster *cluster, const struct range_replica *local,
@@ -60,7 +61,6 @@ bool purge_admit_settlement(struct cluster *cluster, const struct range_replica 
 void purge_note_deletion(struct range_replica *local, uint32_t players)
 {
     const uint64_t removed = players - engine_players(range_state_engine(local->state));
-    purge_note(&local->replica, range_state_open_epoch(local->state));
     if (removed > 0 && removed * PURGE_SHRINK_PART >= players)
         local->replica.purge.shrink_index = group_applied(local->replica.group);
 }

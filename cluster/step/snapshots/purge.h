@@ -44,8 +44,9 @@ struct read_state;
 /* The disk space is released early if a range loses at least one in this many of its players. */
 #define PURGE_SHRINK_PART 4
 
-/* Deleting a hunt copies or frees all of a range's players, on every replica's event loop. Leaders
- * start deletions at this rate, divided by the number of replicas, with a burst of this long. */
+/* Deleting a hunt copies all of a range's players on every replica, which applies nothing else
+ * meanwhile. So that few ranges wait and hold two copies at once, leaders start deletions at this
+ * rate, divided by the number of replicas, with a burst of this long. */
 #define PURGE_PLAYERS_PER_MS 1000
 #define PURGE_BURST_MS       50
 
@@ -76,7 +77,7 @@ void purge_note(struct local_replica *replica, uint64_t epoch);
 bool purge_admit_settlement(struct cluster *cluster, const struct range_replica *local,
                             uint64_t through);
 
-/* Records that the entry just applied has deleted hunts from a range that had `players`. */
+/* Call when hunts have been deleted from a range that had `players`, to release their space. */
 void purge_note_deletion(struct range_replica *local, uint32_t players);
 
 /* Starts again from a snapshot that was read at startup, or that replaces the replica's log. Call

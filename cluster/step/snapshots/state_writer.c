@@ -7,9 +7,10 @@ bool state_writer_possible(const struct cluster *cluster, const struct local_rep
 {
     if (cluster_settings(cluster) == NULL)
         return false;
-    return replica->number == GROUP_SYSTEM
-               ? system_is_ours(cluster)
-               : cluster->range_replicas[replica->number]->state != NULL;
+    if (replica->number == GROUP_SYSTEM)
+        return system_is_ours(cluster);
+    const struct range_state *state = cluster->range_replicas[replica->number]->state;
+    return state != NULL && !range_state_is_deleting(state);
 }
 
 enum status state_writer_begin(struct cluster *cluster, const struct local_replica *replica,

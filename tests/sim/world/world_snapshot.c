@@ -147,7 +147,7 @@ void check_state_bytes(struct world *world, struct node *node, uint32_t range)
     /* A state supports only one snapshot at a time. */
     if (state == NULL || index == 0 || index % COMPARE_EVERY != 0 ||
         index == node->compared[range] || !cluster_snapshot(node->core, range, &own) ||
-        own.under_way)
+        own.under_way || range_state_is_deleting(state))
         return;
     node->compared[range] = index;
     const struct group_base base = {

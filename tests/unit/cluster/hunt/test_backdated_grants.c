@@ -2,6 +2,7 @@
  * and passing a prize on. */
 #include "cluster/hunt/engine_audit.h"
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/hunt/engine_frozen.h"
 #include "cluster/hunt/engine_snapshot.h"
 #include "tests/unit/cluster/hunt/quiz.h"

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "cluster/base/rng.h"
+#include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/hunt/engine_internal.h"
 #include "tests/lib/test.h"
 #include "tests/unit/cluster/hunt/stage.h"
@@ -107,6 +108,18 @@ static void settle(struct stage *stage)
     stage->us += INT64_C(1000) * STAGE_EPOCH_MS;
 }
 
+/* The old engine must not change before the last slice. */
+static struct engine *delete_in_slices(struct engine *old, uint64_t work)
+{
+    struct engine_deletion *deletion = engine_deletion_new(old, UINT64_C(1) << GONE);
+    const uint64_t digest = engine_digest(old);
+    struct engine *left;
+    while ((left = engine_deletion_continue(deletion, work)) == NULL)
+        assert_int_equal(digest, engine_digest(old));
+    engine_deletion_free(deletion);
+    return left;
+}
+
 TEST(what_is_left_is_as_if_it_had_never_been_there)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
@@ -120,8 +133,7 @@ TEST(what_is_left_is_as_if_it_had_never_been_there)
         play_on(&with, seed + 100, false);
         play_on(&never, seed + 100, false);
         struct engine *old = with.engine;
-        with.engine = engine_delete_hunt(old, UINT64_C(1) << GONE);
-        assert_non_null(with.engine);
+        with.engine = delete_in_slices(old, seed * seed * seed);
         assert_int_equal(engine_players(with.engine), engine_players(never.engine));
         assert_int_equal(engine_receipts(with.engine), engine_receipts(never.engine));
         assert_true(engine_digest(with.engine) == engine_digest(never.engine));

@@ -1,5 +1,6 @@
 /* tests/unit/cluster/hunt/test_engine_fair_play.c -- Misses, bans by time of joining and recorded
  * erasures, at and beyond their limits. */
+#include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/test.h"

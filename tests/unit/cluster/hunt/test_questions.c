@@ -1,6 +1,7 @@
 /* tests/unit/cluster/hunt/test_questions.c -- Named claims: answers, choices, tries, tips and
  * skips, and the attempts that they store. */
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/hunt/engine_snapshot.h"

@@ -4,6 +4,7 @@
 
 #include "cluster/base/hash.h"
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "node/base/vitals.h"

@@ -2,6 +2,7 @@
  * rank indexes are built in the background, and its deletion is paced and releases the disk space.
  */
 #include "cluster/hunt/engine_rank.h"
+#include "cluster/hunt/work.h"
 #include "cluster/purge.h"
 #include "cluster/step/replicas/rank_upkeep.h"
 #include "cluster/step/snapshots/purge.h"
@@ -170,6 +171,42 @@ TEST(deleting_a_small_hunt_takes_no_early_snapshot)
     rig_run(rig, 4 * EPOCH_MS);
     assert_int_equal(PURGE_SHRINK_PART * BATCH, sum(0, engine_players));
     assert_int_equal(0, disk_find(&rig->nodes[0].disk, 0)->snapshot_index);
+    play_fini(&play);
+}
+
+static uint32_t deleting_players(uint32_t node)
+{
+    const struct range_state *state = cluster_range_state(core(node), 0);
+    return range_state_is_deleting(state) ? sum(node, engine_players) : 0;
+}
+
+/* Claims wait for the copy, and a replica that restarts in the middle of it begins again. */
+TEST(a_deletion_copies_the_other_hunts_over_several_ticks)
+{
+    begin(3, 3, 1, 100000);
+    struct definition *other = play_hunt(3);
+    other->hunt = (struct name){"other"};
+    play_define(&play, other);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    load(PLAY_HUNT, PLAYERS, 1);
+    load(1, BATCH, 1);
+    delete_hunt(1);
+    const uint32_t leader = rig_leader(rig, 0), killed = (leader + 1) % 3;
+    RIG_AWAIT(rig, deleting_players(leader) == PLAYERS + BATCH, 6 * EPOCH_MS);
+    const uint64_t ticks = rig->nodes[leader].ticks;
+    load(PLAY_HUNT, BATCH, 2);
+    RIG_AWAIT(rig, deleting_players(leader) == 0, 100);
+    assert_in_range(rig->nodes[leader].ticks - ticks, PLAYERS * WORK_COPY * 4 / WORK_MAX, 20);
+    assert_int_equal(PLAYERS + BATCH, deleting_players(killed));
+    rig_restart(rig, killed);
+    rig_run(rig, 5 * EPOCH_MS / 2); /* to the middle of an epoch, where the logs are at rest */
+    assert_int_equal(leader, rig_leader(rig, 0));
+    for (uint32_t node = 0; node < 3; node++) {
+        assert_int_equal(PLAYERS, sum(node, engine_players));
+        assert_int_equal(PLAYERS + BATCH, sum(node, engine_receipts));
+        assert_int_equal(engine_digest(play_engine(&play, leader, 0)),
+                         engine_digest(play_engine(&play, node, 0)));
+    }
     play_fini(&play);
 }
 
