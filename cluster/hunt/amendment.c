@@ -76,7 +76,7 @@ enum status definition_amend(const struct definition *base, const struct amendme
 {
     const struct definition view = patched(base, amendment);
     struct definition_faults faults = {0};
-    definition_check(&view, &faults);
+    definition_check_head(&view, &faults);
     if (faults.count > 0)
         return STATUS_INVALID;
     struct definition *amended = definition_copy(&view);

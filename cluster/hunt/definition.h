@@ -272,6 +272,8 @@ void definition_fault(struct definition_faults *faults, const char *field, struc
  * and `requires` entries that are unknown, self-referential, repeated or cyclic. A definition
  * without faults may be proposed. Only the first TREASURES_MAX treasures are examined. */
 void definition_check(const struct definition *definition, struct definition_faults *faults);
+/* The part of that which concerns the hunt's own keys, and so all that an amendment can break. */
+void definition_check_head(const struct definition *definition, struct definition_faults *faults);
 
 /* Every treasure id that a hunt's versions have used; names[i] has number i. An id from a version
  * that never became active keeps its number and may be used again. An id that was active and then

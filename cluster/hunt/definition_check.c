@@ -54,7 +54,7 @@ static void check_retired(const struct definition_position *place,
     }
 }
 
-static void check_head(const struct definition *definition, struct definition_faults *faults)
+void definition_check_head(const struct definition *definition, struct definition_faults *faults)
 {
     const struct definition_position place = {.faults = faults, .prefix = ""};
     check_name(&place, "hunt", &definition->hunt);
@@ -294,7 +294,7 @@ void definition_check(const struct definition *definition, struct definition_fau
 {
     CHECK(definition->treasures != NULL || definition->treasure_count == 0);
     CHECK(faults != NULL);
-    check_head(definition, faults);
+    definition_check_head(definition, faults);
     uint16_t count = definition->treasure_count;
     if (count == 0)
         definition_fault(faults, "treasures", fault_no_treasures());

@@ -147,11 +147,8 @@ void system_state_check(const struct system_state *state, const struct definitio
 {
     const struct hunt *hunt = system_state_find_hunt(state, definition->hunt.text);
     const struct definition_feature news = definition_feature(definition);
-    const uint32_t faults_before = faults->count;
-    definition_check(definition, faults);
     if (hunt != NULL && hunt->organiser.players_max != 0) {
-        if (faults->count == faults_before)
-            hunt_organiser_check_size(definition, faults);
+        hunt_organiser_check_size(definition, faults);
         hunt_organiser_check_join(definition, hunt->organiser.players_max, faults);
     }
     if (definition_rules(definition) > state->rules)

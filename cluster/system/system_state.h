@@ -173,7 +173,8 @@ const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t versio
 uint64_t hunt_version_takeover(const struct hunt_version *version);
 bool hunt_version_confirmed(const struct hunt_version *version);
 
-/* Lists every fault for which DEFINE would be ignored, so a PUT can fail before proposing it. */
+/* Lists every fault for which DEFINE would ignore a definition that has passed definition_check(),
+ * so a PUT can fail before proposing it. */
 void system_state_check(const struct system_state *state, const struct definition *definition,
                         struct definition_faults *faults);
 

@@ -200,6 +200,7 @@ struct hunt_reading {
     struct hunt_faults faults;
     struct hunt_faults notes; /* from a dry run */
     struct definition *definition;
+    char *understood; /* JSON for a dry run, printed off the event loop; NULL: none */
 };
 
 /* Publishes the definition. If it is that of `same`, only waits until the ranges have it. */
@@ -247,31 +248,41 @@ static bool answer_same(const struct call *call, const struct hunt *hunt,
     return same;
 }
 
-static void read_file(struct reading *reading)
-{
-    struct hunt_reading *hunt = (struct hunt_reading *)reading;
-    hunt->status = hunt_file_read(&hunt->definition, &hunt->file, &hunt->faults);
-    /* The notes cost more than the parsing, and a file that is too large gets none. */
-    if (hunt->status == STATUS_OK && hunt->dry_run &&
-        (!hunt->has_organiser || definition_bytes(hunt->definition) <= ORGANISER_HUNT_BYTES_MAX))
-        hunt_file_note(&hunt->file, hunt->definition, &hunt->notes);
-}
-
-/* Writes the definition as a GET would return it after the upload. */
-static void write_understood(struct json_text *text, const struct definition *definition)
+/* Returns the definition as a GET would return it after the upload, or NULL if out of memory. */
+static char *print_understood(const struct definition *definition)
 {
     json_t *object = hunt_json(definition);
     char *data = object != NULL
                      ? json_dumps(object, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS))
                      : NULL;
     json_decref(object);
-    if (data != NULL) {
-        json_text_key(text, "understood");
-        json_text_json(text, data);
-    } else {
-        text->failed = true;
+    return data;
+}
+
+static void read_file(struct reading *reading)
+{
+    struct hunt_reading *hunt = (struct hunt_reading *)reading;
+    hunt->status = hunt_file_read(&hunt->definition, &hunt->file, &hunt->faults);
+    /* The notes cost more than the parsing, and a file that is too large gets none. */
+    if (hunt->status != STATUS_OK || !hunt->dry_run ||
+        (hunt->has_organiser && definition_bytes(hunt->definition) > ORGANISER_HUNT_BYTES_MAX))
+        return;
+    hunt_file_note(&hunt->file, hunt->definition, &hunt->notes);
+    if (hunt->wants_all)
+        hunt->understood = print_understood(hunt->definition);
+}
+
+static void write_understood(struct json_text *text, struct hunt_reading *reading)
+{
+    if (reading->understood == NULL || reading->kept_unlisted) {
+        free(reading->understood);
+        reading->understood = print_understood(reading->definition);
     }
-    free(data);
+    text->failed |= reading->understood == NULL;
+    if (reading->understood == NULL)
+        return;
+    json_text_key(text, "understood");
+    json_text_json(text, reading->understood);
 }
 
 /* `context` is the hunt, or NULL if it is new. */
@@ -305,7 +316,7 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     hunt_summary_write_change(&text, before, definition);
     hunt_summary_write_notes(&text, &reading->notes);
     if (reading->wants_all)
-        write_understood(&text, definition);
+        write_understood(&text, reading);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
@@ -380,6 +391,7 @@ static void free_file(struct reading *reading)
     hunt_faults_fini(&hunt->notes);
     definition_free(hunt->definition);
     tree_free(hunt->tree);
+    free(hunt->understood);
     free(hunt);
 }
 

@@ -277,16 +277,6 @@ TEST(a_hunt_of_the_largest_size_can_get_a_new_token)
     assert_int_equal(set(0, 2, QUOTA), STATUS_OK);
 }
 
-TEST(a_definition_that_has_no_encoding_is_not_measured)
-{
-    struct definition definition = hunt_named("a", QUOTA + 1);
-    struct definition_faults faults = {0};
-    definition.treasure_count = 0;
-    definition.treasures = NULL;
-    system_state_check(replica, &definition, &faults);
-    assert_int_equal(faults.count, 2);
-}
-
 /* --- Snapshots -------------------------------------------------------------------------------- */
 
 /* Replaces the state with its snapshot, read as one of this level. Returns the size, or 0 if the
