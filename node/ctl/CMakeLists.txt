@@ -14,6 +14,7 @@ cairn_library(cairn_ctl SYSTEM
         command_table.c
         correction_commands.c
         csv_file.c
+        defaults.c
         events_command.c
         exif.c
         export_command.c

@@ -11,6 +11,9 @@ const struct argp_option ctl_options[] = {
     SHORT(NODE, 'n', "node", "URL", "The node to connect to (default: " CTL_NODE_DEFAULT ")"),
     SHORT(TOKEN_FILE, 'T', "token-file", "FILE", "Read the admin or organiser token from FILE"),
     LONG(CA, "ca", "FILE", HTTP_OPTION_CA_DOC),
+    LONG(CONNECT_TO, "connect-to", "HOST",
+         "Connect to this address, on the URL's port. The certificate must still name the URL's "
+         "host"),
     SHORT(JSON, 'j', "json", NULL, "Print one JSON object instead of text"),
     /* This and -? override argp's own, which --usage lists. */
     [CTL_HELP] = {"help", 'h', NULL, OPTION_HIDDEN, "Show this help, or that of COMMAND", 0},

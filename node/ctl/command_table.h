@@ -14,6 +14,7 @@ enum ctl_option {
     CTL_NODE,
     CTL_TOKEN_FILE,
     CTL_CA,
+    CTL_CONNECT_TO,
     CTL_JSON,
     CTL_HELP,
     CTL_DRY_RUN, /* the first that is not global */

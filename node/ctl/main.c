@@ -12,6 +12,7 @@
 #include "node/base/option.h"
 #include "node/base/token_file.h"
 #include "node/ctl/command_table.h"
+#include "node/ctl/defaults.h"
 #include "node/ctl/help.h"
 #include "node/ctl/team_list.h"
 #include "node/http/http_option.h"
@@ -21,21 +22,12 @@
 #define COUNT_MAX 1000000000
 #define RATE_MAX  10000
 
-/* Environment variables that supply defaults for --node, --ca and --token-file. */
-#define NODE_VARIABLE  "CAIRN_NODE"
-#define CA_VARIABLE    "CAIRN_CA"
-#define TOKEN_VARIABLE "CAIRN_TOKEN_FILE"
-
-/* Environment variables that hold the token itself, in order of precedence. The second is the
- * node's, so that cairnctl works in its container. */
-static const char *const token_variables[] = {"CAIRN_TOKEN", "CAIRN_ADMIN_TOKEN"};
-
 const char *argp_program_version = "cairnctl " CAIRN_VERSION;
 
 #define WORDS_MAX (CTL_WORDS_MAX + 3) /* a command's name, its arguments, and one too many */
 
 struct options {
-    const char *node;
+    const char *node, *connect_to;
     const char *token_file, *ca_file;
     bool json;
     const char *words[WORDS_MAX + 1]; /* end with NULL */
@@ -136,7 +128,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_CA] = &options->ca_file,        [CTL_URL] = &arguments->url,
         [CTL_OUT] = &arguments->out,         [CTL_KEY] = &arguments->key,
         [CTL_REASON] = &arguments->reason,   [CTL_BY] = &arguments->by,
-        [CTL_WITHOUT] = &arguments->without,
+        [CTL_WITHOUT] = &arguments->without, [CTL_CONNECT_TO] = &options->connect_to,
     };
     const struct {
         uint32_t *value, low, high;
@@ -196,31 +188,24 @@ static error_t parse(int key, char *text, struct argp_state *state)
     return ARGP_ERR_UNKNOWN;
 }
 
-/* Returns NULL if the variable is unset or empty. */
-static const char *variable(const char *name)
+static const char *given_or_default(const char *given, const char *variable)
 {
-    const char *value = getenv(name);
-    return value != NULL && value[0] != '\0' ? value : NULL;
+    return given != NULL ? given : defaults_get(variable);
 }
 
-/* Reads the first of the token variables that is set. STATUS_NOT_FOUND: none is. */
+/* STATUS_NOT_FOUND: no variable holds a token. */
 static enum status read_token_variable(char ret_token[TOKEN_BYTES], const char **ret_name)
 {
-    for (size_t i = 0; i < sizeof token_variables / sizeof token_variables[0]; i++) {
-        const struct secret_source source = {.name = token_variables[i],
-                                             .value = variable(token_variables[i])};
-        *ret_name = source.name;
-        if (source.value != NULL)
-            return token_read_first(ret_token, &source);
-    }
-    return STATUS_NOT_FOUND;
+    const struct secret_source source = defaults_token();
+    *ret_name = source.name;
+    return source.value != NULL ? token_read_first(ret_token, &source) : STATUS_NOT_FOUND;
 }
 
 /* Returns 0 or an exit code. If the environment names a token file that this user may not read,
  * continues without it, since some commands need no token. */
 static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *given)
 {
-    const char *name = given != NULL ? given : variable(TOKEN_VARIABLE);
+    const char *name = given_or_default(given, DEFAULT_TOKEN_FILE);
     enum status status = name != NULL ? token_file_read(token, name) : STATUS_NOT_FOUND;
     if (name == NULL || (given == NULL && status == STATUS_IO && errno == EACCES))
         status = read_token_variable(token, &name);
@@ -233,22 +218,38 @@ static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *give
 }
 
 /* Returns 0 or an exit code. */
+static int take_url(struct ctl *ctl, const struct options *options)
+{
+    const char *node = given_or_default(options->node, DEFAULT_NODE);
+    const char *connect_to = given_or_default(options->connect_to, DEFAULT_CONNECT_TO);
+    if (node == NULL)
+        node = CTL_NODE_DEFAULT;
+    const enum status status = http_url_parse_via(&ctl->url, node, connect_to);
+    if (status == STATUS_OK)
+        return 0;
+    if (status == STATUS_NOT_FOUND) {
+        (void)fprintf(stderr, "cairnctl: cannot resolve the host of '%s'\n",
+                      connect_to != NULL ? connect_to : node);
+        return EXIT_FAILURE;
+    }
+    (void)fprintf(stderr,
+                  "cairnctl: invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT\n",
+                  node);
+    return EXIT_USAGE;
+}
+
+/* Returns 0 or an exit code. */
 static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct options *options)
 {
     struct http_trust *trust;
-    const enum status url = http_url_parse(&ctl->url, options->node);
-    if (url != STATUS_OK) {
-        (void)fprintf(
-            stderr,
-            url == STATUS_NOT_FOUND
-                ? "cairnctl: cannot resolve the host of '%s'\n"
-                : "cairnctl: invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT\n",
-            options->node);
-        return url == STATUS_NOT_FOUND ? EXIT_FAILURE : EXIT_USAGE;
-    }
+    if (given_or_default(options->node, DEFAULT_NODE) == NULL && !defaults_load_file())
+        return EXIT_FAILURE;
+    int code = take_url(ctl, options);
+    if (code != 0)
+        return code;
     const char *ca_file =
-        options->ca_file == NULL && ctl->url.secure ? variable(CA_VARIABLE) : options->ca_file;
-    int code = http_option_trust(&trust, "cairnctl", ca_file, &ctl->url, 1);
+        ctl->url.secure ? given_or_default(options->ca_file, DEFAULT_CA) : options->ca_file;
+    code = http_option_trust(&trust, "cairnctl", ca_file, &ctl->url, 1);
     if (code != 0)
         return code;
     ctl->trust = trust;
@@ -292,9 +293,7 @@ int main(int argc, char **argv)
         .options = ctl_options, .parser = parse, .args_doc = "COMMAND [ARGUMENT...]"};
     static struct ctl ctl;
     static char token[TOKEN_BYTES];
-    const char *node = variable(NODE_VARIABLE);
-    struct options options = {.node = node != NULL ? node : CTL_NODE_DEFAULT,
-                              .arguments = {.radius = IMPORT_RADIUS, .points = IMPORT_POINTS}};
+    struct options options = {.arguments = {.radius = IMPORT_RADIUS, .points = IMPORT_POINTS}};
     /* In order, so that --help sees the command before it. */
     option_parse_with(&argp, ARGP_IN_ORDER, argc, argv, &options);
     ctl.json = options.json;

@@ -7,13 +7,13 @@
 
 #include "node/base/address.h"
 
-static bool look_up(struct http_url *url, const struct address *address)
+static bool look_up(struct http_url *url, const char *host, unsigned port_number)
 {
     char port[8];
-    (void)snprintf(port, sizeof port, "%u", address->port);
+    (void)snprintf(port, sizeof port, "%u", port_number);
     const struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM};
     struct addrinfo *found = NULL;
-    if (getaddrinfo(address->host, port, &hints, &found) != 0)
+    if (getaddrinfo(host, port, &hints, &found) != 0)
         return false;
     for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
         if (url->addresses_count == HTTP_URL_ADDRESSES_MAX ||
@@ -40,7 +40,7 @@ static bool parse_with_port(struct address *ret_address, const char *host, unsig
     return address_parse(ret_address, text) == STATUS_OK;
 }
 
-enum status http_url_parse(struct http_url *ret_url, const char *text)
+enum status http_url_parse_via(struct http_url *ret_url, const char *text, const char *connect_to)
 {
     const bool secure = strncasecmp(text, "https://", 8) == 0;
     const char *scheme = secure ? "https://" : "http://";
@@ -66,5 +66,11 @@ enum status http_url_parse(struct http_url *ret_url, const char *text)
     if (!valid || !is_path(ret_url->path))
         return STATUS_INVALID;
     (void)snprintf(ret_url->host, sizeof ret_url->host, "%s", address.host);
-    return look_up(ret_url, &address) ? STATUS_OK : STATUS_NOT_FOUND;
+    const char *host = connect_to != NULL ? connect_to : address.host;
+    return look_up(ret_url, host, address.port) ? STATUS_OK : STATUS_NOT_FOUND;
+}
+
+enum status http_url_parse(struct http_url *ret_url, const char *text)
+{
+    return http_url_parse_via(ret_url, text, NULL);
 }

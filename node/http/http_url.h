@@ -31,5 +31,8 @@ struct http_url {
  * the host (may block). The result must not be copied. STATUS_INVALID: malformed. STATUS_NOT_FOUND:
  * unknown host. */
 MUST_USE enum status http_url_parse(struct http_url *ret_url, const char *text);
+/* The same, but resolves `connect_to` in place of the URL's host, unless it is NULL. */
+MUST_USE enum status http_url_parse_via(struct http_url *ret_url, const char *text,
+                                        const char *connect_to);
 
 #endif
