@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "node/base/address.h"
 #include "node/base/log.h"
 
 /* Warns about bootstrap settings that were changed later, since they would be ignored silently. */
@@ -61,9 +60,7 @@ void config_warn_of_ignored(const struct config *config, const struct cluster *c
 
 void config_warn_if_exposed(const struct config *config)
 {
-    struct address address;
-    if (address_parse(&address, config->http.listen) == STATUS_OK && !address.loopback &&
-        !config_has_secret(config, CONFIG_BACKEND_TOKEN))
+    if (config_is_exposed(config) && !config_has_secret(config, CONFIG_BACKEND_TOKEN))
         log_write(LOG_LEVEL_WARNING,
                   "HTTP is not limited to loopback, and has no back-end token: whoever reaches it "
                   "can claim as any player in a hunt without `join`; set http.backend_token_file "

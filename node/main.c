@@ -74,6 +74,7 @@ int main(int argument_count, char **texts)
     }
     log_setup(config.log.level, config.log.format);
     config_warn_of_variables(arguments.source.environment);
+    config_warn_of_overrides(&arguments.source);
     if (arguments.print)
         exit_code = print_config(&config);
     else if (arguments.check)

@@ -9,6 +9,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
+#include "node/base/address.h"
 #include "node/config/config_parts.h"
 #include "node/http/http.h"
 
@@ -108,6 +109,18 @@ bool config_is_given(const struct config *config, const void *member)
     }
     UNREACHABLE();
     return false;
+}
+
+bool config_is_exposed(const struct config *config)
+{
+    struct address address;
+    return config->http.trusted_proxies.count > 0 ||
+           (address_parse(&address, config->http.listen) == STATUS_OK && !address.loopback);
+}
+
+bool config_expects_peers(const struct config *config)
+{
+    return config->cluster.expect != 1 && config->cluster.join.count > 0;
 }
 
 /* Reports an error that concerns the whole file. */

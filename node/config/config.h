@@ -93,6 +93,7 @@ struct config {
     struct {
         bool world_readable;
         const char *values[CONFIG_SECRETS]; /* borrowed from the environment, or NULL */
+        bool has_short[CONFIG_SECRETS];     /* of tokens, as loaded: token_list_has_short() */
     } secrets;
     uint64_t given; /* one bit per key, for config_is_given */
 };
@@ -132,6 +133,13 @@ MUST_USE enum status config_parse(struct config *ret_config, const struct config
 
 /* Logs a warning for each variable that looks like a misspelt key. */
 void config_warn_of_variables(const char *const *environment);
+/* Logs a warning for each variable that a setting overrides with another value. */
+void config_warn_of_overrides(const struct config_source *source);
+
+/* Returns true if other machines can reach HTTP, directly or through a trusted proxy. */
+bool config_is_exposed(const struct config *config);
+/* Returns true if the configuration says that the cluster has other nodes. */
+bool config_expects_peers(const struct config *config);
 
 bool config_has_secret(const struct config *config, enum config_secret secret);
 /* Returns the source of any secret but CONFIG_CLUSTER_KEY. It borrows from `config`. */

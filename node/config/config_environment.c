@@ -15,14 +15,20 @@ void config_variable(char ret_name[CONFIG_VARIABLE_BYTES], size_t field)
         *at = (char)(*at == '.' ? '_' : toupper((unsigned char)*at));
 }
 
+/* Returns the value in "name=value", or NULL if the entry has another name. */
+static const char *value_after(const char *entry, const char *name)
+{
+    const size_t length = strlen(name);
+    return strncmp(entry, name, length) == 0 && entry[length] == '=' ? entry + length + 1 : NULL;
+}
+
 /* Returns NULL if the variable is unset or empty. */
 static const char *value_of(const char *const *environment, const char *name)
 {
-    const size_t length = strlen(name);
     for (; environment != NULL && *environment != NULL; environment++) {
-        const char *entry = *environment;
-        if (strncmp(entry, name, length) == 0 && entry[length] == '=')
-            return entry[length + 1] != '\0' ? entry + length + 1 : NULL;
+        const char *value = value_after(*environment, name);
+        if (value != NULL)
+            return value[0] != '\0' ? value : NULL;
     }
     return NULL;
 }
@@ -55,6 +61,50 @@ void config_set_from_environment(struct config_loader *loader)
         if (value != NULL)
             set_secret(loader, secret, value);
     }
+}
+
+static void warn_ignored(const char *variable, const char *why)
+{
+    log_write(LOG_LEVEL_WARNING, "an environment variable is ignored",
+              LOG_FIELDS(log_text("variable", variable), log_text("why", why)));
+}
+
+/* --- Overridden variables --------------------------------------------------------------------- */
+
+/* Returns the value that the last --set of this key gives, or NULL. */
+static const char *setting_of(const struct config_source *source, const char *key)
+{
+    for (size_t i = source->settings_count; i > 0; i--) {
+        const char *value = value_after(source->settings[i - 1], key);
+        if (value != NULL)
+            return value;
+    }
+    return NULL;
+}
+
+static void warn_if_overridden(const struct config_source *source, size_t field,
+                               const char *variable)
+{
+    char key[CONFIG_VARIABLE_BYTES], why[CONFIG_VARIABLE_BYTES + 32];
+    (void)snprintf(key, sizeof key, "%s.%s", config_fields[field].section,
+                   config_fields[field].key);
+    const char *value = value_of(source->environment, variable);
+    const char *setting = setting_of(source, key);
+    if (value == NULL || setting == NULL || strcmp(value, setting) == 0)
+        return;
+    (void)snprintf(why, sizeof why, "--set %s overrides it", key);
+    warn_ignored(variable, why);
+}
+
+void config_warn_of_overrides(const struct config_source *source)
+{
+    for (size_t field = 0; field < CONFIG_FIELDS; field++) {
+        char variable[CONFIG_VARIABLE_BYTES];
+        config_variable(variable, field);
+        warn_if_overridden(source, field, variable);
+    }
+    for (enum config_secret secret = 0; secret < CONFIG_SECRETS; secret++)
+        warn_if_overridden(source, config_secret_field(secret), config_secrets[secret].variable);
 }
 
 /* --- Misspelt variables ----------------------------------------------------------------------- */
@@ -91,8 +141,7 @@ static void warn_if_misspelt(const char *name)
         return;
     (void)snprintf(why, sizeof why, "no key has this name%s", nearest.text);
     if (near || suspect)
-        log_write(LOG_LEVEL_WARNING, "an environment variable is ignored",
-                  LOG_FIELDS(log_text("variable", name), log_text("why", why)));
+        warn_ignored(name, why);
 }
 
 void config_warn_of_variables(const char *const *environment)

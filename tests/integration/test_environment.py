@@ -1,6 +1,7 @@
 """A real node that is configured by environment variables alone, and cairnctl in the same environment."""
 
 import os
+import re
 import socket
 import subprocess
 
@@ -57,8 +58,20 @@ def test_an_exposed_port_without_a_back_end_token_is_warned_of(environment, fold
     del exposed["CAIRN_BACKEND_TOKEN"]
     assert warning not in run_with({**exposed, "CAIRN_HTTP_LISTEN": "localhost:0"}, "cairnd", "--check")
     assert warning in run_with(exposed, "cairnd", "--check")
+    proxied = {**exposed, "CAIRN_HTTP_LISTEN": "localhost:0", "CAIRN_HTTP_TRUSTED_PROXIES": "127.0.0.1"}
+    assert warning in run_with(proxied, "cairnd", "--check")
     with node_with(exposed) as node:
         assert node.whole_log().count(warning) == 1, node.whole_log()
+
+
+def test_a_variable_that_a_setting_overrides_is_named():
+    variables = {"CAIRN_NODE_NAME": "n1", "CAIRN_NODE_DATA": "sesame", "CAIRN_NODE_ZONE": "a",
+                 "CAIRN_ADMIN_TOKEN": ADMIN}
+    said = run_with(variables, "cairnd", "--check", "--set=node.name=n2", "--set=node.name=n1", "--set=node.data=data",
+                    "--set=http.admin_token_file=", "--set=cluster.ranges=2")
+    assert re.findall("variable is ignored (.*)", said) == [
+        'variable=CAIRN_NODE_DATA why="--set node.data overrides it"',
+        'variable=CAIRN_ADMIN_TOKEN why="--set http.admin_token_file overrides it"'], said
 
 
 def test_a_missing_or_misspelt_variable_is_named():
