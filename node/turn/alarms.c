@@ -7,6 +7,7 @@
 
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/values/levels.h"
+#include "node/config/config.h"
 #include "node/turn/survey.h"
 #include "node/turn/zone_watch.h"
 
@@ -39,6 +40,7 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_DISK_SLOW] = "disk_slow",
         [ALARM_ZONE_QUORUM] = "zone_quorum",
         [ALARM_BROKEN_LINK] = "broken_link",
+        [ALARM_SHORT_TOKEN] = "short_token",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];
@@ -102,6 +104,16 @@ static void add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, con
 }
 
 /* --- Sentences -------------------------------------------------------------------------------- */
+
+void alarms_read_health(struct cluster_health *ret_health, const struct cluster *cluster,
+                        const struct config *config)
+{
+    cluster_health(cluster, ret_health);
+    if (system_state_members(cluster_system(cluster)) == 1 && !config_expects_peers(config)) {
+        ret_health->copies_wanted = 1;
+        ret_health->ranges_short = 0;
+    }
+}
 
 void alarms_add_health(struct alarms *alarms, const struct cluster *cluster,
                        const struct cluster_health *health)

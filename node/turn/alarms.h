@@ -32,6 +32,7 @@ enum alarm_kind {
     ALARM_DISK_SLOW,      /* the disk is too slow for the load */
     ALARM_ZONE_QUORUM,    /* one of several zones holds a quorum of some group */
     ALARM_BROKEN_LINK,    /* members reach each other only through a third */
+    ALARM_SHORT_TOKEN,    /* other machines can try to guess a token */
     ALARM_COUNT,
 };
 
@@ -42,6 +43,7 @@ enum alarm_kind {
 
 struct alarms {
     char text[ALARM_COUNT][ALARM_BYTES]; /* "": none */
+    bool clock_far_off; /* ALARM_CLOCK_SET is about more than slewing can correct in time */
 };
 
 /* The label `cause` of cairn_warning, which alerts depend on. */
@@ -49,6 +51,12 @@ const char *alarm_cause(enum alarm_kind kind);
 
 /* Appends to `text`. A truncated text ends in "...". */
 PRINTF_LIKE(2, 3) void alarm_add(char text[ALARM_BYTES], const char *format, ...);
+
+/* Like cluster_health(), except that a deliberate single node wants only one copy: it is the only
+ * member, and its configuration expects no peers. */
+struct config;
+void alarms_read_health(struct cluster_health *ret_health, const struct cluster *cluster,
+                        const struct config *config);
 
 /* Both append to the relevant alarms. `cluster` provides the nodes' names. */
 void alarms_add_health(struct alarms *alarms, const struct cluster *cluster,

@@ -27,6 +27,9 @@
 /* A system clock that is further than this from the node's clock was set, or is broken. */
 #define CLOCK_SET_US INT64_C(1000000)
 
+/* Slewing this far takes 100 minutes, during which hunts open and close at the wrong time. */
+#define CLOCK_FAR_US INT64_C(60000000)
+
 static void check_clock(const struct node *node, struct alarms *alarms)
 {
     struct clock clock = node->clock; /* a copy, so that reading does not advance it */
@@ -37,13 +40,17 @@ static void check_clock(const struct node *node, struct alarms *alarms)
             alarms->text[ALARM_UNSYNCHRONISED],
             "the machine's clock is not synchronised: awards report a clock error of up to 16 s");
     const int64_t ahead_us = clock_behind_us(&clock, &reading);
-    if (ahead_us > CLOCK_SET_US || ahead_us < -CLOCK_SET_US)
-        alarm_add(alarms->text[ALARM_CLOCK_SET],
-                  "the machine's clock was set %s by %" PRId64
-                  " s while this node was running; the node's clock slews towards it at 1%%, and a "
-                  "restart adopts it at once",
-                  ahead_us > 0 ? "forward" : "back",
-                  (ahead_us > 0 ? ahead_us : -ahead_us) / INT64_C(1000000));
+    const int64_t off_us = ahead_us > 0 ? ahead_us : -ahead_us;
+    alarms->clock_far_off = off_us > CLOCK_FAR_US;
+    if (off_us <= CLOCK_SET_US)
+        return;
+    alarm_add(alarms->text[ALARM_CLOCK_SET],
+              "the machine's clock was set %s by %" PRId64 " s while this node was running%s",
+              ahead_us > 0 ? "forward" : "back", off_us / INT64_C(1000000),
+              alarms->clock_far_off
+                  ? ", and the node has kept its own time: if the machine's clock is right, "
+                    "restart the node; otherwise correct the clock"
+                  : "; the node's clock slews towards it at 1%, and a restart adopts it at once");
 }
 
 void node_set_certificate_end(struct node *node, uint64_t end_s)
@@ -142,7 +149,7 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
     if (node->running) {
         struct cluster_health health;
         struct broken_links links;
-        cluster_health(node->cluster, &health);
+        alarms_read_health(&health, node->cluster, node->config);
         alarms_add_health(alarms, node->cluster, &health);
         survey_broken_links(&links, node->cluster);
         alarms_add_links(alarms->text[ALARM_BROKEN_LINK], &links);
@@ -181,8 +188,8 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
         check_cluster(node, ret_alarms);
 }
 
-/* Alarms that may last for days, or be intended, are logged only once: a node may well be alone on
- * purpose. The disk and moves have their own log messages. */
+/* Alarms that may last for days, or be intended, are logged only once. The disk and moves have
+ * their own log messages. */
 static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const char *text,
                       uint64_t now_us)
 {

@@ -166,6 +166,7 @@ struct node {
     uint64_t alarms_due_us;
     uint64_t oversized_due_us; /* earliest time to log another oversized message */
     uint64_t certificate_end_s;
+    struct token_set *admin_tokens, *backend_tokens; /* may be NULL */
     struct logged_alarm logged[ALARM_COUNT];
     struct history history;
     struct zone_watch zone_watch;

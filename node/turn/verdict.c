@@ -47,7 +47,7 @@ static enum alarm_kind find_cause(const struct alarms *alarms)
         if (is_active(alarms, causes[i]))
             return causes[i];
     }
-    return ALARM_COUNT;
+    return alarms->clock_far_off ? ALARM_CLOCK_SET : ALARM_COUNT;
 }
 
 /* --- Lists of nodes --------------------------------------------------------------------------- */
@@ -153,9 +153,7 @@ static void decide_state(struct cluster_verdict *verdict, const struct survey *s
 {
     const bool incomplete = verdict->down.count + verdict->suspected.count > 0;
     verdict->cause = find_cause(alarms);
-    /* A single node is a deliberate choice. */
-    if (verdict->cause == ALARM_COUNT && !incomplete && survey->member_count > 1 &&
-        is_active(alarms, ALARM_COPIES))
+    if (verdict->cause == ALARM_COUNT && !incomplete && is_active(alarms, ALARM_COPIES))
         verdict->cause = ALARM_COPIES;
     if (verdict_is_down(alarms)) {
         verdict->state = VERDICT_DOWN;
@@ -222,7 +220,7 @@ static void advise_remove(struct verdict_next *next, const struct verdict_nodes 
 
 /* Advises on a cluster that can change its placement. */
 static void advise_repair(struct verdict_next *next, const struct survey *survey,
-                          const struct history *history)
+                          const struct alarms *alarms, const struct history *history)
 {
     const struct verdict_nodes missed = select_nodes(survey, is_missed);
     const struct verdict_nodes replacements = select_nodes(survey, is_replacement);
@@ -238,7 +236,7 @@ static void advise_repair(struct verdict_next *next, const struct survey *survey
         advise_start(next, &missed, "add a node");
     } else if (removable.count > 0) {
         advise_remove(next, &removable);
-    } else if (survey->member_count < survey->copies_wanted) {
+    } else if (survey->member_count < survey->copies_wanted && is_active(alarms, ALARM_COPIES)) {
         next->step = STEP_ADD;
         next->count = survey->copies_wanted - survey->member_count;
         alarm_add(next->text, "Add %" PRIu32 " node%s to keep %" PRIu32 " copies of each range",
@@ -284,5 +282,5 @@ void verdict_decide(struct cluster_verdict *ret_verdict, const struct survey *su
     else if (is_active(alarms, ALARM_BROKEN_LINK) && ret_verdict->down.count == 0)
         advise_network(&ret_verdict->next, survey);
     else
-        advise_repair(&ret_verdict->next, survey, history);
+        advise_repair(&ret_verdict->next, survey, alarms, history);
 }

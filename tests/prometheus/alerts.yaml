@@ -75,9 +75,22 @@ tests:
               description: Their claims are rejected. The log and /readyz name the missing nodes, or the node whose clock is wrong.
               runbook: docs/troubleshoot.md#quorum-is-lost
 
+  - name: it is critical when all targets vanish, and not while one is replaced
+    interval: 15s
+    input_series:
+      - { series: 'up{job="cairn", instance="n1"}', values: "1+0x20 stale" }
+      - { series: 'up{job="cairn", instance="n2"}', values: "_x23 1+0x17 stale" }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS{alertstate="firing"}[10m])', eval_time: 10m }
+      - expr: count by (alertname, job, severity) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - { labels: '{alertname="CairnDown", job="cairn", severity="critical"}', value: 1 }
+
   - name: versions below the cluster's level fire, including 0.1.0, which exports no level
     interval: 15s
     input_series:
+      - &up { series: 'up{job="cairn", instance="n1"}', values: "1+0x480" }
       - { series: 'cairn_build_info{job="cairn", instance="n1", version="0.3.0"}', values: "1+0x40" }
       - { series: 'cairn_build_info{job="cairn", instance="n2", version="0.2.0"}', values: "1+0x40" }
       - { series: 'cairn_build_info{job="cairn", instance="n3", version="0.1.0"}', values: "1+0x40" }
@@ -100,6 +113,7 @@ tests:
   - name: late boards and late settling fire
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_epoch_length_seconds{job="cairn", instance="n1"}', values: "10+0x20" }
       - { series: 'cairn_epoch_lag_seconds{job="cairn", instance="n1"}', values: "0+15x20" }
       - { series: 'cairn_settle_lag_epochs{job="cairn", instance="n1"}', values: "4+0x20" }
@@ -127,6 +141,7 @@ tests:
   - name: full, filling and slow disks fire
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_disk_full{job="cairn", instance="n1"}', values: "1+0x80" }
       - { series: 'cairn_disk_full{job="cairn", instance="n2"}', values: "0+0x80" }
       - { series: 'cairn_disk_free_bytes{job="cairn", instance="n1"}', values: "6e8+0x80" }
@@ -158,6 +173,7 @@ tests:
   - name: a failing archive is a warning
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_archive_failing{job="cairn", instance="n1"}', values: "0+0x8 1+0x31" }
       - { series: 'cairn_archive_failing{job="cairn", instance="n2"}', values: "0+0x40" }
       - { series: 'cairn_archive_failing{job="cairn", instance="n3"}', values: "0+0x40" }
@@ -183,6 +199,7 @@ tests:
   - name: a wrong clock names its node, or both nodes of two
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_clock_skewed{job="cairn", instance="n1"}', values: "0+0x80" }
       - { series: 'cairn_clock_skewed{job="cairn", instance="n2"}', values: "1+0x80" }
       - { series: 'cairn_clocks_apart{job="cairn", instance="n1"}', values: "1+0x80" }
@@ -200,9 +217,22 @@ tests:
           - { labels: '{alertname="CairnClockWrong", instance="t2"}', value: 1 }
           - { labels: '{alertname="CairnClockNotSynchronised", instance="n2"}', value: 1 }
 
+  - name: a clock that was set fires, unless the node soon catches up
+    interval: 15s
+    input_series:
+      - *up
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="clock_set"}', values: "1+0x40" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="clock_set"}', values: "1+0x12 0+0x27" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (count_over_time(ALERTS{alertstate="firing"}[10m]))
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="CairnClockSet", instance="n1"}', value: 1 }
+
   - name: a certificate that expires in a week fires, one in a month does not (test time starts at 0)
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_http_certificate_end_seconds{job="cairn", instance="n1"}', values: "604800+0x80" }
       - { series: 'cairn_http_certificate_end_seconds{job="cairn", instance="n2"}', values: "2592000+0x80" }
       - { series: 'cairn_http_certificate_end_seconds{job="cairn", instance="n3"}', values: "0+0x80" }
@@ -215,6 +245,7 @@ tests:
   - name: load shedding and rejected peer messages fire
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_requests_shed_total{job="cairn", instance="n1"}', values: "0+30x80" }
       - { series: 'cairn_peer_messages_refused_total{job="cairn", instance="n1", reason="other_key"}', values: "0+1x80" }
     promql_expr_test:
@@ -227,6 +258,7 @@ tests:
   - name: a client that keeps hitting a limit fires, and a school that arrives at once does not
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_http_evicted_total{job="cairn", instance="n1", resource="readers"}', values: "0+5x80" }
       - { series: 'cairn_http_throttled_total{job="cairn", instance="n1", reason="query"}', values: "0+900x80" }
       - { series: 'cairn_join_wrong_code_total{job="cairn", instance="n1"}', values: "0 300+15x79" }
@@ -245,6 +277,7 @@ tests:
   - name: a pending purge fires unless purges keep completing
     interval: 1m
     input_series:
+      - *up
       - { series: 'cairn_purge_pending{job="cairn", instance="n1"}', values: "1+0x40" }
       - { series: 'cairn_purges_total{job="cairn", instance="n1"}', values: "2+0x40" }
       - { series: 'cairn_purge_pending{job="cairn", instance="n2"}', values: "1+0x40" }
@@ -258,6 +291,7 @@ tests:
   - name: the fullest range warns from 80% and is critical when full, until the capacity is raised
     interval: 1m
     input_series:
+      - *up
       - { series: 'cairn_range_used{job="cairn", instance="n1", resource="players"}', values: "799+0x4 800+0x4 1000+0x9" }
       - { series: 'cairn_range_capacity{job="cairn", instance="n1", resource="players"}', values: "1000+0x14 2000+0x4" }
       - { series: 'cairn_range_used{job="cairn", instance="n1", resource="finds"}', values: "5000+0x19" }
@@ -281,6 +315,7 @@ tests:
   - name: a stall is reported with its cause, unless it is transient
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="join_stalled"}', values: "0+0x10 1+0x100" }
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="join_stalled"}', values: "1+0x3 0+0x107" }
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="other_cluster"}', values: "0+0x10 1+0x100" }
@@ -314,6 +349,7 @@ tests:
   - name: the system group has no quorum when all members report it; a joining node does not count
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="system_no_quorum"}', values: "1+0x40" }
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="system_no_quorum"}', values: "0+0x20 1+0x19" }
       - { series: 'cairn_warning{job="cairn", instance="n3", cause="system_no_quorum"}', values: "0+0x40" }
@@ -329,6 +365,7 @@ tests:
   - name: settling that is late everywhere is one alert
     interval: 15s
     input_series:
+      - *up
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="settling_stalled"}', values: "1+0x40" }
       - { series: 'cairn_settle_lag_epochs{job="cairn", instance="n1"}', values: "4+1x40" }
     promql_expr_test:
@@ -340,6 +377,7 @@ tests:
   - name: memory close to the limit fires, and so does a capacity that does not fit
     interval: 1m
     input_series:
+      - *up
       - { series: 'cairn_memory_limit_bytes{job="cairn", instance="n1"}', values: "1000+0x19" }
       - { series: 'cairn_resident_bytes{job="cairn", instance="n1"}', values: "860+0x19" }
       - { series: 'cairn_memory_limit_bytes{job="cairn", instance="n2"}', values: "1000+0x19" }
@@ -355,6 +393,7 @@ tests:
   - name: a disk that stays too slow fires, and one that recovers does not
     interval: 1m
     input_series:
+      - *up
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="disk_slow"}', values: "0 1 1 1 1" }
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="disk_slow"}', values: "0 1 1 0 1" }
     promql_expr_test:
@@ -366,6 +405,7 @@ tests:
   - name: a quorum in one zone fires once for the cluster, also while nodes restart, until the replicas have moved
     interval: 5m
     input_series:
+      - *up
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="zone_quorum"}', values: "0 1 0 1 1 0" }
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="zone_quorum"}', values: "0 1 1 0 1 0" }
     promql_expr_test:
@@ -379,6 +419,7 @@ tests:
   - name: a lasting broken link fires once, whichever nodes report it, and a short one does not
     interval: 1m
     input_series:
+      - *up
       - { series: 'cairn_broken_link{job="cairn", instance="n1", pair="n1/n2"}', values: "1 1 stale" }
       - { series: 'cairn_broken_link{job="cairn", instance="n2", pair="n1/n2"}', values: "1+0x5 stale" }
       - { series: 'cairn_broken_link{job="cairn", instance="n3", pair="n1/n2"}', values: "1+0x5 stale" }

@@ -6,6 +6,7 @@ tests:
   - name: a missed backup and a cluster without any fire (test time starts at 0)
     interval: 4m
     input_series:
+      - { series: 'up{job="cairn", instance="n1"}', values: "1+0x420" }
       # n2 lags and does not know of the latest backup.
       - { series: 'cairn_last_backup_seconds{job="cairn", instance="n1"}', values: "3600+0x420" }
       - { series: 'cairn_last_backup_seconds{job="cairn", instance="n2"}', values: "60+0x420" }

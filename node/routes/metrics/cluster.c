@@ -89,7 +89,7 @@ static void write_health(const struct metrics_page *page)
 {
     struct cluster_health health;
     struct alarms alarms;
-    cluster_health(node_cluster(page->node), &health);
+    alarms_read_health(&health, node_cluster(page->node), node_config(page->node));
     node_alarms(page->node, &alarms);
     metrics_text_family(
         page->text, "cairn_warning", METRICS_GAUGE,

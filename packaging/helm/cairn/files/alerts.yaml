@@ -6,13 +6,14 @@ groups:
   - name: cairn
     rules:
       # --- Nodes ---
+      # With service discovery, a node that has no address is no target, so `up` is absent instead of 0.
       - alert: CairnDown
-        expr: max by (job) (up{job="cairn"}) == 0
+        expr: max by (job) (up{job="cairn"}) == 0 or absent(up{job="cairn"})
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: All nodes are down
-          description: Prometheus cannot scrape any node.
+          description: Prometheus cannot scrape any node, or has found none to scrape.
           runbook: docs/troubleshoot.md#quorum-is-lost
 
       - alert: CairnNodeDown
@@ -76,6 +77,7 @@ groups:
           description: Their claims are rejected. The log and /readyz name the missing nodes, or the node whose clock is wrong.
           runbook: docs/troubleshoot.md#quorum-is-lost
 
+      # The gauge is 0 on a single node that expects no peers.
       - alert: CairnRangesShort
         expr: max by (job) (cairn_ranges_short) > 0
         for: 10m
@@ -315,6 +317,16 @@ groups:
         annotations:
           summary: The clock of {{ $labels.instance }} differs from the other nodes' clocks
           description: A node with a wrong clock leads no ranges until the clock is corrected.
+          runbook: docs/troubleshoot.md#a-clock-is-wrong
+
+      # Needs no second node to compare with. A step of a few seconds is slewed away before the alert fires.
+      - alert: CairnClockSet
+        expr: cairn_warning{cause="clock_set"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The machine's clock was set while {{ $labels.instance }} was running
+          description: Hunts may open and close at the wrong time. If the machine's clock is right, restart the node.
           runbook: docs/troubleshoot.md#a-clock-is-wrong
 
       - alert: CairnClockNotSynchronised

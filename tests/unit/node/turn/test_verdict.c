@@ -303,11 +303,12 @@ TEST(a_node_that_is_cut_off_reports_down_before_any_failure)
     assert_verdict("Down: (no_leader)", "Start n2 and n3, or check the network");
 }
 
-TEST(too_few_nodes_degrade_all_but_a_single_node)
+TEST(nodes_are_to_be_added_only_while_copies_are_missing)
 {
     begin(1);
+    assert_verdict("Healthy: survives no failure", "");
     raise_alarm(ALARM_COPIES);
-    assert_verdict("Healthy: survives no failure", "Add 2 nodes to keep 3 copies of each range");
+    assert_verdict("Degraded: (few_copies)", "Add 2 nodes to keep 3 copies of each range");
     add_node();
     assert_verdict("Degraded: (few_copies)", "Add 1 node to keep 3 copies of each range");
 }
@@ -317,7 +318,7 @@ TEST(only_alarms_about_service_or_redundancy_change_the_state)
     static const enum alarm_kind notes[] = {
         ALARM_SLOW_PINGS, ALARM_MOVES,        ALARM_UNSYNCHRONISED, ALARM_CLOCK_SET,
         ALARM_JOINING,    ALARM_CAPACITY_LOW, ALARM_FEW_RANGES,     ALARM_CERTIFICATE,
-        ALARM_MEMORY,     ALARM_DISK_SLOW,    ALARM_ZONE_QUORUM,
+        ALARM_MEMORY,     ALARM_DISK_SLOW,    ALARM_ZONE_QUORUM,    ALARM_SHORT_TOKEN,
     };
     for (enum alarm_kind kind = 0; kind < ALARM_COUNT; kind++) {
         bool is_note = false;
