@@ -124,6 +124,7 @@ if(NOT CAIRN_SANITIZE)
     cairn_sources(kernel_clock kernel_clock.c)
     target_link_libraries(kernel_clock PRIVATE cairn_test_flags)
     target_compile_definitions(kernel_clock PRIVATE ${CAIRN_SYSTEM_DEFINITIONS})
+    cairn_python_test(integration_single_node integration 240 integration/test_single_node.py NEEDS cairnd cairnctl)
     cairn_python_test(integration_year_off integration 240 integration/test_year_off.py $<TARGET_FILE:kernel_clock>
         NEEDS cairnd kernel_clock)
     cairn_python_test(integration_year_off_long integration 240 integration/test_year_off.py
