@@ -23,7 +23,9 @@ tally_ctest() { # preset exit-code ctest-output LastTest.log
         case $result in
         passed)
             PASSED=$((PASSED + 1))
-            if [[ $1 == release && -z ${CAIRN_ONLY-} ]]; then say "$name $seconds" >>"$DURATIONS"; fi
+            if [[ ($1 == release || $name == lint_*) && -z ${CAIRN_ONLY-} ]]; then
+                say "$name $seconds" >>"$DURATIONS"
+            fi
             ;;
         skipped) if [[ -n $SKIPS_FAIL ]]; then FAILURES+=("$name ($1) was skipped"); else SKIPS+=("$name ($1)"); fi ;;
         failed) FAILURES+=("$name ($1)") ;;
