@@ -26,15 +26,16 @@ else()
     set(tier_rules
         soak "(dotnet|kubernetes|package)_.*|.*_long|lint_analyzer"
         soak "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
-        soak "integration_(bad_clients|cluster_rpc|contract|events_live|overload|proof|public_hunt)_threads"
-        soak "integration_(shedding.*_threads|stop_threads|clients_(asyncio|browser)|cluster_aged|up_rivals)"
-        soak "chaos_(hunt_file|watch)|integration_(browser_stranger|tools_load)|sim_mutations"
+        soak "integration_(bad_clients|cluster_rpc|events_live|overload|proof|public_hunt)_threads"
+        soak "integration_(shedding.*_threads|stop_threads|cluster_aged|up_rivals)"
+        soak "chaos_(hunt_file|watch)|integration_tools_load|sim_mutations"
         # The seeds of sim/seeds.txt, whose bugs also have scripted tests. Those of level 1 are that level's coverage.
         full "sim__level_1_.*"
         soak "sim__.*"
         # The gate upgrades from the latest release, and opens stored data of all.
         soak "integration_(first_release|level_(5|11)_.*|poll_upgrade|relay_upgrade|upgrade)"
-        fast "integration_(browser_(player|organiser)|cluster_(hunts|kill|rpc|status)|contract)"
+        fast "integration_browser_(finale|import|play|rally|riddles)"
+        fast "integration_(cluster_(hunts|kill|rpc|status)|contract)"
         fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|tls|tools_ctl|transport)"
         fast "integration_(codes|import|late|organiser|proof|results|teams|up_island)"
         full "(integration|chaos)_.*|lint_(tidy|javascript|pages_format|.*_types)"
@@ -46,7 +47,8 @@ foreach(tier IN ITEMS fast full soak)
     add_custom_target(${tier})
 endforeach()
 
-# ctest starts the longest tests first, and knows no durations in a fresh clone.
+# ctest starts the longest tests first, and knows no durations in a fresh clone. A test that has not been measured counts
+# as long as its timeout.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS durations.txt)
 file(STRINGS durations.txt durations REGEX "^[a-z]")
 foreach(line IN LISTS durations)
@@ -57,8 +59,8 @@ endforeach()
 # --- Build time ---------------------------------------------------------------------------------
 
 # Hundreds of test programs dominate the build. They need no LTO and little debug information, and lld links them
-# several times faster than ld. Links run side by side, so each has one thread. The product's own objects are the
-# ones that ship.
+# several times faster than ld. Links run side by side, so each has one thread, and -O0 leaves equal strings unmerged.
+# The product's own objects are the ones that ship.
 include(CheckLinkerFlag)
 if(NOT CAIRN_HAVE_LLD)
     unset(CAIRN_HAVE_LLD CACHE) # ./dev test may have installed it since ./dev up
@@ -69,7 +71,11 @@ target_link_libraries(cairn_test_flags INTERFACE cairn_flags)
 target_compile_options(cairn_test_flags INTERFACE "$<${CAIRN_LTO}:-fno-lto;-g1>")
 target_link_options(cairn_test_flags INTERFACE
     -Wl,--build-id=none "$<${CAIRN_LTO}:-fno-lto;-Wl,--strip-debug>"
-    "$<$<BOOL:${CAIRN_HAVE_LLD}>:-fuse-ld=lld;-Wl,--threads=1>")
+    "$<$<BOOL:${CAIRN_HAVE_LLD}>:-fuse-ld=lld;-Wl,--threads=1;-Wl,-O0>")
+if(CAIRN_SANITIZE MATCHES "address")
+    # UBSan's tables need so many relocations that a position-independent program takes half as long again to link.
+    set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
+endif()
 
 # cairn_test_program(TARGET FILE LIBS...)
 function(cairn_test_program target file)
@@ -114,16 +120,17 @@ function(cairn_test name kind timeout_s)
         endif()
     endwhile()
     add_dependencies(${tier} build_${name})
-    if(DEFINED seconds_of_${name})
-        set_tests_properties(${name} PROPERTIES COST ${seconds_of_${name}})
+    if(NOT DEFINED seconds_of_${name})
+        set(seconds_of_${name} ${timeout_s})
     endif()
     math(EXPR timeout_s "${timeout_s} * ${slowdown}")
     # The gate runs these at the lowest priority, so they may wait for the CPU until its other tests have ended.
     if(kind MATCHES "^(lint|sim)$")
-        math(EXPR timeout_s "${timeout_s} + 2400")
+        math(EXPR timeout_s "${timeout_s} + 3000")
     endif()
     set_tests_properties(${name} PROPERTIES
         LABELS "${kind};${tier}"
+        COST ${seconds_of_${name}}
         TIMEOUT ${timeout_s}
         SKIP_RETURN_CODE 77
         WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"

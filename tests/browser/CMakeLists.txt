@@ -12,37 +12,31 @@ cairn_test(unit_page_faults unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_
 cairn_test(unit_page_words unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/words.js")
 
 set(run "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js")
-
-# cairn_browser_test(NAME arguments of run.js...)
-function(cairn_browser_test name)
-    cairn_test(integration_browser_${name} integration 1200 COMMAND ${run} ${ARGN} NEEDS cairnd cairnctl)
-endfunction()
-
-# ./dev test runs these files.
-set(player play riddles)
-set(organiser rally import finale)
-cairn_browser_test(player ${player})
-cairn_browser_test(organiser ${organiser})
-
-# The gate adds these, and the first test of every other file that is not left to the soak.
-set(whole guest help index island look screen teams)
-set(left_to_soak display event_day forms loopback moderation outage overload poll position prefix rescue reveal standing
-    templates usage)
-cairn_browser_test(whole ${whole})
-foreach(part RANGE 1 2)
-    cairn_browser_test(${part} --first --part=${part}/2 --except ${player} ${organiser} ${whole} ${left_to_soak})
-endforeach()
-
-foreach(part RANGE 1 4)
-    cairn_browser_test(rest_${part}_long --part=${part}/4 --except ${player} ${organiser} ${whole})
-    cairn_browser_test(${part}_long --part=${part}/4 --long)
-endforeach()
-
 set(journey "${CMAKE_CURRENT_SOURCE_DIR}/journey")
-cairn_test(integration_browser_stranger integration 180
-    COMMAND "${journey}/isolate" ${run} stranger NEEDS cairnd cairnctl cairn-load)
-cairn_test(integration_browser_stranger_long integration 180
-    COMMAND "${journey}/isolate" ${run} --long stranger NEEDS cairnd cairnctl cairn-load)
+
+# The `tests` of test_NAME.js are integration_browser_NAME, and its `longTests` integration_browser_NAME_long.
+# tests/integration/CMakeLists.txt declares its `upgradeTests`, since each needs a particular release.
+file(GLOB files CONFIGURE_DEPENDS test_*.js)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
+foreach(file IN LISTS files)
+    string(REGEX REPLACE ".*/test_(.*)[.]js$" "\\1" name "${file}")
+    file(READ "${file}" text)
+    if(NOT text MATCHES "\nexport const (tests|longTests|upgradeTests) ")
+        message(FATAL_ERROR "${file} needs `export const tests`, `longTests` or `upgradeTests`")
+    endif()
+    set(command ${run} ${name})
+    set(programs cairnd cairnctl)
+    if(text MATCHES "LocalCluster")
+        list(PREPEND command "${journey}/isolate")
+        list(APPEND programs cairn-load)
+    endif()
+    if(text MATCHES "\nexport const tests ")
+        cairn_test(integration_browser_${name} integration 400 COMMAND ${command} NEEDS ${programs})
+    endif()
+    if(text MATCHES "\nexport const longTests ")
+        cairn_test(integration_browser_${name}_long integration 400 COMMAND ${command} --long NEEDS ${programs})
+    endif()
+endforeach()
 
 # ./dev soak browsers installs these browsers and runs the tests.
 foreach(engine IN ITEMS firefox webkit)

@@ -1,17 +1,14 @@
 /**
  * The pages in a real Chromium, at real nodes:
  *
- *     node tests/browser/run.js [--long | --earlier=CAIRND] [--first] [--part=2/3] [--except] [play ...]
+ *     node tests/browser/run.js [--long | --earlier=CAIRND] [play ...]
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. The
  * tests of a file share a cluster, so each must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
  * `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
- * `--first` runs only the first test of each file, which should be the main journey of its subject.
- * `--part=2/3` runs the second of every three files, so that ctest can run several browsers side by side.
- * `--except` runs the files that are not named. A file that exports `Cluster` runs on that kind of cluster.
+ * A file that exports `Cluster` runs on that kind of cluster.
  */
-import { execFileSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -181,14 +178,11 @@ if (program !== undefined && !existsSync(program)) {
 }
 const group = program ? "upgradeTests" : process.argv.includes("--long") ? "longTests" : "tests";
 const wanted = process.argv.slice(2).filter((argument) => !argument.startsWith("--"));
-const [, part, parts] = (/--part=(\d+)\/(\d+)/.exec(process.argv.join(" ")) ?? [0, 1, 1]).map(Number);
 const unknown = wanted.find((name) => !existsSync(join(HERE, `test_${name}.js`)));
 if (unknown !== undefined) throw new Error(`there is no test_${unknown}.js`);
-const except = wanted.length === 0 || process.argv.includes("--except");
 const files = readdirSync(HERE)
-  .filter((file) => /^test_.*\.js$/.test(file) && wanted.includes(file.slice(5, -3)) !== except)
-  .filter((_, i) => i % parts === part - 1);
-console.log(execFileSync(BROWSER, ["--version"]).toString().trim());
+  .filter((file) => /^test_.*\.js$/.test(file))
+  .filter((file) => wanted.length === 0 || wanted.includes(file.slice(5, -3)));
 const folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
 process.on("exit", () => rmSync(folder, { recursive: true }));
 const certificate = makeCertificate(folder);
@@ -196,8 +190,7 @@ let browser;
 let failed = 0;
 for (const file of files) {
   const module = await import(join(HERE, file));
-  const all = Object.entries(module[group] ?? {}).slice(0, process.argv.includes("--first") ? 1 : undefined);
-  const tests = all.filter(([name]) => name.includes(process.env.CAIRN_ONLY ?? ""));
+  const tests = Object.entries(module[group] ?? {}).filter(([name]) => name.includes(process.env.CAIRN_ONLY ?? ""));
   if (tests.length === 0) continue;
   const cluster = await (module.Cluster ?? Cluster).start({ certificate, program });
   try {
@@ -211,5 +204,6 @@ if (browser === undefined) {
   console.log("skipped: no test matches");
   process.exit(SKIPPED);
 }
+console.log(`Chromium ${browser.version()}`);
 await browser.close();
 process.exit(failed > 0 ? 1 : 0);

@@ -217,43 +217,44 @@ else()
 
     # Earlier releases are built from this repository's history, and upgraded.
     set(earlier "${PROJECT_BINARY_DIR}/earlier")
+    if(TARGET cairn-relay)
+        set(tools cairnctl cairn-relay)
+    endif()
+
+    # cairn_earlier_release(NAME COMMIT [TOOLS...]): a fixture that builds its cairnd and those tools.
     function(cairn_earlier_release name commit)
         cairn_test(integration_${name} integration 600
-            COMMAND "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" ${commit} "${earlier}/${commit}")
+            COMMAND "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" ${commit} "${earlier}/${commit}"
+                cairnd ${ARGN})
         set_tests_properties(integration_${name} PROPERTIES FIXTURES_SETUP ${name})
     endfunction()
     cairn_earlier_release(first_release f6ad2cb)
-    cairn_earlier_release(level_5_release bb513f9)
-    cairn_earlier_release(level_11_release 065bc301)
-    cairn_earlier_release(latest_release e120b04f)
+    cairn_earlier_release(level_5_release bb513f9 ${tools})
+    cairn_earlier_release(level_11_release 065bc301 ${tools})
+    cairn_earlier_release(latest_release e120b04f ${tools})
     set(level_5 "${earlier}/bb513f9")
     set(level_11 "${earlier}/065bc301")
     set(latest "${earlier}/e120b04f")
 
-    # cairn_earlier_tools(NAME FOLDER LEVEL): a release's tools and clients, at the newest level and at LEVEL, if any.
+    # cairn_earlier_tools(NAME FOLDER LEVEL [SUFFIX]): a release's tools and clients, at the newest level and at LEVEL,
+    # if any.
     function(cairn_earlier_tools name folder level)
-        cmake_path(GET folder FILENAME commit)
-        cairn_test(integration_${name}_tools_long integration 600
-            COMMAND "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" ${commit} "${folder}"
-                cairnctl cairn-relay)
-        set_tests_properties(integration_${name}_tools_long PROPERTIES
-            FIXTURES_REQUIRED ${name}_release FIXTURES_SETUP ${name}_tools)
         foreach(tool IN ITEMS cairnctl clients)
             foreach(at IN LISTS level ITEMS newest)
-                set(test integration_upgrade_${tool}_${name}_at_${at}_long)
-                cairn_python_test(${test} integration 300 integration/test_upgrade_${tool}.py "${folder}" ${at}
+                set(test integration_upgrade_${tool}_${name}_at_${at}${ARGN})
+                cairn_python_test(${test} integration 400 integration/test_upgrade_${tool}.py "${folder}" ${at}
                     NEEDS ${all_programs})
-                set_tests_properties(${test} PROPERTIES FIXTURES_REQUIRED ${name}_tools)
+                set_tests_properties(${test} PROPERTIES FIXTURES_REQUIRED ${name}_release)
             endforeach()
         endforeach()
     endfunction()
     if(TARGET cairn-relay)
-        cairn_earlier_tools(level_5 "${level_5}" "")
-        cairn_earlier_tools(level_11 "${level_11}" 11)
+        cairn_earlier_tools(level_5 "${level_5}" "" _long)
+        cairn_earlier_tools(level_11 "${level_11}" 11 _long)
         cairn_earlier_tools(latest "${latest}" 12)
         cairn_python_test(integration_relay_upgrade integration 240 integration/test_relay_erasure.py
             upgrade "${level_5}/bin/cairn-relay" NEEDS cairnd cairn-relay)
-        set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_tools)
+        set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_release)
     endif()
 
     set(browser "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js")
