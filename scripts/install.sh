@@ -8,7 +8,9 @@ BUILD_PACKAGES=(gcc g++ libc6-dev binutils cmake ninja-build pkg-config
     libzip-dev libqrencode-dev libcurl4-openssl-dev libpq-dev libnats-dev libsimdjson-dev
     cmark-gfm help2man dpkg-dev file python3)
 
-LINT_PACKAGES=(clang-format clang-tidy flake8 mypy node-typescript nodejs shellcheck python3 python3-yaml git)
+# Versions of clang-format disagree, and 19 is the one that both Debian 12 and 13 have.
+LINT_PACKAGES=(clang-format-19 clang-tidy flake8 mypy node-typescript nodejs shellcheck python3 python3-yaml
+    git)
 
 # Fault injection by cairn-chaos.
 CHAOS_PACKAGES=(python3 iproute2 nftables iptables libfaketime strace e2fsprogs mount util-linux)
@@ -282,6 +284,13 @@ install_dotnet() {
     say "installing the .NET SDK from conda-forge"
     micromamba create --yes --quiet --prefix "$PWD/build/tools/dotnet" --override-channels --channel conda-forge \
         'dotnet-sdk=8.0'
+}
+
+# The upgrade tests build earlier releases from the history, which a shallow clone lacks.
+get_history() {
+    [[ $(git rev-parse --is-shallow-repository 2>/dev/null) == true ]] || return 0
+    say "fetching this shallow clone's history, for the earlier releases"
+    git fetch --quiet --unshallow || say "git failed: the upgrade tests will be skipped"
 }
 
 install_lint_tools() {

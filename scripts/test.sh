@@ -86,42 +86,34 @@ await_background_tests() { # preset...
     done
 }
 
-# --- lint ---------------------------------------------------------------------------------------
-
-lint() {
-    build dev build_lint_tidy
-    run_ctest dev -L '^lint$' -LE '^soak$'
-}
-
-dev_lint() {
-    (($# == 0)) || die "lint takes nothing"
-    begin install_lint_tools
-    step 'lint' lint
-}
-
-# --- test ---------------------------------------------------------------------------------------
-
 test_names() { # preset [ctest arguments...]
     ctest --preset "$1" -N "${@:2}" 2>/dev/null | sed -n 's/^ *Test *#[0-9]*: \([^ ]*\).*/\1/p'
 }
 
+# Builds only what the selected tests need, and runs them.
+build_and_run() { # preset ctest-arguments...
+    local targets=() name
+    configure "$1"
+    for name in $(test_names "$@"); do targets+=("build_$name"); done
+    build "$1" "${targets[@]}"
+    run_ctest "$@"
+}
+
+# --- test ---------------------------------------------------------------------------------------
+
 # An exact name selects that test alone. Anything else is a regular expression.
 test_some() { # name preset
-    local pattern=^$1\$ names targets=() name
+    local pattern=^$1\$
     configure "$2"
-    names=$(test_names "$2" -R "$pattern")
-    if [[ -z $names ]]; then
-        pattern=$1
-        names=$(test_names "$2" -R "$pattern")
-    fi
-    [[ -n $names ]] || die "no test matches '$1'; ./dev test list prints their names"
-    for name in $names; do targets+=("build_$name"); done
-    build "$2" "${targets[@]}"
-    run_ctest "$2" -R "$pattern"
+    [[ -n $(test_names "$2" -R "$pattern") ]] || pattern=$1
+    [[ -n $(test_names "$2" -R "$pattern") ]] || die "no test matches '$1'; ./dev test list prints their names"
+    build_and_run "$2" -R "$pattern"
 }
 
 # Tests with real nodes mostly wait, so more of them run at once than there are cores.
-run_integration_tests() { run_ctest release -L '^integration$' -j $((2 * CORES)) "$@"; }
+INTEGRATION=(-L '^integration$' -j $((2 * CORES)))
+
+run_integration_tests() { run_ctest release "${INTEGRATION[@]}" "$@"; }
 
 test_fast() {
     step 'build' build release fast
@@ -136,68 +128,103 @@ build_slow_tests() {
     build dev build_lint_tidy
 }
 
-test_thorough() { # tiers
-    start_background tsan-build build tsan full
-    start_background asan-build build asan-quick full
-    step 'chaos' run_ctest release -L '^chaos$' -LE '^soak$'
-    step 'slow tests with real clusters and browsers' run_integration_tests -L "$1"
-    step 'build with ThreadSanitizer' await_background tsan-build
-    step 'ThreadSanitizer' run_ctest tsan -L '^full$'
-    step 'build with AddressSanitizer and UBSan' await_background asan-build
-    step 'AddressSanitizer and UBSan' run_ctest asan-quick -L '^full$'
-}
-
+# The whole gate on one machine. It runs the tests of all parts, in an order that keeps every core busy.
 test_full() {
     test_fast
     say "The tests of ./dev test took $(clock $SECONDS)."
     step 'build the slow tests' build_slow_tests
     start_background_tests dev -L '^lint$' -L '^full$'
     start_background_tests release -L '^sim$' -L '^full$'
-    test_thorough '^full$'
+    start_background tsan-build build tsan full
+    start_background asan-build build asan-quick full
+    step 'chaos' run_ctest release -L '^chaos$' -LE '^soak$'
+    step 'slow tests with real clusters and browsers' run_integration_tests -L '^full$'
+    step 'build with ThreadSanitizer' await_background tsan-build
+    step 'ThreadSanitizer' run_ctest tsan -L '^full$'
+    step 'build with AddressSanitizer and UBSan' await_background asan-build
+    step 'AddressSanitizer and UBSan' run_ctest asan-quick -L '^full$'
     step 'slow linters and simulations' await_background_tests release dev
 }
 
-# Copies the durations of the latest runs into the tree, for ctest to schedule by.
+# The gate in parts, for several machines. style_gate checks that each of its tests is in exactly one.
+GATE_PARTS=(lint unit cluster browser upgrade tsan asan)
+BROWSER_TESTS='^integration_browser_|^integration_clients_browser$'
+UPGRADE_TESTS='_upgrade|_release$'
+
+# Some tests run programs that they do not declare.
+gate_release() { # ctest arguments...
+    build release programs installed
+    build_and_run release -LE '^soak$' "$@"
+}
+
+gate_lint() { build_and_run dev -L '^lint$' -LE '^soak$'; }
+
+gate_unit() { gate_release -L '^(unit|fuzz|style|sim)$'; }
+
+gate_cluster() {
+    gate_release -L '^chaos$'
+    gate_release "${INTEGRATION[@]}" -E "$BROWSER_TESTS|$UPGRADE_TESTS"
+}
+
+gate_browser() { gate_release "${INTEGRATION[@]}" -R "$BROWSER_TESTS"; }
+
+gate_upgrade() { gate_release "${INTEGRATION[@]}" -R "$UPGRADE_TESTS" -E "$BROWSER_TESTS"; }
+
+gate_tsan() { build_and_run tsan -L '^full$'; }
+
+gate_asan() { build_and_run asan-quick -L '^full$'; }
+
+install_gate_tools() {
+    install_test_tools
+    get_history
+}
+
+dev_gate() { # [part] [--no-skips]
+    local part='' word
+    for word in "$@"; do
+        if [[ $word == --no-skips ]]; then
+            tally_forbid_skips
+        elif [[ -z $part && $word != *' '* && " ${GATE_PARTS[*]} " == *" $word "* ]]; then
+            part=$word
+        else
+            die "test full takes --no-skips, and at most one of: ${GATE_PARTS[*]}"
+        fi
+    done
+    case $part in
+    '')
+        STEP_COUNT=13
+        begin install_gate_tools
+        test_full
+        return
+        ;;
+    lint) begin install_lint_tools ;;
+    upgrade) begin install_gate_tools ;;
+    *) begin install_test_tools ;;
+    esac
+    step "$part" "gate_$part"
+}
+
+dev_lint() {
+    (($# == 0)) || die "lint takes nothing"
+    dev_gate lint
+}
+
 record_durations() {
     [[ -f $DURATIONS ]] || die "no durations were measured yet: run ./dev test full"
     configure release
-    test_names release >build/names
-    {
-        grep '^#' tests/durations.txt
-        awk 'FILENAME == "build/names" { known[$1]; next }
-             $1 in known { seconds[$1] = int($2 + 0.5) }
-             END { for (name in seconds) if (seconds[name] > 1) print name, seconds[name] }' \
-            build/names tests/durations.txt "$DURATIONS" | sort
-    } >build/durations.new
-    mv build/durations.new tests/durations.txt
+    test_names release | tests/style/durations tests/durations.txt --update "$DURATIONS"
 }
 
 dev_test() {
-    (($# <= 2)) || die "test takes at most two arguments; see ./dev help"
+    [[ $# -le 2 || $1 =~ ^(full|all)$ ]] || die "test takes at most two arguments; see ./dev help"
     case "${1-fast}" in
     fast)
         STEP_COUNT=5
         begin install_test_tools
         test_fast
         ;;
-    full | all)
-        [[ ${2---no-skips} == --no-skips ]] || die "test $1 takes --no-skips, or nothing"
-        if (($# == 2)); then tally_forbid_skips; fi
-        STEP_COUNT=13
-        begin install_test_tools
-        test_full
-        ;;
-    quick)
-        begin install_test_tools
-        step 'build' build release fast full
-        step 'unit tests and simulator' run_ctest release -L '^(unit|fuzz|style|sim)$' -LE '^soak$'
-        step 'lint' lint
-        ;;
-    thorough)
-        begin install_test_tools
-        step 'build' build release fast full
-        test_thorough '^(fast|full)$'
-        ;;
+    full | all) dev_gate "${@:2}" ;;
+    parts) printf '%s\n' "${GATE_PARTS[@]}" ;;
     durations) record_durations ;;
     list)
         install_missing "${BUILD_PACKAGES[@]}" >&2
@@ -215,6 +242,7 @@ dev_test() {
 # --- soak ---------------------------------------------------------------------------------------
 
 soak_tests() {
+    get_history
     build release
     run_ctest release -L '^soak$' -LE '^(lint|package|kubernetes|dotnet)$' -E '^integration_(cluster_large|journey_.*)$'
 }
@@ -295,6 +323,10 @@ soak_chaos() { tally_command ./dev chaos --all; }
 dev_soak() {
     local parts='tests asan tsan analyzer fuzz package kubernetes clients browsers nodes seeds recovery faults chaos'
     local part
+    if [[ $* == parts ]]; then
+        tr ' ' '\n' <<<"$parts"
+        return
+    fi
     [[ $# == 0 || ($# == 1 && " $parts " == *" $1 "*) ]] || die "soak takes one of: $parts; or nothing for all"
     export CAIRN_FRESH_SEEDS=1
     begin dev_install

@@ -9,3 +9,6 @@ cairn_test(integration_up_commands_long integration 300 COMMAND ${isolated} --lo
 cairn_test(unit_install unit 60
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_install" "${PROJECT_SOURCE_DIR}/scripts/install.sh")
 cairn_test(unit_tally unit 60 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_tally" "${PROJECT_SOURCE_DIR}/scripts")
+cairn_test(unit_dev_scripts unit 60 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_scripts" "${PROJECT_SOURCE_DIR}")
+cairn_test(style_gate style 60
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_gate" "${PROJECT_SOURCE_DIR}/scripts" "${PROJECT_BINARY_DIR}")
