@@ -80,11 +80,12 @@ enum status archive_read(struct import_places *places, const char *bytes, size_t
     enum status status = import_archive_open(&archive, bytes, size, &places->faults);
     if (status != STATUS_OK)
         return status == STATUS_INVALID ? STATUS_OK : status;
-    if (xlsx_detect(&archive))
+    status = xlsx_detect(&archive, &places->interrupt);
+    if (status == STATUS_OK)
         status = workbook_read(places, &archive, xlsx_read);
-    else if (ods_detect(&archive))
+    else if (status == STATUS_NOT_FOUND && ods_detect(&archive))
         status = workbook_read(places, &archive, ods_read);
-    else
+    else if (status == STATUS_NOT_FOUND)
         status = read_kmz(places, &archive, read_file);
     import_archive_close(&archive);
     return status;

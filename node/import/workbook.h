@@ -41,7 +41,9 @@ struct workbook {
 MUST_USE enum status workbook_read(struct import_places *places, struct import_archive *archive,
                                    void (*read)(struct workbook *workbook));
 
-bool xlsx_detect(const struct import_archive *archive);
+/* Returns STATUS_NOT_FOUND for another format. It may unpack files, and fail as a reader does. */
+MUST_USE enum status xlsx_detect(struct import_archive *archive,
+                                 const struct import_interrupt *interrupt);
 void xlsx_read(struct workbook *workbook);
 bool ods_detect(const struct import_archive *archive);
 void ods_read(struct workbook *workbook);

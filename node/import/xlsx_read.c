@@ -1,5 +1,6 @@
-/* Excel workbooks (ECMA-376), transitional or strict. The workbook lists its sheets, and its
- * relationships say which files hold them, the shared strings and the styles. */
+/* Excel workbooks (ECMA-376), transitional or strict. The package's relationships name the
+ * workbook. That lists its sheets, and its own relationships say which files hold them, the shared
+ * strings and the styles. */
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,9 +10,8 @@
 
 #include "node/import/xlsx_styles.h"
 
-#define WORKBOOK_PATH      "xl/workbook.xml"
-#define RELATIONSHIPS_PATH "xl/_rels/workbook.xml.rels"
-#define PATH_BYTES         128
+#define USUAL_WORKBOOK_PATH "xl/workbook.xml"
+#define PATH_BYTES          128
 
 struct xlsx_sheet {
     char name[QUOTED_BYTES];
@@ -22,7 +22,7 @@ struct xlsx_sheet {
 struct xlsx_reading {
     struct workbook *workbook;
     struct xlsx_sheet sheets[WORKBOOK_SHEETS_MAX]; /* the visible ones */
-    char strings_path[PATH_BYTES], styles_path[PATH_BYTES];
+    char workbook_path[PATH_BYTES], strings_path[PATH_BYTES], styles_path[PATH_BYTES];
     struct xlsx_styles styles;
     uint32_t *strings; /* offsets into the workbook's texts */
     size_t string_count;
@@ -42,6 +42,80 @@ static bool is(const char *name, const char *wanted)
 static bool is_true(const char *value)
 {
     return is(value, "1") || is(value, "true");
+}
+
+/* --- Finding the parts ------------------------------------------------------------------------ */
+
+/* Returns the length of a path's folder, with its slash. */
+static size_t folder_length(const char *path, size_t length)
+{
+    const char *slash = memrchr(path, '/', length);
+    return slash != NULL ? (size_t)(slash + 1 - path) : 0;
+}
+
+/* Resolves the target of a relationship of the part `source`. */
+static void set_path(char path[PATH_BYTES], const char *source, const char *target)
+{
+    size_t folder = target[0] == '/' ? 0 : folder_length(source, strlen(source));
+    target += target[0] == '/' ? 1 : strncmp(target, "./", 2) == 0 ? 2 : 0;
+    for (; strncmp(target, "../", 3) == 0; target += 3)
+        folder = folder > 0 ? folder_length(source, folder - 1) : 0;
+    (void)snprintf(path, PATH_BYTES, "%.*s%s", (int)folder, source, target);
+}
+
+/* Returns the last segment of a relationship's type, with its slash, or "" for other elements. */
+static const char *relationship_type(const char *name, const char **attributes)
+{
+    const char *type = strrchr(xml_attribute(attributes, "Type"), '/');
+    return is(name, "Relationship") && type != NULL ? type : "";
+}
+
+/* Parses a file that may be missing or damaged. Fails only for an interrupt, or without memory. */
+static enum status probe(struct import_archive *archive, const struct import_interrupt *interrupt,
+                         const char *path, const struct xml_handlers *handlers, void *context)
+{
+    struct workbook scratch = {.archive = archive, .parser = {.interrupt = interrupt}};
+    (void)workbook_parse(&scratch, path, handlers, context);
+    return scratch.parser.status == STATUS_INVALID ? STATUS_OK : scratch.parser.status;
+}
+
+static void on_package_relationship(void *context, const char *name, const char **attributes)
+{
+    if (is(relationship_type(name, attributes), "/officeDocument"))
+        set_path(context, "", xml_attribute(attributes, "Target"));
+}
+
+/* Gives the usual path if the package does not name a file that it has. */
+static enum status find_main_part(char ret_path[PATH_BYTES], struct import_archive *archive,
+                                  const struct import_interrupt *interrupt)
+{
+    static const struct xml_handlers handlers = {.start = on_package_relationship};
+    ret_path[0] = '\0';
+    const enum status status = probe(archive, interrupt, "_rels/.rels", &handlers, ret_path);
+    if (ret_path[0] == '\0' || !import_archive_has(archive, ret_path))
+        (void)snprintf(ret_path, PATH_BYTES, USUAL_WORKBOOK_PATH);
+    return status;
+}
+
+static void on_main_part(void *context, const char *name, const char **attributes)
+{
+    bool *is_workbook = context;
+    (void)attributes;
+    *is_workbook |= is(name, "workbook");
+}
+
+/* Documents and presentations have a main part too. */
+enum status xlsx_detect(struct import_archive *archive, const struct import_interrupt *interrupt)
+{
+    static const struct xml_handlers handlers = {.start = on_main_part};
+    char path[PATH_BYTES];
+    bool is_workbook = false;
+    if (import_archive_has(archive, USUAL_WORKBOOK_PATH))
+        return STATUS_OK;
+    enum status status = find_main_part(path, archive, interrupt);
+    if (status == STATUS_OK)
+        status = probe(archive, interrupt, path, &handlers, &is_workbook);
+    return status == STATUS_OK && !is_workbook ? STATUS_NOT_FOUND : status;
 }
 
 /* --- The list of sheets ----------------------------------------------------------------------- */
@@ -64,29 +138,21 @@ static void on_workbook(void *context, const char *name, const char **attributes
     (void)snprintf(sheet->id, sizeof sheet->id, "%s", xml_attribute(attributes, "id"));
 }
 
-static void set_path(char path[PATH_BYTES], const char *target)
-{
-    if (target[0] == '/' || strncmp(target, "../", 3) == 0)
-        (void)snprintf(path, PATH_BYTES, "%s", strchr(target, '/') + 1);
-    else
-        (void)snprintf(path, PATH_BYTES, "xl/%s", target + (strncmp(target, "./", 2) == 0 ? 2 : 0));
-}
-
 static void on_relationship(void *context, const char *name, const char **attributes)
 {
     struct xlsx_reading *reading = context;
-    const char *type = strrchr(xml_attribute(attributes, "Type"), '/');
+    const char *type = relationship_type(name, attributes);
     const char *target = xml_attribute(attributes, "Target");
     const char *id = xml_attribute(attributes, "Id");
-    if (!is(name, "Relationship") || type == NULL)
+    if (type[0] == '\0')
         return;
     if (is(type, "/sharedStrings"))
-        set_path(reading->strings_path, target);
+        set_path(reading->strings_path, reading->workbook_path, target);
     if (is(type, "/styles"))
-        set_path(reading->styles_path, target);
+        set_path(reading->styles_path, reading->workbook_path, target);
     for (unsigned i = 0; i < reading->workbook->visible; i++) {
         if (is(reading->sheets[i].id, id))
-            set_path(reading->sheets[i].path, target);
+            set_path(reading->sheets[i].path, reading->workbook_path, target);
     }
 }
 
@@ -312,8 +378,16 @@ static void read_parts(struct xlsx_reading *reading)
     static const struct xml_handlers relationships = {.start = on_relationship};
     static const struct xml_handlers cells = {on_sheet_start, on_text, on_sheet_end};
     struct workbook *workbook = reading->workbook;
-    if (!workbook_parse(workbook, WORKBOOK_PATH, &list, reading) ||
-        !workbook_parse(workbook, RELATIONSHIPS_PATH, &relationships, reading))
+    char *path = reading->workbook_path;
+    char relationships_path[PATH_BYTES + sizeof "_rels/.rels"];
+    const enum status status = find_main_part(path, workbook->archive, workbook->parser.interrupt);
+    if (status != STATUS_OK)
+        xml_fail(&workbook->parser, status);
+    const size_t folder = folder_length(path, strlen(path));
+    (void)snprintf(relationships_path, sizeof relationships_path, "%.*s_rels/%s.rels", (int)folder,
+                   path, path + folder);
+    if (!workbook_parse(workbook, path, &list, reading) ||
+        !workbook_parse(workbook, relationships_path, &relationships, reading))
         return;
     /* Some programs name a file of strings that they do not need, and then omit it. */
     if (import_archive_has(workbook->archive, reading->strings_path))
@@ -325,11 +399,6 @@ static void read_parts(struct xlsx_reading *reading)
         if (workbook_parse(workbook, reading->sheets[i].path, &cells, reading))
             workbook_end_sheet(workbook, reading->sheets[i].name);
     }
-}
-
-bool xlsx_detect(const struct import_archive *archive)
-{
-    return import_archive_has(archive, WORKBOOK_PATH);
 }
 
 void xlsx_read(struct workbook *workbook)

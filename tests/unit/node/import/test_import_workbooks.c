@@ -223,6 +223,63 @@ TEST(xlsx_gives_its_first_visible_sheet_with_places)
                 "visible sheets are empty");
 }
 
+/* The package names `target` as its main part. The only sheet is in data/sheet.xml. */
+struct xlsx_package {
+    const char *target, *part, *root, *relationships, *sheet_target;
+};
+
+static void assert_package(struct xlsx_package package, const char *expected)
+{
+    const struct archived files[] = {
+        file_with("_rels/.rels",
+                  "<Relationships>" LINK("r1", "officeDocument", "%s")
+                      LINK("r2", "extended-properties", "data/sheet.xml") "</Relationships>",
+                  package.target),
+        file_with(package.part, "<%s><sheets><sheet r:id='r1'/></sheets></%s>", package.root,
+                  package.root),
+        file_with(package.relationships,
+                  "<Relationships>" LINK("r1", "worksheet", "%s") "</Relationships>",
+                  package.sheet_target),
+        file_with("data/sheet.xml", "<worksheet><sheetData>" OAK "</sheetData></worksheet>")};
+    assert_archive(files, COUNT(files), expected);
+    free_files(files, COUNT(files));
+}
+
+TEST(xlsx_parts_are_found_through_their_relationships)
+{
+    static const struct xlsx_package packages[] = {
+        {"/xl/book2.xml", "xl/book2.xml", "x:workbook", "xl/_rels/book2.xml.rels",
+         "/data/sheet.xml"},
+        {"./book.xml", "book.xml", "workbook", "_rels/book.xml.rels", "data/sheet.xml"},
+        {"data/book", "data/book", "workbook", "data/_rels/book.rels", "./sheet.xml"},
+        {"data/a/b/c", "data/a/b/c", "workbook", "data/a/b/_rels/c.rels", "../../sheet.xml"},
+        {"a/b", "a/b", "workbook", "a/_rels/b.rels", "../../../data/sheet.xml"},
+    };
+    for (size_t i = 0; i < COUNT(packages); i++)
+        assert_package(packages[i], "<oak>\n(XLSX)\n");
+}
+
+TEST(xlsx_has_its_usual_path_if_the_package_names_no_file)
+{
+    char *too_long = repeating("", "a/", 1000, "book.xml");
+    const char *const targets[] = {"missing.xml", "", "'<malformed", too_long};
+    for (size_t i = 0; i < COUNT(targets); i++)
+        assert_package((struct xlsx_package){targets[i], "xl/workbook.xml", "workbook",
+                                             "xl/_rels/workbook.xml.rels", "../data/sheet.xml"},
+                       "<oak>\n(XLSX)\n");
+    free(too_long);
+}
+
+TEST(other_office_documents_are_not_workbooks)
+{
+    assert_package((struct xlsx_package){"word/document.xml", "word/document.xml", "w:document",
+                                         "word/_rels/document.xml.rels", "/data/sheet.xml"},
+                   "Word");
+    assert_package((struct xlsx_package){"ppt/slides.xml", "ppt/slides.xml", "p:presentation",
+                                         "ppt/_rels/slides.xml.rels", "/data/sheet.xml"},
+                   "has no KML file");
+}
+
 TEST(a_damaged_xlsx_gives_no_places)
 {
     static const char *const rows[] = {OAK "<row>", OAK ROW("<c t='s'><v>0</v></c>"),
@@ -471,11 +528,10 @@ static bool is_due(void *context)
     return (*polls)-- == 0;
 }
 
-TEST(reading_a_workbook_can_be_interrupted_at_any_poll)
+static void assert_interruptible(const struct archived *files, unsigned count)
 {
     size_t size;
-    const struct archived file = content_of("", TABLE("", ELM));
-    char *bytes = write_zip(&file, 1, &size);
+    char *bytes = write_zip(files, count, &size);
     unsigned allowed = 0;
     for (enum status status = STATUS_TOO_LARGE; status != STATUS_OK; allowed++) {
         unsigned polls = allowed;
@@ -487,5 +543,17 @@ TEST(reading_a_workbook_can_be_interrupted_at_any_poll)
     }
     assert_true(allowed > 3);
     free(bytes);
-    free_files(&file, 1);
+}
+
+TEST(reading_a_workbook_can_be_interrupted_at_any_poll)
+{
+    const struct archived ods = content_of("", TABLE("", ELM));
+    const struct archived xlsx[] = {
+        file_of("_rels/.rels", LINK("r1", "officeDocument", "book.xml")),
+        file_of("book.xml", "<workbook><sheet r:id='r1'/></workbook>"),
+        file_of("_rels/book.xml.rels", LINK("r1", "worksheet", "sheet.xml")),
+        file_of("sheet.xml", "<worksheet><sheetData>" OAK "</sheetData></worksheet>")};
+    assert_interruptible(&ods, 1);
+    assert_interruptible(xlsx, COUNT(xlsx));
+    free_files(&ods, 1);
 }
