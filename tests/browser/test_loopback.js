@@ -1,6 +1,7 @@
 /** Pages that are opened at 127.0.0.1 on nodes with a public address, and signing in where there is no admin token. */
 import assert from "node:assert/strict";
 
+import { waitUntil } from "./harness/nodes.js";
 import { showsQrCodeOf } from "./harness/qr.js";
 import { goTo, huntOf, join, open, press, sendCode } from "./harness/steps.js";
 
@@ -31,6 +32,39 @@ export const tests = {
     await showsQrCodeOf(page, `${home.url}/admin#/hunt/garden/winners/${code}`);
     await page.getByRole("button", { name: "Continue on another phone" }).click();
     assert.ok((await page.getByLabel("Your personal link", { exact: true }).inputValue()).startsWith(`${play}#t=`));
+  },
+
+  async "only a page on loopback fails over to a loopback address"(stage) {
+    const [home, other, local] = stage.cluster.nodes;
+    const usual = local.url;
+    const announce = async (url) => {
+      await local.kill();
+      await stage.cluster.restart(Object.assign(local, { url }));
+      await waitUntil(url, async () => (await home.ask("GET", "/v1/cluster")).members.some((m) => m.public === url));
+    };
+    /** Before and after it has asked the cluster. An earlier visit has left the loopback address behind. */
+    const nodesOfPage = async (origin) => {
+      const page = await (await stage.profile()).newPage();
+      await page.goto(`${origin}/healthz`);
+      await page.evaluate((url) => localStorage.setItem("cairn-nodes", JSON.stringify([url])), local.url);
+      return page.evaluate(async (module) => {
+        const { learnNodes, nodesInTurn } = await import(module);
+        const before = nodesInTurn();
+        await learnNodes();
+        return [before, nodesInTurn().sort()];
+      }, "/pages/cluster.js");
+    };
+    stage.origins.push(loopbackOf(home));
+    await announce(loopbackOf(local));
+    try {
+      assert.deepEqual(await nodesOfPage(home.url), [[home.url], [home.url, other.url]]);
+      assert.deepEqual(await nodesOfPage(loopbackOf(home)), [
+        [loopbackOf(home), local.url],
+        [loopbackOf(home), local.url, home.url, other.url].sort(),
+      ]);
+    } finally {
+      await announce(usual);
+    }
   },
 
   async "a node without an admin token names its loopback address instead of asking for one"(stage) {

@@ -3,6 +3,7 @@
  * being asked.
  */
 import { BASE_URL, storageName } from "./base.js";
+import { isLoopback } from "./public-url.js";
 
 const KEY = storageName("cairn-nodes");
 const PATIENCE_MS = 8000;
@@ -66,10 +67,23 @@ export function sleep(ms) {
 let nodes = [BASE_URL, ...remembered()];
 let present = BASE_URL;
 
+/**
+ * Whether to fail over to an `http.public`. Unless this page is on loopback, a loopback address is the phone's own.
+ *
+ * @param {string} node
+ */
+function isAlternative(node) {
+  try {
+    return node !== BASE_URL && (isLoopback(BASE_URL) || !isLoopback(node));
+  } catch {
+    return false; // not a valid URL
+  }
+}
+
 /** @returns {string[]} */
 function remembered() {
   try {
-    return JSON.parse(localStorage.getItem(KEY) ?? "[]");
+    return JSON.parse(localStorage.getItem(KEY) ?? "[]").filter(isAlternative);
   } catch {
     return [];
   }
@@ -82,7 +96,7 @@ export async function learnNodes() {
   const others = cluster.members
     .filter((member) => member.state !== "left")
     .flatMap((member) => member.public ?? [])
-    .filter((node) => node !== BASE_URL);
+    .filter(isAlternative);
   nodes = [BASE_URL, ...others];
   try {
     localStorage.setItem(KEY, JSON.stringify(others));
