@@ -1,7 +1,7 @@
 """A stand-in for Argo CD's sync: `helm template` without the cluster, then `kubectl apply` by phase, wave and kind.
 
-As in Argo CD, an object's own Argo CD annotations replace its Helm ones, Helm's hooks for installations and upgrades
-run at every sync, those for rollbacks never, and each wave but a last one without hooks must become healthy."""
+As Argo CD's manual says of a chart with Argo CD hooks, Helm's hooks are ignored. Each wave but a last one without hooks
+must become healthy."""
 
 import itertools
 import json
@@ -12,8 +12,6 @@ from control_plane import NAMESPACE, namespaced
 from sandbox import run, wait_until
 
 PHASES = ("PreSync", "Sync", "PostSync")
-HELM_PHASES = {"pre-install": "PreSync", "pre-upgrade": "PreSync", "post-install": "PostSync",
-               "post-upgrade": "PostSync"}
 KINDS = ("PodDisruptionBudget", "ServiceAccount", "Secret", "ConfigMap", "PersistentVolumeClaim", "Role", "RoleBinding",
          "Service", "StatefulSet", "Job", "CronJob", "Ingress")
 
@@ -33,10 +31,9 @@ class Manifest:
 
         own, helms = words("argocd.argoproj.io/hook"), words("helm.sh/hook")
         self.is_hook = bool(own or helms)
-        self.phases = set(own or [HELM_PHASES.get(word) for word in helms] or ["Sync"])
-        self.wave = int(annotations.get("argocd.argoproj.io/sync-wave", annotations.get("helm.sh/hook-weight", 0)))
-        policies = words("argocd.argoproj.io/hook-delete-policy") + words("helm.sh/hook-delete-policy")
-        self.policies = {word.replace("-", "").lower() for word in policies} or {"beforehookcreation"}
+        self.phases = set(own if self.is_hook else ["Sync"])
+        self.wave = int(annotations.get("argocd.argoproj.io/sync-wave", 0))
+        self.policies = set(words("argocd.argoproj.io/hook-delete-policy")) or {"BeforeHookCreation"}
 
 
 def delete(manifests):
@@ -76,7 +73,7 @@ class Application:
         waves = self.waves()
         for wave in waves:
             hooks = [one for one in wave if one.is_hook]
-            delete([hook for hook in hooks if "beforehookcreation" in hook.policies])
+            delete([hook for hook in hooks if "BeforeHookCreation" in hook.policies])
             run("kubectl", "apply", "--filename=-", input=yaml.safe_dump_all(one.body for one in wave))
             if wave is waves[-1] and not hooks:
                 break
@@ -84,4 +81,4 @@ class Application:
             wait_until("a wave to be healthy", lambda: all(map(self.is_healthy, hooks if is_last else wave)))
             if is_last:
                 return
-        delete([one for wave in waves for one in wave if one.is_hook and "hooksucceeded" in one.policies])
+        delete([one for wave in waves for one in wave if one.is_hook and "HookSucceeded" in one.policies])

@@ -132,6 +132,26 @@ def test_every_pod_can_be_annotated_and_labelled(api):
                      *((job, "jobs", "job") for job in ("backup", "create-secret", "repair", "scale"))}, found
 
 
+def test_every_helm_hook_is_an_argo_cd_hook_too(api):
+    phases = {"pre-install": "PreSync", "pre-upgrade,pre-rollback": "PreSync", "post-upgrade,post-rollback": "PostSync"}
+    annotations = [one["metadata"].get("annotations", {}) for one in render({})]
+    hooks = [one for one in annotations if "helm.sh/hook" in one]
+    assert len(hooks) == 6, hooks
+    for hook in hooks:
+        assert hook.get("argocd.argoproj.io/hook") == phases[hook["helm.sh/hook"]], hook
+        assert hook.get("argocd.argoproj.io/sync-wave") == hook.get("helm.sh/hook-weight"), hook
+        policy = hook["helm.sh/hook-delete-policy"].title().replace("-", "")
+        assert hook.get("argocd.argoproj.io/hook-delete-policy") == policy, hook
+
+
+def test_the_monitor_selects_its_own_nodes_under_any_application_name(api):
+    """Argo CD's label tracking overwrites the `instance` label."""
+    wanted = only("ServiceMonitor", EVERYTHING)["spec"]["selector"]["matchLabels"]
+    services = {one["metadata"]["name"]: {**one["metadata"]["labels"], "app.kubernetes.io/instance": "production"}
+                for release in ("cairn", "demo") for one in render(EVERYTHING, release) if one["kind"] == "Service"}
+    assert [name for name, labels in services.items() if wanted.items() <= labels.items()] == ["cairn-nodes"], services
+
+
 def test_large_numbers_reach_the_node(api, folder):
     (folder / "cairnd.yaml").write_text(only("ConfigMap", EVERYTHING)["data"]["cairnd.yaml"])
     assert "players_max: 50000000" in run(BIN / "cairnd", "--config", folder / "cairnd.yaml", "--set=node.name=a",

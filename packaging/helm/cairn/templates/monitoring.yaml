@@ -13,7 +13,7 @@ metadata:
     {{- end }}
 spec:
   selector:
-    matchLabels: {{- include "cairn.selector" (list . "node") | nindent 6 }}
+    matchLabels: { cairn-metrics: {{ $name }} }
   endpoints:
     - port: metrics
       scheme: {{ include "cairn.scheme" . }}

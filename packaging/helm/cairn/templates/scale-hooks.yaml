@@ -21,6 +21,9 @@ metadata:
   annotations:
     helm.sh/hook: {{ $events }}
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    # By its manual, Argo CD ignores Helm's hooks in a chart that has one of its own, as the repair Job is.
+    argocd.argoproj.io/hook: {{ eq $step "prepare" | ternary "PreSync" "PostSync" }}
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation,HookSucceeded
 spec:
   activeDeadlineSeconds: {{ $.Values.scaleTimeoutSeconds | int }}
   # cairnctl retries what may pass, so its failure is final. Only an evicted pod is replaced.

@@ -24,9 +24,12 @@ data:
 {{- /* A renderer would apply new random values at every sync, so a Job generates them inside the cluster. Its account
        exists only during the sync, and can neither read nor change a Secret. */}}
 {{- else }}
-{{- $hook := dict "helm.sh/hook" "pre-install" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
+{{- $hook := dict "helm.sh/hook" "pre-install" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded"
+                  "argocd.argoproj.io/hook" "PreSync"
+                  "argocd.argoproj.io/hook-delete-policy" "BeforeHookCreation,HookSucceeded" }}
+{{- $earlier := dict "helm.sh/hook-weight" "-1" "argocd.argoproj.io/sync-wave" "-1" }}
 {{- $rules := list (dict "apiGroups" (list "") "resources" (list "secrets") "verbs" (list "create")) }}
 {{- $env := dict "SECRET" $name "CLUSTER_KEYS" (join " " .Values.secrets.clusterKeys) }}
 {{ include "cairn.apiJob" (dict "root" . "name" "create-secret" "rules" $rules "env" $env "jobAnnotations" $hook
-                                "accountAnnotations" (merge (dict "helm.sh/hook-weight" "-1") $hook)) }}
+                                "accountAnnotations" (merge $earlier $hook)) }}
 {{- end }}

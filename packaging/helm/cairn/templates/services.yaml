@@ -28,7 +28,10 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "cairn.name" . }}-nodes
-  labels: {{- include "cairn.labels" (list . "node") | nindent 4 }}
+  labels:
+    {{- include "cairn.labels" (list . "node") | nindent 4 }}
+    # For the ServiceMonitor. Argo CD may replace a Service's `instance` label with the application's name.
+    cairn-metrics: {{ include "cairn.name" . }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
