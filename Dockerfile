@@ -1,6 +1,6 @@
 # docker build -t cairn . && docker run -e CAIRN_ADMIN_TOKEN -p 127.0.0.1:7801:7801 -v cairn:/var/lib/cairn cairn
-# /admin needs that token; see docs/deploy.md. Set CAIRN_BACKEND_TOKEN too before you publish the port beyond loopback.
-# For three nodes, see compose.yaml. The image also contains cairnctl and cairn-relay: select one with --entrypoint.
+# /admin needs that token; see docs/docker.md. Set CAIRN_BACKEND_TOKEN too before you publish the port beyond loopback.
+# For three nodes, see compose.yaml.
 FROM debian:bookworm-slim AS build
 WORKDIR /src
 COPY dev .
@@ -17,14 +17,17 @@ RUN groupadd --system --gid 999 cairn \
     && apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
         /tmp/package/cairn_*.deb /tmp/package/cairn-relay_*.deb ca-certificates \
-    && rm -rf /var/lib/apt/lists/* /tmp/package \
-    && install -d -o cairn -g cairn -m 0700 /etc/cairn/keys
+    && rm -rf /var/lib/apt/lists/* /tmp/package
 COPY configs/ /etc/cairn/
+COPY packaging/image/ /usr/share/cairn/image/
+# COPY keeps the modes of the checkout, which depend on its umask.
+RUN cp /etc/cairn/local/n1.yaml /usr/share/cairn/image/ \
+    && chmod -R u=rwX,go=rX /etc/cairn /usr/share/cairn/image \
+    && install -m 0755 /usr/share/cairn/image/entrypoint /usr/local/bin/cairn-entrypoint \
+    && install -d -o 999 -g 999 -m 0700 /etc/cairn/keys
 # Numeric, so that Kubernetes can verify runAsNonRoot.
 USER 999:999
 WORKDIR /var/lib/cairn
 VOLUME /var/lib/cairn
 EXPOSE 7801
-ENTRYPOINT ["cairnd"]
-# A single node that serves HTTP on all interfaces and listens for peers on loopback only.
-CMD ["--config", "/etc/cairn/local/n1.yaml", "--set", "node.data=/var/lib/cairn/n1", "--set", "http.listen=0.0.0.0:7801"]
+ENTRYPOINT ["cairn-entrypoint"]

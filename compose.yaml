@@ -8,11 +8,16 @@ x-node: &node
   restart: unless-stopped
   stop_grace_period: 30s
   depends_on: { key: { condition: service_completed_successfully } }
-  # The host reaches a published port from outside the container's loopback, so /admin needs a token.
-  environment:
-    CAIRN_HTTP_ADMIN_TOKEN_FILE: /etc/cairn/keys/admin.token
-    CAIRN_TOKEN_FILE: /etc/cairn/keys/admin.token  # for cairnctl
   healthcheck: { test: [CMD, cairnctl, status], interval: 10s, start_period: 60s }
+  # By default, a stalled log driver blocks the container's writes.
+  logging: { options: { mode: non-blocking } }
+
+x-environment: &environment
+  # The host reaches a published port from outside the container's loopback, so /admin needs a token.
+  CAIRN_HTTP_ADMIN_TOKEN_FILE: /etc/cairn/keys/admin.token
+  CAIRN_TOKEN_FILE: /etc/cairn/keys/admin.token  # for cairnctl
+  # Pages fail over to each node's CAIRN_HTTP_PUBLIC. This lets them do so from localhost too.
+  CAIRN_HTTP_CORS: http://localhost:7801,http://localhost:7802,http://localhost:7803
 
 services:
   # Generates the key for peer encryption and the admin token, unless they exist. It alone builds the image, because
@@ -30,16 +35,19 @@ services:
   n1:
     <<: *node
     command: [--config, /etc/cairn/compose/node.yaml, --set, node.name=n1, --set, "peer.advertise=tcp://n1:7901"]
+    environment: { <<: *environment, CAIRN_HTTP_PUBLIC: "http://127.0.0.1:7801" }
     ports: ["127.0.0.1:7801:7801"]
     volumes: ["keys:/etc/cairn/keys:ro", "n1:/var/lib/cairn"]
   n2:
     <<: *node
     command: [--config, /etc/cairn/compose/node.yaml, --set, node.name=n2, --set, "peer.advertise=tcp://n2:7901"]
+    environment: { <<: *environment, CAIRN_HTTP_PUBLIC: "http://127.0.0.1:7802" }
     ports: ["127.0.0.1:7802:7801"]
     volumes: ["keys:/etc/cairn/keys:ro", "n2:/var/lib/cairn"]
   n3:
     <<: *node
     command: [--config, /etc/cairn/compose/node.yaml, --set, node.name=n3, --set, "peer.advertise=tcp://n3:7901"]
+    environment: { <<: *environment, CAIRN_HTTP_PUBLIC: "http://127.0.0.1:7803" }
     ports: ["127.0.0.1:7803:7801"]
     volumes: ["keys:/etc/cairn/keys:ro", "n3:/var/lib/cairn"]
 

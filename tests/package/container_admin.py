@@ -1,4 +1,4 @@
-"""Signing in at /admin from the host, with the commands that docs/deploy.md gives for containers."""
+"""Signing in at /admin from the host, with the commands that docs/docker.md gives."""
 
 import http.client
 import re
@@ -8,13 +8,13 @@ import subprocess
 from containers import Containers
 from harness import SOURCE, wait_until
 
-MANUAL = (SOURCE / "docs/deploy.md").read_text()
+MANUAL = (SOURCE / "docs/docker.md").read_text()
 PATIENCE_S = 300
 
 
 def find(pattern: str) -> tuple[str, ...]:
     match = re.search(pattern, MANUAL, re.M)
-    assert match, "docs/deploy.md has no line like " + pattern
+    assert match, "docs/docker.md has no line like " + pattern
     return match.groups()
 
 
@@ -50,7 +50,7 @@ def check_bare_image(containers: Containers) -> None:
     export, = find(r"^(export CAIRN_ADMIN_TOKEN=.*)$")
     variable, = find(r"^docker run -e (\w+) ")
     token = subprocess.check_output(["sh", "-c", f"{export}; printenv {variable}"], text=True).strip()
-    command = containers.inside("key", f"{variable}={token}", *containers.image.entrypoint, *containers.image.command)
+    command = containers.inside("key", f"{variable}={token}", *containers.image.command_with())
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as node:
         try:
             check_token(containers.url("key"), token)

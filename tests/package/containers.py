@@ -64,8 +64,8 @@ class Containers:
                 continue
             with open(self.folder / ("container-%s.log" % name), "ab") as log:
                 self.processes.append(subprocess.Popen(
-                    self.inside(name, *self.image.entrypoint, *service["command"]), stdin=subprocess.DEVNULL, stdout=log,
-                    stderr=log))
+                    self.inside(name, *self.image.command_with(*service["command"])), stdin=subprocess.DEVNULL,
+                    stdout=log, stderr=log))
 
     def are_healthy(self) -> bool:
         """By the services' own checks."""

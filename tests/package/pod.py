@@ -21,8 +21,8 @@ class Container(Process):
     patience_s = 300
 
     def __init__(self, image: Image, machine: Machine, *command: str, **variables: str) -> None:
-        super().__init__(machine.name, machine.log, ["unshare", "--pid", "--fork", *image.inside(machine, *command)],
-                         env=dict(variables, PATH="/usr/sbin:/usr/bin"))
+        words = image.inside(machine, *(f"{name}={value}" for name, value in variables.items()), *command)
+        super().__init__(machine.name, machine.log, ["unshare", "--pid", "--fork", *words])
         volume = machine.root.parent / "volume"
         subprocess.run(["cp", "-a", machine.root / VOLUME, volume], check=True)
         subprocess.run(["mount", "--bind", volume, machine.root / VOLUME], check=True)
@@ -58,7 +58,7 @@ def run(image: Image, folder: Path) -> None:
         relay = Container(image, relay_machine, "cairn-relay", "--hunt", "harbour", "--state", "relay.json",
                           CAIRN_NODE="http://127.0.0.1:7801", CAIRN_RELAY_TO=url, CAIRN_RELAY_SECRET=SECRET)
         relay.wait_logged("cannot read events from a node")
-        node = Container(image, node_machine, *image.entrypoint, *image.command)
+        node = Container(image, node_machine, *image.command_with())
         relay.wait_logged("HTTP 404")
         node.wait_logged("ready node=")
         node_machine.run("cairnctl", "hunts", "put", "/etc/cairn/hunts/harbour.yaml")

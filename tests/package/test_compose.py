@@ -22,6 +22,7 @@ def test_one_image_is_built_and_three_nodes_run_it():
         assert service.get("pull_policy") == "never", name + " would look for the local image in a registry"
         assert service["depends_on"][builders[0]]["condition"] == "service_completed_successfully", name
         assert service["restart"] == "unless-stopped", name + " would stay down after a reboot"
+        assert service["logging"]["options"]["mode"] == "non-blocking", name + " would wait for a stalled log driver"
 
 
 if __name__ == "__main__":

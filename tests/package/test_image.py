@@ -1,0 +1,229 @@
+"""The image's command, environment, user and modes, without the network or a package: this machine's files and this
+build's programs stand in for the Dockerfile's base and its packages. test_package.py builds it on a bare system.
+
+    test_image.py CAIRND    CAIRND: that of release 0.4.0
+"""
+
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import yaml
+
+from checkout import check_out
+from harness import BIN, SOURCE, Endpoint, Process, insist
+from harness.cases import ARGUMENTS, fixture, main, skip, unshared_fixture
+from image import Image
+from machine import Machine
+
+NODE = Endpoint(7801)
+TOKEN = "the-token-of-a-test"
+HUNT = {"hunt": "park", "plane": "flat",
+        "treasures": [{"id": "gate", "at": {"x": 0, "y": 0}, "radius": 9, "points": 1}]}
+OLD_COMMAND = ("cairnd-0.4.0", "--config", "/etc/cairn/local/n1.yaml", "--set", "node.data=/var/lib/cairn/n1", "--set",
+               "http.listen=0.0.0.0:7801")
+DEFAULTS = {"node.name": "n1", "node.data": "/var/lib/cairn/n1", "http.listen": "0.0.0.0:7801", "cluster.found": "true"}
+
+
+class ImageOfThisBuild(Image):
+    def install(self, machine: Machine, command: str) -> None:
+        for name, program in (("cairnd", Path(BIN, "cairnd")), ("cairnctl", Path(BIN, "cairnctl")),
+                              (OLD_COMMAND[0], Path(ARGUMENTS[0]))):
+            subprocess.run(["install", "--strip", program, machine.root / "usr/local/bin" / name], check=True)
+        machine.run("sh", "-c", "rm -rf /var/lib/cairn /etc/cairn && install -d -o 999 -g 999 -m 700 /var/lib/cairn")
+
+
+class Docker:
+    """`docker run`, with the same files each time."""
+
+    def __init__(self, image: Image, machine: Machine) -> None:
+        self.image, self.machine = image, machine
+
+    def words(self, arguments: tuple[str, ...], variables: dict[str, str], entrypoint: bool = True) -> list[str]:
+        command = self.image.command_with(*arguments) if entrypoint else arguments
+        return self.image.inside(self.machine, *(f"{name}={value}" for name, value in variables.items()), *command)
+
+    def run(self, *arguments: str, entrypoint: bool = True, **variables: str) -> str:
+        done = subprocess.run(self.words(arguments, variables, entrypoint), capture_output=True, text=True, timeout=60)
+        assert done.returncode == 0, (arguments, done.returncode, done.stderr)
+        return done.stdout
+
+    def config(self, *arguments: str, entrypoint: bool = True, **variables: str) -> dict[str, str]:
+        printed = self.run(*arguments, "--print-config", entrypoint=entrypoint, **variables)
+        sections = yaml.load(printed, yaml.BaseLoader)
+        return {f"{section}.{key}": str(value) for section, keys in sections.items() for key, value in keys.items()}
+
+    @contextmanager
+    def node(self, *arguments: str, entrypoint: bool = True, **variables: str) -> Iterator[Process]:
+        """Runs as process 1, and must stop cleanly at a signal to that process."""
+        words = self.words(arguments, {"CAIRN_ADMIN_TOKEN": TOKEN, **variables}, entrypoint)
+        with Process("the node", self.machine.log, ["unshare", "--pid", "--fork", "--kill-child", *words]) as node:
+            node.wait_logged("ready node=")
+            yield node
+            assert node.process is not None
+            subprocess.run(["sh", "-c", "kill $(cat /proc/$0/task/$0/children)", str(node.process.pid)], check=True)
+            assert node.wait_exit() == 0, node.log_tail()
+
+    def mount_volume(self, path: str) -> None:
+        self.machine.run("install", "-d", "-o", "999", "-g", "999", path)
+
+
+def publish() -> None:
+    insist(NODE, "PUT", "/v1/hunts/park", HUNT, TOKEN, status=200)
+
+
+def assert_published() -> None:
+    insist(NODE, "GET", "/v1/hunts/park", None, TOKEN, status=200)
+
+
+def assert_keys(config: dict[str, str], expected: dict[str, str]) -> None:
+    assert expected.items() <= config.items(), ({key: config[key] for key in expected}, expected)
+
+
+def test_the_defaults_are_those_of_the_manual(docker: Docker) -> None:
+    documented = dict(re.findall(r"(?m)^\| `(\w+\.\w+)` \| `(.*)` \|$", (SOURCE / "docs/docker.md").read_text()))
+    usual = docker.config("cairnd", "--set=node.name=other", "--set=node.data=other", entrypoint=False)
+    changed = dict(docker.config().items() - usual.items())
+    assert changed == documented == DEFAULTS, (changed, documented)
+
+
+def test_variables_override_the_defaults(docker: Docker) -> None:
+    keys = {"node.name": "attic", "node.data": "/my hunts", "http.listen": "0.0.0.0:8080", "cluster.found": "false"}
+    variables = {"CAIRN_" + key.upper().replace(".", "_"): value for key, value in keys.items()}
+    assert_keys(docker.config(entrypoint=True, **variables), keys)
+
+
+def test_arguments_add_to_the_defaults(docker: Docker) -> None:
+    credit = "© the -c --config node.name=a node.data=b $HOME * club"
+    assert_keys(docker.config("--allow-clock-jump"), DEFAULTS)
+    assert_keys(docker.config("--set", "http.map_attribution=" + credit), {**DEFAULTS, "http.map_attribution": credit})
+    assert_keys(docker.config("--set", "node.name=attic"), {**DEFAULTS, "node.name": "attic"})
+    assert_keys(docker.config("--set", "log.level=debug", CAIRN_NODE_NAME="attic", CAIRN_NODE_DATA="/data"),
+                {**DEFAULTS, "node.name": "attic", "node.data": "/data"})
+    assert docker.run("cairnctl", "--version").startswith("cairnctl ")
+    assert docker.run("id", "-u") == "999\n"
+
+
+def test_a_complete_command_gets_no_default(docker: Docker) -> None:
+    for line in (shlex.join(OLD_COMMAND[1:]), "--config=/etc/cairn/local/n2.yaml", "-c/etc/cairn/local/n3.yaml",
+                 "--set node.name=a --set node.data=a", "--set=node.name=a -snode.data=a"):
+        config, bare = docker.config(*line.split()), docker.config("cairnd", *line.split(), entrypoint=False)
+        assert config == bare, (line, config.items() ^ bare.items())
+
+
+def test_the_chart_and_fly_get_no_default(docker: Docker) -> None:
+    """Both replace the entry point, so only ENV could reach them."""
+    assert_keys(docker.config("cairnd", entrypoint=False, CAIRN_NODE_NAME="a", CAIRN_NODE_DATA="a"),
+                {"cluster.found": "false", "http.listen": "127.0.0.1:7801"})
+
+
+def test_a_member_of_a_cluster_bootstraps_only_as_in_the_previous_image(docker: Docker) -> None:
+    peer = "tcp://127.0.0.1:7902"
+    for found, config in (
+            ("true", docker.config(CAIRN_CLUSTER_JOIN=peer)),
+            ("false", docker.config("--set", "log.level=info", CAIRN_CLUSTER_JOIN=peer)),
+            ("false", docker.config("--set", "log.level=info", CAIRN_PEER_LISTEN=peer)),
+            ("false", docker.config("--set", "cluster.join=" + peer)),
+            ("true", docker.config("--set", "peer.listen=" + peer, "--set", "cluster.found=true")),
+            ("true", docker.config("--set", "peer.listen=" + peer, CAIRN_CLUSTER_FOUND="true"))):
+        assert_keys(config, {"cluster.found": found})
+
+
+def test_a_file_over_the_previous_default_is_still_read(docker: Docker) -> None:
+    (docker.machine.root / "etc/cairn/local/n1.yaml").write_text("node: { name: mine, data: run/n1 }\n")
+    assert_keys(docker.config(), {**DEFAULTS, "node.name": "mine", "cluster.found": "false"})
+
+
+def test_the_nodes_of_compose_are_public_at_their_ports(docker: Docker) -> None:
+    services = yaml.safe_load((SOURCE / "compose.yaml").read_text())["services"]
+    docker.run(*services["key"]["entrypoint"], *services["key"]["command"], entrypoint=False)
+    for name in ("n1", "n2", "n3"):
+        service = services[name]
+        assert_keys(docker.config(*service["command"], **service["environment"]),
+                    {"node.name": name, "node.data": "/var/lib/cairn/node", "cluster.epoch_ms": "10000",
+                     "http.public": "http://" + service["ports"][0].removesuffix(":7801")})
+
+
+def test_the_hunt_is_on_the_volume_that_the_variable_names(docker: Docker) -> None:
+    docker.mount_volume("/srv/volume")
+    with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
+        publish()
+        assert "cairn-entrypoint" not in node.recent_log(), node.recent_log()
+    assert os.listdir(docker.machine.root / "var/lib/cairn") == []
+    with docker.node("--allow-clock-jump", CAIRN_NODE_DATA="/srv/volume/node"):
+        assert_published()
+
+
+def test_a_volume_of_the_previous_image_opens_whatever_the_variable_says(docker: Docker) -> None:
+    docker.mount_volume("/srv/volume")
+    with docker.node(*OLD_COMMAND, entrypoint=False, CAIRN_NODE_DATA="/srv/volume/node") as node:
+        publish()
+        node.wait("the public address", lambda: NODE.get("/v1/cluster")[1]["members"][0].get("public"))
+    with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
+        assert_published()
+        assert "CAIRN_NODE_DATA is ignored" in node.recent_log(), node.recent_log()
+    for data in ("/var/lib/cairn", "/var/lib/cairn/node"):
+        assert_keys(docker.config(CAIRN_NODE_DATA=data), DEFAULTS)
+    with docker.node() as node:
+        assert_published()
+        assert NODE.get("/v1/cluster")[1]["epoch_ms"] == 2000
+        node.wait("no public address", lambda: not NODE.get("/v1/cluster")[1]["members"][0].get("public"))
+        assert "cairn-entrypoint" not in node.recent_log(), node.recent_log()
+        docker.run("cairnctl", "backup", "monday.cairn", CAIRN_ADMIN_TOKEN=TOKEN)
+
+    # Another node may share the volume, and a restore is for the directory that is named.
+    assert_keys(docker.config("--set", "cluster.join=tcp://127.0.0.1:7901", CAIRN_NODE_DATA="n2"), {"node.data": "n2"})
+    docker.run("--restore", "monday.cairn", CAIRN_NODE_DATA="/srv/volume/node")
+    with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
+        assert_published()
+        assert "/var/lib/cairn/n1 is not used" in node.recent_log(), node.recent_log()
+
+
+def test_the_first_stage_runs_in_a_windows_checkout(work: Path) -> None:
+    checkout = check_out(SOURCE, ["dev", "scripts"], work / "scripts")
+    assert subprocess.check_output(["./dev", "help"], cwd=checkout, text=True).startswith("usage")
+
+
+def test_windows_can_check_out_every_file() -> None:
+    """Git for Windows checks out nothing if one path is invalid there."""
+    paths = subprocess.check_output(["git", "ls-files", "-z"], cwd=SOURCE, text=True).split("\0")[:-1]
+    invalid = re.compile(r'[<>:"\\|?*]|[. ](/|$)|(^|/)(aux|con|nul|prn|com\d|lpt\d)([./]|$)', re.IGNORECASE)
+    assert paths and not any(map(invalid.search, paths)), list(filter(invalid.search, paths))
+    assert len({path.lower() for path in paths}) == len(paths), "two paths differ only in case"
+
+
+@fixture
+def work(stack: ExitStack) -> Path:
+    """A folder in memory, and a network with only loopback. Both end with the test."""
+    if os.getuid() != 0:
+        skip("other owners' files need root")
+    if "CAIRN_APART" not in os.environ:
+        os.environ["CAIRN_APART"] = "1"
+        os.execvp("unshare", ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc",
+                              sys.executable, *sys.argv])
+    folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-image-"))
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4g", "image", folder], check=True)
+    stack.callback(subprocess.run, ["umount", "--recursive", folder], check=True)
+    return Path(folder)
+
+
+@fixture
+def image(work: Path) -> Image:
+    (work / "empty").mkdir()
+    return ImageOfThisBuild(SOURCE, work, Path("/"), work / "empty", work / "empty")
+
+
+@unshared_fixture
+def docker(work: Path, image: Image) -> Docker:
+    return Docker(image, Machine("container", Path(tempfile.mkdtemp(dir=work)), image.layers))
+
+
+if __name__ == "__main__":
+    main()
