@@ -287,6 +287,8 @@ else()
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_python_test(integration_image integration 120 package/test_image.py "${latest}/bin/cairnd" NEEDS cairnd cairnctl)
+    set_tests_properties(integration_image PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_upgrade_outdated_long integration 240 integration/test_upgrade_outdated.py
         "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" "${level_11}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_outdated_long PROPERTIES
