@@ -322,7 +322,7 @@ soak_chaos() { tally_command ./dev chaos --all; }
 
 dev_soak() {
     local parts='tests asan tsan analyzer fuzz package kubernetes clients browsers nodes seeds recovery faults chaos'
-    parts+=' arm64'
+    parts+=' arm64 workflows'
     local part
     if [[ $* == parts ]]; then
         tr ' ' '\n' <<<"$parts"

@@ -1,0 +1,40 @@
+# The parts of ./dev test full, side by side, for each change.
+name: Gate
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: gate-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  gate:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint, unit, cluster, browser, upgrade, tsan, asan]
+        debian: [bookworm, trixie]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # Debian with git. The tests make network namespaces, mounts and cgroups, and need a real file system in /tmp.
+    container:
+      image: buildpack-deps:${{ matrix.debian }}-scm
+      options: --init --privileged --cgroupns=host --shm-size=2g --volume /tmp
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # the tests build earlier releases
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+        with:
+          cache: ${{ matrix.debian }}-${{ matrix.part }}
+      - run: ./dev test full "$PART" --no-skips
+        env:
+          PART: ${{ matrix.part }}
