@@ -98,6 +98,9 @@ static bool is_in_force(struct outage *outage, struct node *node, const struct p
             continue;
         const struct player_id player = call_new_player(world, range);
         const struct result *result = &probes_claim(outage, node, hunt, &player, 0)->result;
+        /* A refusal consumes no seq, so a change of leader makes it `unavailable` (forward.h). */
+        if (expected != IN_FORCE_OPEN && result->outcome == OUTCOME_UNAVAILABLE)
+            result = &probes_claim(outage, node, hunt, &player, 0)->result;
         const bool right =
             expected == IN_FORCE_OPEN
                 ? result->outcome == OUTCOME_FOUND && result->definition_version >= changed->version
