@@ -1,11 +1,15 @@
 #include "node/store/store_env.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <memory>
 #include <mutex>
 #include <string>
 #include <string_view>
 #include <utility>
+
+#include <fcntl.h>
+#include <sys/vfs.h>
 
 #include <rocksdb/env.h>
 #include <rocksdb/file_system.h>
@@ -41,7 +45,8 @@ class paced_table final : public rocksdb::FSWritableFileOwnerWrapper
     {
         IOStatus status = target()->Append(data, options, debug);
         written += data.size();
-        /* Flushes have a high priority, and so does a compaction once writes are stalled. */
+        /* Flushes have a high priority. So has a compaction's file if writes were stalled when it
+         * was opened; until the next file, only the budget's floor for a backlog helps. */
         const auto priority = GetIOPriority();
         const bool urgent = priority == rocksdb::Env::IO_HIGH || priority == rocksdb::Env::IO_USER;
         for (; status.ok() && written - started >= portion; started += portion) {
@@ -64,6 +69,17 @@ class paced_table final : public rocksdb::FSWritableFileOwnerWrapper
     uint64_t written = 0, started = 0;
 };
 
+/* Mirrors RocksDB's own test. Where it fails, a strict RangeSync() would be a whole fdatasync. */
+bool has_range_sync(const std::string &file)
+{
+    constexpr long zfs_magic = 0x2fc12fc1;
+    struct statfs about = {};
+    const std::string directory = file.substr(0, file.rfind('/') + 1) + ".";
+    if (statfs(directory.c_str(), &about) == 0 && about.f_type == zfs_magic)
+        return false;
+    return sync_file_range(-1, 0, 0, 0) == 0 || errno != ENOSYS;
+}
+
 class paced_file_system final : public rocksdb::FileSystemWrapper
 {
   public:
@@ -85,7 +101,7 @@ class paced_file_system final : public rocksdb::FileSystemWrapper
         if (name.size() < ending.size() || name.substr(name.size() - ending.size()) != ending)
             return target()->NewWritableFile(name, options, ret_file, debug);
         rocksdb::FileOptions strict = options;
-        strict.strict_bytes_per_sync = true; /* RangeSync() waits for the portion before */
+        strict.strict_bytes_per_sync = has_range_sync(name); /* waits for the portion before */
         IOStatus status = target()->NewWritableFile(name, strict, ret_file, debug);
         if (status.ok())
             *ret_file = std::make_unique<paced_table>(std::move(*ret_file), budget);

@@ -117,13 +117,19 @@ static uint32_t count_files(const char *path)
     return count;
 }
 
-/* Runs this program with failing calls, on one path or on all. Returns its exit code. */
+/* Runs this program with failing calls, on one path or on all. `inject` has one rule, or two with a
+ * space between them. Returns its exit code. */
 static int run_failing(const char *inject, const char *at, const char *what, const char *path)
 {
-    char injection[96];
-    const char *arguments[12] = {"strace", "-f", "-o", "/dev/null", "-e", injection};
+    char injection[96], second[96];
+    const size_t length = strcspn(inject, " ");
+    const char *arguments[13] = {"strace", "-f", "-o", "/dev/null", "-e", injection};
     size_t count = 6;
-    (void)snprintf(injection, sizeof injection, "inject=%s", inject);
+    (void)snprintf(injection, sizeof injection, "inject=%.*s", (int)length, inject);
+    if (inject[length] != '\0') {
+        (void)snprintf(second, sizeof second, "--inject=%s", inject + length + 1);
+        arguments[count++] = second;
+    }
     if (at != NULL) {
         arguments[count++] = "-P";
         arguments[count++] = at;
@@ -229,6 +235,17 @@ static _Noreturn void write_table(const char *path)
     if (store_submit(store, 1) != STATUS_OK || store_drain(store) != STATUS_OK)
         _exit(101);
     _exit((int)store_purge(store));
+}
+
+/* The table has 32 portions. */
+TEST(a_table_is_not_synced_for_each_portion_where_portions_are_unsupported)
+{
+    struct scratch scratch;
+    scratch_init(&scratch, "table");
+    assert_int_equal(run_failing("sync_file_range:error=ENOSYS fdatasync:error=EIO:when=16", NULL,
+                                 WRITE_TABLE, scratch.path),
+                     STATUS_OK);
+    assert_int_equal(scratch_fini(&scratch), 0);
 }
 
 /* The first few calls are RocksDB's probes for support. */
