@@ -11,6 +11,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/raft/group.h"
 #include "node/base/clock.h"
+#include "node/base/plural.h"
 #include "node/ctl/backup_parts.h"
 #include "node/ctl/backup_stream.h"
 #include "node/ctl/print.h"
@@ -39,8 +40,8 @@ static bool written(struct backup_download *backup, enum status status)
 static void show_progress(const struct backup_download *backup, const char *group)
 {
     if (backup->shows_progress)
-        (void)fprintf(stderr, "\rgroup %s of %u ranges, %.1f MB          ", group,
-                      (unsigned)backup->head.ranges, (double)backup->file.bytes / 1e6);
+        (void)fprintf(stderr, "\rgroup %s of %u range%s, %.1f MB          ", group,
+                      COUNTED((unsigned)backup->head.ranges), (double)backup->file.bytes / 1e6);
 }
 
 /* Sleeps to stay within the rate limit. */
@@ -262,6 +263,14 @@ struct ctl_answer backup_download_run(struct ctl *ctl, const struct ctl_argument
     return answer;
 }
 
+static bool system_lacks_quorum(struct ctl *ctl)
+{
+    json_t *warning = backup_sources_warning(ctl, "system_no_quorum");
+    const bool lacks = warning != NULL;
+    json_decref(warning);
+    return lacks;
+}
+
 void backup_download_report(struct ctl *ctl, uint64_t epoch)
 {
     char target[CTL_TARGET_BYTES];
@@ -269,7 +278,7 @@ void backup_download_report(struct ctl *ctl, uint64_t epoch)
     (void)snprintf(target, sizeof target, "/v1/backup?epoch=%" PRIu64, epoch);
     for (uint32_t asked = 1;; asked++, sleep_before_retry()) {
         answer = ctl_send(ctl, &(struct ctl_request){.method = "POST", .target = target});
-        if (answer.status != 503 || asked == BUSY_MAX)
+        if (answer.status != 503 || asked == BUSY_MAX || system_lacks_quorum(ctl))
             break;
         json_decref(answer.json);
     }

@@ -68,6 +68,10 @@ bool backup_sources_choose(struct backup_download *backup);
 /* Call often while copying. It sends requests only when the pins are due. */
 void backup_sources_renew_pins(struct backup_download *backup);
 
+/* Asks the connected node for its warning with this cause. Returns the text, which the caller
+ * releases, or NULL. Releases up to 0.3.0 report none. */
+json_t *backup_sources_warning(struct ctl *ctl, const char *cause);
+
 static inline void sleep_before_retry(void)
 {
     (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_NS}, NULL);

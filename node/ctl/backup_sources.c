@@ -16,6 +16,11 @@
 /* How long a purge may take, in addition to the epochs for which the data is retained. */
 #define PURGE_TIMEOUT_S 300
 
+/* An outage ends the backup once this many checks in a row have seen it. A quick restart does not.
+ */
+#define OUTAGE_CHECKS   4
+#define OUTAGE_CHECK_US UINT64_C(1000000)
+
 /* A group's place is its range's number, or RANGES_MAX for the system group. */
 #define PLACES       (RANGES_MAX + 1)
 #define NONE_MISSING PLACES
@@ -234,6 +239,40 @@ void backup_sources_renew_pins(struct backup_download *backup)
     }
 }
 
+json_t *backup_sources_warning(struct ctl *ctl, const char *cause)
+{
+    const struct ctl_answer answer = ctl_get(ctl, "/v1/cluster");
+    const json_t *warnings = json_object_get(json_object_get(answer.json, "health"), "warnings");
+    json_t *text = NULL;
+    for (size_t i = 0; i < json_array_size(warnings) && text == NULL; i++) {
+        if (strcmp(print_text(json_array_get(warnings, i), "cause"), cause) == 0)
+            text = json_incref(json_object_get(json_array_get(warnings, i), "text"));
+    }
+    json_decref(answer.json);
+    return text;
+}
+
+struct outage_watch {
+    uint64_t due_us;
+    uint32_t seen;
+};
+
+/* Fails if ranges stay without a quorum, since those cannot close the epoch. */
+static bool check_quorum(struct backup_download *backup, struct outage_watch *watch)
+{
+    const uint64_t now_us = clock_system_us(CLOCK_MONOTONIC);
+    if (now_us < watch->due_us)
+        return true;
+    json_t *warning = backup_sources_warning(backup->ctl, "no_quorum");
+    watch->due_us = now_us + OUTAGE_CHECK_US;
+    watch->seen = json_is_string(warning) ? watch->seen + 1 : 0;
+    if (watch->seen == OUTAGE_CHECKS)
+        (void)fail(backup, ctl_problem_from(json_sprintf("cannot back up during an outage: %s",
+                                                         json_string_value(warning))));
+    json_decref(warning);
+    return watch->seen < OUTAGE_CHECKS;
+}
+
 /* Waits until every group has a source. Then polls once more, because followers lag slightly.
  *
  * A node omits a healthy replica while it waits for its disk, or once a snapshot has overtaken the
@@ -244,6 +283,7 @@ static bool await_epoch(struct backup_download *backup)
         2 * UINT64_C(1000) * backup->head.epoch_ms + TIMEOUT_S * UINT64_C(1000000);
     const uint64_t start_us = clock_system_us(CLOCK_MONOTONIC);
     bool seen = false, listed[PLACES], ever_listed[PLACES] = {false};
+    struct outage_watch outage = {0};
     for (;; sleep_before_retry()) {
         poll_nodes(backup, backup->head.epoch);
         for (uint32_t place = 0; place < PLACES; place++) {
@@ -254,6 +294,8 @@ static bool await_epoch(struct backup_download *backup)
         if (missing == NONE_MISSING && seen)
             return true;
         seen = missing == NONE_MISSING;
+        if (!seen && !check_quorum(backup, &outage))
+            return false;
         if (backup->shows_progress)
             (void)fprintf(stderr, "\rwaiting for epoch %" PRIu64 " to end ", backup->head.epoch);
         if (seen || clock_system_us(CLOCK_MONOTONIC) - start_us < wait_us)

@@ -43,6 +43,7 @@ class FakeCluster:
         self.busy = 0  # so many answers say no more than that
         self.chunk = None  # if set, the response to every request for a chunk
         self.asked = []
+        self.warnings = []
         self.noted, self.note = [], (200, {"last_backup_ms": 1})  # what it is told of whole ones, and answers
         cluster = self
 
@@ -80,7 +81,7 @@ class FakeCluster:
         path, _, query = target.partition("?")
         query = dict(urllib.parse.parse_qsl(query))
         if path == "/v1/cluster":
-            return 200, {"node": "n1", "members": [
+            return 200, {"node": "n1", "health": {"warnings": self.warnings}, "members": [
                 {"name": name, "state": "alive"} for name in self.groups]}
         if path != "/v1/backup":
             self.copying.set()
@@ -177,6 +178,24 @@ def test_a_failure_names_the_lost_range_and_not_a_busy_one(file):
         messages = process.communicate(timeout=120)[1].decode()
         assert process.returncode == 1 and "no replica of range 1 " in messages, messages
         assert not os.path.exists(file)
+
+
+def test_a_short_outage_is_waited_for(file):
+    with FakeCluster({"n1": [group("system", 5)]}) as cluster:
+        cluster.warnings = [{"cause": "no_quorum", "text": "range 0 has no majority"}]
+        process = cluster.back_up(file)
+        wait_until("two checks", lambda: cluster.asked.count("/v1/cluster") >= 3)
+        cluster.groups["n1"].append(group("0", 8))
+        code, said = finish(process)
+        assert code == 0, said
+
+
+def test_a_system_group_without_a_quorum_is_asked_only_once_to_record_it(file):
+    with FakeCluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
+        cluster.note = NO_LEADER
+        cluster.warnings = [{"cause": "system_no_quorum", "text": "the system group has no majority"}]
+        code, said = finish(cluster.back_up(file))
+        assert code == 0 and "did not record it" in said and len(cluster.noted) == 1, (said, cluster.noted)
 
 
 def test_the_cluster_hears_of_a_whole_one(file):

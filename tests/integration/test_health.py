@@ -77,7 +77,7 @@ def test_a_repair_is_explained_and_recorded(cluster: Cluster) -> None:
 
 
 @needs(test_a_repair_is_explained_and_recorded)
-def test_an_outage_names_the_missing_nodes(cluster: Cluster) -> None:
+def test_an_outage_names_the_missing_nodes(cluster: Cluster, folder: str) -> None:
     n1, _, n3, n4 = cluster.nodes
     n3.kill()
     n4.kill()
@@ -86,6 +86,8 @@ def test_an_outage_names_the_missing_nodes(cluster: Cluster) -> None:
     assert health["next"]["nodes"] == health["down"] == ["n3", "n4"]
     assert {"cause": "no_quorum", "text": health["text"].removeprefix("Down: ")} in health["warnings"]
     wait_until("the loss in the history", lambda: ("quorum_lost", None) in events(n1))
+    refusal = cairnctl(n1, "backup", folder + "/backup", code=1).stderr
+    assert "cannot back up during an outage: ranges 0-3 have no majority" in refusal, refusal
     wait_until("late boards", lambda: view(n1)["epoch_lag_ms"] > 1000)
     n3.restart()
     await_verdict(n1, "Degraded: n4 is down; survives no further failure", "start")
