@@ -11,6 +11,7 @@
 #include "node/backup/backup_read.h"
 #include "node/base/clock.h"
 #include "node/base/exit_code.h"
+#include "node/base/plural.h"
 #include "node/base/unfinished.h"
 #include "node/ctl/backup_download.h"
 #include "node/ctl/backup_rotation.h"
@@ -40,10 +41,10 @@ static json_t *describe(const char *file, const struct backup_head *head)
 
 static void show_verified(const json_t *read)
 {
-    (void)printf("%s is intact: cluster %s as of %s, %lld players in %lld ranges\n",
+    (void)printf("%s is intact: cluster %s as of %s, %lld player%s in %lld range%s\n",
                  print_text(read, "file"), print_text(read, "cluster_id"),
-                 print_text(read, "as_of"), print_integer(read, "players"),
-                 print_integer(read, "ranges"));
+                 print_text(read, "as_of"), COUNTED(print_integer(read, "players")),
+                 COUNTED(print_integer(read, "ranges")));
 }
 
 /* `consequence` precedes the reason for a failure. */

@@ -1,6 +1,7 @@
 /* The `members`, `ranges` and `epoch` commands. */
 #include <stdio.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
@@ -36,8 +37,8 @@ static void show_moves(const json_t *ranges)
             (void)json_array_append(moving, range);
     }
     if (json_array_size(moving) > 0) {
-        (void)printf("\n%zu of %zu ranges are moving:\n", json_array_size(moving),
-                     json_array_size(ranges));
+        (void)printf("\n%zu of %zu range%s %s moving:\n", json_array_size(moving),
+                     COUNTED(json_array_size(ranges)), json_array_size(moving) == 1 ? "is" : "are");
         print_table(moving, heads, keys);
     }
     json_decref(moving);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/code_sheet.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
@@ -111,7 +112,7 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
         (void)json_object_del(hunt, answered[i]);
     (void)fprintf(stderr,
                   "%u new code%s. Review the file, then run: cairnctl hunts put FILE.json\n", drawn,
-                  drawn == 1 ? "" : "s");
+                  PLURAL(drawn));
     if (ctl->json) {
         print_json(hunt);
         return 0;

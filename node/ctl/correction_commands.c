@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "node/base/clock.h"
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
@@ -50,7 +51,7 @@ static void print_claim(const json_t *receipt)
     print_clean(stderr, print_outcome(receipt, "outcome"));
     (void)fputc(' ', stderr);
     print_clean(stderr, print_text(receipt, "treasure"));
-    (void)fprintf(stderr, ", %lld points\n", print_integer(receipt, "points"));
+    (void)fprintf(stderr, ", %lld point%s\n", COUNTED(print_integer(receipt, "points")));
 }
 
 /* Returns true if the command may proceed. Otherwise *ret_code is the exit code. */
@@ -168,7 +169,7 @@ static void show_granted(const json_t *result)
     print_clean(stdout, print_outcome(result, "outcome"));
     (void)fputs(" with seq ", stdout);
     print_clean(stdout, print_text(result, "seq"));
-    (void)printf(": %lld points; the score is ", print_integer(result, "points"));
+    (void)printf(": %lld point%s; the score is ", COUNTED(print_integer(result, "points")));
     print_clean(stdout, print_text(result, "score"));
     (void)fputc('\n', stdout);
 }
@@ -191,7 +192,7 @@ int ctl_grant(struct ctl *ctl, const struct ctl_arguments *arguments)
 static void show_adjusted(const json_t *answer)
 {
     print_clean(stdout, print_text(answer, "key"));
-    (void)printf(": %lld points; the score is ", print_integer(answer, "points"));
+    (void)printf(": %lld point%s; the score is ", COUNTED(print_integer(answer, "points")));
     print_clean(stdout, print_text(answer, "score"));
     (void)fputc('\n', stdout);
 }
@@ -294,8 +295,7 @@ static void print_joiners(FILE *file, const json_t *answer)
     const long long count = print_integer(answer, "banned");
     typed_time_write(from, print_integer(answer, "joined_from_ms"));
     typed_time_write(to, print_integer(answer, "joined_to_ms"));
-    (void)fprintf(file, "%lld player%s who joined from %s to %s", count, count == 1 ? "" : "s",
-                  from, to);
+    (void)fprintf(file, "%lld player%s who joined from %s to %s", COUNTED(count), from, to);
 }
 
 static void show_joiners(const json_t *answer)
@@ -389,7 +389,8 @@ static void show_corrections(const json_t *answer)
     }
     sheet_print(&sheet);
     if (earlier > 0)
-        (void)printf("\n%lld earlier corrections are not shown\n", earlier);
+        (void)printf("\n%lld earlier correction%s not shown\n", earlier,
+                     earlier == 1 ? " is" : "s are");
 }
 
 int ctl_corrections(struct ctl *ctl, const struct ctl_arguments *arguments)

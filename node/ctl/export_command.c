@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "cluster/base/hlc.h"
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/csv_file.h"
 #include "node/ctl/pages.h"
@@ -358,10 +359,9 @@ static void show_exported(const json_t *about)
     const json_t *files = json_object_get(about, "files");
     const char *first = print_text(about, "epoch"), *last = print_text(about, "through_epoch");
     print_clean(stdout, print_text(about, "hunt"));
-    (void)printf(": %lld players, %lld finds, %lld awards\n",
-                 json_integer_value(json_object_get(about, "players")),
-                 json_integer_value(json_object_get(about, "finds")),
-                 json_integer_value(json_object_get(about, "awards")));
+    (void)printf(": %lld player%s, %lld find%s, %lld award%s\n",
+                 COUNTED(print_integer(about, "players")), COUNTED(print_integer(about, "finds")),
+                 COUNTED(print_integer(about, "awards")));
     for (size_t i = 0; i < json_array_size(files); i++) {
         print_clean(stdout, json_string_value(json_array_get(files, i)));
         (void)fputc('\n', stdout);

@@ -8,6 +8,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "node/base/plural.h"
 #include "node/base/tree.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
@@ -198,7 +199,7 @@ static void show_join(const json_t *object)
         return;
     (void)printf("join      %s", json_is_true(json_object_get(join, "closed")) ? "closed" : "open");
     if (json_object_get(join, "max") != NULL)
-        (void)printf(", at most %lld players", print_integer(join, "max"));
+        (void)printf(", at most %lld player%s", COUNTED(print_integer(join, "max")));
     if (json_is_true(json_object_get(join, "open")))
         (void)fputs("; the code is public", stdout);
     if (json_is_false(json_object_get(join, "rename")))
@@ -216,7 +217,7 @@ static void show_route(const json_t *object)
     const json_t *route = json_object_get(object, "route");
     if (route == NULL)
         return;
-    (void)printf("route     %lld stations, ", print_integer(route, "stations"));
+    (void)printf("route     %lld station%s, ", COUNTED(print_integer(route, "stations")));
     print_clean(stdout, print_text(route, "order"));
     (void)printf(", %lld open at a time", print_integer(route, "ahead"));
     if (json_object_get(route, "last") != NULL)

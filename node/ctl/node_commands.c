@@ -3,6 +3,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
@@ -59,7 +60,7 @@ static void show_progress(const struct ctl *ctl, const json_t *member, long long
     shown[0] = leads;
     shown[1] = holds;
     print_clean(stdout, print_text(member, "name"));
-    (void)printf(" leads %lld range%s and holds %lld\n", leads, leads == 1 ? "" : "s", holds);
+    (void)printf(" leads %lld range%s and holds %lld\n", COUNTED(leads), holds);
     (void)fflush(stdout);
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/code_sheet.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
@@ -29,8 +30,8 @@ static void show_link(const json_t *answer)
     (void)fflush(stdout);
     (void)fprintf(stderr,
                   "Send this link to the organiser; it cannot be shown again. It allows %lld "
-                  "players, and replaces any earlier link.\n",
-                  print_integer(answer, "players_max"));
+                  "player%s, and replaces any earlier link.\n",
+                  COUNTED(print_integer(answer, "players_max")));
     if (json_object_get(answer, "warning") == NULL)
         return;
     (void)fputs("cairnctl: warning: ", stderr);
@@ -69,8 +70,8 @@ int ctl_issue_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 static void show_quota(const json_t *answer)
 {
-    (void)printf("the organiser's link allows %lld players\n",
-                 print_integer(answer, "players_max"));
+    (void)printf("the organiser's link allows %lld player%s\n",
+                 COUNTED(print_integer(answer, "players_max")));
 }
 
 int ctl_show_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
 #include "node/ctl/pages.h"
@@ -226,7 +227,7 @@ static void show_heir(const json_t *row)
 {
     (void)fputs("passed on to ", stdout);
     print_clean(stdout, name_of(row));
-    (void)printf(" for %lld points\n", print_integer(row, "points"));
+    (void)printf(" for %lld point%s\n", COUNTED(print_integer(row, "points")));
 }
 
 int ctl_pass_on(struct ctl *ctl, const struct ctl_arguments *arguments)

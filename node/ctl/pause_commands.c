@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
@@ -122,9 +123,9 @@ static bool type_id(const char *hunt, const char *what, const json_t *board)
     (void)fprintf(stderr, "This permanently deletes %s", what);
     print_clean(stderr, hunt);
     (void)fprintf(stderr,
-                  ", with %lld players and all their finds.\nTo keep the results, run `cairnctl "
+                  ", with %lld player%s and all their finds.\nTo keep the results, run `cairnctl "
                   "export` first.\nType the hunt's id to confirm: ",
-                  print_integer(board, "players"));
+                  COUNTED(print_integer(board, "players")));
     if (fgets(typed, sizeof typed, stdin) == NULL)
         return false;
     typed[strcspn(typed, "\r\n")] = '\0';

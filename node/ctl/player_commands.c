@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
@@ -63,7 +64,7 @@ static void show_board(const json_t *board)
     print_clean(stdout, print_text(board, "epoch"));
     (void)fputs(", ", stdout);
     print_clean(stdout, print_text(board, "state"));
-    (void)printf(", %lld players", print_integer(board, "players"));
+    (void)printf(", %lld player%s", COUNTED(print_integer(board, "players")));
     end_heading(board);
     (void)fputc('\n', stdout);
     show_entries(board);
@@ -81,8 +82,8 @@ static void show_around(const json_t *around)
     else if (json_object_get(around, "missing_ranges") != NULL)
         (void)fputs(", without ranks, in epoch ", stdout);
     else
-        (void)printf(", who is not among the %lld players of epoch ",
-                     print_integer(around, "players"));
+        (void)printf(", who is not among the %lld player%s of epoch ",
+                     COUNTED(print_integer(around, "players")));
     print_clean(stdout, print_text(around, "epoch"));
     end_heading(around);
     (void)fputc('\n', stdout);
@@ -176,8 +177,8 @@ static void show_awards(const json_t *object)
     if (count_winners(awards) > 0)
         show_winners(awards);
     if (json_object_get(object, "next_cursor") != NULL)
-        (void)printf("\nonly the first %zu winners are shown; use --limit for more\n",
-                     count_winners(awards));
+        (void)printf("\nonly the first %zu winner%s shown; use --limit for more\n",
+                     count_winners(awards), count_winners(awards) == 1 ? " is" : "s are");
 }
 
 int ctl_awards(struct ctl *ctl, const struct ctl_arguments *arguments)
@@ -406,8 +407,9 @@ static bool agrees_to_erasure(const json_t *page, const char *what)
     print_clean(stderr, name);
     (void)fputs(", has ", stderr);
     print_clean(stderr, print_text(page, "score"));
-    (void)fprintf(stderr, " points and %zu awards. %s permanently? [y/N] ",
-                  json_array_size(json_object_get(page, "won")), what);
+    (void)fprintf(stderr, " point%s and %zu award%s. %s permanently? [y/N] ",
+                  strcmp(print_text(page, "score"), "1") == 0 ? "" : "s",
+                  COUNTED(json_array_size(json_object_get(page, "won"))), what);
     return input_agrees();
 }
 

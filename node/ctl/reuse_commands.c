@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/code_sheet.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
@@ -78,7 +79,7 @@ static void show_duplicate(const json_t *object)
 {
     print_clean(stdout, print_text(object, "hunt"));
     (void)printf(": published with %lld picture%s", print_integer(object, "files"),
-                 print_integer(object, "files") == 1 ? "" : "s");
+                 PLURAL(print_integer(object, "files")));
     if (json_object_get(object, "join_code") != NULL)
         (void)fputs(" and the join code ", stdout);
     print_clean(stdout, print_text(object, "join_code"));
@@ -158,9 +159,10 @@ static struct ctl_answer copy_files(struct ctl *ctl, const char *const *ids, con
         if (!answer.ok) {
             (void)json_object_set_new(
                 answer.json, "detail",
-                json_sprintf("%s is published, but has only %zu of %zu pictures, so delete it "
+                json_sprintf("%s is published, but has only %zu of %zu picture%s, so delete it "
                              "before you retry: %s",
-                             ids[1], i, json_array_size(files), print_text(answer.json, "detail")));
+                             ids[1], i, COUNTED(json_array_size(files)),
+                             print_text(answer.json, "detail")));
             return answer;
         }
         json_decref(answer.json);

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "cluster/base/bounds.h"
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 #include "node/http/http_trust.h"
@@ -129,9 +130,9 @@ static struct ctl_answer check_remaining(struct scale *scale, const json_t *memb
     char detail[DETAIL_BYTES];
     (void)snprintf(
         detail, sizeof detail,
-        "only %lld running nodes would remain, and the ranges need %lld: start the nodes "
+        "only %lld running node%s would remain, and the ranges need %lld: start the nodes "
         "that are down, or keep more",
-        running, needed);
+        COUNTED(running), needed);
     return refuse(scale, detail);
 }
 

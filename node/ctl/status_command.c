@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
 #include "node/base/certificate.h"
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
@@ -159,7 +160,7 @@ static void show_lag(const json_t *status, const char *key)
 {
     const long long behind = epochs_behind(status, key);
     if (behind > 0)
-        (void)printf(" (%lld epoch%s behind)", behind, behind == 1 ? "" : "s");
+        (void)printf(" (%lld epoch%s behind)", COUNTED(behind));
 }
 
 static void show_boards(const json_t *status)
@@ -314,8 +315,8 @@ static void show_backup(const json_t *status)
     char time[32];
     if (until_ms > 0 && gmtime_r(&until_s, &utc) != NULL &&
         strftime(time, sizeof time, "%Y-%m-%d %H:%M UTC", &utc) > 0)
-        (void)printf("backup   as of %s, %lld hours ago\n", time,
-                     now_ms > until_ms ? (now_ms - until_ms) / 3600000 : 0);
+        (void)printf("backup   as of %s, %lld hour%s ago\n", time,
+                     COUNTED(now_ms > until_ms ? (now_ms - until_ms) / 3600000 : 0));
     else if (print_integer(json_object_get(status, "level"), "level") >= LEVEL_BACKUP_TIME)
         (void)puts("backup   none was taken");
 }
@@ -402,7 +403,8 @@ void ctl_show_status(const json_t *status)
                      print_integer(status, "ranges"), print_integer(status, "ranges_with_leader"),
                      print_integer(status, "ranges_led"));
         if (print_integer(status, "ranges_moving") > 0)
-            (void)printf("moving   %lld ranges\n", print_integer(status, "ranges_moving"));
+            (void)printf("moving   %lld range%s\n",
+                         COUNTED(print_integer(status, "ranges_moving")));
         if (json_object_get(status, "actions_per_s") != NULL)
             (void)printf("actions  %lld/s in the cluster\n",
                          print_integer(status, "actions_per_s"));

@@ -8,6 +8,7 @@
 #include <sodium.h>
 
 #include "cluster/base/check.h"
+#include "node/base/plural.h"
 #include "node/ctl/code_sheet.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
@@ -117,7 +118,7 @@ static struct ctl_answer add_teams(struct team_job *job)
     }
     if (!job->ctl->json)
         (void)fprintf(stderr, "Created %zu of %zu team%s; %zu existed already.\n", created, count,
-                      count == 1 ? "" : "s", json_array_size(job->teams) - created);
+                      PLURAL(count), json_array_size(job->teams) - created);
     return answer;
 }
 

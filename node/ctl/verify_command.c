@@ -9,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
@@ -127,11 +128,10 @@ static void report_list(struct verify *verify, const struct verify_kept *kept,
         report(verify, kept, false, "line %" PRIu64 " of the list is malformed", at);
         return;
     case PROOF_OTHER_COUNT:
-        report(
-            verify, kept, false,
-            "%" PRIu64
-            " lines were signed, but the list has a different number: lines were removed or added",
-            kept->document.count);
+        report(verify, kept, false,
+               "%" PRIu64
+               " line%s signed, but the list has a different number: lines were removed or added",
+               kept->document.count, kept->document.count == 1 ? " was" : "s were");
         return;
     case PROOF_OTHER_ROOT:
         report(verify, kept, false,
@@ -150,8 +150,8 @@ static void report_list(struct verify *verify, const struct verify_kept *kept,
                at);
         return;
     default:
-        report(verify, kept, true, "a list of %" PRIu64 " lines, unchanged since it was signed",
-               kept->document.count);
+        report(verify, kept, true, "a list of %" PRIu64 " line%s, unchanged since it was signed",
+               COUNTED(kept->document.count));
     }
 }
 
@@ -240,9 +240,10 @@ static void compare_lists(struct verify *verify, const struct verify_kept *kept)
         proof_agree(list->lines, list->document.count, kept->lines, kept->document.count);
     const uint64_t others = kept->document.count - same;
     report(verify, kept, others == 0,
-           "this is from %s: its first %" PRIu64 " lines match the list, which has %" PRIu64
-           ", and %" PRIu64 " others follow%s",
-           kept->document.name.text, same, list->document.count, others,
+           "this is from %s: its first %" PRIu64 " line%s the list, which has %" PRIu64
+           ", and %" PRIu64 " other%s%s",
+           kept->document.name.text, same, same == 1 ? " matches" : "s match", list->document.count,
+           others, others == 1 ? " follows" : "s follow",
            others == 0 ? "" : ": restored from an earlier backup, or rewritten");
 }
 
@@ -258,13 +259,15 @@ static void compare_checkpoint(struct verify *verify, const struct verify_kept *
                    "truncated");
     else if (proof_check_older(list->lines, list->document.count, &kept->document) != PROOF_SOUND)
         contradict(verify, kept,
-                   "the list was rewritten: its first %" PRIu64 " lines are not those that were "
-                   "signed when this checkpoint was made",
-                   kept->document.count);
+                   "the list was rewritten: its first %" PRIu64
+                   " line%s signed when this checkpoint was made",
+                   kept->document.count,
+                   kept->document.count == 1 ? " is not the one that was"
+                                             : "s are not those that were");
     else
         report(verify, kept, true,
-               "the list still begins with the %" PRIu64 " lines of this checkpoint",
-               kept->document.count);
+               "the list still begins with the %" PRIu64 " line%s of this checkpoint",
+               COUNTED(kept->document.count));
 }
 
 static void compare_receipt(struct verify *verify, const struct verify_kept *kept)

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cluster/base/check.h"
+#include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 #include "node/ctl/screen.h"
@@ -97,7 +98,7 @@ static void show(const json_t *status)
         const double epochs = print_number(traffic, "lag_epochs");
         show_claims(traffic);
         (void)printf("lag      boards %.0f s, winners %.0f epoch%s\n",
-                     print_number(traffic, "lag_s"), epochs, epochs == 1 ? "" : "s");
+                     print_number(traffic, "lag_s"), COUNTED(epochs));
     }
     ctl_show_status(status);
 }

@@ -16,6 +16,7 @@
 #include "node/backup/backup_read.h"
 #include "node/base/clock.h"
 #include "node/base/json_text.h"
+#include "node/base/plural.h"
 #include "node/base/unfinished.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file_scalar.h"
@@ -286,8 +287,8 @@ static void print(const struct until *until, uint64_t players, bool json)
     if (until->later[0] != '\0')
         (void)fprintf(stderr, "Warning: the hunts may reflect a later time: %s\n", until->later);
     if (!json) {
-        (void)printf("%s: cluster %016" PRIx64 " as of %s, %" PRIu64 " players in %u ranges\n", out,
-                     head.cluster, time, players, (unsigned)head.ranges);
+        (void)printf("%s: cluster %016" PRIx64 " as of %s, %" PRIu64 " player%s in %u range%s\n",
+                     out, head.cluster, time, COUNTED(players), COUNTED((unsigned)head.ranges));
         return;
     }
     struct json_text text = {0};

@@ -7,6 +7,7 @@
 
 #include <jansson.h>
 
+#include "node/base/plural.h"
 #include "node/ctl/print.h"
 
 /* Rows shown per list without --all. */
@@ -249,9 +250,9 @@ enum status what_if_show(const struct what_if *what_if, const char *hunt, const 
         return status;
     const struct what_if_counts *counts = what_if_counts(what_if);
     (void)printf("%s%s%s: %" PRIu64 " of %" PRIu64 " outcomes would change, for %" PRIu64
-                 " players\n",
+                 " player%s\n",
                  hunt, began[0] != '\0' ? ", which began at " : "", began, counts->changed,
-                 counts->claims + counts->reactions, counts->players);
+                 counts->claims + counts->reactions, COUNTED(counts->players));
     show_winners(what_if, &lists, all);
     show_players(what_if, &lists, all);
     show_hows(counts);

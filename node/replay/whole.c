@@ -15,6 +15,7 @@
 #include "cluster/values/record.h"
 #include "node/base/clock.h"
 #include "node/base/json_text.h"
+#include "node/base/plural.h"
 #include "node/base/worker.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file_scalar.h"
@@ -307,14 +308,14 @@ static void print_plain(const struct whole *whole, const struct whole_total *tot
     const char *verdict = total->faults == 0              ? "Equal"
                           : total->faults > total->unread ? "NOT EQUAL"
                                                           : "UNREADABLE";
-    (void)printf("%s from %s to %s: %" PRIu64 " claims in %u ranges\n", verdict, times->from,
-                 times->until, total->actions, (unsigned)whole->ranges);
+    (void)printf("%s from %s to %s: %" PRIu64 " claim%s in %u range%s\n", verdict, times->from,
+                 times->until, COUNTED(total->actions), COUNTED((unsigned)whole->ranges));
     if (!times->whole)
         (void)printf("the cluster began at %s: claims before %s were not verified\n", times->began,
                      times->from);
-    (void)printf("compared: the final boards of %" PRIu64 " ranges, and %" PRIu64
+    (void)printf("compared: the final boards of %" PRIu64 " range%s, and %" PRIu64
                  " intermediate snapshot%s, %" PRIu64 " of them byte for byte\n",
-                 total->boards, total->marks, total->marks == 1 ? "" : "s", total->bytes);
+                 COUNTED(total->boards), COUNTED(total->marks), total->bytes);
     if (total->cpu_us >= 1000000)
         (void)printf("%" PRIu64 " claims/s per core\n", rate(total));
 }

@@ -144,7 +144,7 @@ export const tests = {
     const told = await verifySaved(stage.cluster, page);
     for (const find of ["fountain", "old-bridge", "golden-frog"])
       assert.match(told, new RegExp(`a receipt for ${find}, which agrees with the list`));
-    assert.match(told, /the list still begins with the 1 lines of this checkpoint/);
+    assert.match(told, /the list still begins with the 1 line of this checkpoint/);
   },
 
   async "a flat hunt is played on its plan, by touch or by the list, in German, without storage"(stage) {

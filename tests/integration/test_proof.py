@@ -138,8 +138,9 @@ def restore(folder: str, backup: str, old_key: str, two: str, last: str, second:
     for file, others in ((two, 0), (last, 2)):
         done = verify(key, restored, file)
         assert done.returncode == (others > 0) == second_opinion(key, restored, file), done.stdout + done.stderr
-        assert re.search("this is from .*: its first 2 lines match the list, which has 2, and %d others follow%s\n"
-                         % (others, ": " + unclear if others else ""), done.stdout), done.stdout
+        assert re.search("this is from .*: its first 2 lines match the list, which has 2, and %s%s\n"
+                         % ("1 other follows" if others == 1 else f"{others} others follow",
+                            ": " + unclear if others else ""), done.stdout), done.stdout
     with open(last, encoding="utf-8") as text:
         checkpoint = keep(folder, "checkpoint", text.read().split("\n\n", 1)[1])
     for some_key in (key, old_key):

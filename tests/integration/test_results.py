@@ -90,7 +90,7 @@ def both(node: Node) -> list[dict[str, str]]:
 def test_the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[str, str]]) -> None:
     folder += "/tables"
     told = export(node, folder)
-    assert told.startswith("fair: %d players, %d finds, 1 awards\n" % (PLAYERS, PLAYERS + 3)), told
+    assert told.startswith("fair: %d players, %d finds, 1 award\n" % (PLAYERS, PLAYERS + 3)), told
     assert "not final" not in told, told
     players, finds, awards = [read(folder, name) for name in FILES]
     assert len({one["player"] for one in players}) == len(players) == PLAYERS
