@@ -14,6 +14,7 @@ cairn_sources(cairn_node
     json_text.c
     log.c
     log_limit.c
+    log_writer.c
     loop.c
     memory_limit.c
     mailbox.c

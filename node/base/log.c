@@ -6,15 +6,16 @@
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "cluster/base/check.h"
 #include "node/base/escape.h"
+#include "node/base/log_writer.h"
 
 static struct {
     pthread_mutex_t mutex;
     enum log_level level;
     enum log_format format;
+    uint64_t unreported; /* dropped lines that no line has mentioned yet */
 } logger = {
     .mutex = PTHREAD_MUTEX_INITIALIZER,
     .level = LOG_LEVEL_INFO,
@@ -255,6 +256,25 @@ size_t log_line_write(char text[LOG_LINE_BYTES], const struct log_line *line)
     return out.used;
 }
 
+static bool emit(const struct log_line *line)
+{
+    char text[LOG_LINE_BYTES];
+    return log_writer_put(text, log_line_write(text, line));
+}
+
+/* Returns false if the line was dropped. Requires the mutex. */
+static bool emit_after_gap(const struct log_line *line)
+{
+    struct log_line gap = *line;
+    gap.level = LOG_LEVEL_WARNING;
+    gap.message = "log lines were dropped, because standard error was not being read";
+    gap.fields = LOG_FIELDS(log_number("count", logger.unreported));
+    if (logger.unreported > 0 && !emit(&gap))
+        return false;
+    logger.unreported = 0;
+    return emit(line);
+}
+
 void log_write(enum log_level level, const char *message, const struct log_field *fields)
 {
     struct timespec wall;
@@ -266,16 +286,13 @@ void log_write(enum log_level level, const char *message, const struct log_field
         .message = message,
         .fields = fields,
     };
-    char text[LOG_LINE_BYTES];
     /* Preserve the caller's errno. */
     const int error = errno;
     (void)pthread_mutex_lock(&logger.mutex);
     if (level >= logger.level) {
         line.format = logger.format;
-        const size_t bytes = log_line_write(text, &line);
-        /* There is nowhere to report that the log cannot be written. */
-        const ssize_t written = write(STDERR_FILENO, text, bytes);
-        (void)written;
+        if (!emit_after_gap(&line))
+            logger.unreported++;
     }
     (void)pthread_mutex_unlock(&logger.mutex);
     errno = error;

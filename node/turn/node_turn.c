@@ -12,6 +12,7 @@
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "node/base/log_writer.h"
 #include "node/base/loop.h"
 #include "node/base/vitals.h"
 #include "node/turn/node_parts.h"
@@ -29,6 +30,7 @@
 void node_die(int exit_code, const char *message, const struct log_field *fields)
 {
     log_write(LOG_LEVEL_ERROR, message, fields);
+    log_writer_flush();
     _exit(exit_code);
 }
 

@@ -8,6 +8,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/allocations.h"
+#include "node/base/log_writer.h"
 #include "node/base/metrics_text.h"
 #include "node/base/vitals.h"
 #include "node/routes/handlers/handlers.h"
@@ -31,6 +32,8 @@ static void write_node(const struct metrics_page *page)
           "Memory limit of the node's cgroup, or the machine's memory if that is less.");
     gauge(page, "cairn_ready", !draining && cluster_stays_ready(node_cluster(page->node), &reason),
           "1 if /readyz reports the node ready.");
+    counter(page, "cairn_stderr_lines_dropped_total", log_writer_dropped(),
+            "Log lines dropped because the reader of standard error had stalled.");
 }
 
 static void write_actions(const struct metrics_page *page)
