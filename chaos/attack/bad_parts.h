@@ -11,7 +11,7 @@
 #define BAD_OTHER  "0b7a2f6e-93e1-4f6e-9d8e-0c4f5a1b2c3d"
 
 #define BAD_BODY_BYTES_MAX   ((size_t)1 << 20) /* the node's default limits */
-#define BAD_HEADER_BYTES_MAX 8192
+#define BAD_HEADER_BYTES_MAX 16384
 
 /* The expected response. */
 struct bad_answer {

@@ -15,18 +15,12 @@
 
 /* A member designator cannot be parenthesised. NOLINTBEGIN(bugprone-macro-parentheses) */
 #define TEXT(section, key, default_value)                                                          \
-    {                                                                                              \
-#section, #key, CONFIG_TEXT, offsetof(struct config, section.key), (default_value), 0, 0   \
-    }
+    {#section, #key, CONFIG_TEXT, offsetof(struct config, section.key), (default_value), 0, 0}
 #define LIST(section, key)                                                                         \
-    {                                                                                              \
-#section, #key, CONFIG_LIST, offsetof(struct config, section.key), "", 0, 0                \
-    }
+    {#section, #key, CONFIG_LIST, offsetof(struct config, section.key), "", 0, 0}
 #define NUMBER(section, key, default_value, min, max)                                              \
-    {                                                                                              \
-#section, #key, CONFIG_NUMBER, offsetof(struct config, section.key), (default_value),      \
-            (min), (max)                                                                           \
-    }
+    {#section,        #key,  CONFIG_NUMBER, offsetof(struct config, section.key),                  \
+     (default_value), (min), (max)}
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 _Static_assert(RULES_NEWEST == 13,
@@ -67,7 +61,7 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     TEXT(cluster, preferred_zone, ""),
     NUMBER(cluster, level, "13", RULES_FIRST, RULES_NEWEST),
     NUMBER(limits, body_bytes, "1048576", 1, 64 << 20),
-    NUMBER(limits, header_bytes, "8192", 256, 65000),
+    NUMBER(limits, header_bytes, "16384", 256, 65000),
     NUMBER(limits, request_ms, "10000", 1, 600000),
     NUMBER(limits, connections, "50000", 1, 1000000),
     NUMBER(limits, readers, "2000", 0, 1000000),

@@ -27,7 +27,7 @@
 #include "tests/lib/test.h"
 
 #define BODY_BYTES_MAX   ((size_t)1 << 20)
-#define HEADER_BYTES_MAX 8192
+#define HEADER_BYTES_MAX 16384
 #define HUNTS            64
 #define RANGES           8 /* of process_init's configuration */
 
@@ -170,7 +170,7 @@ TEST(requests_at_their_limits_are_taken)
     memcpy(text, head, sizeof head - 1);
     memcpy(text + HEADER_BYTES_MAX - 4, "\r\n\r\n", 4);
     assert_true(link_send(&test->link, text, HEADER_BYTES_MAX));
-    assert_int_equal(link_await(&test->link, "a head of 8192 bytes").status, 200);
+    assert_int_equal(link_await(&test->link, "the longest head").status, 200);
     free(text);
 }
 
