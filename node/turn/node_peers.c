@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/address.h"
+#include "node/config/local_address.h"
 #include "node/base/loop.h"
 #include "node/peers/key_ring.h"
 #include "node/peers/peers.h"
@@ -342,6 +343,19 @@ static enum status load_ring(const struct config *config, struct envelope_keys *
     return STATUS_OK;
 }
 
+static const char *explain_listen_failure(const char *listen, enum status status)
+{
+    struct address address;
+    char local[LOCAL_ADDRESS_BYTES];
+    if (status == STATUS_CONFLICT)
+        return "the address is already in use";
+    if (status == STATUS_IO && address_parse_peer(&address, listen) == STATUS_OK &&
+        local_address_resolve(local, address.host) != NULL)
+        return "this machine has no such address: set peer.listen to one that `ip address` shows, "
+               "and put a public or forwarded address in peer.advertise";
+    return status_name(status);
+}
+
 enum status node_peers_open(struct node *node, int *ret_exit_code)
 {
     const struct config *config = node->config;
@@ -368,8 +382,7 @@ enum status node_peers_open(struct node *node, int *ret_exit_code)
     if (status == STATUS_OK)
         return status;
     *ret_exit_code = EXIT_FAILURE;
-    const char *why =
-        status == STATUS_CONFLICT ? "the address is already in use" : status_name(status);
+    const char *why = explain_listen_failure(config->peer.listen, status);
     log_write(LOG_LEVEL_ERROR, "cannot listen for peers",
               LOG_FIELDS(log_text("listen", config->peer.listen), log_text("why", why)));
     return status;

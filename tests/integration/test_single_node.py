@@ -1,10 +1,12 @@
 """The smallest deployment: the health of one real node, and cairnctl on its machine."""
 
 import glob
+import re
+import time
 from contextlib import ExitStack
 from pathlib import Path
 
-from harness import Node, cairnctl, metric, run, wait_until
+from harness import Node, cairnctl, head_of, insist, metric, run, send, wait_until
 from harness.cases import main, skip
 from harness.certificate import self_signed
 
@@ -85,6 +87,38 @@ def test_a_large_clock_step_degrades_the_verdict_until_a_restart(stack: ExitStac
     assert metric(node, 'cairn_warning{cause="clock_set"}') == 1
     node.restart()
     assert_healthy(node)
+
+
+def test_a_peer_address_of_another_machine_is_explained(stack: ExitStack) -> None:
+    node = Node(config={"peer.listen": "tcp://192.0.2.1:7901"})
+    stack.callback(node.close)
+    node.environment = {"CAIRN_CLUSTER_KEY": "A" * 43 + "="}
+    said = node.run_once(code=1)
+    assert "this machine has no such address" in said and "peer.advertise" in said, said
+
+
+def test_large_cookies_are_accepted_and_count_against_the_buffer_budget(stack: ExitStack) -> None:
+    node = stack.enter_context(Node())
+    cookies = [("Cookie", "session=" + "x" * 15000)]
+    assert send(node, "GET", "/play/park", cookies).status == 200
+    assert send(node, "GET", "/play", [("Cookie", "session=" + "x" * 16384)]).status == 431
+    for _ in range(10):
+        stack.enter_context(node.connect()).sendall(head_of("GET", "/play", cookies)[:-2])
+    wait_until("the heads to be counted", lambda: metric(node, "cairn_http_buffer_bytes") >= 10 * (15000 - 4096))
+
+
+def test_one_of_anything_is_singular(stack: ExitStack, folder: str) -> None:
+    node = stack.enter_context(Node(ranges=1))
+    insist(node, "PUT", "/v1/hunts/park", {"hunt": "park", "plane": "flat", "treasures": [
+        {"id": "gate", "at": {"x": 0, "y": 0}, "radius": 9, "points": 1}]}, retry=lambda answer: answer.status != 200)
+    claim = {"player": "4be0643f-1d98-573b-97cd-ca98a65347dd", "seq": 1, "x": 0, "y": 0,
+             "time_ms": int(time.time() * 1000)}
+    insist(node, "POST", "/hunt", {"hunt": "park", "claims": [claim]}, status=200,
+           retry=lambda answer: answer.status != 400 and b"found" not in answer.body)
+    wait_until("the board", lambda: re.search(r", 1 player\b", cairnctl(node, "board", "park", code=None).stdout))
+    cairnctl(node, "backup", folder + "/backup")
+    said = cairnctl(node, "backup", "--verify", folder + "/backup").stdout
+    assert said.endswith(", 1 player in 1 range\n"), said
 
 
 def test_cairnctl_has_defaults_in_a_file_and_can_connect_to_another_address(stack: ExitStack, folder: str) -> None:
