@@ -37,7 +37,7 @@ static int print_config(const struct config *config)
 static void check_config(const struct config *config, const struct config_source *source)
 {
     struct certificate certificate;
-    config_warn_if_exposed(config);
+    config_warn_of_tokens(config);
     if (config_has_secret(config, CONFIG_TLS_CERT) &&
         reload_first_certificate(&certificate, config) == STATUS_OK)
         certificate_fini(&certificate);

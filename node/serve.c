@@ -16,6 +16,7 @@
 #include "node/base/cpus.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
+#include "node/base/log_writer.h"
 #include "node/base/loop.h"
 #include "node/base/supervisor.h"
 #include "node/config/descriptors.h"
@@ -304,6 +305,8 @@ static bool start_node(struct program *program)
     program->routes = routes_new(program->node);
     if (program->routes == NULL || !routes_attach(program->routes, program->http))
         return false;
+    node_watch_tokens(program->node, routes_admin_tokens(program->routes),
+                      routes_backend_tokens(program->routes));
     routes_start(program->routes);
     return true;
 }
@@ -375,10 +378,12 @@ static bool rejoin_cluster(struct program *program)
 int serve_run(struct config *config, const struct cairnd_arguments *arguments)
 {
     struct program program = {.arguments = arguments, .config = config};
-    config_warn_if_exposed(config);
+    log_writer_start();
+    config_warn_of_tokens(config);
     configure_http(&program);
     do
         run(&program);
     while (rejoin_cluster(&program));
+    log_writer_flush();
     return program.exit_code;
 }

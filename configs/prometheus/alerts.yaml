@@ -387,6 +387,24 @@ groups:
           description: Someone may be guessing a join code. Its log names the hunt and the address. A code of 12 or more characters cannot be guessed.
           runbook: docs/troubleshoot.md#a-client-is-evicted-or-throttled
 
+      - alert: CairnTokenGuessed
+        expr: rate(cairn_http_wrong_token_total[2m]) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} keeps receiving wrong tokens"
+          description: Its log names the address. Someone is guessing a token, or a program has an old one.
+          runbook: docs/troubleshoot.md#a-client-is-evicted-or-throttled
+
+      - alert: CairnTokenShort
+        expr: cairn_warning{cause="short_token"} == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has a token that is short enough to be guessed"
+          description: Its log names the file or variable. Replace the token with the output of openssl rand -hex 32.
+          runbook: docs/troubleshoot.md#certificates-and-tokens
+
       # other_node is harmless: the message was meant for the node that had this address before.
       - alert: CairnPeersRefused
         expr: sum by (job, instance, reason) (increase(cairn_peer_messages_refused_total{reason!="other_node"}[10m])) > 0

@@ -91,6 +91,7 @@ static enum status read_tokens(struct token_list *list, const struct secret_sour
     enum status status = secret_check_mode(source, stream);
     if (status == STATUS_OK)
         status = read_first_line(list, stream, source->value != NULL);
+    list->first_line = list->count;
     /* A pipe's writer may keep it open. */
     if (status == STATUS_OK && all_lines && !secret_is_pipe(source, stream))
         status = read_later_lines(list, stream, source->value != NULL);
@@ -114,6 +115,21 @@ bool token_list_has(const struct token_list *list, const char *token)
         found |= strlen(valid) == bytes && sodium_memcmp(token, valid, bytes) == 0;
     }
     return found;
+}
+
+size_t token_list_shortest(const struct token_list *list, uint32_t count)
+{
+    size_t shortest = TOKEN_BYTES;
+    for (uint32_t i = 0; i < count; i++) {
+        const size_t length = strlen(list->tokens[i]);
+        shortest = length < shortest ? length : shortest;
+    }
+    return shortest;
+}
+
+bool token_list_has_short(const struct token_list *list)
+{
+    return token_list_shortest(list, list->count) < TOKEN_SAFE_LENGTH;
 }
 
 bool token_lists_overlap(const struct token_list *a, const struct token_list *b)

@@ -16,9 +16,13 @@
 #define TOKENS_MAX  8
 #define TOKEN_LABEL "also-accept:"
 
+/* A shorter token counts as guessable. */
+#define TOKEN_SAFE_LENGTH 16
+
 /* Wipe it after use. */
 struct token_list {
     uint32_t count;
+    uint32_t first_line;    /* how many of them are on the first line */
     uint32_t ignored_lines; /* neither tokens, nor empty, nor comments */
     bool unterminated;      /* no newline follows the last token */
     char tokens[TOKENS_MAX][TOKEN_BYTES];
@@ -33,6 +37,10 @@ MUST_USE enum status token_list_read(struct token_list *ret_list,
 
 /* Compares in a time that depends only on the lengths. */
 bool token_list_has(const struct token_list *list, const char *token);
+/* Returns the length of the shortest among the first `count` tokens. */
+size_t token_list_shortest(const struct token_list *list, uint32_t count);
+/* Returns true if a token is shorter than TOKEN_SAFE_LENGTH. */
+bool token_list_has_short(const struct token_list *list);
 /* Returns true if the lists have a token in common. */
 bool token_lists_overlap(const struct token_list *a, const struct token_list *b);
 

@@ -10,6 +10,9 @@
 #include "node/config/config_parts.h"
 #include "node/peers/key_ring.h"
 
+/* A shorter token between commas is probably a part of someone's password. */
+#define PIECE_LENGTH_MIN 8
+
 const struct config_secret_field config_secrets[CONFIG_SECRETS] = {
     [CONFIG_TLS_CERT] = {"CAIRN_TLS_CERT", "http", "tls.cert"},
     [CONFIG_TLS_KEY] = {"CAIRN_TLS_KEY", "http", "tls.key"},
@@ -114,6 +117,18 @@ static void check_certificate(struct config_loader *loader)
     certificate_fini(&certificate);
 }
 
+/* Offline, the host name in http.listen is unresolved, so the node's exposure is unknown. */
+static void check_pieces(struct config_loader *loader, size_t field, const struct token_list *list)
+{
+    if (list->first_line > 1 && token_list_shortest(list, list->first_line) < PIECE_LENGTH_MIN &&
+        !loader->source->offline && config_is_exposed(loader->config))
+        config_fail(loader, field, -1,
+                    "commas separate tokens, and one of these has fewer than %d characters, so "
+                    "anyone could guess it: use a value without commas, such as the output of "
+                    "`openssl rand -hex 32`",
+                    PIECE_LENGTH_MIN);
+}
+
 /* Returns true if the tokens were read. */
 static bool check_token(struct config_loader *loader, enum config_secret secret,
                         struct token_list *ret_list)
@@ -131,9 +146,13 @@ static bool check_token(struct config_loader *loader, enum config_secret secret,
         return false;
     }
     const enum status status = token_list_read(ret_list, &source);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK) {
         fail_source(loader, secret, -1, &source, token_file_refusal(status));
-    return status == STATUS_OK;
+        return false;
+    }
+    check_pieces(loader, field, ret_list);
+    loader->config->secrets.has_short[secret] = token_list_has_short(ret_list);
+    return true;
 }
 
 /* A back end that had an admin token would be an administrator. */

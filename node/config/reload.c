@@ -18,9 +18,6 @@
 /* No usable file is longer. */
 #define DIGEST_BYTES_MAX ((size_t)1 << 20)
 
-/* A shorter token without a newline may be the beginning of one that is still being written. */
-#define WHOLE_TOKEN_LENGTH_MIN 16
-
 /* Files that are loaded together. */
 struct watched_files {
     enum config_secret first, last;
@@ -240,6 +237,15 @@ static void poll_certificate(struct reload *reload, bool requested)
 
 /* --- Tokens ----------------------------------------------------------------------------------- */
 
+void reload_warn_of_short_token(const struct secret_source *source)
+{
+    log_write(
+        LOG_LEVEL_WARNING,
+        "a token is short enough to be guessed; replace it with the output of `openssl rand "
+        "-hex 32`",
+        LOG_FIELDS(log_text("source", source->name), log_number("safe_length", TOKEN_SAFE_LENGTH)));
+}
+
 static bool includes(const struct token_list *list, const struct token_list *part)
 {
     for (uint32_t i = 0; i < part->count; i++) {
@@ -255,7 +261,7 @@ static bool looks_truncated(const struct token_list *next, const struct token_li
     const char *last = next->tokens[next->count - 1];
     if (!next->unterminated || token_list_has(current, last))
         return false;
-    bool truncated = strlen(last) < WHOLE_TOKEN_LENGTH_MIN;
+    bool truncated = strlen(last) < TOKEN_SAFE_LENGTH;
     for (uint32_t i = 0; i < current->count; i++)
         truncated |= strncmp(current->tokens[i], last, strlen(last)) == 0;
     return truncated;
@@ -297,6 +303,8 @@ static void poll_tokens(struct reload *reload, struct role *role, struct role *o
         log_write(LOG_LEVEL_INFO, "reloaded the tokens",
                   LOG_FIELDS(log_text("role", role->name), log_number("tokens", next.count),
                              log_number("ignored_lines", next.ignored_lines)));
+        if (token_list_has_short(&next))
+            reload_warn_of_short_token(&source);
         if (revokes) {
             other->watch.tried = 0; /* it may have been rejected for having that token */
             post(reload, NULL);

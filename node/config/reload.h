@@ -39,4 +39,7 @@ void reload_request(struct reload *reload);
 MUST_USE enum status reload_first_certificate(struct certificate *ret_certificate,
                                               const struct config *config);
 
+/* Logs that the source has a token of fewer than TOKEN_SAFE_LENGTH characters. */
+void reload_warn_of_short_token(const struct secret_source *source);
+
 #endif

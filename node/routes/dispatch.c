@@ -218,6 +218,21 @@ static const struct http_route *peek_route(const struct http_request *request,
     return status == STATUS_OK ? routes_find_route(ret_path) : NULL;
 }
 
+static const struct route_method *peek_method(const struct http_request *request,
+                                              struct http_path *ret_path)
+{
+    const struct http_route *route = peek_route(request, ret_path);
+    return route != NULL ? routes_find_method(route, http_request_verb(request)) : NULL;
+}
+
+/* Returns ACCESS_PUBLIC if no row matches. */
+static enum route_access peek_access(const struct http_request *request)
+{
+    struct http_path path;
+    const struct route_method *method = peek_method(request, &path);
+    return method != NULL ? method->access : ACCESS_PUBLIC;
+}
+
 static bool is_essential(const struct call *call)
 {
     struct http_path path;
@@ -239,15 +254,16 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
     struct call call = {.routes = context, .request = request, .path = &path};
     const uint64_t bytes = http_request_announced_bytes(request);
     terms->privileged = routes_has_token(&call);
+    if (!terms->privileged && routes_has_wrong_token(&call) &&
+        !routes_admit_wrong_token(&call, peek_access(request)))
+        return;
     terms->essential = http_request_is_in_reserve(request) && is_essential(&call);
     /* Every route takes a small body. */
     if (bytes <= ROUTE_BODY_BYTES)
         return;
     /* The server rejects a body that no route takes, and names this route's limit. */
     if (bytes > terms->body_bytes_max && bytes != UINT64_MAX) {
-        const struct http_route *route = peek_route(request, &path);
-        const struct route_method *method =
-            route != NULL ? routes_find_method(route, http_request_verb(request)) : NULL;
+        const struct route_method *method = peek_method(request, &path);
         if (method != NULL)
             limit_body(terms, method);
         return;

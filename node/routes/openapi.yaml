@@ -30,7 +30,8 @@ info:
     **Errors** are always `application/problem+json` (RFC 9457). `code` is a stable identifier for programs, `detail` is
     a human-readable message, and `field` locates the error in the request. 429 and 503 responses carry `Retry-After`
     and `retryable`. On any path, a request can be rejected before it is routed: 400 (malformed HTTP), 408, 411, 413,
-    417, 431 or 503 (too many connections). An unknown path returns 404 (`unknown_path`); an unsupported method on a
+    417, 431, 429 (too many wrong tokens) or 503 (too many connections).
+    An unknown path returns 404 (`unknown_path`); an unsupported method on a
     known path returns 405 with `Allow`. An oversized body is read and discarded for up to 8 MiB or 2 s, so that the
     client receives the 413. A node that cannot allocate even the response headers returns 500 without a body.
 
@@ -708,6 +709,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1298,6 +1300,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: The cluster's level is below 12 (`not_supported`). It rises once all nodes run this version.
@@ -1482,6 +1485,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}:
@@ -1526,6 +1530,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
     put:
@@ -1659,6 +1664,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
@@ -1770,6 +1776,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/ImportProblem" } }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
@@ -1803,6 +1810,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1988,6 +1996,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/HuntProblem" } }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/message:
@@ -2108,6 +2117,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -2189,6 +2199,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -2236,6 +2247,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -2268,6 +2280,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -2298,6 +2311,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/epochs/{epoch}:
@@ -2420,6 +2434,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -2494,6 +2509,7 @@ paths:
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/cluster/level/hold:
@@ -2527,6 +2543,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/cluster/level/release:
@@ -2552,6 +2569,7 @@ paths:
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/cluster/nodes/{name}/drain:
@@ -2599,6 +2617,7 @@ paths:
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
@@ -2636,6 +2655,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
@@ -2684,6 +2704,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
@@ -2729,6 +2750,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
     post:
@@ -2758,6 +2780,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: The cluster's level is below 3, which recording backups requires (`not_supported`).
@@ -2808,6 +2831,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/openapi.yaml:
@@ -3068,6 +3092,14 @@ components:
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
+    TooManyWrongTokens:
+      description: |
+        The token is wrong, and this address has sent 100 wrong ones and more than one per second since
+        (`too_many_wrong_tokens`). The connection is closed. Players' and organisers' tokens do not count, and a right
+        token is always accepted. Other routes can return it too.
+      headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+      content:
+        application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
     HeadersTooLarge:
       description: The request headers exceed the node's limit on size or count (`headers_too_large`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
@@ -3214,6 +3246,7 @@ components:
         - too_many_connections
         - too_many_joins
         - too_many_readers
+        - too_many_wrong_tokens
         - unauthorized
         - unavailable
         - unknown
@@ -4908,8 +4941,8 @@ components:
           enum: [healthy, degraded, down, unknown]
           description: |
             `down`: some ranges have no quorum or no leader, and accept no claims. `degraded`: a member is down or
-            suspected, a link is broken, or a warning affects redundancy or service. `unknown`: the responding node is
-            starting, or was left out of the cluster, so its view of the members and ranges may be out of date.
+            suspected, a link is broken, or a warning affects redundancy, service or security. `unknown`: the responding
+            node is starting, or was left out of the cluster, so its view of the members and ranges may be out of date.
         text: { type: string, description: "The verdict as an English sentence, which may change between releases." }
         survives: { $ref: "#/components/schemas/Count", description: How many more nodes can fail before some range may lose its quorum. It is 0 while a link is broken. }
         down: { type: array, items: { $ref: "#/components/schemas/Id" }, description: "The members that have failed or were stopped, except for drained ones." }

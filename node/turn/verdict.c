@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "node/base/plural.h"
+
 /* A sentence names this many nodes, and counts the rest. */
 #define NAMES_MAX 5
 
@@ -110,11 +112,6 @@ static void add_names(char text[ALARM_BYTES], const struct verdict_nodes *nodes)
         alarm_add(text, " and %" PRIu32 " more", nodes->count - named);
 }
 
-static const char *plural(uint32_t count)
-{
-    return count == 1 ? "" : "s";
-}
-
 /* --- The verdict ------------------------------------------------------------------------------ */
 
 /* "n1 and n2 are down; " */
@@ -145,7 +142,7 @@ static void describe_state(struct cluster_verdict *verdict, const struct alarms 
         alarm_add(text, "survives no %sfailure", further);
     else
         alarm_add(text, "survives %" PRIu32 " %sfailure%s", verdict->survives, further,
-                  plural(verdict->survives));
+                  PLURAL(verdict->survives));
 }
 
 static void decide_state(struct cluster_verdict *verdict, const struct survey *survey,
@@ -155,6 +152,9 @@ static void decide_state(struct cluster_verdict *verdict, const struct survey *s
     verdict->cause = find_cause(alarms);
     if (verdict->cause == ALARM_COUNT && !incomplete && is_active(alarms, ALARM_COPIES))
         verdict->cause = ALARM_COPIES;
+    /* Last, so that it never hides how many failures a damaged cluster survives. */
+    if (verdict->cause == ALARM_COUNT && !incomplete && is_active(alarms, ALARM_SHORT_TOKEN))
+        verdict->cause = ALARM_SHORT_TOKEN;
     if (verdict_is_down(alarms)) {
         verdict->state = VERDICT_DOWN;
         return;
@@ -229,7 +229,7 @@ static void advise_repair(struct verdict_next *next, const struct survey *survey
     if (survey->moving > 0 && (in_ms == 0 || replacements.count == 0)) {
         next->step = STEP_MOVE;
         next->count = survey->moving;
-        alarm_add(next->text, "Moving %" PRIu32 " range%s", next->count, plural(next->count));
+        alarm_add(next->text, "Moving %" PRIu32 " range%s", next->count, PLURAL(next->count));
     } else if (replacements.count > 0) {
         advise_rebuild(next, &replacements, in_ms);
     } else if (missed.count > 0) {
@@ -240,7 +240,7 @@ static void advise_repair(struct verdict_next *next, const struct survey *survey
         next->step = STEP_ADD;
         next->count = survey->copies_wanted - survey->member_count;
         alarm_add(next->text, "Add %" PRIu32 " node%s to keep %" PRIu32 " copies of each range",
-                  next->count, plural(next->count), survey->copies_wanted);
+                  next->count, PLURAL(next->count), survey->copies_wanted);
     }
 }
 

@@ -104,6 +104,8 @@ cairn_python_test(integration_busy_event integration 240 integration/test_busy_e
 cairn_python_test(integration_rescue_commands integration 240 integration/test_rescue_commands.py
     NEEDS cairnd cairnctl)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_tokens integration 240 integration/test_tokens.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_stalled_log integration 240 integration/test_stalled_log.py NEEDS cairnd)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_rescue integration 240 integration/test_rescue.py NEEDS cairnd)
 cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)
@@ -204,7 +206,8 @@ set_tests_properties(integration_overload_threads PROPERTIES PROCESSORS 2)
 
 # Other tests in which threads and nodes interact, for ThreadSanitizer.
 foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_parted cluster_pause cluster_peers
-                      cluster_return disk_errors kill node peers peers_messages peers_names snapshot_kill transport)
+                      cluster_return disk_errors kill node peers peers_messages peers_names snapshot_kill transport
+                      stalled_log tokens)
     set_property(TEST integration_${name} APPEND PROPERTY LABELS threads)
 endforeach()
 

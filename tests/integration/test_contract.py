@@ -138,6 +138,7 @@ STEPS = [
     steps_paths.each_kind_of_malformed_http_has_its_code,
     steps_paths.slow_requests_are_given_up_on_every_path,
     steps_paths.a_crowded_node_says_so_on_every_path,
+    steps_paths.wrong_tokens_are_limited_on_every_path_that_says_so,
     steps_paths.head_is_like_get_without_the_body,
     steps_paths.other_methods_are_told_which_are_allowed,
     steps_rest.every_status_and_type_was_seen,

@@ -274,6 +274,20 @@ tests:
           - { labels: '{alertname="CairnClientThrottled", instance="n1", reason="query"}', value: 1 }
           - { labels: '{alertname="CairnJoinCodeGuessed", instance="n1"}', value: 1 }
 
+  - name: a short token and a stream of wrong ones fire, and a burst does not
+    interval: 15s
+    input_series:
+      - *up
+      - { series: 'cairn_http_wrong_token_total{job="cairn", instance="n1"}', values: "0+15x80" }
+      - { series: 'cairn_http_wrong_token_total{job="cairn", instance="n2"}', values: "0+500x4 2000+0x75" }
+      - { series: 'cairn_warning{job="cairn", instance="n3", cause="short_token"}', values: "1+0x80" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (count_over_time(ALERTS{alertstate="firing"}[16m]))
+        eval_time: 16m
+        exp_samples:
+          - { labels: '{alertname="CairnTokenGuessed", instance="n1"}', value: 1 }
+          - { labels: '{alertname="CairnTokenShort", instance="n3"}', value: 1 }
+
   - name: a pending purge fires unless purges keep completing
     interval: 1m
     input_series:

@@ -25,7 +25,7 @@ class Node(Process, Server):
         self.folder.mkdir(parents=True)
         self.data = self.folder / "data"
         self.log.touch()
-        (self.folder / "token").write_text("chaos\n", encoding="utf-8")
+        (self.folder / "token").write_text("the-token-of-the-rig\n", encoding="utf-8")
         (self.folder / "token").chmod(0o600)
         self._awaited = False
         self.disk: Disk | None = None

@@ -7,6 +7,7 @@
 #include "node/routes/cache/file_cache.h"
 #include "node/routes/metrics/page.h"
 #include "node/routes/request/join_budget.h"
+#include "node/routes/request/token_budget.h"
 
 static void write_connections(const struct metrics_page *page, const struct http_counters *http)
 {
@@ -33,6 +34,7 @@ static void write_fairness(const struct metrics_page *page, const struct http_co
 {
     const struct routes *routes = page->call->routes;
     const struct join_measures joins = join_budget_measure(routes->join_budget);
+    const struct token_measures tokens = token_budget_measure(routes->token_budget);
     gauge(page, "cairn_http_buffer_bytes", http->buffer_bytes,
           "Memory of large request and response buffers, which share one budget.");
     metrics_text_family(page->text, "cairn_http_evicted_total", METRICS_COUNTER,
@@ -45,10 +47,13 @@ static void write_fairness(const struct metrics_page *page, const struct http_co
                         "Requests delayed or rejected because their client had used up its share; "
                         "troubleshoot.md explains the reasons.");
     labelled(page, "reason", "join", joins.throttled);
+    labelled(page, "reason", "token", tokens.throttled);
     for (enum share_kind kind = SHARE_NONE + 1; kind < SHARE_KINDS; kind++)
         labelled(page, "reason", shares_reason(kind), shares_throttled(routes->shares, kind));
     counter(page, "cairn_join_wrong_code_total", joins.wrong_codes,
             "Join requests whose code was compared and was wrong.");
+    counter(page, "cairn_http_wrong_token_total", tokens.wrong,
+            "Requests with a wrong admin or back-end token.");
 }
 
 static void write_files(const struct metrics_page *page)

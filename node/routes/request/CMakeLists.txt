@@ -19,5 +19,6 @@ cairn_sources(cairn_node
     reply.c
     shares.c
     throttling.c
+    token_budget.c
     waiting.c
     wire.c)

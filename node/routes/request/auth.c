@@ -1,13 +1,18 @@
 #include "node/routes/request/auth.h"
 
+#include <string.h>
+
 #include <jansson.h>
 
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
+#include "node/base/clock.h"
+#include "node/base/token_set.h"
 #include "node/routes/request/admit.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
+#include "node/routes/request/token_budget.h"
 
 void routes_challenge_why(struct http_request *request, const char *detail, const char *why)
 {
@@ -170,5 +175,35 @@ bool routes_authorize_early(const struct call *call, enum route_access access)
     if (organiser_rule(access) == ORGANISER_OPTIONAL || routes_may_be_organiser(call))
         return true;
     routes_challenge_organiser(call->request);
+    return false;
+}
+
+static bool needs_token(const struct call *call, enum route_access access)
+{
+    if (access == ACCESS_ACTIONS)
+        return !routes_may_submit(call);
+    return organiser_rule(access) != ORGANISER_OPTIONAL && !routes_is_admin(call);
+}
+
+/* Public routes show more to a right token, so they can confirm a guess too. */
+static bool may_guess_short_token(const struct call *call)
+{
+    return strlen(http_request_bearer(call->request)) < TOKEN_SAFE_LENGTH &&
+           (token_set_has_short(call->routes->admin) || token_set_has_short(call->routes->backend));
+}
+
+/* A request that needs no token is served: a back end may send its token before nodes know it. */
+bool routes_admit_wrong_token(const struct call *call, enum route_access access)
+{
+    const struct wrong_token wrong = {
+        .caller = http_request_caller(call->request),
+        .path = http_request_path(call->request),
+        .may_throttle = needs_token(call, access) || may_guess_short_token(call),
+        .now_us = clock_monotonic_us(),
+    };
+    if (token_budget_admit(call->routes->token_budget, &wrong))
+        return true;
+    routes_refuse(call->request, 429, "too_many_wrong_tokens", NULL,
+                  "the token is wrong, and this address has sent too many wrong tokens");
     return false;
 }

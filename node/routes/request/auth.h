@@ -11,6 +11,9 @@
 bool routes_authorize(const struct call *call, enum route_access access);
 /* Like routes_authorize(), for any thread: it leaves an organiser token unverified. */
 bool routes_authorize_early(const struct call *call, enum route_access access);
+/* Charges a request for which routes_has_wrong_token() holds (token_budget.h), and replies 429 if
+ * its sender is over the limit. Any thread. */
+bool routes_admit_wrong_token(const struct call *call, enum route_access access);
 /* Replies 401 with a WWW-Authenticate challenge. */
 void routes_challenge(struct http_request *request, const char *detail);
 /* The same, with the member `why` unless it is NULL. */

@@ -22,13 +22,14 @@ struct routes {
     struct wire_scratch *scratch;        /* buffers for POST /hunt */
     struct wire_scratch *worker_scratch; /* the same for each HTTP worker thread */
     unsigned workers;
-    struct origins *origins;         /* of the members' pages */
-    struct body_reader *body_reader; /* parses large bodies */
-    struct feeds *feeds;             /* event streams and long polls */
-    struct proofs *proofs;           /* signed lists of winners */
-    struct shares *shares;           /* each client's part of bounded resources */
-    struct join_budget *join_budget; /* rate limits on joining */
-    void *description_gzip;          /* NULL if compression ran out of memory */
+    struct origins *origins;           /* of the members' pages */
+    struct body_reader *body_reader;   /* parses large bodies */
+    struct feeds *feeds;               /* event streams and long polls */
+    struct proofs *proofs;             /* signed lists of winners */
+    struct shares *shares;             /* each client's part of bounded resources */
+    struct join_budget *join_budget;   /* rate limits on joining */
+    struct token_budget *token_budget; /* and on wrong tokens */
+    void *description_gzip;            /* NULL if compression ran out of memory */
     size_t description_gzip_bytes;
     struct file_cache *files; /* fetched from other nodes */
     struct file_uploads *file_uploads;
@@ -41,7 +42,7 @@ struct routes {
     struct derived_keys {
         atomic_bool known; /* then any thread may read the keys */
         struct player_keys keys;
-    } * player_keys;
+    } *player_keys;
 };
 
 /* A request's wait for the system group's quorum (forward.h). All zero before it begins. */

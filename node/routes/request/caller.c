@@ -61,6 +61,13 @@ bool routes_has_token(const struct call *call)
            routes_presents(call->request, routes->admin);
 }
 
+bool routes_has_wrong_token(const struct call *call)
+{
+    return (call->routes->admin != NULL || call->routes->backend != NULL) &&
+           http_request_bearer(call->request) != NULL && !routes_is_player(call) &&
+           !routes_has_organiser_token(call) && !routes_has_token(call);
+}
+
 bool routes_is_admin(const struct call *call)
 {
     const struct http_request *request = call->request;

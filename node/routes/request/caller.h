@@ -18,6 +18,9 @@ bool routes_sees_all(const struct call *call);
 bool routes_sees_hunt(const struct call *call);
 /* Returns true if the request has the admin or back-end token. */
 bool routes_has_token(const struct call *call);
+/* Returns true if the node has an admin or back-end token, and the request has another. Players'
+ * and organisers' tokens, valid or not, do not count: they cannot be guessed. Any thread. */
+bool routes_has_wrong_token(const struct call *call);
 /* Returns true if ACCESS_ADMIN admits this request from a socket. */
 bool routes_is_admin(const struct call *call);
 /* Returns true if routes_authorize() admits it for ACCESS_ACTIONS. */

@@ -2,8 +2,8 @@
 
 import socket
 
-from harness import receive, send, wait_until
-from integration.contract.asking import GZIP, HUNT, ORIGIN, YAML, expect, player
+from harness import Node, receive, send, wait_until
+from integration.contract.asking import GZIP, HUNT, ORIGIN, TOKEN, YAML, expect, player
 from integration.contract.steps_files import PNG, sha
 
 
@@ -34,7 +34,7 @@ def broken_requests_are_refused_on_every_path(contract):
         contract.refused(method, target, 400, "malformed_host", [*length, ("Host", "twice")])
         contract.refused(method, target, 413, "body_too_large", [("Content-Length", "9999999")])
         contract.refused(method, target, 417, "expectation_failed", [*length, ("Expect", "much")])
-        contract.refused(method, target, 431, "headers_too_large", [*length, ("X", "x" * 9000)])
+        contract.refused(method, target, 431, "headers_too_large", [*length, ("X", "x" * 17000)])
         if target not in ("/healthz", "/readyz", "/metrics"):
             answer = contract.refused(method, target + "?no_such=1", 400, "unknown_field",
                                       [*length, ORIGIN])
@@ -107,6 +107,19 @@ def a_crowded_node_says_so_on_every_path(contract):
             wait_until("the node to be full", lambda: turned_away(method, target))
     for connection in held:
         connection.close()
+
+
+def wrong_tokens_are_limited_on_every_path_that_says_so(contract):
+    def limited(method, target):
+        answer = send(node, method, target, [("Authorization", "Bearer wrong"), ("Content-Length", "0")])
+        contract.description.check(method, target, answer)
+        return answer.status == 429 and answer.value["code"] == "too_many_wrong_tokens"
+
+    with Node(token=TOKEN) as node:
+        wait_until("the limit", lambda: limited("GET", "/v1/backup"), pause_s=0)
+        for operation in contract.description.operations:
+            if operation.about["responses"].get("429", {}).get("$ref", "").endswith("/TooManyWrongTokens"):
+                wait_until("the limit", lambda: limited(operation.method.upper(), target_of(operation)))
 
 
 def head_is_like_get_without_the_body(contract):

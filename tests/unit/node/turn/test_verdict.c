@@ -318,7 +318,7 @@ TEST(only_alarms_about_service_or_redundancy_change_the_state)
     static const enum alarm_kind notes[] = {
         ALARM_SLOW_PINGS, ALARM_MOVES,        ALARM_UNSYNCHRONISED, ALARM_CLOCK_SET,
         ALARM_JOINING,    ALARM_CAPACITY_LOW, ALARM_FEW_RANGES,     ALARM_CERTIFICATE,
-        ALARM_MEMORY,     ALARM_DISK_SLOW,    ALARM_ZONE_QUORUM,    ALARM_SHORT_TOKEN,
+        ALARM_MEMORY,     ALARM_DISK_SLOW,    ALARM_ZONE_QUORUM,
     };
     for (enum alarm_kind kind = 0; kind < ALARM_COUNT; kind++) {
         bool is_note = false;
