@@ -6,6 +6,8 @@ set(installed_programs cairnd cairnctl cairn-replay cairn-load cairn-bench)
 set(documents "${CMAKE_INSTALL_DATADIR}/doc/cairn")
 
 install(TARGETS ${installed_programs} RUNTIME COMPONENT cairn)
+install(PROGRAMS packaging/cairn-setup TYPE BIN COMPONENT cairn)
+configure_file(packaging/cairn-setup "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/cairn-setup" COPYONLY) # for its manual page
 
 # A separate package, because a node does not need libpq.
 if(TARGET cairn-relay)
@@ -45,7 +47,9 @@ function(cairn_manual program section purpose)
     set(page "${PROJECT_BINARY_DIR}/man/${program}.${section}")
     set(more "${PROJECT_SOURCE_DIR}/packaging/man/${program}.h2m")
     set(source ${program})
-    if(NOT TARGET ${program})
+    if(program STREQUAL cairn-setup)
+        set(source "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/cairn-setup")
+    elseif(NOT TARGET ${program})
         set(source "${PROJECT_SOURCE_DIR}/chaos/rig/arguments.py")
     endif()
     add_custom_command(OUTPUT "${page}.gz"
@@ -65,6 +69,7 @@ endfunction()
 if(CAIRN_HELP2MAN AND NOT CAIRN_SANITIZE)
     file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/man")
     cairn_manual(cairnd 8 "run a node of a Cairn cluster")
+    cairn_manual(cairn-setup 8 "set up a public Cairn server" "--version-string=${CAIRN_VERSION}")
     cairn_manual(cairnctl 1 "operate a Cairn cluster" "--help-option=help all")
     cairn_manual(cairn-replay 1 "replay the archived log of a Cairn cluster")
     cairn_manual(cairn-load 1 "generate load on a Cairn cluster")
@@ -103,7 +108,8 @@ install(CODE "
     set(bin \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
     configure_file(\"${PROJECT_SOURCE_DIR}/packaging/cairnd.service.in\" \"${PROJECT_BINARY_DIR}/cairnd.service\" @ONLY)
     " COMPONENT cairn)
-install(FILES "${PROJECT_BINARY_DIR}/cairnd.service" DESTINATION lib/systemd/system COMPONENT cairn)
+install(FILES "${PROJECT_BINARY_DIR}/cairnd.service" packaging/cairn-backup.service packaging/cairn-backup.timer
+    DESTINATION lib/systemd/system COMPONENT cairn)
 install(FILES packaging/cairn.sysusers DESTINATION lib/sysusers.d RENAME cairn.conf COMPONENT cairn)
 install(FILES packaging/completion/cairnctl
     DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" COMPONENT cairn)

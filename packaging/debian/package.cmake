@@ -20,13 +20,14 @@ found, keeps the leaderboard, and can prove who was first. It runs as a cluster
 of identical nodes that replicate with Raft: a claim is fsynced on two of three
 nodes before it is acknowledged, and the cluster survives the loss of a node.
 .
-This package contains the server (cairnd), the administration tool (cairnctl),
-a log replay tool (cairn-replay), a load generator (cairn-load) and an engine
-benchmark (cairn-bench).")
+This package contains the server (cairnd), its set-up command (cairn-setup),
+the administration tool (cairnctl), a log replay tool (cairn-replay), a load
+generator (cairn-load) and an engine benchmark (cairn-bench).")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # systemd-sysusers creates the user. The standalone package spares containers the rest of systemd.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "systemd-standalone-sysusers | systemd-sysusers")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "chrony | time-daemon")
+# Only cairn-setup needs certbot and iproute2.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "certbot, iproute2, chrony | time-daemon")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bash-completion, cairn-chaos")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(control "${PROJECT_SOURCE_DIR}/packaging/debian")

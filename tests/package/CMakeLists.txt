@@ -8,8 +8,11 @@ cairn_python_test(package_installed package 300 package/test_package.py "${machi
     NEEDS installed)
 cairn_python_test(package_rehearsal package 300 package/test_rehearsal.py "${machines}" "${PROJECT_BINARY_DIR}/package"
     NEEDS installed)
+cairn_python_test(package_deploy package 1200 package/test_deploy.py "${machines}" "${PROJECT_BINARY_DIR}/package"
+    NEEDS installed)
 # They share apt's cache, which it locks.
-set_tests_properties(package_installed package_rehearsal PROPERTIES FIXTURES_REQUIRED package RESOURCE_LOCK archives)
+set_tests_properties(package_installed package_rehearsal package_deploy
+    PROPERTIES FIXTURES_REQUIRED package RESOURCE_LOCK archives)
 cairn_python_test(package_compose package 10 package/test_compose.py "${PROJECT_SOURCE_DIR}/compose.yaml")
 cairn_test(package_clone package 240
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_clone" "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/clone")

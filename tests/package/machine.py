@@ -1,6 +1,7 @@
 """A machine of the tests: a Debian tree of its own, and the service in it as its unit says. There is no
 systemd in such a tree, so this starts what ExecStart names, as its user, and listens for READY."""
 
+import ctypes
 import os
 import re
 import shlex
@@ -8,14 +9,36 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 from pathlib import Path
 from typing import Optional
 
 import confined
+from harness.cases import skip
 
 UNIT = "usr/lib/systemd/system/cairnd.service"
 CONFIGURATION = "etc/cairn/cairnd.yaml"
 NOTIFY = "run/notify"
+CLONE_NEWNET = 0x40000000
+
+
+def enter_namespaces(folder: Path) -> None:
+    """Restarts the test in its own mount and PID namespaces, so that its mounts and processes end with it."""
+    if os.getuid() != 0:
+        skip("other owners' files need root")
+    if not (folder / "bare/.complete").exists():
+        skip("there is no bare tree, and tests/package/tree says why")
+    if "CAIRN_APART" not in os.environ:
+        os.environ["CAIRN_APART"] = "1"
+        os.execvp("unshare", ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc", sys.executable,
+                              *sys.argv])
+
+
+def leave_network() -> None:
+    """Moves the test to a network namespace that has only loopback."""
+    if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET) != 0:
+        raise OSError(ctypes.get_errno(), "unshare")
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 
 class Machine:
@@ -42,9 +65,13 @@ class Machine:
         """The machine is gone; its changes can be another one's layer."""
         subprocess.run(["umount", "--recursive", self.root], check=True)
 
+    def entry(self) -> list[str]:
+        """The prefix of a command that runs on this machine."""
+        return ["chroot", str(self.root)]
+
     def run(self, *command: str, code: int = 0) -> str:
         """What a command says in this tree."""
-        done = subprocess.run(["chroot", self.root, *command], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+        done = subprocess.run([*self.entry(), *command], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               stdin=subprocess.DEVNULL, text=True, check=False,
                               env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C",
                                    "DEBIAN_FRONTEND": "noninteractive"})
@@ -58,11 +85,14 @@ class Machine:
         shutil.copy(package, self.root / "srv/cairn.deb")
         return self.run("dpkg", "-i", "/srv/cairn.deb")
 
-    def apt_install(self, archives: Path, *packages: str) -> str:
-        """With their dependencies, which `archives` keeps for the next time."""
+    def share_archives(self, archives: Path) -> None:
         cache = self.root / "var/cache/apt/archives"
         if not cache.is_mount():
             subprocess.run(["mount", "--bind", archives, cache], check=True)
+
+    def apt_install(self, archives: Path, *packages: str) -> str:
+        """With their dependencies, which `archives` keeps for the next time."""
+        self.share_archives(archives)
         install = ("apt-get", "install", "-y", "--no-install-recommends", "-o", "APT::Keep-Downloaded-Packages=true",
                    *packages)
         try:
@@ -73,7 +103,7 @@ class Machine:
             return self.run(*install)
 
     def secret(self, name: str, text: str) -> None:
-        """A file beside the configuration, as README.Debian has it made."""
+        """A file beside the configuration, as docs/deploy.md has it made."""
         path = self.root / "etc/cairn" / name
         path.touch(mode=0o640)
         path.write_text(text)

@@ -1,7 +1,7 @@
 """The Debian package on bare machines: what its installation does and leaves to the operator; then three
-nodes, set up as README.Debian says, play the sample hunt, are upgraded one by one meanwhile, lose the
+nodes, configured by hand, play the sample hunt, are upgraded one by one meanwhile, lose the
 package and get it again, and every acknowledged claim is still there. The Dockerfile (image.py, pod.py) and
-compose.yaml have their turn as well, and the commands of the operator's manual (drill.py).
+compose.yaml have their turn as well.
 
     test_package.py FOLDER PACKAGES    FOLDER: what tests/package/tree made; PACKAGES: a folder with one
 
@@ -9,14 +9,12 @@ Everything runs in namespaces of its own, and ends with them. Ends with 77 where
 """
 
 import base64
-import ctypes
 import json
 import os
 import re
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import time
 import urllib.error
@@ -25,18 +23,16 @@ from pathlib import Path
 
 import confined
 import container_admin
-import drill
 import island
 import pod
 from containers import Containers
 from harness import SOURCE, wait_until
-from harness.cases import ARGUMENTS, main, skip
+from harness.cases import ARGUMENTS, main
 from image import Image
-from machine import CONFIGURATION, UNIT, Machine
+from machine import CONFIGURATION, UNIT, Machine, enter_namespaces, leave_network
 from up import cluster
 
 BEGAN = time.monotonic()
-CLONE_NEWNET = 0x40000000
 ADDRESS = "10.77.0.%d"
 PLAYERS = "200"
 RATE = "100"
@@ -67,7 +63,7 @@ def older(package: Path, folder: Path) -> Path:
 def install_first(machine: Machine, package: Path, archives: Path) -> str:
     """As a user does, with what the package depends on: apt fetches it the first time only."""
     shutil.copy(package, machine.root / "srv/cairn.deb")
-    return machine.apt_install(archives, "/srv/cairn.deb", "openssl")
+    return machine.apt_install(archives, "/srv/cairn.deb")
 
 
 # --- What an installation does -------------------------------------------------------------------
@@ -79,9 +75,11 @@ def check_files(machine: Machine) -> None:
 
     assert owner("/etc/cairn/cairnd.yaml") == "root:cairn 640", owner("/etc/cairn/cairnd.yaml")
     assert owner("/var/lib/cairn") == "cairn:cairn 700", owner("/var/lib/cairn")
-    for page in ("man8/cairnd.8.gz", "man1/cairnctl.1.gz"):
+    for page in ("man8/cairnd.8.gz", "man8/cairn-setup.8.gz", "man1/cairnctl.1.gz"):
         # A container's dpkg may leave manuals out; this tree's does not.
         assert (machine.root / "usr/share/man" / page).exists(), page
+    assert "systemd is not running" in machine.run("cairn-setup", "hunt.example.org", code=1)
+    assert not (machine.root / "usr/bin/certbot").exists()
     assert "libraft" not in machine.run("ldd", "/usr/bin/cairnd")
     # As needrestart reads it: 0 is a service that it does not restart by itself.
     assert machine.run("perl", "-e", """
@@ -169,7 +167,7 @@ URLS = [url(number) for number in (1, 2, 3)]
 
 
 def set_up(machine: Machine, number: int, key: str) -> None:
-    """What README.Debian says, for a cluster of several machines."""
+    """A node of a cluster, configured by hand."""
     machine.secret("cluster.key", key)
     machine.secret("admin.token", "a-token-of-the-test\n")
     first = '["tcp://%s:7901"]' % (ADDRESS % 1)
@@ -303,12 +301,9 @@ def check_containers(folder: Path, image: Image) -> None:
 
 def own_network() -> None:
     """From here on nothing reaches this machine's network."""
-    if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET) != 0:
-        raise OSError(ctypes.get_errno(), "unshare")
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    for address in (ADDRESS, drill.ADDRESS):
-        for number in (1, 2, 3):
-            subprocess.run(["ip", "address", "add", address % number, "dev", "lo"], check=True)
+    leave_network()
+    for number in (1, 2, 3):
+        subprocess.run(["ip", "address", "add", ADDRESS % number, "dev", "lo"], check=True)
 
 
 def check_everything(folder: Path, package: Path) -> None:
@@ -341,19 +336,11 @@ def check_everything(folder: Path, package: Path) -> None:
     say("so do three containers")
     pod.run(image, work)
     say("the image runs a node and a relay on a read-only root")
-    drill.run(work, [first.changes, bare], older_package, package, say)
 
 
 def test_the_package_and_the_image() -> None:
     folder, packages = (Path(word).resolve() for word in ARGUMENTS)
-    if os.getuid() != 0:
-        skip("other owners' files need root")
-    if not (folder / "bare/.complete").exists():
-        skip("there is no bare tree, and tests/package/tree says why")
-    if "CAIRN_APART" not in os.environ:
-        os.environ["CAIRN_APART"] = "1"
-        os.execvp("unshare", ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc", sys.executable,
-                              *sys.argv])
+    enter_namespaces(folder)
     check_everything(folder, sorted(packages.glob("*.deb"))[-1])
 
 
