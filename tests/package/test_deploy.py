@@ -11,7 +11,7 @@ import re
 import shutil
 import socket
 import subprocess
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -135,13 +135,16 @@ def refuses(server: Server, command: str, *messages: str, code: int = 1) -> str:
 def wait_healthy(server: Server, members: int) -> None:
     def is_healthy() -> bool:
         status = json.loads(server.type("cairnctl --json status || true").splitlines()[-1])
-        return bool(status.get("ready") and status["members_alive"] == members and not status["warnings"] and all(
+        # The node reads the state of the real clock.
+        warnings = [one for one in status.get("warnings", []) if "clock is not synchronised" not in one]
+        return bool(status.get("ready") and status["members_alive"] == members and not warnings and all(
             len(one["voters"]) == members and "leader" in one for one in status["range_list"]))
 
     try:
         wait_until(f"{server.name} to be healthy", is_healthy, PATIENCE_S, pause_s=0.5)
-    finally:
+    except Exception:
         print(server.type("cairnctl status || true"))
+        raise
 
 
 def wait_for_score(server: Server) -> None:
@@ -212,7 +215,7 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
     for words in ("", "a.example b.example", "localhost", "10.0.0.9", "a.example:443", "a.example/admin", "'a.b|c'",
                   "schüler.example", "-- -a.example", "a" * 64 + ".example", "--join n1 a.example"):
         refuses(server, "cairn-setup " + words, "--help", code=2)
-    refuses(server, "runuser -u nobody " + SET_UP, "sudo cairn-setup")
+    refuses(server, "runuser -u nobody " + SET_UP, "needs root")
     refuses(server, "flock /run/cairn-setup.lock " + SET_UP, "another cairn-setup")
     refuses(server, f"echo '127.0.1.1 {HOST}' >>/etc/hosts; {SET_UP}", "has no address in DNS")
 
@@ -251,6 +254,19 @@ def test_a_node_that_was_configured_by_hand_is_kept_until_it_is_moved_aside(site
     assert visit(site, "new.example.org", "/readyz").status == 200
 
 
+def test_the_keys_for_a_proxy_reject_claims_without_a_token(site: Site, stack: ExitStack) -> None:
+    server = site.boot("proxied", "10.0.0.9", stack)
+    server.type(blocks("deploy.md", "By hand")[0])
+    keys = yaml.safe_load(blocks("proxy.md", "Behind a proxy", "yaml")[0])["http"]
+    (server.root / CONFIGURATION).write_text(yaml.safe_dump({
+        "node": {"name": "n1", "data": "/var/lib/cairn"}, "http": keys | {"listen": "10.0.0.9:7801"}}))
+    server.type("systemctl start cairnd")
+    connection = stack.enter_context(closing(http.client.HTTPConnection(server.address, 7801, PATIENCE_S)))
+    connection.request("POST", "/hunt", "{}", {"Content-Type": "application/json"})
+    status = connection.getresponse().status
+    assert status == 401, status
+
+
 def test_one_server_behind_nat(site: Site) -> None:
     server = site.boot("first", "10.0.0.1")
     site.cluster.append(server)
@@ -261,9 +277,13 @@ def test_one_server_behind_nat(site: Site) -> None:
     server.type("systemctl mask cairnd")
     refuses(server, SET_UP, "did not become ready", "undone")
     server.type("systemctl unmask cairnd")
+    # So are they if the terminal hangs up once the node has written data.
+    hang_up = "/run/systemd/system/cairnd.service.d/hang-up.conf"
+    server.type(f"""cat >{hang_up} <<<'[Service]\nExecStartPost=+sh -c "kill -HUP `cat /run/setup.pid`"'""")
+    refuses(server, f"sh -c 'echo $$ >/run/setup.pid; exec {SET_UP}' || exit 1", "undone")
+    server.type(f"rm {hang_up}")
 
     output = server.type(SET_UP)
-    print(output)
     assert f"Sign in at https://{HOST}/admin" in output, output
     assert server.type("ls /etc/letsencrypt/archive/cairn/cert*").count("\n") == 1
     wait_healthy(server, 1)
@@ -282,6 +302,7 @@ def test_a_second_run_changes_nothing(site: Site) -> None:
     server.type("sed -i 's/#level: info/level: warning/' /etc/cairn/cairnd.yaml")
     for command in (SET_UP, "CAIRN_NODE=http://127.0.0.1:1 cairn-setup HTTPS://Hunt.Example.org./"):
         refuses(server, command, "already set up.", f"https://{HOST}/admin", code=0)
+    refuses(server, f"cairn-setup --join 10.0.0.2 {HOST}", "a cluster of its own")
 
 
 @needs(test_one_server_behind_nat)
