@@ -71,7 +71,8 @@ def rented_machine(folder: Path) -> Path:
     shutil.copy(package, machine.root / "srv/cairn.deb")
     machine.run("apt-get", "install", "--download-only", "/srv/cairn.deb")
     machine.run("sh", "-ec", """
-        ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519 && cd /root/.ssh && cp id_ed25519.pub authorized_keys
+        mkdir -p ~root/.ssh && cd ~root/.ssh
+        ssh-keygen -q -t ed25519 -N '' -f id_ed25519 && cp id_ed25519.pub authorized_keys
         echo "* $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >known_hosts""")
     machine.close()
     return machine.changes
