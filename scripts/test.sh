@@ -149,7 +149,8 @@ test_full() {
 # The gate in parts, for several machines. style_gate checks that each of its tests is in exactly one.
 GATE_PARTS=(lint unit cluster browser upgrade tsan asan)
 BROWSER_TESTS='^integration_browser_|^integration_clients_browser$'
-UPGRADE_TESTS='_upgrade|_release$'
+# All that need the latest release.
+UPGRADE_TESTS='_upgrade|_release$|^integration_image$'
 
 # Some tests run programs that they do not declare.
 gate_release() { # ctest arguments...
@@ -163,7 +164,8 @@ gate_unit() { gate_release -L '^(unit|fuzz|style|sim)$'; }
 
 gate_cluster() {
     gate_release -L '^chaos$'
-    gate_release "${INTEGRATION[@]}" -E "$BROWSER_TESTS|$UPGRADE_TESTS"
+    # Without -R, ctest would also exclude a fixture that one of these tests requires.
+    gate_release "${INTEGRATION[@]}" -R . -E "$BROWSER_TESTS|$UPGRADE_TESTS"
 }
 
 gate_browser() { gate_release "${INTEGRATION[@]}" -R "$BROWSER_TESTS"; }
