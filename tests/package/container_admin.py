@@ -1,5 +1,6 @@
 """Signing in at /admin from the host, with the commands that docs/docker.md gives."""
 
+import contextlib
 import http.client
 import re
 import shlex
@@ -38,11 +39,22 @@ def check_token(url: str, token: str) -> None:
     assert create_hunt(url, None) == 401
 
 
+def allows(url: str, origin: str) -> bool:
+    """Whether a page of that origin may fail over to the node."""
+    connection = http.client.HTTPConnection(url.removeprefix("http://"), timeout=60)
+    with contextlib.closing(connection):
+        connection.request("GET", "/v1/hunts", headers={"Origin": origin})
+        return connection.getresponse().getheader("Access-Control-Allow-Origin") == origin
+
+
 def check_compose(containers: Containers) -> None:
     service, command = find(r"^docker compose exec (\w+) (.*?) +# sign in")
     token = subprocess.check_output(containers.inside(service, *shlex.split(command)), text=True).strip()
     for name in ("n1", "n2", "n3"):
         check_token(containers.url(name), token)
+    for origin in ("http://127.0.0.1:7801", "http://localhost:7801"):
+        wait_until("n2 to allow " + origin, lambda: allows(containers.url("n2"), origin), PATIENCE_S)
+    assert not allows(containers.url("n2"), "http://localhost:3000")
 
 
 def check_bare_image(containers: Containers) -> None:
