@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-import yaml
+import yaml  # type: ignore[import]
 
 from checkout import check_out
 from harness import BIN, SOURCE, Endpoint, Process, insist
@@ -80,6 +80,10 @@ def publish() -> None:
 
 def assert_published() -> None:
     insist(NODE, "GET", "/v1/hunts/park", None, TOKEN, status=200)
+
+
+def is_public() -> bool:
+    return bool(NODE.get("/v1/cluster")[1]["members"][0].get("public"))
 
 
 def assert_keys(config: dict[str, str], expected: dict[str, str]) -> None:
@@ -164,7 +168,7 @@ def test_a_volume_of_the_previous_image_opens_whatever_the_variable_says(docker:
     docker.mount_volume("/srv/volume")
     with docker.node(*OLD_COMMAND, entrypoint=False, CAIRN_NODE_DATA="/srv/volume/node") as node:
         publish()
-        node.wait("the public address", lambda: NODE.get("/v1/cluster")[1]["members"][0].get("public"))
+        node.wait("the public address", is_public)
     with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
         assert_published()
         assert "CAIRN_NODE_DATA is ignored" in node.recent_log(), node.recent_log()
@@ -173,7 +177,7 @@ def test_a_volume_of_the_previous_image_opens_whatever_the_variable_says(docker:
     with docker.node() as node:
         assert_published()
         assert NODE.get("/v1/cluster")[1]["epoch_ms"] == 2000
-        node.wait("no public address", lambda: not NODE.get("/v1/cluster")[1]["members"][0].get("public"))
+        node.wait("no public address", lambda: not is_public())
         assert "cairn-entrypoint" not in node.recent_log(), node.recent_log()
         docker.run("cairnctl", "backup", "monday.cairn", CAIRN_ADMIN_TOKEN=TOKEN)
 
@@ -210,7 +214,7 @@ def work(stack: ExitStack) -> Path:
     folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-image-"))
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4g", "image", folder], check=True)
-    stack.callback(subprocess.run, ["umount", "--recursive", folder], check=True)
+    stack.callback(subprocess.check_call, ["umount", "--recursive", folder])
     return Path(folder)
 
 
