@@ -159,7 +159,8 @@ def test_the_hunt_is_on_the_volume_that_the_variable_names(docker: Docker) -> No
     with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
         publish()
         assert "cairn-entrypoint" not in node.recent_log(), node.recent_log()
-    assert os.listdir(docker.machine.root / "var/lib/cairn") == []
+    stray = os.listdir(docker.machine.root / "var/lib/cairn")
+    assert not stray, stray
     with docker.node("--allow-clock-jump", CAIRN_NODE_DATA="/srv/volume/node"):
         assert_published()
 
@@ -211,10 +212,11 @@ def work(stack: ExitStack) -> Path:
         os.environ["CAIRN_APART"] = "1"
         os.execvp("unshare", ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc",
                               sys.executable, *sys.argv])
-    folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-image-"))
+    folder = tempfile.mkdtemp(prefix="cairn-test-image-")
+    stack.callback(os.rmdir, folder)  # never recursively: the trees in it have this machine's /dev mounted
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4g", "image", folder], check=True)
-    stack.callback(subprocess.check_call, ["umount", "--recursive", folder])
+    stack.callback(subprocess.check_call, ["umount", "--lazy", folder])
     return Path(folder)
 
 
