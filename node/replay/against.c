@@ -8,6 +8,7 @@
 #include <sys/wait.h>
 
 #include "cluster/base/hlc.h"
+#include "node/base/plural.h"
 #include "node/replay/against_answer.h"
 #include "node/replay/against_program.h"
 #include "node/replay/against_report.h"
@@ -203,14 +204,14 @@ static enum status report_early_exit(struct against *against)
     write_end(end, sizeof end, against_program_close(&against->program));
     if (next > against->handed)
         return fail(against, STATUS_INVALID,
-                    "the program exited %s after %" PRIu64 " answers, with claims remaining", end,
-                    against->answered);
+                    "the program exited %s after %" PRIu64 " answer%s, with claims remaining", end,
+                    COUNTED(against->answered));
     const struct against_judged *judged = against_waiting_at(&against->waiting, next);
     player_id_format(player, &judged->player);
     return fail(against, STATUS_INVALID,
-                "the program exited %s after %" PRIu64 " answers; claim %" PRIu64
+                "the program exited %s after %" PRIu64 " answer%s; claim %" PRIu64
                 " (player %s, seq %" PRIu32 ") is unanswered",
-                end, against->answered, next, player, judged->seq);
+                end, COUNTED(against->answered), next, player, judged->seq);
 }
 
 /* Processes the available output. Sets *ret_ended once it has ended with every claim answered. */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "node/base/json_text.h"
+#include "node/base/plural.h"
 #include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
 
@@ -211,11 +212,12 @@ void against_report_print(struct against_report *report, const struct against_cl
         if (deleted->list[i].claims > 0)
             (void)printf(
                 "%" PRIu64
-                " claims of an earlier hunt %s are omitted: it was deleted and its id reused\n",
-                deleted->list[i].claims, deleted->list[i].name.text);
+                " claim%s of an earlier hunt %s %s omitted: it was deleted and its id reused\n",
+                COUNTED(deleted->list[i].claims), deleted->list[i].name.text,
+                deleted->list[i].claims == 1 ? "is" : "are");
     }
-    (void)printf("%" PRIu64 " claims: %" PRIu64 " match, %" PRIu64 " differ", report->claims,
-                 report->alike, report->differing);
+    (void)printf("%" PRIu64 " claim%s: %" PRIu64 " match, %" PRIu64 " differ",
+                 COUNTED(report->claims), report->alike, report->differing);
     if (report->silent > 0)
         (void)printf(", %" PRIu64 " without an opinion", report->silent);
     if (report->undecided > 0)
@@ -225,7 +227,7 @@ void against_report_print(struct against_report *report, const struct against_cl
         return;
     print_kinds(report);
     if (report->shown < report->differing)
-        (void)printf("\nThe first %" PRIu32 " differences:\n", report->shown);
+        (void)printf("\nThe first %" PRIu32 " difference%s:\n", COUNTED(report->shown));
     else
         (void)putchar('\n');
     sheet_print(&report->first);

@@ -127,9 +127,10 @@ void alarms_add_health(struct alarms *alarms, const struct cluster *cluster,
     }
     if (health->ranges_short > 0)
         alarm_add(alarms->text[ALARM_COPIES],
-                  "%" PRIu32 " ranges have fewer copies than wanted: %" PRIu32 " of %" PRIu32
+                  "%" PRIu32 " range%s fewer copies than wanted: %" PRIu32 " of %" PRIu32
                   "; add nodes, or restart those that are down",
-                  health->ranges_short, health->copies_least, health->copies_wanted);
+                  health->ranges_short, health->ranges_short == 1 ? " has" : "s have",
+                  health->copies_least, health->copies_wanted);
 }
 
 /* A sentence is `before`, the groups, `between`, the nodes and `after`. */

@@ -21,11 +21,10 @@ def causes(node: Node) -> set[str]:
 
 def await_verdict(node: Node, text: str) -> str:
     """Returns the output of `cairnctl status`."""
-    def given() -> str | None:
+    def given() -> str:
         status = cairnctl(node, "status", code=None).stdout
-        return status if "\nhealth   " + text in status else None
-    status: str = wait_until(f"the verdict '{text}'", given)
-    return status
+        return status if "\nhealth   " + text in status else ""
+    return wait_until(f"the verdict '{text}'", given)
 
 
 def assert_healthy(node: Node) -> None:

@@ -78,7 +78,7 @@ def assert_limits_wrong_tokens(node: Node) -> None:
     for message in (f"a request has a wrong token path={ADMIN_ONLY}", "throttling a client reason=token"):
         assert 1 <= log.count(f"{message} client={SCHOOL} ") <= 1 + took_s / 10, log
 
-    answer = wait_until("a rejection", lambda: (one := get(node, ADMIN_ONLY, "guess")).status == 429 and one)
+    answer = next(one for _ in range(BURST) if (one := get(node, ADMIN_ONLY, "guess")).status == 429)
     assert (answer.header("Connection"), answer.header("Retry-After")) == ("close", "1"), answer.headers
     assert get(node, ADMIN_ONLY, SHORT).status == 200
     assert get(node, ADMIN_ONLY, OTHER_LONG).status == 403

@@ -299,7 +299,7 @@ TEST(a_rehearsal_is_left_out_where_a_later_hunt_has_its_id)
     assert_int_equal(output->status, STATUS_OK);
     assert_string_equal(output->printed,
                         "2 claims of an earlier hunt harbour are omitted: it was deleted and its "
-                        "id reused\n1 claims: 1 match, 0 differ\n");
+                        "id reused\n1 claim: 1 match, 0 differ\n");
     free(output);
     lab_fini(&lab);
 }
