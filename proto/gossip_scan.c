@@ -34,11 +34,8 @@ struct gossip_shape {
     uint32_t count;
 };
 
-#define FIELDS_MAX 11
-#define SHAPE(fields)                                                                              \
-    {                                                                                              \
-        fields, sizeof(fields) / sizeof((fields)[0])                                               \
-    }
+#define FIELDS_MAX    11
+#define SHAPE(fields) {fields, sizeof(fields) / sizeof((fields)[0])}
 
 static const struct gossip_field accusation_fields[] = {{FORM_FIXED_64, 0, 0, NULL},
                                                         {FORM_WHOLE, 0, 0, NULL}};

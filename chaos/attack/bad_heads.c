@@ -29,10 +29,7 @@ static void add_all(struct bad_requests *requests, const struct bad_heads_shape 
 
 /* --- Lengths ---------------------------------------------------------------------------------- */
 
-#define LENGTH                                                                                     \
-    {                                                                                              \
-        400, "ambiguous_length", NULL                                                              \
-    }
+#define LENGTH {400, "ambiguous_length", NULL}
 
 static const struct bad_heads_shape lengths[] = {
     {"two lengths", POST "Content-Length: 2\r\nContent-Length: 3\r\n\r\n{}", LENGTH},
@@ -61,10 +58,7 @@ static const struct bad_heads_shape lengths[] = {
 
 /* --- Lines ------------------------------------------------------------------------------------ */
 
-#define LINES                                                                                      \
-    {                                                                                              \
-        400, "malformed_request", NULL                                                             \
-    }
+#define LINES {400, "malformed_request", NULL}
 
 static const struct bad_heads_shape lines[] = {
     {"bare LF in the request line", "GET /v1/hunts HTTP/1.1\n" HOST "\r\n", LINES},
@@ -171,10 +165,7 @@ void bad_add_heads(struct bad_requests *requests)
 /* --- Chunks ----------------------------------------------------------------------------------- */
 
 #define CHUNKED POST "Transfer-Encoding: chunked\r\n\r\n"
-#define CHUNKS                                                                                     \
-    {                                                                                              \
-        400, "malformed_chunks", NULL                                                              \
-    }
+#define CHUNKS  {400, "malformed_chunks", NULL}
 
 static const struct bad_heads_shape chunks[] = {
     {"a chunk size that is no number", CHUNKED "zz\r\n{}\r\n0\r\n\r\n", CHUNKS},

@@ -16,30 +16,12 @@
 #define NAMED    PLAYER ",\"seq\":1,\"treasure\":\"a\"," TIME
 #define TO       "\"to\":\"" BAD_OTHER "\""
 
-#define MALFORMED(f)                                                                               \
-    {                                                                                              \
-        400, "malformed", f                                                                        \
-    }
-#define UNKNOWN(f)                                                                                 \
-    {                                                                                              \
-        400, "unknown_field", f                                                                    \
-    }
-#define MISSING(f)                                                                                 \
-    {                                                                                              \
-        400, "missing_field", f                                                                    \
-    }
-#define WRONG(f)                                                                                   \
-    {                                                                                              \
-        400, "wrong_type", f                                                                       \
-    }
-#define OUT(f)                                                                                     \
-    {                                                                                              \
-        422, "out_of_range", f                                                                     \
-    }
-#define WRONG_PLANE(f)                                                                             \
-    {                                                                                              \
-        422, "wrong_plane", f                                                                      \
-    }
+#define MALFORMED(f)   {400, "malformed", f}
+#define UNKNOWN(f)     {400, "unknown_field", f}
+#define MISSING(f)     {400, "missing_field", f}
+#define WRONG(f)       {400, "wrong_type", f}
+#define OUT(f)         {422, "out_of_range", f}
+#define WRONG_PLANE(f) {422, "wrong_plane", f}
 
 static const struct {
     const char *body;

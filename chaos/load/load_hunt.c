@@ -186,7 +186,7 @@ static void take_requires(const struct load_hunt *hunt, struct treasure *treasur
         const char *id = json_string_value(json_array_get(list, i));
         const int32_t required = id != NULL ? load_hunt_find(hunt, id, -1) : -1;
         if (required >= 0 && treasure->requires_count < REQUIRES_MAX)
-        treasure->requires[treasure->requires_count++] = (uint16_t)required;
+            treasure->requires[treasure->requires_count++] = (uint16_t)required;
     }
 }
 

@@ -420,7 +420,7 @@ static void take_requires(struct reader *reader, struct treasure *treasure)
         reader->failed = true;
     }
     for (uint16_t i = 0; i < treasure->requires_count; i++)
-    treasure->requires[i] = take_u16(reader);
+        treasure->requires[i] = take_u16(reader);
 }
 
 /* Reads an optional number, which is encoded only if it is not 0. */

@@ -342,7 +342,7 @@ static bool take_correction(struct engine *engine, struct reader *reader)
     const uint8_t kind = take_u8(reader);
     const bool backdated = (kind & CORRECTED_AS_OF_BIT) != 0;
     corrected.as_of = backdated ? take_u64(reader) : 0;
-    corrected.kind = kind & (uint8_t) ~(CORRECTED_ROLE_BITS | CORRECTED_AS_OF_BIT);
+    corrected.kind = kind & (uint8_t)~(CORRECTED_ROLE_BITS | CORRECTED_AS_OF_BIT);
     corrected.role = (kind & CORRECTED_ROLE_BITS) >> CORRECTED_ROLE_SHIFT;
     corrections_append(&engine->corrections, &corrected);
     if (corrected.role >= AUTHOR_ROLES ||

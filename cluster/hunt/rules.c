@@ -144,7 +144,7 @@ bool rules_requires_met(const struct definition *definition, const struct treasu
                         struct holdings *holdings)
 {
     for (uint32_t i = 0; i < treasure->requires_count; i++) {
-        CHECK(treasure->requires[i] < definition -> treasure_count);
+        CHECK(treasure->requires[i] < definition->treasure_count);
         if (!holdings_own(holdings, definition->treasures[treasure->requires[i]].number))
             return false;
     }

@@ -33,7 +33,7 @@ struct frame_queue {
     struct queued_frame {
         size_t end; /* offset past the frame */
         uint64_t at_ms;
-    } * frames;
+    } *frames;
     uint32_t count, count_max;
 };
 

@@ -69,7 +69,7 @@ extern struct test_fixture test_fixture, test_group_fixture;
     static const struct test_case *const id##_case __attribute__((used, section("test_cases"))) =  \
         &(const struct test_case)                                                                  \
     {                                                                                              \
-#name, name, fixture, condition, __LINE__                                                  \
+        #name, name, fixture, condition, __LINE__                                                  \
     }
 
 #define TEST_DEFINE(name, fixture, condition)                                                      \

@@ -24,7 +24,7 @@ struct system_copy {
     struct system_copy_chunk {
         uint8_t *data;
         uint32_t bytes;
-    } * chunks;
+    } *chunks;
     uint32_t chunk_count;
     bool members_changed; /* since it was encoded, so a new receiver might not reach this node */
     uint32_t requested;   /* the chunk that the last pull asked for */

@@ -88,7 +88,7 @@ static void draw_requires(struct rng *rng, struct treasure *treasure, uint16_t e
     for (uint32_t i = 0; i < wanted; i++) {
         const uint16_t required = (uint16_t)rng_below(rng, earlier);
         if (treasure->requires_count == 0 || treasure->requires[0] != required)
-        treasure->requires[treasure->requires_count++] = required;
+            treasure->requires[treasure->requires_count++] = required;
     }
 }
 

@@ -84,7 +84,7 @@ static void forget_requirement(struct definition *definition, uint16_t required)
             const uint16_t each = treasure->requires[j];
             treasure->requires[j] = 0;
             if (each != required)
-            treasure->requires[kept++] = each;
+                treasure->requires[kept++] = each;
         }
         treasure->requires_count = kept;
     }

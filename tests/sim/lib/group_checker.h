@@ -28,7 +28,7 @@ struct group_checker {
     uint64_t applied_count, applied_capacity;
     struct {
         uint64_t term, leader;
-    } * leaders;
+    } *leaders;
     size_t leader_count, leader_capacity;
 };
 

@@ -321,7 +321,7 @@ struct seen_events {
         uint16_t hunt;
         enum hunt_event_type type;
         int32_t points;
-    } * list;
+    } *list;
     uint32_t count, capacity;
     uint64_t through; /* the list is complete up to this stamp */
 };
@@ -599,7 +599,7 @@ struct world {
         uint32_t group;
         uint64_t index, digest;
         uint64_t made_state, made_engine; /* of the restored state; 0: not restored yet */
-    } * snapshots;                        /* digests from the first node to take each */
+    } *snapshots;                         /* digests from the first node to take each */
     uint32_t snapshot_count, snapshot_capacity;
     uint64_t leader_term[WORLD_RANGES_MAX + 1]; /* the newest term with a known leader */
     uint64_t leader_node[WORLD_RANGES_MAX + 1];

@@ -25,7 +25,7 @@ struct world_versions {
         struct acceptance {
             uint64_t term;
             struct in_force known;
-        } * list; /* by log index */
+        } *list; /* by log index */
         uint32_t count, capacity;
     } ranges[WORLD_RANGES_MAX];
 };

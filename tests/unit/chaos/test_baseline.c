@@ -132,10 +132,7 @@ TEST(slots_are_those_of_the_specification)
 /* --- etcd --------------------------------------------------------------------------------------
  */
 
-#define HEAD(bytes, kind, flags, stream)                                                           \
-    {                                                                                              \
-        0, 0, bytes, kind, flags, 0, 0, 0, stream                                                  \
-    }
+#define HEAD(bytes, kind, flags, stream) {0, 0, bytes, kind, flags, 0, 0, 0, stream}
 
 static enum outcome outcome_of(const uint8_t *answer, size_t bytes)
 {

@@ -96,10 +96,7 @@ static const struct level_command an_order = {.stamp = 5,
                                               .without_count = 2,
                                               .without = {7, UINT64_MAX}};
 
-#define RANGES                                                                                     \
-    {                                                                                              \
-        .words = { 5, [RANGE_SET_WORDS - 1] = UINT64_C(1) << 63 }                                  \
-    }
+#define RANGES {.words = {5, [RANGE_SET_WORDS - 1] = UINT64_C(1) << 63}}
 #define PLACE                                                                                      \
     {                                                                                              \
         .score = INT64_MAX, .hlc = 2, .range = 3, .player = {.bytes = {4} }                        \

@@ -11,7 +11,7 @@ internal static class ClientChecks
     public static async Task ACancelledCallIsNeverSentAndHoldsUpNobody()
     {
         var released = new TaskCompletionSource();
-        var sent = new ConcurrentQueue<long?>();
+        var sent = new ConcurrentQueue<Nullable<long>>();
         async Task<HttpResponseMessage> Hold(string host, IReadOnlyList<JsonValue> claims)
         {
             await released.Task;

@@ -11,39 +11,17 @@
 
 /* --- Peer responses --------------------------------------------------------------------------- */
 
-#define SILENT                                                                                     \
-    {                                                                                              \
-        .says = START_SAYS_NOTHING                                                                 \
-    }
-#define EMPTY(who)                                                                                 \
-    {                                                                                              \
-        .says = START_SAYS_EMPTY, .node = (who)                                                    \
-    }
-#define FOUNDS(who)                                                                                \
-    {                                                                                              \
-        .says = START_SAYS_EMPTY, .node = (who), .founds = true                                    \
-    }
-#define OURSELVES                                                                                  \
-    {                                                                                              \
-        .says = START_SAYS_OURSELVES, .node = US, .founds = true                                   \
-    }
-#define HEARD(who, write)                                                                          \
-    {                                                                                              \
-        .says = START_SAYS_MEMBER, .node = (who), .heard = (write)                                 \
-    }
-#define FORGOT(who)                                                                                \
-    {                                                                                              \
-        .says = START_SAYS_MEMBER, .node = (who), .forgot = true                                   \
-    }
+#define SILENT            {.says = START_SAYS_NOTHING}
+#define EMPTY(who)        {.says = START_SAYS_EMPTY, .node = (who)}
+#define FOUNDS(who)       {.says = START_SAYS_EMPTY, .node = (who), .founds = true}
+#define OURSELVES         {.says = START_SAYS_OURSELVES, .node = US, .founds = true}
+#define HEARD(who, write) {.says = START_SAYS_MEMBER, .node = (who), .heard = (write)}
+#define FORGOT(who)       {.says = START_SAYS_MEMBER, .node = (who), .forgot = true}
 #define HEARS_US(who, write)                                                                       \
-    {                                                                                              \
-        .says = START_SAYS_MEMBER, .node = (who), .heard = (write), .hears_us = true               \
-    }
+    {.says = START_SAYS_MEMBER, .node = (who), .heard = (write), .hears_us = true}
 
 #define VOTES(who, write)                                                                          \
-    {                                                                                              \
-        .says = START_SAYS_MEMBER, .node = (who), .heard = (write), .votes = true                  \
-    }
+    {.says = START_SAYS_MEMBER, .node = (who), .heard = (write), .votes = true}
 
 struct story {
     const char *name;

@@ -87,7 +87,8 @@ TEST(defaults_and_empty_texts_need_no_new_level)
 TEST(answers_are_texts_whatever_they_look_like)
 {
     static const char *const texts[] = {"1789", "007", "no", "1.50", "null", "象", "🐘"};
-    struct definition *hunt = read_good(TREASURE "  answers: [1789, 007, no, 1.50, 'null', 象, 🐘]");
+    struct definition *hunt =
+        read_good(TREASURE "  answers: [1789, 007, no, 1.50, 'null', 象, 🐘]");
     for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++)
         assert_string_equal(hunt->treasures[0].answers[i].text, texts[i]);
     definition_free(hunt);

@@ -18,7 +18,7 @@
          "route: { order: shuffle, stations: [gate, zoo, trees], last: end }\n"                    \
          "treasures:\n"                                                                            \
          "- { id: gate, title: Gate, at: { x: 0, y: 0 }, radius: 5, points: 1, shown: true }\n"    \
-         "- { id: zoo, question: Who, answers: [éléphant], points: 2 }\n"                        \
+         "- { id: zoo, question: Who, answers: [éléphant], points: 2 }\n"                          \
          "- { id: oak, one_of: trees, at: { x: 100, y: 0 }, radius: 5, points: 4 }\n"              \
          "- { id: elm, one_of: trees, at: { x: 200, y: 0 }, radius: 5, points: 8 }\n"              \
          "- { id: end, code: K7QXM2PLRA, points: 16, supply: 1 }\n"                                \

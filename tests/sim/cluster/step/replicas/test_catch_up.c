@@ -26,7 +26,7 @@ static struct {
         struct queued *next;
         uint64_t due_us;
         struct mail mail;
-    } * first, *last;
+    } *first, *last;
 } slow;
 
 /* Founders number their replicas in turn. */
