@@ -11,7 +11,8 @@ import re
 import shutil
 import socket
 import subprocess
-from contextlib import ExitStack, closing
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -83,7 +84,7 @@ def site(folder: str, stack: ExitStack) -> Site:
     """Its machines have been through steps 2 and 3 of "One server"."""
     work = Path(folder)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=6g", "machines", work], check=True)
-    stack.callback(subprocess.run, ["umount", "--lazy", work], check=True)
+    stack.callback(subprocess.check_call, ["umount", "--lazy", work])
     rented = rented_machine(work)
     made = Site(Internet(rented / "usr/bin", work, stack), work, [rented, FOLDER / "bare"], stack)
     server = made.boot("installed", "10.0.0.1")
@@ -188,11 +189,29 @@ def renew(site: Site, server: Server, host: str) -> None:
     assert server.type("systemctl show -p MainPID cairnd") == process, "the node was restarted"
 
 
-def join(site: Site, name: str, host: str, address: str) -> Server:
+@contextmanager
+def hang_up(server: Server, commands: str) -> Iterator[str]:
+    """Yields the commands, changed so that cairn-setup gets SIGHUP once the node serves HTTP."""
+    override = "/run/systemd/system/cairnd.service.d/hang-up.conf"
+    server.type(f"""install -D -m 644 /dev/stdin {override} <<<'[Service]
+        ExecStartPost=+sh -c "kill -HUP `cat /run/setup.pid`"'""")
+    yield re.sub(r"cairn-setup .*", r"sh -c 'echo $$ >/run/setup.pid; exec \g<0>' || exit 1", commands)
+    server.type(f"rm {override}; systemctl daemon-reload")
+
+
+def join(site: Site, name: str, host: str, address: str, interrupted: bool = False) -> Server:
     server = site.boot(name, address)
     site.internet.point(host, address)
     server.type(INSTALL_COPY)
-    server.type(JOIN.replace("n2.example.org", host))
+    commands = JOIN.replace("n2.example.org", host)
+    if interrupted:
+        with hang_up(server, commands) as first_attempt:
+            output = server.type(first_attempt, code=1)
+        assert "were kept" in output and "undone" not in output, output
+        server.type("systemctl is-active cairnd; test -d /var/lib/cairn/log")
+    server.type(commands)
+    server.type("for unit in cairnd cairn-backup.timer chrony-wait; do systemctl is-enabled $unit; done\n"
+                "ls /var/backups/cairn/*.cairn")
     return server
 
 
@@ -279,17 +298,15 @@ def test_one_server_behind_nat(site: Site) -> None:
     refuses(server, SET_UP, "did not become ready", "undone")
     server.type("systemctl unmask cairnd")
     # So are they if the terminal hangs up once the node has written data.
-    hang_up = "/run/systemd/system/cairnd.service.d/hang-up.conf"
-    server.type(f"""cat >{hang_up} <<<'[Service]\nExecStartPost=+sh -c "kill -HUP `cat /run/setup.pid`"'""")
-    refuses(server, f"sh -c 'echo $$ >/run/setup.pid; exec {SET_UP}' || exit 1", "undone")
-    server.type(f"rm {hang_up}")
+    with hang_up(server, SET_UP) as command:
+        refuses(server, command, "undone")
 
     output = server.type(SET_UP)
     assert f"Sign in at https://{HOST}/admin" in output, output
     assert server.type("ls /etc/letsencrypt/archive/cairn/cert*").count("\n") == 1
     wait_healthy(server, 1)
     assert "backup   as of" in server.type("cairnctl status")
-    server.type("systemctl is-enabled cairnd cairn-backup.timer certbot.timer chrony-wait")
+    server.type("for unit in cairnd cairn-backup.timer certbot.timer chrony-wait; do systemctl is-enabled $unit; done")
     exposed = server.type("find /etc/cairn /var/backups/cairn -type f -perm /007")
     assert not exposed, exposed
     assert visit(site, HOST, "/hunt", "{}").status == 401
@@ -343,7 +360,8 @@ def test_one_server_is_restored(site: Site) -> None:
 @needs(test_a_hunt_is_played_in_a_browser)
 def test_it_grows_to_three_machines_with_metrics_and_backups(site: Site) -> None:
     site.cluster[0].type(ACCEPT_PEERS)
-    site.cluster += [join(site, f"n{number}", f"n{number}.example.org", f"10.0.0.{number}") for number in (2, 3)]
+    site.cluster.append(join(site, "n2", "n2.example.org", "10.0.0.2"))
+    site.cluster.append(join(site, "n3", "n3.example.org", "10.0.0.3", interrupted=True))
     for server in site.cluster:
         wait_healthy(server, 3)
         wait_for_score(server)
