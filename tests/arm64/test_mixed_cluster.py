@@ -138,7 +138,7 @@ class MixedCluster:
         """Each replica computes its own summaries, and logs a difference from the leader's."""
         wait_for_boards(self.x86)
         target = "/v1/epochs/" + self.x86.get("/v1/epochs/latest")[1]["epoch"]
-        epochs = [insist(node, "GET", target, retry=lambda answer: answer.value.get("state") != "complete").value
+        epochs = [insist(node, "GET", target, retry=lambda answer: b'"complete"' not in answer.body).value
                   for node in self.nodes]
         assert epochs[0]["hunts"][0]["players"] == self.players, epochs[0]
         assert all((one["hunts"], one["summaries"]) == (epochs[0]["hunts"], epochs[0]["summaries"])
