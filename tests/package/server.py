@@ -22,7 +22,7 @@ def new_cgroup() -> Path:
     if not mounts or not os.access(mounts[0], os.W_OK):
         skip("systemd needs a writable cgroup2 hierarchy")
     own = Path("/proc/self/cgroup").read_text().split("0::")[1].strip()
-    return Path(tempfile.mkdtemp(prefix="cairn-test-", dir=mounts[0] + own))
+    return Path(tempfile.mkdtemp(prefix="cairn-server-", dir=mounts[0] + own))
 
 
 class Server(Machine):

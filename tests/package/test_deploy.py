@@ -86,7 +86,9 @@ def site(folder: str, stack: ExitStack) -> Site:
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=6g", "machines", work], check=True)
     stack.callback(subprocess.check_call, ["umount", "--lazy", work])
     rented = rented_machine(work)
-    made = Site(Internet(rented / "usr/bin", work, stack), work, [rented, FOLDER / "bare"], stack)
+    internet = Internet(rented / "usr/bin", work, stack)
+    # `stack` takes no more callbacks once this function has returned.
+    made = Site(internet, work, [rented, FOLDER / "bare"], stack.enter_context(ExitStack()))
     server = made.boot("installed", "10.0.0.1")
     (server.root / "etc/resolv.conf").write_text(f"nameserver {ADDRESS}\n")
     authorities = server.root / "usr/local/share/ca-certificates"
