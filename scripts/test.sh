@@ -181,29 +181,28 @@ install_gate_tools() {
     get_history
 }
 
-dev_gate() { # [part] [--no-skips]
-    local part='' word
+dev_gate() { # [part...] [--no-skips]
+    local parts=() word
     for word in "$@"; do
         if [[ $word == --no-skips ]]; then
             tally_forbid_skips
-        elif [[ -z $part && $word != *' '* && " ${GATE_PARTS[*]} " == *" $word "* ]]; then
-            part=$word
+        elif [[ $word != *' '* && " ${GATE_PARTS[*]} " == *" $word "* ]]; then
+            parts+=("$word")
         else
-            die "test full takes --no-skips, and at most one of: ${GATE_PARTS[*]}"
+            die "test full takes --no-skips, and any of: ${GATE_PARTS[*]}"
         fi
     done
-    case $part in
+    case ${parts[*]} in
     '')
         STEP_COUNT=13
         begin install_gate_tools
         test_full
-        return
         ;;
     lint) begin install_lint_tools ;;
-    upgrade) begin install_gate_tools ;;
+    *upgrade*) begin install_gate_tools ;;
     *) begin install_test_tools ;;
     esac
-    step "$part" "gate_$part"
+    for word in "${parts[@]}"; do step "$word" "gate_$word"; done
 }
 
 dev_lint() {
@@ -226,6 +225,8 @@ dev_test() {
         test_fast
         ;;
     full | all) dev_gate "${@:2}" ;;
+    quick) dev_gate unit lint ;;
+    thorough) dev_gate cluster browser upgrade tsan asan ;;
     parts) printf '%s\n' "${GATE_PARTS[@]}" ;;
     durations) record_durations ;;
     list)
