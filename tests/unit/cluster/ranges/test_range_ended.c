@@ -9,10 +9,10 @@ static struct engine *retire_one(struct range_ended *ended, bool snapshot_open)
     struct stage stage;
     stage_init(&stage, 0);
     struct engine *engine = stage.engine;
-    uint64_t gone = 0;
     *ended = (struct range_ended){.from = {5}};
-    assert_true(range_ended_settled(ended, 5, &engine, snapshot_open, &gone));
-    assert_int_equal(gone, 1);
+    assert_int_equal(range_ended_due(ended, 5), 1);
+    assert_true(range_ended_begin(ended, 1, engine));
+    assert_true(range_ended_continue(ended, UINT64_MAX, &engine, snapshot_open));
     return engine;
 }
 
