@@ -182,17 +182,17 @@ install_gate_tools() {
 }
 
 dev_gate() { # [part...] [--no-skips]
-    local parts=() word
+    local chosen=() word
     for word in "$@"; do
         if [[ $word == --no-skips ]]; then
             tally_forbid_skips
         elif [[ $word != *' '* && " ${GATE_PARTS[*]} " == *" $word "* ]]; then
-            parts+=("$word")
+            chosen+=("$word")
         else
             die "test full takes --no-skips, and any of: ${GATE_PARTS[*]}"
         fi
     done
-    case ${parts[*]} in
+    case ${chosen[*]} in
     '')
         STEP_COUNT=13
         begin install_gate_tools
@@ -202,7 +202,7 @@ dev_gate() { # [part...] [--no-skips]
     *upgrade*) begin install_gate_tools ;;
     *) begin install_test_tools ;;
     esac
-    for word in "${parts[@]}"; do step "$word" "gate_$word"; done
+    for word in "${chosen[@]}"; do step "$word" "gate_$word"; done
 }
 
 dev_lint() {
