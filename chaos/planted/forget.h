@@ -13,7 +13,7 @@ typedef enum status apply_fn(struct range_state *state, uint64_t index,
                              const struct log_entry *entry, struct arena *arena,
                              struct range_applied *ret_applied);
 
-/* `apply` is the real range_state_apply. */
+/* `apply` is the real range_state_begin_apply. */
 enum status forget_apply(apply_fn *apply, struct range_state *state, uint64_t index,
                          const struct log_entry *entry, struct arena *arena,
                          struct range_applied *ret_applied);

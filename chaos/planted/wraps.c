@@ -74,12 +74,12 @@ WRAP(struct range_state *, range_restore_take, struct range_restore *restore,
     return state;
 }
 
-WRAP(enum status, range_state_apply, struct range_state *state, uint64_t index,
+WRAP(enum status, range_state_begin_apply, struct range_state *state, uint64_t index,
      const struct log_entry *entry, struct arena *arena, struct range_applied *ret_applied)
 {
     point_reached(BEFORE_APPLY);
     const enum status status =
-        forget_apply(__real_range_state_apply, state, index, entry, arena, ret_applied);
+        forget_apply(__real_range_state_begin_apply, state, index, entry, arena, ret_applied);
     point_reached(AFTER_APPLY);
     return status;
 }
