@@ -165,6 +165,8 @@ async function runTest(cluster, browser, name, test) {
     for (const page of stage.contexts.flatMap((context) => context.pages())) {
       await stage.picture(page, "failed").catch(() => {});
       console.log(`${page.url()}\n${[...new Set(page.heard)].join("\n")}`);
+      const text = await page.innerText("body", { timeout: 2000 }).catch(String);
+      console.log("The page shows:", text.replace(/\s*\n\s*/g, " | ").slice(0, 2000));
     }
     await stage.end().catch(() => {});
     return false;
