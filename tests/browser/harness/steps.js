@@ -64,12 +64,16 @@ export class Player {
   }
 }
 
+/** The map loads on demand, and moves the buttons below it. A tap in that moment can miss. */
+const mapSettled = (page) => page.locator(".map-to-come").waitFor({ state: "detached" });
+
 /** Joins, also on the page of an earlier release. A hunt that is open to all needs no `code`. */
 export async function join(page, name, code, words = ENGLISH) {
   await page.getByLabel(words.name).fill(name);
   if (code !== undefined) await page.getByLabel(words.code).fill(code);
   await page.getByRole("button", { name: words.start }).tap();
   await (words.open ? page.getByRole("heading", { name: words.open }) : page.locator(".standing, .lobby")).waitFor();
+  await mapSettled(page);
 }
 
 /** A new phone whose player has joined a hunt that has the code TENT. It saves the CPU time of animations. */
@@ -113,14 +117,15 @@ export function poll(page) {
 }
 
 /** Polls until the page shows what the next boards bring. */
-export function eventually(page, locator) {
-  return waitUntil(`${locator}`, async () => {
+export async function eventually(page, locator) {
+  await waitUntil(`${locator}`, async () => {
     await poll(page);
     return locator.waitFor({ timeout: 400 }).then(
       () => true,
       () => false,
     );
   });
+  await mapSettled(page);
 }
 
 export async function open(context, url) {
