@@ -9,7 +9,7 @@ import { createHash, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
-import { join, open, press, said, scoreIs } from "../browser/harness/steps.js";
+import { eventually, join, open, press, said, scoreIs } from "../browser/harness/steps.js";
 
 const { chromium } = createRequire(new URL("../../build/browser/any.js", import.meta.url))("playwright-core");
 const [url, address, token, chain] = process.argv.slice(2);
@@ -42,6 +42,7 @@ try {
 
   const phone = await open(context, `${origin}/play/rally`);
   await join(phone, "Anna", "TENT");
+  await eventually(phone, phone.getByText("Fountain").first()); // a new hunt opens with the next epoch
   await press(phone, "I am here");
   await said(phone, "Found: Fountain");
   await scoreIs(phone, "10");
