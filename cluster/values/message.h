@@ -289,6 +289,7 @@ struct reach_entry {
 /* The state of the sender's direct links (step/nodes/detours.h). */
 struct reach_message {
     bool hears;   /* the sender has lately had the receiver's */
+    bool avoids;  /* it has lately seen their link fail */
     bool stalled; /* its core has lately not run for a while */
     const struct reach_entry *list;
     uint32_t count; /* at most NODES_MAX */

@@ -123,8 +123,7 @@ static void update_linked(struct cluster *cluster, struct node_link *link)
         reach->gap_ms = 0;
     }
     /* After a restart, only the other end remembers that the link flaps. */
-    const struct reach_entry *theirs = find_linked(reach, cluster->config.node);
-    if (reach->down_ms == 0 && theirs != NULL && theirs->broken)
+    if (reach->down_ms == 0 && reach->avoids_link)
         reach->down_ms = 1;
     if (now_ms - reach->linked_ms >= DETOURS_HOLD_MS)
         reach->down_ms = 0;
@@ -185,6 +184,7 @@ static void send_reach(struct cluster *cluster, bool to_all)
         if (message.reach.list == NULL)
             message.reach = describe(cluster);
         message.reach.hears = link->reach.told_heard = heard;
+        message.reach.avoids = link->reach.broken || link->reach.down_ms > link->reach.gap_ms;
         cluster_send(cluster, link->node, &message);
     }
 }
@@ -228,6 +228,7 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     reach->boot = event->received.boot;
     reach->heard_ms = cluster_now_ms(cluster);
     reach->hears_us = message->hears;
+    reach->avoids_link = message->avoids;
     reach->count = message->count;
     memcpy(reach->list, message->list, message->count * sizeof *message->list);
 }

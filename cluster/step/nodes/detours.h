@@ -27,6 +27,7 @@
 struct reach {
     uint64_t boot, heard_ms; /* of its last REACH; 0: none */
     bool hears_us;           /* by that message */
+    bool avoids_link;        /* likewise */
     bool told_heard;         /* what our last one said of it */
     bool was_linked;         /* ever */
     bool broken;             /* reported to operators */

@@ -289,7 +289,7 @@ static const struct message samples[] = {
     {.kind = MESSAGE_ERASED_START, .erased_start = {.hunt = HUNTS_MAX - 1, .hashed = {{1, 2, 3}}}},
     {.kind = MESSAGE_REACH},
     {.kind = MESSAGE_REACH,
-     .reach = {.hears = true, .stalled = true, .list = links, .count = NODES_MAX}},
+     .reach = {.hears = true, .avoids = true, .stalled = true, .list = links, .count = NODES_MAX}},
     {.kind = MESSAGE_RANGE_SIZES},
     {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
     {.kind = MESSAGE_SNAPSHOT,

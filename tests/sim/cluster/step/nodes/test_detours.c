@@ -78,11 +78,10 @@ TEST(a_restart_leaves_no_detour)
     rig_fini(&rig);
 }
 
-TEST(a_restart_of_one_end_keeps_the_detour_around_a_flapping_link)
+TEST(a_restart_of_one_end_keeps_the_detour_after_a_single_flap)
 {
     begin();
-    for (uint32_t flap = 0; flap < 3; flap++)
-        cut_link(3 * REACH_MS);
+    cut_link(REACH_MS + 10);
     restart(1);
     assert_detours(rig.members[2].id);
     rig_fini(&rig);
