@@ -26,6 +26,9 @@
 #define INFORMED_MS    2000
 #define INFORMED_TURNS 4
 
+/* How long a restarted member's entry may take to be updated, before it gets a state without it. */
+#define LISTED_MS 1000
+
 #define BODY_BYTES_MAX (MEMBER_BYTES_MAX + ZONE_BYTES_MAX + PUBLIC_BYTES_MAX)
 
 /* Older programs reject a member with a zone or a public address. A joining node does not know the
@@ -358,13 +361,18 @@ static void pass_on(struct cluster *cluster, const struct member *member, bool n
 }
 
 /* A member usually gets the state once that lists its boot, so that it starts with a current one.
- * Without a quorum of the system group that cannot happen, and its ranges need it nevertheless. */
-static bool may_take_copy(const struct cluster *cluster, const struct member *member)
+ * That cannot happen without a quorum of the system group, or if the only detour from here to its
+ * leader is the member itself. Its ranges and its peers need it nevertheless. */
+static bool may_take_copy(struct cluster *cluster, const struct member *member)
 {
-    return is_listed(cluster, member) ||
-           (system_state_find_member(cluster->system, member->id) != NULL &&
-            level_shared(cluster, member->id) >= LEVEL_UNLISTED_COPY &&
-            !health_has_quorum(cluster, GROUP_SYSTEM));
+    if (is_listed(cluster, member))
+        return true;
+    if (system_state_find_member(cluster->system, member->id) == NULL ||
+        level_shared(cluster, member->id) < LEVEL_UNLISTED_COPY)
+        return false;
+    const uint64_t since_ms = level_heard(cluster, member->id, member->boot)->since_ms;
+    return !health_has_quorum(cluster, GROUP_SYSTEM) ||
+           cluster_now_ms(cluster) - since_ms >= timeouts_extend(&cluster->timeouts, LISTED_MS, 4);
 }
 
 /* Handles a request to add or update a member. `from` is that member or a forwarder. */

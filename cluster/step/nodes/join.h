@@ -5,8 +5,9 @@
  * creates the replicas that are placed on it.
  *
  * A member uses the same path when its address has changed, or when it restarts and reaches none of
- * the members in its snapshot. While the system group has no quorum, any node sends a member what
- * it has, and pulls from members at random, so that all converge on the newest state. */
+ * the members in its snapshot. If its entry cannot be updated, its contact sends it the state all
+ * the same. While the system group has no quorum, nodes pull from members at random, so that all
+ * converge on the newest state. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_JOIN_H
 #define CAIRN_CLUSTER_STEP_NODES_JOIN_H
 

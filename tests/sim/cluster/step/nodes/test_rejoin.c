@@ -1,5 +1,6 @@
 /* tests/sim/cluster/step/nodes/test_rejoin.c -- Nodes that return to a cluster that has more nodes
  * than a group has replicas, and that may have changed meanwhile. */
+#include "cluster/step/nodes/join.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
@@ -75,6 +76,23 @@ static void forget_all_but(uint32_t node, uint32_t contact)
 {
     for (uint32_t other = 0; other < RIG_NODES_MAX; other++)
         rig->nodes[node].forgot[other] = other != contact;
+}
+
+TEST(a_node_restarts_through_a_contact_that_cannot_reach_the_leader)
+{
+    begin(8, 60000);
+    grow();
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    uint32_t node = 0, contact = 0;
+    while (roster_holds(&play, node, GROUP_SYSTEM))
+        node++;
+    while (contact == leader || !roster_holds(&play, contact, GROUP_SYSTEM))
+        contact++;
+    forget_all_but(node, contact);
+    rig->nodes[contact].mute_to[leader] = true;
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, join_lists_this_boot(core(node)), 3000);
+    play_fini(&play);
 }
 
 /* A node without the system group, and a contact that has no replica of one of its ranges. */
