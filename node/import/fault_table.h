@@ -63,6 +63,7 @@ FAULT_0(invalid_row__quote, "a quoted field is not closed, or text follows its c
 FAULT_1(date_cell, text, "the cell under '{column}' is a date or a time, perhaps by mistake: format it as text, and type it again")
 FAULT_1(formula_cell, text, "the formula under '{column}' has an error: correct it, or type the value")
 FAULT_1(formula_cell__unsaved, text, "the formula under '{column}' has no stored result: open the file in a spreadsheet program, and save it")
+FAULT_1(picture_cell, text, "the cell under '{column}' has a picture, which cannot be imported: replace it with text")
 FAULT_0(row_of_totals, "looks like a row of totals: delete it, or rename it if it is a place")
 FAULT_0(row_of_totals__sum, "its coordinates are the sum of all others: delete this row of totals")
 
@@ -142,6 +143,11 @@ FAULT_2(invalid_cost, number, text, "a tip's cost must be a whole number from 0 
 /* Warnings. */
 FAULT_1(several_sheets, text, "only the sheet '{name}' is read: to import another, move it to the front")
 FAULT_0(hidden_row, "is a hidden row, but is imported: delete it if it is not meant to be")
+FAULT_1(unknown_number_format, text, "the number format under '{column}' is not supported, so the stored number is used: check it, or type it as text")
+FAULT_1(raised_text, text, "the raised or lowered text under '{column}' is imported as ordinary text: check that it means the same")
+FAULT_1(struck_text, text, "the struck-out text under '{column}' is imported as ordinary text: delete it if it is not meant to be")
+FAULT_0(picture_ignored, "a picture over the cells is not imported: check that players can do without it")
+FAULT_1(control_skipped, text, "is not imported, because its type is {type}: only controls become treasures")
 FAULT_2(column_needs_level, text, number, "the column '{column}' and others of its kind are left out, because they need cluster level {level}")
 FAULT_1(several_answers, text, "players must type all of '{got}': if these are several answers, separate them with semicolons")
 FAULT_1(answers_merged, text, "all answers up to '{column}' are accepted: if they are choices, add a column named correct answer")

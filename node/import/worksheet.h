@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "cluster/base/status.h"
+#include "cluster/hunt/fault.h"
 
 /* Spreadsheets save every column that was ever touched. No list of places needs more than this. */
 #define WORKSHEET_COLUMNS_MAX 256
@@ -24,12 +25,20 @@ enum cell_kind {
     CELL_DATE,    /* or a time: spreadsheets turn 1/2 and 3:1 into them */
     CELL_ERROR,   /* a formula that failed */
     CELL_FORMULA, /* a formula without a stored result */
+    CELL_PICTURE,
 };
 
 static inline bool cell_is_readable(enum cell_kind kind)
 {
     return kind < CELL_DATE;
 }
+
+/* What the sheet adds to a cell's stored text. It is all zeros for a plain cell. */
+struct cell_display {
+    const char *shown; /* borrowed: "2 1/3", "5 km"; NULL if the stored text says the same */
+    struct hunt_fault (*doubt)(const char *column); /* the warning if the text loses a meaning */
+    uint32_t covered; /* the number of columns to its right that it is merged with */
+};
 
 struct worksheet_cell {
     const char *text; /* borrowed; NULL marks the cell at this position as merged */
@@ -38,6 +47,7 @@ struct worksheet_cell {
     uint32_t column;  /* from 0 */
     enum cell_kind kind;
     bool hidden; /* its row is */
+    struct cell_display display;
 };
 
 struct worksheet {

@@ -155,6 +155,16 @@ export default {
     workbook_too_large: "Die Arbeitsmappe ist zu groß. Kopiere die Tabelle der Stationen in eine neue.",
     several_sheets: "Nur das Blatt „{name}“ wird gelesen. Um ein anderes zu importieren, verschiebe es nach vorn.",
     hidden_row: "Diese Zeile ist ausgeblendet, wird aber importiert. Lösche sie, wenn du sie nicht brauchst.",
+    picture_cell:
+      "Die Zelle unter „{column}“ enthält ein Bild, das sich nicht importieren lässt. Ersetze es durch Text.",
+    unknown_number_format:
+      "Das Zahlenformat unter „{column}“ wird nicht unterstützt, daher gilt die gespeicherte Zahl. Prüfe sie oder gib sie als Text ein.",
+    raised_text:
+      "Hoch- oder tiefgestellter Text unter „{column}“ wird als normaler Text importiert. Prüfe, ob er dasselbe bedeutet.",
+    struck_text:
+      "Durchgestrichener Text unter „{column}“ wird als normaler Text importiert. Lösche ihn, wenn du ihn nicht brauchst.",
+    picture_ignored: "Ein Bild über den Zellen wird nicht importiert. Prüfe, ob es auch ohne das Bild geht.",
+    control_skipped: "Das ist ein Start, ein Ziel oder ein Übergang ({type}). Nur Posten werden zu Stationen.",
     date_cell:
       "Die Zelle unter „{column}“ ist ein Datum oder eine Uhrzeit, vielleicht aus Versehen. Formatiere sie als Text und tippe sie neu ein.",
     formula_cell:

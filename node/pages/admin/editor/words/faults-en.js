@@ -146,6 +146,13 @@ export default {
     workbook_too_large: "The workbook is too large. Copy the table of stations to a new one.",
     several_sheets: "Only the sheet “{name}” is read. To import another, move it to the front.",
     hidden_row: "This row is hidden, but is imported. Delete it if you do not want it.",
+    picture_cell: "The cell under “{column}” has a picture, which cannot be imported. Replace it with text.",
+    unknown_number_format:
+      "The number format under “{column}” is not supported, so the stored number is used. Check it, or type it as text.",
+    raised_text: "Raised or lowered text under “{column}” is imported as ordinary text. Check that it means the same.",
+    struck_text: "Struck-out text under “{column}” is imported as ordinary text. Delete it if you do not want it.",
+    picture_ignored: "A picture over the cells is not imported. Check that players can do without it.",
+    control_skipped: "This is a start, a finish or a crossing ({type}). Only controls become stations.",
     date_cell:
       "The cell under “{column}” is a date or a time, perhaps by mistake. Format it as text, and type it again.",
     formula_cell: "The formula under “{column}” has no valid result. Correct it or type the value, and save the file.",
