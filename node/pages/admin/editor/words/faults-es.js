@@ -150,6 +150,14 @@ export default {
     workbook_too_large: "El libro es demasiado grande. Copia la tabla de estaciones a uno nuevo.",
     several_sheets: "Solo se lee la hoja «{name}». Para importar otra, muévela al principio.",
     hidden_row: "Esta fila está oculta, pero se importa. Elimínala si no la quieres.",
+    picture_cell: "La celda bajo «{column}» contiene una imagen, que no se puede importar. Sustitúyela por texto.",
+    unknown_number_format:
+      "El formato de número bajo «{column}» no es compatible, así que se usa el número guardado. Compruébalo o escríbelo como texto.",
+    raised_text:
+      "El texto en superíndice o subíndice bajo «{column}» se importa como texto normal. Comprueba que signifique lo mismo.",
+    struck_text: "El texto tachado bajo «{column}» se importa como texto normal. Elimínalo si no lo quieres.",
+    picture_ignored: "Una imagen situada sobre las celdas no se importa. Comprueba que se pueda jugar sin ella.",
+    control_skipped: "Es una salida, una meta o un punto de paso ({type}). Solo se importan los controles.",
     date_cell:
       "La celda bajo «{column}» es una fecha o una hora, quizá por error. Dale formato de texto y escríbela de nuevo.",
     formula_cell:

@@ -157,6 +157,16 @@ export default {
     workbook_too_large: "Le classeur est trop volumineux. Copiez le tableau des étapes dans un nouveau classeur.",
     several_sheets: "Seule la feuille «\u00a0{name}\u00a0» est lue. Pour en importer une autre, placez-la en premier.",
     hidden_row: "Cette ligne est masquée, mais elle est importée. Supprimez-la si vous n’en voulez pas.",
+    picture_cell:
+      "La cellule sous «\u00a0{column}\u00a0» contient une image, qui ne peut pas être importée. Remplacez-la par du texte.",
+    unknown_number_format:
+      "Le format de nombre sous «\u00a0{column}\u00a0» n’est pas pris en charge\u00a0: le nombre enregistré est utilisé. Vérifiez-le ou saisissez-le comme texte.",
+    raised_text:
+      "Le texte en exposant ou en indice sous «\u00a0{column}\u00a0» est importé comme du texte normal. Vérifiez qu’il garde son sens.",
+    struck_text:
+      "Le texte barré sous «\u00a0{column}\u00a0» est importé comme du texte normal. Supprimez-le si vous n’en voulez pas.",
+    picture_ignored: "Une image placée sur les cellules n’est pas importée. Vérifiez que l’on peut jouer sans elle.",
+    control_skipped: "C’est un départ, une arrivée ou un point de passage ({type}). Seuls les postes sont importés.",
     date_cell:
       "La cellule sous «\u00a0{column}\u00a0» est une date ou une heure, peut-être par erreur. Mettez-la au format texte, puis saisissez-la de nouveau.",
     formula_cell:
