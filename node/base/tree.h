@@ -18,6 +18,10 @@
 #define TREE_NODES_MAX 60000
 #define TREE_DEPTH_MAX 8
 
+/* An imported map nests deeper: the areas in a layer of uMap take ten levels, and each group of
+ * layers two more. */
+#define TREE_JSON_DEPTH_MAX 20
+
 enum tree_format {
     TREE_YAML,
     TREE_JSON,

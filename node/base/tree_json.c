@@ -202,18 +202,15 @@ static enum status take_next(struct json_reading *reading, struct tree_node *ope
     return take_child(reading, open, ret_child);
 }
 
-/* An imported map nests deeper than a hunt: the areas in a layer of uMap take ten levels. */
-#define JSON_DEPTH_MAX (TREE_DEPTH_MAX + 4)
-
 static enum status read_tree(struct json_reading *reading)
 {
-    struct tree_node *open[JSON_DEPTH_MAX];
+    struct tree_node *open[TREE_JSON_DEPTH_MAX];
     unsigned depth = 0;
     struct tree_node *node = NULL;
     enum status status = take_value(reading, NULL, NULL, &node);
     while (status == STATUS_OK) {
         if (node != NULL && node->kind != TREE_SCALAR) {
-            if (depth == JSON_DEPTH_MAX)
+            if (depth == TREE_JSON_DEPTH_MAX)
                 return refuse(reading, "the file is nested too deeply");
             open[depth++] = node;
         } else if (node == NULL) {

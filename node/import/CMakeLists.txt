@@ -22,7 +22,9 @@ cairn_sources(cairn_node
     kml_read.c
     link.c
     notation.c
+    number_format.c
     ods_read.c
+    ods_styles.c
     place_help.c
     place_ids.c
     place_question.c
@@ -33,6 +35,7 @@ cairn_sources(cairn_node
     quantity.c
     quiz_heading.c
     review.c
+    shown_number.c
     slug.c
     summary.c
     vocabulary.c

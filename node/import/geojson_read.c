@@ -178,23 +178,47 @@ static enum status read_collection(struct geojson_reading *reading, const struct
     return status;
 }
 
-/* A backup of uMap has a collection for each layer. One without features loads them from elsewhere.
- */
+static bool has_children(const struct tree_node *node)
+{
+    return node != NULL && node->first != NULL;
+}
+
+/* Returns true for a layer of uMap that loads its features from elsewhere. */
+static bool is_remote(const struct tree_node *layer)
+{
+    const struct tree_node *options = find(layer, "_umap_options");
+    const struct tree_node *remote =
+        find(options != NULL ? options : find(layer, "properties"), "remoteData");
+    if (text_of(find(remote, "url"))[0] != '\0')
+        return !has_children(find(layer, "features"));
+    return find(layer, "features") == NULL && find(layer, "layers") == NULL;
+}
+
+/* A backup of uMap has a collection for each layer, which may be a group of further layers. */
+static enum status read_layers(struct geojson_reading *reading, const struct tree_node *layers)
+{
+    const struct tree_node *next[TREE_JSON_DEPTH_MAX] = {layers->first};
+    enum status status = STATUS_OK;
+    for (unsigned open = 1; open > 0 && status == STATUS_OK;) {
+        const struct tree_node *layer = next[--open];
+        if (layer == NULL)
+            continue;
+        next[open++] = layer->next;
+        if (has_children(find(layer, "layers")))
+            next[open++] = find(layer, "layers")->first;
+        if (is_remote(layer))
+            reading->places->ignored.counts[IGNORED_LINK]++;
+        else if (has_children(find(layer, "features")))
+            status = read_collection(reading, layer);
+    }
+    return status;
+}
+
 static enum status read_root(struct geojson_reading *reading, const struct tree_node *root)
 {
     const struct tree_node *layers = has_type(root, "umap") ? find(root, "layers") : NULL;
-    enum status status = STATUS_OK;
     places_add_form(reading->places, layers != NULL ? "uMap" : "GeoJSON");
-    if (layers == NULL)
-        return read_collection(reading, root);
-    for (const struct tree_node *layer = layers->first; layer != NULL && status == STATUS_OK;
-         layer = layer->next) {
-        if (find(layer, "features") != NULL)
-            status = read_collection(reading, layer);
-        else
-            reading->places->ignored.counts[IGNORED_LINK]++;
-    }
-    return status;
+    return layers != NULL ? read_layers(reading, layers) : read_collection(reading, root);
 }
 
 enum status geojson_read(struct import_places *places, const char *text, size_t size)

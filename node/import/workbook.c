@@ -1,15 +1,14 @@
 #include "node/import/workbook.h"
 
 #include <math.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/import/import.h"
 #include "node/import/readers.h"
+#include "node/import/shown_number.h"
 
-#define SIGNIFICANT_DIGITS 15
-#define SPACES             " \t\n"
+#define SPACES " \t\n"
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
@@ -56,8 +55,9 @@ uint32_t workbook_count(struct workbook *workbook, const char *text, uint32_t ab
 void workbook_clear_text(struct workbook *workbook)
 {
     workbook->text[0] = '\0';
-    workbook->length = 0;
+    workbook->length = workbook->run = 0;
     workbook->cut = false;
+    workbook->effects = workbook->lost = 0;
 }
 
 void workbook_append(struct workbook *workbook, const char *text, size_t length)
@@ -81,39 +81,50 @@ void workbook_set_text(struct workbook *workbook, const char *text)
     workbook_append(workbook, text, strlen(text));
 }
 
-/* Avoids an exponent, except for extremes that nobody types as digits. */
-static void write_number(char *text, size_t size, double value, unsigned digits)
+/* Replaces the last run with superscripts or subscripts. Returns false if it has other characters.
+ */
+static bool shift_run(struct workbook *workbook, bool raised)
 {
-    const double magnitude = fabs(value);
-    if (magnitude == 0 || (value == floor(value) && magnitude < 1e20)) {
-        (void)snprintf(text, size, "%s%0*.0f", value < 0 ? "-" : "", (int)digits, magnitude);
-    } else if (magnitude >= 1e-4 || magnitude < 1e-20) {
-        (void)snprintf(text, size, "%.*g", SIGNIFICANT_DIGITS, value);
-    } else {
-        const int decimals = SIGNIFICANT_DIGITS - 1 - (int)floor(log10(magnitude));
-        for (int end = snprintf(text, size, "%.*f", decimals, value); text[end - 1] == '0'; end--)
-            text[end - 1] = '\0';
+    static const char plain[] = "0123456789+-=() ";
+    static const char *const shifted[2][sizeof plain - 1] = {
+        {"₀", "₁", "₂", "₃", "₄", "₅", "₆", "₇", "₈", "₉", "₊", "₋", "₌", "₍", "₎", " "},
+        {"⁰", "¹", "²", "³", "⁴", "⁵", "⁶", "⁷", "⁸", "⁹", "⁺", "⁻", "⁼", "⁽", "⁾", " "}};
+    char run[WORKBOOK_TEXT_BYTES];
+    size_t length = 0;
+    for (const char *at = workbook->text + workbook->run; *at != '\0'; length++) {
+        const bool minus = strncmp(at, "−", strlen("−")) == 0 || strncmp(at, "–", strlen("–")) == 0;
+        const char *found = strchr(plain, minus ? '-' : *at);
+        if (found == NULL)
+            return false;
+        run[length] = (char)(found - plain);
+        at += minus ? strlen("−") : 1;
     }
+    workbook->length = workbook->run;
+    for (size_t i = 0; i < length; i++) {
+        const char *character = shifted[raised][(size_t)run[i]];
+        workbook_append(workbook, character, strlen(character));
+    }
+    return true;
 }
 
-enum cell_kind workbook_set_number(struct workbook *workbook, const char *stored,
-                                   struct number_format format)
+void workbook_set_effects(struct workbook *workbook, unsigned effects)
 {
-    char text[64], *end;
-    const double value = strtod(stored, &end) * (format.percent ? 100 : 1);
-    if (end == stored || end[strspn(end, SPACES)] != '\0' || !isfinite(value))
-        return CELL_ERROR;
-    if (format.date)
-        return CELL_DATE;
-    write_number(text, sizeof text, value, format.digits);
-    workbook_set_text(workbook, text);
-    if (format.percent)
-        workbook_append(workbook, "%", 1);
-    return CELL_NUMBER;
+    const char *run = workbook->text + workbook->run;
+    const unsigned shift = workbook->effects & (EFFECT_RAISED | EFFECT_LOWERED);
+    if (effects == workbook->effects)
+        return;
+    if (run[strspn(run, SPACES)] != '\0') {
+        workbook->lost |= workbook->effects & EFFECT_STRUCK;
+        if (shift != 0 && !shift_run(workbook, shift == EFFECT_RAISED))
+            workbook->lost |= shift;
+    }
+    workbook->effects = effects;
+    workbook->run = workbook->length;
 }
 
 const char *workbook_keep_text(struct workbook *workbook)
 {
+    workbook_set_effects(workbook, 0);
     if (workbook->length >= IMPORT_TEXT_BYTES_MAX - workbook->texts_bytes) {
         xml_refuse(&workbook->parser, fault_workbook_too_large);
         return "";
@@ -128,6 +139,47 @@ const char *workbook_keep_text(struct workbook *workbook)
     *out = '\0';
     workbook->texts_bytes += (size_t)(out - kept) + 1;
     return kept;
+}
+
+/* --- Cells ------------------------------------------------------------------------------------ */
+
+void workbook_set_number(struct workbook *workbook, struct worksheet_cell *cell, const char *stored,
+                         struct number_format format)
+{
+    char text[NUMBER_SHOWN_BYTES], shown[NUMBER_SHOWN_BYTES] = "", *end;
+    const double number = strtod(stored, &end), value = number * (format.percent ? 100 : 1);
+    const bool valid = end != stored && end[strspn(end, SPACES)] == '\0' && isfinite(value);
+    cell->kind = !valid ? CELL_ERROR : format.date ? CELL_DATE : CELL_NUMBER;
+    if (cell->kind != CELL_NUMBER)
+        return;
+    bool known = true;
+    if (format.code != NULL)
+        known = number_format_show(shown, format.code, number);
+    else if (stored != workbook->text)
+        memcpy(shown, workbook->text, strnlen(workbook->text, sizeof shown - 1));
+    number_write(text, value);
+    workbook_set_text(workbook, text);
+    if (format.percent)
+        workbook_append(workbook, "%", 1);
+    cell->text = workbook_keep_text(workbook);
+    if (!known || !shown_number_simplify(shown, value)) {
+        cell->display.doubt = fault_unknown_number_format;
+    } else if (shown[0] != '\0' && strcmp(shown, cell->text) != 0) {
+        workbook_set_text(workbook, shown);
+        cell->display.shown = workbook_keep_text(workbook);
+    }
+}
+
+void workbook_doubt_effects(struct worksheet_cell *cell, unsigned lost)
+{
+    if (lost != 0)
+        cell->display.doubt = (lost & EFFECT_STRUCK) != 0 ? fault_struck_text : fault_raised_text;
+}
+
+/* The second is the function of WPS Office. */
+bool workbook_formula_is_picture(const char *formula)
+{
+    return strcasestr(formula, "IMAGE(") != NULL || strstr(formula, "DISPIMG(") != NULL;
 }
 
 /* --- Sheets ----------------------------------------------------------------------------------- */
@@ -148,6 +200,16 @@ void workbook_add(struct workbook *workbook, struct worksheet_cell cell)
         return;
     check_sheet(workbook, cell.row <= WORKBOOK_ROWS_MAX ? worksheet_add(&workbook->sheet, cell)
                                                         : STATUS_TOO_LARGE);
+}
+
+void workbook_note_picture(struct workbook *workbook, uint32_t row)
+{
+    struct hunt_faults *pictures = &workbook->pictures;
+    for (uint32_t i = 0; i < pictures->listed; i++) {
+        if (pictures->list[i].line == row)
+            return;
+    }
+    hunt_fault(pictures, row, "", fault_picture_ignored());
 }
 
 static void try_sheet(struct workbook *workbook, const char *name)
@@ -172,6 +234,8 @@ void workbook_end_sheet(struct workbook *workbook, const char *name)
     if (workbook->parser.status == STATUS_OK && workbook->sheet.count > 0)
         try_sheet(workbook, name);
     worksheet_fini(&workbook->sheet);
+    if (!workbook->found)
+        hunt_faults_fini(&workbook->pictures);
 }
 
 /* --- The workbook ----------------------------------------------------------------------------- */
@@ -190,6 +254,10 @@ static void report(struct workbook *workbook)
         workbook->result = (struct import_places){0};
         if (workbook->visible > 1)
             hunt_fault(&places->notes, 0, "", fault_several_sheets(workbook->result_name));
+        const struct hunt_faults *pictures = &workbook->pictures;
+        for (uint32_t i = 0; i < pictures->count; i++)
+            hunt_fault(&places->notes, i < pictures->listed ? pictures->list[i].line : 0, "",
+                       fault_picture_ignored());
     }
 }
 
@@ -209,6 +277,7 @@ enum status workbook_read(struct import_places *places, struct import_archive *a
         report(&workbook);
     places_fini(&workbook.result);
     worksheet_fini(&workbook.sheet);
+    hunt_faults_fini(&workbook.pictures);
     free(workbook.texts);
     return status;
 }

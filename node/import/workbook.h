@@ -7,6 +7,7 @@
 #define CAIRN_NODE_IMPORT_WORKBOOK_H
 
 #include "node/import/archive.h"
+#include "node/import/number_format.h"
 #include "node/import/worksheet.h"
 #include "node/import/xml_parser.h"
 
@@ -18,6 +19,13 @@
 /* A longer text is cut. It still exceeds the limit of every field, and of a link. */
 #define WORKBOOK_TEXT_BYTES 8192
 
+/* The formats of a text that carry a meaning, as bits. */
+enum text_effect {
+    EFFECT_RAISED = 1,
+    EFFECT_LOWERED = 2,
+    EFFECT_STRUCK = 4,
+};
+
 struct workbook {
     struct import_places *places;
     struct import_archive *archive;
@@ -26,13 +34,17 @@ struct workbook {
     char text[WORKBOOK_TEXT_BYTES]; /* of the current cell; terminated */
     size_t length;
     bool cut;
-    char *texts; /* those that were kept; owned */
+    unsigned effects; /* of its last run, which starts at `run` */
+    size_t run;
+    unsigned lost; /* the effects that the text does not express */
+    char *texts;   /* those that were kept; owned */
     size_t texts_bytes;
 
-    struct worksheet sheet; /* the current one */
-    unsigned visible;       /* the number of such sheets, which the reader counts */
-    bool found;             /* a sheet had places, so the others are not needed */
-    bool tried;             /* a sheet had cells */
+    struct worksheet sheet;      /* the current one */
+    unsigned visible;            /* the number of such sheets, which the reader counts */
+    bool found;                  /* a sheet had places, so the others are not needed */
+    struct hunt_faults pictures; /* warnings about that sheet, or else the current one */
+    bool tried;                  /* a sheet had cells */
     struct import_places result;
     char result_name[QUOTED_BYTES];
 };
@@ -64,22 +76,29 @@ void workbook_clear_text(struct workbook *workbook);
 void workbook_append(struct workbook *workbook, const char *text, size_t length);
 void workbook_set_text(struct workbook *workbook, const char *text);
 
-/* What a cell's format adds to the meaning of its number. */
-struct number_format {
-    bool date, percent;
-    uint8_t digits; /* it is padded with zeros, as in 007 */
-};
+/* Gives the text that is appended next these effects. A run of raised or lowered digits and signs
+ * becomes superscripts or subscripts; any other effect is noted in `lost`. */
+void workbook_set_effects(struct workbook *workbook, unsigned effects);
 
-/* Sets the text to a stored number, with the 15 digits that a spreadsheet keeps, and returns the
- * kind of its cell. `stored` may be the text itself. */
-enum cell_kind workbook_set_number(struct workbook *workbook, const char *stored,
-                                   struct number_format format);
+/* Sets the cell's kind and texts from a stored number. If `format` has no code, the current text
+ * is what the sheet shows, unless it is `stored` itself. */
+void workbook_set_number(struct workbook *workbook, struct worksheet_cell *cell, const char *stored,
+                         struct number_format format);
+
+/* Returns true if the formula puts a picture into its cell. */
+bool workbook_formula_is_picture(const char *formula);
+
+/* Warns of a picture or a shape over the current sheet. The row is 0 if it is unknown. */
+void workbook_note_picture(struct workbook *workbook, uint32_t row);
 
 /* Returns a trimmed copy of the text, which lasts as long as the workbook. */
 const char *workbook_keep_text(struct workbook *workbook);
 
 /* Adds the cell to the current sheet, unless its text is empty. */
 void workbook_add(struct workbook *workbook, struct worksheet_cell cell);
+
+/* Gives the cell a warning about these effects, if there are any. */
+void workbook_doubt_effects(struct worksheet_cell *cell, unsigned lost);
 
 /* Reads the current sheet's table, and starts another sheet. */
 void workbook_end_sheet(struct workbook *workbook, const char *name);

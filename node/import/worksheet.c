@@ -18,6 +18,7 @@ enum status worksheet_add(struct worksheet *sheet, struct worksheet_cell cell)
         return STATUS_OK;
     }
     sheet->bytes += cell.text != NULL ? strlen(cell.text) : 0;
+    sheet->bytes += cell.display.shown != NULL ? strlen(cell.display.shown) : 0;
     if (sheet->count == WORKSHEET_CELLS_MAX || sheet->bytes > IMPORT_TEXT_BYTES_MAX)
         return STATUS_TOO_LARGE;
     if (sheet->count == sheet->capacity) {
@@ -59,12 +60,14 @@ static enum status fill_row(struct worksheet *sheet, uint32_t first, uint32_t en
     bool filled[WORKSHEET_COLUMNS_MAX] = {false};
     struct worksheet_cell own = {0};
     enum status status = STATUS_OK;
-    for (const struct worksheet_cell *cell = sheet->cells + first; cell < sheet->cells + end;
-         cell++) {
+    for (uint32_t at = first, latest = first; at < end; at++) {
+        const struct worksheet_cell *cell = &sheet->cells[at];
         if (cell->text != NULL) {
             own = *cell;
+            latest = at;
             filled[cell->column] = true;
         } else if (filled[cell->column]) {
+            own.display.covered = sheet->cells[latest].display.covered = cell->display.covered;
             merged[cell->column] = own;
             merged[cell->column].span = cell->span;
         }

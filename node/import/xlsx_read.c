@@ -19,19 +19,25 @@ struct xlsx_sheet {
     char path[PATH_BYTES];
 };
 
+struct xlsx_string {
+    uint32_t offset : 28; /* into the workbook's texts */
+    uint32_t lost : 4;    /* see struct workbook */
+};
+
 struct xlsx_reading {
     struct workbook *workbook;
     struct xlsx_sheet sheets[WORKBOOK_SHEETS_MAX]; /* the visible ones */
     char workbook_path[PATH_BYTES], strings_path[PATH_BYTES], styles_path[PATH_BYTES];
     struct xlsx_styles styles;
-    uint32_t *strings; /* offsets into the workbook's texts */
+    struct xlsx_string *strings;
     size_t string_count;
     bool uncalculated; /* its writer left the formulas to the next program, and stored 0 for each */
 
     struct worksheet_cell cell; /* the current one */
     char type[16];
-    struct number_format format;
-    bool formula, in_text, in_phonetic;
+    struct xlsx_style style;
+    unsigned effects; /* of the current run */
+    bool formula, has_value, picture, rich_value, in_text, in_phonetic;
 };
 
 static bool is(const char *name, const char *wanted)
@@ -61,6 +67,15 @@ static void set_path(char path[PATH_BYTES], const char *source, const char *targ
     for (; strncmp(target, "../", 3) == 0; target += 3)
         folder = folder > 0 ? folder_length(source, folder - 1) : 0;
     (void)snprintf(path, PATH_BYTES, "%.*s%s", (int)folder, source, target);
+}
+
+#define RELATIONSHIPS_PATH_BYTES (PATH_BYTES + sizeof "_rels/.rels")
+
+static void set_relationships_path(char path[RELATIONSHIPS_PATH_BYTES], const char *part)
+{
+    const size_t folder = folder_length(part, strlen(part));
+    (void)snprintf(path, RELATIONSHIPS_PATH_BYTES, "%.*s_rels/%s.rels", (int)folder, part,
+                   part + folder);
 }
 
 /* Returns the last segment of a relationship's type, with its slash, or "" for other elements. */
@@ -176,6 +191,7 @@ static int32_t read_escape(const char *text)
 static const char *keep_string(struct workbook *workbook)
 {
     char *out = workbook->text;
+    workbook_set_effects(workbook, 0);
     for (const char *at = workbook->text; *at != '\0';) {
         int32_t point = read_escape(at);
         if (point < 0) {
@@ -196,14 +212,21 @@ static const char *keep_string(struct workbook *workbook)
 }
 
 /* A string is the sum of its runs. A phonetic run only spells out how to pronounce it. */
-static void start_run(struct xlsx_reading *reading, const char *name)
+static void start_run(struct xlsx_reading *reading, const char *name, const char **attributes)
 {
+    struct workbook *workbook = reading->workbook;
+    if (is(name, "strike") || is(name, "vertAlign"))
+        reading->effects |= xlsx_font_effects(name, attributes);
+    else if (is(name, "t"))
+        workbook_set_effects(workbook, reading->effects);
     reading->in_phonetic |= is(name, "rPh");
     reading->in_text = is(name, "t") && !reading->in_phonetic;
 }
 
 static void end_run(struct xlsx_reading *reading, const char *name)
 {
+    if (is(name, "r"))
+        reading->effects = 0;
     reading->in_phonetic &= !is(name, "rPh");
     reading->in_text = false;
 }
@@ -218,10 +241,9 @@ static void on_text(void *context, const char *text, size_t length)
 static void on_strings_start(void *context, const char *name, const char **attributes)
 {
     struct xlsx_reading *reading = context;
-    (void)attributes;
     if (is(name, "si"))
         workbook_clear_text(reading->workbook);
-    start_run(reading, name);
+    start_run(reading, name, attributes);
 }
 
 static void on_strings_end(void *context, const char *name)
@@ -230,8 +252,10 @@ static void on_strings_end(void *context, const char *name)
     end_run(reading, name);
     if (!is(name, "si"))
         return;
-    reading->strings[reading->string_count++] = (uint32_t)reading->workbook->texts_bytes;
+    struct xlsx_string *string = &reading->strings[reading->string_count++];
+    string->offset = reading->workbook->texts_bytes & 0xfffffff;
     (void)keep_string(reading->workbook);
+    string->lost = reading->workbook->lost & 0xf;
     workbook_clear_text(reading->workbook);
 }
 
@@ -276,9 +300,11 @@ static void start_cell(struct xlsx_reading *reading, const char **attributes)
     else if (reading->cell.row == 0)
         xml_refuse(&workbook->parser, fault_damaged__workbook);
     (void)snprintf(reading->type, sizeof reading->type, "%s", xml_attribute(attributes, "t"));
-    reading->format =
-        style < reading->styles.count ? reading->styles.list[style] : (struct number_format){0};
-    reading->formula = false;
+    reading->style =
+        style < reading->styles.count ? reading->styles.list[style] : (struct xlsx_style){0};
+    reading->formula = reading->has_value = reading->picture = false;
+    reading->effects = 0;
+    reading->rich_value = xml_attribute(attributes, "vm")[0] != '\0';
     workbook_clear_text(workbook);
 }
 
@@ -286,24 +312,39 @@ static const char *shared_string(const struct xlsx_reading *reading)
 {
     struct workbook *workbook = reading->workbook;
     const uint32_t index = workbook_count(workbook, workbook->text, 0);
-    if (index < reading->string_count)
-        return workbook->texts + reading->strings[index];
+    if (index < reading->string_count) {
+        workbook->lost = reading->strings[index].lost;
+        return workbook->texts + reading->strings[index].offset;
+    }
     xml_refuse(&workbook->parser, fault_damaged__workbook);
     return "";
+}
+
+/* A formula's result may be an empty text, but not a missing one. */
+static bool lacks_result(const struct xlsx_reading *reading)
+{
+    const char *value = reading->workbook->text;
+    if (value[0] != '\0')
+        return reading->uncalculated && is(value, "0") && !is(reading->type, "str");
+    return !reading->has_value || reading->uncalculated ||
+           !(is(reading->type, "str") || is(reading->type, "inlineStr"));
 }
 
 static void end_cell(struct xlsx_reading *reading)
 {
     struct workbook *workbook = reading->workbook;
     struct worksheet_cell cell = reading->cell;
+    const struct number_format *format = &reading->style.format;
     const char *type = reading->type;
+    char shown[NUMBER_SHOWN_BYTES];
     cell.text = "";
-    if (is(type, "str") || is(type, "inlineStr")) {
-        cell.text = keep_string(workbook);
-    } else if (workbook->length == 0) {
-        cell.kind = reading->formula ? CELL_FORMULA : CELL_TEXT;
-    } else if (reading->formula && reading->uncalculated && is(workbook->text, "0")) {
+    /* Excel stores a picture as a rich value, with this error for older programs. */
+    if (reading->picture || (reading->rich_value && is(workbook->text, "#VALUE!"))) {
+        cell.kind = CELL_PICTURE;
+    } else if (reading->formula && lacks_result(reading)) {
         cell.kind = CELL_FORMULA;
+    } else if (is(type, "str") || is(type, "inlineStr") || workbook->length == 0) {
+        cell.text = workbook->length > 0 ? keep_string(workbook) : "";
     } else if (is(type, "s")) {
         cell.text = shared_string(reading);
     } else if (is(type, "b")) {
@@ -312,26 +353,33 @@ static void end_cell(struct xlsx_reading *reading)
     } else if (is(type, "d") || is(type, "e")) {
         cell.kind = is(type, "d") ? CELL_DATE : CELL_ERROR;
     } else {
-        cell.kind = workbook_set_number(workbook, workbook->text, reading->format);
-        cell.text = workbook_keep_text(workbook);
+        workbook_set_number(workbook, &cell, workbook->text, *format);
+    }
+    workbook_doubt_effects(&cell, workbook->lost | reading->style.effects);
+    if (cell.kind == CELL_TEXT && cell.text[0] != '\0' && format->code != NULL &&
+        number_format_show_text(shown, format->code, cell.text)) {
+        workbook_set_text(workbook, shown);
+        cell.display.shown = workbook_keep_text(workbook);
     }
     workbook_add(workbook, cell);
     workbook_clear_text(workbook);
     reading->cell.column++;
 }
 
+/* Spreadsheet programs ignore a range of whole columns or rows, such as A:B or 2:3, too. */
 static void add_merged(struct workbook *workbook, const char *range)
 {
     char first[16];
     struct worksheet_cell mark = {0}, last = {0};
     const char *colon = strchr(range, ':');
-    if (colon == NULL)
+    if (colon == NULL || !isalpha((unsigned char)range[0]) || !isdigit((unsigned char)colon[-1]))
         return;
     (void)snprintf(first, sizeof first, "%.*s", (int)(colon - range), range);
     read_reference(workbook, first, &mark);
     read_reference(workbook, colon + 1, &last);
     mark.span = last.row - mark.row + 1;
-    if (last.row > mark.row)
+    mark.display.covered = last.column > mark.column ? last.column - mark.column : 0;
+    if (last.row >= mark.row)
         workbook_add(workbook, mark);
 }
 
@@ -344,7 +392,7 @@ static void on_sheet_start(void *context, const char *name, const char **attribu
     struct xlsx_reading *reading = context;
     struct workbook *workbook = reading->workbook;
     const unsigned depth = workbook->parser.depth;
-    start_run(reading, name);
+    start_run(reading, name, attributes);
     if (depth == ROW_DEPTH && is(name, "row")) {
         reading->cell = (struct worksheet_cell){
             .row = workbook_count(workbook, xml_attribute(attributes, "r"), reading->cell.row + 1),
@@ -358,16 +406,80 @@ static void on_sheet_start(void *context, const char *name, const char **attribu
         if (is(name, "is"))
             workbook_clear_text(workbook);
         reading->formula |= is(name, "f");
-        reading->in_text = is(name, "v") && workbook->length == 0;
+        reading->has_value |= is(name, "v") || is(name, "is");
+        reading->in_text = (is(name, "v") || is(name, "f")) && workbook->length == 0;
     }
 }
 
 static void on_sheet_end(void *context, const char *name)
 {
     struct xlsx_reading *reading = context;
+    if (reading->in_text && is(name, "f")) {
+        reading->picture = workbook_formula_is_picture(reading->workbook->text);
+        workbook_clear_text(reading->workbook);
+    }
     end_run(reading, name);
     if (reading->workbook->parser.depth == CELL_DEPTH && is(name, "c"))
         end_cell(reading);
+}
+
+/* --- Pictures --------------------------------------------------------------------------------- */
+
+struct xlsx_drawing {
+    struct workbook *workbook;
+    const char *sheet_path;
+    char path[PATH_BYTES];
+    bool in_corner; /* the upper left one */
+    uint32_t row;
+};
+
+static void on_sheet_relationship(void *context, const char *name, const char **attributes)
+{
+    struct xlsx_drawing *drawing = context;
+    if (is(relationship_type(name, attributes), "/drawing"))
+        set_path(drawing->path, drawing->sheet_path, xml_attribute(attributes, "Target"));
+}
+
+static void on_drawing_start(void *context, const char *name, const char **attributes)
+{
+    struct xlsx_drawing *drawing = context;
+    (void)attributes;
+    drawing->in_corner |= is(name, "from");
+    workbook_clear_text(drawing->workbook);
+}
+
+static void on_drawing_text(void *context, const char *text, size_t length)
+{
+    const struct xlsx_drawing *drawing = context;
+    workbook_append(drawing->workbook, text, length);
+}
+
+static void on_drawing_end(void *context, const char *name)
+{
+    struct xlsx_drawing *drawing = context;
+    drawing->in_corner &= !is(name, "from");
+    if (drawing->in_corner && is(name, "row"))
+        drawing->row = (uint32_t)(strtoul(drawing->workbook->text, NULL, 10) + 1);
+    if (is(name, "twoCellAnchor") || is(name, "oneCellAnchor") || is(name, "absoluteAnchor")) {
+        workbook_note_picture(drawing->workbook,
+                              drawing->row <= WORKBOOK_ROWS_MAX ? drawing->row : 0);
+        drawing->row = 0;
+    }
+}
+
+/* Google Sheets gives every sheet a drawing, even an empty one. A damaged one costs no places. */
+static void note_pictures(struct workbook *workbook, const char *sheet_path)
+{
+    static const struct xml_handlers relationships = {.start = on_sheet_relationship};
+    static const struct xml_handlers anchors = {on_drawing_start, on_drawing_text, on_drawing_end};
+    const struct import_interrupt *interrupt = workbook->parser.interrupt;
+    struct xlsx_drawing drawing = {.workbook = workbook, .sheet_path = sheet_path};
+    char path[RELATIONSHIPS_PATH_BYTES];
+    set_relationships_path(path, sheet_path);
+    enum status status = probe(workbook->archive, interrupt, path, &relationships, &drawing);
+    if (status == STATUS_OK && drawing.path[0] != '\0')
+        status = probe(workbook->archive, interrupt, drawing.path, &anchors, &drawing);
+    xml_fail(&workbook->parser, status);
 }
 
 /* --- The workbook ----------------------------------------------------------------------------- */
@@ -379,13 +491,11 @@ static void read_parts(struct xlsx_reading *reading)
     static const struct xml_handlers cells = {on_sheet_start, on_text, on_sheet_end};
     struct workbook *workbook = reading->workbook;
     char *path = reading->workbook_path;
-    char relationships_path[PATH_BYTES + sizeof "_rels/.rels"];
+    char relationships_path[RELATIONSHIPS_PATH_BYTES];
     const enum status status = find_main_part(path, workbook->archive, workbook->parser.interrupt);
     if (status != STATUS_OK)
         xml_fail(&workbook->parser, status);
-    const size_t folder = folder_length(path, strlen(path));
-    (void)snprintf(relationships_path, sizeof relationships_path, "%.*s_rels/%s.rels", (int)folder,
-                   path, path + folder);
+    set_relationships_path(relationships_path, path);
     if (!workbook_parse(workbook, path, &list, reading) ||
         !workbook_parse(workbook, relationships_path, &relationships, reading))
         return;
@@ -398,6 +508,8 @@ static void read_parts(struct xlsx_reading *reading)
         reading->cell = (struct worksheet_cell){0};
         if (workbook_parse(workbook, reading->sheets[i].path, &cells, reading))
             workbook_end_sheet(workbook, reading->sheets[i].name);
+        if (workbook->found)
+            note_pictures(workbook, reading->sheets[i].path);
     }
 }
 

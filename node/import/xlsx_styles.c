@@ -3,77 +3,80 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Longer than any code that a number can hold. */
-#define PADDING_DIGITS_MAX 24
-
 struct styles_reading {
     struct workbook *workbook;
     struct xlsx_styles *styles;
-    bool in_formats, in_styles;                    /* other lists have the same elements */
+    bool in_formats, in_fonts, in_styles;          /* other lists have the same elements */
     struct number_format formats[XLSX_STYLES_MAX]; /* by id */
+    uint8_t fonts[XLSX_STYLES_MAX];                /* their effects */
+    uint32_t font_count;
 };
 
-/* The formats that a workbook need not define (ECMA-376, part 1, 18.8.30). */
+/* The formats that a workbook need not define (ECMA-376, part 1, 18.8.30). Any date stands for the
+ * others. The currency is that of the reader's computer, so it cannot be shown. */
 static void add_built_in(struct number_format *formats)
 {
     static const struct {
         unsigned first, last;
-        struct number_format format;
-    } ranges[] = {{9, 10, {.percent = true}}, {14, 22, {.date = true}}, {27, 36, {.date = true}},
-                  {45, 47, {.date = true}},   {50, 58, {.date = true}}, {67, 68, {.percent = true}},
-                  {71, 81, {.date = true}}};
+        const char *code;
+    } ranges[] = {
+        {1, 1, "0"},          {2, 2, "0.00"},       {3, 3, "#,##0"},        {4, 4, "#,##0.00"},
+        {5, 8, "[currency]"}, {9, 9, "0%"},         {10, 10, "0.00%"},      {11, 11, "0.00E+00"},
+        {12, 12, "# ?/?"},    {13, 13, "# ?\?/??"}, {14, 22, "d"},          {27, 36, "d"},
+        {37, 38, "#,##0"},    {39, 40, "#,##0.00"}, {41, 44, "[currency]"}, {45, 47, "d"},
+        {48, 48, "##0.0E+0"}, {50, 58, "d"},        {59, 62, "t0"},         {67, 68, "t0%"},
+        {69, 70, "t# ?/?"},   {71, 81, "d"}};
     for (size_t i = 0; i < sizeof ranges / sizeof ranges[0]; i++) {
         for (unsigned id = ranges[i].first; id <= ranges[i].last; id++)
-            formats[id] = ranges[i].format;
+            formats[id] = number_format_read(ranges[i].code);
     }
 }
 
-/* Returns the length of a format code's next part: a literal text, a colour, a locale, or else one
- * character. The brackets of a duration, as in [h]:mm, do not hide their letters. */
-static size_t part_length(const char *code)
+unsigned xlsx_font_effects(const char *name, const char **attributes)
 {
-    const char *end = code;
-    if (*code == '"')
-        end = strchrnul(code + 1, '"');
-    else if (*code == '[' && code[1 + strspn(code + 1, "hmsHMS")] != ']')
-        end = strchrnul(code, ']');
-    else if (*code == '\\' || *code == '_' || *code == '*')
-        end = code + 1;
-    return (size_t)(end - code) + (*end != '\0');
+    const char *value = xml_attribute(attributes, "val");
+    if (strcmp(name, "strike") == 0)
+        return strcmp(value, "0") == 0 || strcmp(value, "false") == 0 ? 0 : EFFECT_STRUCK;
+    if (strcmp(value, "superscript") == 0)
+        return EFFECT_RAISED;
+    return strcmp(value, "subscript") == 0 ? EFFECT_LOWERED : 0;
 }
 
-static struct number_format read_code(const char *code)
+static void start_in_fonts(struct styles_reading *reading, const char *name,
+                           const char **attributes)
 {
-    struct number_format format = {0};
-    const size_t zeros = strspn(code, "0");
-    if (code[zeros] == '\0' && zeros <= PADDING_DIGITS_MAX)
-        format.digits = (uint8_t)zeros;
-    for (; *code != '\0'; code += part_length(code)) {
-        format.date |= strchr("dmyhsDMYHS", *code) != NULL;
-        format.percent |= *code == '%';
-    }
-    return format;
+    if (strcmp(name, "font") == 0 && ++reading->font_count > XLSX_STYLES_MAX)
+        xml_refuse(&reading->workbook->parser, fault_workbook_too_large);
+    else if (reading->font_count > 0)
+        reading->fonts[reading->font_count - 1] |= (uint8_t)xlsx_font_effects(name, attributes);
 }
 
 static void on_start(void *context, const char *name, const char **attributes)
 {
     struct styles_reading *reading = context;
     struct xlsx_styles *styles = reading->styles;
-    struct xml_parser *parser = &reading->workbook->parser;
-    if (parser->depth == 2) {
+    struct workbook *workbook = reading->workbook;
+    if (workbook->parser.depth == 2) {
         reading->in_formats = strcmp(name, "numFmts") == 0;
+        reading->in_fonts = strcmp(name, "fonts") == 0;
         reading->in_styles = strcmp(name, "cellXfs") == 0;
     }
+    if (reading->in_fonts)
+        start_in_fonts(reading, name, attributes);
     const bool format = reading->in_formats && strcmp(name, "numFmt") == 0;
     if (!format && !(reading->in_styles && strcmp(name, "xf") == 0))
         return;
-    const uint32_t id = workbook_count(reading->workbook, xml_attribute(attributes, "numFmtId"), 0);
-    if (id >= XLSX_STYLES_MAX || styles->count == XLSX_STYLES_MAX)
-        xml_refuse(parser, fault_workbook_too_large);
-    else if (format)
-        reading->formats[id] = read_code(xml_attribute(attributes, "formatCode"));
-    else
-        styles->list[styles->count++] = reading->formats[id];
+    const uint32_t id = workbook_count(workbook, xml_attribute(attributes, "numFmtId"), 0);
+    const uint32_t font = workbook_count(workbook, xml_attribute(attributes, "fontId"), 0);
+    if (id >= XLSX_STYLES_MAX || styles->count == XLSX_STYLES_MAX) {
+        xml_refuse(&workbook->parser, fault_workbook_too_large);
+    } else if (format) {
+        workbook_set_text(workbook, xml_attribute(attributes, "formatCode"));
+        reading->formats[id] = number_format_read(workbook_keep_text(workbook));
+    } else {
+        styles->list[styles->count++] = (struct xlsx_style){
+            reading->formats[id], font < reading->font_count ? reading->fonts[font] : 0};
+    }
 }
 
 void xlsx_styles_read(struct xlsx_styles *styles, struct workbook *workbook, const char *path)

@@ -1,4 +1,5 @@
 /* Reader of the XML formats that list places: GPX, KML and IOF XML. The root element decides. */
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -96,10 +97,13 @@ enum status xml_read(struct import_places *places, const char *text, size_t size
 {
     static const struct xml_handlers handlers = {on_start, on_text, on_end};
     /* The text is already UTF-8, whatever it declares. */
-    struct xml_parsing parsing = {.parser = {.encoding = "UTF-8", .interrupt = &places->interrupt},
-                                  .reading = {.places = places, .archived = archived}};
+    struct xml_parsing parsing = {
+        .parser = {.encoding = "UTF-8", .interrupt = &places->interrupt},
+        .reading = {.places = places, .source = text, .size = size, .archived = archived}};
     struct xml_parser *parser = &parsing.parser;
-    if (xml_parse(parser, &handlers, &parsing, text, size) || parser->status != STATUS_INVALID)
+    (void)xml_parse(parser, &handlers, &parsing, text, size);
+    free(parsing.reading.iof.courses);
+    if (parser->status != STATUS_INVALID)
         return parser->status;
     hunt_fault(&places->faults, parser->line, "",
                parser->refusal != NULL ? parser->refusal() : fault_damaged__xml(parser->malformed));

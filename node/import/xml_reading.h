@@ -18,8 +18,16 @@ struct kml_state {
     struct heading data; /* of the next value */
 };
 
+struct iof_state {
+    struct iof_courses *courses; /* owned; NULL before the first control */
+    const struct iof_use *use;   /* of the current control; NULL if no course has it */
+    char type[QUOTED_BYTES];
+};
+
 struct xml_reading {
     struct import_places *places;
+    const char *source; /* the whole document */
+    size_t size;
     bool archived; /* see xml_read() */
     uint32_t line;
     unsigned depth;       /* of the current element; the root has 1 */
@@ -27,6 +35,7 @@ struct xml_reading {
     struct place_fields fields;
     struct gpx_state gpx;
     struct kml_state kml;
+    struct iof_state iof;
 
     /* At an end tag: the element's text after its last child. */
     char text[PLACE_FIELD_BYTES];

@@ -760,7 +760,7 @@ TEST(syntax_faults_end_the_reading_of_json)
     ASSERT_BAD_JSON("{\n\"hunt\": \"a\tb\"}", "2 : control character");
     ASSERT_BAD_JSON("{\n'hunt': 1}", "2 : key in quotes");
     ASSERT_BAD_JSON("{\n\"hunt\": 1 // why\n}", "2 : no comments");
-    ASSERT_BAD_JSON("{\"a\":[[[[[[[[[[[[1]]]]]]]]]]]]}", "1 : nested too deeply");
+    ASSERT_BAD_JSON("{\"a\":[[[[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]]]]}", "1 : nested too deeply");
     ASSERT_BAD_JSON("{\"a\":[[[[[[[1]]]]]]]}", "1 a: unknown key", "1 hunt: missing",
                     "1 plane: missing", "1 treasures: missing");
 }

@@ -163,8 +163,9 @@ export default {
       "Hoch- oder tiefgestellter Text unter „{column}“ wird als normaler Text importiert. Prüfe, ob er dasselbe bedeutet.",
     struck_text:
       "Durchgestrichener Text unter „{column}“ wird als normaler Text importiert. Lösche ihn, wenn du ihn nicht brauchst.",
-    picture_ignored: "Ein Bild über den Zellen wird nicht importiert. Prüfe, ob es auch ohne das Bild geht.",
+    picture_ignored: "Ein Bild oder eine Form über den Zellen wird nicht importiert. Prüfe, ob es auch ohne geht.",
     control_skipped: "Das ist ein Start, ein Ziel oder ein Übergang ({type}). Nur Posten werden zu Stationen.",
+    several_scores: "Dieser Posten zählt auf einer Bahn {first} und auf einer anderen {second}. Der erste Wert gilt.",
     date_cell:
       "Die Zelle unter „{column}“ ist ein Datum oder eine Uhrzeit, vielleicht aus Versehen. Formatiere sie als Text und tippe sie neu ein.",
     formula_cell:

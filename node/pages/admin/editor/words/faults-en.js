@@ -151,8 +151,9 @@ export default {
       "The number format under “{column}” is not supported, so the stored number is used. Check it, or type it as text.",
     raised_text: "Raised or lowered text under “{column}” is imported as ordinary text. Check that it means the same.",
     struck_text: "Struck-out text under “{column}” is imported as ordinary text. Delete it if you do not want it.",
-    picture_ignored: "A picture over the cells is not imported. Check that players can do without it.",
+    picture_ignored: "A picture or a shape over the cells is not imported. Check that players can do without it.",
     control_skipped: "This is a start, a finish or a crossing ({type}). Only controls become stations.",
+    several_scores: "This control has the score {first} in one course, and {second} in another. The first is used.",
     date_cell:
       "The cell under “{column}” is a date or a time, perhaps by mistake. Format it as text, and type it again.",
     formula_cell: "The formula under “{column}” has no valid result. Correct it or type the value, and save the file.",

@@ -156,8 +156,9 @@ export default {
     raised_text:
       "El texto en superíndice o subíndice bajo «{column}» se importa como texto normal. Comprueba que signifique lo mismo.",
     struck_text: "El texto tachado bajo «{column}» se importa como texto normal. Elimínalo si no lo quieres.",
-    picture_ignored: "Una imagen situada sobre las celdas no se importa. Comprueba que se pueda jugar sin ella.",
+    picture_ignored: "Una imagen o una forma sobre las celdas no se importa. Comprueba que se pueda jugar sin ella.",
     control_skipped: "Es una salida, una meta o un punto de paso ({type}). Solo se importan los controles.",
+    several_scores: "Este control vale {first} en un recorrido y {second} en otro. Se usa el primer valor.",
     date_cell:
       "La celda bajo «{column}» es una fecha o una hora, quizá por error. Dale formato de texto y escríbela de nuevo.",
     formula_cell:
