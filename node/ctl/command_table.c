@@ -33,6 +33,8 @@ const struct argp_option ctl_options[] = {
     LONG(URL, "url", "URL",
          "The players' address of the cluster, such as https://play.example.org, for links. With "
          "it, codes and teams print QR code cards as HTML"),
+    LONG(COLUMN, "column", "COLUMN",
+         "The table's column of names: its letter, A to Z, or its heading"),
     LONG(EXTEND, "extend", NULL, "Give back the time that the pause has taken"),
     SHORT(LIMIT, 'l', "limit", "N", "Show at most N entries (1 to 1000)"),
     LONG(WRONG_CODES, "wrong-codes", NULL, "Sort by wrong codes instead of misses"),
@@ -204,10 +206,12 @@ const struct ctl_command_info ctl_commands[] = {
     {"teams list", "HUNT", ctl_teams, 1, 1, "List the teams with their player ids",
      .details = "A team is a player, so this lists all players. route.starts takes their ids. The "
                 "teams commands wait for the current epoch's leaderboard."},
-    {"teams add", "HUNT NAME...", ctl_add_teams, 2, CTL_WORDS_MAX, "Create teams", TAKES(URL),
+    {"teams add", "HUNT NAME...", ctl_add_teams, 2, CTL_WORDS_MAX, "Create teams",
+     TAKES(URL) | TAKES(COLUMN),
      .details =
          "A NAME of - reads standard input: one name per line, or a table with a column headed "
-         "Team or Name. A team that exists is kept, so the command can be repeated, unless a team "
+         "Team or Name, whose rows may repeat a team. A team that exists is kept, so the command "
+         "can be repeated, unless a team "
          "has renamed itself. join.max applies, but join.closed does not."},
     {"teams cards", "HUNT [TEAM...]", ctl_team_cards, 1, CTL_WORDS_MAX, "Print the teams' cards",
      TAKES(URL),

@@ -27,6 +27,7 @@ enum ctl_option {
     CTL_LEVEL,
     CTL_NEW,
     CTL_URL,
+    CTL_COLUMN,
     CTL_EXTEND,
     CTL_LIMIT,
     CTL_WRONG_CODES,

@@ -35,6 +35,8 @@ struct ctl_arguments {
     const char *out; /* export: the folder */
     char separator;  /* export */
 
+    const char *column; /* teams add: see roster_read() */
+
     bool new_codes;  /* codes: generate */
     const char *url; /* codes, teams, organiser: the base URL for links, or NULL */
 

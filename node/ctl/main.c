@@ -129,6 +129,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_OUT] = &arguments->out,         [CTL_KEY] = &arguments->key,
         [CTL_REASON] = &arguments->reason,   [CTL_BY] = &arguments->by,
         [CTL_WITHOUT] = &arguments->without, [CTL_CONNECT_TO] = &options->connect_to,
+        [CTL_COLUMN] = &arguments->column,
     };
     const struct {
         uint32_t *value, low, high;

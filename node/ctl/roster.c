@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cluster/base/utf8.h"
 #include "cluster/hunt/fold.h"
@@ -29,10 +30,11 @@ static const struct import_interrupt never = {0};
 struct roster_layout {
     char separator;
     uint32_t heading_line; /* 0: none */
-    unsigned column;       /* of the heading */
-    unsigned rows;         /* that are not blank */
-    unsigned wide_rows;    /* with several filled cells */
-    unsigned tight_rows;   /* with a separator that no space follows, as spreadsheets write it */
+    bool has_column;       /* otherwise each whole row is a name */
+    unsigned column;
+    unsigned rows;       /* that are not blank */
+    unsigned wide_rows;  /* with several filled cells */
+    unsigned tight_rows; /* with a separator that no space follows, as spreadsheets write it */
 };
 
 /* --- Spaces ----------------------------------------------------------------------------------- */
@@ -92,15 +94,52 @@ static bool is_among(const char *cell, const char *words)
     return strstr(words, word) != NULL;
 }
 
-static void find_heading(struct roster_layout *layout, const struct csv_rows *rows)
+#define RANK_NONE 3
+
+/* Folding would turn the two headings "Team,Name" into one. */
+static bool has_separator(const char *cell)
 {
-    for (size_t rank = 0; rank < sizeof headings / sizeof headings[0]; rank++) {
-        for (unsigned i = 0; i < csv_rows_filled(rows); i++) {
-            if (is_among(rows->cells[i], headings[rank])) {
-                layout->heading_line = rows->line;
-                layout->column = i;
-                return;
-            }
+    return strpbrk(cell, ",;") != NULL;
+}
+
+/* Lower is better. "Team #" is the team's number, which will do only if there is no name. */
+static unsigned rank_heading(const char *cell)
+{
+    if (has_separator(cell))
+        return RANK_NONE;
+    const unsigned rank = is_among(cell, headings[0])   ? 0
+                          : is_among(cell, headings[1]) ? 1
+                                                        : RANK_NONE;
+    const char *sign = strrchr(cell, '#');
+    return rank < RANK_NONE && sign != NULL && sign > cell + strspn(cell, " ") ? 2 : rank;
+}
+
+/* The exact text is better than the same words. */
+static unsigned rank_wanted(const char *cell, const char *wanted)
+{
+    char a[256], b[256];
+    size_t a_bytes = 0, b_bytes = 0;
+    if (wanted[0] != '\0' && strcasecmp(cell, wanted) == 0)
+        return 0;
+    const bool same = !has_separator(cell) &&
+                      utf8_prefix(wanted, strlen(wanted)) == strlen(wanted) &&
+                      fold(a, sizeof a, &a_bytes, cell, strlen(cell)) == STATUS_OK &&
+                      fold(b, sizeof b, &b_bytes, wanted, strlen(wanted)) == STATUS_OK &&
+                      a_bytes > 0 && a_bytes == b_bytes && memcmp(a, b, a_bytes) == 0;
+    return same ? 1 : RANK_NONE;
+}
+
+static void find_heading(struct roster_layout *layout, const struct csv_rows *rows,
+                         const char *wanted)
+{
+    unsigned best = RANK_NONE;
+    for (unsigned i = 0, cells = csv_rows_filled(rows); i < cells; i++) {
+        const unsigned rank =
+            wanted != NULL ? rank_wanted(rows->cells[i], wanted) : rank_heading(rows->cells[i]);
+        if (rank < best) {
+            best = rank;
+            layout->heading_line = rows->line;
+            layout->column = i;
         }
     }
 }
@@ -114,7 +153,9 @@ static bool is_tight(const char *row, const char *end, char separator)
     return false;
 }
 
-static enum status survey(struct roster_layout *ret_layout, const char *text, char separator)
+/* `wanted` is the heading to look for, or NULL for the usual ones. */
+static enum status survey(struct roster_layout *ret_layout, const char *text, char separator,
+                          const char *wanted)
 {
     struct roster_layout layout = {.separator = separator};
     struct csv_rows rows;
@@ -128,7 +169,7 @@ static enum status survey(struct roster_layout *ret_layout, const char *text, ch
         layout.wide_rows += filled > 1;
         layout.tight_rows += rows.count > 1 && is_tight(row, rows.text, separator);
         if (layout.heading_line == 0 && layout.rows <= (filled > 1 ? HEADING_ROWS_MAX : 1))
-            find_heading(&layout, &rows);
+            find_heading(&layout, &rows, wanted);
     }
     csv_rows_close(&rows);
     if (layout.rows == 1 && layout.wide_rows == 0)
@@ -140,18 +181,24 @@ static enum status survey(struct roster_layout *ret_layout, const char *text, ch
 }
 
 /* A comma or a semicolon may be part of a name, so it separates only what is clearly a table. */
-static enum status choose_layout(struct roster_layout *ret_layout, const char *text)
+static enum status choose_layout(struct roster_layout *ret_layout, const char *text,
+                                 const char *column)
 {
-    enum status status = survey(ret_layout, text, '\t');
+    const bool letter = column != NULL && isalpha((uint8_t)column[0]) && column[1] == '\0';
+    const char *wanted = letter ? NULL : column;
+    enum status status = survey(ret_layout, text, '\t', wanted);
     for (const char *separator = ";,";
          status == STATUS_OK && ret_layout->heading_line == 0 && *separator != '\0'; separator++) {
         struct roster_layout layout;
-        status = survey(&layout, text, *separator);
+        status = survey(&layout, text, *separator, wanted);
         const bool undecided = ret_layout->separator == '\t' && ret_layout->wide_rows == 0;
-        if (layout.heading_line > 0 ||
+        if (layout.heading_line > 0 || (undecided && letter && layout.wide_rows == layout.rows) ||
             (undecided && layout.rows > 1 && layout.tight_rows == layout.rows))
             *ret_layout = layout;
     }
+    ret_layout->has_column = letter || ret_layout->heading_line > 0;
+    if (letter)
+        ret_layout->column = (unsigned)(toupper((uint8_t)column[0]) - 'A');
     return status;
 }
 
@@ -184,7 +231,7 @@ static void write_name(char *ret_name, const struct roster_layout *layout,
     *ret_name = '\0';
     if (rows->damaged) { /* such as "Best" team */
         *(char *)mempcpy(ret_name, row, (size_t)(rows->text - row)) = '\0';
-    } else if (layout->heading_line > 0) {
+    } else if (layout->has_column) {
         (void)stpcpy(ret_name, csv_rows_cell(rows, layout->column));
     } else {
         for (unsigned i = 0, cells = csv_rows_filled(rows); i < cells; i++)
@@ -192,24 +239,33 @@ static void write_name(char *ret_name, const struct roster_layout *layout,
     }
 }
 
-static enum status take_row(struct roster *roster, const struct roster_layout *layout,
-                            const struct csv_rows *rows, const char *name)
+/* A class list has a row for each member of a team. `seen` has the names as its keys. */
+static enum status add_name(struct roster *roster, json_t *seen, bool in_table, const char *name)
 {
-    const bool several_cells = layout->heading_line == 0 && count_filled(rows) > 1;
+    if (in_table && json_object_get(seen, name) != NULL)
+        roster->repeated++;
+    else if (json_array_append_new(roster->names, json_string(name)) != 0 ||
+             json_object_set_new(seen, name, json_null()) != 0)
+        return STATUS_NO_MEMORY;
+    return STATUS_OK;
+}
+
+static enum status check_row(struct roster *roster, const struct roster_layout *layout,
+                             const struct csv_rows *rows, const char *name)
+{
+    const bool several_cells = !layout->has_column && count_filled(rows) > 1;
     if (rows->damaged && layout->wide_rows > 0)
         return refuse(roster, rows->line, "has a quotation mark that does not enclose its cell");
     if (several_cells && layout->separator != '\t')
         return refuse(roster, rows->line,
-                      "has several columns, but none has a heading such as Team; add one, or put "
-                      "each name in double quotes");
-    if (layout->heading_line > 0 && layout->wide_rows > 0 && is_among(name, totals))
+                      "has several columns, but none has a heading such as Team; add one, choose "
+                      "one with --column, or put each name in double quotes");
+    if (layout->has_column && layout->wide_rows > 0 && is_among(name, totals))
         return refuse(roster, rows->line, "is a total, not a team; delete it");
     if (roster->guessed_encoding && has_misread_letter(name))
         return refuse(roster, rows->line,
                       "is in neither UTF-8 nor Windows-1252; save the file as UTF-8");
     roster->joined = roster->joined || several_cells;
-    if (name[0] != '\0' && json_array_append_new(roster->names, json_string(name)) != 0)
-        return STATUS_NO_MEMORY;
     return STATUS_OK;
 }
 
@@ -219,7 +275,8 @@ static enum status read_names(struct roster *roster, const struct roster_layout 
     struct csv_rows rows;
     enum status status = csv_rows_open(&rows, text, strlen(text), layout->separator, &never);
     char *name = malloc(strlen(text) + 1);
-    if (name == NULL)
+    json_t *seen = json_object();
+    if (name == NULL || seen == NULL)
         status = STATUS_NO_MEMORY;
     for (const char *row = text; status == STATUS_OK; row = rows.text) {
         status = csv_rows_next(&rows);
@@ -227,24 +284,34 @@ static enum status read_names(struct roster *roster, const struct roster_layout 
             continue;
         write_name(name, layout, &rows, row);
         roster_collapse_spaces(name);
-        status = take_row(roster, layout, &rows, name);
+        status = check_row(roster, layout, &rows, name);
+        if (status == STATUS_OK && name[0] != '\0')
+            status = add_name(roster, seen, layout->has_column, name);
     }
     csv_rows_close(&rows);
+    json_decref(seen);
     free(name);
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
 
-static enum status read_text(struct roster *roster, const char *text)
+static enum status read_text(struct roster *roster, const char *text, const char *column)
 {
     if (strncmp(text, "sep=", 4) == 0 && strcspn(text, "\n") == 5) /* Excel's hint */
         text += 5;
     struct roster_layout layout;
-    const enum status status = choose_layout(&layout, text);
+    enum status status = choose_layout(&layout, text, column);
     roster->heading_line = layout.heading_line;
-    return status == STATUS_OK ? read_names(roster, &layout, text) : status;
+    if (status == STATUS_OK && (column == NULL || layout.has_column))
+        status = read_names(roster, &layout, text);
+    if (status != STATUS_OK || column == NULL || json_array_size(roster->names) > 0)
+        return status;
+    (void)snprintf(roster->refusal, sizeof roster->refusal,
+                   "the column of --column is missing or empty; give its letter, or its heading");
+    return STATUS_INVALID;
 }
 
-enum status roster_read(struct roster *ret_roster, const char *bytes, size_t size)
+enum status roster_read(struct roster *ret_roster, const char *bytes, size_t size,
+                        const char *column)
 {
     struct hunt_faults faults = {0};
     struct decoded decoded;
@@ -258,7 +325,7 @@ enum status roster_read(struct roster *ret_roster, const char *bytes, size_t siz
     }
     ret_roster->guessed_encoding =
         decoded.encoding != NULL && strcmp(decoded.encoding, "Windows-1252") == 0;
-    status = read_text(ret_roster, decoded.text);
+    status = read_text(ret_roster, decoded.text, column);
     decoded_fini(&decoded);
     return status;
 }

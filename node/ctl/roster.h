@@ -14,14 +14,17 @@
 struct roster {
     json_t *names;         /* owned; with collapsed spaces, not empty, and otherwise unchecked */
     uint32_t heading_line; /* of the heading whose column was read; 0: none */
+    unsigned repeated;     /* rows of a table that name the team of an earlier one */
     bool joined;           /* a name consists of several cells */
     bool guessed_encoding; /* the file is not Unicode, and was read as Windows-1252 */
     char refusal[200];
 };
 
-/* Returns STATUS_INVALID with the reason in `refusal`, or STATUS_NO_MEMORY. The caller releases
- * `names` in every case. */
-MUST_USE enum status roster_read(struct roster *ret_roster, const char *bytes, size_t size);
+/* `column` is the letter or the heading of the names' column, or NULL to detect it. Returns
+ * STATUS_INVALID with the reason in `refusal`, or STATUS_NO_MEMORY. The caller releases `names` in
+ * every case. */
+MUST_USE enum status roster_read(struct roster *ret_roster, const char *bytes, size_t size,
+                                 const char *column);
 
 /* Trims the text in place, and turns each run of white space into one space, so that names that
  * look the same are the same. */

@@ -211,7 +211,7 @@ static struct ctl_answer prepare(struct team_job *job, const struct ctl_argument
         return ctl_problem(CODE_BASE_REFUSAL);
     struct ctl_answer answer = {.ok = true};
     if (arguments->words[1] != NULL)
-        answer = team_names_read(job->names, arguments->words + 1);
+        answer = team_names_read(job->names, arguments->words + 1, arguments->column);
     return answer.ok ? team_list_read(&job->list, job->ctl, job->hunt) : answer;
 }
 

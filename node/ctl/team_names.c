@@ -51,7 +51,7 @@ static struct ctl_answer add_name(json_t *names, const char *text)
     return ctl_problem(detail);
 }
 
-static void print_notes(const struct roster *roster)
+static void print_notes(const struct roster *roster, const char *column)
 {
     if (roster->guessed_encoding)
         (void)fputs("Warning: standard input is not UTF-8, and was read as Windows-1252; check the "
@@ -60,20 +60,29 @@ static void print_notes(const struct roster *roster)
     if (roster->heading_line > 0)
         (void)fprintf(stderr, "Line %u is a heading; the names are those below it.\n",
                       roster->heading_line);
+    else if (column != NULL)
+        (void)fputs(
+            "No heading such as Team was found, so the first row is a team too. To skip it, give "
+            "--column its heading.\n",
+            stderr);
+    if (roster->repeated > 0)
+        (void)fprintf(stderr, "Rows with the same name are one team, so %zu rows give %zu.\n",
+                      json_array_size(roster->names) + roster->repeated,
+                      json_array_size(roster->names));
     if (roster->joined)
         (void)fputs("No column has a heading such as Team, so the cells of each row are joined.\n",
                     stderr);
 }
 
-static struct ctl_answer add_file(json_t *names, const char *bytes, size_t size)
+static struct ctl_answer add_file(json_t *names, const char *bytes, size_t size, const char *column)
 {
     struct roster roster;
     if (size > INPUT_BYTES_MAX)
         return ctl_problem("standard input has more than 1 MiB");
-    const enum status status = roster_read(&roster, bytes, size);
+    const enum status status = roster_read(&roster, bytes, size, column);
     struct ctl_answer answer = {.ok = true};
     if (status == STATUS_OK)
-        print_notes(&roster);
+        print_notes(&roster, column);
     else
         answer = ctl_problem_from(json_sprintf(
             "standard input: %s", status == STATUS_INVALID ? roster.refusal : "out of memory"));
@@ -83,7 +92,7 @@ static struct ctl_answer add_file(json_t *names, const char *bytes, size_t size)
     return answer;
 }
 
-static struct ctl_answer add_input(json_t *names)
+static struct ctl_answer add_input(json_t *names, const char *column)
 {
     char *bytes;
     size_t size;
@@ -92,16 +101,21 @@ static struct ctl_answer add_input(json_t *names)
         (void)snprintf(detail, sizeof detail, "standard input: %s", strerror(errno));
         return ctl_problem(detail);
     }
-    const struct ctl_answer answer = add_file(names, bytes, size);
+    const struct ctl_answer answer = add_file(names, bytes, size, column);
     free(bytes);
     return answer;
 }
 
-struct ctl_answer team_names_read(json_t *names, const char *const *words)
+struct ctl_answer team_names_read(json_t *names, const char *const *words, const char *column)
 {
+    bool has_input = false;
+    for (const char *const *word = words; *word != NULL; word++)
+        has_input |= input_is_standard(*word);
+    if (column != NULL && !has_input)
+        return ctl_problem("--column needs a table on standard input; give - as the NAME");
     struct ctl_answer answer = {.ok = true};
     for (; answer.ok && *words != NULL; words++)
-        answer = input_is_standard(*words) ? add_input(names) : add_name(names, *words);
+        answer = input_is_standard(*words) ? add_input(names, column) : add_name(names, *words);
     return answer.ok && json_array_size(names) == 0 ? ctl_problem("standard input has no names")
                                                     : answer;
 }

@@ -6,7 +6,8 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct roster roster;
-    const enum status status = roster_read(&roster, (const char *)data, size);
+    static const char *const columns[] = {NULL, NULL, "b", "Class"};
+    const enum status status = roster_read(&roster, (const char *)data, size, columns[size % 4]);
     CHECK(status == STATUS_OK || (status == STATUS_INVALID && roster.refusal[0] != '\0'));
     for (size_t i = 0; i < json_array_size(roster.names); i++) {
         const char *name = json_string_value(json_array_get(roster.names, i));

@@ -121,6 +121,13 @@ def test_a_roster_gives_the_column_of_teams(node):
     assert red["player"] in out and "Größe; 2" in out, out
 
 
+def test_a_class_list_gives_the_teams_of_a_chosen_column(node):
+    put(node, "houses", "join: { code: HAFEN }")
+    roster = b"Name,House\nAna,Red\nBo,Blue\nCy,Red\n"
+    out, err = ctl(node, "teams", "add", "houses", "-", "--column", "House", stdin=roster)
+    assert "Created 2 of 2" in err and "3 rows give 2" in err and "Blue" in out and "Ana" not in out, (out, err)
+
+
 def lines(count):
     return "".join("Team %d\n" % number for number in range(count)).encode()
 
@@ -137,6 +144,8 @@ def test_bad_input_creates_nothing(node):
         (["lists", "-"], b"Foxes,5a\nOwls,5b\n", "line 1 has several columns"),
         (["lists", "-"], "ok\nŻubry\n".encode("cp1250"), "line 2 is in neither UTF-8"),
         (["lists", "ok", "--url", "play.example"], b"", "--url must be"),
+        (["lists", "-", "--column", "C"], b"Foxes,5a\nOwls,5b\n", "is missing or empty"),
+        (["lists", "ok", "--column", "A"], b"", "needs a table on standard input"),
         (["lists", "-"], b"\n \n", "no names"),
         (["lists", "-"], b"PK\x03\x04\x00\x00\x00\xff\x00", "must be text"),
         (["lists", "-"], b"\n" * (2 ** 20 + 1), "more than 1 MiB"),

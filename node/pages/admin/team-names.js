@@ -18,7 +18,10 @@
  *
  * @typedef {object} PastedRoster
  * @property {string[]} names Empty if it is refused.
+ * @property {string[]} columns The headings of a table, or else its first row. Empty for a list.
+ * @property {number} [column] The one that was read, from 0.
  * @property {number} [headingLine]
+ * @property {number} [repeated] Rows of a table that name the team of an earlier one.
  * @property {boolean} [joined] A name consists of several cells.
  * @property {{ line: number, why: "quote" | "columns" | "total" }} [refusal]
  */
@@ -27,6 +30,8 @@
 const HEADING_ROWS_MAX = 3;
 /** A row with more lines is assumed to have an unclosed quote. */
 const ROW_LINES_MAX = 32;
+/** The columns A to Z can be chosen. */
+const COLUMNS_MAX = 26;
 
 /** As folded. Beside a column of teams, one of names lists their members, so it ranks lower. */
 const HEADINGS = [
@@ -88,6 +93,14 @@ function readRows(lines, separator) {
 const isTight = (/** @type {Row} */ { text, cells = [] }, /** @type {string} */ separator) =>
   cells.length > 1 && new RegExp(`${separator}(?! )`).test(text);
 
+/** Lower is better. "Team #" is the team's number, which will do only if there is no name. */
+function rankHeading(/** @type {string} */ cell) {
+  const rank = HEADINGS.findIndex((words) => words.includes(fold(cell)));
+  // Folding would turn the two headings "Team,Name" into one.
+  if (rank < 0 || /[,;]/.test(cell)) return Infinity;
+  return cell.trimStart().lastIndexOf("#") > 0 ? HEADINGS.length : rank;
+}
+
 /**
  * @param {Row[]} rows
  * @param {string} separator
@@ -99,10 +112,9 @@ function findHeading(rows, separator) {
   // The only team may be called Team.
   const candidates = rows.slice(0, HEADING_ROWS_MAX).filter((row, i) => row.filled > 1 || (i === 0 && rows.length > 1));
   for (const { line, cells = [] } of candidates) {
-    for (const words of HEADINGS) {
-      const column = cells.findIndex((cell) => words.includes(fold(cell)));
-      if (column >= 0) return { line, column };
-    }
+    const ranks = cells.map(rankHeading);
+    const best = ranks.reduce((a, b) => Math.min(a, b), Infinity);
+    if (best < Infinity) return { line, column: ranks.indexOf(best) };
   }
   return undefined;
 }
@@ -127,19 +139,34 @@ function chooseTable(lines) {
 
 /**
  * @param {string} pasted
+ * @param {number} [chosen] The column of names, from 0. By default, the headings decide.
  * @returns {PastedRoster}
  */
-export function readPastedRoster(pasted) {
+export function readPastedRoster(pasted, chosen) {
   // Excel may begin with a hint at its separator.
   const lines = pasted.replace(/^\ufeff?(sep=.$)?/m, "").split(/\r\n?|\n/);
   const { separator, rows, wide, heading } = chooseTable(lines);
-  const names = [];
+  const column = chosen ?? heading?.column;
+  const isTable = column !== undefined;
+  const first = rows.find((row) => (heading ? row.line === heading.line : row.filled > 1));
+  const columns = wide ? (first?.cells ?? []).slice(0, COLUMNS_MAX).map(collapseSpaces) : [];
+  const refuse = (/** @type {PastedRoster["refusal"]} */ refusal) => ({ names: [], columns, column, refusal });
+  const all = [];
   for (const { line, text, cells, filled } of rows.filter((row) => row.line > (heading?.line ?? 0))) {
-    const name = collapseSpaces(!cells ? text : heading ? (cells[heading.column] ?? "") : cells.join(" "));
-    if (!cells && wide) return { names: [], refusal: { line, why: "quote" } };
-    if (!heading && filled > 1 && separator !== "\t") return { names: [], refusal: { line, why: "columns" } };
-    if (heading && wide && TOTALS.includes(fold(name))) return { names: [], refusal: { line, why: "total" } };
-    if (name) names.push(name);
+    const name = collapseSpaces(!cells ? text : isTable ? (cells[column] ?? "") : cells.join(" "));
+    if (!cells && wide) return refuse({ line, why: "quote" });
+    if (!isTable && filled > 1 && separator !== "\t") return refuse({ line, why: "columns" });
+    if (isTable && wide && TOTALS.includes(fold(name))) return refuse({ line, why: "total" });
+    if (name) all.push(name);
   }
-  return { names, headingLine: heading?.line, joined: !heading && wide };
+  // A class list has a row for each member of a team.
+  const names = isTable ? [...new Set(all)] : all;
+  const repeated = all.length - names.length;
+  return { names, columns, column, headingLine: heading?.line, repeated, joined: !isTable && wide };
+}
+
+/** A text from which `readPastedRoster` reads exactly these names. */
+export function writeRoster(/** @type {string[]} */ names) {
+  const text = names.map((name) => (/[",;]|^sep=/.test(name) ? `"${name.replaceAll('"', '""')}"` : name)).join("\n");
+  return readPastedRoster(text).headingLine ? `Team\n${text}` : text;
 }

@@ -22,13 +22,15 @@ export const nameKey = (/** @type {string} */ name) =>
  * The names in a pasted list or table. `fault` says why there are none, and `note` how a table was read.
  *
  * @param {string} text
+ * @param {number} [column]
  */
-export function readTeamNames(text) {
-  const { names, headingLine, joined, refusal } = readPastedRoster(text);
+export function readTeamNames(text, column) {
+  const { names, headingLine, repeated, joined, refusal } = readPastedRoster(text, column);
+  const layout = headingLine ? t.roster.heading(headingLine) : joined ? t.roster.joined : "";
   return {
     names: names.filter(nameKey),
     fault: refusal ? t.roster[refusal.why](refusal.line) : "",
-    note: headingLine ? t.roster.heading(headingLine) : joined ? t.roster.joined : "",
+    note: repeated ? `${layout} ${t.roster.repeated}`.trim() : layout,
   };
 }
 

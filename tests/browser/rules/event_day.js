@@ -9,6 +9,7 @@ Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } })
 globalThis.document = { documentElement: {} };
 const { checkTeamNames, firstStationOf, nameKey, needingStart, readTeamNames, splitTeamNames, spreadStarts } =
   await import(new URL("admin/team-rules.js", PAGES));
+const { readPastedRoster, writeRoster } = await import(new URL("admin/team-names.js", PAGES));
 const { isStuck, rowsOf, tallyOf } = await import(new URL("admin/day/progress-rules.js", PAGES));
 const { wordsOf } = await import(new URL("shared/words.js", PAGES));
 Object.assign(wordsOf("invite"), (await import(new URL("admin/words/invite-en.js", PAGES))).default);
@@ -25,10 +26,10 @@ test("names are read as people paste them", () => {
 
 for (const roster of JSON.parse(readFileSync(new URL("../../unit/node/ctl/rosters.json", import.meta.url), "utf8"))) {
   test(`a roster is read as cairnctl reads it: ${roster.about}`, () => {
-    const { names, fault, note } = readTeamNames(roster.text);
+    const { names, fault, note } = readTeamNames(roster.text, roster.column && roster.column.charCodeAt(0) - 65);
     assert.deepEqual(names, roster.names ?? []);
     assert.match(fault, roster.refused ? new RegExp(`^${roster.refused}`, "i") : /^$/);
-    assert.match(note, { heading: /is a heading/, joined: /are joined/ }[roster.note] ?? /^$/);
+    assert.match(note, { heading: /is a heading/, joined: /are joined/, repeated: /one team/ }[roster.note] ?? /^$/);
   });
 }
 
@@ -47,10 +48,19 @@ test("any names survive a table as a spreadsheet writes it", () => {
     const table = [["Class", "Team"], ...rows].map((row) => row.map(cell).join(separator)).join("\r\n");
     assert.deepEqual(
       splitTeamNames(table),
-      rows.map(([, name]) => name.replace(/\s+/g, " ")),
+      [...new Set(rows.map(([, name]) => name.replace(/\s+/g, " ")))],
       JSON.stringify(table),
     );
   }
+});
+
+test("the names of a chosen column survive as a list", () => {
+  for (const names of [["Name", "Ana"], ["1,2", "3,4"], ['"Best"', "Go, Team!"], ["sep=x", "Owls"]])
+    assert.deepEqual(splitTeamNames(writeRoster(names)), names);
+});
+
+test("the columns A to Z can be chosen", () => {
+  assert.deepEqual(readPastedRoster(range(27).join("\t")).columns, range(26).map(String));
 });
 
 test("a quoted cell has at most 32 lines", () => {

@@ -83,9 +83,13 @@ export default {
     joined:
       "Aucune colonne n’a d’en-tête comme «\u00a0Équipe\u00a0»\u00a0: les cellules de chaque ligne sont donc réunies.",
     first: (name) => `La première équipe est «\u00a0${name}\u00a0».`,
+    repeated: "Les lignes qui portent le même nom forment une seule équipe.",
+    column: "Colonne des équipes",
+    choose: "Choisir une colonne",
+    firstRow: "Si la première ligne est un en-tête, supprimez-la.",
     quote: (line) => `La ligne ${line} contient un guillemet qui n’encadre pas sa cellule.`,
     columns: (line) =>
-      `La ligne ${line} a plusieurs colonnes, mais aucune n’a d’en-tête comme «\u00a0Équipe\u00a0». Ajoutez-en un, ou mettez chaque nom entre guillemets droits.`,
+      `La ligne ${line} a plusieurs colonnes, mais aucune n’a d’en-tête comme «\u00a0Équipe\u00a0». Choisissez une colonne, ou mettez chaque nom entre guillemets droits.`,
     total: (line) => `La ligne ${line} est un total, pas une équipe. Supprimez-la.`,
   },
   listing: "Vérification des équipes existantes. Cela prend quelques secondes\u00a0; gardez cette page ouverte.",

@@ -12,8 +12,12 @@ static void check_vector(const json_t *vector)
 {
     const char *text = print_text(vector, "text"), *refused = print_text(vector, "refused");
     struct roster roster;
-    const enum status status = roster_read(&roster, text, strlen(text));
-    const char *note = roster.heading_line > 0 ? "heading" : roster.joined ? "joined" : "";
+    const enum status status = roster_read(&roster, text, strlen(text),
+                                           json_string_value(json_object_get(vector, "column")));
+    const char *note = roster.repeated > 0       ? "repeated"
+                       : roster.heading_line > 0 ? "heading"
+                       : roster.joined           ? "joined"
+                                                 : "";
     const bool expected = refused[0] != '\0'
                               ? status == STATUS_INVALID && strstr(roster.refusal, refused) != NULL
                               : status == STATUS_OK && !roster.guessed_encoding &&
@@ -37,10 +41,38 @@ TEST(every_vector_gives_its_names_or_its_refusal)
     json_decref(vectors);
 }
 
+static void assert_column(const char *text, const char *column, const char *expected)
+{
+    struct roster roster;
+    const enum status status = roster_read(&roster, text, strlen(text), column);
+    char *names = json_dumps(roster.names, 0);
+    const char *got = status == STATUS_OK ? names : roster.refusal;
+    if (strstr(got, expected) == NULL)
+        fail_msg("%s of %s gives %s", column, text, got);
+    free(names);
+    json_decref(roster.names);
+}
+
+TEST(a_column_is_chosen_by_its_heading)
+{
+    assert_column("Rajd;;\nKlasa;Drużyna;\n5a;Orły;\n5b;Orły;\n", "DRUŻYNA", "[\"Orły\"]");
+    assert_column("Team #,Team\n1,Hawks\n", "team", "[\"Hawks\"]");
+    assert_column("Team,Team #\nHawks,1\n", "Team #", "[\"1\"]");
+    assert_column("House\nRed\nRed\n", "House", "[\"Red\"]");
+    assert_column("Foxes, 5a\nOwls, 5b\n", "a", "[\"Foxes\", \"Owls\"]");
+}
+
+TEST(a_missing_column_is_refused)
+{
+    static const char *const columns[] = {"House", "C", "", "?", "\xff"};
+    for (size_t i = 0; i < sizeof columns / sizeof columns[0]; i++)
+        assert_column("Team,,,Class\nFoxes,x,,5a\n", columns[i], "is missing or empty");
+}
+
 static enum status read_legacy(const char *text)
 {
     struct roster roster;
-    const enum status status = roster_read(&roster, text, strlen(text));
+    const enum status status = roster_read(&roster, text, strlen(text), NULL);
     assert_true(status != STATUS_OK || roster.guessed_encoding);
     json_decref(roster.names);
     return status;
