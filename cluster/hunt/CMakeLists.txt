@@ -3,6 +3,7 @@ cairn_sources(cairn_cluster
     answer_match.c
     answer_normal.c
     answer_number.c
+    answer_patterns.c
     answer_words.c
     attempts.c
     awards.c

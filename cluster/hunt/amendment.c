@@ -59,6 +59,7 @@ bool amendment_suffices(const struct definition *base, const struct definition *
     struct definition view = patched(uploaded, &undo);
     view.instance = base->instance;
     view.binds_tokens = base->binds_tokens;
+    view.matcher = base->matcher;
     view.treasures = malloc((base->treasure_count + 1U) * sizeof *view.treasures);
     if (view.treasures == NULL)
         return false;

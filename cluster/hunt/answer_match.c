@@ -2,11 +2,11 @@
 
 #include <string.h>
 
+#include "cluster/base/check.h"
 #include "cluster/hunt/answer_number.h"
+#include "cluster/hunt/answer_patterns.h"
 #include "cluster/hunt/answer_words.h"
 #include "cluster/values/answer_text.h"
-
-#define LETTERS "abcdefghijklmnopqrstuvwxyz"
 
 /* Runs of digits that single punctuation characters join, such as 9:05 or 14.7.1789. */
 struct digit_chain {
@@ -54,7 +54,7 @@ static bool needs_exact(const char *text)
             continue;
         }
         const char character = text[at++];
-        if ((text[at] == '#' && normal_is_in(character, LETTERS)) ||
+        if ((text[at] == '#' && normal_is_letter(character)) ||
             (text[at] == '\0' && normal_is_in(character, "-*")) ||
             (normal_is_digit(text[at]) && normal_is_in(character, "-.") &&
              (at == 1 || normal_is_in(text[at - 2], " (="))))
@@ -97,12 +97,67 @@ static void make_exact_form(char ret_form[NORMAL_BYTES_MAX + 1], const char *tex
     *ret_form = '\0';
 }
 
-static bool matches_exactly(const char *key, const char *typed)
+static bool matches_exactly(const char *key, const char *typed, bool as_formulas)
 {
     char of_key[NORMAL_BYTES_MAX + 1], of_typed[NORMAL_BYTES_MAX + 1];
     make_exact_form(of_key, key);
     make_exact_form(of_typed, typed);
+    if (as_formulas) {
+        answer_formula_shorten(of_key);
+        answer_formula_shorten(of_typed);
+    }
     return strcmp(of_key, of_typed) == 0;
+}
+
+static bool matches_as_text(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    if (rule->edition == MATCHER_SECOND && (answer_is_formula(key) || answer_is_formula(typed)))
+        return matches_exactly(key, typed, true);
+    if (needs_exact(key) || needs_exact(typed))
+        return matches_exactly(key, typed, false);
+    return answer_words_match(rule, key, typed);
+}
+
+/* The result fits, because a word is shorter than what folding can make of one byte. */
+static void spell_ampersands(char ret_text[NORMAL_BYTES_MAX + 1], const char *text,
+                             const char *word)
+{
+    size_t bytes = 0;
+    for (; *text != '\0'; text++) {
+        const size_t added = *text == '&' ? strlen(word) : 1;
+        CHECK(bytes + added <= NORMAL_BYTES_MAX);
+        memcpy(ret_text + bytes, *text == '&' ? word : text, added);
+        bytes += added;
+    }
+    ret_text[bytes] = '\0';
+}
+
+static bool matches_spelt_out(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    static const char *const words[AMPERSAND_WORDS] = {"and", "und", "et", "y"};
+    if (strchr(key, '&') == NULL && strchr(typed, '&') == NULL)
+        return false;
+    for (size_t i = 0; i < AMPERSAND_WORDS; i++) {
+        char of_key[NORMAL_BYTES_MAX + 1], of_typed[NORMAL_BYTES_MAX + 1];
+        spell_ampersands(of_key, key, words[i]);
+        spell_ampersands(of_typed, typed, words[i]);
+        if (matches_as_text(rule, of_key, of_typed))
+            return true;
+    }
+    return false;
+}
+
+/* The key is no number. */
+static bool matches_other(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    if (rule->match == MATCH_EXACT)
+        return matches_exactly(key, typed, false);
+    if (rule->edition == MATCHER_FIRST)
+        return matches_as_text(rule, key, typed);
+    if (answer_is_list(key))
+        return answer_list_matches(key, typed);
+    return matches_as_text(rule, key, typed) || answer_time_matches(key, typed) ||
+           matches_spelt_out(rule, key, typed);
 }
 
 /* Emoji at the end count if both texts have some, or if they are all that there is to compare. */
@@ -115,27 +170,26 @@ static void drop_decoration(struct normal_answer *a, struct normal_answer *b)
     b->text[b->bytes = b->plain_bytes] = '\0';
 }
 
-bool answer_matches_normal(const struct answer_rule *rule, const char *key,
-                           const struct normal_answer *typed)
+enum answer_comparison answer_compare(const struct answer_rule *rule, const char *key,
+                                      const struct normal_answer *typed)
 {
     struct normal_answer of_key, of_typed;
     answer_normalise(&of_key, key);
     memcpy(&of_typed, typed, offsetof(struct normal_answer, text) + typed->bytes + 1);
     struct number_key number;
-    const bool numeric = rule->match != MATCH_EXACT && answer_number_read_key(&number, of_key.text);
+    const bool numeric =
+        rule->match != MATCH_EXACT && answer_number_read_key(&number, rule->edition, of_key.text);
     drop_decoration(&of_key, &of_typed);
     if (numeric)
-        return answer_number_matches(&number, rule->tolerance, of_typed.text);
-    if (rule->match == MATCH_EXACT || needs_exact(of_key.text) || needs_exact(of_typed.text))
-        return matches_exactly(of_key.text, of_typed.text);
-    return answer_words_match(of_key.text, of_typed.text, rule->match == MATCH_TYPOS);
+        return answer_number_compare(rule, &number, of_typed.text);
+    return matches_other(rule, of_key.text, of_typed.text) ? COMPARED_RIGHT : COMPARED_WRONG;
 }
 
 bool answer_matches(const struct answer_rule *rule, const char *key, const char *typed)
 {
     struct normal_answer normal;
     answer_normalise(&normal, typed);
-    return answer_matches_normal(rule, key, &normal);
+    return answer_compare(rule, key, &normal) == COMPARED_RIGHT;
 }
 
 bool answer_code_decides(const struct answer_rule *rule, const char *key)
@@ -147,19 +201,28 @@ bool answer_code_decides(const struct answer_rule *rule, const char *key)
     struct normal_answer normal;
     struct number_key number;
     answer_normalise(&normal, key);
-    return rule->match != MATCH_EXACT && !answer_number_read_key(&number, normal.text) &&
+    if (rule->edition == MATCHER_SECOND &&
+        (answer_is_list(normal.text) || answer_is_formula(normal.text)))
+        return false;
+    return rule->match != MATCH_EXACT &&
+           !answer_number_read_key(&number, rule->edition, normal.text) &&
            !needs_exact(normal.text);
 }
 
-struct answer_key answer_read_key(const char *key)
+struct answer_key answer_read_key_in(enum matcher_edition edition, const char *key)
 {
     struct normal_answer normal;
     struct number_key number;
     answer_normalise(&normal, key);
-    if (!answer_number_read_key(&number, normal.text))
+    if (!answer_number_read_key(&number, edition, normal.text))
         return (struct answer_key){0};
     return (struct answer_key){.number = true,
                                .millionths = number.millionths,
                                .has_unit = number.unit[0] != '\0',
                                .ambiguous = number.ambiguous};
+}
+
+struct answer_key answer_read_key(const char *key)
+{
+    return answer_read_key_in(MATCHER_FIRST, key);
 }

@@ -60,6 +60,18 @@ bool normal_is_in(char character, const char *set)
     return (signed char)character > 0 && strchr(set, character) != NULL;
 }
 
+bool normal_begins_with_any(const char *text, const char *const *entries, bool whole_word)
+{
+    for (; *entries != NULL; entries++) {
+        if (text[0] != (*entries)[0])
+            continue;
+        const size_t bytes = strlen(*entries);
+        if (strncmp(text, *entries, bytes) == 0 && !(whole_word && normal_is_letter(text[bytes])))
+            return true;
+    }
+    return false;
+}
+
 void normal_copy_without(char *ret_text, const char *text, const char *dropped)
 {
     bool drops[UINT8_MAX + 1] = {false};
@@ -196,7 +208,8 @@ static size_t count_plain_bytes(const struct normal_answer *normal)
     return decorated ? plain : normal->bytes;
 }
 
-void answer_normalise(struct normal_answer *ret_normal, const char *text)
+/* Returns false as soon as the result is known to exceed `bytes_max`. */
+static bool normalise(struct normal_answer *ret_normal, const char *text, size_t bytes_max)
 {
     ret_normal->bytes = 0;
     for (uint32_t previous = 0; *text != '\0'; text += fold_first_bytes(text)) {
@@ -205,10 +218,24 @@ void answer_normalise(struct normal_answer *ret_normal, const char *text)
             (void)append_replaced(ret_normal, point);
         else
             append_character(ret_normal, text, previous);
+        if (ret_normal->bytes > bytes_max && !ends_in(ret_normal, " ."))
+            return false;
         previous = point;
     }
     while (ends_in(ret_normal, " ."))
         ret_normal->bytes--;
     ret_normal->text[ret_normal->bytes] = '\0';
+    return true;
+}
+
+void answer_normalise(struct normal_answer *ret_normal, const char *text)
+{
+    (void)normalise(ret_normal, text, NORMAL_BYTES_MAX);
     ret_normal->plain_bytes = count_plain_bytes(ret_normal);
+}
+
+bool answer_has_form(const char *text, const struct normal_answer *form)
+{
+    struct normal_answer normal;
+    return normalise(&normal, text, form->bytes) && strcmp(normal.text, form->text) == 0;
 }

@@ -1,4 +1,4 @@
-/* cluster/hunt/answer_normal.h -- The normal form of an answer (docs/answers.md#normalising). It is
+/* cluster/hunt/answer_normal.h -- The normal form of an answer (answer_match.md#normalising). It is
  * folded (fold.h), but keeps its spaces and punctuation, which numbers need. Frozen, like
  * answer_match.h. */
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_NORMAL_H
@@ -25,6 +25,10 @@ struct normal_answer {
 /* Takes valid UTF-8 of at most ANSWER_BYTES_MAX bytes. */
 void answer_normalise(struct normal_answer *ret_normal, const char *text);
 
+/* Returns true if the text's normal form is `form`. The work is bounded by that of the form, and
+ * one lookup for each character. */
+bool answer_has_form(const char *text, const struct normal_answer *form);
+
 /* Returns true if the character is in the set of ASCII characters, which the end of a text never
  * is. */
 bool normal_is_in(char character, const char *set);
@@ -33,6 +37,14 @@ static inline bool normal_is_digit(char character)
 {
     return character >= '0' && character <= '9';
 }
+
+static inline bool normal_is_letter(char character)
+{
+    return character >= 'a' && character <= 'z';
+}
+
+/* `entries` ends with NULL. With `whole_word`, none of a to z may follow the entry. */
+bool normal_begins_with_any(const char *text, const char *const *entries, bool whole_word);
 
 /* Copies a normal text, or a part of one, without the ASCII characters of `dropped`. */
 void normal_copy_without(char *ret_text, const char *text, const char *dropped);

@@ -13,11 +13,53 @@ static const char *const units[] = {"",    "mm",  "cm",  "m",  "km",   "mm2", "c
                                     "km2", "mm3", "cm3", "m3", "km3",  "g",   "kg",  "ml",
                                     "l",   "s",   "min", "h",  "km/h", "°",   "°c",  "%"};
 
+/* The second edition's units, and its names for units, which may also end in s. */
+static const char *const added_units[] = {"ft", "mph", "м", "км", "кг"};
+static const struct {
+    const char *unit;
+    const char *names[6];
+} unit_names[] = {
+    {"mm", {"millimetre", "millimeter", "milimetro"}},
+    {"cm", {"centimetre", "centimeter", "centimetro", "zentimeter"}},
+    {"m", {"metre", "meter", "metro"}},
+    {"km", {"kilometre", "kilometer", "kilometro"}},
+    {"ft", {"foot", "feet"}},
+    {"g", {"gram", "gramm", "gramme", "gramo"}},
+    {"kg", {"kilo", "kilogram", "kilogramm", "kilogramme", "kilogramo"}},
+    {"l", {"litre", "liter", "litro"}},
+    {"s", {"second", "sekunde", "sekunden", "seconde", "segundo"}},
+    {"min", {"minute", "minuten", "minuto"}},
+    {"h", {"hour", "stunde", "stunden", "heure", "hora"}},
+    {"°", {"degree", "degre", "grad", "grado"}},
+    {"°c", {"celsius", "degreescelsius", "degrescelsius", "gradcelsius", "gradoscelsius"}},
+    {"%", {"percent", "prozent", "pourcent", "porciento"}},
+    {"€", {"euro"}},
+    {"$", {"dollar", "dolar"}},
+};
+
+/* Tails that may change the value, in their normal form: as whole words, and as beginnings. */
+/* clang-format off */
+static const char *const changing_words[] = {
+    "k", "x", "bn", "mil", "mille", "mio", "mrd", "tsd", "tiers", "quart", "quarts",
+    "and", "or", "und", "oder", "et", "ou", "y", "o",
+    "bc", "bce", "b.c", "a.c", "a. c", NULL};
+static const char *const changing_starts[] = {
+    "+", "*", "/", "^", "&", "π",
+    "half", "halves", "halb", "demi", "third", "drittel", "tercio", "quarter", "viertel", "cuarto",
+    "dozen", "dutzend", "douzaine", "docena", "hundred", "hundert", "thousand", "tausend",
+    "million", "millon", "milliard", "billion", "billon", "trillion",
+    "v. chr", "v.chr", "v chr", "vor chr", "av. j", "av j", "avant j", "antes de c", "до н",
+    "тыс", "млн", "млрд", "миллион", "миллиард", "万", "萬", "千", "百", "億", "亿",
+    /* Korean 백, 천, 만 and 억. */
+    "\u1107\u1162\u11a8", "\u110e\u1165\u11ab", "\u1106\u1161\u11ab", "\u110b\u1165\u11a8", NULL};
+/* clang-format on */
+
 /* A text, split around its number. */
 struct number_parts {
     bool negative;
     char body[NORMAL_BYTES_MAX + 1]; /* from after the sign to the last digit */
     char unit[NORMAL_BYTES_MAX + 1]; /* the currency sign before, and all after, without spaces */
+    const char *tail;                /* all after the body, in the text */
 };
 
 struct number_reading {
@@ -39,6 +81,36 @@ static const char *find(const char *const *entries, size_t count, const char *te
 static const char *find_currency(const char *text, bool whole)
 {
     return find(currencies, sizeof currencies / sizeof currencies[0], text, whole);
+}
+
+static const char *find_named_unit(const char *text)
+{
+    for (size_t i = 0; i < sizeof unit_names / sizeof unit_names[0]; i++) {
+        for (const char *const *name = unit_names[i].names; *name != NULL; name++) {
+            if (text[0] != (*name)[0])
+                continue;
+            const size_t bytes = strlen(*name);
+            if (strncmp(text, *name, bytes) == 0 && text[bytes + (text[bytes] == 's')] == '\0')
+                return unit_names[i].unit;
+        }
+    }
+    return find(added_units, sizeof added_units / sizeof added_units[0], text, true);
+}
+
+/* Returns the unit's symbol, or NULL if the text is no unit. */
+static const char *find_unit(enum matcher_edition edition, const char *text)
+{
+    const char *unit = find(units, sizeof units / sizeof units[0], text, true);
+    if (unit == NULL)
+        unit = find_currency(text, true);
+    return unit == NULL && edition == MATCHER_SECOND ? find_named_unit(text) : unit;
+}
+
+static bool changes_value(const char *tail)
+{
+    tail += strspn(tail, " ,-(");
+    return *tail != '\0' && (normal_begins_with_any(tail, changing_words, true) ||
+                             normal_begins_with_any(tail, changing_starts, false));
 }
 
 /* Returns the length of the text up to its last digit, which is not the exponent of m2 or m3. */
@@ -72,6 +144,7 @@ static void split(struct number_parts *ret_parts, const char *text)
     ret_parts->negative = sign == '-';
     memcpy(ret_parts->body, text, bytes);
     ret_parts->body[bytes] = '\0';
+    ret_parts->tail = text + bytes;
     normal_copy_without(ret_parts->unit + currency_bytes, text + bytes, " ");
 }
 
@@ -167,57 +240,83 @@ static struct number_reading read_fraction(const char *body)
 }
 
 /* The first reading is the one that a key prefers. */
-static void read_body(struct number_reading ret_readings[2], const char *body)
+static void read_parts(struct number_reading ret_readings[2], enum matcher_edition edition,
+                       const struct number_parts *parts)
 {
+    const char *body = edition == MATCHER_SECOND && changes_value(parts->tail) ? "" : parts->body;
     ret_readings[0] = strchr(body, '/') != NULL ? read_fraction(body) : read_decimal(body, ".");
     ret_readings[1] = read_decimal(body, ",");
 }
 
-bool answer_number_read_key(struct number_key *ret_key, const char *key)
+/* Matches 1960s, which is no number of seconds. */
+static bool is_decade(const struct number_parts *parts)
+{
+    return strcmp(parts->tail, "s") == 0 && strspn(parts->body, NORMAL_DIGITS) == 4 &&
+           parts->body[4] == '\0';
+}
+
+bool answer_number_read_key(struct number_key *ret_key, enum matcher_edition edition,
+                            const char *key)
 {
     struct number_parts parts;
     struct number_reading readings[2];
     if (strpbrk(key, NORMAL_DIGITS) == NULL)
         return false;
     split(&parts, key);
-    read_body(readings, parts.body);
+    read_parts(readings, edition, &parts);
     const struct number_reading *reading = &readings[readings[0].valid ? 0 : 1];
-    const char *unit = find(units, sizeof units / sizeof units[0], parts.unit, true);
-    if (unit == NULL)
-        unit = find_currency(parts.unit, true);
-    if (!reading->valid || reading->unfit_for_key || unit == NULL)
+    if (!reading->valid || reading->unfit_for_key ||
+        (edition == MATCHER_SECOND && is_decade(&parts)))
         return false;
     *ret_key = (struct number_key){
         .millionths = parts.negative ? -reading->millionths : reading->millionths,
-        .unit = unit,
+        .unit = find_unit(edition, parts.unit),
         .ambiguous = readings[1].valid && readings[1].millionths != reading->millionths};
-    return true;
+    return ret_key->unit != NULL;
 }
 
-static bool accepts_unit(const char *unit, const char *typed)
+static bool accepts_unit(enum matcher_edition edition, const char *unit, const char *typed)
 {
     char bare[NORMAL_BYTES_MAX + 1];
     normal_copy_without(bare, typed, ".,-!?\"')");
-    if (unit[0] == '\0' || bare[0] == '\0' || strcmp(bare, unit) == 0)
+    if (unit[0] == '\0' || bare[0] == '\0')
         return true;
-    return strcmp(unit, "°c") == 0 && (strcmp(bare, "°") == 0 || strcmp(bare, "c") == 0);
+    const char *symbol = find_unit(edition, bare);
+    if (symbol == NULL)
+        symbol = bare;
+    return strcmp(symbol, unit) == 0 ||
+           (strcmp(unit, "°c") == 0 && (strcmp(symbol, "°") == 0 || strcmp(symbol, "c") == 0));
 }
 
-bool answer_number_matches(const struct number_key *key, int64_t tolerance, const char *typed)
+/* Nobody gives three decimals for a whole number, so 3,000 is not 3. Of two different readings, the
+ * larger one is the grouped one. */
+static void keep_grouped(struct number_reading readings[2])
+{
+    if (readings[0].valid && readings[1].valid)
+        readings[readings[0].millionths > readings[1].millionths].valid = false;
+}
+
+enum answer_comparison answer_number_compare(const struct answer_rule *rule,
+                                             const struct number_key *key, const char *typed)
 {
     struct number_parts parts;
     struct number_reading readings[2];
     split(&parts, typed + strspn(typed, "\"'(= "));
     if (typed[strspn(typed, NORMAL_DIGITS " ")] == '\0')
         normal_copy_without(parts.body, typed, " ");
-    if (!accepts_unit(key->unit, parts.unit))
-        return false;
-    read_body(readings, parts.body);
+    read_parts(readings, rule->edition, &parts);
+    if (!readings[0].valid && !readings[1].valid)
+        return COMPARED_NO_NUMBER;
+    if (!accepts_unit(rule->edition, key->unit, parts.unit))
+        return COMPARED_WRONG;
+    if (rule->edition == MATCHER_SECOND && rule->tolerance == 0 && !key->ambiguous &&
+        key->millionths % MILLION == 0)
+        keep_grouped(readings);
     for (size_t i = 0; i < 2; i++) {
         const int64_t value = parts.negative ? -readings[i].millionths : readings[i].millionths;
-        if (readings[i].valid && value >= key->millionths - tolerance &&
-            value <= key->millionths + tolerance)
-            return true;
+        if (readings[i].valid && value >= key->millionths - rule->tolerance &&
+            value <= key->millionths + rule->tolerance)
+            return COMPARED_RIGHT;
     }
-    return false;
+    return COMPARED_WRONG;
 }

@@ -1,5 +1,5 @@
 /* cluster/hunt/answer_number.h -- Numbers in answers, as different countries write them
- * (docs/answers.md#numbers). All texts are in the normal form of answer_normal.h. Frozen, like
+ * (answer_match.md#numbers). All texts are in the normal form of answer_normal.h. Frozen, like
  * answer_match.h. */
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_NUMBER_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_NUMBER_H
@@ -8,6 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cluster/hunt/answer_match.h"
+
 struct number_key {
     int64_t millionths;
     const char *unit; /* static; "": none */
@@ -15,10 +17,11 @@ struct number_key {
 };
 
 /* Returns false if the key is not a number. */
-bool answer_number_read_key(struct number_key *ret_key, const char *key);
+bool answer_number_read_key(struct number_key *ret_key, enum matcher_edition edition,
+                            const char *key);
 
-/* `tolerance` is in millionths. */
-bool answer_number_matches(const struct number_key *key, int64_t tolerance, const char *typed);
+enum answer_comparison answer_number_compare(const struct answer_rule *rule,
+                                             const struct number_key *key, const char *typed);
 
 /* Returns true if the text, which begins and ends with a digit, is a whole number in groups, such
  * as 20,000 or 1'250'000. */

@@ -7,27 +7,44 @@
 #define SINGULAR_LENGTH_MIN 3
 #define TYPO_LENGTH_MIN     6
 #define IGNORED             " " NORMAL_PUNCTUATION
+#define WORD_ENDS           " -,!?\")"
 
 static const char *const articles[] = {"the ", "a ",    "an ",  "le ",  "la ",  "les ",
                                        "l'",   "un ",   "une ", "der ", "die ", "das ",
                                        "ein ", "eine ", "el ",  "los ", "las ", "una "};
 
+/* A and la are also notes. */
+static const char *const note_words[] = {"minor", "major",  "flat",      "sharp", "moll",
+                                         "dur",   "mineur", "majeur",    "menor", "mayor",
+                                         "bemol", "diese",  "sostenido", NULL};
+
 struct word_forms {
     char whole[NORMAL_BYTES_MAX + 1]; /* without spaces and punctuation */
     const char *bare;                 /* the same, without a leading article */
+    const char *words;                /* the text after that article */
 };
 
-static void make_forms(struct word_forms *ret_forms, const char *text)
+static bool is_note(const char *article, const char *rest)
+{
+    return (strcmp(article, "a ") == 0 || strcmp(article, "la ") == 0) &&
+           normal_begins_with_any(rest, note_words, true);
+}
+
+static void make_forms(struct word_forms *ret_forms, const char *text, bool knows_notes)
 {
     normal_copy_without(ret_forms->whole, text, IGNORED);
     ret_forms->bare = ret_forms->whole;
     text = strchr(text, ret_forms->whole[0]); /* past what is ignored */
+    ret_forms->words = text;
     for (size_t i = 0; i < sizeof articles / sizeof articles[0]; i++) {
         if (text[0] != articles[i][0])
             continue;
         const size_t letters = strlen(articles[i]) - 1;
-        if (strncmp(text, articles[i], letters + 1) == 0 && ret_forms->whole[letters] != '\0')
-            ret_forms->bare = ret_forms->whole + letters;
+        if (strncmp(text, articles[i], letters + 1) != 0 || ret_forms->whole[letters] == '\0' ||
+            (knows_notes && is_note(articles[i], text + letters + 1)))
+            continue;
+        ret_forms->bare = ret_forms->whole + letters;
+        ret_forms->words = text + letters + 1;
     }
 }
 
@@ -41,6 +58,16 @@ static bool has_characters(const char *text, size_t count)
 {
     for (; count > 0 && *text != '\0'; count--)
         text += first_bytes(text);
+    return count == 0;
+}
+
+/* The vowel and the final consonant of a Hangul syllable are characters of their own. */
+static bool has_letters(const char *text, size_t count)
+{
+    for (; count > 0 && *text != '\0'; text += first_bytes(text)) {
+        const uint32_t point = fold_first_point(text);
+        count -= point < 0x1160 || point > 0x11ff;
+    }
     return count == 0;
 }
 
@@ -94,22 +121,48 @@ static bool splits_digits_differently(const char *a, const char *b)
     }
 }
 
-bool answer_words_match(const char *key, const char *typed, bool typos)
+/* Moves to the next label, such as the C of Vitamin C or the VIII of Henry VIII. Returns its
+ * length, or 0 at the end of the text. */
+static size_t find_label(const char **text)
 {
+    for (;;) {
+        *text += strspn(*text, IGNORED);
+        const size_t bytes = strcspn(*text, WORD_ENDS);
+        if (bytes == first_bytes(*text) || bytes == strspn(*text, "ivx"))
+            return bytes;
+        *text += bytes;
+    }
+}
+
+static bool have_same_labels(const char *a, const char *b)
+{
+    for (size_t bytes; (bytes = find_label(&a)) == find_label(&b); a += bytes, b += bytes) {
+        if (bytes == 0 || memcmp(a, b, bytes) != 0)
+            return bytes == 0;
+    }
+    return false;
+}
+
+bool answer_words_match(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    const bool second = rule->edition == MATCHER_SECOND;
     const bool no_digits =
         strpbrk(key, NORMAL_DIGITS) == NULL && strpbrk(typed, NORMAL_DIGITS) == NULL;
     if (!no_digits && splits_digits_differently(key, typed))
         return false;
     struct word_forms of_key, of_typed;
-    make_forms(&of_key, key);
-    make_forms(&of_typed, typed);
+    make_forms(&of_key, key, second);
+    make_forms(&of_typed, typed, false);
     const char *const forms[] = {of_typed.whole, of_typed.bare};
+    bool typo = false;
     for (size_t i = 0; i < 2; i++) {
-        /* An article must not make a short word long enough for a typo: the cat, the car. */
         if (is_same_word(of_key.whole, forms[i], no_digits) ||
-            is_same_word(of_key.bare, forms[i], no_digits) ||
-            (typos && no_digits && is_typo_of(forms[i], of_key.bare)))
+            is_same_word(of_key.bare, forms[i], no_digits))
             return true;
+        /* An article must not make a short word long enough for a typo: the cat, the car. */
+        typo =
+            typo || (rule->match == MATCH_TYPOS && no_digits && is_typo_of(forms[i], of_key.bare));
     }
-    return false;
+    return typo && (!second || (has_letters(of_key.bare, TYPO_LENGTH_MIN) &&
+                                have_same_labels(of_key.words, of_typed.words)));
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/hash.h"
+#include "cluster/hunt/answer_normal.h"
 #include "cluster/hunt/list.h"
 
 _Static_assert(sizeof(struct attempt) == 88, "the manual gives a row's size");
@@ -100,6 +101,20 @@ struct attempts_made attempts_made(const struct attempts *attempts, uint32_t pla
         }
     }
     return made;
+}
+
+bool attempts_have_form(const struct attempts *attempts, uint32_t player, uint16_t treasure,
+                        const struct answer_text *answer)
+{
+    struct normal_answer form;
+    answer_normalise(&form, answer->text);
+    struct attempts_walk walk = attempts_of_player(attempts, player, treasure);
+    for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;) {
+        if (row->kind == ATTEMPT_WRONG && !row->answer.cut &&
+            answer_has_form(row->answer.text, &form))
+            return true;
+    }
+    return false;
 }
 
 void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure)

@@ -75,6 +75,11 @@ struct attempts_made {
 struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,
                                    uint16_t treasure, const struct answer_text *answer);
 
+/* Returns true if one of the player's wrong answers has the normal form of this one, which is not
+ * cut. Those that are cut do not count. */
+bool attempts_have_form(const struct attempts *attempts, uint32_t player, uint16_t treasure,
+                        const struct answer_text *answer);
+
 /* Empties the texts of a player's rows for one treasure. Their costs stay. */
 void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure);
 

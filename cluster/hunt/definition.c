@@ -133,6 +133,8 @@ struct definition_feature definition_feature(const struct definition *definition
 /* The level of what the system group and hunt commands add to a definition. */
 static uint32_t added_rules(const struct definition *definition)
 {
+    if (definition->matcher != MATCHER_FIRST)
+        return LEVEL_SECOND_MATCHER;
     if (definition->binds_tokens)
         return LEVEL_TOKEN_INSTANCE;
     if (definition->instance != 0)

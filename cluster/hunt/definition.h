@@ -53,6 +53,12 @@ enum answer_match {
     MATCH_EXACT = 3,
 };
 
+/* The edition of the rules for typed answers (answer_match.md). A hunt keeps its own. */
+enum matcher_edition {
+    MATCHER_FIRST = 0,
+    MATCHER_SECOND = 1,
+};
+
 /* A hint that a player can ask for. */
 struct treasure_tip {
     const char *text;
@@ -159,6 +165,8 @@ struct definition_work {
     uint32_t position; /* a claim without a code or a name */
     uint32_t lookup;   /* any other */
     uint32_t keys;     /* in addition, for an answer: the keys of one question */
+    bool ampersand;    /* a key has one */
+    bool keeps_wrong;  /* a typed answer may be compared with the player's earlier ones */
 };
 
 struct definition {
@@ -198,6 +206,7 @@ struct definition {
      * it survives a recovery without the system group. */
     uint64_t instance;
     bool binds_tokens; /* set likewise, from LEVEL_TOKEN_INSTANCE on: tokens cover `instance` */
+    enum matcher_edition matcher; /* set likewise, by LEVEL_SECOND_MATCHER */
 
     /* Set only in versions that a hunt command creates, never by a file. */
     uint32_t resumes;     /* the number of the pause that this version ends; 0: none */

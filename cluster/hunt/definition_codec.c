@@ -9,7 +9,8 @@
  *   u8 further flags, only with that flag and never 0: 1 unlisted; from level 10: 2 display,
  *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens,
  *             64 play flags follow, 128 retired
- *   u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open
+ *   u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open;
+ *             from level 13: 8 the second matcher
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
@@ -74,6 +75,7 @@
 #define FLAG_KEEP      1u
 #define FLAG_LOBBY     2u
 #define FLAG_OPEN      4u
+#define FLAG_MATCHER   8u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
@@ -128,7 +130,8 @@ static uint8_t play_flags(const struct definition *definition)
 {
     return (uint8_t)((definition->keep_answers ? FLAG_KEEP : 0u) |
                      (definition->lobby ? FLAG_LOBBY : 0u) |
-                     (definition->join.open ? FLAG_OPEN : 0u));
+                     (definition->join.open ? FLAG_OPEN : 0u) |
+                     (definition->matcher == MATCHER_SECOND ? FLAG_MATCHER : 0u));
 }
 
 static uint8_t further_flags(const struct definition *definition)
@@ -492,11 +495,12 @@ static void take_optional(struct reader *reader, struct definition *definition, 
 
 static void take_play_flags(struct reader *reader, struct definition *definition)
 {
-    const uint8_t flags = take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN);
+    const uint8_t flags = take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN | FLAG_MATCHER);
     reader->failed |= flags == 0;
     definition->keep_answers = (flags & FLAG_KEEP) != 0;
     definition->lobby = (flags & FLAG_LOBBY) != 0;
     definition->join.open = (flags & FLAG_OPEN) != 0;
+    definition->matcher = (flags & FLAG_MATCHER) != 0 ? MATCHER_SECOND : MATCHER_FIRST;
 }
 
 static uint8_t take_further_flags(struct reader *reader, struct definition *definition,

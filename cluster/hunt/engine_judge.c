@@ -413,6 +413,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         fill_treasure(hunt, verdict->treasure->number, result);
     result->outcome = verdict->outcome;
     result->final = is_final(engine, result);
+    result->why = verdict->no_number ? WHY_NOT_A_NUMBER : WHY_NONE;
     result->how = verdict->how;
     result->points = verdict->points;
     result->score = player->score;

@@ -4,6 +4,9 @@
 
 #include "cluster/hunt/answer_match.h"
 
+/* A longer key does not make its question ask for a number. Every player's page reads the keys. */
+#define NUMBER_KEY_BYTES_MAX 32
+
 static bool is_logged_as(const char *text, const struct answer_text *answer)
 {
     struct answer_text logged;
@@ -37,18 +40,43 @@ static bool matches_by_code(const struct treasure *treasure, const struct answer
     return false;
 }
 
-enum question_verdict question_judge(const struct treasure *treasure, const struct action *claim)
+/* All of question_asks_number() but reading the keys. */
+static bool may_ask_number(enum matcher_edition edition, const struct treasure *treasure)
+{
+    bool may = edition == MATCHER_SECOND &&
+               (treasure->match == MATCH_AUTO || treasure->match == MATCH_TYPOS);
+    for (uint16_t i = 0; may && i < treasure->answer_count; i++)
+        may = strlen(treasure->answers[i].text) <= NUMBER_KEY_BYTES_MAX;
+    return may;
+}
+
+bool question_asks_number(enum matcher_edition edition, const struct treasure *treasure)
+{
+    bool asks = may_ask_number(edition, treasure);
+    for (uint16_t i = 0; asks && i < treasure->answer_count; i++)
+        asks = answer_read_key_in(edition, treasure->answers[i].text).number;
+    return asks;
+}
+
+enum question_verdict question_judge(enum matcher_edition edition, const struct treasure *treasure,
+                                     const struct action *claim)
 {
     if (treasure->choice_count > 0)
         return judge_choice(treasure, &claim->answer);
-    const struct answer_rule rule = {.match = treasure->match, .tolerance = treasure->tolerance};
+    if (claim->answer.cut && question_asks_number(edition, treasure))
+        return ANSWER_NO_NUMBER;
+    const struct answer_rule rule = {treasure->match, treasure->tolerance, edition};
     if (rule.match == MATCH_TEXT || claim->answer.cut)
         return matches_by_code(treasure, &rule, &claim->code) ? ANSWER_RIGHT : ANSWER_WRONG;
     struct normal_answer typed;
     answer_normalise(&typed, claim->answer.text);
+    bool no_number = true;
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
-        if (answer_matches_normal(&rule, treasure->answers[i].text, &typed))
+        const enum answer_comparison compared =
+            answer_compare(&rule, treasure->answers[i].text, &typed);
+        if (compared == COMPARED_RIGHT)
             return ANSWER_RIGHT;
+        no_number = no_number && compared == COMPARED_NO_NUMBER;
     }
-    return ANSWER_WRONG;
+    return no_number && may_ask_number(edition, treasure) ? ANSWER_NO_NUMBER : ANSWER_WRONG;
 }

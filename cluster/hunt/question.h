@@ -32,13 +32,25 @@ static inline uint32_t question_tries_left(const struct treasure *treasure, uint
     return wrong < tries ? tries - wrong : tries > 0;
 }
 
+/* Returns true if its wrong answers are stored. */
+static inline bool question_keeps_wrong(const struct definition *definition,
+                                        const struct treasure *treasure)
+{
+    return definition->keep_answers || question_tries(treasure) > 0 || treasure->wrong_cost > 0;
+}
+
+/* Returns true if the question asks for a number, so that any other answer is ANSWER_NO_NUMBER. */
+bool question_asks_number(enum matcher_edition edition, const struct treasure *treasure);
+
 enum question_verdict {
     ANSWER_RIGHT,
     ANSWER_WRONG,
     ANSWER_NO_CHOICE, /* from an old page, or queued before an edit: it costs nothing */
+    ANSWER_NO_NUMBER, /* it costs nothing either, and cannot be right whatever the keys are */
 };
 
 /* The claim must be a REQUEST_ANSWER that names the treasure. */
-enum question_verdict question_judge(const struct treasure *treasure, const struct action *claim);
+enum question_verdict question_judge(enum matcher_edition edition, const struct treasure *treasure,
+                                     const struct action *claim);
 
 #endif

@@ -460,6 +460,22 @@ static void judge_help(const struct trial *trial, const struct rules_candidate *
     }
 }
 
+/* `made` compares the claim's bytes. Different guesses can be cut to the same text, but different
+ * choices cannot. */
+static bool is_repeated(const struct trial *trial, const struct treasure *treasure,
+                        const struct attempts_made *made)
+{
+    const struct answer_text *answer = &trial->action->answer;
+    if (treasure->choice_count > 0)
+        return made->repeated;
+    if (answer->cut || made->wrong == 0)
+        return false;
+    return made->repeated ||
+           (trial->hunt->definition->matcher == MATCHER_SECOND &&
+            attempts_have_form(trial->attempts, players_slot(trial->players, trial->player),
+                               treasure->number, answer));
+}
+
 /* Rule 7 for an answer to a question that the player can solve here and now. */
 static void judge_answer(const struct trial *trial, const struct rules_candidate *named,
                          struct verdict *verdict)
@@ -473,13 +489,15 @@ static void judge_answer(const struct trial *trial, const struct rules_candidate
     const bool has_row = made.wrong < (tries > 0 ? tries : TRIES_MAX);
     verdict->needs_row = counts && has_row;
 
-    const enum question_verdict judged = question_judge(treasure, trial->action);
+    const enum question_verdict judged =
+        question_judge(definition->matcher, treasure, trial->action);
     if (judged == ANSWER_RIGHT)
         judge_candidate(trial, named, verdict);
-    /* Different guesses can be cut to the same text, but different choices cannot. */
-    if (judged != ANSWER_WRONG || (made.repeated && (!answer->cut || treasure->choice_count > 0)))
+    verdict->no_number = judged == ANSWER_NO_NUMBER;
+    if (judged != ANSWER_WRONG || !question_keeps_wrong(definition, treasure) ||
+        is_repeated(trial, treasure, &made))
         return;
-    if (has_row && (counts || definition->keep_answers)) {
+    if (has_row) {
         verdict->attempt = ATTEMPT_WRONG;
         verdict->tried = treasure->number;
         verdict->cost = treasure->wrong_cost;

@@ -39,6 +39,7 @@ struct verdict {
     struct bucket bucket; /* if `took_token`: the updated bucket */
     uint64_t pace_us;     /* the time used for the speed and rate checks */
     uint8_t how;          /* found: enum how */
+    bool no_number;       /* nothing: the question asks for a number, and the answer is none */
     /* Whether it needs space for an attempt. That does not depend on the answer, or a full list
      * would make guesses free. Otherwise the attempt is stored only if there is space. */
     bool needs_row;

@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/hunt/answer_match.h"
 #include "cluster/hunt/geo.h"
+#include "cluster/hunt/question.h"
 #include "cluster/hunt/treasure_codes.h"
 
 /* Normalising and comparing one byte. Beyond ASCII, it may fold to FOLD_GROWTH_MAX bytes. */
@@ -12,6 +14,8 @@
 /* A typed answer is normalised once, but compared with each key. */
 #define TYPED_FACTOR 3
 #define KEY_WORK     64
+/* An earlier answer may be padded with characters that its form lacks (answer_has_form). */
+#define PADDING_WORK (ANSWER_TEXT_BYTES_MAX * ASCII_WORK)
 
 static uint32_t larger(uint32_t a, uint32_t b)
 {
@@ -24,6 +28,11 @@ static uint32_t text_work(const char *text)
     for (; *text != '\0'; text++)
         work += (uint8_t)*text < 0x80 ? ASCII_WORK : OTHER_WORK;
     return work;
+}
+
+static bool has_ampersand(const char *text)
+{
+    return strchr(text, '&') != NULL || strstr(text, "＆") != NULL;
 }
 
 static uint32_t keys_work(const struct treasure *treasure)
@@ -90,16 +99,34 @@ static uint32_t scan_work(const struct definition *definition)
 struct definition_work work_of_definition(const struct definition *definition)
 {
     uint32_t hashes = definition->treasure_count, candidate = 0, keys = 0;
+    bool ampersand = false, keeps_wrong = false;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         hashes += treasure_code_count(treasure);
         candidate = larger(candidate, candidate_work(treasure));
         keys = larger(keys, keys_work(treasure));
+        for (uint16_t k = 0; treasure->match != MATCH_TEXT && k < treasure->answer_count; k++)
+            ampersand = ampersand || has_ampersand(treasure->answers[k].text);
+        if (treasure->answer_count > 0 && treasure->choice_count == 0)
+            keeps_wrong = keeps_wrong || question_keeps_wrong(definition, treasure);
     }
     const uint32_t route = route_work(definition);
     return (struct definition_work){.position = route + scan_work(definition),
                                     .lookup = route + hashes / 2 + 2 * candidate,
-                                    .keys = keys};
+                                    .keys = keys,
+                                    .ampersand = ampersand,
+                                    .keeps_wrong = keeps_wrong};
+}
+
+static uint32_t answer_work(const struct definition *definition, const char *text)
+{
+    const uint32_t typed = text_work(text);
+    uint32_t work = definition->work.keys + TYPED_FACTOR * typed;
+    if (definition->matcher == MATCHER_FIRST)
+        return work;
+    if (definition->work.ampersand || has_ampersand(text))
+        work *= 1 + AMPERSAND_WORDS;
+    return work + (definition->work.keeps_wrong ? typed + TRIES_MAX * (PADDING_WORK + typed) : 0);
 }
 
 uint32_t action_work(const struct definition *definition, const struct action *action,
@@ -110,7 +137,7 @@ uint32_t action_work(const struct definition *definition, const struct action *a
         const bool looked_up = code_given(&action->code) || action->request != REQUEST_NONE;
         work += looked_up ? definition->work.lookup : definition->work.position;
         if (action->request == REQUEST_ANSWER)
-            work += definition->work.keys + TYPED_FACTOR * text_work(action->answer.text);
+            work += answer_work(definition, action->answer.text);
     }
     return work > WORK_ACTION ? work : 0;
 }

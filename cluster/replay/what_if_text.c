@@ -14,8 +14,8 @@ bool text_is_ours(const struct what_if *what_if, uint32_t version,
     return version >= what_if->first_version && name_equal(&definition->hunt, &what_if->text->hunt);
 }
 
-/* Takes the treasure numbers from the first version of the hunt that appears in any log. */
-static bool give_numbers(struct what_if *what_if, const struct definition *first)
+/* Takes the treasure numbers and the matcher from the hunt's first version in any log. */
+static bool inherit(struct what_if *what_if, const struct definition *first)
 {
     struct definition_names *names = what_if->names;
     for (uint16_t i = 0; i < first->treasure_count; i++) {
@@ -28,6 +28,7 @@ static bool give_numbers(struct what_if *what_if, const struct definition *first
     }
     if (definition_number(what_if->text, names) != STATUS_OK)
         return what_if_fail(what_if, WHAT_IF_FULL);
+    what_if->text->matcher = first->matcher;
     what_if->found = true;
     return true;
 }
@@ -76,7 +77,7 @@ static bool may_replace(struct what_if *what_if, const struct what_if_lane *lane
         return what_if_fail(what_if, WHAT_IF_PLANE);
     if (definition_rules(what_if->text) > rules_of(lane))
         return what_if_fail(what_if, WHAT_IF_TOO_NEW);
-    return what_if->found || give_numbers(what_if, logged);
+    return what_if->found || inherit(what_if, logged);
 }
 
 static bool take_version(struct what_if *what_if, struct what_if_lane *lane,

@@ -42,6 +42,7 @@ static size_t uploaded_bytes(const struct definition *definition)
     struct definition uploaded = *definition;
     uploaded.instance = 0;
     uploaded.binds_tokens = false;
+    uploaded.matcher = MATCHER_FIRST;
     uploaded.resumes = 0;
     uploaded.paused_at_ms = 0;
     uploaded.keeps_freeze = false;

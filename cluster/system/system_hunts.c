@@ -232,6 +232,14 @@ static uint64_t next_instance(const struct system_state *state, const struct hun
     return instance != 0 ? instance : 1;
 }
 
+enum matcher_edition system_state_matcher(const struct system_state *state, const struct hunt *hunt)
+{
+    const struct hunt_version *active = version_before(hunt);
+    if (active != NULL && active->definition != NULL)
+        return active->definition->matcher;
+    return state->rules >= LEVEL_SECOND_MATCHER ? MATCHER_SECOND : MATCHER_FIRST;
+}
+
 void system_state_enter_definition(struct system_state *state, const struct record *record,
                                    struct hunt *hunt, struct definition *definition)
 {
@@ -239,6 +247,7 @@ void system_state_enter_definition(struct system_state *state, const struct reco
     definition->instance = next_instance(state, hunt);
     definition->binds_tokens =
         active != NULL ? active->definition->binds_tokens : state->rules >= LEVEL_TOKEN_INSTANCE;
+    definition->matcher = system_state_matcher(state, hunt);
     system_state_enter_version(state, record, hunt, definition, 0);
 }
 
@@ -281,7 +290,8 @@ enum status system_hunts_define(struct system_state *state, const struct record 
         return STATUS_INVALID;
     /* Only RESUME and DELETE may resume or end a hunt, and only this state assigns instances. */
     const bool reserved = definition->resumes != 0 || definition->ends ||
-                          definition->instance != 0 || definition->binds_tokens;
+                          definition->instance != 0 || definition->binds_tokens ||
+                          definition->matcher != MATCHER_FIRST;
     const enum status status =
         reserved ? STATUS_INVALID : enter_version(state, record, definition, change);
     if (status != STATUS_OK)

@@ -178,6 +178,10 @@ bool hunt_version_confirmed(const struct hunt_version *version);
 void system_state_check(const struct system_state *state, const struct definition *definition,
                         struct definition_faults *faults);
 
+/* Returns the edition that the hunt's next version gets. `hunt` is NULL for a new one. */
+enum matcher_edition system_state_matcher(const struct system_state *state,
+                                          const struct hunt *hunt);
+
 /* Returns the cluster's permanent secret of SECRET_BYTES, or NULL if it has none yet. It is never
  * used directly; the keys of player tokens are derived from it. */
 const uint8_t *system_state_secret(const struct system_state *state);

@@ -101,5 +101,6 @@
 #define LEVEL_DETOURS        13 /* of peers only: REACH, and relayed frames */
 #define LEVEL_UNLISTED_COPY  13 /* of a peer only: it takes a system state that lacks its boot */
 #define LEVEL_ATTEMPT_LIMITS 13 /* a hunt's attempts are bounded by its players, and reported */
+#define LEVEL_SECOND_MATCHER 13 /* new hunts and runs get the matcher's second edition */
 
 #endif

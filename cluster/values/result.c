@@ -4,8 +4,10 @@
 
 const char *why_name(enum why why)
 {
-    static const char *const names[WHY_COUNT] = {
-        [WHY_PAUSED] = "paused", [WHY_BANNED] = "banned", [WHY_TOKEN] = "token"};
+    static const char *const names[WHY_COUNT] = {[WHY_PAUSED] = "paused",
+                                                 [WHY_BANNED] = "banned",
+                                                 [WHY_TOKEN] = "token",
+                                                 [WHY_NOT_A_NUMBER] = "not_a_number"};
     CHECK(why < WHY_COUNT);
     return names[why];
 }
@@ -31,7 +33,7 @@ bool result_consumes_seq(const struct result *result)
         return false;
     default:
         /* A first result without a version means that the hunt had none. */
-        return result->why == WHY_NONE && !result->stranger &&
+        return !why_rejects(result->why) && !result->stranger &&
                (result->replayed || result->definition_version != 0);
     }
 }

@@ -17,11 +17,18 @@ enum why {
     WHY_BANNED = 2, /* ended */
     WHY_TOKEN = 3, /* invalid: the token is not the player's current one. The client's whole request
                     * is rejected */
+    WHY_NOT_A_NUMBER = 4, /* nothing: it cost no try. Unlike the others, it consumes the seq */
     WHY_COUNT,
 };
 
 /* Returns "paused", ...; NULL for WHY_NONE. */
 const char *why_name(enum why why);
+
+/* Returns true if the action was rejected before the hunt's rules judged it. */
+static inline bool why_rejects(enum why why)
+{
+    return why != WHY_NONE && why != WHY_NOT_A_NUMBER;
+}
 
 /* The result of the earlier action that used the same seq. */
 struct stored {

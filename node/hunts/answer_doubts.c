@@ -78,9 +78,10 @@ bool answer_has_alternatives(const char *text)
     return false;
 }
 
-bool answer_is_accepted(const struct treasure *treasure, const char *text)
+bool answer_is_accepted(enum matcher_edition edition, const struct treasure *treasure,
+                        const char *text)
 {
-    const struct answer_rule rule = {.match = treasure->match, .tolerance = treasure->tolerance};
+    const struct answer_rule rule = {treasure->match, treasure->tolerance, edition};
     struct code code;
     if (text == NULL || answer_code(&code, &treasure->id, text, strlen(text)) != STATUS_OK)
         return false;

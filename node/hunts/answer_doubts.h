@@ -13,6 +13,7 @@ bool answer_has_alternatives(const char *text);
 
 /* Returns true if the treasure, which must be valid, would accept the text as an answer. So its
  * title or id gives the answer away. Accepts NULL. */
-bool answer_is_accepted(const struct treasure *treasure, const char *text);
+bool answer_is_accepted(enum matcher_edition edition, const struct treasure *treasure,
+                        const char *text);
 
 #endif

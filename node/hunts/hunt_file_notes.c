@@ -216,17 +216,22 @@ static void note_start(const struct definition *before, const struct definition 
         hunt_fault(notes, 0, "lobby", fault_decays_in_lobby());
 }
 
-static void note_points(const struct definition *before, const struct definition *after,
-                        struct hunt_faults *notes)
+static void note_treasures(const struct definition *before, const struct definition *after,
+                           struct hunt_faults *notes)
 {
     struct name_index ids;
     name_index_treasures(&ids, before);
     for (uint16_t i = 0; i < after->treasure_count; i++) {
-        const uint16_t place = name_index_find(&ids, &after->treasures[i].id);
-        const uint32_t points = after->treasures[i].points;
-        if (place != NAME_INDEX_NONE && before->treasures[place].points != points)
+        const struct treasure *treasure = &after->treasures[i];
+        const uint16_t place = name_index_find(&ids, &treasure->id);
+        if (place == NAME_INDEX_NONE)
+            continue;
+        const struct treasure *old = &before->treasures[place];
+        if (old->points != treasure->points)
             hunt_fault(notes, 0, TREASURE_FIELD(i, "points"),
-                       fault_points_changed(before->treasures[place].points, points));
+                       fault_points_changed(old->points, treasure->points));
+        if (code_given(&old->code) && !code_given(&treasure->code))
+            hunt_fault(notes, 0, TREASURE_FIELD(i, "code"), fault_code_removed());
     }
 }
 
@@ -238,5 +243,5 @@ void hunt_note_change(const struct definition *before, const struct definition *
     hunt_note_route_change(before, after, notes);
     note_join_change(&before->join, &after->join, notes);
     note_start(before, after, notes);
-    note_points(before, after, notes);
+    note_treasures(before, after, notes);
 }

@@ -43,9 +43,9 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
 uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles_intended,
                                 uint16_t *ret_first);
 
-/* Warns if `after` removes `join`, reopens joining, keeps a join code that was public, changes
- * points or players' routes, or leaves the lobby without a start. `before` is NULL for a new hunt.
- * These notes have no line. */
+/* Warns if `after` removes `join` or a treasure's code, reopens joining, keeps a join code that was
+ * public, changes points or players' routes, or leaves the lobby without a start. `before` is NULL
+ * for a new hunt. These notes have no line. */
 void hunt_note_change(const struct definition *before, const struct definition *after,
                       struct hunt_faults *notes);
 

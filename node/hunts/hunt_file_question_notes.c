@@ -19,6 +19,7 @@ struct noted_treasure {
     struct hunt_faults *notes;
     const struct treasure *treasure;
     uint16_t at;
+    enum matcher_edition edition;
 };
 
 static void note(const struct noted_treasure *noted, const char *key, struct hunt_fault fault)
@@ -93,10 +94,11 @@ static struct hunt_fault ambiguity(int64_t millionths)
     return fault_ambiguous_number(number);
 }
 
-static bool has_bare_number(const struct treasure *treasure, int64_t millionths)
+static bool has_bare_number(const struct noted_treasure *noted, int64_t millionths)
 {
+    const struct treasure *treasure = noted->treasure;
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
-        const struct answer_key key = answer_read_key(treasure->answers[i].text);
+        const struct answer_key key = answer_read_key_in(noted->edition, treasure->answers[i].text);
         if (key.number && !key.has_unit && key.millionths == millionths)
             return true;
     }
@@ -104,13 +106,24 @@ static bool has_bare_number(const struct treasure *treasure, int64_t millionths)
 }
 
 /* If a part is accepted by itself, as in `[Washington, "Washington, D.C."]`, the rest is meant. */
-static bool has_unaccepted_alternatives(const struct treasure *treasure, const char *text)
+static bool has_unaccepted_alternatives(const struct noted_treasure *noted, const char *text)
 {
     char first[ANSWER_BYTES_MAX + 1];
     const size_t length = strcspn(text, ",;|/(");
     (void)snprintf(first, sizeof first, "%.*s", (int)length, text);
     return answer_has_alternatives(text) &&
-           (text[length] == '\0' || !answer_is_accepted(treasure, first));
+           (text[length] == '\0' || !answer_is_accepted(noted->edition, noted->treasure, first));
+}
+
+/* Matches `8 legs`, unless 8 is accepted too. */
+static bool lacks_bare_number(const struct noted_treasure *noted, const char *text)
+{
+    char number[ANSWER_BYTES_MAX + 1];
+    const size_t length = strcspn(text, " ");
+    (void)snprintf(number, sizeof number, "%.*s", (int)length, text);
+    return answer_read_key_in(noted->edition, number).number &&
+           strpbrk(text + length, DIGITS) == NULL &&
+           !answer_is_accepted(noted->edition, noted->treasure, number);
 }
 
 static void note_answer(const struct noted_treasure *noted, const char *key,
@@ -118,7 +131,8 @@ static void note_answer(const struct noted_treasure *noted, const char *key,
 {
     const struct treasure *treasure = noted->treasure;
     const bool numeric = treasure->match == MATCH_AUTO || treasure->match == MATCH_TYPOS;
-    const struct answer_key read = numeric ? answer_read_key(item->word) : (struct answer_key){0};
+    const struct answer_key read =
+        numeric ? answer_read_key_in(noted->edition, item->word) : (struct answer_key){0};
     if (item->remark)
         note(noted, key, fault_cut_by_comment());
     else if (treasure->match == MATCH_TEXT && has_punctuated_number(item->word))
@@ -127,10 +141,12 @@ static void note_answer(const struct noted_treasure *noted, const char *key,
         note(noted, key, fault_answer_split());
     else if (read.number && read.ambiguous)
         note(noted, key, ambiguity(read.millionths));
-    else if (read.number && read.has_unit && !has_bare_number(treasure, read.millionths))
+    else if (read.number && read.has_unit && !has_bare_number(noted, read.millionths))
         note(noted, key, fault_answer_has_unit());
-    else if (!read.number && has_unaccepted_alternatives(treasure, item->word))
+    else if (!read.number && has_unaccepted_alternatives(noted, item->word))
         note(noted, key, fault_answer_not_split());
+    else if (numeric && !read.number && lacks_bare_number(noted, item->word))
+        note(noted, key, fault_number_with_words());
 }
 
 static void note_typed_answers(const struct noted_treasure *noted)
@@ -184,9 +200,9 @@ static void note_question(const struct noted_treasure *noted)
         note_choices(noted);
     else if (treasure->answer_count > 0)
         note_typed_answers(noted);
-    if (answer_is_accepted(treasure, treasure->title))
+    if (answer_is_accepted(noted->edition, treasure, treasure->title))
         note(noted, "title", fault_reveals_answer());
-    if (answer_is_accepted(treasure, treasure->id.text))
+    if (answer_is_accepted(noted->edition, treasure, treasure->id.text))
         note(noted, "id", fault_reveals_answer__id());
 }
 
@@ -254,7 +270,8 @@ void hunt_note_questions(const struct tree *tree, const struct definition *defin
 {
     const struct tree_node *item = tree_member(tree->root, "treasures")->first;
     for (uint16_t i = 0; i < definition->treasure_count; i++, item = item->next) {
-        const struct noted_treasure noted = {tree, item, notes, &definition->treasures[i], i};
+        const struct noted_treasure noted = {
+            tree, item, notes, &definition->treasures[i], i, definition->matcher};
         note_question(&noted);
         if (noted.treasure->supply > 0)
             note_prize(&noted, definition);

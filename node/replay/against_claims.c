@@ -215,7 +215,7 @@ static bool is_asked(const struct against_claims *claims, const struct against_c
     const struct result *result = lane->result;
     if (lane->action.kind != ACTION_CLAIM || (lane->played >> lane->action.hunt & 1) != 0)
         return false;
-    return result->definition_version != 0 && !result->replayed && result->why == WHY_NONE &&
+    return result->definition_version != 0 && !result->replayed && !why_rejects(result->why) &&
            result->outcome != OUTCOME_STALE && result->outcome != OUTCOME_CONFLICT &&
            !against_deleted_omit_claim(claims->deleted, lane->action.hunt, result->epoch);
 }

@@ -3532,10 +3532,12 @@ components:
         seq: { $ref: "#/components/schemas/Quoted" }
         outcome: { $ref: "#/components/schemas/Outcome" }
         why:
-          enum: [paused, banned]
+          enum: [paused, banned, not_a_number]
           description: |
             `paused` (with `not_open`): the hunt is paused, or a version that extends it is not active yet. The same
-            `seq` can be retried later. `banned` (with `ended`): the player is banned.
+            `seq` can be retried later. `banned` (with `ended`): the player is banned. `not_a_number` (with `nothing`):
+            the question asks for a number, and the answer is none. It uses its `seq`, but no try and no points. A
+            replayed result lacks it.
         how: { $ref: "#/components/schemas/How" }
         treasure: { $ref: "#/components/schemas/Id", description: "With `nothing`: present if the wrong answer used a try or lowered the treasure's value." }
         points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
@@ -3589,6 +3591,8 @@ components:
           then: { properties: { outcome: { const: not_open } } }
         - if: { required: [why], properties: { why: { const: banned } } }
           then: { properties: { outcome: { const: ended } } }
+        - if: { required: [why], properties: { why: { const: not_a_number } } }
+          then: { properties: { outcome: { const: nothing }, treasure: false } }
         - if: { properties: { outcome: { not: { const: conflict } } } }
           then: { properties: { first: false } }
     Stored:
@@ -3953,6 +3957,7 @@ components:
         by_answer: { const: true, description: The treasure is claimed with `treasure` and `answer`. }
         placeless: { const: true, description: "With `by_code` or `by_answer`: that alone suffices, so the claim needs no position." }
         choices: { type: array, minItems: 2, maxItems: 6, items: { type: string, minLength: 1, maxLength: 200 }, description: The texts of which one is sent as `answer`. }
+        input: { const: number, description: "The question asks for a number. Any other answer is `nothing` with `why: not_a_number`." }
         tries_left: { type: integer, minimum: 1, maximum: 8, description: "A wrong answer with the last one closes the treasure, for no points. Absent if there is no limit." }
         wrong_cost: { type: integer, minimum: 1, description: What each different wrong answer takes off `points`. }
         tips:
@@ -4144,13 +4149,15 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [player, treasure, answer, time_ms, hlc]
+            required: [player, treasure, answer, form, time_ms, hlc]
             properties:
               player: { $ref: "#/components/schemas/Player16" }
               name: { $ref: "#/components/schemas/PlayerName" }
               treasure: { $ref: "#/components/schemas/Id" }
               answer: { type: string, maxLength: 64, description: "As typed, but trimmed, with spaces for control characters, and cut to 64 bytes. Show it as plain text." }
               cut: { const: true, description: The answer was longer. }
+              form: { type: string, description: "The answer without differences of case, accents and spacing, to group rows by. For a choice or a removed treasure, it equals `answer`." }
+              right: { const: true, description: "The hunt's newest version accepts this answer. A `cut` answer is only checked against choices." }
               time_ms: { $ref: "#/components/schemas/Count", description: "When it was judged." }
               hlc: { $ref: "#/components/schemas/Quoted", description: "Its timestamp, for a grant's `as_of`." }
         next_cursor: { type: string, minLength: 1 }
@@ -5297,11 +5304,12 @@ x-protobuf: |
     GRANTED = 3;     // by the organiser
   }
 
-  // The reason why an existing hunt rejects an action.
+  // The reason behind an outcome.
   enum Why {
     WHY_UNSPECIFIED = 0;
     PAUSED = 1;      // NOT_OPEN: the same seq can be retried once the hunt resumes
     BANNED = 2;      // ENDED
+    NOT_A_NUMBER = 4; // NOTHING: the question asks for a number; no try or points were spent
   }
 
   // The stored result of the action that already has this seq.
@@ -5327,7 +5335,7 @@ x-protobuf: |
     uint32 definition_version = 12; // likewise
     bool replayed = 13;
     uint64 final_epoch = 14;        // WON, LOST: the epoch that settled it
-    Why why = 15;                   // NOT_OPEN, ENDED: set unless the hunt's times are the cause
+    Why why = 15;                   // NOT_OPEN, ENDED: unless the hunt's times are the cause; NOTHING
     bool voided = 16;               // FOUND, WON: voided by an organiser; earns no points
     uint64 last_seq = 17;           // STALE, CONFLICT: resume from last_seq + 1
     Stored first = 18;              // CONFLICT: the action that already has this seq

@@ -26,7 +26,7 @@ static char judge(char *const fields[FIELDS])
         answer_code(&claim.code, &treasure.id, fields[TYPED], strlen(fields[TYPED])) != STATUS_OK)
         return '-';
     answer_text_set(&claim.answer, fields[TYPED], strlen(fields[TYPED]));
-    return question_judge(&treasure, &claim) == ANSWER_RIGHT ? 'r' : 'w';
+    return question_judge(MATCHER_FIRST, &treasure, &claim) == ANSWER_RIGHT ? 'r' : 'w';
 }
 
 int main(void)

@@ -50,8 +50,8 @@ export interface Result<O extends ActionOutcome = Outcome> {
   outcome: O;
   /** With `unavailable`: what each node last did. The client adds this member. */
   cause?: string;
-  /** After `paused`, send the action again with the same `seq` when the hunt resumes. */
-  why?: "paused" | "banned";
+  /** After `paused`, send the action again with the same `seq` when the hunt resumes. `not_a_number` cost no try. */
+  why?: "paused" | "banned" | "not_a_number";
   how?: How;
   treasure?: string;
   points?: number;
@@ -120,6 +120,8 @@ export interface OpenTreasure extends Point {
   by_answer?: true;
   placeless?: true;
   choices?: string[];
+  /** The question asks for a number; any other answer gets `why: "not_a_number"`. */
+  input?: "number";
   tries_left?: number;
   wrong_cost?: number;
   tips?: { cost: number; text?: string }[];

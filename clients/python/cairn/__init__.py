@@ -168,7 +168,7 @@ OpenTreasure = TypedDict("OpenTreasure", {
     "id": Required[str], "points": Required[int], "title": str, "hint": str, "display": TreasureDisplay,
     "supply_left": int, "reactions_missing": int, "by_code": bool, "by_answer": bool, "placeless": bool,
     "choices": List[str], "tries_left": int, "wrong_cost": int, "tips": List[Tip], "skip": bool, "x": int, "y": int,
-    "lat": float, "lon": float, "radius": int}, total=False)
+    "lat": float, "lon": float, "radius": int, "input": str}, total=False)
 Voucher = TypedDict("Voucher", {"treasure": Required[str], "code": Required[str], "collected_ms": int}, total=False)
 Player = TypedDict("Player", {
     "player": Required[str], "score": Required[str], "epoch": Required[str], "name": str, "banned": bool, "rank": int,

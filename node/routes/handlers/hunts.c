@@ -190,9 +190,10 @@ static void decided(const struct call *call, void *state, const struct effect *d
 struct hunt_reading {
     struct reading reading; /* must be first */
     bool dry_run, allow_missing;
-    bool wants_all;     /* include `understood` in a dry run's response */
-    bool kept_unlisted; /* see keep_unlisted() */
-    bool has_organiser; /* when the request arrived */
+    bool wants_all;               /* include `understood` in a dry run's response */
+    bool kept_unlisted;           /* see keep_unlisted() */
+    bool has_organiser;           /* when the request arrived */
+    enum matcher_edition matcher; /* likewise: the one that publishing would give it */
     struct name name;
     struct hunt_file file;
     struct tree *tree;  /* so that the event loop need not parse the file for an error's line */
@@ -267,7 +268,10 @@ static void read_file(struct reading *reading)
     if (hunt->status != STATUS_OK || !hunt->dry_run ||
         (hunt->has_organiser && definition_bytes(hunt->definition) > ORGANISER_HUNT_BYTES_MAX))
         return;
-    hunt_file_note(&hunt->file, hunt->definition, &hunt->notes);
+    /* Only for the notes: the level and the quota are checked against the file as it is. */
+    struct definition published = *hunt->definition;
+    published.matcher = hunt->matcher;
+    hunt_file_note(&hunt->file, &published, &hunt->notes);
     if (hunt->wants_all)
         hunt->understood = print_understood(hunt->definition);
 }
@@ -406,9 +410,10 @@ static void open_file(const struct call *call, const struct hunt_reading *how)
         routes_refuse_memory(call->request);
         return;
     }
-    const struct hunt *known =
-        system_state_find_hunt(routes_system_state(call->routes), how->name.text);
+    const struct system_state *system = routes_system_state(call->routes);
+    const struct hunt *known = system_state_find_hunt(system, how->name.text);
     *hunt = *how;
+    hunt->matcher = system_state_matcher(system, known);
     hunt->has_organiser = known != NULL && known->organiser.players_max != 0;
     hunt->file.hunt = &hunt->name;
     hunt->file.kept = &hunt->tree;

@@ -1,11 +1,14 @@
 /* Paginated lists for organisers and back ends: a hunt's players, a treasure's finders, and the
  * wrong answers. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/codec/cursor.h"
 #include "node/routes/handlers/handlers.h"
+#include "node/routes/request/hunt_queue.h"
+#include "node/routes/views/wrong_answers.h"
 
 struct list_read {
     uint16_t hunt;
@@ -56,23 +59,6 @@ static void write_finder(struct json_text *text, const struct list_line *line)
     json_text_object_end(text);
 }
 
-static void write_wrong_answer(struct json_text *text, const struct hunt *hunt,
-                               const struct list_line *line)
-{
-    /* The ranges can be ahead of this node's view of the system group. */
-    if (line->treasure >= hunt->names.count)
-        return;
-    json_text_object(text);
-    json_text_add_player(text, "player", &line->player);
-    routes_write_text(text, "name", line->name.text);
-    json_text_add_string(text, "treasure", hunt->names.names[line->treasure].text);
-    json_text_add_string(text, "answer", line->answer.text);
-    routes_write_flag(text, "cut", line->answer.cut);
-    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
-    json_text_add_quoted(text, "hlc", line->place.hlc);
-    json_text_object_end(text);
-}
-
 static void write_next(struct json_text *text, const struct list_read *read,
                        const struct list_answer *list)
 {
@@ -111,27 +97,59 @@ static void write_finders(struct json_text *text, const struct hunt *hunt, uint1
     json_text_array_end(text);
 }
 
-static void write_wrong_answers(struct json_text *text, const struct hunt *hunt,
+struct wrong_answers_job {
+    struct reading reading; /* must be first */
+    struct wrong_answers *page;
+    struct json_text text;
+};
+
+static void write_job(struct reading *reading)
+{
+    struct wrong_answers_job *job = (struct wrong_answers_job *)reading;
+    wrong_answers_write(&job->text, job->page);
+}
+
+static void reply_job(const struct call *call, struct reading *reading)
+{
+    struct wrong_answers_job *job = (struct wrong_answers_job *)reading;
+    routes_reply_cached(call->request, &job->text, ROUTES_CACHE_PRIVATE);
+}
+
+static void free_job(struct reading *reading)
+{
+    struct wrong_answers_job *job = (struct wrong_answers_job *)reading;
+    json_text_fini(&job->text);
+    wrong_answers_free(job->page);
+    free(job);
+}
+
+static void queue_wrong_answers(const struct call *call, const struct hunt *hunt,
                                 const struct query_reply *reply)
 {
-    routes_write_behind(text, reply->behind_since_ms);
-    routes_write_flag(text, "full", reply->list.full);
-    json_text_add_array(text, "wrong_answers");
-    for (uint32_t i = 0; i < reply->list.count; i++)
-        write_wrong_answer(text, hunt, &reply->list.lines[i]);
-    json_text_array_end(text);
+    struct wrong_answers *page = wrong_answers_new(hunt, reply);
+    struct wrong_answers_job *job = page != NULL ? malloc(sizeof *job) : NULL;
+    if (job == NULL) {
+        wrong_answers_free(page);
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *job = (struct wrong_answers_job){
+        .reading = {.read = write_job, .take = reply_job, .free = free_job}, .page = page};
+    hunt_queue_add(call->routes->drafts, call, &hunt->name, &job->reading);
 }
 
 static void reply_list(const struct call *call, const struct list_read *read,
                        const struct query_reply *reply)
 {
     const struct hunt *hunt = routes_hunt(call, read->hunt);
+    if (read->treasure == LIST_CURSOR_WRONG_ANSWERS) {
+        queue_wrong_answers(call, hunt, reply);
+        return;
+    }
     struct json_text text = {0};
     json_text_object(&text);
     if (read->treasure == LIST_CURSOR_PLAYERS)
         write_players(&text, hunt, reply);
-    else if (read->treasure == LIST_CURSOR_WRONG_ANSWERS)
-        write_wrong_answers(&text, hunt, reply);
     else
         write_finders(&text, hunt, read->treasure, reply);
     write_next(&text, read, &reply->list);

@@ -55,12 +55,16 @@ void routes_post_preview(const struct call *call)
         return;
     }
     const struct node *node = call->routes->node;
+    const struct system_state *system = routes_system_state(call->routes);
     *job = (struct preview_reading){
         .reading = {.read = play, .take = reply, .free = free_job},
         .body = http_request_body(call->request),
         .body_bytes = http_request_body_bytes(call->request),
         .config = node_config(node),
-        .request = {.hunt = hunt, .real_ms = (int64_t)(node_now(node).physical_us / 1000)},
+        .request = {.hunt = hunt,
+                    .real_ms = (int64_t)(node_now(node).physical_us / 1000),
+                    .matcher =
+                        system_state_matcher(system, system_state_find_hunt(system, hunt.text))},
     };
     hunt_queue_add(call->routes->drafts, call, &hunt, &job->reading);
 }

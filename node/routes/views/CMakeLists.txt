@@ -4,4 +4,5 @@ cairn_sources(cairn_node
     hunt_feed.c
     hunt_info.c
     json_preview.c
-    player_page.c)
+    player_page.c
+    wrong_answers.c)

@@ -92,6 +92,7 @@ static enum status take_members(struct json_preview *request, const json_t *root
     enum status status = hunt_file_read(&request->definition, &file, &request->faults);
     if (status != STATUS_OK)
         return status;
+    request->definition->matcher = request->matcher;
     if (!take_clock(&reading, root, request))
         return STATUS_INVALID;
     status = json_actions_read_history(&request->actions, root, request->definition->plane,

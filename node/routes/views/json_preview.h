@@ -11,8 +11,9 @@
 
 struct json_preview {
     /* Set by the caller, who zeroes the rest. */
-    struct name hunt; /* the id that the draft must have */
-    int64_t real_ms;  /* the node's clock */
+    struct name hunt;             /* the id that the draft must have */
+    int64_t real_ms;              /* the node's clock */
+    enum matcher_edition matcher; /* the one that publishing the draft would give it */
 
     struct definition *definition;
     struct player_id player;

@@ -2,6 +2,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/question.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/request/reply.h"
 
@@ -17,8 +18,8 @@ static void write_position(struct json_text *text, enum plane plane,
     }
 }
 
-static void write_question(struct json_text *text, const struct treasure *treasure,
-                           const struct open_treasure *open)
+static void write_question(struct json_text *text, enum matcher_edition edition,
+                           const struct treasure *treasure, const struct open_treasure *open)
 {
     if (treasure->choice_count > 0) {
         json_text_add_array(text, "choices");
@@ -26,6 +27,8 @@ static void write_question(struct json_text *text, const struct treasure *treasu
             json_text_string(text, treasure->choices[i]);
         json_text_array_end(text);
     }
+    if (question_asks_number(edition, treasure))
+        json_text_add_string(text, "input", "number");
     if (open->tries_left > 0)
         json_text_add_number(text, "tries_left", open->tries_left);
     if (treasure->wrong_cost > 0)
@@ -48,7 +51,7 @@ static void write_tips(struct json_text *text, const struct treasure *treasure, 
 }
 
 /* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
-static void write_open_one(struct json_text *text, enum plane plane,
+static void write_open_one(struct json_text *text, const struct definition *definition,
                            const struct treasure *treasure, const struct open_treasure *open)
 {
     json_text_object(text);
@@ -66,11 +69,11 @@ static void write_open_one(struct json_text *text, enum plane plane,
     routes_write_flag(text, "by_code", code_given(&treasure->code));
     routes_write_flag(text, "by_answer", treasure->answer_count > 0);
     routes_write_flag(text, "placeless", treasure->placeless);
-    write_question(text, treasure, open);
+    write_question(text, definition->matcher, treasure, open);
     write_tips(text, treasure, open->tips);
     routes_write_flag(text, "skip", treasure->skip);
     if (treasure->shown && open->reactions_missing == 0) {
-        write_position(text, plane, treasure);
+        write_position(text, definition->plane, treasure);
         json_text_add_number(text, "radius", treasure->radius);
     }
     json_text_object_end(text);
@@ -82,7 +85,7 @@ static void write_open_list(struct json_text *text, const struct definition *def
 {
     for (uint16_t i = 0; i < count; i++) {
         CHECK(places[i] < definition->treasure_count);
-        write_open_one(text, definition->plane, &definition->treasures[places[i]], &list[i]);
+        write_open_one(text, definition, &definition->treasures[places[i]], &list[i]);
     }
 }
 

@@ -50,6 +50,9 @@ namespace Cairn.Client
         /// <summary>The number of answers that the player has left, if they are limited.</summary>
         public int? TriesLeft => Json["tries_left"].AsInt32();
 
+        /// <summary><c>number</c> if the question asks for one.</summary>
+        public string? Input => Json["input"].AsString();
+
         /// <summary>The points that each different wrong answer costs.</summary>
         public int? WrongCost => Json["wrong_cost"].AsInt32();
 

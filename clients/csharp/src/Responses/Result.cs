@@ -25,7 +25,10 @@ namespace Cairn.Client
         /// <summary>With <c>unavailable</c>: what each node did last.</summary>
         public string? Cause => Json["cause"].AsString();
 
-        /// <summary><c>paused</c>, after which the same claim can be sent again, or <c>banned</c>.</summary>
+        /// <summary>
+        /// <c>paused</c>, after which the same claim can be sent again; <c>banned</c>; or <c>not_a_number</c>, which
+        /// cost no try.
+        /// </summary>
         public string? Why => Json["why"].AsString();
 
         /// <summary><c>skipped</c>, <c>failed</c> or <c>granted</c>, if the player did not really find it.</summary>

@@ -86,8 +86,9 @@ export default {
       "Nur Buchstaben und Ziffern werden verglichen: 5,0 gilt als 50 und C als C#. Wähle den normalen Vergleich.",
     ambiguous_number:
       "Das wird als {number} gelesen, mit einem Punkt vor den Nachkommastellen. Meinst du eine andere Zahl, schreibe sie wie 1250 oder 1,25.",
+    number_with_words: "Die Zahl allein gilt als falsch. Wenn sie zählen soll, gib nur die Zahl ein.",
     answer_has_unit:
-      "Wer die Einheit ausschreibt, liegt falsch. Gib nur die Zahl ein und nenne die Einheit in der Frage.",
+      "Andere Wörter nach der Zahl können die Antwort falsch machen. Gib nur die Zahl ein und nenne die Einheit in der Frage.",
     answer_not_split: "Das muss vollständig eingetippt werden. Sind es Alternativen, gib jede als eigene Antwort ein.",
     question_without_answers:
       "Diese Frage hat keine Antwort, also gibt es kein Eingabefeld. Gib eine Antwort ein oder mache sie zum Hinweis.",
@@ -106,6 +107,7 @@ export default {
       "Ohne Code der Suche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
     join_reopened: "Nach dem Veröffentlichen können sich wieder neue Spieler anmelden.",
     join_code_known: "Dieser Code war öffentlich: Wer ihn gesehen hat, kann sich weiter anmelden. Ändere ihn.",
+    code_removed: "Diese Station hat keinen Code mehr. Der gedruckte gilt nicht mehr, und niemand braucht ihn noch.",
     points_changed:
       "Wer diese Station schon gefunden hat, behält die Punkte. Spätere Funde zählen {after} statt {before}.",
     decays_in_lobby:

@@ -82,8 +82,9 @@ export default {
       "Only letters and digits are compared, so 5.0 counts as 50, and C as C#. Choose the normal comparison.",
     ambiguous_number:
       "This is read as {number}, with a point before any decimals. If you mean another number, write it like 1250 or 1.25.",
+    number_with_words: "The number alone will be wrong. If it should count, enter only the number.",
     answer_has_unit:
-      "Players who spell out the unit will be wrong. Enter only the number, and name the unit in the question.",
+      "Other words after the number can make an answer wrong. Enter only the number, and name the unit in the question.",
     answer_not_split: "Players must type all of this. If these are alternatives, enter each as an answer of its own.",
     question_without_answers:
       "This question has no answer, so players get no field to type in. Add an answer, or make it the clue.",
@@ -99,6 +100,7 @@ export default {
     join_removed: "Without a hunt code, anyone can read the players' pages. Keep a code, and close joining instead.",
     join_reopened: "Publishing lets new players join again.",
     join_code_known: "This code was public, so anyone who has seen it can still join. Change it.",
+    code_removed: "This station no longer has a code. The printed one stops working, and players no longer need it.",
     points_changed:
       "Whoever has already found this station keeps the points that they got. Later finds are worth {after} instead of {before}.",
     decays_in_lobby:

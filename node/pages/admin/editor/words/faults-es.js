@@ -82,8 +82,9 @@ export default {
     match_recommended: "Solo se comparan letras y cifras: 5,0 equivale a 50 y C a C#. Elige la comparación normal.",
     ambiguous_number:
       "Se lee como {number}, con un punto antes de los decimales. Si es otro número, escríbelo como 1250 o 1,25.",
+    number_with_words: "El número solo se dará por incorrecto. Si debe valer, escribe solo el número.",
     answer_has_unit:
-      "La unidad escrita con letras se dará por incorrecta. Escribe solo el número e indica la unidad en la pregunta.",
+      "Otras palabras tras el número pueden invalidar la respuesta. Escribe solo el número e indica la unidad en la pregunta.",
     answer_not_split: "Hay que escribirlo entero. Si son alternativas, escribe cada una como una respuesta aparte.",
     question_without_answers:
       "Esta pregunta no tiene respuesta, así que no habrá campo para contestar. Añade una respuesta o conviértela en la pista.",
@@ -102,6 +103,7 @@ export default {
       "Sin código de la búsqueda, cualquiera puede leer las páginas de los jugadores. Conserva un código y cierra la inscripción.",
     join_reopened: "Al publicar se vuelve a abrir la inscripción.",
     join_code_known: "Este código era público, así que quien lo haya visto aún puede inscribirse. Cámbialo.",
+    code_removed: "Esta estación ya no tiene código. El impreso deja de funcionar y ya no hace falta.",
     points_changed:
       "Quien ya haya encontrado esta estación conserva sus puntos. Después valdrá {after} en vez de {before}.",
     decays_in_lobby:

@@ -86,8 +86,9 @@ export default {
       "Seuls les lettres et les chiffres sont comparés\u00a0: 5,0 vaut 50, et C vaut C#. Choisissez la comparaison normale.",
     ambiguous_number:
       "Ceci est lu comme {number}, avec un point avant les décimales. Pour un autre nombre, écrivez par exemple 1250 ou 1,25.",
+    number_with_words: "Le nombre seul sera refusé. S’il doit compter, ne saisissez que le nombre.",
     answer_has_unit:
-      "L’unité écrite en toutes lettres sera refusée. Ne saisissez que le nombre, et indiquez l’unité dans la question.",
+      "D’autres mots après le nombre peuvent fausser la réponse. Ne saisissez que le nombre, et indiquez l’unité dans la question.",
     answer_not_split:
       "Les joueurs doivent tout saisir. S’il s’agit de variantes, faites de chacune une réponse à part.",
     question_without_answers:
@@ -106,6 +107,7 @@ export default {
       "Sans code de la chasse, tout le monde peut lire les pages des joueurs. Gardez un code et fermez plutôt les inscriptions.",
     join_reopened: "La publication rouvre les inscriptions.",
     join_code_known: "Ce code était public\u00a0: quiconque l’a vu peut encore s’inscrire. Changez-le.",
+    code_removed: "Cette étape n’a plus de code. Le code imprimé ne fonctionne plus, et n’est plus nécessaire.",
     points_changed:
       "Ceux qui ont déjà trouvé cette étape gardent leurs points. Ensuite, elle vaut {after} au lieu de {before}.",
     decays_in_lobby:

@@ -1,0 +1,109 @@
+#include "cluster/hunt/answer_patterns.h"
+
+#include <string.h>
+
+#include "cluster/hunt/answer_normal.h"
+#include "cluster/hunt/answer_number.h"
+
+#define NO_TIME (-1)
+
+/* Takes a run of `least` to two digits. Returns NO_TIME if there is none, or it is above `most`. */
+static int take_field(const char **text, size_t least, int most)
+{
+    const size_t digits = strspn(*text, NORMAL_DIGITS);
+    if (digits < least || digits > 2)
+        return NO_TIME;
+    const int value = digits == 1 ? **text - '0' : (**text - '0') * 10 + (*text)[1] - '0';
+    *text += digits;
+    return value <= most ? value : NO_TIME;
+}
+
+static bool is_clock_word(const char *text)
+{
+    return strcmp(text, "h") == 0 || strcmp(text, "uhr") == 0;
+}
+
+bool answer_time_matches(const char *key, const char *typed)
+{
+    if (!normal_is_digit(key[0]))
+        return false;
+    const int hour = take_field(&key, 1, 23);
+    if (hour == NO_TIME || *key++ != ':')
+        return false;
+    const int minute = take_field(&key, 2, 59);
+    if (minute == NO_TIME || *key != '\0')
+        return false;
+    char joined[NORMAL_BYTES_MAX + 1];
+    normal_copy_without(joined, typed, " ");
+    const char *at = joined;
+    if (take_field(&at, 1, 23) != hour)
+        return false;
+    if (is_clock_word(at))
+        return minute == 0;
+    if (!normal_is_in(*at++, ":.h"))
+        return false;
+    return take_field(&at, 2, 59) == minute && (*at == '\0' || is_clock_word(at));
+}
+
+/* Skips at most one comma or semicolon, and the spaces around it. */
+static const char *skip_separator(const char *text)
+{
+    text += *text == ' ';
+    if (normal_is_in(*text, ",;"))
+        text += 1 + (text[1] == ' ');
+    return text;
+}
+
+bool answer_is_list(const char *key)
+{
+    size_t runs = 0;
+    const char *at = key;
+    for (; normal_is_digit(*at); runs++) {
+        at += strspn(at, NORMAL_DIGITS);
+        const char *next = skip_separator(at);
+        if (normal_is_digit(*next) && normal_is_in(at[*at == ' '], ",;"))
+            at = next;
+    }
+    if (*at != '\0' || runs < 2)
+        return false;
+    /* 3,14159265 and 1,000,000,000,000 only have too many digits to be numbers. */
+    return strpbrk(key, " ;") != NULL || (runs > 2 && !answer_number_is_grouped(key, strlen(key)));
+}
+
+bool answer_list_matches(const char *key, const char *typed)
+{
+    for (;;) {
+        const size_t digits = strspn(key, NORMAL_DIGITS);
+        if (strspn(typed, NORMAL_DIGITS) != digits || memcmp(key, typed, digits) != 0)
+            return false;
+        if (key[digits] == '\0')
+            return typed[digits] == '\0';
+        key = skip_separator(key + digits);
+        typed = skip_separator(typed + digits);
+    }
+}
+
+bool answer_is_formula(const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++) {
+        if ((signed char)*at < 0 || (normal_is_letter(at[0]) && normal_is_letter(at[1])))
+            return false;
+    }
+    return strpbrk(text, "+*/^=") != NULL || (*text != '\0' && strchr(text + 1, '(') != NULL) ||
+           (strchr(text, '-') != NULL && strchr(text, 'x') != NULL);
+}
+
+void answer_formula_shorten(char *formula)
+{
+    char *out = formula, before = '\0';
+    for (const char *at = formula; *at != '\0'; at++) {
+        /* The normal form of x² is x2. */
+        const bool optional =
+            (*at == '*' && (normal_is_letter(at[1]) || at[1] == '(')) ||
+            (*at == '^' && normal_is_digit(at[1]) && (normal_is_letter(before) || before == ')'));
+        before = *at;
+        if (!optional)
+            *out++ = *at;
+    }
+    *out = '\0';
+}
