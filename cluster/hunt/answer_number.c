@@ -41,10 +41,10 @@ static const struct {
 /* clang-format off */
 static const char *const changing_words[] = {
     "k", "x", "bn", "mil", "mille", "mio", "mrd", "tsd", "tiers", "quart", "quarts",
-    "and", "or", "und", "oder", "et", "ou", "y", "o",
+    "and", "or", "und", "oder", "et", "ou", "y",
     "bc", "bce", "b.c", "a.c", "a. c", NULL};
 static const char *const changing_starts[] = {
-    "+", "*", "/", "^", "&", "π",
+    "+", "*", "/", "^", "&", "π", "o ",
     "half", "halves", "halb", "demi", "third", "drittel", "tercio", "quarter", "viertel", "cuarto",
     "dozen", "dutzend", "douzaine", "docena", "hundred", "hundert", "thousand", "tausend",
     "million", "millon", "milliard", "billion", "billon", "trillion",

@@ -4143,6 +4143,7 @@ components:
       properties:
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         full: { const: true, description: "A range has no space for more of the answers that only `keep_answers` stores, so the list may be incomplete. Requires level 13." }
+        version: { type: integer, minimum: 1, description: "The hunt's newest published version, which decides `right`." }
         wrong_answers:
           type: array
           maxItems: 1000
@@ -4157,7 +4158,7 @@ components:
               answer: { type: string, maxLength: 64, description: "As typed, but trimmed, with spaces for control characters, and cut to 64 bytes. Show it as plain text." }
               cut: { const: true, description: The answer was longer. }
               form: { type: string, description: "The answer without differences of case, accents and spacing, to group rows by. For a choice or a removed treasure, it equals `answer`." }
-              right: { const: true, description: "The hunt's newest version accepts this answer. A `cut` answer is only checked against choices." }
+              right: { const: true, description: "`version` accepts this answer. A `cut` answer is only checked against choices." }
               time_ms: { $ref: "#/components/schemas/Count", description: "When it was judged." }
               hlc: { $ref: "#/components/schemas/Quoted", description: "Its timestamp, for a grant's `as_of`." }
         next_cursor: { type: string, minLength: 1 }

@@ -2,6 +2,7 @@
 
     test_matcher.py SIM_VERDICTS [SEED [PAIRS]]"""
 
+import itertools
 import random
 import re
 import subprocess
@@ -12,24 +13,28 @@ from decimal import Decimal
 
 from harness import SOURCE
 from harness.cases import ARGUMENTS, main
-from judge.matcher import REPLACED, matches
+from judge.matcher import ADDED_UNITS, CHANGING_STARTS, CHANGING_WORDS, REPLACED, lacks_number, matches
 
-PROGRAM, SEED, PAIRS = [*ARGUMENTS, *["1", "30000"][len(ARGUMENTS) - 1:]]
+PROGRAM, SEED, PAIRS = [*ARGUMENTS, *["1", "40000"][len(ARGUMENTS) - 1:]]
 MATCHES = ("text", "auto", "typos", "exact")
 
-Pair = tuple[str, str, str, int]  # the arguments of matches()
+Pair = tuple[int, str, str, str, int]  # the arguments of matches()
 
 WORDS = ("fridge", "elephant", "box", "church", "tomato", "bus", "ox", "Iceland", "l’éléphant", "Straße", "Œuvre",
          "Þórður", "İstanbul", "ΟΔΥΣΣΕΎΣ", "Ёлка", "Йошкар-Ола", "Київ", "воўк", "مدرسة", "ٱلْفِيل",
          "שָׁלוֹם", "हाँ", "ज़मीन",
          "ｿﾞｳ", "ぞう", "東京タワー", "코끼리", "ช้าง", "C#", "B♭", "A-", "a*", "H₂O", "Apollo 11", "R2-D2", "🐘", "👍🏽",
+         "Henry VIII", "Vitamin C", "Витамин С", "강원도", "서울특별시", "A minor", "la mineur", "Tom & Jerry", "R and B",
+         "x/2", "2(x+1)", "2*x-3", "x²+y^2", "a&b",
          "The Who", "der Hund", "a la carte", "Sur le pont d’Avignon on y danse, on y danse tous en rond en été")
 NUMBERS = ("0", "5", "50", "007", "1000", "1,000", "1.000", "0,125", "3.14", ".6", "12,34,567", "1 000 000", "1'234.5",
            "1.234,56", "3/2", "1 1/2", "1½", "⅓", "2/0", "10²", "9:05", "14.7.1789", "01/07/89", "999999999999",
-           "1000000000000", "0.0000005", "999999999999.9999995", "٥٠", "३.५", "５０", "1-2-3-4")
+           "1000000000000", "0.0000005", "999999999999.9999995", "٥٠", "३.५", "５０", "1-2-3-4",
+           "3", "3,000", "1960s", "14:30", "14h30", "7:00", "7 Uhr", "3, 5", "1,2,3", "4; 08 ;15", "5 km", "90°")
 BEFORE = ("the ", "The ", "l'", "les ", "eine ", "a ", "(", "« ", "=", "-", "−", "+", "€", "$ ", "- £", "€-", "0", " ")
 AFTER = ("s", "es", ".", "!", " 🎉", "! ❤️.", " km", "km/h", "m2", " m²", "°", "º", " °C", "c", "%", " €", ".-", ")",
-         "0", ",0", ".00", " or 6", " years", "-", "*", "#", "." * 60)
+         "0", ",0", ".00", " or 6", " years", "-", "*", "#", "." * 60, "h", " Uhr", " & co", " II")
+TAILS = (*ADDED_UNITS, *CHANGING_STARTS, *CHANGING_WORDS)
 CHARACTERS = (*"aeios 0123456789", *".,.,-/:' #*^+=(&_", *"½²³⁻ºиуі\u0306\u0308\u0301\u200d\ufe0f☕")
 
 
@@ -49,6 +54,8 @@ def changed(text: str, chance: random.Random) -> str:
         lambda: chance.choice(BEFORE) + text, lambda: text + chance.choice(AFTER), lambda: text + chance.choice(AFTER),
         lambda: head + draw_character(chance) + tail[chance.randrange(2):], lambda: head + tail[1:],
         lambda: head + tail[:2][::-1] + tail[2:], text.swapcase,
+        lambda: text + chance.choice(("", " ", " ", ", ", "-")) + chance.choice(TAILS),
+        lambda: re.sub("&|and|[:*^]", lambda _: chance.choice(("&", "and", " et ", "y", "h", ".", "")), text),
         lambda: unicodedata.normalize(chance.choice(("NFD", "NFKD")), text),
         lambda: re.sub("[.,/' -]", lambda _: chance.choice((*".,/' -", "")), text)))()
 
@@ -62,7 +69,14 @@ def draw_pair(chance: random.Random) -> Pair:
         typed = changed(typed, chance)
     if chance.random() < 0.2:
         key, typed = typed, key
-    return chance.choices(MATCHES, (1, 8, 5, 3))[0], key, typed, chance.choice((0, 0, 0, 1, 10000, 1000000))
+    return (chance.choice((1, 2)), chance.choices(MATCHES, (1, 8, 5, 3))[0], key, typed,
+            chance.choice((0, 0, 0, 1, 10000, 1000000)))
+
+
+def verdict_of(edition: int, match: str, key: str, typed: str, tolerance: int) -> str:
+    if lacks_number(edition, match, [key], typed):
+        return "no_number"
+    return "right" if matches(edition, match, key, typed, tolerance) else "wrong"
 
 
 def unescaped(text: str) -> str:
@@ -74,23 +88,24 @@ class Matchers(unittest.TestCase):
         lines = (SOURCE / "tests/unit/cluster/hunt/answers.tsv").read_text(encoding="utf-8").split("\n")
         vectors = [line.split("\t") for line in lines if line and not line.startswith("#")]
         self.assertGreater(len(vectors), 100)
-        wrong = [(match, key, typed) for match, tolerance, key, typed, verdict in vectors
-                 if matches(match, unescaped(key), unescaped(typed), int(Decimal(tolerance or 0) * 1000000))
-                 != (verdict == "right")]
+        wrong = [(edition, match, key, typed) for match, tolerance, key, typed, *verdicts in vectors
+                 for edition, verdict in ((1, verdicts[0]), (2, verdicts[-1]))
+                 if verdict_of(edition, match, unescaped(key), unescaped(typed), int(Decimal(tolerance or 0) * 1000000))
+                 != verdict]
         self.assertEqual(wrong, [])
 
     def test_generated_pairs(self) -> None:
         chance = random.Random(int(SEED))
         pairs = [draw_pair(chance) for _ in range(int(PAIRS))]
-        records = "".join(f"{MATCHES.index(match)}\0{tolerance}\0{key}\0{typed}\0"
-                          for match, key, typed, tolerance in pairs)
-        verdicts = subprocess.run([PROGRAM], input=records.encode(), capture_output=True, check=True).stdout.decode()
-        judged = [(pair, verdict == "r") for pair, verdict in zip(pairs, verdicts, strict=True) if verdict != "-"]
-        different = [f"{pair!a}: Cairn says {right}" for pair, right in judged if matches(*pair) != right]
+        records = "".join(f"{edition}\0{MATCHES.index(match)}\0{tolerance}\0{key}\0{typed}\0"
+                          for edition, match, key, typed, tolerance in pairs)
+        letters = subprocess.run([PROGRAM], input=records.encode(), capture_output=True, check=True).stdout.decode()
+        judged = [(pair, letter) for pair, letter in zip(pairs, letters, strict=True) if letter != "-"]
+        different = [f"{pair!a}: Cairn says {letter}" for pair, letter in judged if verdict_of(*pair)[0] != letter]
         self.assertFalse(different[:40], f"seed={SEED}: {len(different)} pairs differ")
-        counts = Counter((pair[0], right) for pair, right in judged)
-        for match in MATCHES:
-            self.assertGreater(min(counts[match, True], counts[match, False]), len(pairs) / 100, match)
+        counts = Counter((*pair[:2], letter) for pair, letter in judged)
+        for case in (*itertools.product((1, 2), MATCHES, "rw"), (2, "auto", "n"), (2, "typos", "n")):
+            self.assertGreater(counts[case], len(pairs) / 200, case)
 
 
 if __name__ == "__main__":

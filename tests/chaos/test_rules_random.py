@@ -6,6 +6,7 @@ import json
 import subprocess
 import unittest
 from collections import Counter
+from dataclasses import replace
 from typing import Any
 
 from harness.cases import ARGUMENTS, main
@@ -36,7 +37,7 @@ class RandomHunts(unittest.TestCase):
             if "seed" in line:
                 seed, players = line["seed"], {}
             elif "hunt" in line:
-                hunt = Hunt.read({**line["hunt"], "active_from_epoch": 0}, 1000)
+                hunt = replace(Hunt.read({**line["hunt"], "active_from_epoch": 0}, 1000), edition=line["edition"])
             elif "join" in line:
                 players[line["join"]] = Player(line["join"], 0, 0, joined_us=line["t_us"])
             elif "grant" in line:
@@ -53,12 +54,13 @@ class RandomHunts(unittest.TestCase):
                 self.assertTrue(hunt.geo or len(rulings) == 1)
                 write_down(hunt, player, action, line["t_us"] << 12, 0, ruling)
                 treasure = ruling.treasure.id if ruling.treasure else ""
-                self.assertEqual((ruling.outcome, ruling.how, treasure, ruling.points, player.score(-1)),
-                                 tuple(line[key] for key in ("outcome", "how", "treasure", "points", "score")),
+                self.assertEqual((ruling.outcome, ruling.why, ruling.how, treasure, ruling.points, player.score(-1)),
+                                 tuple(line[key] for key in ("outcome", "why", "how", "treasure", "points", "score")),
                                  f"seed={seed}: {line}")
                 paths.update(ruling.paths)
         for path in (*PATHS, *QUESTION_PATHS, "group_held", "joined_late", "repeated", "tip_again", "lobby",
-                     "granted", "grant_held", "grant_given_up", "grant_refused", "geo", "player_timing"):
+                     "granted", "grant_held", "grant_given_up", "grant_refused", "geo", "player_timing",
+                     "same_form", "no_number"):
             self.assertGreaterEqual(paths[path], 5, path)
         self.assertLess(paths["borderline"], paths["geo"] / 50)
 

@@ -9,9 +9,11 @@
 
 #define MILLION 1000000
 
+static enum matcher_edition edition; /* each input is checked under both */
+
 static bool matches(enum answer_match match, int64_t tolerance, const char *key, const char *typed)
 {
-    return answer_matches(&(struct answer_rule){match, tolerance}, key, typed);
+    return answer_matches(&(struct answer_rule){match, tolerance, edition}, key, typed);
 }
 
 /* A key's value, written plainly, is right, and the tolerance is exact to a millionth. */
@@ -39,7 +41,7 @@ static void check_key(const char *key)
         CHECK(matches(match, 0, key, key));
         CHECK(normal.bytes > ANSWER_BYTES_MAX || matches(match, 0, key, normal.text));
     }
-    const struct answer_key read = answer_read_key(key);
+    const struct answer_key read = answer_read_key_in(edition, key);
     if (read.number)
         check_number(key, read.millionths);
 }
@@ -61,10 +63,26 @@ static void check_pair(const char *key, const char *typed)
     CHECK(!automatic || (typos && tolerant));
     /* Spaces between digits count only outside `exact`, and typos only without digits. */
     CHECK(has_digit(key) ? typos == automatic : !exact || automatic);
-    if (answer_read_key(key).number)
+    if (answer_read_key_in(edition, key).number)
         return;
     CHECK(tolerant == automatic);
-    CHECK(answer_read_key(typed).number || automatic == matches(MATCH_AUTO, 0, typed, key));
+    /* In the second edition, times, lists and notes are read from the key only. */
+    CHECK(edition == MATCHER_SECOND || answer_read_key(typed).number ||
+          automatic == matches(MATCH_AUTO, 0, typed, key));
+}
+
+/* An answer that costs nothing must not tell anything about the key. */
+static void check_free_answers(const char *key, const char *typed)
+{
+    struct normal_answer of_key, of_typed;
+    answer_normalise(&of_key, key);
+    answer_normalise(&of_typed, typed);
+    CHECK(answer_has_form(typed, &of_typed));
+    CHECK(answer_has_form(key, &of_typed) == (strcmp(of_key.text, of_typed.text) == 0));
+    const struct answer_rule rule = {.match = MATCH_AUTO, .edition = MATCHER_SECOND};
+    const bool no_number = answer_compare(&rule, "7", &of_typed) == COMPARED_NO_NUMBER;
+    CHECK((answer_compare(&rule, key, &of_typed) == COMPARED_NO_NUMBER) ==
+          (no_number && answer_read_key_in(MATCHER_SECOND, key).number));
 }
 
 static void cut_to_answer(char *text)
@@ -79,8 +97,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         *typed++ = '\0';
     cut_to_answer(key);
     cut_to_answer(typed);
-    check_key(key);
-    check_pair(key, typed);
+    for (edition = MATCHER_FIRST; edition <= MATCHER_SECOND; edition++) {
+        check_key(key);
+        check_pair(key, typed);
+    }
+    check_free_answers(key, typed);
     free(key);
     return 0;
 }

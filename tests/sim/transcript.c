@@ -5,7 +5,8 @@
  *
  * A line has a `seed`, which starts a game; a `hunt`, as the API prints it; an `action` with its
  * result; a `join`; a `void`; or a `grant` with its result. Only actions that consume their seq are
- * printed. Nothing is settled. Games with even seeds have questions and grants. */
+ * printed. Nothing is settled. Games with even seeds have questions and grants, and every other
+ * one of those has the second matcher. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -37,6 +38,7 @@ struct transcript {
     struct definition_names names;
     uint32_t version_count, next_id;
     bool questions;
+    enum matcher_edition matcher;
     struct moment moment;
     struct json_text text;
 };
@@ -61,6 +63,7 @@ static void activate(struct transcript *game)
     struct definition *hunt =
         at == 0 ? generate_definition(&game->rng, &game->spec)
                 : generate_next(&game->rng, &game->spec, game->versions[at - 1], &game->next_id);
+    hunt->matcher = game->matcher;
     game->versions[at] = hunt;
     if (at == 0)
         game->players = generate_players_new(&game->rng, 6, 0, hunt);
@@ -72,7 +75,8 @@ static void activate(struct transcript *game)
     CHECK(definition_number(hunt, &game->names) == STATUS_OK);
     CHECK(engine_activate(game->engine, 0, at + 1, hunt, game->moment.epoch) == STATUS_OK);
     generate_change(game->players, hunt);
-    json_t *line = json_pack("{s:o}", "hunt", hunt_json(hunt));
+    json_t *line =
+        json_pack("{s:o,s:i}", "hunt", hunt_json(hunt), "edition", (int)hunt->matcher + 1);
     CHECK(line != NULL && json_dumpf(line, stdout, JSON_COMPACT) == 0);
     (void)putchar('\n');
     json_decref(line);
@@ -96,6 +100,7 @@ static void write_request(struct json_text *text, const struct definition_names 
 static void write_result(struct json_text *text, const struct result *result)
 {
     json_text_add_string(text, "outcome", outcome_name(result->outcome));
+    json_text_add_string(text, "why", result->why != WHY_NONE ? why_name(result->why) : "");
     json_text_add_string(text, "how", result->how != HOW_CLAIMED ? how_name(result->how) : "");
     json_text_add_string(text, "treasure", result->treasure_id != NULL ? result->treasure_id : "");
     json_text_add_number(text, "points", result->points);
@@ -227,6 +232,7 @@ static void play(uint64_t seed)
     struct transcript *game = calloc(1, sizeof *game);
     CHECK(game != NULL);
     rng_init(&game->rng, seed);
+    game->matcher = seed % 4 == 0 ? MATCHER_SECOND : MATCHER_FIRST;
     game->engine = engine_new(&config);
     CHECK(game->engine != NULL);
     game->spec =

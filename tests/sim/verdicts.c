@@ -1,9 +1,9 @@
 /* tests/sim/verdicts.c -- Judges typed answers as a node does, from the cut to the comparison, for
  * a matcher in another language to check (tests/chaos/test_matcher.py).
  *
- * It reads records of four texts, each followed by a zero: `match` as a number, the tolerance in
- * millionths, the key and the typed answer. It prints one letter for each: `r` for right, `w` for
- * wrong, or `-` if a node would reject either text. */
+ * It reads records of five texts, each followed by a zero: the edition from 1, `match` as a number,
+ * the tolerance in millionths, the key and the typed answer. It prints one letter for each: `r` for
+ * right, `w` for wrong, `n` for not a number, or `-` if a node would reject either text. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "cluster/hunt/question.h"
 #include "proto/answer_code.h"
 
-enum { MATCH, TOLERANCE, KEY, TYPED, FIELDS };
+enum { EDITION, MATCH, TOLERANCE, KEY, TYPED, FIELDS };
 
 static char judge(char *const fields[FIELDS])
 {
@@ -26,7 +26,11 @@ static char judge(char *const fields[FIELDS])
         answer_code(&claim.code, &treasure.id, fields[TYPED], strlen(fields[TYPED])) != STATUS_OK)
         return '-';
     answer_text_set(&claim.answer, fields[TYPED], strlen(fields[TYPED]));
-    return question_judge(MATCHER_FIRST, &treasure, &claim) == ANSWER_RIGHT ? 'r' : 'w';
+    const enum matcher_edition edition =
+        strcmp(fields[EDITION], "2") == 0 ? MATCHER_SECOND : MATCHER_FIRST;
+    static const char letters[] = {
+        [ANSWER_RIGHT] = 'r', [ANSWER_WRONG] = 'w', [ANSWER_NO_NUMBER] = 'n'};
+    return letters[question_judge(edition, &treasure, &claim)];
 }
 
 int main(void)

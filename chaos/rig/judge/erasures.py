@@ -5,7 +5,7 @@ erasure, and the old id, with all that came after."""
 
 from dataclasses import dataclass
 
-from judge.evidence import Evidence, Json
+from judge.evidence import Evidence, Json, is_held
 from judge.findings import Findings
 from judge.operations import Operation, showing
 
@@ -61,7 +61,7 @@ def check_time(erasure: Erasure, lines: list[Json], findings: Findings) -> None:
     """It took effect between the request and its answer."""
     for line in lines:
         result = line.get("result", {})
-        if "hlc" not in result or "why" in result:
+        if "hlc" not in result or is_held(result):
             continue
         if erasure.precedes(result):
             if line["invoked_us"] > erasure.told_us:

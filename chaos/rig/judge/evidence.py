@@ -14,6 +14,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from judge.questions import NOT_A_NUMBER
 from judge.rules import ACCEPTED
 
 Json = dict[str, Any]
@@ -101,10 +102,15 @@ def is_lifted_meanwhile(line: Json, order: Json) -> bool:
     return bool(line["invoked_us"] <= until_us and from_us <= line["returned_us"] + RETRIED_US)
 
 
+def is_held(result: Json) -> bool:
+    """It was rejected before the hunt's rules judged it, and consumed no seq."""
+    return bool(result.get("why", NOT_A_NUMBER) != NOT_A_NUMBER)
+
+
 def may_be_judged_late(line: Json, orders: Sequence[Json]) -> bool:
     """A ban or a pause rejected it, which uses no seq, and another try may have arrived after that
     ended. A node of an earlier release retries by itself, without delay when it learns of another leader."""
-    if "why" not in line.get("result", {}) or line.get("single_attempt"):
+    if not is_held(line.get("result", {})) or line.get("single_attempt"):
         return False
     return (int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US
             or any(is_lifted_meanwhile(line, order) for order in orders))
@@ -126,7 +132,7 @@ def gather(history: list[Json]) -> dict[tuple[str, int], Action]:
     actions: dict[tuple[str, int], Action] = {}
     for line in sorted(history, key=lambda one: int(one["invoked_us"])):
         action = actions.setdefault((line["player"], line["seq"]), Action(line))
-        if "why" in line.get("result", {}):
+        if is_held(line.get("result", {})):
             action.held.append(line)
         elif "result" in line:
             action.answers.append(line)

@@ -1,15 +1,17 @@
-"""The comparison of a typed answer with a key. It is written from docs/answers.md alone, with regular expressions and
-exact fractions, and tests/chaos/test_matcher.py compares it with Cairn's."""
+"""The comparison of a typed answer with a key. It follows cluster/hunt/answer_match.md, with regular expressions and
+exact fractions, and tests/chaos/test_matcher.py compares it with Cairn's. `edition` is 1 or 2."""
 
 import math
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
 from judge.typed import fold, fold_character
 
+SECOND_EDITION_LEVEL = 13  # a hunt keeps the edition of the level at which it was created
 LOGGED_BYTES = 64
+NUMBER_KEY_BYTES = 32
 MILLION = 10 ** 6
 NUMBER_LIMIT = 10 ** 12
 
@@ -78,6 +80,23 @@ CURRENCIES = "€$£¥₹"
 UNITS = {"", *CURRENCIES, *"mm cm m km mm2 cm2 m2 km2 mm3 cm3 m3 km3 g kg ml l s min h km/h ° °c %".split()}
 PREFIX = re.compile(f"[{CURRENCIES}] ?(?:[+-] ?)?|[+-] ?(?:[{CURRENCIES}] ?)?|")
 GROUPED = re.compile(r"[1-9][0-9]{0,2}([,.' ])[0-9]{3}(?:\1[0-9]{3})*|[1-9][0-9]?(?:,[0-9]{2})*,[0-9]{3}")
+ADDED_UNITS = {**{unit: unit for unit in "ft mph м км кг".split()}, **{name + s: unit for unit, names in {
+    "mm": "millimetre millimeter milimetro", "cm": "centimetre centimeter centimetro zentimeter",
+    "m": "metre meter metro", "km": "kilometre kilometer kilometro", "ft": "foot feet",
+    "g": "gram gramm gramme gramo", "kg": "kilo kilogram kilogramm kilogramme kilogramo", "l": "litre liter litro",
+    "s": "second sekunde sekunden seconde segundo", "min": "minute minuten minuto",
+    "h": "hour stunde stunden heure hora", "°": "degree degre grad grado",
+    "°c": "celsius degreescelsius degrescelsius gradcelsius gradoscelsius", "%": "percent prozent pourcent porciento",
+    "€": "euro", "$": "dollar dolar",
+}.items() for name in names.split() for s in ("", "s")}}
+CHANGING_WORDS = (*"k x bn mil mille mio mrd tsd tiers quart quarts and or und oder et ou y bc bce".split(),
+                  "b.c", "a.c", "a. c")
+CHANGING_STARTS = (*"+*/^&π万萬千百億亿", *map(normalise, "백천만억"), *"""
+    half halves halb demi third drittel tercio quarter viertel cuarto dozen dutzend douzaine docena hundred hundert
+    thousand tausend million millon milliard billion billon trillion тыс млн млрд миллион миллиард""".split(),
+                   "o ", "v. chr", "v.chr", "v chr", "vor chr", "av. j", "av j", "avant j", "antes de c", "до н")
+CHANGING_TAIL = re.compile(f"[ ,(-]*(?:(?:{'|'.join(map(re.escape, CHANGING_WORDS))})(?![a-z])"
+                           f"|{'|'.join(map(re.escape, CHANGING_STARTS))})")
 
 
 @dataclass(frozen=True)
@@ -106,28 +125,51 @@ def readings_of(body: str) -> Iterator[Reading]:
                           len(decimals) <= 6 and not has_leading_zero(before))
 
 
-def read_number(text: str) -> tuple[list[tuple[int, bool]], str]:
+def read_number(text: str, edition: int) -> tuple[list[tuple[int, bool]], str]:
     """Returns each reading in millionths, with whether a key may have it, and the unit."""
     prefix = PREFIX.findall(text)[0]
     rest = text[len(prefix):]
     body = re.sub("[^0-9]*$", "", re.sub("m[23]$", "", rest))
+    if edition == 2 and CHANGING_TAIL.match(rest, len(body)):
+        return [], ""
     rounded = ((math.floor(one.value * MILLION + Fraction(1, 2)), one.fits_key) for one in readings_of(body))
     sign = -1 if "-" in prefix else 1
     return ([(sign * value, fits) for value, fits in rounded if value < NUMBER_LIMIT * MILLION],
             (prefix.strip("+- ") + rest[len(body):]).replace(" ", ""))
 
 
-def number_key(key: str) -> tuple[int, str] | None:
-    readings, unit = read_number(key)
-    return (readings[0][0], unit) if readings and readings[0][1] and unit in UNITS else None
+@dataclass(frozen=True)
+class NumberKey:
+    millionths: int
+    unit: str
+    ambiguous: bool
 
 
-def is_same_number(number: int, unit: str, typed: str, tolerance: int) -> bool:
+def symbol(unit: str, edition: int) -> str:
+    return ADDED_UNITS.get(unit, unit) if edition == 2 else unit
+
+
+def number_key(key: str, edition: int) -> NumberKey | None:
+    readings, unit = read_number(key, edition)
+    known = unit in UNITS or (edition == 2 and unit in ADDED_UNITS)
+    if not readings or not readings[0][1] or not known or (edition == 2 and re.fullmatch("[+-]? ?[0-9]{4}s", key)):
+        return None
+    return NumberKey(readings[0][0], symbol(unit, edition), len({value for value, _ in readings}) > 1)
+
+
+def read_answer(typed: str, edition: int) -> tuple[list[int], str]:
+    """Returns the readings and the unit."""
     bare = typed.replace(" ", "") if re.fullmatch("[0-9 ]*", typed) else typed.lstrip(" \"'(=")
-    readings, typed_unit = read_number(bare)
-    passing = {"", unit, *(("°", "c") if unit == "°c" else ())}
-    return (any(abs(value - number) <= tolerance for value, _ in readings)
-            and (not unit or re.sub("[.,\\-!?\"')]", "", typed_unit) in passing))
+    readings, unit = read_number(bare, edition)
+    return [value for value, _ in readings], symbol(re.sub("[.,\\-!?\"')]", "", unit), edition)
+
+
+def is_same_number(key: NumberKey, typed: str, tolerance: int, edition: int) -> bool:
+    values, unit = read_answer(typed, edition)
+    if edition == 2 and key.millionths % MILLION == 0 and not key.ambiguous and not tolerance:
+        values = sorted(values, key=abs)[-1:]
+    passing = {"", key.unit, *(("°", "c") if key.unit == "°c" else ())}
+    return any(abs(value - key.millionths) <= tolerance for value in values) and (not key.unit or unit in passing)
 
 
 # --- Exact ----------------------------------------------------------------------------------------
@@ -150,16 +192,48 @@ def exact_form(text: str) -> str:
     return CHAIN.sub(rewritten, text.replace(" ", ""))
 
 
+# --- Times, lists and formulas --------------------------------------------------------------------
+
+def is_same_time(key: str, typed: str) -> bool:
+    wanted = re.fullmatch("([01]?[0-9]|2[0-3]):([0-5][0-9])", key)
+    given = re.fullmatch("([0-9]{1,2})(?:[:.h]([0-9]{2})(?:h|uhr)?|h|uhr)", typed.replace(" ", ""))
+    return bool(wanted and given and [*map(int, wanted.groups())] == [*map(int, given.groups("0"))])
+
+
+def is_list(key: str) -> bool:
+    return bool(re.fullmatch("[0-9]+( ?[,;] ?[0-9]+)+", key)) and not (
+        re.fullmatch("[0-9]+,[0-9]+", key) or GROUPED.fullmatch(key))
+
+
+def is_same_list(key: str, typed: str) -> bool:
+    return re.findall("[0-9]+", key) == re.split(" ?[,;] ?| ", typed)
+
+
+def is_formula(text: str) -> bool:
+    return text.isascii() and not re.search("[a-z]{2}", text) and (
+        re.search(r"[+*/^=]|.\(", text) is not None or {"-", "x"} <= set(text))
+
+
+def formula_form(text: str) -> str:
+    return re.sub(r"\*(?=[a-z(])|(?<=[a-z)])\^(?=[0-9])", "", exact_form(text))
+
+
 # --- Words ----------------------------------------------------------------------------------------
 
 ARTICLES = "the a an le la les un une der die das ein eine el los las una".split()
 ARTICLE = re.compile(f"^[ {PUNCTUATION}]*(?:l'|(?:{'|'.join(ARTICLES)}) )")
+NOTE = re.compile(f"[ {PUNCTUATION}]*l?a "
+                  "(minor|major|flat|sharp|moll|dur|mineur|majeur|menor|mayor|bemol|diese|sostenido)(?![a-z])")
 
 
-def forms_of(text: str) -> list[str]:
-    """The whole form, then the bare one."""
-    whole, bare = (re.sub(f"[ {PUNCTUATION}]", "", one) for one in (text, ARTICLE.sub("", text)))
-    return [whole, bare or whole]
+def without_article(text: str, knows_notes: bool) -> str:
+    rest = ARTICLE.sub("", text)
+    return rest if has_words(rest) and not (knows_notes and NOTE.match(text)) else text
+
+
+def labels_of(text: str) -> list[str]:
+    words = re.findall(f'[^ {PUNCTUATION}][^ ,!?")-]*', text)
+    return [word for word in words if re.fullmatch(".|[ivx]+", word)]
 
 
 def is_plural(word: str, singular: str) -> bool:
@@ -175,15 +249,20 @@ def is_one_error(key: str, typed: str) -> bool:
         or key[at:at + 2][::-1] + key[at + 2:] == typed[at:]) for at in range(1, len(key) + 1))
 
 
-def are_same_words(key: str, typed: str, typos: bool) -> bool:
+def are_same_words(key: str, typed: str, typos: bool, edition: int) -> bool:
     key_runs, typed_runs = ([len(run) for run in re.findall("[0-9]+", text)] for text in (key, typed))
     if len(key_runs) == len(typed_runs) and key_runs != typed_runs:
         return False
-    keys, answers = forms_of(key), forms_of(typed)
+    bare_key, bare_typed = without_article(key, edition == 2), without_article(typed, False)
+    keys, answers = ([re.sub(f"[ {PUNCTUATION}]", "", one) for one in texts]
+                     for texts in ((key, bare_key), (typed, bare_typed)))
     if set(keys) & set(answers):
         return True
     if key_runs or typed_runs:
         return False
+    if edition == 2 and (labels_of(bare_key) != labels_of(bare_typed)
+                         or len(re.sub("[\u1160-\u11ff]", "", keys[1])) < 6):
+        typos = False
     return (any(is_plural(one, other) or is_plural(other, one) for one in keys for other in answers)
             or (typos and len(keys[1]) >= 6 and any(is_one_error(keys[1], one) for one in answers)))
 
@@ -196,20 +275,42 @@ def logged(typed: str) -> tuple[str, bool]:
     return data[:LOGGED_BYTES].decode(errors="ignore").rstrip(" "), len(data) > LOGGED_BYTES
 
 
-def matches(match: str, key: str, typed: str, tolerance: int = 0) -> bool:
+def are_same_texts(key: str, typed: str, typos: bool, edition: int) -> bool:
+    if edition == 2 and (is_formula(key) or is_formula(typed)):
+        return formula_form(key) == formula_form(typed)
+    if needs_exact(key) or needs_exact(typed):
+        return exact_form(key) == exact_form(typed)
+    return are_same_words(key, typed, typos, edition)
+
+
+def matches(edition: int, match: str, key: str, typed: str, tolerance: int = 0) -> bool:
     """tolerance: in millionths."""
     if match == "text":
         return fold(key) == fold(typed)
     normal, answer = normalise(key), normalise(typed)
-    number = number_key(normal) if match != "exact" else None
+    number = number_key(normal, edition) if match != "exact" else None
     if logged(typed)[1]:
-        by_words = match != "exact" and number is None and not needs_exact(normal)
+        by_words = (match != "exact" and number is None and not needs_exact(normal)
+                    and not (edition == 2 and (is_list(normal) or is_formula(normal))))
         return fold(key) == fold(typed) and (by_words or logged(key)[1])
     plain = undecorated(normal), undecorated(answer)
     if (plain[0] == normal) != (plain[1] == answer) and all(map(has_words, plain)):
         normal, answer = plain
     if number is not None:
-        return is_same_number(*number, answer, tolerance)
-    if match == "exact" or needs_exact(normal) or needs_exact(answer):
+        return is_same_number(number, answer, tolerance, edition)
+    if match == "exact":
         return exact_form(normal) == exact_form(answer)
-    return are_same_words(normal, answer, match == "typos")
+    if edition == 1:
+        return are_same_texts(normal, answer, match == "typos", edition)
+    if is_list(normal):
+        return is_same_list(normal, answer)
+    return is_same_time(normal, answer) or any(
+        are_same_texts(normal.replace("&", word), answer.replace("&", word), match == "typos", edition)
+        for word in ("&", "and", "und", "et", "y"))
+
+
+def lacks_number(edition: int, match: str, keys: Sequence[str], typed: str) -> bool:
+    """The question asks for a number, and the answer is none."""
+    asks = edition == 2 and match in ("auto", "typos") and all(
+        len(key.encode()) <= NUMBER_KEY_BYTES and number_key(normalise(key), edition) for key in keys)
+    return asks and (logged(typed)[1] or not read_answer(undecorated(normalise(typed)), edition)[0])

@@ -120,6 +120,8 @@ class Replay:
             return f"{ruling.outcome} {treasure or ''}".rstrip()
         if answer.get("how", "") != ruling.how:
             return f"how: {ruling.how or 'none'}"
+        if not answer["replayed"] and answer.get("why", "") != ruling.why:
+            return f"why: {ruling.why or 'none'}"
         points = 0 if answer["outcome"] == "lost" or answer.get("voided") else ruling.points
         if answer["points"] != points:
             return f"{points} points"

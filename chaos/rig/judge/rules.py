@@ -102,6 +102,7 @@ class Hunt:
     has_join: bool = False
     geo: bool = False
     player_timing: bool = False
+    edition: int = field(default=1, compare=False)  # of the matcher, which the API does not show
 
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
@@ -199,6 +200,7 @@ class Ruling:
     paths: tuple[str, ...] = ()  # of PATHS and QUESTION_PATHS
     how: str = ""
     attempt: Attempt | None = None  # at the treasure that the action names
+    why: str = ""
 
 
 def pace_us(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int) -> int:
@@ -304,11 +306,11 @@ def judge_named(hunt: Hunt, player: Player, action: dict[str, Any], treasure: Tr
     """there: the ruling by the treasure's class."""
     question = treasure.question
     if there.outcome:
-        hidden = "answer" in action and not question.needs_name and not question.accepts(action["answer"])
+        hidden = "answer" in action and not (question.needs_name or question.accepts(action["answer"], hunt.edition))
         return Ruling("nothing", rule=7) if hidden else there
-    effect = question.judge(action, player.attempts.get(treasure.id, []), hunt.keep_answers)
+    effect = question.judge(action, player.attempts.get(treasure.id, []), hunt.keep_answers, hunt.edition)
     return Ruling(effect.outcome, treasure if effect.names_treasure else None, rule=7,
-                  paths=(effect.path,) if effect.path else (), how=effect.how, attempt=effect.attempt)
+                  paths=(effect.path,) if effect.path else (), how=effect.how, attempt=effect.attempt, why=effect.why)
 
 
 def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> list[Ruling]:

@@ -9,9 +9,10 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from judge.erasures import OFF_US
-from judge.evidence import Action, Evidence, Json
+from judge.evidence import Action, Evidence, Json, is_held
 from judge.fairness import RECOVERY_US, undone_us
 from judge.findings import Findings
+from judge.matcher import SECOND_EDITION_LEVEL
 from judge.operations import Operation, event
 from judge.rules import Hunt, Player, Treasure, with_closing_of
 from judge.timeline import RESULTS_LEVEL, level_since, read_versions
@@ -69,7 +70,8 @@ class Versions:
         self.evidence, self.run, self.findings = evidence, evidence.run, findings
         self.level: int = self.run.get("level", 0)
         self.epoch_us: int = 1000 * self.run["epoch_ms"]
-        self.hunts = [Hunt.read(self.run["hunt"], self.run["epoch_ms"])]
+        self.edition = 2 if self.level >= SECOND_EDITION_LEVEL else 1
+        self.hunts = [replace(Hunt.read(self.run["hunt"], self.run["epoch_ms"]), edition=self.edition)]
         self.rollouts: dict[int, Rollout] = {}
         self.orders = [one for one in evidence.shown("hand") if one["body"]["status"] == 200
                        and one["body"]["what"] in ("publish", "pause", "resume")]
@@ -95,7 +97,7 @@ class Versions:
                 self.findings.add("exact", f"version {page['version']} is not what the organiser asked for",
                                   at=[creator and creator[0], self.evidence.page_of(page)],
                                   actual=str(actual), expected=str(expected))
-            self.hunts.append(actual)
+            self.hunts.append(replace(actual, edition=self.edition))
             self.rollouts[actual.version] = self._rollout(creator[0] if creator else None, actual)
         for version in creators.keys() - {self.hunts[0].version}:
             self.findings.add("kept", f"version {version} was acknowledged but does not exist",
@@ -198,7 +200,7 @@ class Versions:
         if self.level < RESULTS_LEVEL:
             return history
         known, strangers = set(self.run.get("hunt_file", {}).get("joined", ())), set()
-        judged = (line for line in history if "hlc" in line.get("result", {}) and "why" not in line["result"])
+        judged = (line for line in history if "hlc" in line.get("result", {}) and not is_held(line["result"]))
         for line in sorted(judged, key=lambda one: int(one["result"]["hlc"])):
             if line["player"] in known or self._creates_player(line):
                 known.add(line["player"])

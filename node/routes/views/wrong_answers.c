@@ -21,7 +21,8 @@ struct wrong_answer_row {
 };
 
 struct wrong_answers {
-    uint8_t *definition; /* encoded; NULL: the hunt has no active version */
+    uint32_t version;    /* the newest that is or will be active; 0: none */
+    uint8_t *definition; /* its encoding; NULL if there is none, or no row */
     size_t definition_bytes;
     uint64_t behind_since_ms;
     bool full, more;
@@ -50,10 +51,11 @@ struct wrong_answers *wrong_answers_new(const struct hunt *hunt, const struct qu
             page->rows[page->count++] =
                 (struct wrong_answer_row){*line, hunt->names.names[line->treasure]};
     }
-    const struct definition *definition = display_definition(hunt);
-    if (definition == NULL || page->count == 0)
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    page->version = version != NULL ? version->version : 0;
+    if (version == NULL || version->definition == NULL || page->count == 0)
         return page;
-    page->definition = definition_encoded(definition, &page->definition_bytes);
+    page->definition = definition_encoded(version->definition, &page->definition_bytes);
     if (page->definition != NULL)
         return page;
     free(page);
@@ -131,6 +133,8 @@ void wrong_answers_write(struct json_text *text, const struct wrong_answers *pag
         return;
     }
     json_text_object(text);
+    if (page->version != 0)
+        json_text_add_number(text, "version", page->version);
     routes_write_behind(text, page->behind_since_ms);
     routes_write_flag(text, "full", page->full);
     json_text_add_array(text, "wrong_answers");

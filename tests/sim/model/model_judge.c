@@ -46,9 +46,10 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
         .player = trial->action->player,
         .seq = trial->action->seq,
         .outcome = trial->outcome,
-        .why = trial->banned   ? WHY_BANNED
-               : trial->paused ? WHY_PAUSED
-                               : WHY_NONE,
+        .why = trial->banned                          ? WHY_BANNED
+               : trial->paused                        ? WHY_PAUSED
+               : trial->asked == MODEL_PATH_NO_NUMBER ? WHY_NOT_A_NUMBER
+                                                      : WHY_NONE,
         .treasure = has_treasure ? trial->treasure->number : TREASURE_NONE,
         .treasure_id = has_treasure ? trial->treasure->id.text : NULL,
         .final = trial->outcome != OUTCOME_PENDING && trial->outcome != OUTCOME_REACTED,

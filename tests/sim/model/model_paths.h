@@ -33,6 +33,8 @@ enum model_path {
     MODEL_PATH_COUNTED, /* a wrong answer, for `tries` or `wrong_cost` */
     MODEL_PATH_KEPT,    /* only for `keep_answers` */
     MODEL_PATH_REPEATED,
+    MODEL_PATH_SAME_FORM, /* this and the next need the second matcher */
+    MODEL_PATH_NO_NUMBER,
     MODEL_PATH_FAILED,
     MODEL_PATH_FAILED_SPARE_TRY, /* the one after a void or an edit */
     MODEL_PATH_TIP,

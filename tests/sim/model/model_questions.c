@@ -106,7 +106,7 @@ static enum outcome give_up(struct trial *trial, const struct treasure *treasure
 }
 
 /* A cut text may stand for many answers, but for only one choice. */
-static bool is_repeated(const struct trial *trial, const struct treasure *treasure)
+static bool is_repeated(const struct trial *trial, const struct treasure *treasure, bool by_form)
 {
     const struct answer_text *answer = &trial->action->answer;
     if (answer->cut && treasure->choice_count == 0)
@@ -114,7 +114,8 @@ static bool is_repeated(const struct trial *trial, const struct treasure *treasu
     for (uint32_t i = 0; i < trial->record->tried_count; i++) {
         const struct tried *row = &trial->record->tried[i];
         if (row->treasure == treasure->number && !row->is_tip && row->answer.cut == answer->cut &&
-            strcmp(row->answer.text, answer->text) == 0)
+            (by_form ? strcmp(model_form(&row->answer), model_form(answer))
+                     : strcmp(row->answer.text, answer->text)) == 0)
             return true;
     }
     return false;
@@ -133,8 +134,11 @@ static enum outcome judge_wrong(struct trial *trial, const struct treasure *trea
 {
     const uint32_t wrong = model_spent(trial->record, treasure->number).wrong;
     const bool counts = would_count(trial, treasure);
-    if (is_repeated(trial, treasure))
+    if (is_repeated(trial, treasure, false))
         return decide(trial, OUTCOME_NOTHING, MODEL_PATH_REPEATED);
+    if (trial->version->definition.matcher == MATCHER_SECOND && treasure->choice_count == 0 &&
+        is_repeated(trial, treasure, true))
+        return decide(trial, OUTCOME_NOTHING, MODEL_PATH_SAME_FORM);
     if (counts)
         add_row(trial, treasure, treasure->wrong_cost);
     if (tries_of(treasure) > 0 && wrong + 1 >= tries_of(treasure))
@@ -154,7 +158,10 @@ static enum outcome judge_answer(struct trial *trial, const struct treasure *tre
 {
     if (would_count(trial, treasure) && !has_space(trial, 1))
         return OUTCOME_FULL;
-    const enum model_verdict verdict = model_verdict(treasure, trial->action);
+    const enum model_verdict verdict =
+        model_verdict(trial->version->definition.matcher, treasure, trial->action);
+    if (verdict == MODEL_NO_NUMBER)
+        return decide(trial, OUTCOME_NOTHING, MODEL_PATH_NO_NUMBER);
     if (verdict == MODEL_NO_CHOICE)
         return decide(trial, OUTCOME_NOTHING, MODEL_PATH_NO_CHOICE);
     if (verdict == MODEL_WRONG)

@@ -16,9 +16,9 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
 
 /* The model does not compare texts itself; chaos/rig/judge/matcher.py does. It has a table of keys,
  * each with texts that players type for it. No text matches another key. */
-#define MODEL_KEYS       6
+#define MODEL_KEYS       7
 #define MODEL_KEY_NUMBER 0 /* the only key that takes a tolerance */
-#define MODEL_TYPED      6
+#define MODEL_TYPED      8
 
 struct model_key {
     const char *text;
@@ -27,6 +27,9 @@ struct model_key {
         const char *text;
         unsigned matches;  /* a bit for each enum answer_match that accepts it, unless it is cut */
         int64_t tolerance; /* the least that it needs, in millionths */
+        enum { IN_BOTH, IN_FIRST, IN_SECOND } editions; /* in which `matches` holds */
+        bool number;                                    /* the second edition reads it as one */
+        const char *form; /* an earlier text with the same normal form; NULL: none */
     } typed[MODEL_TYPED];
 };
 extern const struct model_key MODEL_KEY_TABLE[MODEL_KEYS];

@@ -68,8 +68,12 @@ bool model_offers(const struct treasure *treasure, const struct action *action);
 /* Judges a claim on a treasure in class 1 that offers it. NONE: it continues with rule 8. */
 enum outcome model_judge_named(struct trial *trial, const struct treasure *treasure);
 
-enum model_verdict { MODEL_RIGHT, MODEL_WRONG, MODEL_NO_CHOICE };
-enum model_verdict model_verdict(const struct treasure *treasure, const struct action *action);
+enum model_verdict { MODEL_RIGHT, MODEL_WRONG, MODEL_NO_CHOICE, MODEL_NO_NUMBER };
+enum model_verdict model_verdict(enum matcher_edition edition, const struct treasure *treasure,
+                                 const struct action *action);
+
+/* Returns a text that is the same for all answers with this one's normal form. */
+const char *model_form(const struct answer_text *answer);
 
 /* Counts the paths of a judged action. */
 void model_paths_count(struct model_paths *paths, const struct trial *trial);

@@ -16,53 +16,94 @@
 const struct model_key MODEL_KEY_TABLE[MODEL_KEYS] = {
     {"50",
      false,
-     {{"50", ALWAYS, 0},
-      {"50,0", LOOSE, 0},
-      {"50.25", LOOSE, 250000},
-      {"5.0", 0, 0},
-      {"-50", 0, 0},
-      {"50" DOTS, 0, 0}}},
+     {{"50", ALWAYS, .number = true},
+      {"50,0", LOOSE, .number = true},
+      {"50.25", LOOSE, 250000, .number = true},
+      {"5.0", .number = true},
+      {"-50", .number = true},
+      {"50 million", LOOSE, .editions = IN_FIRST},
+      {"fifty", .matches = 0},
+      {"50" DOTS, .matches = 0}}},
     {"C#",
      false,
-     {{"C#", ALWAYS, 0},
-      {"c#", ALWAYS, 0},
-      {"C♯", ALWAYS, 0},
-      {"C", 0, 0},
-      {"F#", 0, 0},
-      {"C#" DOTS, 0, 0}}},
+     {{"C#", .matches = ALWAYS},
+      {"c#", ALWAYS, .form = "C#"},
+      {"C♯", ALWAYS, .form = "C#"},
+      {"C", .matches = 0},
+      {"c", .form = "C"},
+      {"F#", .matches = 0},
+      {"f♯", .form = "F#"},
+      {"C#" DOTS, .matches = 0}}},
     {"elephant",
      true,
-     {{"elephant", ALWAYS, 0},
-      {"ÉLÉPHANT", ALWAYS, 0},
-      {"the elephant", LOOSE, 0},
-      {"elehpant", TYPOS, 0},
-      {"mammoth", 0, 0},
-      {DOTS "elephant", 0, 0}}},
+     {{"elephant", .matches = ALWAYS},
+      {"ÉLÉPHANT", ALWAYS, .form = "elephant"},
+      {"the elephant", .matches = LOOSE},
+      {"elehpant", .matches = TYPOS},
+      {"elephant X", TYPOS, .editions = IN_FIRST},
+      {"mammoth", .matches = 0},
+      {"Mammoth.", .form = "mammoth"},
+      {DOTS "elephant", .matches = 0}}},
     {"Straße",
      true,
-     {{"Straße", ALWAYS, 0},
-      {"STRASSE", ALWAYS, 0},
-      {"die Straße", LOOSE, 0},
-      {"Gasse", 0, 0},
-      {"=1+1", 0, 0},
-      {DOTS "Gasse", 0, 0}}},
+     {{"Straße", .matches = ALWAYS},
+      {"STRASSE", ALWAYS, .form = "Straße"},
+      {"die Straße", .matches = LOOSE},
+      {"Gasse", .matches = 0},
+      {"GASSE", .form = "Gasse"},
+      {"Gasse!", .matches = 0},
+      {"=1+1", .matches = 0},
+      {DOTS "Gasse", .matches = 0}}},
     {"ゾウ",
      true,
-     {{"ゾウ", ALWAYS, 0},
-      {"ぞう", ALWAYS, 0},
-      {"ｿﾞｳ", ALWAYS, 0},
-      {"そう", 0, 0},
-      {"فيل", 0, 0},
-      {"🐘", 0, 0}}},
+     {{"ゾウ", .matches = ALWAYS},
+      {"ぞう", ALWAYS, .form = "ゾウ"},
+      {"ｿﾞｳ", ALWAYS, .form = "ゾウ"},
+      {"ゾウ🐘", .matches = ALWAYS},
+      {"そう", .matches = 0},
+      {"ソウ", .form = "そう"},
+      {"فيل", .matches = 0},
+      {"🐘", .matches = 0}}},
     {VERSE,
      true,
-     {{VERSE, 0, 0},
-      {VERSE " !", 0, 0},
-      {VERSE " chaud", 0, 0},
-      {"Sur le pont", 0, 0},
-      {"Frère Jacques", 0, 0},
-      {"1798", 0, 0}}},
+     {{VERSE, .matches = 0},
+      {VERSE " !", .matches = 0},
+      {VERSE " chaud", .matches = 0},
+      {"Sur le pont", .matches = 0},
+      {"sur  le pont", .form = "Sur le pont"},
+      {"Frère Jacques", .matches = 0},
+      {"1798", .number = true},
+      {"1 798", .number = true}}},
+    {"Tom and Jerry",
+     true,
+     {{"Tom and Jerry", .matches = ALWAYS},
+      {"TOM AND JERRY", ALWAYS, .form = "Tom and Jerry"},
+      {"Tom & Jerry", LOOSE, .editions = IN_SECOND},
+      {"Tom＆Jerry", LOOSE, .editions = IN_SECOND},
+      {"Tom und Jerry", .matches = TYPOS},
+      {"Tom", .matches = 0},
+      {"tom", .form = "Tom"},
+      {"Jerry", .matches = 0}}},
 };
+
+/* Returns NULL for a text that is cut. */
+static const struct model_typed *find_typed(const struct answer_text *answer)
+{
+    if (answer->cut)
+        return NULL;
+    for (uint32_t i = 0; i < MODEL_KEYS * MODEL_TYPED; i++) {
+        const struct model_typed *typed = &MODEL_KEY_TABLE[i / MODEL_TYPED].typed[i % MODEL_TYPED];
+        if (strcmp(typed->text, answer->text) == 0)
+            return typed;
+    }
+    UNREACHABLE();
+}
+
+const char *model_form(const struct answer_text *answer)
+{
+    const struct model_typed *typed = answer->length > 0 ? find_typed(answer) : NULL;
+    return typed != NULL && typed->form != NULL ? typed->form : answer->text;
+}
 
 static const struct model_key *find_key(const char *text)
 {
@@ -73,8 +114,8 @@ static const struct model_key *find_key(const char *text)
     UNREACHABLE();
 }
 
-static bool matches(const struct treasure *treasure, const struct treasure_answer *accepted,
-                    const struct action *action)
+static bool matches(enum matcher_edition edition, const struct treasure *treasure,
+                    const struct treasure_answer *accepted, const struct action *action)
 {
     const bool same_code = strcmp(accepted->code.text, action->code.text) == 0;
     if (treasure->match == MATCH_TEXT)
@@ -86,6 +127,7 @@ static bool matches(const struct treasure *treasure, const struct treasure_answe
     for (const struct model_typed *typed = key->typed; typed < key->typed + MODEL_TYPED; typed++) {
         if (strcmp(typed->text, action->answer.text) == 0)
             return (typed->matches >> treasure->match & 1) != 0 &&
+                   typed->editions != (edition == MATCHER_FIRST ? IN_SECOND : IN_FIRST) &&
                    typed->tolerance <= treasure->tolerance;
     }
     return false;
@@ -100,13 +142,24 @@ static bool is_logged_as(const char *choice, const struct answer_text *answer)
            strncmp(choice, answer->text, answer->length) == 0;
 }
 
-enum model_verdict model_verdict(const struct treasure *treasure, const struct action *action)
+static bool asks_for_number(enum matcher_edition edition, const struct treasure *treasure)
+{
+    return edition == MATCHER_SECOND && (LOOSE >> treasure->match & 1) != 0 &&
+           treasure->answer_count == 1 &&
+           find_key(treasure->answers[0].text) == &MODEL_KEY_TABLE[MODEL_KEY_NUMBER];
+}
+
+enum model_verdict model_verdict(enum matcher_edition edition, const struct treasure *treasure,
+                                 const struct action *action)
 {
     const bool has_choices = treasure->choice_count > 0;
+    if (asks_for_number(edition, treasure) &&
+        (action->answer.cut || !find_typed(&action->answer)->number))
+        return MODEL_NO_NUMBER;
     for (uint32_t i = 0; i < treasure->answer_count; i++) {
         const struct treasure_answer *accepted = &treasure->answers[i];
         if (has_choices ? is_logged_as(accepted->text, &action->answer)
-                        : matches(treasure, accepted, action))
+                        : matches(edition, treasure, accepted, action))
             return MODEL_RIGHT;
     }
     for (uint32_t i = 0; i < treasure->choice_count; i++) {

@@ -231,6 +231,7 @@ static uint8_t *encode_inherited(const struct definition *definition, bool reset
         set_delays(copy);
     copy->instance = 0;
     copy->binds_tokens = false;
+    copy->matcher = MATCHER_FIRST;
     copy->resumes = 0;
     copy->keeps_freeze = false;
     copy->route.start_count = 0;

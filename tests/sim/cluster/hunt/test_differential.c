@@ -80,8 +80,10 @@ static struct definition *draw_version(struct game *game)
         definition->treasures[i].supply = i % 6 == 5;
     if (game->routed)
         generate_routes(&game->rng, &game->spec, game->players, definition);
-    if (game->questions && game->rules >= LEVEL_QUESTIONS)
+    if (game->questions && game->rules >= LEVEL_QUESTIONS) {
         generate_questions(&game->rng, definition);
+        definition->matcher = game->seed % 2 == 0 ? MATCHER_SECOND : MATCHER_FIRST;
+    }
     return definition;
 }
 

@@ -6,14 +6,16 @@
 
 #include "cluster/hunt/answer_match.h"
 #include "cluster/hunt/answer_normal.h"
+#include "cluster/hunt/question.h"
 #include "tests/lib/test.h"
 
 #define VECTORS    "tests/unit/cluster/hunt/answers.tsv"
 #define LINE_BYTES 1024
 
-enum vector_column { MATCH, TOLERANCE, KEY, TYPED, VERDICT, COLUMNS };
+enum vector_column { MATCH, TOLERANCE, KEY, TYPED, VERDICT, SECOND_VERDICT, COLUMNS };
 
 static const struct answer_rule automatic = {.match = MATCH_AUTO};
+static const struct answer_rule second = {.match = MATCH_AUTO, .edition = MATCHER_SECOND};
 
 /* Writes UTF-8, and returns its end. */
 static char *put_character(char *out, uint32_t point)
@@ -46,22 +48,41 @@ static int64_t millionths_of(const char *decimal)
     return value;
 }
 
-static bool has_its_verdict(char *line)
+static const char *verdict_of(const struct answer_rule *rule, const char *key, const char *typed)
+{
+    const struct treasure treasure = {
+        .match = rule->match, .answers = &(struct treasure_answer){.text = key}, .answer_count = 1};
+    struct normal_answer normal;
+    answer_normalise(&normal, typed);
+    const enum answer_comparison compared = answer_compare(rule, key, &normal);
+    if (compared == COMPARED_NO_NUMBER && question_asks_number(rule->edition, &treasure))
+        return "no_number";
+    return compared == COMPARED_RIGHT ? "right" : "wrong";
+}
+
+static bool has_its_verdicts(char *line)
 {
     const char *cells[COLUMNS];
     for (int i = 0; i < COLUMNS; i++) {
         assert_non_null(line);
         cells[i] = unescape(strsep(&line, "\t\n"));
     }
-    const struct answer_rule rule = {.match = strcmp(cells[MATCH], "auto") == 0    ? MATCH_AUTO
-                                              : strcmp(cells[MATCH], "typos") == 0 ? MATCH_TYPOS
-                                                                                   : MATCH_EXACT,
-                                     .tolerance = millionths_of(cells[TOLERANCE])};
-    const bool right = answer_matches(&rule, cells[KEY], cells[TYPED]);
-    if (strcmp(cells[VERDICT], right ? "right" : "wrong") == 0)
-        return answer_matches(&rule, cells[KEY], cells[KEY]);
-    print_error("`%s` must be %s for `%s`\n", cells[TYPED], cells[VERDICT], cells[KEY]);
-    return false;
+    struct answer_rule rule = {.match = strcmp(cells[MATCH], "auto") == 0    ? MATCH_AUTO
+                                        : strcmp(cells[MATCH], "typos") == 0 ? MATCH_TYPOS
+                                                                             : MATCH_EXACT,
+                               .tolerance = millionths_of(cells[TOLERANCE])};
+    bool good = true;
+    for (int column = VERDICT; column <= SECOND_VERDICT; column++) {
+        rule.edition = column == VERDICT ? MATCHER_FIRST : MATCHER_SECOND;
+        const char *expected = cells[cells[column][0] != '\0' ? column : VERDICT];
+        const char *actual = verdict_of(&rule, cells[KEY], cells[TYPED]);
+        if (strcmp(expected, actual) == 0 && answer_matches(&rule, cells[KEY], cells[KEY]))
+            continue;
+        print_error("edition %d: `%s` is %s for `%s`; expected %s, and the key to match itself\n",
+                    (int)rule.edition + 1, cells[TYPED], actual, cells[KEY], expected);
+        good = false;
+    }
+    return good;
 }
 
 TEST(every_vector_has_its_verdict)
@@ -76,7 +97,7 @@ TEST(every_vector_has_its_verdict)
         if (line[0] == '#' || line[0] == '\n')
             continue;
         checked++;
-        failed += !has_its_verdict(line);
+        failed += !has_its_verdicts(line);
     }
     (void)fclose(file);
     assert_int_equal(failed, 0);
@@ -102,14 +123,15 @@ TEST(the_normal_form_of_every_character_is_frozen)
 
 TEST(the_longest_texts_fit)
 {
-    static const char *const parts[] = {"\ufdfa", "1½", "9", "1.", "a"};
+    static const char *const parts[] = {"\ufdfa", "1½", "9", "1.", "a", "&"};
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
         char text[ANSWER_BYTES_MAX + 1] = "";
         const size_t bytes = strlen(parts[i]);
         for (size_t at = 0; at + bytes <= ANSWER_BYTES_MAX; at += bytes)
             memcpy(text + at, parts[i], bytes);
-        assert_true(answer_matches(&automatic, text, text));
-        assert_false(answer_matches(&automatic, "1", text));
+        assert_true(answer_matches(&automatic, text, text) && answer_matches(&second, text, text));
+        assert_false(answer_matches(&automatic, "1", text) || answer_matches(&second, "1", text));
+        assert_false(answer_matches(&second, text, "b&"));
     }
 }
 
@@ -143,6 +165,8 @@ TEST(a_code_decides_only_for_words_and_for_keys_that_the_log_would_cut)
     assert_true(answer_code_decides(&automatic, "fridge"));
     assert_false(answer_code_decides(&automatic, "50"));
     assert_false(answer_code_decides(&automatic, "C#"));
+    assert_true(answer_code_decides(&automatic, "x/2") && answer_code_decides(&automatic, "3, 5"));
+    assert_false(answer_code_decides(&second, "x/2") || answer_code_decides(&second, "3, 5"));
     memset(key, 'a', ANSWER_TEXT_BYTES_MAX);
     assert_false(answer_code_decides(&exact, key));
     key[ANSWER_TEXT_BYTES_MAX] = 'a';
