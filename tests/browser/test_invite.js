@@ -62,6 +62,13 @@ export const tests = {
     await typeTeams(page, rows);
     await press(page, "Add teams");
     await page.getByText("Line 1 has several columns").waitFor();
+    const column = page.getByLabel("Column with the teams");
+    await column.selectOption({ label: "B: 5a" });
+    await page.getByText("If the first line is a heading, delete it.").waitFor();
+    assert.equal(await page.getByLabel("Team names").inputValue(), "5a");
+    await column.selectOption({ label: "A: Bears" });
+    await page.getByText("Line 1 has several columns").waitFor({ state: "hidden" });
+    assert.match(await page.getByLabel("Team names").inputValue(), /^Bears\nCats\n/);
     await typeTeams(page, `Team,Class\n${rows}`);
     await page.getByText("Line 1 is a heading; the names are those below it. The first team is “Bears”.").waitFor();
     await look(stage, page, "roster");
@@ -113,6 +120,11 @@ export const tests = {
     assert.equal(await page.getByLabel("Number of teams").inputValue(), "1");
     await page.getByLabel("Team names").fill("Foxes;5a\nOwls;5b");
     await page.locator(".messages .error", { hasText: "Line 1 has several columns" }).waitFor();
+    await page.getByLabel("Team names").fill("Name;House\nAna;Red\nBo;Blue\nCy;Red");
+    await page.getByLabel("Column with the teams").selectOption({ label: "B: House" });
+    await page.locator(".messages .note", { hasText: "Line 1 is a heading" }).waitFor({ state: "hidden" });
+    assert.equal(await page.getByLabel("Team names").inputValue(), "Red\nBlue");
+    await look(stage, page, "roster-column");
   },
 
   async "a late team's card needs neither a new version nor the next list of players"(stage) {

@@ -8,6 +8,7 @@ import { RemoveTeam } from "./remove-team.js";
 import { nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
 import { useRoster } from "./roster.js";
+import { TeamColumn } from "../team-column.js";
 import {
   STARTS_MAX,
   TEAMS_MAX,
@@ -80,8 +81,8 @@ export function useTeams(day) {
 function AddTeams({ hunt, kept, keep, close }) {
   const [fault, setFault] = useState("");
   const { names, fault: refusal, note } = readTeamNames(kept);
-  const edit = (/** @type {any} */ event) => {
-    keep(event.target.value);
+  const edit = (/** @type {string} */ text) => {
+    keep(text);
     setFault("");
   };
   const act = async () => {
@@ -98,8 +99,9 @@ function AddTeams({ hunt, kept, keep, close }) {
   return html`<${Dialog} title=${t.addTeams} label=${t.addTeams} ...${{ close, act }}>
     <label>
       ${t.teamNames}
-      <textarea rows="6" required value=${kept} onInput=${edit}></textarea>
+      <textarea rows="6" required value=${kept} onInput=${(/** @type {any} */ event) => edit(event.target.value)}></textarea>
     </label>
+    <${TeamColumn} text=${kept} setText=${edit} />
     <p class="quiet">${t.addTeamsHelp}</p>
     <div role="status">
       ${note && html`<p class="advice">${note} ${names.length > 0 && t.roster.first(names[0])}</p>`}

@@ -4,6 +4,7 @@ import { organiserOf, readQuota } from "../api.js";
 import { e } from "./words.js";
 import { CheckField, Field, faultsAt, Group, Messages, NumberField, TextField } from "./fields.js";
 import { supports } from "./support.js";
+import { TeamColumn } from "../team-column.js";
 import { checkTeamNames, readTeamNames, splitTeamNames, t, TEAMS_MAX } from "../team-rules.js";
 import { randomCode, setAt } from "../tree.js";
 import { parseNumber } from "./typed.js";
@@ -89,6 +90,7 @@ function Teams({ form, teams, setTeams, published }) {
       help=${e.help.teamNames}
       control=${list}
     />
+    <${TeamColumn} text=${teams} setText=${set} />
     <${CheckField} ...${form} path=${["look", "teams"]} label=${e.labels.teams} />
     ${form.hunt.join && html`<${CheckField} ...${form} path=${["join", "rename"]} on=${null} off=${false} label=${e.labels.rename} />`}
   <//>`;
