@@ -44,6 +44,9 @@ const TREES = {
   after: "The other two shed their needles every autumn.",
 };
 const GATE = { id: "gate", title: "Gate", question: "Year?", answers: ["1789"], points: 5, skip: true };
+const SLOPE = { ...GATE, id: "slope", title: "Slope", question: "How steep?", answers: ["-0.75"], match: "auto" };
+Object.assign(SLOPE, { tries: 2, wrong_cost: 3, points: 10 });
+const NOT_A_NUMBER = "Type just one number, in digits. That did not count as a try.";
 
 /** Publishes the workbook as an organiser does, and resolves to the hunt's file. */
 async function publishWorkbook(stage, hunt) {
@@ -104,6 +107,25 @@ async function miss(card, text) {
   await card.getByText(`“${text}” is not it.`).waitFor();
 }
 
+/** Gives a wrong number, a text that only the server can tell is none, and then the fraction with the signs' buttons. */
+async function solveSlope(phone) {
+  const card = cardOf(phone, "Slope");
+  const field = card.getByLabel("Enter a number");
+  assert.equal(await field.getAttribute("inputmode"), "decimal");
+  await miss(card, "2");
+  await answer(card, "5 million");
+  await card.getByText(NOT_A_NUMBER).waitFor();
+  await field.fill("");
+  await press(card, "Minus sign");
+  await field.pressSequentially("34");
+  await field.press("ArrowLeft");
+  await press(card, "Fraction bar");
+  assert.equal(await field.inputValue(), "-3/4");
+  assert.ok(await field.evaluate((input) => input === document.activeElement), "the keypad stays open");
+  await press(card, "Check");
+  await said(phone, "Found: Slope. 7 points!");
+}
+
 export const tests = {
   async "an imported quiz is judged fairly, and no response gives away an answer, a tip or a text too early"(stage) {
     const file = await publishWorkbook(stage, "quiz");
@@ -159,6 +181,26 @@ export const tests = {
     assert.ok((await first.heard()).includes(TIP), "the recording has the responses");
     // A question without the new keys is found by its code, so the code above was the right one.
     assert.equal(await claimRaw(page, { code: codeOf("bonus", "Ada") }), "found");
+  },
+
+  async "a number is asked for, and neither a word nor a repeated answer uses a try"(stage) {
+    const bird = { id: "bird", title: "Bird", question: "Who sings?", answers: ["robin"], tries: 3, points: 1 };
+    await stage.cluster.play(huntOf("numbers", { plane: "geo", treasures: [SLOPE, { ...bird, match: "auto" }] }));
+    const { context, page } = await phoneIn(stage, "numbers", "Mia");
+    const [slope, song] = [cardOf(page, "Slope"), cardOf(page, "Bird")];
+    assert.equal(await song.getByLabel("Your answer").getAttribute("inputmode"), null);
+    for (const text of ["wren", "Wren."]) await miss(song, text);
+    await miss(song, "lark");
+    await song.getByText("1 try left").waitFor();
+
+    await context.setOffline(true);
+    await answer(slope, "seven");
+    await slope.getByText(NOT_A_NUMBER).waitFor();
+    assert.equal(await page.getByText(/to send/).count(), 0);
+    await context.setOffline(false);
+    await stage.picture(page, "play-number", { fullPage: true });
+    await stage.accessible(page);
+    await solveSlope(page);
   },
 
   async "a counted answer and a skip wait offline, and only a solved station is celebrated"(stage) {
@@ -231,10 +273,10 @@ export const tests = {
 };
 
 export const longTests = {
-  async "the preview has choices, tips, skipping and vouchers, and no lobby"(stage) {
+  async "the preview has choices, numbers, tips, skipping and vouchers, and no lobby"(stage) {
     const cup = { id: "cup", title: "Cup", question: "2 + 2?", answers: ["4"], points: 1, supply: 1, voucher: true };
     await stage.cluster.play(
-      huntOf("tried", { lobby: true, join: { code: "TENT", max: 50 }, treasures: [TREES, GATE, cup] }),
+      huntOf("tried", { lobby: true, join: { code: "TENT", max: 50 }, treasures: [TREES, GATE, SLOPE, cup] }),
     );
     const page = await visitOrganiser(stage, await inviteOrganiser(stage, "tried"), { route: "#/edit/tried/stations" });
     await press(page, "Preview");
@@ -250,6 +292,7 @@ export const longTests = {
     await phone.locator(".story").getByText(TREES.after).waitFor();
     await skip(cardOf(phone, "Gate"));
     await said(phone, "Skipped: Gate.");
+    await solveSlope(phone);
     await answer(cardOf(phone, "Cup"), "4");
     const { dialog, code } = await showVoucher(phone);
     await dialog.getByRole("img").waitFor();

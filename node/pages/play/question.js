@@ -27,6 +27,9 @@ function onKeyDown(/** @type {KeyboardEvent} */ event) {
   if (event.key === "Enter" && (event.isComposing || event.keyCode === 229)) event.preventDefault();
 }
 
+/** A button that took the focus would close the phone's keypad. */
+const keepKeypad = (/** @type {MouseEvent} */ event) => event.preventDefault();
+
 /**
  * Whether a wrong answer has a price.
  *
@@ -53,13 +56,25 @@ function TextField({ open, typed, describedBy, disabled }) {
     // The queue is read after the first render.
     if (input.current?.value === "") input.current.value = view.drafts.get(open.id) ?? typed ?? "";
   }, [typed]);
-  const onInput = (/** @type {InputEvent} */ event) =>
-    view.drafts.set(open.id, /** @type {HTMLInputElement} */ (event.currentTarget).value);
+  const onInput = () => view.drafts.set(open.id, input.current?.value ?? "");
+  const type = (/** @type {string} */ sign) => {
+    const field = input.current;
+    if (field === null) return;
+    field.setRangeText(sign, field.selectionStart ?? 0, field.selectionEnd ?? 0, "end");
+    field.focus();
+    onInput();
+  };
+  // Decimal keypads lack these signs. Every number gets both, so that they are no hint.
+  const signButton = (/** @type {string[]} */ [sign, name]) =>
+    html`<button type="button" aria-label=${name} disabled=${disabled} onClick=${() => type(sign)}>${sign}</button>`;
   const id = `answer-${open.id}`;
-  return html`<label for=${id}>${open.placeless ? words.answer : words.answerThere}</label>
+  const numeric = open.input === "number";
+  const label = numeric ? [words.number, words.numberThere] : [words.answer, words.answerThere];
+  return html`<label for=${id}>${label[open.placeless ? 0 : 1]}</label>
     <input
       id=${id}
       name="answer"
+      inputmode=${numeric ? "decimal" : undefined}
       required
       readonly=${disabled}
       autocomplete="off"
@@ -71,7 +86,8 @@ function TextField({ open, typed, describedBy, disabled }) {
       onInput=${onInput}
       onKeyDown=${onKeyDown}
       ...${authored()}
-    />`;
+    />
+    ${numeric && html`<div class="signs" onMouseDown=${keepKeypad}>${Object.entries(words.signs).map(signButton)}</div>`}`;
 }
 
 /** @param {FieldProps} props */
@@ -111,6 +127,8 @@ export function AnswerForm({ open, describedBy = "" }) {
     if (answer.trim() === "" || sending.current || blocked) return;
     const text = open.choices ? answer : answer.trim();
     if (new TextEncoder().encode(text).length > ANSWER_BYTES_MAX) return setTrouble(words.answerTooLong);
+    // Without a signal, the player would learn this only after walking on.
+    if (open.input === "number" && !/\p{N}/u.test(text)) return setTrouble(words.notNumber);
     sending.current = true;
     setBusy(true);
     setTrouble(await claimAnswer(open, text));

@@ -135,6 +135,7 @@ function describeMiss({ action, accuracy = 0, unplaced, result }) {
   const how = game.about("how", action.treasure ?? "");
   if (isUnsolved(how)) return words.said.closed;
   if (how === "granted") return words.saidGranted(titleOfTreasure(action.treasure ?? ""));
+  if (result?.why === "not_a_number") return words.notNumber;
   // An answer is counted only at the right place.
   if (action.answer !== undefined && result?.treasure !== undefined) return words.wrongAnswer(isolated(action.answer));
   if (unplaced) return words.codeWithoutPlace;

@@ -42,6 +42,7 @@ export interface Open extends Place {
   placeless?: true;
   radius?: number;
   choices?: string[];
+  input?: "number";
   tries_left?: number;
   wrong_cost?: number;
   /** A tip has its text once it is taken. */

@@ -190,6 +190,10 @@ export default {
 
   answer: "Deine Antwort",
   answerThere: "Deine Antwort, direkt vor Ort",
+  number: "Gib eine Zahl ein",
+  numberThere: "Gib vor Ort eine Zahl ein",
+  signs: { "-": "Minuszeichen", "/": "Bruchstrich" },
+  notNumber: "Tippe nur eine Zahl ein, in Ziffern. Das zählt nicht als Versuch.",
   check: "Prüfen",
   checking: "Wird geprüft …",
   wrongAnswer: (answer) => `„${answer}“ ist es nicht. Versuch es noch einmal!`,

@@ -186,6 +186,10 @@ export default {
 
   answer: "Your answer",
   answerThere: "Your answer, given at the place",
+  number: "Enter a number",
+  numberThere: "Enter a number, at the place",
+  signs: { "-": "Minus sign", "/": "Fraction bar" },
+  notNumber: "Type just one number, in digits. That did not count as a try.",
   check: "Check",
   checking: "Checking…",
   wrongAnswer: (/** @type {string} */ answer) => `“${answer}” is not it. Have another go!`,

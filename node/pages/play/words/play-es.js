@@ -189,6 +189,10 @@ export default {
 
   answer: "Tu respuesta",
   answerThere: "Tu respuesta, desde el lugar",
+  number: "Escribe un número",
+  numberThere: "Escribe un número, en el lugar",
+  signs: { "-": "Signo menos", "/": "Barra de fracción" },
+  notNumber: "Escribe solo un número, en cifras. Esto no cuenta como intento.",
   check: "Probar",
   checking: "Comprobando…",
   wrongAnswer: (answer) => `No es «${answer}». ¡Prueba otra vez!`,

@@ -194,6 +194,10 @@ export default {
 
   answer: "Votre réponse",
   answerThere: "Votre réponse, à donner sur place",
+  number: "Saisissez un nombre",
+  numberThere: "Saisissez un nombre, sur place",
+  signs: { "-": "Signe moins", "/": "Barre de fraction" },
+  notNumber: "Tapez un seul nombre, en chiffres. Cela ne compte pas comme un essai.",
   check: "Valider",
   checking: "Vérification…",
   wrongAnswer: (answer) => `Ce n’est pas «\u00a0${answer}\u00a0». Essayez encore\u202f!`,
