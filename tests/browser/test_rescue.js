@@ -208,6 +208,36 @@ export const tests = {
     assert.deepEqual([(await pageOf(paid)).score, (await pageOf(other)).score], ["8", "7"]);
   },
 
+  async "accepting an answer credits every answer that becomes right, and the workbook counts the last try"(stage) {
+    const [home] = stage.cluster.nodes;
+    const steps = question(ZOO, "Steps", ["12"], { match: "auto", tolerance: 1, tries: 2 });
+    await stage.cluster.play(rallyOf("widened", [steps]));
+    const typed = { Foxes: ["15"], Owls: ["15."], Hares: ["16", "14,5"], Wrens: ["17", "18"] };
+    const teams = [];
+    for (const [name, texts] of Object.entries(typed)) {
+      teams.push(await Player.join(home, "widened", name));
+      for (const text of texts) await teams.at(-1).claim({ treasure: ZOO, answer: text });
+    }
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "widened"), "/hunt/widened/stations");
+    const station = stationOf(page, "Steps");
+    await station.getByText("2 out of tries").waitFor();
+    await station.locator("li", { hasText: "×2" }).getByText("Foxes, Owls").waitFor();
+    await accept(page, "Accept this answer", "15", async (dialog) => {
+      await dialog.getByText("every number from 14 to 16 becomes right").waitFor();
+      await look(stage, page, "tolerance-dialog");
+    });
+    await said(page, "3 finds counted.");
+    assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["10", "10", "10", "0"]);
+    await station.locator("li", { hasText: "14,5" }).getByText("accepted").waitFor();
+    assert.equal(await station.getByRole("button").count(), 2, "only 17 and 18 can still be accepted");
+
+    await goTo(page, "/hunt/widened/export");
+    await press(page, "Prepare files");
+    const [head, ...rows] = (await downloadWorkbook(page, "widened")).Ranking;
+    const tries = Object.fromEntries(rows.map((row) => [row[0], row[head.indexOf("Wrong tries")]]));
+    assert.deepEqual(tries, { Foxes: 1, Owls: 1, Hares: 2, Wrens: 2 });
+  },
+
   "accepting an answer long after the find keeps the points, and wins the tie": (stage) =>
     acceptAfterDecay(stage, ["100", "100"], ["Foxes", "Owls"]),
 

@@ -88,7 +88,7 @@ test("the sheets have names, titles and local times, and no removed team", async
     Ranking: [
       ["Team", "Rank", "Points", "Stations found", "Wrong tries", "Joined (Europe/Berlin)"],
       ["007", 1, 35, 3, 3, dateAt(0)],
-      ["Erased player", 2, 10, 1, 0],
+      ["Erased player", 2, 10, 1, 1],
       ["Idle", null, 0, 0, 0],
     ],
     Stations: [

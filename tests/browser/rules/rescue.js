@@ -4,7 +4,9 @@ import { test } from "node:test";
 
 const DAY = new URL("../../../node/pages/admin/day/", import.meta.url);
 
-const { canGrant, creditedAmong, groupsOf, holdersOf, obstacleTo } = await import(new URL("rescue-rules.js", DAY));
+const { canGrant, creditedAmong, earliestOf, groupsOf, holdersOf, intervalOf, obstacleTo } = await import(
+  new URL("rescue-rules.js", DAY)
+);
 const { earliestStart, lobbyKeys, startKeys } = await import(new URL("start-rules.js", DAY));
 const { rowsOf } = await import(new URL("progress-rules.js", DAY));
 const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));
@@ -12,7 +14,30 @@ const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));
 const wrong = (player, answer, more) => ({ player, answer, treasure: "a", ...more });
 const summary = (groups) => groups.map(({ answer, cut, players }) => [answer, cut, players.map((one) => one.player)]);
 
-test("answers that differ in case or spaces are one group, in which a team counts once", () => {
+test("answers of one form are one group, which is accepted if the server finds it right", () => {
+  const station = { id: "a", answers: ["1789"] };
+  const answers = [wrong(1, "Élan", { form: "elan" }), wrong(2, "elan.", { form: "elan" })];
+  answers.push(wrong(3, "1,789", { form: "1,789", right: true }));
+  assert.deepEqual(
+    groupsOf(station, answers).map((group) => [group.answer, group.players.length, obstacleTo(station, group)]),
+    [
+      ["Élan", 2, undefined],
+      ["1,789", 1, "accepted"],
+    ],
+  );
+});
+
+test("a team with several answers that became right is credited for the first", () => {
+  const given = ["100", "99", "101"].map((hlc) => ({ player: 1, hlc }));
+  assert.deepEqual(earliestOf(given), [given[1]]);
+});
+
+test("an interval is stated only for a number with one reading", () => {
+  assert.deepEqual(intervalOf(0.5, "-2,5"), [-3, -2]);
+  for (const text of ["1,000", "1.000", "1/2", "15 m", "007"]) assert.equal(intervalOf(1, text), undefined, text);
+});
+
+test("without forms, answers that differ in case or spaces are one group, in which a team counts once", () => {
   const answers = [wrong(1, "5.0"), wrong(1, "Élan  vital"), wrong(1, "ÉLAN VITAL"), wrong(2, "e\u0301lan\u00a0vital")];
   answers.push(wrong(2, "50"), wrong(3, "50", { treasure: "b" }), wrong(3, "5.0", { cut: true }));
   assert.deepEqual(summary(groupsOf({ id: "a" }, answers)), [

@@ -2,21 +2,37 @@
 import { html, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { amend } from "./ending.js";
-import { WRONG_ANSWERS_MAX, addAnswer, canBackdate, grantAll, readWrongAnswers } from "./grants.js";
+import { WRONG_ANSWERS_MAX, addAnswer, canBackdate, grantAll, readRightGroups, readWrongAnswers } from "./grants.js";
 import { ROWS, usePager } from "./pager.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
-import { ANSWERS_MAX, canGrant, creditedAmong, groupsOf, holdersOf, obstacleTo } from "./rescue-rules.js";
+import {
+  ANSWERS_MAX,
+  canGrant,
+  creditedAmong,
+  earliestOf,
+  groupsOf,
+  holdersOf,
+  intervalOf,
+  obstacleTo,
+} from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { usePages } from "./roster.js";
 import { t } from "../team-rules.js";
 import { number } from "../words.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
+import { locale } from "../../shared/words.js";
 
 /**
  * @typedef {import("./rescue-rules.js").Group} Group
  * @typedef {{ finders: import("./rescue-rules.js").Finder[], next_cursor?: string }} Finders
  * @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent
- * @typedef {{ day: Day, station: Tree, group: Group }} Answer
+ *
+ * @typedef {object} Credits Who has yet to be credited for a wrong answer at one station.
+ * @property {boolean} known The station's finders have been read.
+ * @property {(group: Group) => Group["players"]} lackingIn
+ * @property {(groups: Group[], player: string) => void} settle
+ *
+ * @typedef {{ day: Day, station: Tree, group: Group, groups: Group[], credits: Credits }} Answer
  */
 
 /** Further wrong answers of a station are shown on request, and further names are only counted. */
@@ -33,15 +49,27 @@ function Names({ hunt, players }) {
 /** @param {{ group: Pick<Group, "answer" | "cut"> }} props */
 export const Typed = ({ group }) => html`<bdi class="typed">${group.answer}${group.cut && "…"}</bdi>`;
 
-/** @param {Answer & { lacking: Group["players"], settle: (player: string) => void, close: () => void }} props */
-function Accept({ day, station, group, lacking, settle, close }) {
+/** @param {{ tolerance: number, answer: string }} props */
+function Interval({ tolerance, answer }) {
+  const format = (/** @type {number} */ value) => value.toLocaleString(locale, { maximumFractionDigits: 6 });
+  const [from, to] = intervalOf(tolerance, answer)?.map(format) ?? [];
+  return html`<p class="advice">${from ? w.addsInterval(from, to) : w.addsTolerance(format(tolerance))}</p>`;
+}
+
+/** @param {Answer & { close: () => void }} props */
+function Accept({ day, station, group, groups, credits, close }) {
+  const lacking = credits.lackingIn(group);
   const { hunt, file, again, doer } = day;
   const obstacle = obstacleTo(station, group);
   const [adds, setAdds] = useState(true);
   const adding = !obstacle && (adds || lacking.length === 0);
   const act = async () => {
     const response = adding ? await addAnswer(hunt.hunt, station.id, group).finally(again) : undefined;
-    const granted = await grantAll(hunt.hunt, lacking, station, settle);
+    const right = adding && canGrant(file, station) ? await readRightGroups(hunt.hunt, station, group) : [];
+    // An answer that was right before is left alone: the organiser may have voided its find.
+    const accepted = [group, ...right.filter(({ key }) => !groups.some((one) => one.key === key && one.right))];
+    const players = earliestOf(accepted.flatMap(credits.lackingIn));
+    const granted = await grantAll(hunt.hunt, players, station, (player) => credits.settle(accepted, player));
     doer.tell(
       [adding && w.isAccepted, (granted > 0 || !adding) && w.areGranted(granted)].filter(Boolean).join(" "),
       undefined,
@@ -63,23 +91,18 @@ function Accept({ day, station, group, lacking, settle, close }) {
         <input type="checkbox" checked=${adds} onChange=${() => setAdds(!adds)} /> ${w.alsoAdd}
       </label>`
     }
-    ${adding && html`<p class="quiet">${w.addHelp}</p>`}
+    ${adding && station.tolerance > 0 && html`<${Interval} tolerance=${station.tolerance} answer=${group.answer} />`}
+    ${adding && html`<p class="quiet">${w.addHelp} ${canGrant(file, station) && !station.choices && w.othersToo}</p>`}
   <//>`;
 }
 
-/** @param {Answer & { credited?: Set<string> }} props `credited` is undefined until the station's finders are read. */
-function WrongAnswer({ credited, ...answer }) {
-  const { day, station, group } = answer;
+/** @param {Answer} answer */
+function WrongAnswer(answer) {
+  const { day, station, group, credits } = answer;
   const [asked, ask] = useState(false);
-  // The finders follow only with the next leaderboard, and may be too many to read.
-  const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
-  const settle = (/** @type {string} */ player) => setSettled((before) => new Set(before).add(player));
-  const lacking = canGrant(day.file, station)
-    ? group.players.filter(({ player }) => !credited?.has(player) && !settled.has(player))
-    : [];
   const obstacle = obstacleTo(station, group);
   const label = obstacle ? w.count : w.accept;
-  const isActionable = !obstacle || (credited !== undefined && lacking.length > 0);
+  const isActionable = !obstacle || (credits.known && credits.lackingIn(group).length > 0);
   const isStuck = station.supply && obstacle && obstacle !== "accepted";
   return html`<li>
     <div>
@@ -91,8 +114,29 @@ function WrongAnswer({ credited, ...answer }) {
       ${isStuck && html`<p class="quiet">${w.obstacles[obstacle](ANSWERS_MAX)}</p>`}
     </div>
     ${isActionable && html`<button aria-label=${`${label}: ${group.answer}`} onClick=${() => ask(true)}>${label}</button>`}
-    ${asked && html`<${Accept} ...${{ ...answer, lacking, settle }} close=${() => ask(false)} />`}
+    ${asked && html`<${Accept} ...${answer} close=${() => ask(false)} />`}
   </li>`;
+}
+
+/**
+ * @param {boolean} grantable
+ * @param {Finders | undefined} page
+ * @param {boolean | undefined} backdates
+ * @returns {Credits}
+ */
+function useCredits(grantable, page, backdates) {
+  // The finders follow only with the next leaderboard, and may be too many to read.
+  const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
+  const known = page !== undefined && backdates !== undefined;
+  return {
+    known,
+    lackingIn({ key, players }) {
+      const credited = known ? creditedAmong(players, page.finders, backdates) : undefined;
+      return players.filter(({ player }) => grantable && !credited?.has(player) && !settled.has(`${player} ${key}`));
+    },
+    settle: (groups, player) =>
+      setSettled((before) => new Set([...before, ...groups.map(({ key }) => `${player} ${key}`)])),
+  };
 }
 
 /** @param {{ day: Day, station: Tree, groups: Group[], page?: Finders, players?: Set<string>,
@@ -100,8 +144,7 @@ function WrongAnswer({ credited, ...answer }) {
 function Station({ day, station, groups, page, players, backdates }) {
   const [shown, setShown] = useState(SHOWN);
   const holders = page && holdersOf(page.finders);
-  const creditedIn = (/** @type {Group} */ group) =>
-    page && backdates !== undefined ? creditedAmong(group.players, page.finders, backdates) : undefined;
+  const credits = useCredits(canGrant(day.file, station), page, backdates);
   const facts = Object.entries(holders ?? {}).flatMap(([kind, set]) => {
     const size = [...set].filter((player) => players?.has(player) ?? true).length;
     const text = w.held[/** @type {keyof typeof w.held} */ (kind)](`${number(size)}${page?.next_cursor ? "+" : ""}`);
@@ -122,10 +165,7 @@ function Station({ day, station, groups, page, players, backdates }) {
         <ul class="wrong-answers" role="list" aria-label=${w.wrongAnswers}>
           ${groups
             .slice(0, shown)
-            .map(
-              (group) =>
-                html`<${WrongAnswer} key=${group.key} ...${{ day, station, group }} credited=${creditedIn(group)} />`,
-            )}
+            .map((group) => html`<${WrongAnswer} key=${group.key} ...${{ day, station, group, groups, credits }} />`)}
         </ul>`
     }
     ${

@@ -2,8 +2,9 @@
 import { correct, readLevel } from "../api.js";
 import { amend } from "./ending.js";
 import { pagesOf, withRetries } from "../lists.js";
-import { ANSWERS_MAX, obstacleTo } from "./rescue-rules.js";
+import { ANSWERS_MAX, groupsOf, obstacleTo } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
+import { sleep } from "../../shared/cluster.js";
 
 /** @typedef {import("./rescue-rules.js").WrongAnswer} WrongAnswer */
 
@@ -13,6 +14,9 @@ export const WRONG_ANSWERS_MAX = 5000;
 const LANES = 4;
 /** From this level on, a grant can stand for an earlier attempt. */
 const LEVEL_AS_OF = 13;
+/** A new version applies within 20 seconds. */
+const APPLY_TRIES = 50;
+const APPLY_MS = 500;
 
 export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_AS_OF;
 
@@ -39,6 +43,24 @@ export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, 
     throw error;
   }
   return { list, complete: true, full };
+}
+
+/**
+ * The station's wrong answers that are right by now, once the server judges by the version that has accepted `group`.
+ * A node of release 0.4.0 does not judge them, and so yields none.
+ *
+ * @param {string} hunt
+ * @param {Tree} station
+ * @param {import("./rescue-rules.js").Group} group
+ */
+export async function readRightGroups(hunt, station, { key, players: [{ player }] }) {
+  for (let tries = 0; tries < APPLY_TRIES; tries++) {
+    const own = (await readWrongAnswers(hunt, { player }))?.list ?? [];
+    if (own[0]?.form === undefined) return [];
+    if (groupsOf(station, own).find((one) => one.key === key)?.right !== false) break;
+    await sleep(APPLY_MS);
+  }
+  return groupsOf(station, (await readWrongAnswers(hunt))?.list ?? []).filter((one) => one.right);
 }
 
 /** @type {(hunt: string, player: string, seq: string, reason: unknown) => Promise<unknown>} */

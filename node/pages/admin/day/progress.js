@@ -41,7 +41,8 @@ function describeOpen({ open, remaining }, file) {
 /** @param {{ hunt: string, file: Tree, row: Row, name: string, held: number, total: number, playing: boolean }} props */
 function Standing({ hunt, file, row, name, held, total, playing }) {
   const stuck = playing && isStuck(row, Date.now());
-  const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0);
+  const lastTries = Object.values(row.how ?? {}).filter((how) => how === "failed").length;
+  const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0) + lastTries;
   const facts = [
     row.found && describeFinds(held, total, row.how),
     row.lastFind && t.lastFind(Date.now() - row.lastFind < 60_000 ? t.justNow : age(row.lastFind)),

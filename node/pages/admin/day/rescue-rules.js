@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ player: string, name?: string, treasure: string, answer: string, cut?: boolean, time_ms: number,
- *   hlc?: string }} WrongAnswer
+ *   hlc?: string, form?: string, right?: true }} WrongAnswer Release 0.4.0 sends neither `form` nor `right`.
  * @typedef {{ player: string, name?: string, seq: string, outcome: string, points: number, how?: string, voided?: true,
  *   banned?: true, erased?: true, hlc: string, as_of?: string, time_ms: number }} Finder
  *
@@ -10,6 +10,7 @@
  * @property {string} key
  * @property {string} answer As the first of them typed it, or the whole choice.
  * @property {boolean} cut The log has only the beginning of `answer`.
+ * @property {boolean} right The station accepts it by now.
  * @property {{ player: string, name?: string, hlc?: string }[]} players With the first time that each gave it.
  *
  * @typedef {"accepted" | "noQuestion" | "noChoice" | "cut" | "full"} Obstacle
@@ -49,8 +50,9 @@ export function groupsOf(station, wrongAnswers) {
     const choice = choiceOf(station, wrong);
     const answer = choice ?? wrong.answer;
     const cut = choice === undefined && wrong.cut === true;
-    const key = `${cut} ${keyOf(station, answer)}`;
-    const group = groups.get(key) ?? { key, answer, cut, players: new Map() };
+    const key = `${cut} ${choice ?? wrong.form ?? keyOf(station, answer)}`;
+    const group = groups.get(key) ?? { key, answer, cut, right: true, players: new Map() };
+    group.right &&= wrong.right === true;
     const { player, name, hlc } = wrong;
     if (!group.players.has(player)) group.players.set(player, { player, name, hlc });
     groups.set(key, group);
@@ -61,19 +63,42 @@ export function groupsOf(station, wrongAnswers) {
 }
 
 /**
+ * Each player once, with the first of their answers.
+ *
+ * @param {Group["players"]} players
+ */
+export function earliestOf(players) {
+  const latestFirst = [...players].sort((a, b) => Number(BigInt(b.hlc ?? 0) - BigInt(a.hlc ?? 0)));
+  return [...new Map(latestFirst.map((one) => [one.player, one])).values()];
+}
+
+/**
+ * The numbers that an accepted answer makes right at a station with a tolerance. Undefined unless it is a plain
+ * decimal: units, fractions and `1,000` are for the server to read.
+ *
+ * @param {number} tolerance
+ * @param {string} answer
+ */
+export function intervalOf(tolerance, answer) {
+  if (!/^-?(0|[1-9]\d{0,8})([.,](\d{1,2}|\d{4,6}))?$/.test(answer)) return undefined;
+  const value = Number(answer.replace(",", "."));
+  return [value - tolerance, value + tolerance];
+}
+
+/**
  * Why the answer cannot be added to the station's; undefined if it can.
  *
  * @param {Tree} station
- * @param {Pick<Group, "answer" | "cut">} group
+ * @param {Pick<Group, "answer" | "cut" | "right">} group
  * @returns {Obstacle | undefined}
  */
-export function obstacleTo(station, { answer, cut }) {
+export function obstacleTo(station, { answer, cut, right }) {
   /** @type {string[] | undefined} */
   const answers = station.answers;
   if (!answers) return "noQuestion";
   if (station.choices && !station.choices.includes(answer)) return "noChoice";
   if (cut) return "cut";
-  if (answers.some((one) => keyOf(station, one) === keyOf(station, answer))) return "accepted";
+  if (right || answers.some((one) => keyOf(station, one) === keyOf(station, answer))) return "accepted";
   return answers.length >= ANSWERS_MAX ? "full" : undefined;
 }
 

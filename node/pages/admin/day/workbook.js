@@ -45,6 +45,9 @@ function rankingSheet({ players, finds }, { who, player }) {
   const found = new Map(players.map((one) => [one.player, 0]));
   for (const one of finds)
     if (counts(one) && !isGivenUp(one.how)) found.set(one.player, 1 + (found.get(one.player) ?? 0));
+  // The last try closes its station, so the server counts it as a find, and not as a miss.
+  const failed = new Map(players.map((one) => [one.player, 0]));
+  for (const one of finds) if (one.how === "failed") failed.set(one.player, 1 + (failed.get(one.player) ?? 0));
   return {
     name: w.sheets.ranking,
     head: [who, admin.rank, w.columns.points, w.columns.found, w.columns.wrong, inZone(w.columns.joined)],
@@ -53,7 +56,7 @@ function rankingSheet({ players, finds }, { who, player }) {
       Number(one.score) > 0 ? one.rank : undefined,
       Number(one.score),
       found.get(one.player),
-      (one.misses ?? 0) + (one.wrong_codes ?? 0),
+      (one.misses ?? 0) + (one.wrong_codes ?? 0) + (failed.get(one.player) ?? 0),
       one.joined_ms ? new Date(one.joined_ms) : undefined,
     ]),
   };

@@ -28,6 +28,10 @@ export default {
     `Wer so geantwortet hat, bekommt jetzt die Punkte der Station, auch nach dem Überspringen. Betroffen: ${count(players)}.`,
   alsoAdd: "Auch für alle anderen gelten lassen",
   addHelp: "Sie kommt zu den Antworten der Station hinzu. Dafür wird die Suche neu veröffentlicht.",
+  othersToo: "Wessen Antwort dadurch richtig wird, bekommt die Punkte auch.",
+  addsInterval: (from, to) => `Wegen der Toleranz der Station wird jede Zahl von ${from} bis ${to} richtig.`,
+  addsTolerance: (tolerance) =>
+    `Wegen der Toleranz der Station werden auch Zahlen richtig, die um bis zu ${tolerance} abweichen.`,
   prizeHelp: "Einen Preis bekommt nur, wer ihn beansprucht. Die Antwort muss also noch einmal gesendet werden.",
   answerAgain: "Wer so geantwortet hat, muss die Antwort noch einmal senden.",
   obstacles: {

@@ -26,6 +26,11 @@ export default {
     `Those who gave it get the station's points now, even after a skip. This affects ${counted(players, "team or player", "teams or players")}.`,
   alsoAdd: "Also accept it from everyone else",
   addHelp: "It is added to the station's answers, which publishes the hunt again.",
+  othersToo: "Those whose answer becomes right with it get the points too.",
+  addsInterval: (/** @type {string} */ from, /** @type {string} */ to) =>
+    `Because of the station's tolerance, every number from ${from} to ${to} becomes right.`,
+  addsTolerance: (/** @type {string} */ tolerance) =>
+    `Because of the station's tolerance, numbers within ${tolerance} of it become right too.`,
   prizeHelp: "A prize goes only to those who claim it, so they have to send this answer again.",
   answerAgain: "Those who gave it have to send it again.",
   obstacles: {

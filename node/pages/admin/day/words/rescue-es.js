@@ -28,6 +28,10 @@ export default {
     `Quienes respondieron así reciben los puntos de la estación, aunque la hayan saltado. Afectados: ${count(players)}.`,
   alsoAdd: "Aceptarla también de los demás",
   addHelp: "Se añade a las respuestas de la estación, y la búsqueda se publica de nuevo.",
+  othersToo: "Quienes dieron una respuesta que así pasa a ser correcta también reciben los puntos.",
+  addsInterval: (from, to) => `Por la tolerancia de la estación, pasa a ser correcto todo número de ${from} a ${to}.`,
+  addsTolerance: (tolerance) =>
+    `Por la tolerancia de la estación, también valdrán los números que difieran hasta en ${tolerance}.`,
   prizeHelp: "Un premio es solo para quien lo reclama, así que deben enviar esta respuesta otra vez.",
   answerAgain: "Quienes la dieron deben enviarla otra vez.",
   obstacles: {

@@ -28,6 +28,10 @@ export default {
     `Ceux qui l’ont donnée reçoivent les points de l’étape, même s’ils l’ont passée. Concernés\u00a0: ${count(players)}.`,
   alsoAdd: "L’accepter aussi de tous les autres",
   addHelp: "Elle s’ajoute aux réponses de l’étape, ce qui publie de nouveau la chasse.",
+  othersToo: "Ceux dont la réponse devient ainsi juste reçoivent aussi les points.",
+  addsInterval: (from, to) => `Avec la tolérance de l’étape, tout nombre de ${from} à ${to} devient juste.`,
+  addsTolerance: (tolerance) =>
+    `Avec la tolérance de l’étape, les nombres à ${tolerance} près deviennent justes aussi.`,
   prizeHelp: "Un lot ne va qu’à ceux qui le réclament\u00a0: ils doivent donc renvoyer cette réponse.",
   answerAgain: "Ceux qui l’ont donnée doivent la renvoyer.",
   obstacles: {
