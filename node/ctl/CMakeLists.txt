@@ -23,6 +23,7 @@ cairn_library(cairn_ctl SYSTEM
         help.c
         hunt_commands.c
         import_command.c
+    import_plan.c
         input.c
         joining_commands.c
         level_command.c

@@ -29,6 +29,10 @@ const struct argp_option ctl_options[] = {
          "Leave out titles, questions and answers, which need level 10"),
     LONG(LEVEL, "level", "N",
          "Leave out what a cluster at this level cannot use (default: the newest)"),
+    LONG(COLUMNS, "columns", "ROLES", "Give columns another role, as in A:ignore,B:question"),
+    LONG(HEADER, "header", "LINE", "The line with the headings, or 0 if there is none"),
+    LONG(SHEET, "sheet", "N",
+         "Read the Nth visible sheet with cells (default: the first with places)"),
     LONG(NEW, "new", NULL, "Print the hunt as JSON, with new codes for treasures that have none"),
     LONG(URL, "url", "URL",
          "The players' address of the cluster, such as https://play.example.org, for links. With "
@@ -43,7 +47,9 @@ const struct argp_option ctl_options[] = {
     LONG(SEPARATOR, "separator", "CHAR",
          "The field separator: comma (default), semicolon, | or tab. Spreadsheets that use a "
          "decimal comma need a semicolon"),
-    LONG(KEY, "key", "KEY", "The public key that the organiser published (required)"),
+    LONG(KEY, "key", "KEY",
+         "With verify, the public key that the organiser published (required). With hunts import, "
+         "how the right choice is given: text, letter, number1, number0, marks or any"),
     LONG(SKIP, "skip", NULL, "Skip the treasure instead, for no points"),
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
     LONG(BY, "by", "NAME", "The person responsible, for the log"),
@@ -133,13 +139,15 @@ const struct ctl_command_info ctl_commands[] = {
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
      TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS) | TAKES(NO_TITLES) |
-         TAKES(LEVEL),
+         TAKES(LEVEL) | TAKES(COLUMNS) | TAKES(KEY) | TAKES(HEADER) | TAKES(SHEET),
      .details =
          "Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML), and "
          "prints the hunt for review. Works "
          "offline. A table needs the columns lat and lon, a column of coordinates, map "
          "links or plus codes, or a column of codes or answers. A place that cannot be read is "
          "reported with its line and left out, and the exit code is then 1. "
+         "Standard error lists each column's role and each row as it was understood. For an "
+         "unclear table, it lists the options to choose from. "
          "Names become titles, except with --neutral-ids. "
          "Neutral ids follow the order of the file, with each place's name in a comment. "
          "To keep them when you import again, add new places at the end and delete none."},

@@ -8,6 +8,7 @@
 
 #include "cluster/base/ids.h"
 #include "node/ctl/client.h"
+#include "node/import/plan.h"
 
 #define CTL_WORDS_MAX 32
 
@@ -24,16 +25,17 @@ struct ctl_arguments {
     uint32_t rate;       /* backup: megabytes a second; 0 for the default */
     uint32_t keep;       /* backup: files to keep in a directory; 0: no rotation */
     bool verify, now;    /* backup */
-    const char *key;     /* verify: the organiser's public key */
+    const char *key;     /* verify: the organiser's public key; hunts import: the plan's key */
 
     /* hunts import: the hunt's id (NULL to use the file's name), and the defaults for places. */
     const struct name *hunt;
     uint32_t radius, points;
     bool neutral_ids;
     bool no_titles;
-    uint32_t level;  /* 0 for the newest */
-    const char *out; /* export: the folder */
-    char separator;  /* export */
+    struct plan_request plan; /* without its key */
+    uint32_t level;           /* 0 for the newest */
+    const char *out;          /* export: the folder */
+    char separator;           /* export */
 
     const char *column; /* teams add: see roster_read() */
 

@@ -7,11 +7,13 @@
 
 #include "cluster/values/levels.h"
 #include "node/ctl/commands.h"
+#include "node/ctl/import_plan.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/import/import.h"
+#include "node/import/import_json.h"
 #include "node/import/slug.h"
 #include "node/import/summary.h"
 
@@ -140,9 +142,30 @@ static int write_hunt(const struct ctl *ctl, struct import_places *places, const
     return places->faults.count == 0 ? 0 : 1;
 }
 
+/* Prints what was understood. Returns false after reporting an unclear table. */
+static bool show_plan(const struct ctl *ctl, const struct import_places *places, const char *file)
+{
+    json_t *report = import_json(places, NULL);
+    if (places->count <= TREASURES_MAX)
+        import_plan_print(report);
+    if (places_are_unclear(places)) {
+        struct ctl_answer answer =
+            ctl_problem("the table is unclear: repeat the command with one of the options");
+        (void)json_object_set_new(answer.json, "errors", ctl_list_faults(&places->faults));
+        (void)json_object_set(answer.json, "asks", json_object_get(report, "asks"));
+        ctl_print_error(ctl, &answer, file);
+        json_decref(answer.json);
+        import_plan_print_options(report, &places->request);
+    }
+    json_decref(report);
+    return !places_are_unclear(places);
+}
+
 static int import(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                   const char *file)
 {
+    if (!show_plan(ctl, places, file))
+        return 1;
     if (places->count > 0 && places->count <= TREASURES_MAX)
         return write_hunt(ctl, places, hunt, file);
     print_summary(file, summary_of_ignored(places));
@@ -164,7 +187,9 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
                                    .points = arguments->points,
                                    .neutral_ids = arguments->neutral_ids,
                                    .no_titles = no_titles,
-                                   .no_quiz = no_titles || level < LEVEL_QUESTIONS};
+                                   .no_quiz = no_titles || level < LEVEL_QUESTIONS,
+                                   .request = arguments->plan};
+    places.request.key = arguments->key;
     struct name hunt = arguments->hunt != NULL ? *arguments->hunt : name_hunt(path);
     char *bytes;
     size_t size;

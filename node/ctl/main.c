@@ -62,6 +62,10 @@ static void check_options(const struct options *options, struct argp_state *stat
         argp_error(state, "--new cannot be combined with --url: publish new codes before printing");
     if (command->run == ctl_codes && arguments->words[1] != NULL && !arguments->new_codes)
         argp_error(state, "unexpected argument '%s'", arguments->words[1]);
+    if (plan_check_columns(arguments->plan.columns) != NULL)
+        argp_error(state, "--columns %s", plan_check_columns(arguments->plan.columns));
+    if (command->run == ctl_import_hunt && plan_check_key(arguments->key) != NULL)
+        argp_error(state, "--key %s", plan_check_key(arguments->key));
     check_text(arguments->reason, "--reason", state);
     check_text(arguments->by, "--by", state);
 }
@@ -129,7 +133,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_OUT] = &arguments->out,         [CTL_KEY] = &arguments->key,
         [CTL_REASON] = &arguments->reason,   [CTL_BY] = &arguments->by,
         [CTL_WITHOUT] = &arguments->without, [CTL_CONNECT_TO] = &options->connect_to,
-        [CTL_COLUMN] = &arguments->column,
+        [CTL_COLUMN] = &arguments->column,   [CTL_COLUMNS] = &arguments->plan.columns,
     };
     const struct {
         uint32_t *value, low, high;
@@ -137,12 +141,15 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_RADIUS] = {&arguments->radius, RADIUS_MIN, RADIUS_MAX},
         [CTL_POINTS] = {&arguments->points, 0, POINTS_MAX},
         [CTL_LEVEL] = {&arguments->level, 1, RULES_NEWEST},
+        [CTL_HEADER] = {&arguments->plan.header, 0, PLAN_HEADER_MAX},
+        [CTL_SHEET] = {&arguments->plan.sheet, 1, PLAN_SHEET_MAX},
         [CTL_LIMIT] = {&arguments->limit, 1, LIMIT_MAX},
         [CTL_RATE] = {&arguments->rate, 1, RATE_MAX},
         [CTL_KEEP] = {&arguments->keep, 1, COUNT_MAX},
         [CTL_COUNT] = {&arguments->count, 1, COUNT_MAX},
     };
     options->given |= CTL_BIT(option);
+    arguments->plan.has_header |= option == CTL_HEADER;
     if (flags[option] != NULL) {
         *flags[option] = true;
     } else if (texts[option] != NULL) {

@@ -2,7 +2,9 @@ cairn_sources(cairn_node
     angle.c
     archive.c
     archive_read.c
+    ask.c
     csv_hemispheres.c
+    csv_plan.c
     csv_position.c
     csv_read.c
     csv_roles.c
@@ -20,6 +22,7 @@ cairn_sources(cairn_node
     import_json.c
     iof_read.c
     kml_read.c
+    labels.c
     link.c
     notation.c
     number_format.c
@@ -30,8 +33,10 @@ cairn_sources(cairn_node
     place_question.c
     places.c
     plain.c
+    plan.c
     plus_code.c
     position.c
+    proposal.c
     quantity.c
     quiz_heading.c
     review.c

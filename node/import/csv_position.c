@@ -159,8 +159,12 @@ static void offer_spare(struct csv_row *row, const struct csv_column *column,
 {
     const struct position position = read_cell(row, column);
     if (!position.recognised) {
-        fields_offer(fields, &column->heading, cell_of(row, column),
-                     row->rows->kinds[column - row->table->columns]);
+        const unsigned at = (unsigned)(column - row->table->columns);
+        struct heading heading = column->heading;
+        proposal_settle(&heading, &column->cells);
+        fields_put(fields, &heading,
+                   (struct field_cell){cell_of(row, column), row->rows->kinds[at],
+                                       row->rows->displays[at], at + 1});
     } else if (row->position.state == POSITION_ABSENT) {
         offer(row, column, position);
     } else {

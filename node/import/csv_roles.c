@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "node/import/csv_table.h"
+#include "node/import/labels.h"
 
 /* Numbers under a vague heading are degrees only with this many decimals. */
 #define DECIMALS_PLAUSIBLE 3
@@ -244,7 +245,8 @@ static struct csv_column *find_code(struct csv_table *table)
 static bool has_answers(struct csv_table *table)
 {
     for (struct csv_column *column = table->columns; column < csv_table_end(table); column++) {
-        if (column->heading.field == PLACE_FIELD_ANSWERS)
+        if (column->heading.field == PLACE_FIELD_ANSWERS ||
+            column->heading.field == PLACE_FIELD_MARK)
             return true;
     }
     return false;
@@ -303,16 +305,16 @@ static void choose_lettered(struct csv_table *table)
 {
     for (struct csv_column *first = table->columns; first < csv_table_end(table); first++) {
         unsigned count = 0;
-        bool lettered = false;
         while (first + count < csv_table_end(table) &&
-               heading_read_label(first[count].heading.text, &lettered) == count + 1 && lettered &&
+               labels_read(first[count].heading.text).letters == 2u << count &&
                first[count].heading.ordinal == 0)
             count++;
         for (unsigned i = 0; count >= CHOICES_MIN && i < count; i++) {
             struct heading choice = {
                 .field = PLACE_FIELD_CHOICE, .ordinal = i + 1, .lettered = true};
             memcpy(choice.text, first[i].heading.text, sizeof choice.text);
-            first[i].heading = choice;
+            if (!first[i].heading.assigned)
+                first[i].heading = choice;
         }
     }
 }

@@ -133,6 +133,7 @@ static enum status next_in_sheet(struct csv_rows *rows)
     for (unsigned i = 0; i < sheet->columns; i++) {
         rows->cells[i] = "";
         rows->kinds[i] = CELL_TEXT;
+        rows->displays[i] = (struct cell_display){0};
     }
     for (; rows->next_cell < sheet->count; rows->next_cell++) {
         const struct worksheet_cell *cell = &sheet->cells[rows->next_cell];
@@ -140,6 +141,7 @@ static enum status next_in_sheet(struct csv_rows *rows)
             break;
         rows->cells[cell->column] = cell->text;
         rows->kinds[cell->column] = cell->kind;
+        rows->displays[cell->column] = cell->display;
     }
     return STATUS_OK;
 }

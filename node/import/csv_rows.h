@@ -37,6 +37,7 @@ struct csv_rows {
     unsigned count;                   /* may exceed CSV_CELLS_MAX */
     const char *cells[CSV_CELLS_MAX]; /* valid until the next row */
     enum cell_kind kinds[CSV_CELLS_MAX];
+    struct cell_display displays[CSV_CELLS_MAX];
     bool hidden;
 };
 

@@ -76,7 +76,8 @@ bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *ro
     char shown[QUOTED_BYTES];
     bool same = csv_rows_filled(rows) > 0;
     for (unsigned i = 0; i < table->count && same; i++)
-        same = strcmp(table->columns[i].heading.text, quoted(shown, csv_rows_cell(rows, i))) == 0;
+        same = table->columns[i].covered ||
+               strcmp(table->columns[i].heading.text, quoted(shown, csv_rows_cell(rows, i))) == 0;
     /* The extra 4 stand for two known headings. */
     return same || (csv_is_wordy(rows) && !has_coordinates(rows) &&
                     csv_rate_header(rows) >= CSV_HEADER_CERTAIN + 4);
@@ -190,6 +191,7 @@ static void survey_cell(struct csv_column *column, const char *cell)
     if (plain_is_blank(cell))
         return;
     column->filled++;
+    proposal_tally(&column->cells, cell);
     const enum status status = angle_read(cell, &angle);
     if (status == STATUS_OK) {
         count_angle(column, &angle);
@@ -207,13 +209,24 @@ static void survey_cell(struct csv_column *column, const char *cell)
     }
 }
 
+static void read_headings(struct csv_table *table, const struct csv_rows *rows)
+{
+    uint32_t covered = 0;
+    table->line = rows->line;
+    table->count = rows->count < CSV_CELLS_MAX ? rows->count : CSV_CELLS_MAX;
+    for (unsigned i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        *column = (struct csv_column){.covered = covered > 0 && rows->cells[i][0] == '\0'};
+        column->heading = column->covered ? column[-1].heading : heading_read(rows->cells[i]);
+        covered = column->covered ? covered - 1 : rows->displays[i].covered;
+        table->samples[i][0] = '\0';
+    }
+}
+
 enum status csv_survey(struct csv_table *table, struct csv_rows *rows)
 {
     struct csv_mark first = csv_rows_mark(rows);
-    table->line = rows->line;
-    table->count = rows->count < CSV_CELLS_MAX ? rows->count : CSV_CELLS_MAX;
-    for (unsigned i = 0; i < table->count; i++)
-        table->columns[i] = (struct csv_column){.heading = heading_read(rows->cells[i])};
+    read_headings(table, rows);
     enum status status = STATUS_OK;
     for (unsigned surveyed = 0; surveyed < CSV_SURVEY_ROWS_MAX;) {
         status = csv_rows_next(rows);
@@ -231,8 +244,12 @@ enum status csv_survey(struct csv_table *table, struct csv_rows *rows)
             merge_halves(table, rows);
         if (csv_rows_filled(rows) > table->count)
             continue;
-        for (unsigned i = 0; i < csv_rows_filled(rows); i++)
+        for (unsigned i = 0; i < csv_rows_filled(rows); i++) {
+            const char *shown = rows->displays[i].shown;
+            if (table->columns[i].filled == 0)
+                (void)quoted(table->samples[i], shown != NULL ? shown : rows->cells[i]);
             survey_cell(&table->columns[i], rows->cells[i]);
+        }
     }
     csv_rows_rewind(rows, first);
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;

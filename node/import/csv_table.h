@@ -5,6 +5,7 @@
  *   csv_survey        reads the headings, and collects what the cells look like
  *   csv_hemispheres   chooses the columns that give hemispheres
  *   csv_roles         chooses the columns that give positions
+ *   csv_plan          applies the organiser's roles, and proposes the others (plan.h)
  *   csv_position      reads a row's position from them */
 #ifndef CAIRN_NODE_IMPORT_CSV_TABLE_H
 #define CAIRN_NODE_IMPORT_CSV_TABLE_H
@@ -13,7 +14,7 @@
 #include "node/import/places.h"
 
 enum column_role {
-    ROLE_TEXT,     /* offered to fields.h, which may ignore it */
+    ROLE_TEXT,     /* has the role of its heading's field */
     ROLE_ANGLE,    /* the degrees of a latitude or a longitude */
     ROLE_PART,     /* their minutes or seconds */
     ROLE_POSITION, /* both coordinates */
@@ -27,8 +28,11 @@ struct csv_column {
     struct heading heading;
     enum column_role role;
     enum axis axis; /* of an angle, a part or a hemisphere; unknown if the cells say it */
+    bool covered;   /* its heading is merged with the one to its left */
+    bool used;      /* a row has taken its name, its answer or the like from it */
 
     /* Numbers of cells, of those that were surveyed. */
+    struct cell_tally cells;
     unsigned filled;
     unsigned letters[2]; /* compass letters or words, by axis; "SW" counts for both */
     unsigned negative;   /* those that are, or may be, south or west */
@@ -44,9 +48,13 @@ struct csv_column {
 };
 
 struct csv_table {
-    uint32_t line; /* of the header */
+    uint32_t line; /* of the header; 0 if it has none */
     unsigned count;
     struct csv_column columns[CSV_CELLS_MAX];
+    char samples[CSV_CELLS_MAX][QUOTED_BYTES]; /* each column's first filled cell */
+    enum plan_key key;
+    bool has_choices;
+    bool stacked; /* each choice has a row of its own */
 };
 
 const struct csv_column *csv_table_end(const struct csv_table *table);
@@ -86,6 +94,22 @@ void csv_choose_unnamed_hemispheres(struct csv_table *table, struct import_place
 /* Assigns the roles. Returns false, with the reason in places->faults, if the table gives neither
  * positions nor codes. */
 bool csv_assign_roles(struct csv_table *table, struct import_places *places);
+
+/* Makes the plan of a surveyed table, except that the key may stay undecided. Returns false, with
+ * the reason in places->faults, if no row can be read with it. */
+bool csv_plan(struct csv_table *table, struct import_places *places);
+
+/* Notes the columns that a row uses, and asks if two of equal rank differ in it. */
+void csv_review_row(struct csv_table *table, const struct place_fields *fields,
+                    struct import_places *places);
+
+/* Asks if an unused column may mark the right one of the answers in this line or, with `stacked`,
+ * of those in the lines that continue it. All rows must have been reviewed. */
+void csv_ask_about_marks(const struct csv_table *table, uint32_t line, bool stacked,
+                         struct import_places *places);
+
+/* Returns the plan as the API shows it, or NULL. `read` tells whether rows were reviewed. */
+json_t *csv_describe(const struct csv_table *table, bool read);
 
 /* Sets fields->position from the current row. If several columns give one, they must agree. */
 void csv_read_position(const struct csv_table *table, const struct csv_rows *rows,

@@ -47,12 +47,15 @@ FAULT_2(too_many_places, number, number, "the file has {count} places; a hunt ca
 FAULT_0(no_places, "the file has no points: add the places, and export it again")
 FAULT_0(no_places__empty, "the file is empty")
 FAULT_0(no_places__workbook, "the workbook's visible sheets are empty")
+FAULT_0(no_places__sheet, "the workbook has no visible sheet with cells that has this number")
 FAULT_0(only_lines, "only points become treasures, not tracks, routes or shapes: mark each place with a waypoint or a pin")
 FAULT_0(only_network_link, "the file only links to a map that is kept elsewhere (a NetworkLink): export it again without \"Keep data up to date\", or import the linked file")
 
 /* Tables. */
 FAULT_0(columns_missing, "no column has positions, answers or codes, and addresses are not looked up: add or rename the columns lat and lon, coordinates, answer, or code")
 FAULT_0(columns_missing__header, "no header row found: name the columns in a first row, such as name, lat, lon, or question, answer; CSV needs commas, semicolons or tabs")
+FAULT_1(columns_missing__line, number, "line {line} is empty, so it cannot be the header: choose another")
+FAULT_2(mark_count, number, number, "each column of choices needs one of marks, but there are {max} and {count}: check the roles of the columns")
 FAULT_1(columns_missing__latitude, text, "the column '{column}' has no latitude column to go with it: name the two columns lat and lon")
 FAULT_1(columns_missing__longitude, text, "the column '{column}' has no longitude column to go with it: name the two columns lat and lon")
 FAULT_1(columns_missing__unknown, text, "the column '{column}' may have coordinates, but its heading is unknown: name the two columns lat and lon")
@@ -66,6 +69,12 @@ FAULT_1(formula_cell__unsaved, text, "the formula under '{column}' has no stored
 FAULT_1(picture_cell, text, "the cell under '{column}' has a picture, which cannot be imported: replace it with text")
 FAULT_0(row_of_totals, "looks like a row of totals: delete it, or rename it if it is a place")
 FAULT_0(row_of_totals__sum, "its coordinates are the sum of all others: delete this row of totals")
+
+/* Questions about a table's plan. */
+FAULT_1(unclear_choice, text, "the answer '{got}' is the text of one choice, and the number or letter of another: say which is meant")
+FAULT_1(unclear_key, text, "the answer '{got}' is none of the choices: say whether their numbers count from 0")
+FAULT_3(unclear_columns, text, text, text, "the columns {first} and {second} both look like '{column}', but differ: say which is meant")
+FAULT_1(unclear_marks, text, "the column '{column}' may mark which of the answers is right: say whether it does")
 
 /* Positions. */
 FAULT_0(no_position, "has no position, answer or code: enter one of them")
@@ -132,6 +141,9 @@ FAULT_3(repeated_code, number, number, text, "line {first_line} and line {line} 
 FAULT_0(question_without_answers__cell, "has a question but no answer, so players cannot answer it: enter one, in a column named answer")
 FAULT_0(no_answers__choices, "has choices but no answer: enter the right one, or its letter, in a column named correct answer")
 FAULT_1(not_a_choice__cell, text, "the answer '{got}' is none of the choices: enter the text of one, or its letter or number")
+FAULT_2(not_a_choice__key, text, text, "the answer '{got}' names none of the choices with the key `{key}`: write it as in the other rows, or change the key")
+FAULT_0(no_answers__marks, "has choices, but none is marked: mark the right one with x")
+FAULT_2(invalid_mark, text, text, "the mark '{got}' under '{column}' is unclear: put x beside each right choice, and leave the other cells empty")
 FAULT_2(choice_count, number, number, "needs {low} to {high} choices")
 FAULT_2(repeated_choice, text, number, "the choice '{got}' is there twice: choices must differ within their first {bytes} bytes")
 FAULT_0(not_for_prizes__choices, "is a prize, so it cannot have choices: remove them, or its supply")
@@ -152,7 +164,8 @@ FAULT_2(several_scores, text, text, "has the score {first} in one course, and {s
 FAULT_2(column_needs_level, text, number, "the column '{column}' and others of its kind are left out, because they need cluster level {level}")
 FAULT_1(several_answers, text, "players must type all of '{got}': if these are several answers, separate them with semicolons")
 FAULT_1(answers_merged, text, "all answers up to '{column}' are accepted: if they are choices, add a column named correct answer")
-FAULT_1(unclear_choice, text, "the answer '{got}' is read as a choice's text, although it is also another's label: check which is meant")
+FAULT_1(several_right, number, "has {count} right answers beside wrong ones, and each becomes a choice: if they are spellings of one, keep only one")
+FAULT_1(dash_choice, text, "the dash under '{column}' is read as an empty cell: if it is a choice, write it as a word, such as minus")
 FAULT_1(precise_answer, text, "the answer is stored as {got}, and players must type every decimal: round it")
 FAULT_1(boolean_answer, text, "the answer is a truth value, so players must type {got}: for another word, format the cell as text")
 FAULT_0(title_is_answer, "the name is also the answer, and players see it: rename the place")

@@ -13,8 +13,9 @@ void fields_begin(struct place_fields *fields, uint32_t line, struct ignored *ig
     fields->reference[0] = '\0';
     fields->label = AGGREGATE_NONE;
     fields->listed_count = 0;
-    fields->crowded = fields->hidden = false;
-    memset(fields->has_role, 0, sizeof fields->has_role);
+    fields->crowded = fields->hidden = fields->planned = false;
+    fields->key = PLAN_UNDECIDED;
+    fields->votes = NULL;
     for (unsigned i = 0; i < PLACE_SINGLE_FIELDS; i++)
         fields_set(fields, (enum place_field)i, "");
 }
@@ -47,22 +48,6 @@ static void copy_trimmed(char out[PLACE_FIELD_BYTES], const char *text)
     out[length] = '\0';
 }
 
-/* Returns the text field that this text supplies, or PLACE_FIELD_NONE. */
-static enum place_field choose_field(const struct heading *heading, const char *text)
-{
-    const size_t digits = strspn(text, "0123456789");
-    if (heading->field == PLACE_FIELD_POSITION && heading->rank > 0)
-        return PLACE_FIELD_NAME;
-    if (heading->field >= PLACE_TEXT_FIELDS)
-        return PLACE_FIELD_NONE;
-    if (heading->certainty == HEADING_SURE || heading->field == PLACE_FIELD_NOTE)
-        return heading->field;
-    /* "Indice" is a clue or an index, and "Puntos" a score or a list of places. */
-    if (heading->field == PLACE_FIELD_HINT)
-        return text[digits] != '\0' ? PLACE_FIELD_HINT : PLACE_FIELD_NONE;
-    return heading->field != PLACE_FIELD_CODE && digits > 0 ? heading->field : PLACE_FIELD_NONE;
-}
-
 bool fields_is_given(const char *text)
 {
     char plain[PLAIN_BYTES];
@@ -71,26 +56,12 @@ bool fields_is_given(const char *text)
     return length > 0 && !(plain_text(plain, text) && strcmp(plain, "-") == 0);
 }
 
-static void add_listed(struct place_fields *fields, const struct heading *heading, const char *text,
-                       enum cell_kind kind)
-{
-    if (!fields_is_given(text))
-        return;
-    fields->crowded |= fields->listed_count == PLACE_LISTED_MAX;
-    if (fields->crowded)
-        return;
-    struct field_text *added = &fields->listed[fields->listed_count++];
-    memcpy(added->text, text, strlen(text) + 1);
-    added->heading = *heading;
-    added->kind = kind;
-}
-
 struct field_list fields_list(const struct place_fields *fields, enum place_field field)
 {
     struct field_list list = {0};
     for (unsigned i = 0; i < fields->listed_count; i++) {
         const struct field_text *text = &fields->listed[i];
-        if (text->heading.field != field)
+        if (text->heading.field != field || !fields_is_given(text->text))
             continue;
         unsigned at = list.count++;
         for (; at > 0 && list.items[at - 1]->heading.ordinal > text->heading.ordinal; at--)
@@ -100,37 +71,150 @@ struct field_list fields_list(const struct place_fields *fields, enum place_fiel
     return list;
 }
 
+struct field_list fields_answers(const struct place_fields *fields, struct ignored *ignored)
+{
+    const struct field_list all = fields_list(fields, PLACE_FIELD_ANSWERS);
+    struct field_list list = {0};
+    unsigned best = UINT32_MAX;
+    for (unsigned i = 0; i < all.count; i++) {
+        const unsigned rank = all.items[i]->heading.rank;
+        best = rank > 0 && rank < best ? rank : best;
+    }
+    for (unsigned i = 0; i < all.count; i++) {
+        if (all.items[i]->heading.rank == best)
+            list.items[list.count++] = all.items[i];
+        else if (all.items[i]->heading.rank > 0 && ignored != NULL)
+            ignored_add_name(ignored, all.items[i]->heading.text);
+    }
+    for (unsigned i = 0; i < all.count; i++) {
+        if (all.items[i]->heading.rank == 0)
+            list.items[list.count++] = all.items[i];
+    }
+    return list;
+}
+
+/* A dash among choices is kept for a warning, and a map's empty properties for the proposal. */
+static void add_listed(struct place_fields *fields, const struct field_text *text)
+{
+    const bool choice = text->heading.field == PLACE_FIELD_CHOICE ||
+                        text->heading.field == PLACE_FIELD_WRONG_ANSWER;
+    if (fields->planned && (choice ? text->text[0] == '\0' : !fields_is_given(text->text)))
+        return;
+    fields->crowded |= fields->listed_count == PLACE_LISTED_MAX;
+    if (!fields->crowded)
+        fields->listed[fields->listed_count++] = *text;
+}
+
+static void add_single(struct place_fields *fields, const struct field_text *text)
+{
+    const struct heading *heading = &text->heading;
+    struct field_text *kept = &fields->texts[heading->field];
+    const bool taken = kept->text[0] != '\0';
+    /* A note is not worth its place. */
+    const bool usable = heading->field != PLACE_FIELD_NONE &&
+                        (heading->field != PLACE_FIELD_NOTE || cell_is_readable(text->kind));
+    const bool wins = usable && (!taken || heading->rank < kept->heading.rank);
+    const bool differs = taken && strcmp(kept->text, text->text) != 0;
+    if (text->text[0] == '\0')
+        return;
+    if (!usable || differs)
+        ignored_add_name(fields->ignored, wins ? kept->heading.text : heading->text);
+    if (wins)
+        *kept = *text;
+    else if (usable && differs && heading->rank == kept->heading.rank && kept->column > 0 &&
+             text->column != kept->column)
+        kept->rival = text->column;
+}
+
+/* Quantities are exact as they are stored, and a format adds nothing to a mark. */
+static bool uses_stored(enum place_field field)
+{
+    return field == PLACE_FIELD_RADIUS || field == PLACE_FIELD_POINTS ||
+           field == PLACE_FIELD_SUPPLY || field == PLACE_FIELD_TOLERANCE ||
+           field == PLACE_FIELD_TIP_COST || field == PLACE_FIELD_MARK;
+}
+
+void fields_put(struct place_fields *fields, const struct heading *heading, struct field_cell cell)
+{
+    const bool stored = uses_stored(heading->field);
+    const bool doubted = !stored || heading->field == PLACE_FIELD_MARK;
+    struct field_text text = {.heading = *heading,
+                              .kind = cell.kind,
+                              .doubt = doubted ? cell.display.doubt : NULL,
+                              .column = cell.column};
+    copy_trimmed(text.text, !stored && cell.display.shown != NULL ? cell.display.shown : cell.text);
+    if (heading->field < PLACE_SINGLE_FIELDS)
+        add_single(fields, &text);
+    else if (heading->field < PLACE_TEXT_FIELDS)
+        add_listed(fields, &text);
+}
+
 void fields_offer(struct place_fields *fields, const struct heading *heading, const char *text,
                   enum cell_kind kind)
 {
-    char trimmed[PLACE_FIELD_BYTES];
-    copy_trimmed(trimmed, text);
-    fields->has_role[heading->role] |= heading->field == PLACE_FIELD_ANSWERS;
-    if (trimmed[0] == '\0')
-        return;
-    enum place_field field = choose_field(heading, trimmed);
-    if (field >= PLACE_SINGLE_FIELDS) {
-        add_listed(fields, heading, trimmed, kind);
-        return;
+    struct heading settled = *heading;
+    struct cell_tally cells = {0};
+    proposal_tally(&cells, text);
+    proposal_settle(&settled, &cells);
+    fields_put(fields, &settled, (struct field_cell){.text = text, .kind = kind});
+}
+
+void fields_propose(struct place_fields *fields, const struct plan_request *request)
+{
+    struct proposal_column columns[PLACE_LISTED_MAX] = {0};
+    for (unsigned i = 0; i < fields->listed_count; i++) {
+        columns[i].heading = &fields->listed[i].heading;
+        proposal_tally(&columns[i].cells, fields->listed[i].text);
     }
-    /* A note is not worth its place. */
-    if (field == PLACE_FIELD_NOTE && !cell_is_readable(kind))
-        field = PLACE_FIELD_NONE;
-    struct field_text *kept = &fields->texts[field];
-    const bool taken = kept->text[0] != '\0';
-    const bool wins = field != PLACE_FIELD_NONE && (!taken || heading->rank < kept->heading.rank);
-    if (field == PLACE_FIELD_NONE || (taken && strcmp(kept->text, trimmed) != 0))
-        ignored_add_name(fields->ignored, wins ? kept->heading.text : heading->text);
-    if (!wins)
-        return;
-    memcpy(kept->text, trimmed, strlen(trimmed) + 1);
-    kept->heading = *heading;
-    kept->kind = kind;
+    proposal_sort(columns, fields->listed_count);
+    fields->key = plan_requested_key(request, 0);
+    for (unsigned i = 0; i < fields->listed_count; i++) {
+        if (columns[i].heading->field == PLACE_FIELD_NONE && columns[i].cells.given > 0)
+            ignored_add_name(fields->ignored, columns[i].heading->text);
+        if (columns[i].heading->field == PLACE_FIELD_MARK)
+            fields->key = PLAN_MARKS;
+    }
+}
+
+static bool repeats(const struct field_text *first, const struct field_text *text)
+{
+    return text->text[0] == '\0' || strcmp(first->text, text->text) == 0;
+}
+
+bool fields_continue(const struct place_fields *first, const struct place_fields *row)
+{
+    const struct field_text *name = &first->texts[PLACE_FIELD_NAME];
+    const struct field_text *question = &first->texts[PLACE_FIELD_QUESTION];
+    const struct position *here = &first->position, *there = &row->position;
+    return (name->text[0] != '\0' || question->text[0] != '\0') &&
+           repeats(name, &row->texts[PLACE_FIELD_NAME]) &&
+           repeats(question, &row->texts[PLACE_FIELD_QUESTION]) &&
+           (there->state == POSITION_ABSENT ||
+            (there->state == here->state && there->latitude == here->latitude &&
+             there->longitude == here->longitude));
+}
+
+void fields_merge(struct place_fields *first, const struct place_fields *row, unsigned ordinal)
+{
+    first->hidden |= row->hidden;
+    for (unsigned i = 0; i < PLACE_SINGLE_FIELDS; i++)
+        add_single(first, &row->texts[i]);
+    for (unsigned i = 0; i < row->listed_count; i++) {
+        struct field_text text = row->listed[i];
+        const bool own =
+            text.heading.field == PLACE_FIELD_CHOICE || text.heading.field == PLACE_FIELD_MARK;
+        bool repeated = false;
+        for (unsigned j = 0; j < first->listed_count && !own; j++)
+            repeated |= first->listed[j].column == text.column && repeats(&first->listed[j], &text);
+        text.heading.ordinal = own ? ordinal : text.heading.ordinal;
+        if (!repeated)
+            add_listed(first, &text);
+    }
 }
 
 void fields_set(struct place_fields *fields, enum place_field field, const char *text)
 {
-    copy_trimmed(fields->texts[field].text, text);
-    fields->texts[field].heading = (struct heading){0};
-    fields->texts[field].kind = CELL_TEXT;
+    struct field_text set = {0};
+    copy_trimmed(set.text, text);
+    fields->texts[field] = set;
 }

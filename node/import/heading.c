@@ -1,5 +1,7 @@
 #include "node/import/heading.h"
 
+#include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "node/import/vocabulary.h"
@@ -268,7 +270,7 @@ static bool has_stray_number(const struct heading_scan *scan)
            (scan->numbers > 0 && scan->compass[0] != '\0');
 }
 
-struct heading heading_read(const char *text)
+static struct heading read_words(const char *text)
 {
     struct heading heading = {0};
     struct heading_scan scan = scan_text(text, false);
@@ -296,6 +298,26 @@ struct heading heading_read(const char *text)
     }
     if (heading.field == PLACE_FIELD_NONE || heading.field == PLACE_FIELD_ANSWERS)
         (void)heading_read_quiz(&heading, text);
+    return heading;
+}
+
+/* "Question #" is "Question no.", but "Answer #2" is "Answer 2", and "#name" is "name". */
+struct heading heading_read(const char *text)
+{
+    char spelt[2 * QUOTED_BYTES];
+    struct heading heading = read_words(text);
+    const char *sign = strrchr(text, '#');
+    if (sign == NULL || sign == text || strlen(text) >= QUOTED_BYTES ||
+        isalnum((unsigned char)sign[1 + strspn(sign + 1, " ")]))
+        return heading;
+    /* Beside choices, the number of an answer is the key. */
+    if (heading.field == PLACE_FIELD_ANSWERS) {
+        heading.role = heading.role == ANSWERS_PLAIN ? ANSWERS_MARK : heading.role;
+        return heading;
+    }
+    (void)snprintf(spelt, sizeof spelt, "%.*s no %s", (int)(sign - text), text, sign + 1);
+    heading = read_words(spelt);
+    (void)quoted(heading.text, text);
     return heading;
 }
 

@@ -24,6 +24,7 @@ enum place_field {
     PLACE_FIELD_ANSWERS,
     PLACE_FIELD_CHOICE,
     PLACE_FIELD_WRONG_ANSWER,
+    PLACE_FIELD_MARK, /* says whether a choice is right */
     PLACE_FIELD_TIP,
     PLACE_FIELD_TIP_COST,
     PLACE_FIELD_LATITUDE,
@@ -72,15 +73,14 @@ struct heading {
     enum answers_role role;
     unsigned ordinal; /* 2 for "Tip 2" and "Option B"; 0 if it has none */
     bool lettered;
+    bool counted;  /* the ordinal comes from the order of the columns */
+    bool assigned; /* the organiser has chosen the field */
 };
 
 struct heading heading_read(const char *text);
 
 /* The part of heading_read() for the columns of a quiz. Returns false for any other heading. */
 bool heading_read_quiz(struct heading *ret_heading, const char *text);
-
-/* Returns the ordinal of a choice's label, such as "2", "b)" or "Option B", or else 0. */
-unsigned heading_read_label(const char *text, bool *ret_lettered);
 
 /* Returns true for a latitude or a longitude. */
 bool heading_is_angle(const struct heading *heading);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
+#include "node/import/ask.h"
 #include "node/import/decode.h"
 #include "node/import/hunt_yaml.h"
 #include "node/import/notation.h"
@@ -102,7 +103,14 @@ static void explain_nothing(struct import_places *places)
     hunt_fault(&places->faults, 0, "", reason());
 }
 
-enum status import_read(struct import_places *places, const char *bytes, size_t size)
+static void mark_imported(const struct import_places *places)
+{
+    for (uint32_t i = 0; i < places->count; i++)
+        (void)json_object_set_new(json_array_get(places->rows, places->list[i].row), "imported",
+                                  json_true());
+}
+
+static enum status read_places(struct import_places *places, const char *bytes, size_t size)
 {
     const bool zip = begins(bytes, size, "PK\x03\x04") || begins(bytes, size, "PK\x05\x06");
     const enum status status =
@@ -110,6 +118,18 @@ enum status import_read(struct import_places *places, const char *bytes, size_t 
     if (status != STATUS_OK || places->count > TREASURES_MAX)
         return status;
     review_places(places);
+    mark_imported(places);
+    return STATUS_OK;
+}
+
+enum status import_read(struct import_places *places, const char *bytes, size_t size)
+{
+    const struct import_places settings = *places;
+    const enum status status = read_places(places, bytes, size);
+    if (status == STATUS_OK && places_are_unclear(places))
+        return ask_finish(places, &settings, read_places, bytes, size);
+    if (status != STATUS_OK || places->count > TREASURES_MAX)
+        return status;
     place_ids_assign(places);
     if (places->count == 0 && places->faults.count == 0)
         explain_nothing(places);
@@ -131,6 +151,7 @@ enum status import_read_position(struct import_places *places, const char *bytes
     if (fields.position.state == POSITION_ABSENT || fields.position.state == POSITION_SHAPE)
         fields.position = position_invalid(fault_invalid_position__pasted());
     const enum status status = places_take(places, &fields);
+    mark_imported(places);
     place_ids_assign(places);
     return status;
 }

@@ -5,6 +5,7 @@
  *   archive_read, decode                 bytes to text: archives, encodings, line endings
  *   workbook, xlsx_read, ods_read        a workbook to the cells of one sheet, for csv_read
  *   csv_read, xml_read, geojson_read     text to the raw fields of each place
+ *   plan, proposal, ask                  the roles of the columns, and questions about them
  *   heading, notation, quantity, places  raw fields to values
  *   review, place_ids                    checks and ids that depend on all places
  *   hunt_yaml, summary, import_json      values to the hunt file and its description */
@@ -26,7 +27,8 @@
 
 /* Reads a file into `places`, which supplies the default radius and points, and assigns ids unless
  * there are more than TREASURES_MAX places. Unreadable input is recorded in places->faults, with
- * its line. Returns STATUS_TOO_LARGE if places->interrupt ends it, or STATUS_NO_MEMORY. */
+ * its line. An unclear table yields no places, but places->ask. Returns STATUS_TOO_LARGE if
+ * places->interrupt ends it, or STATUS_NO_MEMORY. */
 MUST_USE enum status import_read(struct import_places *places, const char *bytes, size_t size);
 
 /* Like import_read, for a text that is one position in any notation (notation.h), as pasted. */

@@ -1,14 +1,12 @@
-/* A place's question, with its answers, choices and tolerance.
- *
- * "Answer 1" and "Answer 2" are both accepted, unless another column names the correct one: then
- * they are the choices. Accepting them all would let every guess score. */
-#include <ctype.h>
+/* A place's question, with its answers, choices and tolerance, as the table's plan gives them. */
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cluster/hunt/answer_match.h"
 #include "cluster/hunt/hunt_key.h"
 #include "node/hunts/answer_doubts.h"
+#include "node/import/labels.h"
 #include "node/import/place_reading.h"
 #include "node/import/plain.h"
 #include "node/import/words.h"
@@ -43,7 +41,7 @@ static bool check_text(const struct place_reading *reading, const char *text)
         place_reject(reading, fault_text_too_long__answer(shown, ANSWER_BYTES_MAX));
     else if (status != STATUS_OK)
         place_reject(reading, fault_empty_answer__item(shown));
-    else if (text[0] == '#' && isupper((unsigned char)text[1]) && place_is_missing_value(text))
+    else if (place_is_missing_value(text))
         place_reject(reading, fault_missing_value__answer(shown));
     else
         return true;
@@ -110,66 +108,9 @@ static void ignore(const struct place_reading *reading, struct field_list *cells
     cells->count = 0;
 }
 
-static void move_cells(struct field_list *to, struct field_list *from)
-{
-    for (unsigned i = 0; i < from->count; i++)
-        to->items[to->count++] = from->items[i];
-    from->count = 0;
-}
-
-/* --- The roles of the cells ------------------------------------------------------------------- */
-
 struct question_cells {
-    struct field_list answers, choices, wrong;
+    struct field_list answers, choices, wrong, marks;
 };
-
-/* "Answer" is the first of "Answer 2", but names the correct one of "Answer 1" and "Answer 2". */
-static bool numbered_are_choices(const struct place_fields *fields, const struct field_list *cells)
-{
-    const bool *has = fields->has_role;
-    if (cells->count == 0)
-        return false;
-    const struct heading *first = &cells->items[0]->heading;
-    if (has[ANSWERS_PLAIN])
-        return first->lettered || (first->ordinal == 1 && cells->count > 1);
-    return first->lettered || has[ANSWERS_CORRECT] || has[ANSWERS_SOLUTION] || has[ANSWERS_MARK];
-}
-
-static bool plain_are_choices(const struct place_fields *fields, const struct field_list *cells)
-{
-    return fields->has_role[ANSWERS_CORRECT] && cells->count > 0 &&
-           (cells->count > 1 || strpbrk(cells->items[0]->text, ";|\n") != NULL);
-}
-
-static struct question_cells sort_cells(const struct place_reading *reading)
-{
-    const struct place_fields *fields = reading->fields;
-    const struct field_list all = fields_list(fields, PLACE_FIELD_ANSWERS);
-    struct question_cells cells = {.choices = fields_list(fields, PLACE_FIELD_CHOICE),
-                                   .wrong = fields_list(fields, PLACE_FIELD_WRONG_ANSWER)};
-    struct field_list roles[ANSWERS_ROLES] = {0};
-    for (unsigned i = 0; i < all.count; i++) {
-        struct field_list *list = &roles[all.items[i]->heading.role];
-        list->items[list->count++] = all.items[i];
-    }
-    struct field_list *plain = &roles[ANSWERS_PLAIN], *numbered = &roles[ANSWERS_NUMBERED];
-    if (cells.choices.count == 0 && numbered_are_choices(fields, numbered))
-        move_cells(&cells.choices, numbered);
-    move_cells(plain, numbered);
-    if (cells.choices.count == 0 && plain_are_choices(fields, plain))
-        move_cells(&cells.choices, plain);
-    move_cells(&cells.answers, &roles[ANSWERS_CORRECT]);
-    if (cells.answers.count == 0)
-        move_cells(&cells.answers, plain);
-    if (cells.answers.count == 0)
-        move_cells(&cells.answers, &roles[ANSWERS_SOLUTION]);
-    if (cells.answers.count == 0 && cells.choices.count > 0)
-        move_cells(&cells.answers, &roles[ANSWERS_MARK]);
-    move_cells(&cells.answers, &roles[ANSWERS_FURTHER]);
-    for (unsigned role = 0; role < ANSWERS_ROLES; role++)
-        ignore(reading, &roles[role]);
-    return cells;
-}
 
 /* --- Answers ---------------------------------------------------------------------------------- */
 
@@ -237,7 +178,8 @@ static void read_typed(struct place_reading *reading, const struct cell_texts *a
         doubt_typed(reading, &answers->list[i]);
     }
     /* The right one of a quiz's answers may be marked by its colour alone. */
-    if (last->role == ANSWERS_NUMBERED && last->ordinal > 2 && !reading->places->noted_merging) {
+    if (last->role == ANSWERS_NUMBERED && last->ordinal > 2 && !last->assigned &&
+        !reading->places->noted_merging) {
         reading->places->noted_merging = true;
         place_warn(reading, fault_answers_merged(last->text));
     }
@@ -259,51 +201,82 @@ static const struct cell_text *find_by_text(const struct cell_texts *choices, co
     return similar == 1 ? found : NULL;
 }
 
-/* Finds "B", "2" or "Option B". *ret_usual tells whether the headings count in the same way. */
-static const struct cell_text *find_by_label(const struct cell_texts *choices, const char *text,
-                                             bool *ret_usual)
+static unsigned label_of(const struct cell_texts *choices, unsigned index)
 {
-    bool lettered = false;
-    const unsigned label = heading_read_label(text, &lettered);
-    for (unsigned i = 0; i < choices->count; i++) {
-        const struct heading *heading = &choices->list[i].cell->heading;
-        *ret_usual = heading->ordinal == 0 || heading->lettered == lettered;
-        if (label == (heading->ordinal > 0 ? heading->ordinal : i + 1))
-            return &choices->list[i];
-    }
-    return NULL;
+    const unsigned ordinal = choices->list[index].cell->heading.ordinal;
+    return ordinal > 0 ? ordinal : index + 1;
 }
 
-/* Accepts the choices of a list such as "1, 3". Returns false if the text is something else. */
-static bool accept_labels(struct place_reading *reading, const struct cell_texts *choices,
-                          struct cell_text answer)
+/* Returns a bit for the index of each labelled choice, or 0 if a label has none. */
+static unsigned find_by_labels(const struct cell_texts *choices, uint32_t labels)
 {
-    char *rest = NULL;
-    bool usual;
-    for (char *label = strtok_r(answer.text, ",", &rest); label != NULL;
-         label = strtok_r(NULL, ",", &rest)) {
-        const struct cell_text *choice = find_by_label(choices, trim(label), &usual);
-        if (choice == NULL || !accept(reading, choice->text))
-            return false;
+    unsigned found = 0;
+    for (unsigned i = 0; i < choices->count; i++) {
+        const uint32_t label = label_of(choices, i) <= LABEL_MAX ? 1u << label_of(choices, i) : 0;
+        found |= (labels & label) != 0 ? 1u << i : 0;
+        labels &= ~label;
     }
-    return true;
+    return labels == 0 ? found : 0;
+}
+
+/* Returns a bit for the index of each choice that the answer names with this key. */
+static unsigned pick(const struct cell_texts *choices, const char *answer, enum plan_key key)
+{
+    const struct cell_text *same =
+        key == PLAN_TEXT || key == PLAN_ANY ? find_by_text(choices, answer) : NULL;
+    if (same != NULL || key == PLAN_TEXT)
+        return same != NULL ? 1u << (same - choices->list) : 0;
+    const struct labels labels = labels_read(answer);
+    if (key != PLAN_ANY && (key == PLAN_LETTER ? labels.numbers : labels.letters) != 0)
+        return 0;
+    return find_by_labels(choices, (labels.letters | labels.numbers) << (key == PLAN_NUMBER0));
+}
+
+static void keep_example(struct key_example *example, uint32_t line, const char *text,
+                         bool lettered)
+{
+    if (example->line > 0)
+        return;
+    *example = (struct key_example){.line = line, .lettered = lettered};
+    (void)quoted(example->text, text);
+}
+
+static void vote(struct key_votes *votes, uint32_t line, const struct cell_texts *choices,
+                 const struct cell_texts *answers)
+{
+    const struct heading *heading = &choices->list[0].cell->heading;
+    unsigned misfits = 0;
+    bool readable = true;
+    for (const struct cell_text *one = answers->list; one < answers->list + answers->count; one++) {
+        const struct labels labels = labels_read(one->text);
+        const uint32_t all = labels.letters | labels.numbers;
+        const bool lettered = labels.letters != 0;
+        const unsigned same = pick(choices, one->text, PLAN_TEXT);
+        const unsigned labelled = find_by_labels(choices, all);
+        for (enum plan_key key = PLAN_TEXT; key <= PLAN_NUMBER1; key++)
+            misfits |= pick(choices, one->text, key) == 0 ? 1u << key : 0;
+        readable &= (same | labelled) != 0;
+        if (same == 0 && (labels.numbers & 1) != 0)
+            keep_example(&votes->zero, line, one->text, false);
+        if (same == 0 || labelled == 0 || same == labelled)
+            continue;
+        votes->differ = true;
+        if ((all & (all - 1)) == 0 &&
+            (heading->ordinal == 0 || heading->counted || heading->lettered == lettered))
+            keep_example(&votes->conflict, line, one->text, lettered);
+    }
+    votes->misfits |= readable ? misfits : 0;
 }
 
 /* Returns false after reporting an error. */
-static bool accept_choice(struct place_reading *reading, const struct cell_texts *choices,
-                          const struct cell_text *answer)
+static bool accept_choices(struct place_reading *reading, const struct cell_texts *choices,
+                           unsigned picked)
 {
-    char shown[QUOTED_BYTES];
-    bool usual = false;
-    const struct cell_text *same = find_by_text(choices, answer->text);
-    const struct cell_text *labelled = find_by_label(choices, answer->text, &usual);
-    (void)quoted(shown, answer->text);
-    if (same != NULL && labelled != NULL && same != labelled && usual)
-        place_warn(reading, fault_unclear_choice(shown));
-    if (same != NULL ? accept(reading, same->text) : accept_labels(reading, choices, *answer))
-        return true;
-    place_reject(reading, fault_not_a_choice__cell(shown));
-    return false;
+    for (unsigned i = 0; i < choices->count; i++) {
+        if ((picked & (1u << i)) != 0 && !accept(reading, choices->list[i].text))
+            return false;
+    }
+    return true;
 }
 
 /* Returns false after reporting an error. */
@@ -328,12 +301,25 @@ static bool check_choices(const struct place_reading *reading, const struct cell
     return true;
 }
 
+/* A dash stands for an empty cell, which is unlikely before a filled one. */
+static void note_dashes(const struct place_reading *reading, const struct heading *last)
+{
+    const struct place_fields *fields = reading->fields;
+    for (const struct field_text *one = fields->listed; one < fields->listed + fields->listed_count;
+         one++) {
+        if (one->heading.field == last->field && one->heading.ordinal < last->ordinal &&
+            one->text[0] != '\0' && !fields_is_given(one->text))
+            place_warn(reading, fault_dash_choice(one->heading.text));
+    }
+}
+
 static void keep_choices(struct place_reading *reading, const struct cell_texts *choices,
                          const struct field_list *cells)
 {
     struct import_place *place = &reading->place;
     if (place_omits(reading, cells->items[0]))
         return;
+    note_dashes(reading, &cells->items[cells->count - 1]->heading);
     if (place->supply > 0)
         place_reject(reading, fault_not_for_prizes__choices());
     for (unsigned i = 0; i < choices->count; i++)
@@ -341,25 +327,80 @@ static void keep_choices(struct place_reading *reading, const struct cell_texts 
                strlen(choices->list[i].text) + 1);
 }
 
-static void read_choices(struct place_reading *reading, const struct cell_texts *answers,
+/* The text of a choice may contain a separator. */
+static void rejoin(struct cell_texts *answers, const struct cell_texts *choices)
+{
+    const struct field_text *cell = answers->list[0].cell;
+    if (answers->count < 2 || answers->list[answers->count - 1].cell != cell ||
+        strlen(cell->text) > ANSWER_BYTES_MAX || find_by_text(choices, cell->text) == NULL)
+        return;
+    answers->count = 1;
+    memcpy(answers->list[0].text, cell->text, strlen(cell->text) + 1);
+}
+
+static void read_choices(struct place_reading *reading, struct cell_texts *answers,
                          const struct field_list *cells)
 {
+    const struct place_fields *fields = reading->fields;
     struct cell_texts choices = {0};
+    struct key_votes own = {0};
+    char shown[QUOTED_BYTES];
+    enum plan_key key = fields->key;
     if (!add_cells(reading, &choices, cells, is_list(cells)) || !check_choices(reading, &choices))
         return;
-    /* The text of a choice may contain a separator. */
-    const char *whole = answers->list[0].cell->text;
-    const bool one_cell = answers->list[answers->count - 1].cell == answers->list[0].cell;
-    const struct cell_text *same =
-        one_cell && answers->count > 1 && strlen(whole) <= ANSWER_BYTES_MAX
-            ? find_by_text(&choices, whole)
-            : NULL;
+    if (key == PLAN_UNDECIDED || key == PLAN_TEXT || key == PLAN_ANY)
+        rejoin(answers, &choices);
+    if (key == PLAN_UNDECIDED) {
+        vote(fields->votes != NULL ? fields->votes : &own, fields->line, &choices, answers);
+        key = proposal_key(&own, reading->places);
+    }
     for (unsigned i = 0; i < answers->count; i++) {
-        if (same != NULL ? !accept(reading, same->text)
-                         : !accept_choice(reading, &choices, &answers->list[i]))
+        const unsigned picked = pick(&choices, answers->list[i].text, key);
+        (void)quoted(shown, answers->list[i].text);
+        if (picked == 0)
+            place_reject(reading, key == PLAN_ANY
+                                      ? fault_not_a_choice__cell(shown)
+                                      : fault_not_a_choice__key(shown, plan_key_name(key)));
+        if (picked == 0 || !accept_choices(reading, &choices, picked))
             return;
     }
     keep_choices(reading, &choices, cells);
+}
+
+/* Returns a bit for the index of each marked choice, or 0 after reporting an error. */
+static unsigned pick_marked(const struct place_reading *reading, const struct cell_texts *choices,
+                            const struct field_list *marks)
+{
+    char shown[QUOTED_BYTES];
+    unsigned picked = 0, crossed = 0;
+    for (unsigned i = 0; i < marks->count; i++) {
+        const struct field_text *cell = marks->items[i];
+        const unsigned label = cell->heading.ordinal > 0 ? cell->heading.ordinal : 1;
+        const unsigned choice = label <= LABEL_MAX ? find_by_labels(choices, 1u << label) : 0;
+        const enum mark mark = labels_read_mark(cell->text);
+        if (mark == MARK_WRONG)
+            continue;
+        picked |= choice;
+        crossed |= strcasecmp(cell->text, "x") == 0 ? choice : 0;
+        /* Beside a tick, a cross may mean "wrong". */
+        if (mark == MARK_RIGHT && choice != 0 && (crossed == 0 || crossed == picked))
+            continue;
+        place_reject(reading, fault_invalid_mark(quoted(shown, cell->text), cell->heading.text));
+        return 0;
+    }
+    if (picked == 0)
+        place_reject(reading, fault_no_answers__marks());
+    return picked;
+}
+
+static void read_marked(struct place_reading *reading, const struct question_cells *cells)
+{
+    struct cell_texts choices = {0};
+    if (!add_cells(reading, &choices, &cells->choices, false) || !check_choices(reading, &choices))
+        return;
+    const unsigned picked = pick_marked(reading, &choices, &cells->marks);
+    if (picked != 0 && accept_choices(reading, &choices, picked))
+        keep_choices(reading, &choices, &cells->choices);
 }
 
 static int compare_texts(const void *left, const void *right)
@@ -376,6 +417,8 @@ static void read_wrong_answers(struct place_reading *reading, const struct cell_
         return;
     for (unsigned i = 0; i < answers->count; i++)
         (void)accept(reading, answers->list[i].text);
+    if (answers->count > 1)
+        place_warn(reading, fault_several_right(answers->count));
     qsort(choices.list, choices.count, sizeof choices.list[0], compare_texts);
     keep_choices(reading, &choices, cells);
 }
@@ -402,14 +445,12 @@ static void read_answers(struct place_reading *reading, struct question_cells *c
     if (answers.count > ANSWERS_MAX) {
         place_reject(reading, fault_too_many_answers(ANSWERS_MAX));
     } else if (cells->choices.count > 0) {
-        ignore(reading, &cells->wrong);
         read_choices(reading, &answers, &cells->choices);
     } else if (cells->wrong.count > 0) {
         read_wrong_answers(reading, &answers, &cells->wrong);
     } else {
         read_typed(reading, &answers);
     }
-    note_title(reading);
 }
 
 static void read_text(struct place_reading *reading)
@@ -429,18 +470,33 @@ static void read_text(struct place_reading *reading)
 void place_read_question(struct place_reading *reading)
 {
     const struct import_place *place = &reading->place;
-    const struct field_text *tolerance = &reading->fields->texts[PLACE_FIELD_TOLERANCE];
-    struct question_cells cells = sort_cells(reading);
+    const struct place_fields *fields = reading->fields;
+    const struct field_text *tolerance = &fields->texts[PLACE_FIELD_TOLERANCE];
+    struct question_cells cells = {.answers = fields_answers(fields, &reading->places->ignored),
+                                   .choices = fields_list(fields, PLACE_FIELD_CHOICE),
+                                   .wrong = fields_list(fields, PLACE_FIELD_WRONG_ANSWER),
+                                   .marks = fields_list(fields, PLACE_FIELD_MARK)};
+    const bool no_titles = reading->places->no_titles;
+    const bool marked = fields->key == PLAN_MARKS && cells.choices.count > 0 && !no_titles;
     read_text(reading);
-    if (reading->places->no_titles)
+    if (no_titles || marked)
         ignore(reading, &cells.answers);
+    if (!marked)
+        ignore(reading, &cells.marks);
+    const bool answered = marked || cells.answers.count > 0;
     const bool has_choices = cells.choices.count + cells.wrong.count > 0;
-    if (fields_is_given(tolerance->text) && (cells.answers.count == 0 || has_choices))
+    if (fields_is_given(tolerance->text) && (!answered || has_choices))
         ignored_add_name(&reading->places->ignored, tolerance->heading.text);
-    if (cells.answers.count > 0 && code_given(&place->code)) {
+    if (answered && code_given(&place->code)) {
         place_warn(reading, fault_answer_dropped());
-    } else if (cells.answers.count > 0) {
-        read_answers(reading, &cells);
+    } else if (answered) {
+        if (cells.choices.count > 0)
+            ignore(reading, &cells.wrong);
+        if (marked)
+            read_marked(reading, &cells);
+        else
+            read_answers(reading, &cells);
+        note_title(reading);
     } else if (has_choices && place->question[0] != '\0' && !code_given(&place->code)) {
         place_reject(reading, fault_no_answers__choices());
     } else {

@@ -21,8 +21,7 @@ void place_warn(const struct place_reading *reading, struct hunt_fault fault);
 /* Copies the text, truncated to fit. Control characters become spaces, except those in `kept`. */
 void place_copy_clean(char *out, size_t size, const char *text, const char *kept);
 
-/* Matches `n/a` and a spreadsheet's errors, such as #N/A, #NV and #REF!, which folding would turn
- * into codes. */
+/* Matches a spreadsheet's errors, such as #N/A, #NV and #REF!. */
 bool place_is_missing_value(const char *text);
 
 /* Returns true, after one warning for all such fields, if the cluster's level is too low for it. */

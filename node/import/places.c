@@ -10,6 +10,7 @@
 #include "node/import/place_reading.h"
 #include "node/import/plain.h"
 #include "node/import/quantity.h"
+#include "node/import/words.h"
 #include "proto/typed_code.h"
 
 void places_report(struct hunt_faults *list, uint32_t line, const char *name,
@@ -22,6 +23,8 @@ void places_report(struct hunt_faults *list, uint32_t line, const char *name,
 
 struct hunt_fault places_cell_fault(enum cell_kind kind, const struct heading *heading)
 {
+    if (kind == CELL_PICTURE)
+        return fault_picture_cell(heading->text);
     if (kind == CELL_DATE)
         return fault_date_cell(heading->text);
     return kind == CELL_ERROR ? fault_formula_cell(heading->text)
@@ -81,7 +84,8 @@ static void read_number(struct place_reading *reading, enum place_field field, s
     const bool length = field == PLACE_FIELD_RADIUS;
     char shown[QUOTED_BYTES];
     struct quantity quantity;
-    if (plain_is_blank(raw->text))
+    if (raw->heading.certainty == HEADING_WEAK ? !fields_is_given(raw->text)
+                                               : plain_is_blank(raw->text))
         return;
     (void)quoted(shown, raw->text);
     const enum status status = length ? quantity_read_length(raw->text, &style, &quantity)
@@ -137,8 +141,12 @@ static void read_note(struct place_reading *reading)
 
 bool place_is_missing_value(const char *text)
 {
-    return strcasecmp(text, "n/a") == 0 ||
-           (text[0] == '#' && text[1] != '\0' && strpbrk(text, "123456789") == NULL);
+    return words_lists(
+        " #N/A #REF! #VALUE! #DIV/0! #NAME? #NUM! #NULL! #SPILL! #CALC! #ERROR! #NV #BEZUG! #WERT! "
+        "#ZAHL! #ÜBERLAUF! #VALEUR! #NOM? #NOMBRE! #NUL! #N/D #¡REF! #¡VALOR! #¡DIV/0! #¿NOMBRE? "
+        "#¡NUM! #¡NULO! #RIF! #VALORE! #NOME? #VALOR! #NÚM! #N/B #VERW! #WAARDE! #NAAM? #GETAL! "
+        "#DEEL/0! #SAKNAS! #I/T #Н/Д #ССЫЛКА! #ЗНАЧ! #ИМЯ? #ЧИСЛО! #ДЕЛ/0! ",
+        text);
 }
 
 static void read_code(struct place_reading *reading)
@@ -146,7 +154,7 @@ static void read_code(struct place_reading *reading)
     char shown[QUOTED_BYTES];
     const char *text = text_of(reading, PLACE_FIELD_CODE);
     struct code_fault fault;
-    if (place_is_missing_value(text))
+    if (place_is_missing_value(text) || strcasecmp(text, "n/a") == 0)
         place_reject(reading, fault_missing_value__code(quoted(shown, text)));
     else if (text[0] != '\0' &&
              typed_code_read(&reading->place.code, text, strlen(text), &fault) != STATUS_OK)
@@ -178,7 +186,7 @@ bool place_omits(const struct place_reading *reading, const struct field_text *f
     return true;
 }
 
-/* Returns false after reporting the first cell whose content is lost. */
+/* Warns of doubtful cells. Returns false after reporting the first whose content is lost. */
 static bool check_cells(const struct place_reading *reading, const struct field_text *cells,
                         unsigned count)
 {
@@ -187,6 +195,8 @@ static bool check_cells(const struct place_reading *reading, const struct field_
             place_reject(reading, places_cell_fault(cells[i].kind, &cells[i].heading));
             return false;
         }
+        if (cells[i].doubt != NULL)
+            place_warn(reading, cells[i].doubt(cells[i].heading.text));
     }
     return true;
 }
@@ -246,7 +256,46 @@ static enum status add(struct import_places *places, const struct import_place *
     return STATUS_OK;
 }
 
-enum status places_take(struct import_places *places, const struct place_fields *fields)
+json_t *places_append(json_t *list, json_t *item)
+{
+    if (json_array_append_new(list, item) == 0)
+        return list;
+    json_decref(list);
+    return NULL;
+}
+
+static const char *unless_empty(const char *text)
+{
+    return text[0] != '\0' ? text : NULL;
+}
+
+static json_t *texts_json(const char (*texts)[ANSWER_BYTES_MAX + 1], unsigned count)
+{
+    json_t *list = count > 0 ? json_array() : NULL;
+    for (unsigned i = 0; i < count; i++)
+        list = places_append(list, json_string(texts[i]));
+    return list;
+}
+
+/* Lists the place as far as it was understood. */
+static enum status list_row(struct import_places *places, const struct import_place *place,
+                            bool valid)
+{
+    const bool placed = place->latitude != 0 || place->longitude != 0;
+    if (place->row >= PLACES_ROWS_MAX && (!valid || places->count >= TREASURES_MAX))
+        return STATUS_OK;
+    json_t *row = json_pack(
+        "{s:I, s:b, s:s*, s:s*, s:o*, s:o*, s:s*, s:o*, s:o*}", "line", (json_int_t)place->line,
+        "imported", false, "name", unless_empty(place->name), "question",
+        unless_empty(place->question), "answers", texts_json(place->answers, place->answer_count),
+        "choices", texts_json(place->choices, place->choice_count), "code",
+        unless_empty(place->code.text), "lat", placed ? json_real(place->latitude / 1e7) : NULL,
+        "lon", placed ? json_real(place->longitude / 1e7) : NULL);
+    places->rows = places_append(places->rows != NULL ? places->rows : json_array(), row);
+    return places->rows != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+enum status places_take(struct import_places *places, struct place_fields *fields)
 {
     if (fields->position.state == POSITION_SHAPE) {
         places->ignored.counts[IGNORED_SHAPE]++;
@@ -259,25 +308,27 @@ enum status places_take(struct import_places *places, const struct place_fields 
         .place = {.line = fields->line,
                   .number = ++places->seen,
                   .ordinal = places->count + places->at_zero + 1,
+                  .row = json_array_size(places->rows),
                   .radius = places->radius,
                   .points = places->points,
                   .label = fields->label},
     };
     struct import_place *place = &reading.place;
     copy_line(place->name, text_of(&reading, PLACE_FIELD_NAME));
-    if (is_bare_total(fields)) {
+    if (!fields->planned)
+        fields_propose(fields, &places->request);
+    if (is_bare_total(fields))
         place_reject(&reading, fault_row_of_totals());
-        return STATUS_OK;
-    }
-    if (fields->crowded)
+    else if (fields->crowded)
         place_reject(&reading, fault_too_many_answers__cells(PLACE_LISTED_MAX));
     else if (check_cells(&reading, fields->texts, PLACE_SINGLE_FIELDS) &&
              check_cells(&reading, fields->listed, fields->listed_count))
         read_values(&reading);
     if (places->faults.count == faults)
         check_findable(&reading);
-    if (places->faults.count > faults)
-        return STATUS_OK;
+    const enum status status = list_row(places, place, places->faults.count == faults);
+    if (status != STATUS_OK || places->faults.count > faults)
+        return status;
     if (fields->hidden)
         place_warn(&reading, fault_hidden_row());
     return add(places, place);
@@ -304,6 +355,9 @@ void places_add_form(struct import_places *places, const char *what)
 void places_fini(struct import_places *places)
 {
     free(places->list);
+    json_decref(places->tables);
+    json_decref(places->rows);
+    json_decref(places->ask.options);
     hunt_faults_fini(&places->faults);
     hunt_faults_fini(&places->notes);
     *places = (struct import_places){0};

@@ -7,6 +7,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include <jansson.h>
+
 #include "cluster/base/bounds.h"
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
@@ -22,6 +24,7 @@ struct import_place {
     uint32_t line;
     uint32_t number;             /* its position in the file, from 1, counting invalid places */
     uint32_t ordinal;            /* the same, counting only valid places and those at 0, 0 */
+    size_t row;                  /* its index in `rows` */
     struct name id;              /* set by place_ids_assign */
     int32_t latitude, longitude; /* 1e-7 degrees */
     unsigned decimals;           /* their precision, as in struct position */
@@ -45,7 +48,18 @@ struct import_place {
     char after[AFTER_BYTES_MAX + 1];
 };
 
-/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, no_quiz and
+/* See ask.h. */
+struct import_ask {
+    struct hunt_fault fault; /* its `row` is NULL if nothing is asked */
+    unsigned table;          /* from 1; 0 in a map */
+    size_t row;              /* in a map, the feature's index in `rows` */
+    json_t *options;         /* owned */
+};
+
+/* Rows beyond this are listed only if they are imported. */
+#define PLACES_ROWS_MAX (2 * TREASURES_MAX)
+
+/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, no_quiz, request and
  * interrupt. */
 struct import_places {
     uint32_t radius, points; /* defaults */
@@ -67,7 +81,18 @@ struct import_places {
     char form[80];             /* the detected format: "semicolons", "GPX" */
     struct ignored ignored;
     struct import_interrupt interrupt;
+
+    struct plan_request request;
+    uint32_t sheet; /* the one that was read, counted as in the request; 0 outside a workbook */
+    unsigned table_count;  /* so far */
+    json_t *tables, *rows; /* owned lists, as the API shows them, or NULL */
+    struct import_ask ask;
 };
+
+static inline bool places_are_unclear(const struct import_places *places)
+{
+    return places->ask.fault.row != NULL;
+}
 
 /* Returns true if names become titles. With neutral ids, they are secret. */
 static inline bool places_have_titles(const struct import_places *places)
@@ -78,7 +103,11 @@ static inline bool places_have_titles(const struct import_places *places)
 void places_fini(struct import_places *places);
 
 /* Converts the fields and adds the place, or records errors. May return STATUS_NO_MEMORY. */
-MUST_USE enum status places_take(struct import_places *places, const struct place_fields *fields);
+MUST_USE enum status places_take(struct import_places *places, struct place_fields *fields);
+
+/* Takes the item. Frees the list and returns NULL if either is NULL, so that a failure is sticky.
+ */
+json_t *places_append(json_t *list, json_t *item);
 
 /* Adds an error or a warning about the place with this line and name. */
 void places_report(struct hunt_faults *list, uint32_t line, const char *name,

@@ -73,6 +73,7 @@ static const struct {
     {BIT(QUIZ_ANSWER), 0, UNNUMBERED, PLACE_FIELD_ANSWERS, ANSWERS_PLAIN},
     {BIT(QUIZ_ANSWER), 0, NUMBERED, PLACE_FIELD_ANSWERS, ANSWERS_NUMBERED},
     {BIT(QUIZ_CORRECT), 0, UNNUMBERED, PLACE_FIELD_ANSWERS, ANSWERS_MARK},
+    {BIT(QUIZ_CORRECT), 0, NUMBERED, PLACE_FIELD_MARK, ANSWERS_PLAIN},
     {BIT(QUIZ_SOLUTION), BIT(QUIZ_ANSWER) | BIT(QUIZ_CORRECT), ANY, PLACE_FIELD_ANSWERS,
      ANSWERS_SOLUTION},
     {BIT(QUIZ_CORRECT) | BIT(QUIZ_ALTERNATIVE), 0, UNNUMBERED, PLACE_FIELD_ANSWERS,
@@ -116,19 +117,4 @@ bool heading_read_quiz(struct heading *ret_heading, const char *text)
         return true;
     }
     return false;
-}
-
-unsigned heading_read_label(const char *text, bool *ret_lettered)
-{
-    struct quiz_scan scan;
-    const unsigned optional = BIT(QUIZ_ANSWER) | BIT(QUIZ_CHOICE) | BIT(QUIZ_ALTERNATIVE);
-    /* Splitting into words would drop the sign of -2 and the unit of 2%. */
-    for (const char *at = text; *at != '\0'; at++) {
-        if (strchr("-+%#$/,", *at) != NULL || (*at == '.' && at[1] != '\0'))
-            return 0;
-    }
-    if (!scan_text(&scan, text, false) || (scan.words & ~optional) != 0)
-        return 0;
-    *ret_lettered = scan.lettered;
-    return scan.ordinal;
 }

@@ -86,6 +86,27 @@ bool words_split(struct words *ret_words, const char *text, bool camel_case)
     return true;
 }
 
+bool words_lists(const char *list, const char *word)
+{
+    const size_t length = strlen(word);
+    for (const char *at = list + 1; *at != '\0'; at += strcspn(at, " ") + 1) {
+        if (strcspn(at, " ") == length && memcmp(at, word, length) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool words_have_symbol(const char *text)
+{
+    while (*text != '\0') {
+        const utf8proc_category_t category = utf8proc_category(next_character(&text));
+        if (category == UTF8PROC_CATEGORY_NO ||
+            (category >= UTF8PROC_CATEGORY_SM && category <= UTF8PROC_CATEGORY_SO))
+            return true;
+    }
+    return false;
+}
+
 /* Format characters above U+FFFF are parts of flags. */
 static bool is_visible(utf8proc_int32_t character)
 {

@@ -18,6 +18,12 @@ struct words {
  * is two words too. Returns false if a limit is exceeded; the words before it are kept. */
 bool words_split(struct words *ret_words, const char *text, bool camel_case);
 
+/* Returns true if the word is in the list, which has a space before and after each. */
+bool words_lists(const char *list, const char *word);
+
+/* Returns true for a text with a sign such as +, €, ° or ½, which words_split() would drop. */
+bool words_have_symbol(const char *text);
+
 /* Returns the text from its first visible character, and its length up to the last. */
 const char *words_visible(const char *text, size_t *ret_length);
 

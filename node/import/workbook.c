@@ -215,8 +215,11 @@ void workbook_note_picture(struct workbook *workbook, uint32_t row)
 static void try_sheet(struct workbook *workbook, const char *name)
 {
     struct import_places trial = *workbook->places;
+    trial.sheet = ++workbook->filled;
+    if (trial.request.sheet > 0 && trial.request.sheet != trial.sheet)
+        return;
     xml_fail(&workbook->parser, csv_read_sheet(&trial, &workbook->sheet));
-    workbook->found = trial.seen > 0;
+    workbook->found = trial.seen > 0 || trial.request.sheet > 0;
     if (workbook->tried && !workbook->found) {
         places_fini(&trial);
         return;
@@ -248,7 +251,8 @@ static void report(struct workbook *workbook)
         hunt_fault(&places->faults, 0, "",
                    parser->refusal != NULL ? parser->refusal() : fault_damaged__workbook());
     } else if (!workbook->tried) {
-        hunt_fault(&places->faults, 0, "", fault_no_places__workbook());
+        hunt_fault(&places->faults, 0, "",
+                   workbook->filled > 0 ? fault_no_places__sheet() : fault_no_places__workbook());
     } else {
         *places = workbook->result;
         workbook->result = (struct import_places){0};

@@ -42,6 +42,7 @@ struct workbook {
 
     struct worksheet sheet;      /* the current one */
     unsigned visible;            /* the number of such sheets, which the reader counts */
+    unsigned filled;             /* those of them with cells, so far */
     bool found;                  /* a sheet had places, so the others are not needed */
     struct hunt_faults pictures; /* warnings about that sheet, or else the current one */
     bool tried;                  /* a sheet had cells */

@@ -1743,6 +1743,10 @@ paths:
         need not exist. The content decides the format, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
         the file may have 16 MiB, if the body is within `limits.body_bytes`. A node reads one file at a time, for up to
         3 seconds of CPU time. It accepts 8 requests at once, and 2 for one hunt.
+
+        A table is read with a plan: a role for each column, and a key. `tables` shows the proposed plan, even if no
+        heading is known, and `columns`, `key` and `header` change it. Of two items in `columns` or `key`, the later
+        wins. An item applies to every table of the file, unless it starts with a table's number, as in `2.B:question`.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1750,6 +1754,22 @@ paths:
           in: query
           description: The body is not a file but one position, such as a pair of coordinates or a map link.
           schema: { type: boolean, default: false }
+        - name: columns
+          in: query
+          description: Roles for some columns, such as `A:ignore,B:question`. The others are proposed.
+          schema: { type: string, minLength: 1 }
+        - name: key
+          in: query
+          description: "How the right choice is given: `text`, `letter`, `number1`, `number0`, `marks` or `any`."
+          schema: { type: string, minLength: 1 }
+        - name: header
+          in: query
+          description: The line of the first header, or 0 if there is none.
+          schema: { type: integer, minimum: 0, maximum: 16777216 }
+        - name: sheet
+          in: query
+          description: The workbook's sheet, counting the visible ones with cells. By default, the first with places.
+          schema: { type: integer, minimum: 1, maximum: 64 }
       requestBody:
         required: true
         content:
@@ -1771,11 +1791,14 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
-          description: The file has no readable place, or exceeds a limit of the importer (`invalid_import`).
+          description: |
+            The file has no readable place, or exceeds a limit of the importer (`invalid_import`), a table has two
+            plausible readings (`unclear_import`), or a parameter is out of range (`out_of_range`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/ImportProblem" } }
+            application/problem+json:
+              schema: { anyOf: [{ $ref: "#/components/schemas/ImportProblem" }, { $ref: "#/components/schemas/Problem" }] }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -3249,6 +3272,7 @@ components:
         - too_many_wrong_tokens
         - unauthorized
         - unavailable
+        - unclear_import
         - unknown
         - unknown_attempt
         - unknown_epoch
@@ -4449,40 +4473,42 @@ components:
       enum:
         [address, ambiguous_number, answer_dropped, answer_has_unit, answer_not_split, answer_split, answers_and_code,
         answers_merged, area_centred, area_misses_place, backdated_answers, boolean_answer, cancelled_hunt,
-        choice_count, choice_missing, coarse_position, code_required, colour_unquoted, column_needs_level,
-        columns_missing, comma_in_number, comma_in_text, conflicting_key, corners_missing, corners_reversed,
-        cost_above_points, cut_by_comment, cycle, damaged, database, date_cell, decays_in_lobby, decimal_comma,
-        doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice, duplicate_code, duplicate_id,
-        duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points,
-        formula_cell, group_changed, group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored,
-        hidden_row, hint_dropped, hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent,
-        invalid_character, invalid_choice, invalid_code, invalid_colour, invalid_cost, invalid_decimal, invalid_degrees,
-        invalid_id, invalid_language, invalid_last, invalid_link, invalid_picture, invalid_player, invalid_plus_code,
-        invalid_point, invalid_points, invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply,
-        invalid_time, invalid_tolerance, join_code_known, join_removed, join_reopened, link_without_position,
-        listed_twice, map_empty, match_recommended, missing, missing_value, must_stay_limited, must_stay_unlimited,
-        name_dropped, needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_places,
-        no_position, no_rate, no_treasures, not_a_choice, not_boolean, not_for_organisers, not_for_prizes,
-        not_georeferenced, not_list, not_mapping, not_string, only_lines, only_network_link, open_needs_max,
-        open_prize_without_code, out_of_range, outlier, outside_map, over_quota, password_protected, picture_missing,
-        plane_changed, points_changed, position_column, position_from_link, position_ignored, precise_answer,
-        prize_behind_skip, projected, public_without_join, punctuation_ignored, question_without_answers,
-        rate_delays_finds, rate_per_player, repeated_choice, repeated_code, reveals_answer, route_changed,
-        route_too_short, row_of_totals, same_position, several_answers, several_files, several_positions,
-        several_sheets, short_code, short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet,
-        starts_need_rotate, station_blocks_route, stays_unlisted, swapped, syntax, team_speed, text_too_long,
-        tiles_need_geo, time_zone_missing, timing_needs_ttl, title_is_answer, tolerance_needs_match,
-        tolerance_needs_number, too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids,
-        too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_heading, unclear_hemisphere,
-        unclear_order, unclear_radius, unknown_format, unknown_key, unknown_treasure, unlock_impossible, unreachable,
-        view_centre, voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, workbook_too_large,
-        wrong_encoding, wrong_hunt, x_and_y]
+        choice_count, choice_missing, coarse_position, code_removed, code_required, colour_unquoted, column_needs_level,
+        columns_missing, comma_in_number, comma_in_text, conflicting_key, control_skipped, corners_missing,
+        corners_reversed, cost_above_points, cut_by_comment, cycle, damaged, dash_choice, database, date_cell,
+        decays_in_lobby, decimal_comma, doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice,
+        duplicate_code, duplicate_id, duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away,
+        file_too_large, floor_above_points, formula_cell, group_changed, group_member, group_size, guessable_prize,
+        hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped, hunt_reopened, hunt_too_large, id_retired,
+        id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code, invalid_colour, invalid_cost,
+        invalid_decimal, invalid_degrees, invalid_id, invalid_language, invalid_last, invalid_link, invalid_mark,
+        invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points, invalid_position,
+        invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time, invalid_tolerance, join_code_known,
+        join_removed, join_reopened, link_without_position, listed_twice, map_empty, mark_count, match_recommended,
+        missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped, needs_key, needs_level,
+        needs_position, needs_unpacking, no_answers, no_join_max, no_places, no_position, no_rate, no_treasures,
+        not_a_choice, not_boolean, not_for_organisers, not_for_prizes, not_georeferenced, not_list, not_mapping,
+        not_string, number_with_words, only_lines, only_network_link, open_needs_max, open_prize_without_code,
+        out_of_range, outlier, outside_map, over_quota, password_protected, picture_cell, picture_ignored,
+        picture_missing, plane_changed, points_changed, position_column, position_from_link, position_ignored,
+        precise_answer, prize_behind_skip, projected, public_without_join, punctuation_ignored,
+        question_without_answers, raised_text, rate_delays_finds, rate_per_player, repeated_choice, repeated_code,
+        reveals_answer, route_changed, route_too_short, row_of_totals, same_position, several_answers, several_files,
+        several_positions, several_right, several_scores, several_sheets, short_code, short_join_code, short_plus_code,
+        short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted,
+        struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo, time_zone_missing, timing_needs_ttl,
+        title_is_answer, tolerance_needs_match, tolerance_needs_number, too_few_choices, too_long, too_many_answers,
+        too_many_hunts, too_many_ids, too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns,
+        unclear_heading, unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format,
+        unknown_key, unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre,
+        voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, workbook_too_large, wrong_encoding,
+        wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
       patternProperties:
         "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|metres|min|more|needed|ttl_ms|value)$": { type: integer }
-        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|name|number|reason|rest|second|source|suggestion)$": { type: string }
+        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|name|number|reason|rest|second|source|suggestion|type)$": { type: string }
       description: |
         The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
         are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.
@@ -4493,33 +4519,38 @@ components:
         By code: `address(got)`, `ambiguous_number(number)`, `answers_merged(column)`, `boolean_answer(got)`,
         `cancelled_hunt(id)`, `choice_count(low, high)`, `choice_missing(first, second)`,
         `coarse_position(metres, count)`, `code_required(source)`, `column_needs_level(column, level)`,
-        `columns_missing(column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`, `conflicting_key(key)`,
-        `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`, `date_cell(column)`,
-        `decimal_comma(head?, rest?)`, `doubtful_degrees(first?, second?)`, `doubtful_number(key, got, value)`,
-        `duplicate_answer(index, key)`, `duplicate_choice(index, bytes)`, `duplicate_code(index, key)`,
-        `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`, `empty_answer(got?)`,
-        `ends_too_early(key)`, `file_too_large(max?, reason?)`, `formula_cell(column)`, `group_changed(id?)`,
-        `group_member(group?)`, `group_size(low, high, group, count)`, `hemisphere_column(column)`,
-        `hemisphere_ignored(column)`, `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`,
-        `id_retired(id)`, `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
-        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_cost(high, got)`,
-        `invalid_decimal(max)`, `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`,
+        `columns_missing(line?, column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`, `conflicting_key(key)`,
+        `control_skipped(type)`, `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`,
+        `dash_choice(column)`, `date_cell(column)`, `decimal_comma(head?, rest?)`, `doubtful_degrees(first?, second?)`,
+        `doubtful_number(key, got, value)`, `duplicate_answer(index, key)`, `duplicate_choice(index, bytes)`,
+        `duplicate_code(index, key)`, `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`,
+        `empty_answer(got?)`, `ends_too_early(key)`, `file_too_large(max?, reason?)`, `formula_cell(column)`,
+        `group_changed(id?)`, `group_member(group?)`, `group_size(low, high, group, count)`,
+        `hemisphere_column(column)`, `hemisphere_ignored(column)`, `hint_dropped(max)`,
+        `hunt_too_large(bytes?, max?, max_kib?, kib?)`, `id_retired(id)`, `id_reveals_place(id, more?)`,
+        `inconsistent(max?)`, `invalid_character(character?)`, `invalid_choice(first, second?)`,
+        `invalid_code(reason?, max?, got?)`, `invalid_cost(high, got)`, `invalid_decimal(max)`,
+        `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`, `invalid_mark(got, column)`,
         `invalid_plus_code(got?)`, `invalid_points(low, high, got)`, `invalid_position(got?, axis?)`,
         `invalid_radius(low, high, got)`, `invalid_reaction(max)`, `invalid_row(count?, max?)`,
-        `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `match_recommended(more?)`, `missing_value(got)`,
-        `name_dropped(more?, id)`, `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`,
-        `not_a_choice(got?)`, `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`,
+        `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `mark_count(max, count)`,
+        `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`, `needs_key(key)`,
+        `needs_level(feature, needed, level)`, `no_position(axis?)`, `not_a_choice(got?, key?)`,
+        `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`, `picture_cell(column)`,
         `picture_missing(more?)`, `points_changed(before, after)`, `position_column(column)`, `precise_answer(got)`,
-        `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`, `rate_delays_finds(ttl_ms)`,
-        `repeated_choice(got, bytes)`, `repeated_code(first_line, line, got)`, `route_too_short(min)`,
-        `same_position(first_line)`, `several_answers(got)`, `several_files(count)`,
-        `several_positions(first?, second?)`, `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`,
-        `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
+        `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`, `raised_text(column)`,
+        `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`, `repeated_code(first_line, line, got)`,
+        `route_too_short(min)`, `same_position(first_line)`, `several_answers(got)`, `several_files(count)`,
+        `several_positions(first?, second?)`, `several_right(count)`, `several_scores(first, second)`,
+        `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`, `short_ttl(ttl_ms)`,
+        `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
         `too_few_choices(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
         `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`,
-        `unclear_choice(got)`, `unclear_heading(column)`, `unclear_hemisphere(axis?, reason?, got?, column?)`,
-        `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_treasure(id?)`,
-        `unreachable(more?)`, `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
+        `unclear_choice(got)`, `unclear_columns(first, second, column)`, `unclear_heading(column)`,
+        `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_key(got)`, `unclear_marks(column)`,
+        `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_number_format(column)`,
+        `unknown_treasure(id?)`, `unreachable(more?)`, `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`,
+        `wrong_hunt(got?, expected)`.
     ImportFaults:
       description: At most 1000, in the order of their lines.
       type: array
@@ -4539,6 +4570,92 @@ components:
             names: { type: array, items: { type: string }, description: The first 64 unused columns or properties. }
             lines: { type: integer, minimum: 0, description: "Tracks, routes, lines and shapes." }
             others: { type: integer, minimum: 0, description: "Image overlays, links to other files, and rows above the header." }
+        sheet: { type: integer, minimum: 1, description: "The sheet of a workbook that was read. Send it with each change." }
+        tables: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/ImportTable" }, description: The plans of the first tables. }
+        rows:
+          description: Each row as it was understood, in the file's order. After 2048, only imported rows are listed.
+          type: array
+          items: { $ref: "#/components/schemas/ImportRow" }
+    ImportKey:
+      description: |
+        How the right choice is given: by its text, by letters, by numbers from 1 or from 0, or by a mark beside each
+        choice. `any` takes the text if it matches, and otherwise letters or numbers from 1.
+      enum: [text, letter, number1, number0, marks, any]
+    ImportRole:
+      description: The use of a column.
+      enum: [ignore, name, question, answer, choice, wrong, mark, tolerance, tip, tip_cost, after, hint, description,
+        points, supply, radius, code, lat, lon, position]
+    ImportTable:
+      type: object
+      additionalProperties: false
+      required: [line, columns]
+      properties:
+        line: { type: integer, minimum: 0, description: "The line of the header, or 0 if there is none." }
+        key: { $ref: "#/components/schemas/ImportKey", description: Present if the table has choices. }
+        columns:
+          description: Those with a heading or a cell. Texts are shortened.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [letter, heading, role, sample]
+            properties:
+              letter: { type: string, pattern: "^[A-Z]{1,2}$" }
+              heading: { type: string }
+              role: { $ref: "#/components/schemas/ImportRole" }
+              sample: { type: string, description: The first filled cell. }
+        lines:
+          description: In the first table, the start of the first 10 filled lines, from which to choose `header`.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [line, text]
+            properties:
+              line: { type: integer, minimum: 1 }
+              text: { type: string }
+    ImportRow:
+      description: Its messages are the errors and notes with its line.
+      type: object
+      additionalProperties: false
+      required: [line, imported]
+      properties:
+        line: { type: integer, minimum: 1 }
+        imported: { type: boolean }
+        name: { type: string, minLength: 1 }
+        question: { type: string, minLength: 1 }
+        answers: { type: array, items: { type: string } }
+        choices: { type: array, items: { type: string } }
+        code: { type: string, minLength: 1 }
+        lat: { type: number }
+        lon: { type: number }
+    ImportAsk:
+      description: A question about a table. Repeat the request with the parameters of one option.
+      type: object
+      additionalProperties: false
+      required: [line, detail, code, args, options]
+      properties:
+        line: { type: integer, minimum: 1 }
+        detail: { type: string, minLength: 1 }
+        code: { $ref: "#/components/schemas/FaultCode" }
+        args: { $ref: "#/components/schemas/FaultArguments" }
+        table: { type: integer, minimum: 1, description: Absent for a map. }
+        options:
+          type: array
+          minItems: 2
+          items:
+            type: object
+            additionalProperties: false
+            required: [parameters]
+            properties:
+              parameters:
+                description: The request's `columns` and `key`, with this option's change.
+                type: object
+                additionalProperties: false
+                properties: { columns: { type: string }, key: { type: string } }
+              key: { $ref: "#/components/schemas/ImportKey" }
+              roles: { type: object, additionalProperties: { $ref: "#/components/schemas/ImportRole" }, description: By column letter. }
+              example: { $ref: "#/components/schemas/ImportRow" }
     Imported:
       allOf: [{ $ref: "#/components/schemas/ImportReport" }]
       required: [treasures, places]
@@ -4559,6 +4676,11 @@ components:
       unevaluatedProperties: false
     ImportProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }, { $ref: "#/components/schemas/ImportReport" }]
+      properties:
+        asks:
+          description: With `unclear_import`, the first question. Another may follow once it is answered.
+          type: array
+          items: { $ref: "#/components/schemas/ImportAsk" }
       unevaluatedProperties: false
     FileContent:
       description: The bytes of a JPEG, PNG or WebP picture.

@@ -90,7 +90,7 @@ static const struct http_route table[] = {
              .level = NEEDS_FILES, .needs_cluster = true}},
     {"/v1/hunts/{hunt}/import",
      .post = {routes_post_import, .access = ACCESS_ORGANISER, .sheds = true,
-              .parameters = {"position"}, .body_bytes_max = IMPORT_TEXT_BYTES_MAX}},
+              .parameters = {"position", "columns", "key", "header", "sheet"}, .body_bytes_max = IMPORT_TEXT_BYTES_MAX}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit", "cursor", "epoch"}}},

@@ -21,12 +21,15 @@ struct import_job {
     size_t body_bytes;
     bool gzipped, position;
     bool no_quiz; /* the cluster is below LEVEL_QUESTIONS */
+    struct plan_request request;
+    char columns[HTTP_PARAMETER_VALUE_BYTES], key[HTTP_PARAMETER_VALUE_BYTES];
 
     /* Written by the thread. */
     uint64_t began_ms; /* its CPU time */
     enum status unpacked, read;
-    char *text;     /* the response, if there are treasures */
-    json_t *report; /* the members of the problem, if there are none */
+    char *text;            /* the response, if there are treasures */
+    json_t *report;        /* the members of the problem, if there are none */
+    struct hunt_fault ask; /* its `row` is NULL unless a table is unclear */
 };
 
 /* --- On the thread ---------------------------------------------------------------------------- */
@@ -56,6 +59,7 @@ static void write_result(struct import_job *job, struct import_places *places)
     } else if (places->count > 0) {
         status = import_write(&hunt, places, &job->reading.hunt, "");
     }
+    job->ask = places->ask.fault;
     if (status == STATUS_INVALID)
         job->report = import_json(places, NULL);
     if (status != STATUS_OK)
@@ -71,6 +75,7 @@ static void read_file(struct import_job *job, const char *bytes, size_t size)
     struct import_places places = {.radius = IMPORT_RADIUS,
                                    .points = IMPORT_POINTS,
                                    .no_quiz = job->no_quiz,
+                                   .request = job->request,
                                    .interrupt = {is_interrupted, job}};
     job->read = job->position ? import_read_position(&places, bytes, size)
                               : import_read(&places, bytes, size);
@@ -128,6 +133,9 @@ static void reply(const struct call *call, struct reading *reading)
                       "the body is not a single valid gzip stream");
     else if (job->report == NULL)
         routes_refuse_memory(request);
+    else if (job->ask.row != NULL)
+        http_reply_problem(request, &(struct http_problem){422, "unclear_import", job->ask.detail,
+                                                           .members = job->report});
     else
         http_reply_problem(request, &(struct http_problem){422, "invalid_import",
                                                            "no places can be imported",
@@ -143,6 +151,33 @@ static bool take_coding(const struct call *call, bool *ret_gzipped)
     routes_refuse_coding(call->request, "gzip, identity",
                          "Content-Encoding must be gzip or identity");
     return false;
+}
+
+/* Sets *ret_list to `text` if the parameter is given. */
+static bool take_list(const struct call *call, const char *name, const char *(*check)(const char *),
+                      char text[HTTP_PARAMETER_VALUE_BYTES], const char **ret_list)
+{
+    *ret_list = routes_text_parameter(call, name, text) ? text : NULL;
+    const char *problem = check(*ret_list);
+    if (problem != NULL)
+        routes_refuse(call->request, 400, "malformed", name, problem);
+    return problem == NULL;
+}
+
+static bool take_request(const struct call *call, struct import_job *job)
+{
+    static const struct number_rule headers = {"header", 0, PLAN_HEADER_MAX};
+    static const struct number_rule sheets = {"sheet", 1, PLAN_SHEET_MAX};
+    struct plan_request *request = &job->request;
+    uint64_t header = 0, sheet = 0;
+    const bool ok =
+        take_list(call, "columns", plan_check_columns, job->columns, &request->columns) &&
+        take_list(call, "key", plan_check_key, job->key, &request->key) &&
+        routes_number_parameter(call, &headers, &header, &request->has_header) &&
+        routes_number_parameter(call, &sheets, &sheet, NULL);
+    request->header = (uint32_t)header;
+    request->sheet = (uint32_t)sheet;
+    return ok;
 }
 
 void routes_post_import(const struct call *call)
@@ -161,6 +196,10 @@ void routes_post_import(const struct call *call)
         return;
     }
     *job = wanted;
+    if (!take_request(call, job)) {
+        free(job);
+        return;
+    }
     job->no_quiz = cluster_level(node_cluster(call->routes->node)) < LEVEL_QUESTIONS;
     hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
 }

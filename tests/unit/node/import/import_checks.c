@@ -9,6 +9,21 @@
 #include "node/import/summary.h"
 #include "tests/lib/test.h"
 
+/* Saves the inputs for tests/integration/test_upgrade_imports.py, if it names a folder. */
+static void save_input(const char *bytes, size_t size)
+{
+    static unsigned count;
+    char path[1024];
+    const char *folder = getenv("CAIRN_IMPORT_INPUTS");
+    if (folder == NULL)
+        return;
+    (void)snprintf(path, sizeof path, "%s/%u", folder, ++count);
+    FILE *file = fopen(path, "wb");
+    assert_non_null(file);
+    assert_int_equal(fwrite(bytes, 1, size, file), size);
+    assert_int_equal(fclose(file), 0);
+}
+
 /* Uses a buffer of exactly that size, so that a sanitizer detects an overread. */
 struct import_places read_bytes(const char *bytes, size_t size)
 {
@@ -16,6 +31,7 @@ struct import_places read_bytes(const char *bytes, size_t size)
     char *copy = malloc(size > 0 ? size : 1);
     assert_non_null(copy);
     memcpy(copy, bytes, size);
+    save_input(bytes, size);
     assert_int_equal(import_read(&places, copy, size), STATUS_OK);
     free(copy);
     return places;

@@ -171,11 +171,9 @@ TEST(an_answer_names_its_choice_by_text_letter_or_number)
     assert_row(NUMBERED, "-5\t5\t1,3\t1,3", "[-5] [5] [1,3] <1,3>");
 }
 
-TEST(an_answer_that_fits_two_choices_is_pointed_out)
+TEST(an_answer_that_fits_two_choices_is_asked_about)
 {
-    assert_row_and(NUMBERED, "2\t3\t4\t3", "[2] [3] [4] <3>",
-                   "2? the answer '3' is read as a choice's text, although it is also another's "
-                   "label: check which is meant\n");
+    assert_rejected("Question\t" NUMBERED "\nWhat?\t2\t3\t4\t3", "'3' is the text of one choice");
     assert_row("Option A\tOption B\tOption C\tAnswer", "2\t3\t4\t3", "[2] [3] [4] <3>");
 }
 

@@ -189,7 +189,18 @@ export default {
     choice_count: "Trage {low} bis {high} Optionen ein.",
     repeated_choice: "Die Option „{got}“ kommt zweimal vor, oder eine andere beginnt mit denselben {bytes} Zeichen.",
     unclear_choice:
-      "„{got}“ gilt als Text einer Option, ist aber auch Nummer oder Buchstabe einer anderen. Prüfe, welche richtig ist.",
+      "„{got}“ ist der Text einer Option und zugleich Nummer oder Buchstabe einer anderen. Was ist gemeint?",
+    unclear_key: "„{got}“ ist keine der Optionen. Werden sie ab 0 gezählt?",
+    unclear_columns:
+      "Die Spalten {first} und {second} sehen beide nach „{column}“ aus, unterscheiden sich aber. Welche ist gemeint?",
+    unclear_marks: "Markiert die Spalte „{column}“, welche der Antworten richtig ist?",
+    mark_count:
+      "Jede Spalte mit Optionen braucht eine Spalte mit Markierungen. Prüfe, wofür jede Spalte verwendet wird.",
+    invalid_mark:
+      "„{got}“ unter „{column}“ ist unklar. Setze ein x neben jede richtige Option und lass die anderen Zellen leer.",
+    several_right:
+      "Jede der {count} richtigen Antworten wird zur Option. Sind es Schreibweisen einer Antwort, behalte nur eine.",
+    dash_choice: "Der Strich unter „{column}“ gilt als leere Zelle. Ist er eine Option, schreibe ihn als Wort.",
     invalid_tolerance: "Die Toleranz muss eine Zahl ohne Einheit sein, etwa 0,5.",
     too_many_tips: "Eine Station kann {max} Tipps haben. Entferne einige.",
     invalid_cost: "Die Kosten eines Tipps müssen eine ganze Zahl von 0 bis zu den {high} Punkten der Station sein.",

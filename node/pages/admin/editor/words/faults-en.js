@@ -172,8 +172,16 @@ export default {
     title_is_answer: "The name is also the answer, and players can see it. Rename the station.",
     choice_count: "Enter {low} to {high} choices.",
     repeated_choice: "The choice “{got}” is there twice, or another begins with the same {bytes} characters.",
-    unclear_choice:
-      "“{got}” is read as the text of a choice, but is also the number or letter of another. Check which is right.",
+    unclear_choice: "“{got}” is the text of one choice, and the number or letter of another. Which is meant?",
+    unclear_key: "“{got}” is none of the choices. Do their numbers count from 0?",
+    unclear_columns: "The columns {first} and {second} both look like “{column}”, but differ. Which is meant?",
+    unclear_marks: "Does the column “{column}” mark which of the answers is right?",
+    mark_count: "Each column of choices needs one column of marks. Check what each column is used for.",
+    invalid_mark:
+      "“{got}” under “{column}” is unclear. Put x beside each right choice, and leave the other cells empty.",
+    several_right:
+      "Each of the {count} right answers becomes a choice. If they are spellings of one answer, keep only one.",
+    dash_choice: "The dash under “{column}” counts as an empty cell. If it is a choice, write it as a word.",
     invalid_tolerance: "The tolerance must be a number without a unit, such as 0.5.",
     too_many_tips: "A station can have {max} tips. Remove some.",
     invalid_cost: "A tip's cost must be a whole number from 0 to the station's {high} points.",

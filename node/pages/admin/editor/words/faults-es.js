@@ -180,8 +180,16 @@ export default {
     title_is_answer: "El nombre es también la respuesta y los jugadores lo ven. Cambia el nombre de la estación.",
     choice_count: "Escribe de {low} a {high} opciones.",
     repeated_choice: "La opción «{got}» está repetida, u otra empieza por los mismos {bytes} caracteres.",
-    unclear_choice:
-      "«{got}» se lee como el texto de una opción, pero también es el número o la letra de otra. Comprueba cuál es la correcta.",
+    unclear_choice: "«{got}» es el texto de una opción y también el número o la letra de otra. ¿Cuál es la correcta?",
+    unclear_key: "«{got}» no es ninguna de las opciones. ¿Se numeran desde 0?",
+    unclear_columns: "Las columnas {first} y {second} parecen ser «{column}», pero son distintas. ¿Cuál hay que usar?",
+    unclear_marks: "¿La columna «{column}» marca cuál de las respuestas es la correcta?",
+    mark_count: "Cada columna de opciones necesita una columna de marcas. Comprueba el uso de cada columna.",
+    invalid_mark:
+      "«{got}» bajo «{column}» no está claro. Pon una x junto a cada opción correcta y deja vacías las demás celdas.",
+    several_right:
+      "Cada una de las {count} respuestas correctas será una opción. Si son variantes de la misma, deja solo una.",
+    dash_choice: "El guion bajo la columna «{column}» cuenta como celda vacía. Si es una opción, escríbelo con letras.",
     invalid_tolerance: "La tolerancia debe ser un número sin unidad, por ejemplo 0,5.",
     too_many_tips: "Una estación puede tener {max} ayudas. Quita algunas.",
     invalid_cost: "El coste de una ayuda debe ser un número entero entre 0 y los {high} puntos de la estación.",

@@ -192,7 +192,18 @@ export default {
     repeated_choice:
       "La proposition «\u00a0{got}\u00a0» figure deux fois, ou une autre commence par les mêmes {bytes} caractères.",
     unclear_choice:
-      "«\u00a0{got}\u00a0» est lu comme le texte d’une proposition, mais c’est aussi le numéro ou la lettre d’une autre. Vérifiez laquelle est la bonne.",
+      "«\u00a0{got}\u00a0» est le texte d’une proposition, et le numéro ou la lettre d’une autre. Laquelle est la bonne\u00a0?",
+    unclear_key: "«\u00a0{got}\u00a0» n’est aucune des propositions. Sont-elles numérotées à partir de 0\u00a0?",
+    unclear_columns:
+      "Les colonnes {first} et {second} ressemblent toutes deux à «\u00a0{column}\u00a0», mais diffèrent. Laquelle utiliser\u00a0?",
+    unclear_marks: "La colonne «\u00a0{column}\u00a0» indique-t-elle la bonne réponse\u00a0?",
+    mark_count: "Chaque colonne de propositions a besoin d’une colonne de marques. Vérifiez l’usage de chaque colonne.",
+    invalid_mark:
+      "«\u00a0{got}\u00a0» sous «\u00a0{column}\u00a0» n’est pas clair. Mettez un x à côté de chaque bonne proposition, et rien ailleurs.",
+    several_right:
+      "Chacune des {count} bonnes réponses devient une proposition. Si ce sont des variantes, n’en gardez qu’une.",
+    dash_choice:
+      "Le tiret sous «\u00a0{column}\u00a0» compte comme une cellule vide. Si c’est une proposition, écrivez-le en lettres.",
     invalid_tolerance: "La tolérance doit être un nombre sans unité, par exemple 0,5.",
     too_many_tips: "Une étape peut avoir {max} coups de pouce. Retirez-en.",
     invalid_cost: "Le coût d’un coup de pouce doit être un entier entre 0 et les {high} points de l’étape.",
