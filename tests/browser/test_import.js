@@ -4,7 +4,18 @@ import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
-import { inviteOrganiser, join, scoreIs, sendCode, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { answer, cardOf, choose as pick } from "./harness/play_steps.js";
+import {
+  inviteOrganiser,
+  join,
+  press,
+  said,
+  scoreIs,
+  sendCode,
+  visit,
+  visitAdmin,
+  visitOrganiser,
+} from "./harness/steps.js";
 import { xlsx, zip } from "./harness/workbook.js";
 
 const RANDOM_ID = /^[a-z0-9]{8}$/;
@@ -43,6 +54,46 @@ async function drop(page, name, text) {
   );
   await page.dispatchEvent("h1", "drop", { dataTransfer });
   return page.getByRole("dialog", { name });
+}
+
+/** The cells of the dialog's list, with a `|` between the texts of one cell. */
+const listed = (dialog) =>
+  dialog.locator("tbody tr").evaluateAll((lines) => {
+    const textOf = (cell) => [...cell.children].map((part) => part.textContent).join("|") || cell.textContent;
+    return lines.map((line) => [...line.cells].map(textOf));
+  });
+
+const menuOf = (dialog, name) => dialog.getByRole("combobox", { name });
+
+/** Chooses from a menu, and waits until the file has been read again. */
+async function select(dialog, name, label) {
+  const response = dialog.page().waitForResponse(/\/import\?/);
+  await menuOf(dialog, name).selectOption({ label });
+  await response;
+  await dialog.locator("[aria-busy=false]").waitFor();
+}
+
+async function look(stage, dialog, name) {
+  await stage.picture(dialog.page(), name);
+  await stage.accessible(dialog.page());
+  assert.ok(await dialog.evaluate((one) => one.scrollWidth <= one.clientWidth), `${name} scrolls sideways`);
+}
+
+/** The first screen of a hunt that the administrator has prepared. */
+async function prepared(stage, hunt, options) {
+  const entrance = { code: "CLOSEDCLOSED", max: 40, closed: true };
+  const treasures = [{ id: "placeholder", ...PLACE }];
+  await stage.cluster.play({ hunt, title: "Sortie", plane: "geo", listed: false, join: entrance, treasures });
+  const page = await visitOrganiser(stage, await inviteOrganiser(stage, hunt, 40), options);
+  await page.locator(".start-file").waitFor();
+  return page;
+}
+
+/** Resolves to the hunt's file, once players can join. */
+async function published(stage, hunt) {
+  const [node] = stage.cluster.nodes;
+  await waitUntil("joining to open", async () => !(await node.ask("GET", `/v1/hunts/${hunt}/info`)).join_closed);
+  return node.ask("GET", `/v1/hunts/${hunt}`);
 }
 
 /** For each translated code, a file that causes it. */
@@ -97,10 +148,7 @@ const FAULTY = {
 export const tests = {
   async "an organiser drops a spreadsheet, publishes it, and a player scores"(stage) {
     const hunt = "import-sortie";
-    const entrance = { code: "CLOSEDCLOSED", max: 40, closed: true };
-    const treasures = [{ id: "placeholder", ...PLACE }];
-    await stage.cluster.play({ hunt, title: "Sortie", plane: "geo", listed: false, join: entrance, treasures });
-    const page = await visitOrganiser(stage, await inviteOrganiser(stage, hunt, 40), { locale: "fr-FR" });
+    const page = await prepared(stage, hunt, { locale: "fr-FR" });
     assert.equal(await page.getByLabel("Nom de la chasse").inputValue(), "Sortie");
     await stage.picture(page, "start-fr", { fullPage: true });
     const table = `nom;latitude;longitude;code;photo
@@ -110,37 +158,134 @@ Cave;;;K7QX M2PL RA;
 Pont;52;13;;`;
     const dialog = await drop(page, "lieux.csv", table);
     await dialog.getByText("3 étapes trouvées.").waitFor();
-    assert.deepEqual(await dialog.getByRole("listitem").allTextContents(), [
-      "Ligne 3, Église La position manque. Saisissez ses coordonnées.",
-      "Ligne 5, Pont Les coordonnées n’ont pas de décimales. Ont-elles été perdues\u00a0?",
+    assert.deepEqual(await listed(dialog), [
+      ["2", "<b>Fontaine</b>", "", "52.5163, 13.3777", ""],
+      ["3", "Église", "", "", "Non importé|La position manque. Saisissez ses coordonnées."],
+      ["4", "Cave", "K7QXM2PLRA", "", ""],
+      ["5", "Pont", "", "52, 13", "À vérifier|Les coordonnées n’ont pas de décimales. Ont-elles été perdues\u00a0?"],
     ]);
-    await dialog.getByText("<b>Fontaine</b>, Cave, Pont").waitFor();
-    await dialog.getByText("Colonnes non utilisées : photo").waitFor();
-    await stage.accessible(page);
-    await stage.picture(page, "import-fr");
+    assert.equal(await menuOf(dialog, "E photo").inputValue(), "ignore");
+    await look(stage, dialog, "import-fr");
     await dialog.getByRole("button", { name: "Ajouter 3 étapes" }).click();
     await page.getByRole("button", { name: "Publier", exact: true }).click();
     await page.waitForURL(/#\/hunt\//);
 
-    const stored = await waitUntil("the new version", async () => {
-      const found = await stage.cluster.nodes[0].ask("GET", `/v1/hunts/${hunt}`);
-      return found.treasures.length === 3 && found;
-    });
+    const stored = await published(stage, hunt);
     assert.deepEqual([stored.title, stored.language, stored.listed, stored.join.max], ["Sortie", "fr", false, 40]);
     stored.treasures.forEach(({ id }) => assert.match(id, RANDOM_ID));
     assert.deepEqual(
       stored.treasures.map(({ shown }) => shown),
       [true, false, true],
     );
-    await waitUntil("joining to open", async () => {
-      return !(await stage.cluster.nodes[0].ask("GET", `/v1/hunts/${hunt}/info`)).join_closed;
-    });
     const context = await stage.profile();
     await context.addInitScript(() => location.protocol === "https:" && localStorage.setItem("cairn-language", "en"));
     const phone = await visit(stage, context, `/play/${hunt}`);
     await join(phone, "Ada", stored.join.code);
     await sendCode(phone, "k7qxm2plra");
     await scoreIs(phone, "10");
+  },
+
+  async "an organiser assigns unknown columns by hand, and only the right answers score"(stage) {
+    const page = await prepared(stage, "by-hand");
+    const sheet = [
+      ["Class 5b", "Spring term"],
+      ["Stop", "Prompt", "Eeny", "Meeny", "Miny", "Bingo"].map((word) => `${word}z`),
+      ["Pond", "Which of these is an amphibian?", "Otter", "Newt", "Heron", "B"],
+      ["Oak", "How many legs has a beetle?", "", "", "", 6],
+      ["Gate", "Which metal rusts?", "Iron", "Gold", "Tin", "A"],
+    ];
+    const path = `${stage.cluster.folder}/5b.xlsx`;
+    writeFileSync(path, xlsx(sheet));
+    await page.locator("input[type=file]").setInputFiles(path);
+    const dialog = page.getByRole("dialog", { name: "5b.xlsx" });
+    await dialog.getByText("Choose what each column contains.").waitFor();
+    assert.ok(await dialog.getByRole("button", { name: "Add", exact: true }).isDisabled());
+    await look(stage, dialog, "import-unknown");
+
+    const roles = ["Station name", "Question", "Choice", "Choice", "Choice", "Right answer"];
+    for (const [at, role] of roles.entries()) await select(dialog, new RegExp(`^${"ABCDEF"[at]} `), role);
+    const header = menuOf(dialog, "Headings are in");
+    await header.selectOption("0");
+    await dialog.getByRole("cell", { name: "Promptz" }).waitFor();
+    await header.selectOption("2");
+    await dialog.getByText("3 stations found.", { exact: true }).waitFor();
+    await select(dialog, "The right choice is given by", "its text");
+    await dialog.getByText("1 station found. 2 rows left out.").waitFor();
+    await look(stage, dialog, "import-left-out");
+    await select(dialog, "The right choice is given by", "its letter (A, B, C)");
+    assert.deepEqual(await listed(dialog), [
+      ["3", "Pond", "Which of these is an amphibian?", "Newt", "Otter|Newt|Heron"],
+      ["4", "Oak", "How many legs has a beetle?", "6", ""],
+      ["5", "Gate", "Which metal rusts?", "Iron", "Iron|Gold|Tin"],
+    ]);
+    await look(stage, dialog, "import-assigned");
+    await press(dialog, "Add 3 stations");
+    await press(page, "Publish");
+
+    const { code } = (await published(stage, "by-hand")).join;
+    const phone = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), "/play/by-hand");
+    await join(phone, "Ada", code);
+    await pick(cardOf(phone, "Gate"), "Gold");
+    await said(phone, "Gate: that was wrong");
+    await answer(cardOf(phone, "Oak"), "8");
+    await cardOf(phone, "Oak").getByText("“8” is not it.").waitFor();
+    await scoreIs(phone, "0");
+    await answer(cardOf(phone, "Oak"), "6");
+    await scoreIs(phone, "10");
+    await pick(cardOf(phone, "Pond"), "Newt");
+    await scoreIs(phone, "20");
+  },
+
+  async "an unclear table asks, with no option chosen, and the answer can be changed by keyboard"(stage) {
+    const page = await prepared(stage, "unclear", { viewport: { width: 360, height: 740 } });
+    const table = "Question,Answer 1,Answer 2,Answer 3,Correct answer\nHalf of four?,2,3,1,2\nA third of nine?,3,1,2,1";
+    const dialog = await drop(page, "sums.csv", table);
+    await dialog.getByText("This file can be read in more than one way.").waitFor();
+    const option = (name) => dialog.getByRole("radio", { name });
+    const exampleOf = (name) => dialog.locator(".choice > div", { has: page.getByRole("radio", { name }) });
+    assert.equal(await dialog.getByRole("radio", { checked: true }).count(), 0);
+    assert.match(await exampleOf("its text").textContent(), /Half of four\?.*Right answer: 2/s);
+    assert.match(await exampleOf("its number (1").textContent(), /Half of four\?.*Right answer: 3/s);
+    assert.ok(await dialog.getByRole("button", { name: "Add", exact: true }).isDisabled());
+    await look(stage, dialog, "import-ask");
+
+    const answersAre = (texts) =>
+      waitUntil(`the answers ${texts}`, async () => `${(await listed(dialog)).map((cells) => cells[2])}` === texts);
+    await option("its text").press("Space");
+    await answersAre("2,1");
+    await page.keyboard.press("ArrowDown");
+    await answersAre("3,3");
+    assert.ok(await option("its number (1").isChecked());
+    await press(dialog, "Add 2 stations");
+    const { treasures } = await draftOf(page, (tree) => tree.treasures[0].answers);
+    assert.deepEqual(
+      treasures.map(({ answers }) => answers),
+      [["3"], ["3"]],
+    );
+  },
+
+  async "the largest table is listed in full on a phone, and is not added while a change is unread"(stage) {
+    const page = await prepared(stage, "largest", { viewport: { width: 360, height: 740 }, serviceWorkers: "block" });
+    const spare = Array.from({ length: 253 }, (_, at) => `zq${at}`);
+    const lines = Array.from({ length: 1024 }, (_, at) => `Stop ${at},What follows ${at}?,${at + 1},${at + 2}`);
+    const dialog = await drop(page, "all.csv", [`name,question,answer,${spare}`, ...lines, "Last,Why?"].join("\n"));
+    await dialog.getByText("1,024 stations found. 1 row left out.").waitFor();
+    assert.equal((await listed(dialog)).length, 1025);
+    assert.equal(await dialog.locator(".import-columns select").count(), 256);
+    await dialog.getByLabel("Only rows with messages").check();
+    await waitUntil("one row", async () => (await listed(dialog)).length === 1);
+    assert.match((await listed(dialog))[0].join(), /^1026,Last,Why\?,,Left out\|This question has no answer/);
+
+    const held = new Promise((resolve) => page.route(/\/import\?/, resolve, { times: 1 }));
+    await menuOf(dialog, /^C /).selectOption("ignore");
+    const route = await held;
+    await menuOf(dialog, /^D /).selectOption("answer");
+    assert.equal(await menuOf(dialog, /^C /).inputValue(), "ignore");
+    assert.ok(await dialog.getByRole("button", { name: "Add 1,024 stations" }).isDisabled());
+    await route.continue();
+    await press(dialog, "Add 1,024 stations");
+    const { treasures } = await draftOf(page, (tree) => tree.treasures.length === 1024);
+    assert.deepEqual(treasures[1023].answers, ["1025"]);
   },
 
   async "a workbook with a photo becomes a quiz"(stage) {
@@ -163,12 +308,11 @@ Pont;52;13;;`;
       "With tips: 1",
       "With a text after the find: 1",
     ]);
-    const [missing, several, ...others] = await dialog.getByRole("listitem").allTextContents();
-    assert.match(missing, /^Line 6, Gate This question has no answer/);
-    assert.match(several, /^Line 5, Library Players must type all of “Kafka, Franz Kafka”/);
-    assert.deepEqual(others, []);
-    await stage.accessible(page);
-    await stage.picture(page, "import-quiz");
+    const messages = (await listed(dialog)).map((cells) => `${cells[1]} ${cells.at(-1)}`);
+    assert.deepEqual(messages.slice(0, 2), ["Pond ", "Park "]);
+    assert.match(messages[2], /^Library Please check\|Players must type all of “Kafka, Franz Kafka”/);
+    assert.match(messages[3], /^Gate Left out\|This question has no answer/);
+    await look(stage, dialog, "import-quiz");
     await page.setViewportSize({ width: 360, height: 500 });
     const { y, height } = await dialog.getByRole("button", { name: "Add 3 stations" }).boundingBox();
     assert.ok(y + height < 500, `below a long report, the button ends at ${y + height}`);
@@ -202,6 +346,7 @@ Pont;52;13;;`;
     assert.ok(gpx.length > 1 << 20);
     let dialog = await choose(stage, page, "walk.gpx", gpx);
     await dialog.getByText("Tracks, lines and shapes not used: 1").waitFor();
+    assert.deepEqual((await listed(dialog))[0].slice(0, 3), ["30001", "Gate", "52.5, 13.4"]);
     await dialog.getByRole("button", { name: "Add 1 station" }).click();
 
     const photo = randomBytes(600_000);

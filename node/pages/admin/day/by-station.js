@@ -65,7 +65,7 @@ function Accept({ day, station, group, groups, credits, close }) {
   const adding = !obstacle && (adds || lacking.length === 0);
   const act = async () => {
     const response = adding ? await addAnswer(hunt.hunt, station.id, group).finally(again) : undefined;
-    const right = adding && canGrant(file, station) ? await readRightGroups(hunt.hunt, station, group) : [];
+    const right = response ? await readRightGroups(hunt.hunt, station, response.value.version) : [];
     // An answer that was right before is left alone: the organiser may have voided its find.
     const accepted = [group, ...right.filter(({ key }) => !groups.some((one) => one.key === key && one.right))];
     const players = earliestOf(accepted.flatMap(credits.lackingIn));

@@ -31,7 +31,7 @@ export async function readClockAhead(id) {
  *
  * @param {string} id
  * @param {(file: Tree) => Tree} keysFor
- * @returns {Promise<{ value: { missing_ranges?: number[] }, before: Tree }>}
+ * @returns {Promise<{ value: { version: number, missing_ranges?: number[] }, before: Tree }>}
  */
 export async function amend(id, keysFor) {
   const allowMissing = await canAllowMissing();

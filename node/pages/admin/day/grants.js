@@ -14,9 +14,9 @@ export const WRONG_ANSWERS_MAX = 5000;
 const LANES = 4;
 /** From this level on, a grant can stand for an earlier attempt. */
 const LEVEL_AS_OF = 13;
-/** A new version applies within 20 seconds. */
-const APPLY_TRIES = 50;
-const APPLY_MS = 500;
+/** How long to wait for a node to learn of a version that has just been published. */
+const CATCH_UP_TRIES = 20;
+const CATCH_UP_MS = 250;
 
 export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_AS_OF;
 
@@ -25,42 +25,43 @@ export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_A
  *
  * @param {string} hunt
  * @param {{ player?: string, max?: number, signal?: AbortSignal }} options
- * @returns {Promise<{ list: WrongAnswer[], complete: boolean, full: boolean } | undefined>}
+ * @returns {Promise<{ list: WrongAnswer[], complete: boolean, full: boolean, version: number } | undefined>}
+ *   `version` is the oldest by which a page was judged. Release 0.4.0 judges none.
  */
 export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, signal } = {}) {
   /** @type {WrongAnswer[]} */
   const list = [];
   let full = false;
+  let version = Infinity;
   try {
     for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${player ? `?player=${player}` : ""}`, signal)) {
       list.push(...page.wrong_answers);
       full ||= page.full === true;
-      if (list.length > max) return { list: list.slice(0, max), complete: false, full };
+      version = Math.min(version, page.version ?? Infinity);
+      if (list.length > max) return { list: list.slice(0, max), complete: false, full, version };
     }
   } catch (error) {
     const { code } = /** @type {Refusal} */ (error);
     if (code === "not_supported" || code === "unknown_path") return undefined;
     throw error;
   }
-  return { list, complete: true, full };
+  return { list, complete: true, full, version };
 }
 
 /**
- * The station's wrong answers that are right by now, once the server judges by the version that has accepted `group`.
- * A node of release 0.4.0 does not judge them, and so yields none.
+ * The station's wrong answers that are right from this version of the hunt on.
  *
  * @param {string} hunt
  * @param {Tree} station
- * @param {import("./rescue-rules.js").Group} group
+ * @param {number} version
  */
-export async function readRightGroups(hunt, station, { key, players: [{ player }] }) {
-  for (let tries = 0; tries < APPLY_TRIES; tries++) {
-    const own = (await readWrongAnswers(hunt, { player }))?.list ?? [];
-    if (own[0]?.form === undefined) return [];
-    if (groupsOf(station, own).find((one) => one.key === key)?.right !== false) break;
-    await sleep(APPLY_MS);
+export async function readRightGroups(hunt, station, version) {
+  for (let tries = 1; ; tries++) {
+    const wrong = await readWrongAnswers(hunt);
+    if (!wrong || wrong.version >= version || tries === CATCH_UP_TRIES)
+      return groupsOf(station, wrong?.list ?? []).filter((one) => one.right);
+    await sleep(CATCH_UP_MS);
   }
-  return groupsOf(station, (await readWrongAnswers(hunt))?.list ?? []).filter((one) => one.right);
 }
 
 /** @type {(hunt: string, player: string, seq: string, reason: unknown) => Promise<unknown>} */

@@ -1,16 +1,21 @@
 /** Stations from a file of places, and positions from pasted text. The node's importer reads both. */
-import { html, useEffect, useRef, useState } from "../../../vendor/preact.js";
+import { html, useEffect, useMemo, useRef, useState } from "../../../vendor/preact.js";
 import { send } from "../../api.js";
 import { Help } from "../../help.js";
+import { Columns, Question } from "./columns.js";
 import { randomId } from "../fields.js";
 import { f, kindOf } from "../faults.js";
 import { explain, explainRefusal } from "./faults.js";
 import { pack } from "./pack.js";
 import { Dialog } from "../../parts.js";
+import { Rows } from "./rows.js";
 import { addStations, STATIONS_MAX } from "../stations/edits.js";
+import { e } from "../words.js";
 import { wordsOf } from "../../../shared/words.js";
 
 /**
+ * @typedef {import("./columns.js").Plan} Plan
+ * @typedef {import("./columns.js").Ask} Ask
  *
  * @typedef {object} Imported
  * @property {Tree[]} treasures
@@ -19,13 +24,14 @@ import { wordsOf } from "../../../shared/words.js";
  * @property {number} error_count
  * @property {Fault[]} notes
  * @property {{ names: string[], lines: number, others: number }} ignored
+ * @property {import("./rows.js").Row[]} rows
+ * @property {import("./columns.js").Table[]} tables
+ * @property {Ask[]} asks
+ * @property {number} [sheet]
  */
 
 /** @type {typeof import("../words/import-en.js").default} */
 const w = wordsOf("import");
-
-const NAMES_SHOWN = 8;
-const FAULTS_SHOWN = 20;
 
 /** A new hunt has no id yet, and the administrator may name any. */
 const pathOf = (/** @type {string} */ id) => `/v1/hunts/${id || "new"}/import`;
@@ -51,18 +57,56 @@ export async function readPosition(id, text) {
 
 /**
  * @param {string} id
- * @param {File} file
+ * @param {Awaited<ReturnType<pack>>} packed
+ * @param {Plan} plan
  * @returns {Promise<Imported>} without treasures if the file has none
  */
-async function importFile(id, file) {
-  const { body, headers } = await pack(file);
-  try {
-    return (await send("POST", pathOf(id), body, headers)).value;
-  } catch (error) {
-    const { told } = /** @type {Refusal} */ (error);
-    if (told?.errors) return /** @type {any} */ ({ treasures: [], places: [], ...told });
-    throw error;
-  }
+async function importFile(id, { body, headers }, plan) {
+  const query = String(new URLSearchParams(plan));
+  const { value } = await send("POST", `${pathOf(id)}${query && `?${query}`}`, body, headers).catch((refusal) => {
+    if (refusal.told?.errors) return { value: refusal.told };
+    throw refusal;
+  });
+  const { treasures = [], places = [] } = value;
+  // Release 0.4.0 sends neither rows nor tables.
+  const rowOf = (/** @type {Tree} */ one, /** @type {number} */ at) => ({
+    ...one,
+    ...one.at,
+    ...places[at],
+    imported: true,
+  });
+  return { treasures, places, rows: treasures.map(rowOf), tables: [], asks: [], ...value };
+}
+
+/**
+ * Reads the file again whenever the plan changes, and keeps the last result meanwhile. Requests run one at a time,
+ * because the arrow keys change a menu at every step.
+ *
+ * @param {string} id
+ * @param {File} file
+ * @param {Plan} plan
+ */
+function useImport(id, file, plan) {
+  const [state, set] = useState(/** @type {{ plan?: Plan, imported?: Imported, trouble?: string }} */ ({}));
+  const packed = useMemo(() => pack(file), [file]);
+  const last = useRef(Promise.resolve());
+  useEffect(() => {
+    let current = true;
+    const read = async () => {
+      if (!current) return;
+      const next = await importFile(id, await packed, plan);
+      // Without its menus, a plan that makes the file unreadable could not be undone.
+      const tablesAfter = (/** @type {Imported | undefined} */ old) =>
+        (next.tables.length ? next : (old ?? next)).tables;
+      if (current) set(({ imported }) => ({ plan, imported: { ...next, tables: tablesAfter(imported) } }));
+    };
+    const fail = (/** @type {Refusal} */ refusal) =>
+      void (current && set(({ imported }) => ({ imported, plan, trouble: explainRefusal(refusal) })));
+    last.current = last.current.then(read).catch(fail);
+    return () => (current = false);
+  }, [id, packed, plan]);
+  const busy = state.plan !== plan;
+  return { imported: state.imported, trouble: busy ? undefined : state.trouble, busy };
 }
 
 /**
@@ -85,23 +129,6 @@ const stationsOf = ({ treasures, places }, options) =>
     return station;
   });
 
-/** @param {{ title: string, faults: Fault[], total?: number, kind: string }} props */
-function Faults({ title, faults, total = faults.length, kind }) {
-  if (total === 0) return null;
-  const entry = (/** @type {Fault} */ fault) => {
-    const { text, translated } = explain(fault);
-    const where = [fault.line && w.line(fault.line), fault.field?.replace(/^"|"$/g, "")].filter(Boolean).join(", ");
-    return html`<li>${where && html`<b>${where}</b>`} <span lang=${translated ? undefined : "en"}>${text}</span></li>`;
-  };
-  return html`<section class="import-faults ${kind}">
-    <h3>${title}</h3>
-    <ul>
-      ${faults.slice(0, FAULTS_SHOWN).map(entry)}
-      ${total > FAULTS_SHOWN && html`<li>${w.more(total - FAULTS_SHOWN)}</li>`}
-    </ul>
-  </section>`;
-}
-
 /** @type {[keyof typeof w.kinds, (station: Tree) => unknown][]} */
 const KINDS = [
   ["typed", (one) => one.answers && !one.choices],
@@ -121,22 +148,28 @@ function Kinds(/** @type {{ treasures: Tree[] }} */ { treasures }) {
     : null;
 }
 
+/** Whether the organiser has yet to say what the columns are. */
+const lacksRoles = (/** @type {Imported} */ { tables, errors }) =>
+  tables.length > 0 && errors[0]?.code === "columns_missing";
+
+function statusOf(/** @type {Imported} */ imported) {
+  const { asks, rows, treasures } = imported;
+  if (asks.length > 0) return w.unclear;
+  if (lacksRoles(imported)) return w.assign;
+  const missing = rows.length - treasures.length;
+  return `${w.found(treasures.length)} ${missing > 0 ? w.rowsLeftOut(missing) : ""}`.trim();
+}
+
 /** @param {{ imported: Imported }} props */
-function Report({ imported: { treasures, places, errors, error_count, notes, ignored } }) {
-  const names = places.flatMap((place) => place.name ?? []).slice(0, NAMES_SHOWN);
-  const rest = names.length < places.length ? ", …" : "";
-  return html`${names.length > 0 && html`<p class="quiet">${names.join(", ")}${rest}</p>`}
-    <${Kinds} treasures=${treasures} />
-    <${Faults}
-      title=${treasures.length > 0 ? w.leftOut : w.whatToDo}
-      faults=${errors}
-      total=${error_count}
-      kind="bad"
-    />
-    <${Faults} title=${w.pleaseCheck} faults=${notes} kind="" />
-    ${ignored.names.length > 0 && html`<p class="quiet">${w.ignoredNames(ignored.names.join(", "))}</p>`}
+function Report({ imported }) {
+  const { treasures, rows, tables, asks, errors, error_count, notes, ignored } = imported;
+  if (asks.length > 0 || lacksRoles(imported)) return null;
+  // The menus show a table's unused columns.
+  const unused = tables.length > 0 ? [] : ignored.names;
+  return html`${unused.length > 0 && html`<p class="quiet">${w.ignoredNames(unused.join(", "))}</p>`}
     ${ignored.lines > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredLines(ignored.lines)}</p>`}
-    ${ignored.others > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredOthers(ignored.others)}</p>`}`;
+    ${ignored.others > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredOthers(ignored.others)}</p>`}
+    <${Rows} ...${{ rows, errors, notes }} unlisted=${error_count - errors.length} />`;
 }
 
 /** Without a hint, a question or a mark on the map, players would have nothing to go by. */
@@ -155,33 +188,53 @@ function Options(/** @type {{ imported: Imported }} */ { imported: { treasures, 
 }
 
 /**
- * Reads the file, and shows what it holds before anything is added.
- *
- * @param {{ id: string, file: File, room?: number, add: (stations: Tree[]) => void, close: () => void }} props
+ * @typedef {{ id: string, file: File, room?: number, add: (stations: Tree[]) => void, close: () => void }} Importing
+ * @typedef {{ ask: Ask, chosen?: number }} Asked
  */
-export function ImportDialog({ id, file, room = STATIONS_MAX, add, close }) {
-  const [{ imported, trouble }, set] = useState(/** @type {{ imported?: Imported, trouble?: string }} */ ({}));
-  useEffect(() => {
-    let current = true;
-    set({});
-    importFile(id, file).then(
-      (value) => current && set({ imported: value }),
-      (refusal) => current && set({ trouble: explainRefusal(refusal) }),
-    );
-    return () => (current = false);
-  }, [id, file]);
-  const found = imported?.treasures.length ?? 0;
+
+/** @param {Importing} props */
+function Review({ id, file, room = STATIONS_MAX, add, close }) {
+  // An answered question stays, so that the answer can be changed, until a menu overrides it.
+  const [{ plan, answered }, set] = useState({ plan: /** @type {Plan} */ ({}), answered: /** @type {Asked[]} */ ([]) });
+  const { imported, trouble, busy } = useImport(id, file, plan);
+  const { treasures = [], tables = [], asks = [], sheet } = /** @type {Partial<Imported>} */ (imported ?? {});
+  const change = (/** @type {Plan} */ changes, /** @type {Asked[]} */ kept = []) =>
+    set({ plan: { ...plan, ...(sheet && { sheet: String(sheet) }), ...changes }, answered: kept });
+  const pending = busy || trouble !== undefined;
+  const question = (/** @type {Asked} */ { ask, chosen }, /** @type {number} */ at) => {
+    const choose = (/** @type {number} */ option) =>
+      change(ask.options[option].parameters, [...answered.slice(0, at), { ask, chosen: option }]);
+    return html`<${Question} key=${at} ...${{ ask, tables, chosen, choose }} />`;
+  };
+  const found = treasures.length;
   const problem = trouble ?? (found > room ? w.noRoom(room) : undefined);
-  const ready = found > 0 && !problem;
+  const usable = found > 0 && !problem;
   const act = async (/** @type {FormData} */ fields) =>
     imported && add(stationsOf(imported, { shown: fields.has("shown"), hints: fields.has("hints") }));
-  return html`<${Dialog} title=${file.name} label=${ready ? w.addStations(found) : w.add} ...${{ ready, close, act }}>
-    <p class="import-found" role="status">${imported ? w.found(found) : !trouble && w.reading}</p>
+  const label = usable ? w.addStations(found) : w.add;
+  return html`<${Dialog} title=${file.name} ready=${usable && !busy} ...${{ label, close, act }}>
+    <p class="import-found" role="status">${busy ? w.reading : imported && !trouble && statusOf(imported)}</p>
     ${problem && html`<p class="trouble" role="alert">${problem}</p>`}
-    ${imported && html`<${Report} imported=${imported} />`} ${ready && html`<${Options} imported=${imported} />`}
+    ${trouble && imported && html`<p><button type="button" onClick=${() => change({}, answered)}>${e.retry}</button></p>`}
+    ${
+      imported &&
+      html`<div class=${tables.length + imported.rows.length + asks.length > 0 ? "import-body" : ""} aria-busy=${busy}>
+        ${[...answered, ...(pending ? [] : asks.map((ask) => ({ ask })))].map(question)}
+        <${Columns} ...${{ tables, plan, pending, change }} asking=${asks.length > 0} />
+        ${found > 0 && html`<${Kinds} treasures=${treasures} /><${Options} imported=${imported} />`}
+        <${Report} imported=${imported} />
+      </div>`
+    }
     ${(imported || trouble) && html`<p><${Help} page="import" /></p>`}
   <//>`;
 }
+
+/**
+ * Reads the file, and shows how it was understood before anything is added. Another file starts afresh.
+ *
+ * @param {Importing} props
+ */
+export const ImportDialog = (props) => html`<${Review} key=${props.file} ...${props} />`;
 
 /**
  * The input names no file types, because iOS would then disable GPX and KML files.

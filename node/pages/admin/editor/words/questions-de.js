@@ -11,9 +11,11 @@ export default {
   match: "Vergleich",
   matches: { auto: "Normal", typos: "Einen Tippfehler verzeihen", exact: "Genau", text: "Nur Buchstaben und Ziffern" },
   matchHelps: {
-    auto: "Großschreibung, Akzente, Artikel und ein Plural-s sind egal. Bei Zahlen zählt der Wert: 2,5 ist gleich 2.50.",
-    typos: "Wie Normal, aber ein Wort ab sechs Buchstaben darf einen Fehler haben. Irland gilt dann auch für Island.",
-    exact: "Nur Großschreibung, Akzente und Leerzeichen sind egal.",
+    auto: "Großschreibung, Akzente, Artikel und ein Plural-s sind egal. Bei Zahlen zählt der Wert: 2,5 ist gleich 2.50. Sind alle Antworten Zahlen, wird nach einer Zahl gefragt. In einer Formel wie x/2 zählt jedes Zeichen.",
+    typos:
+      "Wie Normal, aber ein Wort ab sechs Buchstaben darf einen Fehler haben. Irland gilt dann auch für Island. Ziffern, römische Zahlen und einzelne Buchstaben müssen stimmen.",
+    exact:
+      "Nur Großschreibung, Akzente und Leerzeichen sind egal. Wähle das, wenn nach dem Artikel oder dem Plural gefragt ist.",
     text: "Satzzeichen zählen nicht: 5,0 ist gleich 50 und −5 gleich 5. Wähle für Zahlen Normal.",
   },
   tolerance: "Toleranz",

@@ -11,9 +11,10 @@ export default {
   match: "Comparison",
   matches: { auto: "Normal", typos: "Forgive one typing error", exact: "Exact", text: "Letters and digits only" },
   matchHelps: {
-    auto: "Capitals, accents, articles and a plural s do not matter. Numbers count by value: 2.5 equals 2,50.",
-    typos: "Like Normal, but a word of six letters or more may have one error. Ireland then passes for Iceland.",
-    exact: "Only capitals, accents and spaces do not matter.",
+    auto: "Capitals, accents, articles and a plural s do not matter. Numbers count by value: 2.5 equals 2,50. If all answers are numbers, players are asked for one. In a formula such as x/2, every sign counts.",
+    typos:
+      "Like Normal, but a word of six letters or more may have one error. Ireland then passes for Iceland. Digits, Roman numerals and single letters must be right.",
+    exact: "Only capitals, accents and spaces do not matter. Choose this if the article or the plural is the question.",
     text: "Punctuation is ignored, so 5.0 equals 50, and −5 equals 5. Choose Normal for numbers.",
   },
   tolerance: "Tolerance",

@@ -11,10 +11,11 @@ export default {
   match: "Comparación",
   matches: { auto: "Normal", typos: "Perdonar una errata", exact: "Exacta", text: "Solo letras y cifras" },
   matchHelps: {
-    auto: "No importan las mayúsculas, las tildes, los artículos ni la s del plural. En los números cuenta el valor: 2,5 es igual a 2.50.",
+    auto: "No importan las mayúsculas, las tildes, los artículos ni la s del plural. En los números cuenta el valor: 2,5 es igual a 2.50. Si todas las respuestas son números, se pide un número. En una fórmula como x/2 cuenta cada signo.",
     typos:
-      "Como Normal, pero una palabra de seis letras o más puede tener un error. «Cabello» vale entonces por «caballo».",
-    exact: "Solo dan igual las mayúsculas, las tildes y los espacios.",
+      "Como Normal, pero una palabra de seis letras o más puede tener un error. «Cabello» vale entonces por «caballo». Las cifras, los números romanos y las letras sueltas deben ser exactos.",
+    exact:
+      "Solo dan igual las mayúsculas, las tildes y los espacios. Elige esta opción si se pregunta por el artículo o el plural.",
     text: "La puntuación se ignora: 5,0 es igual a 50, y −5 a 5. Elige Normal para los números.",
   },
   tolerance: "Tolerancia",

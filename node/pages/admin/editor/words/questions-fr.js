@@ -17,9 +17,11 @@ export default {
     text: "Lettres et chiffres seulement",
   },
   matchHelps: {
-    auto: "Majuscules, accents, articles et s du pluriel sont ignorés. Un nombre compte par sa valeur\u00a0: 2,5 vaut 2.50.",
-    typos: "Comme Normale, mais un mot de six lettres ou plus peut avoir une faute. Irlande passe alors pour Islande.",
-    exact: "Seuls les majuscules, les accents et les espaces sont ignorés.",
+    auto: "Majuscules, accents, articles et s du pluriel sont ignorés. Un nombre compte par sa valeur\u00a0: 2,5 vaut 2.50. Si toutes les réponses sont des nombres, un nombre est demandé. Dans une formule comme x/2, chaque signe compte.",
+    typos:
+      "Comme Normale, mais un mot de six lettres ou plus peut avoir une faute. Irlande passe alors pour Islande. Chiffres, chiffres romains et lettres isolées doivent être justes.",
+    exact:
+      "Seuls les majuscules, les accents et les espaces sont ignorés. À choisir si la question porte sur l’article ou le pluriel.",
     text: "La ponctuation est ignorée\u00a0: 5,0 vaut 50, et −5 vaut 5. Choisissez Normale pour les nombres.",
   },
   tolerance: "Tolérance",
