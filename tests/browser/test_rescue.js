@@ -222,10 +222,14 @@ export const tests = {
     const station = stationOf(page, "Steps");
     await station.getByText("2 out of tries").waitFor();
     await station.locator("li", { hasText: "×2" }).getByText("Foxes, Owls").waitFor();
-    await accept(page, "Accept this answer", "15", async (dialog) => {
-      await dialog.getByText("every number from 14 to 16 becomes right").waitFor();
-      await look(stage, page, "tolerance-dialog");
-    });
+    await press(page, "Accept this answer: 15");
+    await page.getByText("every number from 14 to 16 becomes right").waitFor();
+    await look(stage, page, "tolerance-dialog");
+    await page.route("**/finds/*", (route) => route.abort());
+    await confirm(page, "Accept this answer");
+    await page.getByRole("dialog").getByText("Request failed").waitFor();
+    await page.unrouteAll();
+    await confirm(page, "Count as found");
     await said(page, "3 finds counted.");
     assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["10", "10", "10", "0"]);
     await station.locator("li", { hasText: "14,5" }).getByText("accepted").waitFor();

@@ -1,5 +1,5 @@
 /** The view by station of Progress: each station's finds and wrong answers, and accepting one of those. */
-import { html, useState } from "../../vendor/preact.js";
+import { html, useRef, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { amend } from "./ending.js";
 import { WRONG_ANSWERS_MAX, addAnswer, canBackdate, grantAll, readRightGroups, readWrongAnswers } from "./grants.js";
@@ -63,11 +63,15 @@ function Accept({ day, station, group, groups, credits, close }) {
   const obstacle = obstacleTo(station, group);
   const [adds, setAdds] = useState(true);
   const adding = !obstacle && (adds || lacking.length === 0);
+  // An answer that was right before is left alone: the organiser may have voided its find.
+  const [wasRight] = useState(() => new Set(groups.filter((one) => one.right).map((one) => one.key)));
+  /** The version that has the answer. It is kept for another try, after a grant has failed. */
+  const added = useRef(0);
   const act = async () => {
     const response = adding ? await addAnswer(hunt.hunt, station.id, group).finally(again) : undefined;
-    const right = response ? await readRightGroups(hunt.hunt, station, response.value.version) : [];
-    // An answer that was right before is left alone: the organiser may have voided its find.
-    const accepted = [group, ...right.filter(({ key }) => !groups.some((one) => one.key === key && one.right))];
+    added.current = response?.value.version ?? added.current;
+    const right = added.current > 0 ? await readRightGroups(hunt.hunt, station, added.current) : [];
+    const accepted = [group, ...right.filter(({ key }) => !wasRight.has(key))];
     const players = earliestOf(accepted.flatMap(credits.lackingIn));
     const granted = await grantAll(hunt.hunt, players, station, (player) => credits.settle(accepted, player));
     doer.tell(
