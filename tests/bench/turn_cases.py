@@ -121,6 +121,14 @@ def answers(game: Game) -> Iterator[None]:
     game.flood("answers", LONG_ANSWER, "nothing")
 
 
+def ampersands(game: Game) -> Iterator[None]:
+    """Each key is compared five times, and each answer with the player's earlier ones."""
+    game.publish("ampersands", [question("quiz", [key[:-1] + "&" for key in LONG_KEYS], wrong_cost=1)])
+    yield
+    for letter in "abc":
+        game.flood("ampersands", {"treasure": "quiz", "answer": LIGATURE * 20 + "&" + letter}, "nothing")
+
+
 def restart(game: Game) -> Iterator[None]:
     game.publish("restart", [question("quiz", LONG_KEYS)])
     game.flood("restart", LONG_ANSWER, "nothing")
@@ -287,6 +295,7 @@ class Case:
 
 CASES = (
     Case(answers, "the costliest answers, against eight of the costliest keys"),
+    Case(ampersands, "the same with ampersands, after other wrong answers"),
     Case(restart, "a restart that replays them", restarts=True),
     Case(codes, "wrong codes, against 8192 codes"),
     Case(crowded, "positions that hit 1008 treasures with 16 `requires` each"),

@@ -120,7 +120,8 @@ def wrong_answers_are_listed(contract):
     expect(whole.header("Cache-Control"), "private, no-cache")
     contract.get(target, 304, [GZIP, tag_of(whole)])
     cursor = contract.get(target + "?limit=10").value["next_cursor"]
-    expect(contract.get(f"{target}?cursor={cursor}").value, {"wrong_answers": whole.value["wrong_answers"][10:]})
+    expect(contract.get(f"{target}?cursor={cursor}").value,
+           {**whole.value, "wrong_answers": whole.value["wrong_answers"][10:]})
     contract.refused("GET", f"{BASE}players?cursor={cursor}", 400, "malformed")
     contract.refused("GET", target + "?player=anna", 400, "malformed")
     contract.refused("GET", target + "?limit=1001", 422, "out_of_range")
@@ -147,7 +148,7 @@ def a_winner_has_a_voucher_until_they_are_erased(contract):
 
 
 def an_accepted_answer_replaces_a_worse_find(contract):
-    contract.post("exam", [answered(6, seq, treasure="sum", answer=text) for seq, text in ((1, "L"), (2, "50"))])
+    contract.post("exam", [answered(6, seq, treasure="sum", answer=text) for seq, text in ((1, "49"), (2, "50"))])
     wrong, = contract.get(f"{BASE}wrong-answers?player={player(6)}").value["wrong_answers"]
     find = grant(contract, 6, "sum", as_of=wrong["hlc"])
     expect([find[name] for name in ("seq", "how", "points", "score")], ["3", "granted", 10, "10"])
@@ -192,6 +193,16 @@ def a_voided_prize_and_its_voucher_are_passed_on(contract):
     voucher, = contract.get(f"{base}players/{heir['player']}").value["vouchers"]
     wait_until("the voucher", lambda: [None, voucher["code"]] == [
         one.get("voucher") for one in contract.get(base + "awards").value["awards"][0]["winners"]])
+
+
+def a_question_asks_for_a_number_in_both_encodings(contract):
+    request = contract.messages.HuntRequest(hunt="exam")
+    request.claims.add(player=uuid.UUID(player(7)).bytes, seq=2, time_ms=now_ms(), treasure="sum", answer="50 000 k")
+    for results in (contract.post("exam", [answered(7, 1, treasure="sum", answer="fifty")]),
+                    contract.ask("POST", "/hunt", 200, [PROTOBUF], request.SerializeToString()).value["results"]):
+        expect([(one["outcome"], one["why"]) for one in results], [("nothing", "not_a_number")])
+    expect([(one["id"], one["points"]) for one in contract.get(page(7)).value["open"] if one.get("input") == "number"],
+           [("sum", 10)])
 
 
 def a_lobby_is_described(contract):

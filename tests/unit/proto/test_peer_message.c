@@ -499,22 +499,29 @@ TEST(nothing_of_a_result_is_left_out)
     free(body.data);
 }
 
-TEST(only_an_ended_result_can_be_for_a_stranger)
+TEST(only_a_stranger_and_a_missing_number_mark_an_outcome)
 {
     for (enum outcome outcome = OUTCOME_NONE + 1; outcome < OUTCOME_COUNT; outcome++) {
-        const struct forwarded_result sent = {.judged = true,
-                                              .result = {.outcome = outcome, .stranger = true}};
+        const bool nothing = outcome == OUTCOME_NOTHING,
+                   valid = nothing || outcome == OUTCOME_ENDED;
+        const struct forwarded_result sent = {
+            .judged = true,
+            .result = {.outcome = outcome,
+                       .stranger = !nothing,
+                       .why = nothing ? WHY_NOT_A_NUMBER : WHY_NONE}};
         const struct message message = {.kind = MESSAGE_RESULTS,
                                         .results = {.list = &sent, .count = 1}};
         struct body body = written(&message);
         struct arena arena;
         arena_init(&arena);
         struct message read = {0};
-        assert_int_equal(outcome == OUTCOME_ENDED ? STATUS_OK : STATUS_INVALID,
-                         read_body(&body, &arena, &read));
-        if (outcome == OUTCOME_ENDED) {
-            assert_int_equal(OUTCOME_ENDED, read.results.list[0].result.outcome);
-            assert_true(read.results.list[0].result.stranger);
+        assert_int_equal(valid ? STATUS_OK : STATUS_INVALID, read_body(&body, &arena, &read));
+        if (valid) {
+            const struct result *result = &read.results.list[0].result;
+            assert_int_equal(result->outcome, outcome);
+            assert_int_equal(result->stranger, sent.result.stranger);
+            assert_int_equal(result->why, sent.result.why);
+            assert_int_equal(result->how, HOW_CLAIMED);
         }
         arena_fini(&arena);
         free(body.data);

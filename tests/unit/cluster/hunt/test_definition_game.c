@@ -462,6 +462,12 @@ TEST(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded)
     assert_true(copy->binds_tokens);
     assert_int_equal(definition_rules(copy), 12);
     definition_free(copy);
+
+    hunt->matcher = MATCHER_SECOND;
+    copy = definition_copy(hunt);
+    assert_int_equal(copy->matcher, MATCHER_SECOND);
+    assert_int_equal(definition_rules(copy), 13);
+    definition_free(copy);
 }
 
 TEST(a_damaged_encoding_is_rejected_or_canonical)

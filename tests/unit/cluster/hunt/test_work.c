@@ -60,6 +60,23 @@ TEST(an_answer_costs_by_its_text_and_by_the_keys)
     stage_fini(stage);
 }
 
+TEST(the_second_matcher_costs_more_only_for_ampersands_and_earlier_answers)
+{
+    struct treasure *question = quiz_init(&quiz);
+    question->match = MATCH_AUTO;
+    const uint32_t first = work_of(quiz_claim(&quiz, 1, 0, "Tom and Jerry"));
+    stage->definition.matcher = MATCHER_SECOND;
+    assert_int_equal(work_of(quiz_claim(&quiz, 1, 0, "Tom and Jerry")), first);
+    assert_in_range(work_of(quiz_claim(&quiz, 1, 0, "Tom  &  Jerry")), 4 * first, WORK_MAX);
+    question->tries = 2;
+    assert_in_range(work_of(quiz_claim(&quiz, 1, 0, "Tom and Jerry")),
+                    first + TRIES_MAX * ANSWER_TEXT_BYTES_MAX, WORK_MAX);
+    question->tries = 0;
+    quiz_set_key(&quiz, 0, "R＆B");
+    assert_in_range(work_of(quiz_claim(&quiz, 1, 0, "Tom and Jerry")), 5 * first, WORK_MAX);
+    stage_fini(stage);
+}
+
 TEST(a_claim_costs_by_the_finds_of_a_player_beyond_the_bits_of_their_record)
 {
     stage_init(stage, STAGE_TREASURES);

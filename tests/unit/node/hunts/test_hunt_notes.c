@@ -254,6 +254,16 @@ TEST(numbers_under_auto_are_noted_only_if_ambiguous_or_with_a_unit)
     assert_notes(ANSWERS("['1,250', 5 km]") "  match: exact\n", "");
 }
 
+TEST(a_number_with_words_is_noted_unless_the_number_is_accepted_too)
+{
+    assert_notes(AUTO("8 legs"), FIRST);
+    assert_detail("the number alone is wrong");
+    assert_notes(AUTO("2,5 Stockwerke"), FIRST);
+    assert_notes(AUTO("[8 legs, 8]"), "");
+    assert_notes(AUTO("[14 July 1789, Apollo 11]"), "");
+    assert_notes(ANSWERS("8 legs") "  match: exact\n", "");
+}
+
 static void assert_matching(const char *text, const char *expected)
 {
     struct tree *tree = NULL;
@@ -399,6 +409,16 @@ TEST(each_change_of_points_is_noted)
                   HEAD LIST WORTH("d", "9") WORTH("c", "3") WORTH("a", "2") WORTH("b", "10"),
                   "0 treasures[2].points;0 treasures[3].points;");
     assert_detail("changes from 100 to 10,");
+}
+
+TEST(removing_a_treasures_code_is_noted)
+{
+    const char *coded = HEAD LIST AT("a", "") AT("b", ", code: K7QXM2PLRA");
+    assert_change(coded, HEAD LIST AT("b", "") AT("a", ""), "0 treasures[0].code;");
+    assert_detail("its printed code no longer finds");
+    assert_change(coded, HEAD LIST AT("a", "") AT("b", ", answers: oak"), "0 treasures[1].code;");
+    assert_change(coded, HEAD LIST AT("a", ", code: WT4C93HNKX") AT("b", ", code: K7QXM2PLRA"), "");
+    assert_change(coded, HEAD LIST AT("a", ""), "");
 }
 
 TEST(leaving_the_lobby_without_an_opening_time_is_noted_if_points_decay)
