@@ -37,7 +37,7 @@ def claim(node: Node, name: str, seq: int, treasure: str, **request: Any) -> str
 
 def publish(node: Node, hunt: Json) -> None:
     call(node, "PUT", f"/v1/hunts/{hunt['hunt']}", hunt)
-    wait_until("the hunt to open", lambda: claim(node, hunt["hunt"], 1, "year", answer="zebra") == "nothing")
+    wait_until("the hunt to open", lambda: claim(node, hunt["hunt"], 1, "year", answer="471109") == "nothing")
 
 
 def what_if(node: Node, backup: str, hunt: Json) -> tuple[int, dict[str, tuple[int, int]]]:
@@ -60,7 +60,7 @@ def test_a_what_if_changes_questions_and_repeats_grants(node: Node) -> None:
     assert what_if(node, backup, quiz(tolerance=9, wrong_cost=20)) == (87, {"granted": (1, 0)})
     assert what_if(node, backup, quiz(tries=2)) == (7, {"granted": (1, 0), "failed": (0, 1)})
     printed = run("cairn-replay", backup, "--hunt", write(node, "tries.json", json.dumps(quiz(tries=2))), code=0).stdout
-    assert ["failed", "0", "1"] in map(str.split, printed.splitlines()) and "zebra" not in printed, printed
+    assert ["failed", "0", "1"] in map(str.split, printed.splitlines()) and "471109" not in printed, printed
 
 
 def test_the_load_generator_takes_tips_and_gives_up(node: Node) -> None:

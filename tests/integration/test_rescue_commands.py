@@ -13,7 +13,7 @@ TEAMS = ["Foxes", "Owls", "007"]
 HUNT = {
     "hunt": "quiz", "plane": "flat", "keep_answers": True, "join": {"code": "HAFEN"},
     "route": {"order": "rotate", "stations": ["year", "tree"]},
-    "treasures": [{"id": "year", "question": "When?", "answers": ["1798"], "match": "auto", "points": 10},
+    "treasures": [{"id": "year", "question": "When?", "answers": ["1798", "MDCCXCVIII"], "match": "auto", "points": 10},
                   {"id": "tree", "question": "Which?", "answers": ["oak"], "match": "auto", "points": 5}],
 }
 

@@ -101,8 +101,9 @@ TEST(a_page_shows_a_tip_once_it_is_taken_and_after_once_the_treasure_is_held)
     claim(stage, &anna, "\"treasure\":\"sum\",\"answer\":\"5.0\"");
     assert_body_has("\"outcome\":\"nothing\",\"treasure\":\"sum\"");
     read_as(stage, anna.page, anna.headers);
-    assert_body_has("\"points\":6,\"by_answer\":true,\"placeless\":true,\"wrong_cost\":1,"
-                    "\"tips\":[{\"cost\":3,\"text\":\"Halve\"},{\"cost\":0}],\"skip\":true}");
+    assert_body_has(
+        "\"points\":6,\"by_answer\":true,\"placeless\":true,\"input\":\"number\",\"wrong_cost\":1,"
+        "\"tips\":[{\"cost\":3,\"text\":\"Halve\"},{\"cost\":0}],\"skip\":true}");
     assert_body_has("\"choices\":[\"Cat\",\"Dog\"],\"tries_left\":1}");
     assert_false(body_has("Carry") || body_has("\"how\""));
 
