@@ -124,6 +124,11 @@ bool csv_plan(struct csv_table *table, struct import_places *places)
         table->key = PLAN_MARKS;
     table->stacked =
         table->key == PLAN_MARKS && marks == 1 && count_role(table, PLACE_FIELD_CHOICE) == 1;
+    for (unsigned i = 0; table->stacked && i < table->count; i++) {
+        struct heading *heading = &table->columns[i].heading;
+        if (heading->field == PLACE_FIELD_CHOICE || heading->field == PLACE_FIELD_MARK)
+            heading->ordinal = 1;
+    }
     return usable && (table->key != PLAN_MARKS || check_marks(table, places));
 }
 

@@ -166,6 +166,7 @@ FAULT_1(several_answers, text, "players must type all of '{got}': if these are s
 FAULT_1(answers_merged, text, "all answers up to '{column}' are accepted: if they are choices, add a column named correct answer")
 FAULT_1(several_right, number, "has {count} right answers beside wrong ones, and each becomes a choice: if they are spellings of one, keep only one")
 FAULT_1(dash_choice, text, "the dash under '{column}' is read as an empty cell: if it is a choice, write it as a word, such as minus")
+FAULT_2(ambiguous_number__cell, text, text, "the answer '{got}' is read as {number}, because a point is decimal and a comma groups digits: write it so that it has one reading")
 FAULT_1(precise_answer, text, "the answer is stored as {got}, and players must type every decimal: round it")
 FAULT_1(boolean_answer, text, "the answer is a truth value, so players must type {got}: for another word, format the cell as text")
 FAULT_0(title_is_answer, "the name is also the answer, and players see it: rename the place")

@@ -1,4 +1,5 @@
 /* A place's question, with its answers, choices and tolerance, as the table's plan gives them. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -134,8 +135,14 @@ static void doubt_typed(const struct place_reading *reading, const struct cell_t
 {
     char shown[QUOTED_BYTES];
     const char *point = strchr(answer->text, '.');
+    const struct answer_key key = answer_read_key_in(MATCHER_SECOND, answer->text);
+    char number[32];
     (void)quoted(shown, answer->text);
-    if (answer->cell->kind == CELL_BOOLEAN)
+    (void)snprintf(number, sizeof number, "%.15g", (double)key.millionths / HUNT_KEY_DECIMAL_UNIT);
+    if (key.number && key.ambiguous && answer->cell->kind != CELL_NUMBER &&
+        !reading->places->no_quiz)
+        place_warn(reading, fault_ambiguous_number__cell(shown, number));
+    else if (answer->cell->kind == CELL_BOOLEAN)
         place_warn(reading, fault_boolean_answer(shown));
     else if (answer->cell->kind == CELL_NUMBER && point != NULL && reading->place.tolerance == 0 &&
              strspn(point + 1, "0123456789") > ANSWER_DECIMALS_MAX)
@@ -427,7 +434,7 @@ static void read_wrong_answers(struct place_reading *reading, const struct cell_
 
 static void note_title(const struct place_reading *reading)
 {
-    static const struct answer_rule rule = {.match = MATCH_AUTO};
+    static const struct answer_rule rule = {.match = MATCH_AUTO, .edition = MATCHER_SECOND};
     const struct import_place *place = &reading->place;
     for (unsigned i = 0; places_have_titles(reading->places) && i < place->answer_count; i++) {
         if (answer_matches(&rule, place->answers[i], place->name)) {

@@ -4516,7 +4516,7 @@ components:
         Integers: `after`, `before`, `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`,
         `line`, `low`, `max_kib`, `max`, `metres`, `min`, `more`, `needed`, `ttl_ms`, `value`.
 
-        By code: `address(got)`, `ambiguous_number(number)`, `answers_merged(column)`, `boolean_answer(got)`,
+        By code: `address(got)`, `ambiguous_number(number, got?)`, `answers_merged(column)`, `boolean_answer(got)`,
         `cancelled_hunt(id)`, `choice_count(low, high)`, `choice_missing(first, second)`,
         `coarse_position(metres, count)`, `code_required(source)`, `column_needs_level(column, level)`,
         `columns_missing(line?, column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`, `conflicting_key(key)`,

@@ -51,25 +51,49 @@ static inline void check_hunt(struct import_places *places)
         CHECK(definition->treasures[i].choice_count == places->list[i].choice_count);
         CHECK(definition->treasures[i].tolerance == places->list[i].tolerance);
         CHECK(name_equal(&definition->treasures[i].id, &places->list[i].id));
+        CHECK(json_is_true(
+            json_object_get(json_array_get(places->rows, places->list[i].row), "imported")));
     }
     check_summary(summary_of_places(places, definition));
     check_json(places, definition);
     import_hunt_fini(&hunt);
 }
 
-static inline void check_import(enum status (*read)(struct import_places *, const char *, size_t),
-                                const char *bytes, size_t size)
+/* The parameters of each option are valid. */
+static inline void check_ask(const struct import_places *places)
 {
-    struct import_places places = {.radius = IMPORT_RADIUS, .points = IMPORT_POINTS};
+    CHECK(places->count == 0 && json_array_size(places->ask.options) >= 2);
+    for (size_t i = 0; i < json_array_size(places->ask.options); i++) {
+        const json_t *sent = json_object_get(json_array_get(places->ask.options, i), "parameters");
+        CHECK(json_object_size(sent) > 0);
+        CHECK(plan_check_columns(json_string_value(json_object_get(sent, "columns"))) == NULL);
+        CHECK(plan_check_key(json_string_value(json_object_get(sent, "key"))) == NULL);
+    }
+}
+
+typedef enum status import_reader(struct import_places *places, const char *bytes, size_t size);
+
+static inline void check_import_with(import_reader *read, struct plan_request request,
+                                     const char *bytes, size_t size)
+{
+    struct import_places places = {
+        .radius = IMPORT_RADIUS, .points = IMPORT_POINTS, .request = request};
     CHECK(read(&places, bytes, size) == STATUS_OK);
     CHECK(places.count > 0 || places.faults.count > 0);
     if (places.count > 0 && places.count <= TREASURES_MAX)
         check_hunt(&places);
+    if (places_are_unclear(&places))
+        check_ask(&places);
     check_faults(&places.faults);
     check_faults(&places.notes);
     check_summary(summary_of_ignored(&places));
     check_json(&places, NULL);
     places_fini(&places);
+}
+
+static inline void check_import(import_reader *read, const char *bytes, size_t size)
+{
+    check_import_with(read, (struct plan_request){0}, bytes, size);
 }
 
 #endif

@@ -279,6 +279,12 @@ else()
         "${latest}/bin/cairnd" 5 NEEDS cairnd)
     cairn_python_test(integration_upgrade_results integration 240 integration/test_upgrade_results.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
+    set(importers unit_import unit_import_maps unit_import_notations unit_import_quiz unit_import_tables
+        unit_import_workbooks)
+    list(TRANSFORM importers REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE importer_files)
+    cairn_python_test(integration_upgrade_imports integration 240 integration/test_upgrade_imports.py
+        "${latest}/bin/cairnctl" ${importer_files} NEEDS cairnctl ${importers})
+    set_tests_properties(integration_upgrade_imports PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_files_upgrade integration 240 integration/test_files.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade_long integration 900 integration/test_files.py

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import sys
 import tempfile
 import zipfile
@@ -21,7 +22,9 @@ Am Brunnen;52,5210;13,3800
 
 
 def run(*words: str, text: bytes = b"") -> "tuple[int, str, str]":
-    return harness.run("cairnctl", "hunts", "import", *words, stdin=text)
+    """Leaves the plan and the rows out of the messages."""
+    code, out, err = harness.run("cairnctl", "hunts", "import", *words, stdin=text)
+    return code, out, re.sub(r"\A(?:(?:Table |Rows:|  ).*\n)*", "", err)
 
 
 def expect(what: str, have: object, want: object) -> None:
@@ -104,9 +107,43 @@ def test_controls_are_escaped_and_keep_their_meaning() -> None:
         file.write("Name;Lat;Lon;Hint\nMill\u202e;52.5;13.4;\u2067שלום\u2069\nBarn\u202e;52.5;;\n")
     for options, load in (((), yaml.safe_load), (("--json", "--neutral-ids"), json.loads)):
         _, out, err = run(file.name, *options)
-        expect("raw controls", set(out + err) & set("\x1b\u202e\u2067\u2069"), set())
+        listed = harness.run("cairnctl", "hunts", "import", file.name, *options).stderr
+        expect("raw controls", set(out + listed) & set("\x1b\u202e\u2067\u2069"), set())
         expect("hint", load(out)["treasures"][0]["hint"], "\u2067שלום\u2069")
         expect("error", r'a\u001b\u202e.csv:3: "Barn\u202e": the longitude is missing' in err, True)
+
+
+def test_the_plan_and_the_rows_are_listed() -> None:
+    table = "Halte;Opgave;Eerste;Tweede;Klopt;Waar\nMolen;Boom?;eik;iep;B;52.5163, 13.3777\nBrug;Jaar?;;;;\n"
+    done = harness.run("cairnctl", "hunts", "import", "-", "--columns", "A:name,B:question,C:choice,D:choice,E:answer",
+                       "--key", "letter", "--header", "1", stdin=table, code=1)
+    expect("answers", [one["answers"] for one in yaml.safe_load(done.stdout)["treasures"]], [["iep"]])
+    expect("list", done.stderr.splitlines()[:10], [
+        "Table 1 (--header 1 --key letter):",
+        '     A  name         "Halte"  such as "Molen"',
+        '     B  question     "Opgave"  such as "Boom?"',
+        '     C  choice       "Eerste"  such as "eik"',
+        '     D  choice       "Tweede"  such as "iep"',
+        '     E  answer       "Klopt"  such as "B"',
+        '     F  position     "Waar"  such as "52.5163, 13.3777"',
+        "Rows:",
+        '     2  "Molen"  asks "Boom?"  accepts "iep"  out of "eik", "iep"  at 52.51630, 13.37770',
+        '     3  (left out)  "Brug"  asks "Jaar?"'])
+    for flags in (("--columns", "A:nmae"), ("--key", "numbers"), ("--header", "-1"), ("--sheet", "0")):
+        code, _, err = run("orte.csv", *flags)
+        expect(f"usage of {flags}", code, 2)
+
+
+def test_each_option_of_an_unclear_table_has_flags_that_work() -> None:
+    table = b"Quiz\nQuestion,Answer 1,Answer 2,Answer 3,Correct answer\nLegs of a beetle?,3,4,6,3\n"
+    code, out, err = run("-", "--header", "2", text=table)
+    expect("result", (code, out), (1, ""))
+    options = re.findall(r"^Option \d: (.*)\n.* accepts \"(.*?)\"", err, re.MULTILINE)
+    expect("options", options, [("--header 2 --key text", "3"), ("--header 2 --key number1", "6")])
+    for flags, answer in options:
+        code, out, _ = run("-", *flags.split(), text=table)
+        expect("result", (code, yaml.safe_load(out)["treasures"][0]["answers"]), (0, [answer]))
+    expect("question", json.loads(run("-", "--json", text=table)[1])["asks"][0]["code"], "unclear_choice")
 
 
 def test_a_kmz_with_large_photos_is_read() -> None:

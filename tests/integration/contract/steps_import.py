@@ -12,6 +12,21 @@ Oak,52,13,,
 """
 
 
+def a_table_is_read_with_a_plan(contract):
+    quiz = b"Opgave,Eerste,Tweede,Klopt\nPoten?,2,1,2\n"
+    table, = contract.refused("POST", TARGET, 422, "invalid_import", body=quiz).value["tables"]
+    expect(table["columns"][0], {"letter": "A", "heading": "Opgave", "role": "ignore", "sample": "Poten?"})
+    columns = "A:question,B:choice,C:choice,D:answer"
+    ask, = contract.refused("POST", f"{TARGET}?columns={columns}", 422, "unclear_import", body=quiz).value["asks"]
+    row = {"line": 2, "imported": True, "question": "Poten?", "answers": ["1"], "choices": ["2", "1"]}
+    expect(ask["options"][1], {"key": "number1", "parameters": {"columns": columns, "key": "number1"}, "example": row})
+    result = contract.ask("POST", f"{TARGET}?columns={columns}&key=number1&header=1&sheet=1", 200, body=quiz).value
+    expect((result["rows"], result["tables"][0]["key"], result["treasures"][0]["answers"]), ([row], "number1", ["1"]))
+    contract.refused("POST", TARGET + "?columns=A:nmae", 400, "malformed", body=quiz)
+    contract.refused("POST", TARGET + "?key=", 400, "malformed", body=quiz)
+    contract.refused("POST", TARGET + "?sheet=65", 422, "out_of_range", body=quiz)
+
+
 def places_are_imported(contract):
     result = contract.ask("POST", TARGET, 200, [("Content-Encoding", "gzip")], gzip.compress(TABLE)).value
     expect([treasure["id"] for treasure in result["treasures"]], ["gate", "oak"])
@@ -23,6 +38,7 @@ def places_are_imported(contract):
     expect(result["treasures"][0]["at"], {"lat": 52.5163, "lon": 13.3777})
     answer = contract.refused("POST", TARGET, 422, "invalid_import", body=b"")
     expect(answer.value["errors"], [{"detail": "the file is empty", "code": "no_places", "args": {}}])
+    a_table_is_read_with_a_plan(contract)
     contract.refused("POST", TARGET, 415, "unsupported_coding", [("Content-Encoding", "lz4")], TABLE)
     contract.refused("POST", "/v1/hunts/No!/import", 400, "malformed", body=TABLE)
     contract.refused("GET", "/v1/hunts/none", 404, "unknown_hunt")

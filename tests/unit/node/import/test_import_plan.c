@@ -396,6 +396,8 @@ TEST(rows_that_repeat_or_omit_the_question_can_be_its_choices)
                   "question choice ignore mark tip (marks)\n"
                   "2 ¿Árbol? [roble] [olmo] [pino] <olmo>\n5 ¿Ave? [mirlo] [gato] <mirlo>\n");
     places_fini(&places);
+    assert_plan("Question,Option 2,Ok\nTree?,oak,\n,elm,x", WITH(.columns = "C:mark"),
+                "question choice mark (marks)\n2 Tree? [oak] [elm] <elm>\n");
     assert_plan("name,question,answer,done\nMill,Year?,1850,x\nBarn,Year?,1900,", PROPOSED,
                 "name question answer ignore\n2 Mill: Year? <1850>\n3 Barn: Year? <1900>\n");
 }
@@ -412,6 +414,14 @@ TEST(a_dash_before_a_filled_choice_is_pointed_out)
 TEST(several_right_answers_beside_wrong_ones_are_pointed_out)
 {
     assert_says("Antwort,Falsche Antwort\nGoethe|J. W. Goethe,Schiller", "2? has 2 right answers");
+}
+
+TEST(an_answer_with_two_readings_is_pointed_out)
+{
+    assert_says("Frage;Antwort\nWie hoch?;2.962",
+                "2? the answer '2.962' is read as 2.962, because");
+    assert_says("question;answer\nHow high?;1,345 m", "2? the answer '1,345 m' is read as 1345,");
+    assert_plan("answer\n2962\n2.96", PROPOSED, "answer\n2 <2962>\n3 <2.96>\n");
 }
 
 TEST(only_the_errors_of_spreadsheets_are_missing_values)

@@ -1,0 +1,87 @@
+"""`cairnctl hunts import` prints the same hunt, with the same exit code, as the latest release.
+
+The arguments are that release's cairnctl, and the importer's unit tests. The inputs are those of each of their cases,
+and the seeds of the importer's fuzz targets.
+"""
+
+import io
+import os
+import subprocess
+import tempfile
+import zipfile
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from harness import BIN
+from harness.cases import ARGUMENTS, main
+
+CORPUS = Path(__file__).parent.parent / "fuzz" / "corpus"
+
+# The cases and seeds whose inputs the release misreads, rejects for no reason, or reads in one of two plausible ways.
+CORRECTED = {
+    "an_answer_that_fits_two_choices_is_asked_about",
+}
+
+
+@dataclass(frozen=True)
+class Sample:
+    origin: str
+    content: bytes
+
+
+@dataclass(frozen=True)
+class Outcome:
+    code: int
+    hunt: str
+
+
+def run_unit_test(program: str, **environment: str) -> str:
+    """A case that fails is reported by its own test."""
+    return subprocess.run([program], env={**os.environ, "CAIRN_ONLY": "", **environment}, check=False,
+                          capture_output=True, text=True).stdout
+
+
+def unit_samples(program: str) -> Iterator[Sample]:
+    for case in run_unit_test(program, CAIRN_LIST="1").split():
+        with tempfile.TemporaryDirectory() as folder:
+            run_unit_test(program, CAIRN_ONLY=case, CAIRN_IMPORT_INPUTS=folder)
+            yield from (Sample(case, path.read_bytes()) for path in sorted(Path(folder).iterdir()))
+
+
+def workbook(seed: bytes) -> bytes:
+    """Packs a seed of fuzz_import_workbook.c."""
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as archive:
+        for file in seed.split(b"\f"):
+            name, _, text = file.partition(b"\n")
+            archive.writestr(name.decode(), text)
+    return content.getvalue()
+
+
+def outcome(program: str, sample: Sample) -> Outcome:
+    done = subprocess.run([program, "hunts", "import", "-"], input=sample.content, capture_output=True, check=False)
+    return Outcome(done.returncode, done.stdout.decode())
+
+
+def test_only_the_corrected_inputs_are_read_differently() -> None:
+    earlier, *programs = ARGUMENTS
+    samples = [Sample(path.name, path.read_bytes()) for path in (CORPUS / "import").iterdir()]
+    samples += [Sample(path.name, workbook(path.read_bytes())) for path in (CORPUS / "import_workbook").iterdir()]
+    samples += [sample for program in programs for sample in unit_samples(program)]
+    assert not CORRECTED - {sample.origin for sample in samples}, CORRECTED - {sample.origin for sample in samples}
+    compared = [sample for sample in dict.fromkeys(samples) if sample.origin not in CORRECTED]
+    assert len(compared) > 500, len(compared)
+    differences = []
+    for sample in compared:
+        before, now = outcome(earlier, sample), outcome(os.path.join(BIN, "cairnctl"), sample)
+        if before != now:
+            lost, new = (set(one.hunt.splitlines()) - set(other.hunt.splitlines())
+                         for one, other in ((before, now), (now, before)))
+            differences.append(f"{sample.origin}: {sample.content[:100]!r}\n"
+                               f"  was {before.code} {sorted(lost)[:3]}\n  is  {now.code} {sorted(new)[:3]}")
+    assert not differences, "\n".join(differences)
+
+
+if __name__ == "__main__":
+    main()
