@@ -273,7 +273,7 @@ static bool put_decimal_number(struct format_output *output, double magnitude)
     if (digits[0] == '\0')
         remove_sign(output);
     if (strlen(digits) > decimals)
-        memcpy(whole, digits, strlen(digits) - decimals);
+        (void)snprintf(whole, sizeof whole, "%.*s", (int)(strlen(digits) - decimals), digits);
     put_integer(output, 0, point, whole);
     if (decimals > 0 && count_kind(section, '0', 0, point) == 0)
         put_text(output, whole);
@@ -312,7 +312,7 @@ static bool put_fraction(struct format_output *output, size_t slash, double magn
         strchr(section->kinds, '.') != NULL || strchr(section->kinds + end, '0') != NULL)
         return false;
 
-    char whole[DIGITS_BYTES], above[DIGITS_BYTES], denominator_digits[DIGITS_BYTES];
+    char whole[DIGITS_BYTES] = "", above[DIGITS_BYTES] = "", denominator_digits[DIGITS_BYTES] = "";
     const double denominator =
         fixed ? (double)strtoul(below, NULL, 10) : best_denominator(magnitude, width);
     const double parts = round(magnitude * denominator);

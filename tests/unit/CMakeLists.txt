@@ -40,7 +40,7 @@ cairn_unit_tests(node/base supervisor LINKS cairn_scratch)
 cairn_unit_tests(node/hunts codes display_json event_cursor hunt_empty hunt_extent hunt_file hunt_forms hunt_game
     hunt_keys hunt_notes hunt_questions hunt_summary player_name LINKS cairn_node)
 cairn_unit_tests(node/import import import_maps import_notations import_plan import_quiz import_random
-    import_tables import_workbooks LINKS cairn_import_checks)
+    import_tables import_cells import_workbooks LINKS cairn_import_checks)
 cairn_unit_tests(node/import import_words LINKS cairn_node)
 cairn_unit_tests(node/http http_client http_last http_received http_target LINKS cairn_node)
 cairn_unit_tests(node/http http http_limits http_workers LINKS cairn_certificates cairn_node)

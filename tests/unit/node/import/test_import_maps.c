@@ -237,7 +237,69 @@ TEST(a_umap_backup_gives_the_points_of_all_its_layers)
                 "gate 52.5163 13.3777\n(uMap)\nignored: 1 line or shape; 1 link to another file\n");
 }
 
+#define LAYER(name, geometry)                                                                      \
+    "{\"type\":\"FeatureCollection\",\"features\":[{\"properties\":{\"name\":\"" name              \
+    "\"},\"geometry\":" geometry "}]}"
+#define PIN(longitude) "{\"type\":\"Point\",\"coordinates\":[" longitude ",52.5163]}"
+#define AREAS          "{\"type\":\"MultiPolygon\",\"coordinates\":[[[[1,2],[3,4]]]]}"
+#define GROUP(layers)  "{\"layers\":[" layers "]}"
+#define REMOTE         "{\"features\":[],\"properties\":{\"remoteData\":{\"url\":\"places.csv\"}}}"
+
+TEST(the_layers_of_a_umap_backup_may_be_grouped)
+{
+    assert_read(
+        "{\"type\":\"umap\",\"layers\":[" GROUP(GROUP(LAYER("Mill", PIN("13.3777")) "," GROUP(
+            LAYER("Park", AREAS))) "," GROUP("") "," REMOTE) "," LAYER("Well", PIN("13.3888")) "]}",
+        "mill 52.5163 13.3777\nwell 52.5163 13.3888\n(uMap)\nignored: 1 line or shape; 1 link to "
+        "another file\n");
+    char *groups = repeating("{\"type\":\"umap\",\"layers\":[", "{\"layers\":[", 10, "");
+    assert_rejected(groups, "nested too deeply");
+    free(groups);
+}
+
 /* --- IOF XML ---------------------------------------------------------------------------------- */
+
+#define CONTROL(type, id, longitude)                                                               \
+    "<Control " type "><Id>" id "</Id><Name>At " id "</Name><Position lng='" longitude             \
+    "' lat='52.5163'/></Control>\n"
+#define USE(type, content) "<CourseControl " type ">" content "</CourseControl>"
+#define SKIPPED(line, type)                                                                        \
+    line "? is not imported, because its type is " type ": only controls become treasures\n"
+
+TEST(a_course_file_gives_scores_but_no_start_finish_or_crossing)
+{
+    assert_read(
+        "<CourseData><RaceCourseData>" CONTROL("", "S", "13.3701") CONTROL(
+            "type='Control'", "31", "13.3711") CONTROL("", "32", "13.3721") CONTROL("", "33",
+                                                                                    "13.3731")
+            CONTROL("", "34", "13.3741") CONTROL("type='CrossingPoint'", "X", "13.3751") CONTROL(
+                "type='Finish'", "F", "13.3761") "<Course>" USE("type='Start'",
+                                                                "<Control>S</Control>")
+                USE("", "<Control>31</Control><Control> 32 </Control><Score>25.0</Score>") USE(
+                    "", "<Control>34</Control>") "</Course><Course>" USE("type='Start'",
+                                                                         "<Control>34</Control>")
+                    USE("", "<Control>32</Control><Score>40</Score>") "</Course></RaceCourseData></"
+                                                                      "CourseData>",
+        "at-31 52.5163 13.3711 30 m 25 x0\nat-32 52.5163 13.3721 30 m 25 x0\nat-33 52.5163 "
+        "13.3731\nat-34 52.5163 13.3741\n(IOF XML)\nignored: the property Id; 2 routes\n" SKIPPED(
+            "1", "Start") "3? has the score 25.0 in one course, and 40 in another: the first is "
+                          "used\n" SKIPPED("6", "CrossingPoint") SKIPPED("7", "Finish"));
+}
+
+TEST(a_course_may_name_more_controls_than_a_hunt_has_places)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *file = open_memstream(&text, &size);
+    assert_non_null(file);
+    (void)fputs("<CourseData>" CONTROL("", "1", "13.3777") "<Course>", file);
+    for (unsigned id = 1; id <= 2 * TREASURES_MAX + 1; id++)
+        (void)fprintf(file, USE("", "<Control>%u</Control><Score>7</Score>"), id);
+    (void)fputs("</Course></CourseData>", file);
+    assert_int_equal(fclose(file), 0);
+    assert_says(text, "13.3777 30 m 7 x0\n");
+    free(text);
+}
 
 TEST(a_course_file_gives_its_controls)
 {

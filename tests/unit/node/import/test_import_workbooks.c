@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/import/ods_styles.h"
 #include "node/import/xlsx_styles.h"
 #include "tests/lib/test.h"
 #include "tests/unit/node/import/import_checks.h"
@@ -38,7 +39,7 @@ static void assert_archive(const struct archived *files, unsigned count, const c
 
 /* Each member is the content of its list, or NULL for a default. */
 struct xlsx_parts {
-    const char *rows, *merged, *strings, *formats, *styles, *sheets, *other_rows;
+    const char *rows, *merged, *strings, *formats, *styles, *sheets, *other_rows, *fonts, *drawing;
 };
 
 static const char *or_else(const char *text, const char *fallback)
@@ -76,12 +77,14 @@ static void assert_xlsx(struct xlsx_parts parts, const char *expected)
                   "<mergeCells>%s</mergeCells></worksheet>",
                   or_else(parts.rows, ""), or_else(parts.merged, "")),
         file_with("xl/sharedStrings.xml", "<sst>%s</sst>", or_else(parts.strings, "")),
-        file_with(
-            "xl/styles.xml",
-            "<styleSheet><numFmts>%s</numFmts><cellStyleXfs><xf numFmtId='14'/></cellStyleXfs>"
-            "<cellXfs><xf/>%s</cellXfs>"
-            "<dxfs><dxf><numFmt numFmtId='0' formatCode='d'/></dxf></dxfs></styleSheet>",
-            or_else(parts.formats, ""), or_else(parts.styles, ""))};
+        file_with("xl/styles.xml",
+                  "<styleSheet><numFmts>%s</numFmts><fonts>%s</fonts>"
+                  "<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs>"
+                  "<cellXfs><xf/>%s</cellXfs>"
+                  "<dxfs><dxf><numFmt numFmtId='0' formatCode='d'/></dxf></dxfs></styleSheet>",
+                  or_else(parts.formats, ""), or_else(parts.fonts, ""), or_else(parts.styles, "")),
+        file_with("xl/worksheets/_rels/sheet2.xml.rels", LINK("r1", "drawing", "../drawing.xml")),
+        file_with("xl/drawing.xml", "<xdr:wsDr>%s</xdr:wsDr>", or_else(parts.drawing, ""))};
     assert_archive(files, COUNT(files), expected);
     free_files(files, COUNT(files));
 }
@@ -127,9 +130,13 @@ TEST(xlsx_numbers_are_read_as_they_were_typed)
     assert_cell(STYLED(1, "7.0000000000000007E-2"), 9, "", "<7%>");
     assert_cell(STYLED(1, "0.125"), 164, "0.0%", "<12.5%>");
     assert_cell(STYLED(1, "7"), 164, "000", "<007>");
-    assert_cell(STYLED(1, "7"), 164, "0000000000000000000000000", "<7>");
-    assert_cell(STYLED(1, "2.5"), 164, "[Red][$-407]0.00\" days %\"\\ \\m_s", "<2.5>");
-    assert_cell(STYLED(1, "3.14159"), 2, "", "2? the answer is stored as 3.14159");
+    assert_cell(STYLED(1, "2.5"), 164, "[Red][$-407]0.00\" days %\"\\ \\m_s", "<2.50 days % m>");
+    assert_cell(STYLED(1, "3.14159"), 2, "", "<3.14>\n");
+    assert_cell(STYLED(1, "0.1875"), 13, "", "<3/16>");
+    assert_cell(STYLED(1, "42"), 164, ";;;", "<42>");
+    assert_cell(STYLED(1, "2.5"), 7, "", "<2.5>\n(XLSX)\n2? the number format under 'Answer'");
+    assert_cell(STYLED(1, "-2"), 164, "0;[Red]0", "<-2>\n(XLSX)\n2? the number format");
+    assert_cell(NUMBER("3.14159"), 0, "", "2? the answer is stored as 3.14159");
     assert_cell("<c t='b'><v>0</v></c>", 0, "",
                 "2? the answer is a truth value, so players must type FALSE");
 }
@@ -154,6 +161,10 @@ TEST(xlsx_cells_whose_content_is_lost_are_named)
         assert_cell(STYLED(1, "45293"), 164, codes[i], date);
     assert_cell("<c t='e'><f>1/0</f><v>#DIV/0!</v></c>", 0, "", "under 'Answer' has an error");
     assert_cell("<c><f>2+2</f><v></v></c>", 0, "", "under 'Answer' has no stored result");
+    assert_cell("<c t='str'><f>A1</f></c>", 0, "", "under 'Answer' has no stored result");
+    assert_cell("<c t='str'><f>A9</f><v/></c>", 0, "", "has a question but no answer");
+    assert_cell("<c t='e' vm='1'><v>#VALUE!</v></c>", 0, "", "under 'Answer' has a picture");
+    assert_cell("<c t='str'><f>_xlfn.IMAGE(A9)</f><v/></c>", 0, "", "under 'Answer' has a picture");
     assert_xlsx(
         (struct xlsx_parts){.styles = "<xf numFmtId='14'/>",
                             .rows = ROW(TEXT("Lat") TEXT("Lon") TEXT("Note") TEXT("Visited"))
@@ -200,6 +211,59 @@ TEST(xlsx_merged_cells_apply_to_each_of_their_rows)
 }
 
 #define OAK HEAD ROW(TEXT("Tree?") TEXT("oak"))
+
+TEST(xlsx_merged_headings_apply_to_each_of_their_columns)
+{
+    assert_xlsx((struct xlsx_parts){.rows = ROW(TEXT("Answer") TEXT("Options"))
+                                        ROW(TEXT("elm") TEXT("oak") TEXT("elm") TEXT("ash"))
+                                            ROW(TEXT("yes") TEXT("yes") "<c/>" TEXT("no")),
+                                    .merged = "<mergeCell ref='B1:XFD1'/><mergeCell ref='B3:C3'/>"},
+                "[oak] [elm] [ash] <elm>\nplace-2 0.0000 0.0000 [yes] [no] <yes>\n(XLSX)\n");
+}
+
+TEST(xlsx_merges_of_whole_columns_or_rows_are_ignored)
+{
+    assert_xlsx(
+        (struct xlsx_parts){.rows = OAK, .merged = "<mergeCell ref='A:B'/><mergeCell ref='1:2'/>"},
+        "asks Tree? <oak>\n");
+}
+
+#define RUN(properties, text) "<r><rPr>" properties "</rPr><t>" text "</t></r>"
+#define RAISED(text)          RUN("<vertAlign val='superscript'/>", text)
+#define RICH(runs)            "<c t='inlineStr'><is>" runs "</is></c>"
+
+TEST(xlsx_raised_text_is_kept_or_pointed_out)
+{
+    assert_cell(RICH(RUN("", "2") RAISED("(−1") RAISED("0)") RUN("", "x")), 0, "", "<2⁽⁻¹⁰⁾x>");
+    assert_cell(RICH(RUN("", "2") RAISED("n+1")), 0, "", "<2n+1>\n(XLSX)\n2? the raised or");
+    char *strings = repeating("<si><r><rPr><vertAlign val='subscript'/></rPr><t>", "1",
+                              WORKBOOK_TEXT_BYTES / 2, "</t></r></si>");
+    assert_xlsx((struct xlsx_parts){.rows = OAK ROW("<c t='s'><v>0</v></c>"), .strings = strings},
+                "3 : the question has more than 1000 bytes");
+    free(strings);
+}
+
+TEST(xlsx_struck_out_text_is_pointed_out_where_it_is_used)
+{
+    assert_xlsx((struct xlsx_parts){.fonts = "<font><strike val='0'/></font><font><strike/></font>",
+                                    .styles = "<xf fontId='1'/>",
+                                    .rows = ROW(TEXT("Answer") TEXT("Visited"))
+                                        ROW(NUMBER("1") STYLED(1, "2")) ROW(STYLED(1, "3"))},
+                "the column Visited\n3? the struck-out text under 'Answer'");
+}
+
+#define CORNER(name, row)                                                                          \
+    "<xdr:" name "><xdr:col>7</xdr:col><xdr:row>" row "</xdr:row></xdr:" name ">"
+#define ANCHOR "<xdr:twoCellAnchor>" CORNER("from", "1") CORNER("to", "8") "</xdr:twoCellAnchor>"
+
+TEST(xlsx_pictures_over_the_cells_are_pointed_out_once_for_each_row)
+{
+    assert_xlsx((struct xlsx_parts){.rows = OAK, .drawing = ANCHOR ANCHOR "<xdr:absoluteAnchor/>"},
+                "<oak>\n(XLSX)\n2? a picture or a shape over the cells is not imported: check that "
+                "players can do without it\n0? a picture");
+    assert_xlsx((struct xlsx_parts){.rows = OAK, .drawing = "<damaged"}, "<oak>");
+}
+
 #define TWO_SHEETS(state)                                                                          \
     "<sheet name='First' " state " rel:id='r2'/><sheet name='Quiz' state='visible' rel:id='r1'/>"
 
@@ -310,6 +374,7 @@ TEST(xlsx_has_limits)
     struct xlsx_parts parts = {.rows = OAK};
     assert_xlsx_limit(&parts, &parts.sheets, "", "<sheet r:id='r1'/>", WORKBOOK_SHEETS_MAX);
     assert_xlsx_limit(&parts, &parts.styles, "", "<xf/>", XLSX_STYLES_MAX - 1);
+    assert_xlsx_limit(&parts, &parts.fonts, "", "<font/>", XLSX_STYLES_MAX);
     assert_xlsx((struct xlsx_parts){.rows = OAK, .styles = "<xf numFmtId='65536'/>"}, TOO_LARGE);
     assert_xlsx(
         (struct xlsx_parts){.rows = OAK "<row r='99999999999999999999'>" NUMBER("1") "</row>"},
@@ -392,9 +457,9 @@ TEST(ods_text_is_that_of_the_paragraphs_alone)
 
 TEST(ods_numbers_are_read_as_they_were_typed)
 {
-    assert_ods(ANSWER("office:value-type='float' office:value='1234.5'", P("1.235")), "<1234.5>");
+    assert_ods(ANSWER("office:value-type='float' office:value='1234.5'", P("1.235")), "<1235>");
     assert_ods(ANSWER("office:value-type='float' office:value='7'", P("007")), "<007>");
-    assert_ods(ANSWER("office:value-type='currency' office:value='2.5'", P("2,50 €")), "<2.5>");
+    assert_ods(ANSWER("office:value-type='currency' office:value='2.5'", P("2,50 €")), "<2,50 €>");
     assert_ods(ANSWER("office:value-type='percentage' office:value='0.07'", P("7 %")), "<7%>");
     assert_ods(ANSWER("office:value-type='boolean' office:boolean-value='true'", P("WAHR")),
                "<WAHR>");
@@ -408,6 +473,54 @@ TEST(ods_cells_whose_content_is_lost_are_named)
     assert_ods(ANSWER("office:value-type='string' calcext:value-type='error'", P("Err:502")),
                "under 'Answer' has an error");
     assert_ods(ANSWER("table:formula='of:=2+2'", ""), "under 'Answer' has no stored result");
+}
+
+TEST(ods_pictures_are_named)
+{
+    assert_ods(ANSWER("table:formula='of:=IMAGE([.A9])'", ""), "under 'Answer' has a picture");
+    assert_ods(TABLE("", "<table:shapes><draw:frame/></table:shapes>" ELM),
+               "<elm>\n(ODS)\n0? a picture");
+    assert_ods(
+        TABLE("",
+              ELM LINE("", "<table:covered-table-cell><draw:line/></table:covered-table-cell>")),
+        "<elm>\n(ODS)\n3? a picture");
+}
+
+#define STYLE(name, properties)                                                                    \
+    "<style:style style:name='" name "'><style:text-properties " properties "/></style:style>"
+
+TEST(ods_spans_may_be_nested)
+{
+    static const char styles[] = STYLE("up", "style:text-position='33% 58%'")
+        STYLE("down", "style:text-position='-33%'") STYLE("level", "style:text-position='0% 100%'");
+    assert_styled_ods(
+        styles,
+        ANSWER(
+            "",
+            P("<span style-name='level'>1<span "
+              "style-name='up'>2<span>3</span>4</span>5</span><span style-name='down'>6</span>")),
+        "<1²³⁴5₆>");
+    char *open = repeating("<span style-name='up'>", "<span>", 20, "2");
+    char *spans = repeating(open, "</span>", 21, "3");
+    char tables[2048];
+    (void)snprintf(tables, sizeof tables, ANSWER("", P("1%s")), spans);
+    assert_styled_ods(styles, tables, "<1²3>");
+    free(spans);
+    free(open);
+}
+
+TEST(ods_cells_inherit_a_struck_out_style)
+{
+    const struct archived files[] = {
+        file_with("styles.xml", STYLE("Old", "style:text-line-through-style='solid'")),
+        content_of("<style:style style:name='ce1' style:parent-style-name='Old'/>",
+                   TABLE("",
+                         "<table:table-column/><table:table-column default-cell-style-name='ce1' "
+                         "number-columns-repeated='999'/>" HEADINGS LINE(
+                             "", WORD("a?") CELL("style-name='Default'", P("b")))
+                             LINE("", WORD("c?") WORD("d"))))};
+    assert_archive(files, COUNT(files), "<d>\n(ODS)\n3? the struck-out text under 'Answer'");
+    free_files(files, COUNT(files));
 }
 
 #define PADDING CELL("table:number-columns-repeated='16384'", "")
@@ -484,7 +597,7 @@ TEST(ods_has_limits)
     assert_ods(TABLE("", LINE("table:number-rows-repeated='16777215'", "") ELM), TOO_LARGE);
     for (size_t more = 0; more < 2; more++) {
         char *tables = repeating("", TABLE("", ELM), WORKBOOK_SHEETS_MAX + more, "");
-        char *styles = repeating("", HIDDEN_STYLE, WORKBOOK_SHEETS_MAX + more, "");
+        char *styles = repeating("", HIDDEN_STYLE, ODS_STYLES_MAX + more, "");
         assert_ods(tables, more > 0 ? TOO_LARGE : "<elm>");
         assert_styled_ods(styles, TABLE("", ELM), more > 0 ? TOO_LARGE : "<elm>");
         free(styles);
