@@ -29,6 +29,7 @@ static void take_text_properties(struct ods_style *style, const char **attribute
 {
     const char *position = xml_attribute(attributes, "text-position");
     const char *line = xml_attribute(attributes, "text-line-through-style");
+    const char *lines = xml_attribute(attributes, "text-line-through-type");
     const long height = strncmp(position, "super", 5) == 0 ? 1
                         : strncmp(position, "sub", 3) == 0 ? -1
                                                            : strtol(position, NULL, 10);
@@ -36,8 +37,9 @@ static void take_text_properties(struct ods_style *style, const char **attribute
     unsigned struck = style->effects & EFFECT_STRUCK;
     if (position[0] != '\0')
         shift = height > 0 ? EFFECT_RAISED : height < 0 ? EFFECT_LOWERED : 0;
-    if (line[0] != '\0')
-        struck = strcmp(line, "none") != 0 ? EFFECT_STRUCK : 0;
+    /* LibreOffice may write either without the other. */
+    if (line[0] != '\0' || lines[0] != '\0')
+        struck = strcmp(line, "none") != 0 && strcmp(lines, "none") != 0 ? EFFECT_STRUCK : 0;
     style->effects = shift | struck;
 }
 

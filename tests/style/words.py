@@ -15,6 +15,7 @@ WORDS = r"deeds?|mend(s|ed|ing)?|he|him|his|himself|thinking[\s*#_]+thread"
 RETIRED = re.compile(rf"(?<![^\W_])({WORDS})(?![^\W_])", re.IGNORECASE)
 # The checks themselves have to spell the words.
 EXCEPTED = ("tests/style/words.py", "tests/style/test_checks", "tests/style/exempt.txt")
+NOT_PROSE = (".png", ".webp", ".xz", ".ods", ".xlsx", "package-lock.json")
 OPENING = re.compile(r"/\* \S+\.h --[\s*]+(?!(What|Who|Whose|How|When|Where|Whether|Which|Why)\b)\S")
 TAG = re.compile(r"^\s*(?:static )?(?:const )?(?:struct|union|enum) (\w+) \{", re.MULTILINE)
 
@@ -23,7 +24,7 @@ def problems(root: Path) -> Iterator[str]:
     exempt = tree.exempt(root)
     tags: dict[str, str] = {}
     for path in tree.files(root):
-        if path in exempt or path in EXCEPTED or path.endswith((".png", ".webp", ".xz", "package-lock.json")):
+        if path in exempt or path in EXCEPTED or path.endswith(NOT_PROSE):
             continue
         text = (root / path).read_text(encoding="utf-8", errors="replace")
         for word in RETIRED.finditer(text):

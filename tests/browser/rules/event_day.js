@@ -55,7 +55,12 @@ test("any names survive a table as a spreadsheet writes it", () => {
 });
 
 test("the names of a chosen column survive as a list", () => {
-  for (const names of [["Name", "Ana"], ["1,2", "3,4"], ['"Best"', "Go, Team!"], ["sep=x", "Owls"]])
+  for (const names of [
+    ["Name", "Ana"],
+    ["1,2", "3,4"],
+    ['"Best"', "Go, Team!"],
+    ["sep=x", "Owls"],
+  ])
     assert.deepEqual(splitTeamNames(writeRoster(names)), names);
 });
 

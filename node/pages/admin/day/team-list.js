@@ -99,7 +99,12 @@ function AddTeams({ hunt, kept, keep, close }) {
   return html`<${Dialog} title=${t.addTeams} label=${t.addTeams} ...${{ close, act }}>
     <label>
       ${t.teamNames}
-      <textarea rows="6" required value=${kept} onInput=${(/** @type {any} */ event) => edit(event.target.value)}></textarea>
+      <textarea
+        rows="6"
+        required
+        value=${kept}
+        onInput=${(/** @type {any} */ event) => edit(event.target.value)}
+      ></textarea>
     </label>
     <${TeamColumn} text=${kept} setText=${edit} />
     <p class="quiet">${t.addTeamsHelp}</p>

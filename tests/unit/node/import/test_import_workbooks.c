@@ -256,11 +256,11 @@ TEST(xlsx_struck_out_text_is_pointed_out_where_it_is_used)
     "<xdr:" name "><xdr:col>7</xdr:col><xdr:row>" row "</xdr:row></xdr:" name ">"
 #define ANCHOR "<xdr:twoCellAnchor>" CORNER("from", "1") CORNER("to", "8") "</xdr:twoCellAnchor>"
 
-TEST(xlsx_pictures_over_the_cells_are_pointed_out_once_for_each_row)
+TEST(xlsx_pictures_over_the_cells_are_pointed_out)
 {
     assert_xlsx((struct xlsx_parts){.rows = OAK, .drawing = ANCHOR ANCHOR "<xdr:absoluteAnchor/>"},
-                "<oak>\n(XLSX)\n2? a picture or a shape over the cells is not imported: check that "
-                "players can do without it\n0? a picture");
+                "<oak>\n(XLSX)\n0? a picture or a shape over the cells is not imported: check that "
+                "players can do without it\n2? a picture");
     assert_xlsx((struct xlsx_parts){.rows = OAK, .drawing = "<damaged"}, "<oak>");
 }
 

@@ -167,7 +167,8 @@ export default {
       "Le texte en exposant ou en indice sous «\u00a0{column}\u00a0» est importé comme du texte normal. Vérifiez qu’il garde son sens.",
     struck_text:
       "Le texte barré sous «\u00a0{column}\u00a0» est importé comme du texte normal. Supprimez-le si vous n’en voulez pas.",
-    picture_ignored: "Une image ou une forme sur les cellules n’est pas importée. Vérifiez que l’on peut jouer sans elle.",
+    picture_ignored:
+      "Une image ou une forme sur les cellules n’est pas importée. Vérifiez que l’on peut jouer sans elle.",
     control_skipped: "C’est un départ, une arrivée ou un point de passage ({type}). Seuls les postes sont importés.",
     several_scores: "Ce poste vaut {first} sur un circuit et {second} sur un autre. La première valeur est utilisée.",
     date_cell:
