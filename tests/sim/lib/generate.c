@@ -28,6 +28,7 @@ struct player {
     uint32_t skipped_seq;          /* the latest skipped seq; 0: none */
     uint32_t taken_seq;            /* of the latest accepted claim; 0: none */
     uint32_t limited_seq;          /* the same on a limited treasure */
+    uint32_t failed_seq;           /* of their last failed question; 0: none */
     bool has[TREASURE_NUMBERS_MAX];
 };
 
@@ -499,6 +500,8 @@ void generate_learn(struct generate_players *players, const struct result *resul
     if (outcome_accepted(result->outcome) && result->treasure < TREASURE_NUMBERS_MAX) {
         player->has[result->treasure] = result->outcome != OUTCOME_LOST;
         player->taken_seq = result->seq;
+        if (result->how == HOW_FAILED)
+            player->failed_seq = result->seq;
         if (result->outcome != OUTCOME_FOUND && result->outcome != OUTCOME_LOST)
             player->limited_seq = result->seq;
     }
@@ -578,6 +581,12 @@ void generate_correction(const struct generate_players *players, struct rng *rng
         correction.player = winner->id;
         correction.seq = winner->limited_seq;
     }
+    /* Reopens the question, which then has only its spare try. */
+    if (player->failed_seq != 0 && rng_chance(rng, 1, 2))
+        correction = (struct correction){.kind = CORRECTION_VOID,
+                                         .hunt = players->hunt,
+                                         .player = player->id,
+                                         .seq = player->failed_seq};
     CHECK(reason_set(&correction.reason, rng_chance(rng, 1, 2) ? "seen there" : "", "desk") ==
           STATUS_OK);
     *ret_correction = correction;

@@ -89,6 +89,9 @@ static const char *draw_text(const struct treasure *treasure, struct rng *rng)
 {
     if (treasure->choice_count > 0 && rng_chance(rng, 3, 4))
         return treasure->choices[rng_below(rng, treasure->choice_count)];
+    /* Two spellings of one form, which players would rarely both draw from the table. */
+    if (treasure->tries != 1 && treasure->choice_count == 0 && rng_chance(rng, 1, 3))
+        return rng_chance(rng, 1, 2) ? "Gasse" : "GASSE";
     const struct model_key *key = &MODEL_KEY_TABLE[rng_below(rng, MODEL_KEYS)];
     if (treasure->answer_count > 0 && rng_chance(rng, 2, 3)) {
         const char *accepted = treasure->answers[rng_below(rng, treasure->answer_count)].text;

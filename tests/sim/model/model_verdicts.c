@@ -86,7 +86,8 @@ const struct model_key MODEL_KEY_TABLE[MODEL_KEYS] = {
       {"Jerry", .matches = 0}}},
 };
 
-/* Returns NULL for a text that is cut. */
+/* Returns NULL for a text that is cut, or is not in the table. It is then no number, and has a form
+ * of its own. */
 static const struct model_typed *find_typed(const struct answer_text *answer)
 {
     if (answer->cut)
@@ -96,12 +97,12 @@ static const struct model_typed *find_typed(const struct answer_text *answer)
         if (strcmp(typed->text, answer->text) == 0)
             return typed;
     }
-    UNREACHABLE();
+    return NULL;
 }
 
 const char *model_form(const struct answer_text *answer)
 {
-    const struct model_typed *typed = answer->length > 0 ? find_typed(answer) : NULL;
+    const struct model_typed *typed = find_typed(answer);
     return typed != NULL && typed->form != NULL ? typed->form : answer->text;
 }
 
@@ -153,8 +154,8 @@ enum model_verdict model_verdict(enum matcher_edition edition, const struct trea
                                  const struct action *action)
 {
     const bool has_choices = treasure->choice_count > 0;
-    if (asks_for_number(edition, treasure) &&
-        (action->answer.cut || !find_typed(&action->answer)->number))
+    const struct model_typed *typed = find_typed(&action->answer);
+    if (asks_for_number(edition, treasure) && (typed == NULL || !typed->number))
         return MODEL_NO_NUMBER;
     for (uint32_t i = 0; i < treasure->answer_count; i++) {
         const struct treasure_answer *accepted = &treasure->answers[i];

@@ -184,6 +184,7 @@ static struct definition *definition_for(const struct play *play,
         text = before != NULL ? before : play->change->text;
     struct definition *definition = definition_copy(text);
     CHECK(definition != NULL);
+    definition->matcher = own->matcher;
     definition->ends = own->ends;
     definition->resumes =
         before != NULL && before->resumes > own->resumes ? before->resumes : own->resumes;
