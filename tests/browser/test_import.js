@@ -264,12 +264,40 @@ Pont;52;13;;`;
     );
   },
 
+  async "a question about columns names them, and each table of a file has its own menus"(stage) {
+    const page = await visitAdmin(stage, "/new", { locale: "es-ES" });
+    await page.locator(".start-file").waitFor();
+    const tables = `pregunta,pregunta,respuesta,lat,lon
+Uno,¿Capital de Perú?,Lima,52.51731,13.37871
+
+nombre,lat,lon,zq
+Fuente,52.51631,13.37771,K7QX`;
+    const dialog = await drop(page, "dos.csv", tables);
+    const option = dialog.getByRole("radio", { name: "Columna B («pregunta»): Pregunta" });
+    await option.waitFor();
+    await look(stage, dialog, "import-ask-columns");
+    await option.check();
+    await dialog.getByText("2 estaciones encontradas.").waitFor();
+    await select(dialog, "D zq", "Código secreto");
+    assert.deepEqual(
+      (await listed(dialog)).map((cells) => cells.slice(0, 5)),
+      [
+        ["2", "", "¿Capital de Perú?", "Lima", ""],
+        ["5", "Fuente", "", "", "K7QX"],
+      ],
+    );
+  },
+
   async "the largest table is listed in full on a phone, and is not added while a change is unread"(stage) {
     const page = await prepared(stage, "largest", { viewport: { width: 360, height: 740 }, serviceWorkers: "block" });
     const spare = Array.from({ length: 253 }, (_, at) => `zq${at}`);
     const lines = Array.from({ length: 1024 }, (_, at) => `Stop ${at},What follows ${at}?,${at + 1},${at + 2}`);
     const dialog = await drop(page, "all.csv", [`name,question,answer,${spare}`, ...lines, "Last,Why?"].join("\n"));
     await dialog.getByText("1,024 stations found. 1 row left out.").waitFor();
+    const { y } = await dialog.getByText("What follows 0?", { exact: true }).last().boundingBox();
+    await stage.picture(page, "import-largest");
+    assert.ok(y < 600, `the first row begins at ${y}`);
+    await dialog.getByText("What each column contains").press("Enter");
     assert.equal((await listed(dialog)).length, 1025);
     assert.equal(await dialog.locator(".import-columns select").count(), 256);
     await dialog.getByLabel("Only rows with messages").check();

@@ -1,5 +1,5 @@
 /** The import dialog's controls for how a table is read: a menu for each column, and the importer's questions. */
-import { html } from "../../../vendor/preact.js";
+import { html, useState } from "../../../vendor/preact.js";
 import { Choice } from "../choice.js";
 import { explain } from "./faults.js";
 import { Example } from "./rows.js";
@@ -48,11 +48,14 @@ function HeaderMenu({ line, lines, set }) {
 }
 
 /**
- * @param {{ tables: Table[], plan: Plan, pending: boolean, asking: boolean, change: (plan: Plan) => void }} props
+ * @param {{ tables: Table[], plan: Plan, pending: boolean, asking: boolean, found: boolean,
+ *   change: (plan: Plan) => void }} props
  *   While `plan` is `pending`, the menus show it instead of `tables`. While the importer is `asking`, the key has no
  *   menu, which would suggest an answer.
  */
-export function Columns({ tables, plan, pending, asking, change }) {
+export function Columns({ tables, plan, pending, asking, found, change }) {
+  // On a phone, the menus would push the rows out of sight.
+  const [unfolded] = useState(() => !(found || asking) || !matchMedia("(max-width: 50rem)").matches);
   const menus = (/** @type {Table} */ { line, key, columns, lines = [] }, /** @type {number} */ at) => {
     const table = tables.length > 1 ? `${at + 1}.` : "";
     const menu = (/** @type {"columns" | "key"} */ name, /** @type {string} */ prefix, /** @type {string} */ read) => ({
@@ -69,13 +72,11 @@ export function Columns({ tables, plan, pending, asking, change }) {
       />`;
     };
     const setHeader = (/** @type {string} */ header) => change({ header });
-    return html`<details class="import-plan" open>
+    return html`<details class="import-plan" open=${unfolded}>
       <summary>${w.columns}${table && ` (${w.line(line)})`}</summary>
+      ${at === 0 && html`<${HeaderMenu} line=${Number(plan.header ?? line)} lines=${lines} set=${setHeader} />`}
       <div class="import-columns">${columns.map(column)}</div>
-      <div class="import-settings">
-        ${at === 0 && html`<${HeaderMenu} line=${Number(plan.header ?? line)} lines=${lines} set=${setHeader} />`}
-        ${key && !asking && html`<${Menu} label=${w.key} options=${w.keys} ...${menu("key", table, key)} />`}
-      </div>
+      ${key && !asking && html`<${Menu} label=${w.key} options=${w.keys} ...${menu("key", table, key)} />`}
     </details>`;
   };
   return tables.map(menus);

@@ -33,6 +33,8 @@ import { wordsOf } from "../../../shared/words.js";
 /** @type {typeof import("../words/import-en.js").default} */
 const w = wordsOf("import");
 
+const NAMES_SHOWN = 8;
+
 /** A new hunt has no id yet, and the administrator may name any. */
 const pathOf = (/** @type {string} */ id) => `/v1/hunts/${id || "new"}/import`;
 
@@ -162,11 +164,10 @@ function statusOf(/** @type {Imported} */ imported) {
 
 /** @param {{ imported: Imported }} props */
 function Report({ imported }) {
-  const { treasures, rows, tables, asks, errors, error_count, notes, ignored } = imported;
+  const { treasures, rows, asks, errors, error_count, notes, ignored } = imported;
   if (asks.length > 0 || lacksRoles(imported)) return null;
-  // The menus show a table's unused columns.
-  const unused = tables.length > 0 ? [] : ignored.names;
-  return html`${unused.length > 0 && html`<p class="quiet">${w.ignoredNames(unused.join(", "))}</p>`}
+  const unused = ignored.names.slice(0, NAMES_SHOWN).join(", ") + (ignored.names.length > NAMES_SHOWN ? ", …" : "");
+  return html`${unused && html`<p class="quiet">${w.ignoredNames(unused)}</p>`}
     ${ignored.lines > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredLines(ignored.lines)}</p>`}
     ${ignored.others > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredOthers(ignored.others)}</p>`}
     <${Rows} ...${{ rows, errors, notes }} unlisted=${error_count - errors.length} />`;
@@ -220,7 +221,7 @@ function Review({ id, file, room = STATIONS_MAX, add, close }) {
       imported &&
       html`<div class=${tables.length + imported.rows.length + asks.length > 0 ? "import-body" : ""} aria-busy=${busy}>
         ${[...answered, ...(pending ? [] : asks.map((ask) => ({ ask })))].map(question)}
-        <${Columns} ...${{ tables, plan, pending, change }} asking=${asks.length > 0} />
+        <${Columns} ...${{ tables, plan, pending, change }} asking=${asks.length > 0} found=${found > 0} />
         ${found > 0 && html`<${Kinds} treasures=${treasures} /><${Options} imported=${imported} />`}
         <${Report} imported=${imported} />
       </div>`

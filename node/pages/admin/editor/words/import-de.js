@@ -25,7 +25,7 @@ export default {
   },
   kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   assign: "Wähle, was in jeder Spalte steht. Eine Station braucht eine richtige Antwort, einen Ort oder einen Code.",
-  unclear: "Diese Datei lässt sich auf mehrere Arten lesen. Welche ist gemeint?",
+  unclear: "Diese Datei lässt sich auf mehrere Arten lesen.",
   columns: "Was in jeder Spalte steht",
   header: "Überschriften stehen in",
   noHeader: "Keiner Zeile",

@@ -18,7 +18,7 @@ export default {
   kinds: { typed: "Typed answers", choices: "Multiple choice", tips: "With tips", after: "With a text after the find" },
   kindCount: (/** @type {string} */ kind, /** @type {number} */ stations) => `${kind}: ${count(stations)}`,
   assign: "Choose what each column contains. A station needs a right answer, a place or a code.",
-  unclear: "This file can be read in more than one way. Which did you mean?",
+  unclear: "This file can be read in more than one way.",
   columns: "What each column contains",
   header: "Headings are in",
   noHeader: "No line",

@@ -26,7 +26,7 @@ export default {
   },
   kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   assign: "Elige qué contiene cada columna. Una estación necesita una respuesta correcta, un lugar o un código.",
-  unclear: "Este archivo se puede leer de varias formas. ¿Cuál es la correcta?",
+  unclear: "Este archivo se puede leer de varias formas.",
   columns: "Qué contiene cada columna",
   header: "Línea de los encabezados",
   noHeader: "Ninguna",

@@ -24,7 +24,7 @@ export default {
   },
   kindCount: (kind, stations) => `${kind}\u00a0: ${count(stations)}`,
   assign: "Indiquez le contenu de chaque colonne. Une étape a besoin d’une bonne réponse, d’un lieu ou d’un code.",
-  unclear: "Ce fichier peut se lire de plusieurs façons. Laquelle est la bonne\u202f?",
+  unclear: "Ce fichier peut se lire de plusieurs façons.",
   columns: "Contenu de chaque colonne",
   header: "Ligne des en-têtes",
   noHeader: "Aucune",
