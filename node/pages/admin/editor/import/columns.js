@@ -87,8 +87,12 @@ export function Question({ ask, tables, chosen, choose }) {
   const columns = tables[(ask.table ?? 1) - 1]?.columns ?? [];
   const assignment = (/** @type {[string, Role]} */ [letter, role]) =>
     w.assignment(letter, columns.find((one) => one.letter === letter)?.heading ?? "", w.roles[role]);
-  const labelOf = (/** @type {Option} */ { key, roles = {} }) =>
-    key ? `${w.key} ${w.keys[key]}` : Object.entries(roles).map(assignment).join(" · ");
+  const labelOf = (/** @type {Option} */ { key, roles = {} }) => {
+    const used = Object.entries(roles).filter(([, role]) => role !== "ignore");
+    return key
+      ? `${w.key} ${w.keys[key]}`
+      : (used.length > 0 ? used : Object.entries(roles)).map(assignment).join(" · ");
+  };
   const { text, translated } = explain(ask);
   return html`<div class="import-ask">
     <${Choice}
