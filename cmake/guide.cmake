@@ -57,7 +57,7 @@ function(guide_page file ret_html)
         string(REPLACE "href=\"${name}.md" "href=\"${name}.html" body "${body}")
     endforeach()
     # The rest of the manual is not served, so links to it become text.
-    string(REGEX REPLACE "<a href=\"[^\":]*\\.md(#[^\"]*)?\">([^<]*)</a>" "\\2" body "${body}")
+    string(REGEX REPLACE "<a href=\"[^\":]*\\.md(#[^\"]*)?\">(([^<]|</?code>)*)</a>" "\\2" body "${body}")
     add_anchors("${body}" body)
     title_of("${file}" title)
     string(CONFIGURE "${guide_template}" html @ONLY)

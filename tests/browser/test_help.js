@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { openHelp, visit, visitAdmin } from "./harness/steps.js";
 
-const TITLES = ["Event day", "The editor", "Importing places", "What players see"];
+const TITLES = ["Event day", "The editor", "Importing places", "How answers are compared", "What players see"];
 
 async function assertReadable(stage, page) {
   const state = await page.evaluate(() => ({
@@ -34,7 +34,7 @@ export const tests = {
       await stage.picture(page, `help-${title}`, { fullPage: true });
       for (const url of await page.locator("a").evaluateAll((all) => all.map((one) => one.href))) links.add(url);
     }
-    assert.ok([...links].some((url) => url.endsWith("/editor.html#answers")));
+    assert.ok([...links].some((url) => url.endsWith("/editor.html#preview")));
     for (const url of [...links].sort()) {
       await page.goto(url);
       assert.equal(await page.locator(url.includes("#") ? ":target" : "h1").count(), 1, url);
