@@ -1,3 +1,4 @@
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -20,7 +21,7 @@ unsigned csv_rate_header(const struct csv_rows *rows)
 {
     const unsigned count = csv_rows_filled(rows);
     unsigned known = 0, axes = 0, filled = 0;
-    bool has[PLACE_FIELD_CRS + 1] = {false};
+    bool has[PLACE_FIELD_CRS + 1] = {false}, compass[UCHAR_MAX + 1] = {false};
     for (unsigned i = 0; i < count; i++) {
         if (rows->cells[i][0] == '\0')
             continue;
@@ -34,9 +35,14 @@ unsigned csv_rate_header(const struct csv_rows *rows)
             continue;
         known += heading.field != PLACE_FIELD_NONE;
         axes += heading.certainty == HEADING_AXIS;
+        if (heading.certainty == HEADING_AXIS)
+            compass[(unsigned char)heading.letters[heading.axis == AXIS_LONGITUDE]] = true;
         has[heading.field] |=
             heading.field != PLACE_FIELD_POSITION || heading.certainty == HEADING_SURE;
     }
+    /* North and South, with no other heading, are the choices of a question. */
+    if (known == axes && ((compass['N'] && compass['S']) || (compass['E'] && compass['W'])))
+        return 0;
     /* A lone "Coordinates" may be a title, or a row that is split at the wrong separator. */
     const bool certain = (has[PLACE_FIELD_LATITUDE] && has[PLACE_FIELD_LONGITUDE]) ||
                          (has[PLACE_FIELD_POSITION] && filled > 1);

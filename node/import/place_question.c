@@ -486,7 +486,11 @@ void place_read_question(struct place_reading *reading)
     const bool no_titles = reading->places->no_titles;
     const bool marked = fields->key == PLAN_MARKS && cells.choices.count > 0 && !no_titles;
     read_text(reading);
-    if (no_titles || marked)
+    const struct heading *first = cells.answers.count > 0 ? &cells.answers.items[0]->heading : NULL;
+    /* "Correct" names a choice, so it is nothing to type. */
+    const bool idle = first != NULL && first->role == ANSWERS_MARK && !first->assigned &&
+                      cells.choices.count == 0;
+    if (no_titles || marked || idle)
         ignore(reading, &cells.answers);
     if (!marked)
         ignore(reading, &cells.marks);

@@ -124,17 +124,17 @@ static void find_choices(struct column_set set)
         convert(set, field, UNNAMED, PLACE_FIELD_CHOICE);
 }
 
-/* Several columns count in their order, unless each heading has a label of its own. */
+/* Several columns count in their order, unless their headings tell them apart. */
 static void number(struct column_set set, enum place_field field)
 {
-    uint64_t labels = 1;
+    uint64_t labels = 0;
     bool own = true;
     unsigned count = 0;
     for (const struct proposal_column *one = set.list; one < set.list + set.count; one++) {
         const uint64_t label = UINT64_C(1) << (one->heading->ordinal % 64);
         if (one->heading->field != field)
             continue;
-        own &= (labels & label) == 0;
+        own &= (labels & label) == 0 && (one->heading->ordinal > 0 || !one->heading->assigned);
         labels |= label;
         count++;
     }

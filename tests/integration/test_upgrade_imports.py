@@ -70,7 +70,7 @@ def test_only_the_corrected_inputs_are_read_differently() -> None:
     samples += [Sample(path.name, workbook(path.read_bytes())) for path in (CORPUS / "import_workbook").iterdir()]
     samples += [sample for program in programs for sample in unit_samples(program)]
     assert not CORRECTED - {sample.origin for sample in samples}, CORRECTED - {sample.origin for sample in samples}
-    compared = [sample for sample in dict.fromkeys(samples) if sample.origin not in CORRECTED]
+    compared = {sample.content: sample for sample in samples if sample.origin not in CORRECTED}.values()
     assert len(compared) > 500, len(compared)
     differences = []
     for sample in compared:

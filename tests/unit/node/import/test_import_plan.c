@@ -329,6 +329,20 @@ TEST(choices_without_labels_count_by_their_columns)
 {
     assert_plan("Option;Option;Option;Answer\noak;;ash;3", PROPOSED,
                 ROLES "(any)\n2 [oak] [ash] <ash>\n");
+    assert_plan("Options;Option A;Option B;Answer\n;oak;elm;B\nfir|yew;;;B", PROPOSED,
+                ROLES "(any)\n2 [oak] [elm] <elm>\n3 [fir] [yew] <yew>\n");
+}
+
+TEST(a_key_without_choices_is_no_typed_answer)
+{
+    assert_plan("Option A;Option B;Option C;Correct\noak;elm;ash;B\n;;;A", PROPOSED,
+                ROLES "(any)\n2 [oak] [elm] [ash] <elm>\n3!\nno_position\n");
+}
+
+TEST(compass_points_as_choices_are_no_header)
+{
+    assert_plan(NUMBERED "Nord;Süd;Ost;B\nNorth;East;West;3", PROPOSED,
+                ROLES "(any)\n2 [Nord] [Süd] [Ost] <Süd>\n3 [North] [East] [West] <West>\n");
 }
 
 /* --- Marks ------------------------------------------------------------------------------------ */
