@@ -41,7 +41,7 @@ struct labels labels_read(const char *text)
     return valid ? labels : (struct labels){0};
 }
 
-enum mark labels_read_mark(const char *text)
+enum mark_meaning labels_read_mark(const char *text)
 {
     struct words words;
     const bool word = !has_meaningful_sign(text) && words_split(&words, text, false);

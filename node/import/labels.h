@@ -14,13 +14,13 @@ struct labels {
 /* Reads a label or a list of them: "2", "b)", "Option B", "A or C". Any other text has none. */
 struct labels labels_read(const char *text);
 
-enum mark {
+enum mark_meaning {
     MARK_INVALID,
     MARK_WRONG,
     MARK_RIGHT,
 };
 
 /* Reads a cell such as "x", "1", "no" or "wahr". */
-enum mark labels_read_mark(const char *text);
+enum mark_meaning labels_read_mark(const char *text);
 
 #endif

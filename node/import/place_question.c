@@ -384,7 +384,7 @@ static unsigned pick_marked(const struct place_reading *reading, const struct ce
         const struct field_text *cell = marks->items[i];
         const unsigned label = cell->heading.ordinal > 0 ? cell->heading.ordinal : 1;
         const unsigned choice = label <= LABEL_MAX ? find_by_labels(choices, 1u << label) : 0;
-        const enum mark mark = labels_read_mark(cell->text);
+        const enum mark_meaning mark = labels_read_mark(cell->text);
         if (mark == MARK_WRONG)
             continue;
         picked |= choice;

@@ -54,7 +54,7 @@ struct column_set {
 };
 
 /* The unassigned columns with a field and one of some answers_role. */
-struct selection {
+struct column_selection {
     unsigned columns, assigned; /* `assigned` counts those that were left out */
     unsigned filled;
     bool lists, only_marks;
@@ -67,10 +67,10 @@ static bool is_one_of(const struct heading *heading, enum place_field field, uns
     return heading->field == field && (BIT(heading->role) & roles) != 0;
 }
 
-static struct selection select_columns(struct column_set set, enum place_field field,
-                                       unsigned roles)
+static struct column_selection select_columns(struct column_set set, enum place_field field,
+                                              unsigned roles)
 {
-    struct selection found = {.only_marks = true};
+    struct column_selection found = {.only_marks = true};
     for (const struct proposal_column *one = set.list; one < set.list + set.count; one++) {
         if (!is_one_of(one->heading, field, roles))
             continue;
@@ -90,7 +90,7 @@ static struct selection select_columns(struct column_set set, enum place_field f
 
 static unsigned count_columns(struct column_set set, enum place_field field, unsigned roles)
 {
-    const struct selection found = select_columns(set, field, roles);
+    const struct column_selection found = select_columns(set, field, roles);
     return found.columns + found.assigned;
 }
 
@@ -108,9 +108,9 @@ static void convert(struct column_set set, enum place_field from, unsigned roles
 static void find_choices(struct column_set set)
 {
     const enum place_field field = PLACE_FIELD_ANSWERS;
-    const struct selection numbered = select_columns(set, field, BIT(ANSWERS_NUMBERED));
-    const struct selection unnamed = select_columns(set, field, UNNAMED);
-    const struct selection marks = select_columns(set, PLACE_FIELD_MARK, ALL);
+    const struct column_selection numbered = select_columns(set, field, BIT(ANSWERS_NUMBERED));
+    const struct column_selection unnamed = select_columns(set, field, UNNAMED);
+    const struct column_selection marks = select_columns(set, PLACE_FIELD_MARK, ALL);
     if (select_columns(set, PLACE_FIELD_CHOICE, ALL).filled > 0 || unnamed.filled == 0)
         return;
     const bool keyed = count_columns(set, field, BIT(ANSWERS_PLAIN)) > 0
@@ -155,7 +155,7 @@ void proposal_sort(struct proposal_column *columns, unsigned count)
                                                   [ANSWERS_SOLUTION] = 3,
                                                   [ANSWERS_MARK] = 4};
     const struct column_set set = {columns, count};
-    const struct selection keys = select_columns(set, PLACE_FIELD_ANSWERS, KEYS);
+    const struct column_selection keys = select_columns(set, PLACE_FIELD_ANSWERS, KEYS);
     /* "Answer 2 correct", or "Correct" after each answer. */
     if (keys.only_marks && keys.later_filled &&
         keys.columns == count_columns(set, PLACE_FIELD_ANSWERS, UNNAMED) +
@@ -164,7 +164,7 @@ void proposal_sort(struct proposal_column *columns, unsigned count)
     else if (keys.filled > 0)
         convert(set, PLACE_FIELD_MARK, ALL, PLACE_FIELD_NONE);
     find_choices(set);
-    const struct selection choices = select_columns(set, PLACE_FIELD_CHOICE, ALL);
+    const struct column_selection choices = select_columns(set, PLACE_FIELD_CHOICE, ALL);
     if (choices.columns + choices.assigned < CHOICES_MIN)
         convert(set, PLACE_FIELD_MARK, ALL, PLACE_FIELD_NONE);
     if (choices.filled < CHOICES_MIN && !choices.lists && choices.assigned == 0)
