@@ -447,7 +447,7 @@ static void note_title(const struct place_reading *reading)
 static void read_answers(struct place_reading *reading, struct question_cells *cells)
 {
     struct cell_texts answers = {0};
-    if (!add_cells(reading, &answers, &cells->answers, true))
+    if (!add_cells(reading, &answers, &cells->answers, true) || answers.count == 0)
         return;
     if (answers.count > ANSWERS_MAX) {
         place_reject(reading, fault_too_many_answers(ANSWERS_MAX));

@@ -4557,7 +4557,7 @@ components:
       items: { $ref: "#/components/schemas/Fault" }
     ImportReport:
       type: object
-      required: [errors, error_count, notes, ignored]
+      required: [errors, error_count, notes, ignored, tables, rows]
       properties:
         errors: { $ref: "#/components/schemas/ImportFaults" }
         error_count: { type: integer, minimum: 0, description: Includes the errors that are not listed. }
