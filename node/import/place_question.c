@@ -447,7 +447,7 @@ static void note_title(const struct place_reading *reading)
 static void read_answers(struct place_reading *reading, struct question_cells *cells)
 {
     struct cell_texts answers = {0};
-    if (!add_cells(reading, &answers, &cells->answers, true) || answers.count == 0)
+    if (!add_cells(reading, &answers, &cells->answers, true))
         return;
     if (answers.count > ANSWERS_MAX) {
         place_reject(reading, fault_too_many_answers(ANSWERS_MAX));
@@ -474,6 +474,15 @@ static void read_text(struct place_reading *reading)
                          "\n\t");
 }
 
+/* "Correct" names a choice, so without choices it is nothing to type. */
+static bool is_idle_key(const struct question_cells *cells)
+{
+    if (cells->answers.count == 0 || cells->choices.count > 0)
+        return false;
+    const struct heading *heading = &cells->answers.items[0]->heading;
+    return heading->role == ANSWERS_MARK && !heading->assigned;
+}
+
 void place_read_question(struct place_reading *reading)
 {
     const struct import_place *place = &reading->place;
@@ -486,11 +495,7 @@ void place_read_question(struct place_reading *reading)
     const bool no_titles = reading->places->no_titles;
     const bool marked = fields->key == PLAN_MARKS && cells.choices.count > 0 && !no_titles;
     read_text(reading);
-    const struct heading *first = cells.answers.count > 0 ? &cells.answers.items[0]->heading : NULL;
-    /* "Correct" names a choice, so it is nothing to type. */
-    const bool idle = first != NULL && first->role == ANSWERS_MARK && !first->assigned &&
-                      cells.choices.count == 0;
-    if (no_titles || marked || idle)
+    if (no_titles || marked || is_idle_key(&cells))
         ignore(reading, &cells.answers);
     if (!marked)
         ignore(reading, &cells.marks);
