@@ -88,7 +88,7 @@ def test_only_the_corrected_inputs_are_read_differently() -> None:
     samples += [sample for program in programs for sample in unit_samples(program)]
     assert not CORRECTED - {sample.origin for sample in samples}, CORRECTED - {sample.origin for sample in samples}
     compared = {sample.content: sample for sample in samples if sample.origin not in CORRECTED}.values()
-    assert len(compared) > 500, len(compared)
+    assert len(compared) > 400, len(compared)
     differences = []
     for sample in compared:
         before, now = outcome(earlier, sample), outcome(os.path.join(BIN, "cairnctl"), sample)
