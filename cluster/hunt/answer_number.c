@@ -243,7 +243,11 @@ static struct number_reading read_fraction(const char *body)
 static void read_parts(struct number_reading ret_readings[2], enum matcher_edition edition,
                        const struct number_parts *parts)
 {
-    const char *body = edition == MATCHER_SECOND && changes_value(parts->tail) ? "" : parts->body;
+    const char *body = parts->body;
+    if (body[0] == '\0' || (edition == MATCHER_SECOND && changes_value(parts->tail))) {
+        ret_readings[0] = ret_readings[1] = (struct number_reading){0};
+        return;
+    }
     ret_readings[0] = strchr(body, '/') != NULL ? read_fraction(body) : read_decimal(body, ".");
     ret_readings[1] = read_decimal(body, ",");
 }

@@ -125,8 +125,9 @@ def ampersands(game: Game) -> Iterator[None]:
     """Each key is compared five times, and each answer with the player's earlier ones."""
     game.publish("ampersands", [question("quiz", [key[:-1] + "&" for key in LONG_KEYS], wrong_cost=1)])
     yield
-    for letter in "abc":
-        game.flood("ampersands", {"treasure": "quiz", "answer": LIGATURE * 20 + "&" + letter}, "nothing")
+    game.each(lambda player: game.claim("ampersands", [
+        {"player": player_id(player), "seq": seq, "time_ms": 1, "treasure": "quiz", "answer": f"{LIGATURE * 20}&{seq}"}
+        for seq in range(1, PER_PLAYER + 1)], "nothing"), range(game.extent.claims // (5 * PER_PLAYER) + 1))
 
 
 def restart(game: Game) -> Iterator[None]:
@@ -295,8 +296,8 @@ class Case:
 
 CASES = (
     Case(answers, "the costliest answers, against eight of the costliest keys"),
-    Case(ampersands, "the same with ampersands, after other wrong answers"),
     Case(restart, "a restart that replays them", restarts=True),
+    Case(ampersands, "such answers with ampersands, after other wrong answers"),
     Case(codes, "wrong codes, against 8192 codes"),
     Case(crowded, "positions that hit 1008 treasures with 16 `requires` each"),
     Case(routes, "positions that hit 64 stations of 16 treasures each"),

@@ -74,7 +74,7 @@ static uint32_t write_verdict(struct json_text *text, const struct definition *d
                               const struct list_line *line)
 {
     const struct treasure *treasure = display_treasure(definition, line->treasure);
-    if (treasure == NULL) {
+    if (definition == NULL || treasure == NULL) {
         json_text_add_string(text, "form", line->answer.text);
         return 0;
     }
