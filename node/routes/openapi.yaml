@@ -4163,11 +4163,11 @@ components:
     WrongAnswers:
       type: object
       additionalProperties: false
-      required: [wrong_answers]
+      required: [version, wrong_answers]
       properties:
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         full: { const: true, description: "A range has no space for more of the answers that only `keep_answers` stores, so the list may be incomplete. Requires level 13." }
-        version: { type: integer, minimum: 1, description: "The hunt's newest published version, which decides `right`." }
+        version: { type: integer, minimum: 0, description: "The hunt's newest published version, which decides `right`; 0 if it has none." }
         wrong_answers:
           type: array
           maxItems: 1000

@@ -133,8 +133,7 @@ void wrong_answers_write(struct json_text *text, const struct wrong_answers *pag
         return;
     }
     json_text_object(text);
-    if (page->version != 0)
-        json_text_add_number(text, "version", page->version);
+    json_text_add_number(text, "version", page->version);
     routes_write_behind(text, page->behind_since_ms);
     routes_write_flag(text, "full", page->full);
     json_text_add_array(text, "wrong_answers");
