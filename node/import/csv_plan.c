@@ -118,12 +118,12 @@ bool csv_plan(struct csv_table *table, struct import_places *places)
         note_ignored(table, &places->ignored);
     propose(table);
     const unsigned marks = count_role(table, PLACE_FIELD_MARK);
-    table->has_choices = count_role(table, PLACE_FIELD_CHOICE) > 0;
+    const unsigned choices = count_role(table, PLACE_FIELD_CHOICE);
+    table->has_choices = choices > 0;
     table->key = plan_requested_key(&places->request, places->table_count);
     if (table->key == PLAN_UNDECIDED && marks > 0)
         table->key = PLAN_MARKS;
-    table->stacked =
-        table->key == PLAN_MARKS && marks == 1 && count_role(table, PLACE_FIELD_CHOICE) == 1;
+    table->stacked = table->key == PLAN_MARKS && marks == 1 && choices == 1;
     for (unsigned i = 0; table->stacked && i < table->count; i++) {
         struct heading *heading = &table->columns[i].heading;
         if (heading->field == PLACE_FIELD_CHOICE || heading->field == PLACE_FIELD_MARK)
@@ -151,6 +151,9 @@ void csv_review_row(struct csv_table *table, const struct place_fields *fields,
     const struct field_list answers = fields_answers(fields, NULL);
     for (unsigned i = 0; i < answers.count; i++)
         use_text(table, answers.items[i]);
+    const struct field_list choices = fields_list(fields, PLACE_FIELD_CHOICE);
+    for (unsigned i = 0; i < choices.count; i++)
+        table->columns[choices.items[i]->column - 1].gave_choice = true;
     for (const struct field_text *text = fields->texts; text < fields->texts + PLACE_SINGLE_FIELDS;
          text++) {
         use_text(table, text);
@@ -226,6 +229,8 @@ static enum place_field role_of(const struct csv_column *column, bool read)
     const struct heading *heading = &column->heading;
     if (heading->assigned)
         return heading->field;
+    if (column->gave_choice)
+        return PLACE_FIELD_CHOICE;
     if (column->role == ROLE_TEXT)
         return read && heading->field <= PLACE_FIELD_ANSWERS && column->filled > 0 && !column->used
                    ? PLACE_FIELD_NONE

@@ -36,7 +36,6 @@ struct csv_header {
     unsigned cells;  /* breaks ties */
     const struct separator *separator;
     struct csv_mark mark;
-    unsigned numbers_above; /* rows that may have been meant as places */
 };
 
 /* Replaces `best` if this separator yields a better header. The search ends at the first row of
@@ -44,7 +43,6 @@ struct csv_header {
 static enum status search(struct csv_rows *rows, const struct separator *separator,
                           struct csv_header *best)
 {
-    unsigned numbers = 0;
     bool certain = false;
     for (unsigned i = 0; i < TITLE_ROWS_MAX; i++) {
         const struct csv_mark mark = csv_rows_mark(rows);
@@ -57,9 +55,8 @@ static enum status search(struct csv_rows *rows, const struct separator *separat
         const unsigned cells = csv_rows_filled(rows);
         if (rating > best->rating ||
             (rating == best->rating && separator != best->separator && cells > best->cells))
-            *best = (struct csv_header){rating, cells, separator, mark, numbers};
+            *best = (struct csv_header){rating, cells, separator, mark};
         certain |= rating >= CSV_HEADER_CERTAIN;
-        numbers += !csv_is_wordy(rows);
     }
     return STATUS_OK;
 }
@@ -71,7 +68,7 @@ static enum status locate(struct csv_rows *rows, const struct plan_request *requ
 {
     struct csv_header found = {.separator = separator, .mark = csv_rows_mark(rows)};
     const bool headed = !request->has_header || request->header > 0;
-    unsigned regular = 1, before = 0, numbers = 0, filled = 0;
+    unsigned regular = 1, before = 0, filled = 0;
     enum status status = STATUS_OK;
     for (unsigned i = 0; i < TITLE_ROWS_MAX || rows->line < request->header; i++) {
         const struct csv_mark mark = csv_rows_mark(rows);
@@ -81,13 +78,11 @@ static enum status locate(struct csv_rows *rows, const struct plan_request *requ
         if (cells > 0 &&
             (request->has_header ? rows->line == request->header : filled < 2 && cells > filled)) {
             found.mark = mark;
-            found.numbers_above = numbers;
             filled = cells;
         }
         found.cells = cells > found.cells ? cells : found.cells;
         regular += rows->count < 2 ? 0 : rows->count == before ? 2 : 1;
         before = rows->count;
-        numbers += !csv_is_wordy(rows);
     }
     found.rating = filled > 0 || !headed ? regular : 0;
     if (found.rating > best->rating)
@@ -127,6 +122,31 @@ static enum status find_header(struct csv_reading *reading, const struct csv_sou
         csv_rows_close(&reading->rows);
     }
     return status;
+}
+
+/* Reports the rows above the header, unless they are a mere title: one cell with a text. */
+static enum status skip_to_header(struct csv_reading *reading, struct csv_mark header)
+{
+    struct csv_rows *rows = &reading->rows;
+    uint32_t first = 0, last = 0, count = 0, cells = 0;
+    bool wordy = true;
+    while (rows->next_line < header.line || rows->next_cell < header.cell) {
+        const enum status status = csv_rows_next(rows);
+        if (status != STATUS_OK)
+            return status;
+        if (!rows->damaged && csv_rows_filled(rows) == 0)
+            continue;
+        for (unsigned i = 0, end = csv_rows_filled(rows); i < end; i++)
+            cells += rows->cells[i][0] != '\0';
+        first = count++ == 0 ? rows->line : first;
+        last = rows->line;
+        wordy &= csv_is_wordy(rows);
+    }
+    if (count == 0 || (count == 1 && cells == 1 && wordy))
+        return STATUS_OK;
+    reading->places->ignored.counts[IGNORED_TITLE_ROW] = count;
+    hunt_fault(&reading->places->notes, first, "", fault_above_header(last));
+    return STATUS_OK;
 }
 
 /* Lists the first rows, one of which may be the header. */
@@ -187,21 +207,26 @@ static enum aggregate find_label(const struct csv_rows *rows, const struct place
     return label;
 }
 
-/* Applies the plan to the current row. Returns false if it is empty, or after reporting an error.
- */
+/* Reports the current row if its cells cannot be matched with the columns. */
+static enum status reject_malformed(const struct csv_reading *reading)
+{
+    const struct csv_rows *rows = &reading->rows;
+    const unsigned count = csv_rows_filled(rows);
+    if (!rows->damaged && count <= reading->table.count)
+        return STATUS_OK;
+    return places_reject_line(reading->places, rows->line,
+                              rows->damaged ? fault_invalid_row__quote()
+                                            : fault_invalid_row(count, reading->table.count));
+}
+
+/* Applies the plan to the current row. Returns false if it is empty or malformed. */
 static bool read_row(const struct csv_reading *reading, struct import_places *places,
                      struct place_fields *fields)
 {
     const struct csv_rows *rows = &reading->rows;
     const struct csv_table *table = &reading->table;
     const unsigned count = csv_rows_filled(rows);
-    if (rows->damaged || count > table->count) {
-        hunt_fault(&places->faults, rows->line, "",
-                   rows->damaged ? fault_invalid_row__quote()
-                                 : fault_invalid_row(count, table->count));
-        return false;
-    }
-    if (count == 0)
+    if (count == 0 || count > table->count)
         return false;
     fields_begin(fields, rows->line, &places->ignored);
     fields->hidden = rows->hidden;
@@ -214,6 +239,7 @@ static bool read_row(const struct csv_reading *reading, struct import_places *pl
                 fields, &table->columns[i].heading,
                 (struct field_cell){rows->cells[i], rows->kinds[i], rows->displays[i], i + 1});
     }
+    fields_use_spare_choices(fields);
     fields->label = find_label(rows, fields);
     return true;
 }
@@ -255,8 +281,10 @@ static enum status read_rows(struct csv_reading *reading)
     uint32_t first = 0, continued = 0, stacked = 0;
     enum status status = STATUS_OK, end = STATUS_OK;
     while (status == STATUS_OK && next_row(reading, &end)) {
-        if (!read_row(reading, places, row))
+        if (!read_row(reading, places, row)) {
+            status = reject_malformed(reading);
             continue;
+        }
         csv_review_row(table, row, places);
         const bool continues = before != NULL && fields_continue(before, row);
         first = first == 0 && fields_answers(row, NULL).count > 1 ? row->line : first;
@@ -352,8 +380,11 @@ static enum status read_tables(struct csv_reading *reading, const struct csv_sou
     if (known && source->sheet == NULL)
         places_add_form(places, header.separator->name);
     places->ignored.table = true;
-    places->ignored.counts[IGNORED_TITLE_ROW] = known ? header.numbers_above : 0;
     status = open_rows(reading, source, header.separator);
+    const struct csv_mark start = csv_rows_mark(&reading->rows);
+    if (status == STATUS_OK && known)
+        status = skip_to_header(reading, header.mark);
+    csv_rows_rewind(&reading->rows, start);
     if (status == STATUS_OK)
         status = list_lines(reading);
     if (status == STATUS_OK)

@@ -1,6 +1,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/import/csv_table.h"
 #include "node/import/notation.h"
@@ -77,6 +78,26 @@ static bool has_coordinates(const struct csv_rows *rows)
     return false;
 }
 
+/* Detects the header of a table of questions or codes. Without a column of questions, data could
+ * resemble one, so every heading must be known. */
+static bool is_header_without_positions(const struct csv_rows *rows)
+{
+    bool has[PLACE_FIELD_CRS + 1] = {false}, asks = false;
+    for (unsigned i = 0, count = csv_rows_filled(rows); i < count; i++) {
+        struct heading quiz;
+        const char *cell = rows->cells[i];
+        if (cell[0] == '\0')
+            continue;
+        const struct heading heading = heading_read(cell);
+        if (heading.field == PLACE_FIELD_NAME && strpbrk(cell, "0123456789") != NULL)
+            return false;
+        has[heading.field] = true;
+        asks |= heading.field == PLACE_FIELD_QUESTION && heading_read_quiz(&quiz, cell);
+    }
+    return (has[PLACE_FIELD_ANSWERS] || has[PLACE_FIELD_CODE]) &&
+           (asks || (has[PLACE_FIELD_NAME] && !has[PLACE_FIELD_NONE]));
+}
+
 bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *rows)
 {
     char shown[QUOTED_BYTES];
@@ -84,9 +105,19 @@ bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *ro
     for (unsigned i = 0; i < table->count && same; i++)
         same = table->columns[i].covered ||
                strcmp(table->columns[i].heading.text, quoted(shown, csv_rows_cell(rows, i))) == 0;
-    /* The extra 4 stand for two known headings. */
-    return same || (csv_is_wordy(rows) && !has_coordinates(rows) &&
-                    csv_rate_header(rows) >= CSV_HEADER_CERTAIN + 4);
+    if (same || !csv_is_wordy(rows) || has_coordinates(rows))
+        return same;
+    /* Two known headings count 4. */
+    const unsigned rating = csv_rate_header(rows);
+    return rating >= CSV_HEADER_CERTAIN + 4 || (rating >= 4 && is_header_without_positions(rows));
+}
+
+/* Returns false for what stands in for a missing coordinate, such as "-", "?" or "n/a". */
+static bool may_be_unit(const char *cell)
+{
+    struct words words;
+    return strstr(cell, "°") != NULL ||
+           (words_split(&words, cell, false) && words.count > 0 && strcasecmp(cell, "n/a") != 0);
 }
 
 /* Merges a second header row, which has units such as "°N" and "°W", into the headings. Returns
@@ -103,13 +134,16 @@ static bool merge_units(struct csv_table *table, const struct csv_rows *rows)
         const char *cell = csv_rows_cell(rows, i);
         const bool angle = heading_is_angle(heading) || (heading->field == PLACE_FIELD_POSITION &&
                                                          heading->certainty == HEADING_SURE);
+        if (cell[0] != '\0' &&
+            (heading->field == PLACE_FIELD_ANSWERS || heading->field == PLACE_FIELD_CODE))
+            return false;
         (void)snprintf(text, sizeof text, "%s %s", heading->text, cell);
         merged[i] = cell[0] != '\0' ? heading_read(text) : *heading;
         if (merged[i].field != heading->field && angle)
             return false;
         if (merged[i].field != heading->field)
             merged[i] = *heading;
-        units += angle && cell[0] != '\0';
+        units += angle && may_be_unit(cell);
     }
     if (units == 0)
         return false;

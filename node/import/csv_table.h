@@ -27,9 +27,10 @@ enum column_role {
 struct csv_column {
     struct heading heading;
     enum column_role role;
-    enum axis axis; /* of an angle, a part or a hemisphere; unknown if the cells say it */
-    bool covered;   /* its heading is merged with the one to its left */
-    bool used;      /* a row has taken its name, its answer or the like from it */
+    enum axis axis;   /* of an angle, a part or a hemisphere; unknown if the cells say it */
+    bool covered;     /* its heading is merged with the one to its left */
+    bool used;        /* a row has taken its name, its answer or the like from it */
+    bool gave_choice; /* a row has taken a choice from it */
 
     /* Numbers of cells, of those that were surveyed. */
     struct cell_tally cells;

@@ -154,6 +154,7 @@ FAULT_2(invalid_cost, number, text, "a tip's cost must be a whole number from 0 
 
 /* Warnings. */
 FAULT_1(several_sheets, text, "only the sheet '{name}' is read: to import another, move it to the front")
+FAULT_1(above_header, number, "everything from here to line {line} is above the header, and is not imported: if it is a table, choose its first line as the `header`")
 FAULT_0(hidden_row, "is a hidden row, but is imported: delete it if it is not meant to be")
 FAULT_1(unknown_number_format, text, "the number format under '{column}' is not supported, so the stored number is used: check it, or type it as text")
 FAULT_1(raised_text, text, "the raised or lowered text under '{column}' is imported as ordinary text: check that it means the same")

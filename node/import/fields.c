@@ -96,7 +96,7 @@ struct field_list fields_answers(const struct place_fields *fields, struct ignor
 /* A dash among choices is kept for a warning, and a map's empty properties for the proposal. */
 static void add_listed(struct place_fields *fields, const struct field_text *text)
 {
-    const bool choice = text->heading.field == PLACE_FIELD_CHOICE ||
+    const bool choice = text->heading.field == PLACE_FIELD_CHOICE || text->heading.spare_choice ||
                         text->heading.field == PLACE_FIELD_WRONG_ANSWER;
     if (fields->planned && (choice ? text->text[0] == '\0' : !fields_is_given(text->text)))
         return;
@@ -147,6 +147,16 @@ void fields_put(struct place_fields *fields, const struct heading *heading, stru
         add_single(fields, &text);
     else if (heading->field < PLACE_TEXT_FIELDS)
         add_listed(fields, &text);
+}
+
+void fields_use_spare_choices(struct place_fields *fields)
+{
+    if (fields_list(fields, PLACE_FIELD_CHOICE).count > 0)
+        return;
+    for (unsigned i = 0; i < fields->listed_count; i++) {
+        if (fields->listed[i].heading.spare_choice)
+            fields->listed[i].heading.field = PLACE_FIELD_CHOICE;
+    }
 }
 
 void fields_offer(struct place_fields *fields, const struct heading *heading, const char *text,

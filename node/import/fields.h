@@ -58,7 +58,10 @@ struct field_cell {
  * rank wins. */
 void fields_put(struct place_fields *fields, const struct heading *heading, struct field_cell cell);
 
-/* Likewise for a property of a map's feature, whose role is yet to be proposed. */
+/* Completes a table's row: if it has no choices, the spare ones stand in. */
+void fields_use_spare_choices(struct place_fields *fields);
+
+/* Like fields_put(), for a property of a map's feature, whose role is yet to be proposed. */
 void fields_offer(struct place_fields *fields, const struct heading *heading, const char *text,
                   enum cell_kind kind);
 

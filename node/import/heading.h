@@ -73,8 +73,9 @@ struct heading {
     enum answers_role role;
     unsigned ordinal; /* 2 for "Tip 2" and "Option B"; 0 if it has none */
     bool lettered;
-    bool counted;  /* the ordinal comes from the order of the columns */
-    bool assigned; /* the organiser has chosen the field */
+    bool counted;      /* the ordinal comes from the order of the columns */
+    bool assigned;     /* the organiser has chosen the field */
+    bool spare_choice; /* an answer that is a choice in rows without other choices */
 };
 
 struct heading heading_read(const char *text);

@@ -2,19 +2,14 @@
 
 #include "node/hunts/hunt_json.h"
 
-static const char *unless_empty(const char *text)
-{
-    return text[0] != '\0' ? text : NULL;
-}
-
 static json_t *places_json(const struct import_places *places)
 {
     json_t *list = json_array();
     for (uint32_t i = 0; i < places->count; i++) {
         const struct import_place *place = &places->list[i];
         list = places_append(list, json_pack("{s:I, s:s*, s:s*}", "line", (json_int_t)place->line,
-                                             "name", unless_empty(place->name), "description",
-                                             unless_empty(place->note)));
+                                             "name", places_unless_empty(place->name),
+                                             "description", places_unless_empty(place->note)));
     }
     return list;
 }

@@ -109,6 +109,28 @@ static void ignore(const struct place_reading *reading, struct field_list *cells
     cells->count = 0;
 }
 
+/* A dash stands for an empty cell, which is unlikely among signs, or before the last of the
+ * choices' cells. `last` is its heading, or NULL. */
+static void note_dashes(const struct place_reading *reading, const struct cell_texts *texts,
+                        const struct heading *last)
+{
+    const struct place_fields *fields = reading->fields;
+    bool signs = false;
+    for (unsigned i = 0; i < texts->count; i++) {
+        struct words words;
+        signs |= words_split(&words, texts->list[i].text, false) && words.count == 0;
+    }
+    for (const struct field_text *one = fields->listed; one < fields->listed + fields->listed_count;
+         one++) {
+        const enum place_field field = one->heading.field;
+        if ((field == PLACE_FIELD_CHOICE || field == PLACE_FIELD_WRONG_ANSWER) &&
+            (signs ||
+             (last != NULL && field == last->field && one->heading.ordinal < last->ordinal)) &&
+            one->text[0] != '\0' && !fields_is_given(one->text))
+            place_warn(reading, fault_dash_choice(one->heading.text));
+    }
+}
+
 struct question_cells {
     struct field_list answers, choices, wrong, marks;
 };
@@ -179,6 +201,7 @@ static void read_typed(struct place_reading *reading, const struct cell_texts *a
 {
     const struct heading *last = &answers->list[answers->count - 1].cell->heading;
     read_tolerance(reading, answers);
+    note_dashes(reading, answers, NULL);
     for (unsigned i = 0; i < answers->count; i++) {
         if (!accept(reading, answers->list[i].text))
             return;
@@ -308,25 +331,13 @@ static bool check_choices(const struct place_reading *reading, const struct cell
     return true;
 }
 
-/* A dash stands for an empty cell, which is unlikely before a filled one. */
-static void note_dashes(const struct place_reading *reading, const struct heading *last)
-{
-    const struct place_fields *fields = reading->fields;
-    for (const struct field_text *one = fields->listed; one < fields->listed + fields->listed_count;
-         one++) {
-        if (one->heading.field == last->field && one->heading.ordinal < last->ordinal &&
-            one->text[0] != '\0' && !fields_is_given(one->text))
-            place_warn(reading, fault_dash_choice(one->heading.text));
-    }
-}
-
 static void keep_choices(struct place_reading *reading, const struct cell_texts *choices,
                          const struct field_list *cells)
 {
     struct import_place *place = &reading->place;
     if (place_omits(reading, cells->items[0]))
         return;
-    note_dashes(reading, &cells->items[cells->count - 1]->heading);
+    note_dashes(reading, choices, &cells->items[cells->count - 1]->heading);
     if (place->supply > 0)
         place_reject(reading, fault_not_for_prizes__choices());
     for (unsigned i = 0; i < choices->count; i++)

@@ -264,11 +264,6 @@ json_t *places_append(json_t *list, json_t *item)
     return NULL;
 }
 
-static const char *unless_empty(const char *text)
-{
-    return text[0] != '\0' ? text : NULL;
-}
-
 static json_t *texts_json(const char (*texts)[ANSWER_BYTES_MAX + 1], unsigned count)
 {
     json_t *list = count > 0 ? json_array() : NULL;
@@ -284,15 +279,24 @@ static enum status list_row(struct import_places *places, const struct import_pl
     const bool placed = place->latitude != 0 || place->longitude != 0;
     if (place->row >= PLACES_ROWS_MAX && (!valid || places->count >= TREASURES_MAX))
         return STATUS_OK;
-    json_t *row = json_pack(
-        "{s:I, s:b, s:s*, s:s*, s:o*, s:o*, s:s*, s:o*, s:o*}", "line", (json_int_t)place->line,
-        "imported", false, "name", unless_empty(place->name), "question",
-        unless_empty(place->question), "answers", texts_json(place->answers, place->answer_count),
-        "choices", texts_json(place->choices, place->choice_count), "code",
-        unless_empty(place->code.text), "lat", placed ? json_real(place->latitude / 1e7) : NULL,
-        "lon", placed ? json_real(place->longitude / 1e7) : NULL);
+    json_t *row = json_pack("{s:I, s:b, s:s*, s:s*, s:o*, s:o*, s:s*, s:o*, s:o*}", "line",
+                            (json_int_t)place->line, "imported", false, "name",
+                            places_unless_empty(place->name), "question",
+                            places_unless_empty(place->question), "answers",
+                            texts_json(place->answers, place->answer_count), "choices",
+                            texts_json(place->choices, place->choice_count), "code",
+                            places_unless_empty(place->code.text), "lat",
+                            placed ? json_real(place->latitude / 1e7) : NULL, "lon",
+                            placed ? json_real(place->longitude / 1e7) : NULL);
     places->rows = places_append(places->rows != NULL ? places->rows : json_array(), row);
     return places->rows != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+enum status places_reject_line(struct import_places *places, uint32_t line, struct hunt_fault fault)
+{
+    const struct import_place place = {.line = line, .row = json_array_size(places->rows)};
+    hunt_fault(&places->faults, line, "", fault);
+    return list_row(places, &place, false);
 }
 
 enum status places_take(struct import_places *places, struct place_fields *fields)

@@ -100,10 +100,20 @@ static inline bool places_have_titles(const struct import_places *places)
     return !places->no_titles && !places->neutral_ids;
 }
 
+/* For an optional member of a JSON object. */
+static inline const char *places_unless_empty(const char *text)
+{
+    return text[0] != '\0' ? text : NULL;
+}
+
 void places_fini(struct import_places *places);
 
 /* Converts the fields and adds the place, or records errors. May return STATUS_NO_MEMORY. */
 MUST_USE enum status places_take(struct import_places *places, struct place_fields *fields);
+
+/* Lists a line that has no fields as left out, with this error. May return STATUS_NO_MEMORY. */
+MUST_USE enum status places_reject_line(struct import_places *places, uint32_t line,
+                                        struct hunt_fault fault);
 
 /* Takes the item. Frees the list and returns NULL if either is NULL, so that a failure is sticky.
  */

@@ -83,8 +83,8 @@ const char *plan_check_columns(const char *text)
     if (read_list(text, true, 0, roles))
         return NULL;
     return "must be a list such as A:ignore,B:question, with the roles ignore, name, question, "
-           "answer, "
-           "choice, wrong, mark, tolerance, tip, tip_cost, after, hint, description, points, "
+           "answer, choice, wrong, mark, tolerance, tip, tip_cost, after, hint, description, "
+           "points, "
            "supply, radius, code, lat, lon or position";
 }
 

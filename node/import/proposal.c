@@ -103,6 +103,16 @@ static void convert(struct column_set set, enum place_field from, unsigned roles
     }
 }
 
+/* Beside other columns of choices, they only stand in for those. */
+static void make_choices(struct column_set set, unsigned roles)
+{
+    if (select_columns(set, PLACE_FIELD_CHOICE, ALL).filled == 0)
+        convert(set, PLACE_FIELD_ANSWERS, roles, PLACE_FIELD_CHOICE);
+    for (struct proposal_column *one = set.list; one < set.list + set.count; one++)
+        one->heading->spare_choice =
+            is_one_of(one->heading, PLACE_FIELD_ANSWERS, roles) && !one->heading->assigned;
+}
+
 /* "Answer 1" and "Answer 2" are both accepted, unless another column names the right one: then they
  * are the choices. "Answer" is the first of "Answer 2", but names the right one of both. */
 static void find_choices(struct column_set set)
@@ -111,20 +121,21 @@ static void find_choices(struct column_set set)
     const struct column_selection numbered = select_columns(set, field, BIT(ANSWERS_NUMBERED));
     const struct column_selection unnamed = select_columns(set, field, UNNAMED);
     const struct column_selection marks = select_columns(set, PLACE_FIELD_MARK, ALL);
-    if (select_columns(set, PLACE_FIELD_CHOICE, ALL).filled > 0 || unnamed.filled == 0)
+    if (unnamed.filled == 0)
         return;
     const bool keyed = count_columns(set, field, BIT(ANSWERS_PLAIN)) > 0
                            ? numbered.filled > 1 && numbered.first->ordinal == 1
                            : count_columns(set, field, KEYS | BIT(ANSWERS_SOLUTION)) > 0;
     const bool marked = marks.assigned > 0 || (marks.columns > 0 && unnamed.columns > 1);
     if (numbered.filled > 0 && (numbered.first->lettered || keyed))
-        convert(set, field, BIT(ANSWERS_NUMBERED), PLACE_FIELD_CHOICE);
+        make_choices(set, BIT(ANSWERS_NUMBERED));
     else if (marked || (count_columns(set, field, BIT(ANSWERS_CORRECT)) > 0 &&
                         (unnamed.filled > 1 || unnamed.lists)))
-        convert(set, field, UNNAMED, PLACE_FIELD_CHOICE);
+        make_choices(set, UNNAMED);
 }
 
-/* Several columns count in their order, unless their headings tell them apart. */
+/* Several columns count in their order, unless their headings tell them apart. A column of lists
+ * of choices takes no number. */
 static void number(struct column_set set, enum place_field field)
 {
     uint64_t labels = 0;
@@ -134,7 +145,9 @@ static void number(struct column_set set, enum place_field field)
         const uint64_t label = UINT64_C(1) << (one->heading->ordinal % 64);
         if (one->heading->field != field)
             continue;
-        own &= (labels & label) == 0 && (one->heading->ordinal > 0 || !one->heading->assigned);
+        const bool list = field == PLACE_FIELD_CHOICE && 2 * one->cells.lists > one->cells.given;
+        own &=
+            (labels & label) == 0 && (one->heading->ordinal > 0 || !one->heading->assigned || list);
         labels |= label;
         count++;
     }

@@ -172,11 +172,12 @@ TEST(the_header_can_be_named_or_absent)
     assert_plan(text, WITH(.columns = "A:question,B:answer", .has_header = true),
                 "question answer\n1 Question <name>\n2 Who? <Kafka>\n4 Where? <Prague>\n");
     assert_plan(text, WITH(.columns = "A:question,B:answer", .has_header = true, .header = 2),
-                "question answer\n4 Where? <Prague>\n");
+                "question answer\n4 Where? <Prague>\nabove_header?\n");
     assert_plan(text, WITH(.has_header = true, .header = 3), "columns_missing\n");
     assert_plan(text, WITH(.has_header = true, .header = PLAN_HEADER_MAX), "columns_missing\n");
     char *late = repeating("", "title\n", 60, "question,answer\nWho?,Kafka");
-    assert_plan(late, WITH(.has_header = true, .header = 61), "question answer\n62 Who? <Kafka>\n");
+    assert_plan(late, WITH(.has_header = true, .header = 61),
+                "question answer\n62 Who? <Kafka>\nabove_header?\n");
     free(late);
 }
 
@@ -423,6 +424,80 @@ TEST(a_dash_before_a_filled_choice_is_pointed_out)
     assert_plan(NUMBERED "+;–;x;1\noak;elm;-;1", PROPOSED,
                 ROLES "(any)\n2 [+] [x] <+>\n3 [oak] [elm] <oak>\ndash_choice?\n");
     assert_says("answer,wrong 1,wrong 2\n+,-,x", "2? the dash under 'wrong 1'");
+}
+
+TEST(a_last_dash_among_signs_is_pointed_out)
+{
+    assert_plan(NUMBERED "+;x;-;1\n×;÷;–;2\n3;4;-;4", PROPOSED,
+                ROLES "(any)\n2 [+] [x] <+>\n3 [×] [÷] <÷>\n4 [3] [4] <4>\n"
+                      "dash_choice?\ndash_choice?\n");
+    assert_says("answer,wrong 1,wrong 2\n+,x,-", "2? the dash under 'wrong 2'");
+    assert_says("answer,wrong answer\n+,-", "2? the dash under 'wrong answer'");
+}
+
+#define PLACES "name,lat,lon\nGate,52.5163,13.3777\n"
+#define GATE   " Gate: at 52.5163 13.3777\n"
+
+TEST(lines_above_the_header_are_pointed_out_unless_they_are_a_title)
+{
+    static const char text[] = "\nquestion,answer\nWho?,Kafka\n\n" PLACES;
+    assert_says(text, "2? everything from here to line 3 is above the header");
+    assert_plan(text, WITH(.has_header = true, .header = 2),
+                "question answer\nname lat lon\n3 Who? <Kafka>\n6" GATE);
+    assert_says("Who?,Kafka\n" PLACES, "1? everything from here to line 1 ");
+    assert_says("question;answer\nWho?;Kafka\n" PLACES, "1? everything from here to line 2 ");
+    assert_says("question,answer\nWho?,Kafka\nname,question,answer\nMill,Year?,1850",
+                "1? everything from here to line 2 ");
+    assert_says("52.5 13.4\n" PLACES, "1? everything from here to line 1 ");
+    assert_plan("Our walk,,\n,,\n" PLACES, PROPOSED, "name lat lon\n4" GATE);
+}
+
+TEST(a_table_of_questions_or_codes_may_follow_another)
+{
+    assert_plan(PLACES "\nquestion,answer,photo\nWho?,Kafka,", PROPOSED,
+                "name lat lon\nquestion answer ignore\n2" GATE "5 Who? <Kafka>\n");
+    assert_plan("question,answer\nWho?,Kafka\nAntwort,Frage\nPrag,Wo?\nname,code\nMill,K7QX",
+                PROPOSED,
+                "question answer\nanswer question\nname code\n"
+                "2 Who? <Kafka>\n4 Wo? <Prag>\n6 Mill:\n");
+    assert_plan("name,question,answer\nName,What is on the door?,Code\nName 2,,Answer\n"
+                ",Question 3,Answer 3",
+                PROPOSED,
+                "name question answer\n2 Name: What is on the door? <Code>\n3 Name 2: <Answer>\n"
+                "4 Question 3 <Answer 3>\n");
+}
+
+TEST(a_first_row_without_coordinates_is_no_row_of_units)
+{
+    assert_says("name,lat,lon\nMill,?,?", "2 \"Mill\": ");
+    assert_says("name,lat,lon\nMill,-,-", "2 \"Mill\": ");
+    assert_says("name,lat,lon\nMill,n/a,n/a", "2 \"Mill\": ");
+    assert_says("name,lat,lon,answer\nMill,N,E,oak", "2 \"Mill\": ");
+}
+
+TEST(a_line_that_cannot_be_split_is_listed_as_left_out)
+{
+    assert_plan("question,answer\nWho, then?,Kafka\n\"Where?,Prague\nWhen?,1883", PROPOSED,
+                "question answer\n2!\n3!\n4 When? <1883>\ninvalid_row\ninvalid_row\n");
+}
+
+TEST(numbered_answers_with_a_key_are_the_choices_of_rows_without_a_list)
+{
+    static const char *const keys[] = {"Correct", "Solution", "Correct answer", "Answer"};
+    char text[200];
+    for (size_t i = 0; i < COUNT(keys); i++) {
+        (void)snprintf(text, sizeof text, "Options,Answer 1,Answer 2,%s\nred|blue,,,2\n,oak,elm,2",
+                       keys[i]);
+        assert_says(text, "[oak] [elm] <elm>\n");
+        assert_plan(text, PROPOSED,
+                    "choice choice choice answer (any)\n"
+                    "2 [red] [blue] <blue>\n3 [oak] [elm] <elm>\n");
+    }
+    assert_plan(text, WITH(.columns = "A:choice"),
+                "choice choice choice answer (any)\n2 [red] [blue] <blue>\n3 [oak] [elm] <elm>\n");
+    assert_plan("Options,Answer 1,Answer 2,Solution\nred|blue|green,red,blue,See the sign",
+                PROPOSED,
+                "choice answer answer ignore (any)\n2 [red] [blue] [green] <red> <blue>\n");
 }
 
 TEST(several_right_answers_beside_wrong_ones_are_pointed_out)

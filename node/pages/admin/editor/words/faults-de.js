@@ -156,6 +156,8 @@ export default {
     password_protected: "Die Datei hat ein Passwort. Speichere eine Kopie ohne Passwort und wähle diese.",
     workbook_too_large: "Die Arbeitsmappe ist zu groß. Kopiere die Tabelle der Stationen in eine neue.",
     several_sheets: "Nur das Blatt „{name}“ wird gelesen. Um ein anderes zu importieren, verschiebe es nach vorn.",
+    above_header:
+      "Alles von hier bis Zeile {line} steht über den Überschriften und wird nicht importiert. Ist es eine Tabelle, wähle ihre erste Zeile für die Überschriften.",
     hidden_row: "Diese Zeile ist ausgeblendet, wird aber importiert. Lösche sie, wenn du sie nicht brauchst.",
     picture_cell:
       "Die Zelle unter „{column}“ enthält ein Bild, das sich nicht importieren lässt. Ersetze es durch Text.",

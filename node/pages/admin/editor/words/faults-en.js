@@ -147,6 +147,8 @@ export default {
     password_protected: "The workbook has a password. Save a copy without one, and choose that file.",
     workbook_too_large: "The workbook is too large. Copy the table of stations to a new one.",
     several_sheets: "Only the sheet “{name}” is read. To import another, move it to the front.",
+    above_header:
+      "Everything from here to line {line} is above the headings, and is not imported. If it is a table, choose its first line for the headings.",
     hidden_row: "This row is hidden, but is imported. Delete it if you do not want it.",
     picture_cell: "The cell under “{column}” has a picture, which cannot be imported. Replace it with text.",
     unknown_number_format:

@@ -151,6 +151,8 @@ export default {
     password_protected: "El libro tiene contraseña. Guarda una copia sin ella y elige ese archivo.",
     workbook_too_large: "El libro es demasiado grande. Copia la tabla de estaciones a uno nuevo.",
     several_sheets: "Solo se lee la hoja «{name}». Para importar otra, muévela al principio.",
+    above_header:
+      "Todo lo que hay desde aquí hasta la línea {line} está sobre los encabezados y no se importa. Si es una tabla, elige su primera línea como línea de los encabezados.",
     hidden_row: "Esta fila está oculta, pero se importa. Elimínala si no la quieres.",
     picture_cell: "La celda bajo «{column}» contiene una imagen, que no se puede importar. Sustitúyela por texto.",
     unknown_number_format:

@@ -158,6 +158,8 @@ export default {
     password_protected: "Le classeur a un mot de passe. Enregistrez une copie sans mot de passe, puis choisissez-la.",
     workbook_too_large: "Le classeur est trop volumineux. Copiez le tableau des étapes dans un nouveau classeur.",
     several_sheets: "Seule la feuille «\u00a0{name}\u00a0» est lue. Pour en importer une autre, placez-la en premier.",
+    above_header:
+      "Tout ce qui va d’ici à la ligne {line} précède les en-têtes et n’est pas importé. Si c’est un tableau, choisissez sa première ligne comme ligne des en-têtes.",
     hidden_row: "Cette ligne est masquée, mais elle est importée. Supprimez-la si vous n’en voulez pas.",
     picture_cell:
       "La cellule sous «\u00a0{column}\u00a0» contient une image, qui ne peut pas être importée. Remplacez-la par du texte.",
