@@ -407,6 +407,18 @@ Fuente,52.51631,13.37771,K7QX`;
     assert.deepEqual((await draftOf(page)).treasures, treasures);
   },
 
+  async "lines above the headings, and a line that cannot be split, are shown"(stage) {
+    const page = await visitAdmin(stage, "/new");
+    await page.locator(".start-file").waitFor();
+    const table = "question,answer\nWho?,Kafka\n\nname,lat,lon\nGate,52.5163,13.3777\nPond,52,5,13,4";
+    const dialog = await drop(page, "two.csv", table);
+    await dialog.getByText("Everything from here to line 2 is above the headings").waitFor();
+    const unsplit = "Left out|This row does not fit the columns. Check its commas and quotation marks.";
+    assert.deepEqual((await listed(dialog)).at(-1), ["6", "", "", unsplit]);
+    await menuOf(dialog, "Headings are in").selectOption("1");
+    await dialog.getByRole("button", { name: "Add 2 stations" }).waitFor();
+  },
+
   async "the importer's messages are translated, also for a pasted position"(stage) {
     const page = await visitAdmin(stage, "/new", { locale: "de-DE" });
     await page.getByLabel("Name der Suche").waitFor();

@@ -472,7 +472,7 @@ TEST(a_first_row_without_coordinates_is_no_row_of_units)
     assert_says("name,lat,lon\nMill,?,?", "2 \"Mill\": ");
     assert_says("name,lat,lon\nMill,-,-", "2 \"Mill\": ");
     assert_says("name,lat,lon\nMill,n/a,n/a", "2 \"Mill\": ");
-    assert_says("name,lat,lon,answer\nMill,N,E,oak", "2 \"Mill\": ");
+    assert_says("name,lat,lon,answer\nMill,GPS,GPS,oak", "2 \"Mill\": ");
 }
 
 TEST(a_line_that_cannot_be_split_is_listed_as_left_out)
