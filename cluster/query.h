@@ -81,7 +81,9 @@ struct query {
     struct list_place beyond;
     uint16_t treasure;        /* FINDERS */
     enum players_order order; /* PLAYERS */
-    bool one_player;          /* WRONG_ANSWERS: only those of `player` */
+    bool current;    /* PLAYERS: who plays now, not as of a board; without scores or finds */
+    bool one_player; /* WRONG_ANSWERS: only those of `player` */
+    bool late;       /* WRONG_ANSWERS, from LEVEL_LATE_ANSWERS: the late ones instead */
 
     /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
      * current state. EVENTS: return only earlier events. AWARDS, from LEVEL_FROZEN_FIXED on: report
@@ -190,6 +192,8 @@ struct list_line {
     bool counted;              /* the order is not PLAYERS_PLAIN, and these three are set: */
     uint64_t joined;           /* the stamp of the first action */
     uint32_t misses, wrong_codes;
+    uint32_t seen_s;     /* from LEVEL_SEEN: as in engine_note_seen(); 0: never */
+    uint16_t generation; /* from LEVEL_TEAM_CODES: of the player's token; 0: none */
     /* FINDERS. From LEVEL_AS_OF they also have `as_of`, and the current `banned` and `erased`. */
     uint64_t as_of;
     uint32_t seq;

@@ -57,7 +57,7 @@ struct query_message {
     struct list_place beyond; /* the lists: continue after this position */
     uint16_t treasure;        /* FINDERS */
     enum players_order order; /* PLAYERS */
-    bool one_player;          /* WRONG_ANSWERS */
+    bool one_player, late;    /* WRONG_ANSWERS */
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;

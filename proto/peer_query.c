@@ -9,7 +9,7 @@
  *    AROUND: the place, the cutoff
  *    the lists: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
  *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
- *            WRONG_ANSWERS: optionally 16 bytes player
+ *            WRONG_ANSWERS: optionally 16 bytes player; from LEVEL_LATE_ANSWERS, optionally u8 1
  *    EVENTS: the cutoff, then see peer_events.h
  *
  *  Reply: u64 number, u8 kind, the ranges that it covers, u64 behind since, then
@@ -25,7 +25,8 @@
  *             u32 rows, each: u64 stamp, u32 range, 16 bytes player, u8 length and name, then
  *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
  *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
- *               u64 joined, u32 misses, u32 wrong codes
+ *               u64 joined, u32 misses, u32 wrong codes. From level 13, flag 16 adds u32 seen,
+ *               and flag 32 u16 generation, both above 0
  *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index. From
  *        LEVEL_AS_OF the byte also has 32: banned, 64: erased, and 128: u64 as_of follows
  *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
@@ -48,7 +49,7 @@
 #define WINNER_BYTES       76 /* at most, without the name */
 #define WINNER_BYTES_MIN   60
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
-#define LINE_BYTES         58                       /* at most, without treasures and texts */
+#define LINE_BYTES         64                       /* at most, without treasures and texts */
 #define LINE_BYTES_MIN     32                       /* a wrong answer, without its texts */
 #define USAGE_BYTES        40
 #define USAGE_BYTES_MIN    32
@@ -206,6 +207,8 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
             put_u8(writer, (uint8_t)query->order);
         if (query->kind == ASK_WRONG_ANSWERS && query->one_player)
             peer_player_write(&query->player, writer);
+        if (query->kind == ASK_WRONG_ANSWERS && query->late)
+            put_u8(writer, 1);
     } else if (query->kind == ASK_EVENTS) {
         put_u64(writer, query->before);
         peer_events_query_write(query, writer);
@@ -243,9 +246,12 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
             reader->failed |= order == PLAYERS_PLAIN || order > PLAYERS_WRONG_CODES;
             query->order = (enum players_order)order;
         }
-        query->one_player = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 0;
+        query->one_player = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 1;
         if (query->one_player)
             peer_player_read(&query->player, reader);
+        query->late = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 0;
+        if (query->late && take_u8(reader) != 1)
+            return false;
     } else if (kind == ASK_EVENTS) {
         query->before = take_u64(reader);
         if (!peer_events_query_read(query, arena, reader))
@@ -409,16 +415,21 @@ static void write_player_line(const struct list_line *line, struct writer *write
 {
     put_i64(writer, line->score);
     put_u8(writer,
-           (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2 | line->erased << 3));
+           (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2 | line->erased << 3 |
+                     (line->seen_s != 0) << 4 | (line->generation != 0) << 5));
     put_u16(writer, line->found);
     put_u16(writer, line->won);
     for (uint32_t i = 0; i < treasures_of(line); i++)
         put_u16(writer, line->treasures[i]);
-    if (!line->counted)
-        return;
-    put_u64(writer, line->joined);
-    put_u32(writer, line->misses);
-    put_u32(writer, line->wrong_codes);
+    if (line->counted) {
+        put_u64(writer, line->joined);
+        put_u32(writer, line->misses);
+        put_u32(writer, line->wrong_codes);
+    }
+    if (line->seen_s != 0)
+        put_u32(writer, line->seen_s);
+    if (line->generation != 0)
+        put_u16(writer, line->generation);
 }
 
 /* Appends to `treasures` and advances *used. */
@@ -434,7 +445,7 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
     line->found = take_u16(reader);
     line->won = take_u16(reader);
     line->treasures = treasures + *used;
-    if (flags > 15 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
+    if (flags > 63 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
         treasures_of(line) > LIST_TREASURES_MAX - *used)
         return false;
     for (uint32_t i = 0; i < treasures_of(line); i++) {
@@ -448,7 +459,10 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
         line->misses = take_u32(reader);
         line->wrong_codes = take_u32(reader);
     }
-    return true;
+    const bool seen = (flags & 16) != 0, has_token = (flags & 32) != 0;
+    line->seen_s = seen ? take_u32(reader) : 0;
+    line->generation = has_token ? take_u16(reader) : 0;
+    return seen == (line->seen_s != 0) && has_token == (line->generation != 0);
 }
 
 static void write_finder_line(const struct list_line *line, struct writer *writer)

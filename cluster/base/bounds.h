@@ -38,6 +38,7 @@
 
 /* Display content, typed answers, routes and late claims. */
 #define QUESTION_BYTES_MAX         1000
+#define ALT_BYTES_MAX              300
 #define GREETING_BYTES_MAX         2000 /* `welcome` and `farewell` */
 #define LANGUAGE_BYTES_MAX         35
 #define TREASURE_DISPLAY_BYTES_MAX 4096

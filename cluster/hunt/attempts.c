@@ -94,6 +94,8 @@ struct attempts_made attempts_made(const struct attempts *attempts, uint32_t pla
         if (row->kind == ATTEMPT_TIP) {
             made.tips++;
             made.tip_costs += row->cost;
+        } else if (row->kind == ATTEMPT_LATE) {
+            made.late = true;
         } else {
             made.wrong++;
             made.wrong_costs += row->cost;

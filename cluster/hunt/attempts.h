@@ -1,4 +1,4 @@
-/* cluster/hunt/attempts.h -- The tips that a range's players have taken, and their wrong answers.
+/* cluster/hunt/attempts.h -- The tips, wrong answers and late answers of a range's players.
  *
  * A growing array (list.h) in log order, with an index by player and treasure. A player's record
  * holds only a flag, so a hunt without attempts costs nothing. Rows last as long as their hunt. */
@@ -19,6 +19,7 @@ enum attempt_kind {
     ATTEMPT_NONE = 0,
     ATTEMPT_TIP = 1,   /* at most TIPS_MAX per player and treasure */
     ATTEMPT_WRONG = 2, /* at most TRIES_MAX */
+    ATTEMPT_LATE = 3,  /* at most one: an answer made in time that arrived after the end */
 };
 
 struct attempt {
@@ -27,7 +28,7 @@ struct attempt {
     uint32_t cost;   /* in points, as of the version that was active */
     uint16_t treasure;
     uint8_t kind;              /* enum attempt_kind */
-    struct answer_text answer; /* WRONG; empty after an erasure */
+    struct answer_text answer; /* WRONG and LATE; empty after an erasure */
 };
 
 struct attempts {
@@ -70,6 +71,7 @@ const struct attempt *attempts_next(struct attempts_walk *walk);
 struct attempts_made {
     uint32_t tips, wrong;
     uint32_t tip_costs, wrong_costs;
+    bool late;     /* it has a late answer, which the other members ignore */
     bool repeated; /* one of the wrong answers equals `answer`, which may be NULL */
 };
 struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,

@@ -133,7 +133,7 @@ enum grant_refusal {
     GRANT_UNKNOWN_TREASURE, /* in the active version */
     GRANT_LIMITED,          /* a prize needs `as_of` */
     GRANT_NOT_ASSIGNED,     /* the player has, or was assigned, another member of its group */
-    GRANT_UNKNOWN_ATTEMPT,  /* `as_of` is no lost claim or, if it is unlimited, wrong answer */
+    GRANT_UNKNOWN_ATTEMPT,  /* `as_of` is no lost claim or, if it is unlimited, stored answer */
     GRANT_BANNED,           /* a prize does not go to a banned or erased player */
     GRANT_SOLD_OUT,         /* no unit is free, as far as this range has settled */
 };
@@ -388,6 +388,11 @@ enum token_state {
 enum token_state engine_token_state(const struct engine *engine, uint16_t hunt,
                                     const struct player_id *id, uint16_t generation);
 
+/* Notes that the player's own token has read their page, in seconds since 1970. This is local to
+ * the replica: it is in no snapshot or digest, and no rule reads it. */
+void engine_note_seen(struct engine *engine, uint16_t hunt, const struct player_id *player,
+                      uint32_t now_s);
+
 /* This range's use of a hunt's `join.max`. The counts only grow, and `taken` - `released` is
  * the number of players who have a token and are neither banned nor erased. */
 struct engine_join_counts {
@@ -462,9 +467,14 @@ struct player_page {
      * but needs unlock_reactions - reactions more reactions. */
     uint16_t open[TREASURES_MAX], locked[TREASURES_MAX];
     uint8_t how[TREASURE_NUMBERS_MAX]; /* by the number of a found treasure: enum how */
+    struct page_place {
+        uint8_t step;        /* its position in the player's route, from 1; 0: not on the route */
+        uint8_t tips;        /* taken, if the player holds it */
+        bool other;          /* its `one_of` group gives the player another member */
+    } places[TREASURES_MAX]; /* by index into the active definition */
 };
 
-/* Fills the page (40 KB) as of `moment`. While the hunt is open, a treasure is open if its
+/* Fills the page (43 KB) as of `moment`. While the hunt is open, a treasure is open if its
  * `requires` and `unlock` are met, the player neither holds it nor has a pending claim on it, and
  * its window, if any, is open. An unknown player gets an empty page with the treasures open to a
  * newcomer. */

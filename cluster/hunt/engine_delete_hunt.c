@@ -38,6 +38,7 @@ static void copy_player(struct engine_deletion *deletion, uint32_t slot)
     *player = *old;
     if (from->players.misses[slot].places != 0 || from->players.misses[slot].codes != 0)
         to->players.misses[to->players.count - 1] = from->players.misses[slot];
+    to->players.seen_s[to->players.count - 1] = from->players.seen_s[slot];
     if (old->taps != 0) {
         player->taps = tap_pool_take(&to->players.taps);
         *tap_pool_modify(&to->players.taps, player->taps) =

@@ -98,6 +98,7 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
     const uint32_t slot = players_slot(players, known);
     players_change_id(players, known, other);
     forget_places(players, known);
+    players->seen_s[slot] = 0;
     engine->work +=
         (uint64_t)WORK_VISIT * (known->history + engine_hunt(engine, hunt)->names_count);
     for (uint16_t i = 0; known->attempted && i < engine_hunt(engine, hunt)->names_count; i++)

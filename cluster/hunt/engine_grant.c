@@ -2,9 +2,9 @@
  * ordinary receipt under the player's next seq, with an entry in the audit trail. It ignores the
  * route, `requires`, the place, all times and a pause.
  *
- * A grant with `as_of` is backdated to one of the player's lost claims or wrong answers: it has the
- * points and the tie-break stamp that this attempt would have had. On a limited treasure it is a
- * pending claim with a fresh stamp, because only settlement awards a unit. */
+ * A grant with `as_of` is backdated to one of the player's lost claims or stored answers: it has
+ * the points and the tie-break stamp that this attempt would have had. On a limited treasure it is
+ * a pending claim with a fresh stamp, because only settlement awards a unit. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
@@ -69,12 +69,12 @@ static const struct receipt *find_lost_claim(const struct grant_target *target)
                : NULL;
 }
 
-static const struct attempt *find_wrong_answer(const struct grant_target *target)
+static const struct attempt *find_answer(const struct grant_target *target)
 {
     struct attempts_walk walk =
         attempts_of_player(&target->engine->attempts, target->slot, target->treasure->number);
     const struct attempt *row = attempts_next(&walk);
-    while (row != NULL && (row->kind != ATTEMPT_WRONG || row->hlc != target->grant->as_of))
+    while (row != NULL && (row->kind == ATTEMPT_TIP || row->hlc != target->grant->as_of))
         row = attempts_next(&walk);
     return row;
 }
@@ -176,8 +176,7 @@ static enum grant_refusal find_refusal(const struct grant_target *target,
         return GRANT_NO_JOIN;
     if (limited && !backdated)
         return GRANT_LIMITED;
-    if (backdated && find_lost_claim(target) == NULL &&
-        (limited || find_wrong_answer(target) == NULL))
+    if (backdated && find_lost_claim(target) == NULL && (limited || find_answer(target) == NULL))
         return GRANT_UNKNOWN_ATTEMPT;
     if (held == NULL && !is_assigned(target))
         return GRANT_NOT_ASSIGNED;
@@ -259,13 +258,13 @@ uint64_t engine_translate_as_of(const struct engine *from, const struct engine *
         claim = receipts_find(&to->receipts, target.player->receipts, claim->seq);
         return claim != NULL ? claim->hlc : grant->as_of;
     }
-    const struct attempt *wrong = find_wrong_answer(&source), *row;
-    if (wrong == NULL || find_wrong_answer(&target) != NULL)
+    const struct attempt *given = find_answer(&source), *row;
+    if (given == NULL || find_answer(&target) != NULL)
         return grant->as_of;
     struct attempts_walk walk =
         attempts_of_player(&to->attempts, target.slot, target.treasure->number);
     while ((row = attempts_next(&walk)) != NULL) {
-        if (row->kind == ATTEMPT_WRONG && answer_text_equal(&row->answer, &wrong->answer))
+        if (row->kind == given->kind && answer_text_equal(&row->answer, &given->answer))
             return row->hlc;
     }
     return grant->as_of;

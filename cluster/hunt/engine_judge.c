@@ -247,7 +247,7 @@ static void add_attempt(struct engine *engine, struct player *player,
         .treasure = verdict->tried,
         .kind = verdict->attempt,
     };
-    if (attempt.kind == ATTEMPT_WRONG)
+    if (attempt.kind != ATTEMPT_TIP)
         attempt.answer = judgement->action->answer;
     attempts_add(&engine->attempts, &attempt, player->hunt);
     player->attempted = true;
@@ -383,6 +383,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         .t_us = hlc_us(moment->hlc),
         .epoch_ms = engine->config.epoch_ms,
         .rules = moment->rules,
+        .known = player != NULL,
     };
     struct judgement judgement; /* rules_judge() fills the verdict */
     judgement.action = action;

@@ -61,8 +61,10 @@ static void list_remaining(const struct hunt_state *hunt, struct itinerary *itin
     for (uint16_t place = 0; place < definition->treasure_count; place++) {
         const struct treasure *treasure = &definition->treasures[place];
         if (holdings_own(holdings, treasure->number) ||
-            holdings_pending(holdings, treasure->number) || rules_window_ended(treasure, t_us) ||
-            !itinerary_assigns(itinerary, place))
+            holdings_pending(holdings, treasure->number))
+            continue;
+        page->places[place].other = !itinerary_assigns(itinerary, place);
+        if (page->places[place].other || rules_window_ended(treasure, t_us))
             continue;
         if (treasure->supply > 0 && hunt_state_left(hunt, treasure->number) == 0)
             page->sold_out++;
@@ -75,6 +77,32 @@ static void list_remaining(const struct hunt_state *hunt, struct itinerary *itin
             page->open[page->open_count++] = place;
         else
             page->locked[page->locked_count++] = place;
+    }
+}
+
+static void list_steps(const struct itinerary *itinerary, struct player_page *page)
+{
+    const struct definition *definition = itinerary->definition;
+    const struct stations *stations = itinerary->stations;
+    uint8_t steps[STATIONS_MAX];
+    itinerary_steps(itinerary, steps);
+    for (uint16_t place = 0; place < definition->treasure_count; place++) {
+        if (stations->treasures[place].station != STATIONS_NONE)
+            page->places[place].step = steps[stations->treasures[place].station];
+    }
+    if (stations->last != STATIONS_NONE)
+        page->places[stations->last].step = (uint8_t)(definition->route.station_count + 1);
+}
+
+static void list_held_tips(const struct engine *engine, const struct itinerary *itinerary,
+                           struct player_page *page)
+{
+    struct holdings *holdings = itinerary->holdings;
+    for (uint16_t place = 0; place < itinerary->definition->treasure_count; place++) {
+        const struct treasure *treasure = &itinerary->definition->treasures[place];
+        if (treasure->tip_count > 0 && holdings_own(holdings, treasure->number))
+            page->places[place].tips =
+                (uint8_t)engine_attempts_made(engine, holdings->player, treasure->number).tips;
     }
 }
 
@@ -118,6 +146,10 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         is_open(played->definition, moment_waiting(moment, hunt), (int64_t)(t_us / 1000)) &&
         !moment_pauses(moment, hunt);
     list_remaining(played, &itinerary, t_us, playing, ret_page);
+    if (played->definition->route.order != ROUTE_ORDER_NONE)
+        list_steps(&itinerary, ret_page);
+    if (known != NULL && known->attempted)
+        list_held_tips(engine, &itinerary, ret_page);
 }
 
 struct attempts_made engine_attempts_made(const struct engine *engine, const struct player *player,

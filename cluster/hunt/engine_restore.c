@@ -370,6 +370,8 @@ static bool may_attempt(const struct engine *engine, const struct player *player
     const struct attempts_made made = engine_attempts_made(engine, player, attempt->treasure);
     if (hunt_state_treasure_id(engine_hunt(engine, player->hunt), attempt->treasure) == NULL)
         return false;
+    if (attempt->kind == ATTEMPT_LATE)
+        return engine->rules >= LEVEL_LATE_ANSWERS && !made.late && attempt->cost == 0;
     return attempt->kind == ATTEMPT_TIP ? made.tips < TIPS_MAX
                                         : attempt->kind == ATTEMPT_WRONG && made.wrong < TRIES_MAX;
 }

@@ -120,11 +120,12 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
         scan->through = list[at - 1].hlc;
 }
 
-void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt,
+void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt, bool late,
                                const struct player_id *player, struct engine_scan *scan)
 {
     const struct attempts *attempts = &engine->attempts;
     const struct attempt *list = attempts->list;
+    const enum attempt_kind kind = late ? ATTEMPT_LATE : ATTEMPT_WRONG;
     const struct player *only =
         player != NULL ? players_find(&engine->players, hunt, player) : NULL;
     begin(scan);
@@ -136,8 +137,8 @@ void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt,
         const struct player *owner = &engine->players.records[list[at].player];
         if (list[at].hlc >= scan->before)
             return;
-        if (list[at].kind == ATTEMPT_WRONG && owner->hunt == hunt && !owner->banned &&
-            !owner->erased && (only == NULL || owner == only))
+        if (list[at].kind == kind && owner->hunt == hunt && !owner->banned && !owner->erased &&
+            (only == NULL || owner == only))
             enter(scan, list[at].hlc, at);
     }
     if (at < attempts->count)
@@ -187,6 +188,8 @@ void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t befor
     ret_holder->player = player->id;
     ret_holder->banned = player->banned;
     ret_holder->erased = player->erased;
+    ret_holder->generation = player->generation;
+    ret_holder->seen_s = engine->players.seen_s[at];
     ret_holder->joined = player->joined;
     ret_holder->misses = engine->players.misses[at].places;
     ret_holder->wrong_codes = engine->players.misses[at].codes;

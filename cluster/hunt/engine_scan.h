@@ -36,9 +36,9 @@ void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_co
 void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
                         struct engine_scan *scan);
 
-/* The stored wrong answers of players who are neither banned nor erased, or of `player` alone
- * unless that is NULL. */
-void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt,
+/* The stored wrong answers, or else the late ones, of players who are neither banned nor erased, or
+ * of `player` alone unless that is NULL. */
+void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt, bool late,
                                const struct player_id *player, struct engine_scan *scan);
 
 /* A player as the boards counted them before `before`, the first stamp of an epoch. `treasures`
@@ -51,6 +51,8 @@ struct engine_holder {
     uint64_t joined;              /* the stamp of the first action */
     uint32_t misses, wrong_codes; /* the current counts */
     bool banned, erased;          /* currently */
+    uint16_t generation;          /* of the current token; 0: none */
+    uint32_t seen_s;              /* as in engine_note_seen(); 0: never */
     uint16_t found, won;          /* counts */
     uint16_t treasures[TREASURE_NUMBERS_MAX];
 };

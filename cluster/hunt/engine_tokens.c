@@ -67,6 +67,14 @@ enum status engine_renew_token(struct engine *engine, uint16_t hunt, const struc
     return STATUS_OK;
 }
 
+void engine_note_seen(struct engine *engine, uint16_t hunt, const struct player_id *player,
+                      uint32_t now_s)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    if (known != NULL)
+        engine->players.seen_s[players_slot(&engine->players, known)] = now_s;
+}
+
 uint16_t engine_generation(const struct engine *engine, uint16_t hunt, const struct player_id *id)
 {
     const struct player *player = players_find(&engine->players, hunt, id);

@@ -17,6 +17,7 @@
 #define HUNT_KEY_WORDS_MAX    4
 #define HUNT_KEY_DECIMAL_UNIT 1000000
 #define PICTURE_HASH_LENGTH   64 /* a file's SHA-256, in lower-case hex */
+#define INSTANCE_LENGTH       16 /* a run's instance, likewise */
 #define COLOUR_LENGTH         7  /* #rrggbb */
 
 /* With six decimals, it has the 15 digits that a JSON number holds exactly. */

@@ -9,7 +9,8 @@
 
 _Static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
 
-/* The row with MARKER(display) stands for all of its owner's display keys in level errors. */
+/* The row with MARKER(display) stands for its owner's display keys of that level in level errors.
+ * The core cannot see later ones, so the node that takes an upload checks their level. */
 #define OWNER struct definition
 const struct hunt_key hunt_keys[] = {
     {"hunt", KEY_NAME, FIELD(hunt), .required = true, .help = "The hunt's id, also used in URLs."},
@@ -104,6 +105,10 @@ const struct hunt_key hunt_keys[] = {
     {"map.bounds", KEY_LIST, RANGE(2, 2), .schema = "DisplayPoint",
      .help = "The south-west and north-east corners."},
     {"map.tiles", KEY_FLAG, .help = "Shows map tiles, if the node has a source."},
+    {"solutions", KEY_TEXT, .display = true, .max = INSTANCE_LENGTH, .schema = "Instance",
+     .level = LEVEL_SOLUTIONS,
+     .help = "[Releases the solutions](#solutions) of the run with this `instance`, once its "
+             "result is final."},
     {"route", KEY_GROUP, MARKER(route.order), .level = LEVEL_ROUTES, .rank = 1, .summary = "",
      .help = "Gives each player their [own order](#personal-routes) of the stations."},
     {"route.order", KEY_WORD, FIELD(route.order), .words = {"rotate", "shuffle"},
@@ -161,6 +166,12 @@ const struct hunt_key treasure_keys[] = {
      .help = "Shown with the hint."},
     {"picture", KEY_TEXT, .display = true, .max = PICTURE_HASH_LENGTH, .schema = "DisplayPicture",
      .level = LEVEL_DISPLAY, .help = "One of the hunt's [files](#pictures), shown with the hint."},
+    {"alt", KEY_TEXT, .display = true, .max = ALT_BYTES_MAX, .level = LEVEL_STATION_KEYS,
+     .help = "A description of the `picture`, for players who cannot see it."},
+    {"scan", KEY_CODE, .display = true, .level = LEVEL_STATION_KEYS,
+     .help = "A code that players [scan before they see the question](#scan-then-answer). It is "
+             "not secret, and must differ from the hunt's other codes. It requires `answers`. Not "
+             "with `supply`."},
     {"area", KEY_GROUP, .display = true, .schema = "Area", .level = LEVEL_DISPLAY,
      .help = "A [search area](#the-map), shown with the hint: a circle that must contain the "
              "treasure's `at`."},

@@ -132,6 +132,24 @@ static uint64_t open_stations(struct itinerary *itinerary)
     return itinerary->open;
 }
 
+void itinerary_steps(const struct itinerary *itinerary, uint8_t ret_steps[STATIONS_MAX])
+{
+    const uint16_t count = itinerary->definition->route.station_count;
+    if (itinerary->definition->route.order == ROUTE_ORDER_ROTATE) {
+        const uint16_t first = first_station(itinerary);
+        for (uint16_t i = 0; i < count; i++)
+            ret_steps[(first + i) % count] = (uint8_t)(i + 1);
+        return;
+    }
+    uint64_t keys[STATIONS_MAX], left = UINT64_MAX;
+    compute_keys(itinerary, left, keys);
+    for (uint16_t i = 0; i < count; i++) {
+        const uint16_t station = lowest_key(keys, count, left);
+        ret_steps[station] = (uint8_t)(i + 1);
+        left &= ~station_bit(station);
+    }
+}
+
 bool itinerary_assigns(const struct itinerary *itinerary, uint16_t place)
 {
     const struct treasure *treasures = itinerary->definition->treasures;

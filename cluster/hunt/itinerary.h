@@ -33,6 +33,9 @@ struct itinerary {
 
 uint64_t itinerary_key(const struct player_id *player, const char *name);
 
+/* Sets the position of each station in the player's order, from 1. The hunt must have a route. */
+void itinerary_steps(const struct itinerary *itinerary, uint8_t ret_steps[STATIONS_MAX]);
+
 /* Returns false if the treasure is in a group that assigns the player another member, or of which
  * they hold one already. */
 bool itinerary_assigns(const struct itinerary *itinerary, uint16_t place);

@@ -45,10 +45,13 @@ static void clear_next_slot(struct players *players)
     reserve_record(players);
     players->misses = list_reserve(players->misses, sizeof players->misses[0], slot + 1,
                                    &players->misses_allocated, &players->misses_cut);
+    players->seen_s = list_reserve(players->seen_s, sizeof players->seen_s[0], slot + 1,
+                                   &players->seen_allocated, NULL);
     players->hunts = list_reserve(players->hunts, sizeof players->hunts[0], block + 1,
                                   &players->hunts_allocated, NULL);
     memset(&players->records[slot], 0, sizeof players->records[slot]);
     players->misses[slot] = (struct misses){0};
+    players->seen_s[slot] = 0;
     if (slot % PLAYERS_BLOCK == 0)
         players->hunts[block] = 0;
 }
@@ -77,6 +80,7 @@ void players_fini(struct players *players)
     free(players->storage);
     free(players->hunts);
     free(players->misses);
+    free(players->seen_s);
     *players = (struct players){0};
 }
 

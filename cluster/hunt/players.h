@@ -84,13 +84,14 @@ struct players {
     void *storage;         /* the allocation that contains the aligned `records` */
     uint64_t *hunts;       /* by block: bit mask of hunts */
     struct misses *misses; /* by slot; apart from the records, so that a scan is fast */
+    uint32_t *seen_s;      /* by slot; see engine_note_seen(). Not replicated */
     struct tap_pool taps;
     struct table index;
     uint64_t secret; /* the index's hash key */
     uint32_t count;
     uint32_t capacity;
     struct share_tally by_hunt;
-    uint32_t records_allocated, hunts_allocated, misses_allocated;
+    uint32_t records_allocated, hunts_allocated, misses_allocated, seen_allocated;
     struct cut cut, misses_cut; /* while a snapshot is being taken */
 };
 

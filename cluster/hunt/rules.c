@@ -168,6 +168,13 @@ static int64_t time_ms_of(const struct trial *trial)
     return (int64_t)(trial->t_us / US_PER_MS);
 }
 
+static bool is_made_in_time(const struct trial *trial, const struct definition *definition)
+{
+    return trial->action->kind == ACTION_CLAIM &&
+           trial->action->time_ms < definition->closes_at_ms &&
+           is_before(earliest_us(trial), definition->closes_at_ms);
+}
+
 /* Rates the action by a version's closing time. A claim that was made before it may arrive in the
  * late phase. */
 static enum hunt_phase rate_closing(const struct trial *trial, const struct definition *definition)
@@ -175,16 +182,18 @@ static enum hunt_phase rate_closing(const struct trial *trial, const struct defi
     const enum hunt_phase phase = hunt_closing_phase(definition, time_ms_of(trial));
     if (phase != PHASE_LATE)
         return phase;
-    const bool made_in_time = trial->action->kind == ACTION_CLAIM &&
-                              trial->action->time_ms < definition->closes_at_ms &&
-                              is_before(earliest_us(trial), definition->closes_at_ms);
-    return made_in_time ? PHASE_LATE : PHASE_ENDED;
+    return is_made_in_time(trial, definition) ? PHASE_LATE : PHASE_ENDED;
 }
 
 /* The closing time of a waiting version applies at once. */
+static const struct definition *closing_version(const struct trial *trial)
+{
+    return trial->waiting != NULL ? trial->waiting : trial->hunt->definition;
+}
+
 static enum hunt_phase closing_of(const struct trial *trial)
 {
-    return rate_closing(trial, trial->waiting != NULL ? trial->waiting : trial->hunt->definition);
+    return rate_closing(trial, closing_version(trial));
 }
 
 /* Rule 2; pauses are judged before it. Leaves OUTCOME_NONE if the hunt takes the action. One that
@@ -550,6 +559,28 @@ static void judge_claim(const struct trial *trial, struct verdict *verdict)
     judge_candidate(trial, &best, verdict);
 }
 
+/* After rule 2 has ended an action: keeps the first answer that was made in time to each question
+ * that is open to the player, so that the organiser can credit it. Prizes cannot be credited. */
+__attribute__((noinline)) static void keep_late_answer(const struct trial *trial,
+                                                       struct verdict *verdict)
+{
+    const struct definition *definition = trial->hunt->definition;
+    const struct action *claim = trial->action;
+    if (trial->rules < LEVEL_LATE_ANSWERS || !definition->keep_answers || !trial->known ||
+        !is_made_in_time(trial, closing_version(trial)) || claim->request != REQUEST_ANSWER)
+        return;
+    const struct spot spot = geo_spot(definition->plane, claim->x, claim->y);
+    const struct rules_candidate named = named_candidate(trial, claim->placeless ? NULL : &spot);
+    if (named.class == CLASS_NONE || named.class == CLASS_ALREADY)
+        return;
+    const struct treasure *treasure = &definition->treasures[named.place];
+    if (treasure->answer_count == 0 || treasure->supply > 0 ||
+        attempts_of(trial, treasure, NULL).late)
+        return;
+    verdict->attempt = ATTEMPT_LATE;
+    verdict->tried = treasure->number;
+}
+
 void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
 {
     const struct definition *definition = trial->hunt->definition;
@@ -558,6 +589,8 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
     CHECK(trial->t_us <= HLC_US_MAX);
     *ret_verdict = (struct verdict){.outcome = OUTCOME_NONE, .pace_us = pace_us(trial)};
     judge_phase(trial, ret_verdict);
+    if (ret_verdict->outcome == OUTCOME_ENDED)
+        keep_late_answer(trial, ret_verdict);
     if (ret_verdict->outcome != OUTCOME_NONE)
         return;
     if (definition->rate_claims > 0) {

@@ -26,6 +26,7 @@ struct trial {
     uint64_t t_us; /* the time of the action's hlc */
     uint32_t epoch_ms;
     uint32_t rules;
+    bool known; /* the player is not a newcomer */
 };
 
 struct verdict {

@@ -102,5 +102,12 @@
 #define LEVEL_UNLISTED_COPY  13 /* of a peer only: it takes a system state that lacks its boot */
 #define LEVEL_ATTEMPT_LIMITS 13 /* a hunt's attempts are bounded by its players, and reported */
 #define LEVEL_SECOND_MATCHER 13 /* new hunts and runs get the matcher's second edition */
+#define LEVEL_LATE_ANSWERS   13 /* answers that arrive too late are kept for the organiser */
+#define LEVEL_SEEN           13 /* of peers only: rows of players say when each was last seen */
+#define LEVEL_STATION_KEYS   13 /* `scan` and `alt` */
+#define LEVEL_SOLUTIONS      13 /* `solutions`, and the route that it opens */
+#define LEVEL_TEAM_CODES     13 /* typed codes for players; rows of players have the generation */
+#define LEVEL_DESK           13 /* desk tokens */
+#define LEVEL_KEPT_TEAMS     13 /* a player of an earlier run joins under the same id */
 
 #endif

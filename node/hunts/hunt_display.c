@@ -1,9 +1,12 @@
 #include "node/hunts/hunt_display.h"
 
+#include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/hunt/geo.h"
+#include "cluster/values/levels.h"
 
 #define UNITS_PER_DEGREE 1e7
 
@@ -122,9 +125,9 @@ bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *
     json_t *value = json_object_get(display, name);
     const int64_t length = (int64_t)json_string_length(value);
     struct hunt_point at[2];
-    if (key->type == KEY_FLAG || key->type == KEY_TEXT) {
-        const bool set =
-            key->type == KEY_FLAG ? json_is_true(value) : length > 0 && length <= key->max;
+    if (key->type == KEY_FLAG || key->type == KEY_TEXT || key->type == KEY_CODE) {
+        const int64_t max = key->type == KEY_CODE ? CODE_LENGTH_MAX : key->max;
+        const bool set = key->type == KEY_FLAG ? json_is_true(value) : length > 0 && length <= max;
         return !set || json_object_set(object, name, value) == 0;
     }
     if (strcmp(name, "bounds") == 0)
@@ -147,6 +150,40 @@ bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *
     ok = ok && (json_object_size(inner) == 0 || json_object_set(object, name, inner) == 0);
     json_decref(inner);
     return ok;
+}
+
+/* The text is searched, not parsed: it is compact, and its strings escape their quotes. */
+static const struct hunt_key *key_above(const struct hunt_key *keys, const char *display,
+                                        uint32_t level)
+{
+    for (const struct hunt_key *key = keys; display != NULL && key != NULL;
+         key = hunt_key_next(key)) {
+        if (!key->display || key->level <= level)
+            continue;
+        char member[32];
+        (void)snprintf(member, sizeof member, "\"%s\":", key->path);
+        if (strstr(display, member) != NULL)
+            return key;
+    }
+    return NULL;
+}
+
+const struct hunt_key *hunt_display_above(const struct definition *definition, uint32_t level)
+{
+    if (level >= RULES_NEWEST)
+        return NULL;
+    const struct hunt_key *key = key_above(hunt_keys, definition->display, level);
+    for (uint16_t i = 0; key == NULL && i < definition->treasure_count; i++)
+        key = key_above(treasure_keys, definition->treasures[i].display, level);
+    return key;
+}
+
+bool hunt_releases_solutions(const struct definition *definition)
+{
+    char member[48];
+    (void)snprintf(member, sizeof member, "\"solutions\":\"%016" PRIx64 "\"", definition->instance);
+    return definition->instance != 0 && definition->display != NULL &&
+           strstr(definition->display, member) != NULL;
 }
 
 bool treasure_locate(struct hunt_point *ret_point, enum plane plane,

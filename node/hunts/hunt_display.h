@@ -50,6 +50,13 @@ bool hunt_display_load(json_t **ret_json, const char *display);
 bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *key,
                        const json_t *display);
 
+/* Returns a display key of the hunt or of a treasure that is set and needs more than `level`, or
+ * NULL. The core's own check (definition_rules) covers only those of LEVEL_DISPLAY. */
+const struct hunt_key *hunt_display_above(const struct definition *definition, uint32_t level);
+
+/* Returns true if `solutions` names the definition's own run. */
+bool hunt_releases_solutions(const struct definition *definition);
+
 /* Finds the treasure's place, or else the centre of its area. Returns false if it has neither. */
 bool treasure_locate(struct hunt_point *ret_point, enum plane plane,
                      const struct treasure *treasure);

@@ -152,9 +152,10 @@ static enum status check_definition(const struct tree *tree, const struct defini
         return STATUS_NO_MEMORY;
     found.reads_answers = true;
     definition_check(definition, &found);
+    const enum status status = hunt_file_check_scans(definition, &found);
     add_uncovered(tree, &found, faults);
     free(found.list);
-    return STATUS_OK;
+    return status;
 }
 
 static enum status read_hunt(struct section *top, const struct tree *tree, const struct name *hunt)

@@ -22,12 +22,12 @@ static bool copy_hex(char *ret_text, const char *text, size_t digits)
     return true;
 }
 
-static void read_picture(const struct section *section, const char *key,
-                         char ret_hash[PICTURE_HASH_LENGTH + 1])
+static void read_hex(const struct section *section, const char *key, char *ret_text, size_t digits,
+                     struct hunt_fault fault)
 {
     const struct tree_node *node = section_find(section, key);
-    if (node != NULL && !copy_hex(ret_hash, section_word(section, node), PICTURE_HASH_LENGTH))
-        (void)section_reject(section, node, key, fault_invalid_picture());
+    if (node != NULL && !copy_hex(ret_text, section_word(section, node), digits))
+        (void)section_reject(section, node, key, fault);
 }
 
 /* Copies a BCP 47 tag in its conventional case, as in zh-Hant-TW. Accepts the _ of POSIX locales.
@@ -165,6 +165,20 @@ static bool read_area(const struct section *outer, json_t *object)
                                          (int)radius)) == 0;
 }
 
+static bool read_scan(const struct section *section, json_t *object)
+{
+    const struct treasure *treasure = section->owner;
+    struct code code;
+    if (section_get_code(section, "scan", &code) != GOT_VALUE)
+        return true;
+    const uint32_t line = section_find(section, "scan")->line;
+    if (!section_has(section, "answers"))
+        section_fault(section, line, "scan", fault_needs_key("answers"));
+    else if (treasure->supply > 0)
+        section_fault(section, line, "scan", fault_conflicting_key("supply"));
+    return json_object_set_new(object, "scan", json_string(code.text)) == 0;
+}
+
 static bool read_text(const struct section *section, const struct hunt_key *key, json_t *object)
 {
     const char *name = hunt_key_name(key);
@@ -174,8 +188,10 @@ static bool read_text(const struct section *section, const struct hunt_key *key,
         read_language(section, text);
     else if (strcmp(name, "colour") == 0)
         read_colour(section, text);
+    else if (strcmp(name, "solutions") == 0)
+        read_hex(section, name, text, INSTANCE_LENGTH, fault_invalid_instance());
     else if (key->schema != NULL)
-        read_picture(section, name, text);
+        read_hex(section, name, text, PICTURE_HASH_LENGTH, fault_invalid_picture());
     else
         section_get_text(section, name, text, (size_t)key->max + 1);
     return text[0] == '\0' || json_object_set_new(object, name, json_string(text)) == 0;
@@ -190,6 +206,8 @@ static bool read_key(const struct section *section, const struct hunt_key *key, 
         return read_bounds(section, object);
     if (strcmp(name, "area") == 0)
         return read_area(section, object);
+    if (strcmp(name, "scan") == 0)
+        return read_scan(section, object);
     if (key->type == KEY_FLAG)
         return section_get_flag(section, name, &flag) != GOT_VALUE || !flag ||
                json_object_set_new(object, name, json_true()) == 0;
@@ -224,4 +242,42 @@ enum status hunt_file_read_display(const struct section *section, const char **r
     }
     json_decref(object);
     return ok ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+/* `scans` is indexed like the treasures, and filled up to `at`. */
+static void check_scan(const struct definition *definition, const struct code *scans, uint16_t at,
+                       struct definition_faults *faults)
+{
+    const char *scan = scans[at].text;
+    if (strcmp(scan, definition->join.code.text) == 0) {
+        definition_fault(faults, TREASURE_FIELD(at, "scan"), fault_scan_is_join_code());
+        return;
+    }
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const bool is_code = strcmp(scan, definition->treasures[i].code.text) == 0;
+        if (is_code || (i < at && strcmp(scan, scans[i].text) == 0)) {
+            definition_fault(faults, TREASURE_FIELD(at, "scan"),
+                             fault_duplicate_code(i, is_code ? "code" : "scan"));
+            return;
+        }
+    }
+}
+
+enum status hunt_file_check_scans(const struct definition *definition,
+                                  struct definition_faults *faults)
+{
+    if (definition->treasure_count > TREASURES_MAX)
+        return STATUS_OK;
+    struct code scans[TREASURES_MAX];
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        json_t *display;
+        if (!hunt_display_load(&display, definition->treasures[i].display))
+            return STATUS_NO_MEMORY;
+        const char *text = json_string_value(json_object_get(display, "scan"));
+        scans[i] = (struct code){0};
+        if (text != NULL && code_set(&scans[i], text, strlen(text)) == STATUS_OK)
+            check_scan(definition, scans, i, faults);
+        json_decref(display);
+    }
+    return STATUS_OK;
 }

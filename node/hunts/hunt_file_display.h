@@ -9,4 +9,9 @@
 /* Reads the section's display keys, and packs them into the definition; NULL if none is set. */
 MUST_USE enum status hunt_file_read_display(const struct section *section, const char **ret_packed);
 
+/* Reports each `scan` that equals another code of the hunt. Players can read it, so it would give
+ * that code away, or open two questions. */
+MUST_USE enum status hunt_file_check_scans(const struct definition *definition,
+                                           struct definition_faults *faults);
+
 #endif

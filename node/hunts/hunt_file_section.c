@@ -45,7 +45,7 @@ static bool is_unquoted(const struct tree_node *node)
 static bool is_prose_key(const char *key)
 {
     static const char *const keys[] = {"title",    "hint",  "question", "welcome",
-                                       "farewell", "after", "text"};
+                                       "farewell", "after", "text",     "alt"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (strcmp(key, keys[i]) == 0)
             return true;

@@ -355,6 +355,54 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/players/{player}/solutions:
+    get:
+      operationId: getSolutions
+      tags: [players]
+      summary: Get the solutions of a player's questions after the hunt
+      description: |
+        It opens once the hunt's key `solutions` equals its `instance`, and the leaderboard is final and not frozen.
+        That holds for every caller. Requires level 13.
+      security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/player" }
+      responses:
+        "200":
+          description: The solutions.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Solutions" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401":
+          description: The request carries no valid player, back-end, organiser or admin token (`unauthorized`).
+          headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
+        "403":
+          description: |
+            The solutions are not released, the result is not final or is frozen, or the node has lost touch with the
+            system group and cannot tell (`not_released`). The codes of `Forbidden` can also occur.
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
   /v1/hunts/{hunt}/players/{player}/name:
     put:
       operationId: putName
@@ -876,7 +924,7 @@ paths:
         gives at that time, less the tips and wrong answers before it, and breaks ties by that time. Leaderboards count
         it only from now on.
 
-        - **A wrong answer** on a treasure without a `supply`. If the player has found the treasure since, that find is
+        - **A wrong or late answer** on a treasure without a `supply`. If the player has found it since, that find is
           voided and replaced in one step, but only for more points, or equal points and an earlier time. A skip or a
           failure is always replaced.
         - **A lost claim** on a treasure with a `supply`. The result is a new `pending` claim, which wins at settlement
@@ -1267,12 +1315,16 @@ paths:
         A wrong answer is stored if the hunt has `keep_answers`, or its treasure has `choices`, `tries` or `wrong_cost`:
         up to 8 different ones per player and treasure. Those of banned and erased players are left out. A page may hold
         fewer than `limit` answers, or none: continue while there is a `next_cursor`. Requires level 12.
+
+        With `keep_answers`, an answer that was `ended` although its `time_ms` precedes `closes_at` is stored too, right
+        or wrong: the first per player and open question without a `supply`. Only `late=true` lists those.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
         - { name: player, in: query, description: Only this player's answers. It needs no range but theirs., schema: { $ref: "#/components/schemas/PlayerId" } }
+        - { name: late, in: query, description: List the answers that arrived too late instead. Requires level 13., schema: { type: boolean, default: false } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1303,7 +1355,7 @@ paths:
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 12 (`not_supported`). It rises once all nodes run this version.
+          description: The cluster's level is below 12, or below 13 for `late` (`not_supported`). It rises once all nodes run this version.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -3248,6 +3300,7 @@ components:
         - not_assigned
         - not_judged
         - not_ready
+        - not_released
         - not_settled
         - not_supported
         - nothing_to_prove
@@ -3703,6 +3756,7 @@ components:
         places: [last_seq]
         how: [last_seq]
         after: [last_seq]
+        tips: [last_seq]
         vouchers: [last_seq]
         open: [last_seq]
         remaining: [last_seq]
@@ -3742,6 +3796,22 @@ components:
           minProperties: 1
           propertyNames: { $ref: "#/components/schemas/Id" }
           additionalProperties: { type: string, minLength: 1, maxLength: 500 }
+        tips:
+          type: object
+          description: The tips that the player took for the treasures in `found` and `won`, by ID. During a freeze, callers without a token do not get it.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties:
+            type: array
+            minItems: 1
+            maxItems: 3
+            items:
+              type: object
+              additionalProperties: false
+              required: [cost, text]
+              properties:
+                cost: { $ref: "#/components/schemas/Count", description: The tip's cost in the active version. }
+                text: { type: string, minLength: 1, maxLength: 500 }
         vouchers:
           type: array
           description: One for each treasure in `won` that has `voucher`. Only the player's own token and trusted callers get it.
@@ -3897,14 +3967,17 @@ components:
         - { required: [x, y], properties: { lat: false, lon: false } }
         - { required: [lat, lon], properties: { x: false, y: false } }
     DisplayPicture: { type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of one of the hunt's files. }
+    Instance: { type: string, pattern: "^[0-9a-f]{16}$", description: The `instance` of a run of the hunt. }
     TreasureDisplay:
       type: object
       description: The treasure's content for pages, from the hunt file. Texts are plain, without markup.
       additionalProperties: false
       properties:
+        alt: { type: string, minLength: 1, maxLength: 300, description: A description of the picture. }
         area: { $ref: "#/components/schemas/Area" }
         picture: { $ref: "#/components/schemas/DisplayPicture" }
         question: { type: string, minLength: 1, maxLength: 1000 }
+        scan: { type: string, pattern: "^[A-Z0-9]{1,24}$", description: "A page should hide the picture and the question until the player has scanned or typed this code. It is never sent in a claim." }
     HuntDisplay:
       type: object
       description: The hunt's content for pages, from the hunt file. It is public, and texts are plain, without markup.
@@ -3913,6 +3986,7 @@ components:
         language: { type: string, minLength: 1, maxLength: 35, description: A BCP 47 tag. }
         look: { $ref: "#/components/schemas/Look" }
         map: { $ref: "#/components/schemas/Map" }
+        solutions: { $ref: "#/components/schemas/Instance", description: "The organiser has released the solutions, if this equals the hunt's `instance`." }
     Colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
     # Generated from hunt_key_table.c: shared groups.
     Look:
@@ -3958,6 +4032,27 @@ components:
         text: { description: "At most 500 bytes.", type: string, minLength: 1, maxLength: 500 }
         cost: { description: "Lowers the treasure's value to that player. At most the treasure's `points`.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
     # End of generated lines.
+    Step: { type: integer, minimum: 1, maximum: 65, description: "The position in the player's route; `route.last` follows the stations. Absent outside the route." }
+    Solutions:
+      type: object
+      additionalProperties: false
+      required: [player, solutions]
+      properties:
+        player: { $ref: "#/components/schemas/Player16" }
+        solutions:
+          type: array
+          description: The treasures with `answers`, in the hunt file's order. Of a `one_of` group, only the player's own.
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, answer]
+            properties:
+              id: { $ref: "#/components/schemas/Id" }
+              title: { $ref: "#/components/schemas/TreasureTitle" }
+              hint: { type: string, minLength: 1 }
+              display: { $ref: "#/components/schemas/TreasureDisplay" }
+              step: { $ref: "#/components/schemas/Step" }
+              answer: { type: string, minLength: 1, maxLength: 200, description: The first of its `answers`. }
     OpenTreasure:
       type: object
       description: |
@@ -3974,6 +4069,7 @@ components:
         title: { $ref: "#/components/schemas/TreasureTitle" }
         hint: { type: string, minLength: 1 }
         display: { $ref: "#/components/schemas/TreasureDisplay" }
+        step: { $ref: "#/components/schemas/Step" }
         points: { $ref: "#/components/schemas/Count", description: "What it is worth now, less the costs of the player's tips and wrong answers." }
         supply_left: { $ref: "#/components/schemas/Count", description: "While leaderboards are frozen, a player sees the count at the freeze, or none if the node does not know it." }
         reactions_missing: { type: integer, minimum: 1 }
@@ -4128,6 +4224,7 @@ components:
               joined_ms: { $ref: "#/components/schemas/Count", description: "When the player joined, first acted or was first named." }
               misses: { $ref: "#/components/schemas/Count", description: "Claims without a code whose outcome was `nothing`, until now. Counted from level 7." }
               wrong_codes: { $ref: "#/components/schemas/Count", description: The same for claims with a code or an answer. }
+              seen_ms: { $ref: "#/components/schemas/Count", description: "When the player's own token last read their state, rounded down to a second. Only the range's leader remembers it, so it can fall back or disappear when that changes: keep the highest value. Reported from level 13." }
         next_cursor: { type: string, minLength: 1 }
     Finders:
       description: A page of the claims on one treasure.
@@ -4330,6 +4427,7 @@ components:
         language: { description: "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`. At most 35 bytes. Requires level 10.", type: string, minLength: 1, maxLength: 35 }
         look: { description: "The pages' colour, logo and greetings, all public. Requires level 10.", $ref: "#/components/schemas/Look" }
         map: { description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10.", $ref: "#/components/schemas/Map" }
+        solutions: { description: "Releases the solutions of the run with this `instance`, once its result is final. Requires level 13.", $ref: "#/components/schemas/Instance" }
         route:
           description: "Gives each player their own order of the stations. Requires level 10."
           type: object
@@ -4395,6 +4493,8 @@ components:
         code: { description: "A secret that the claim must carry, unique within the hunt. Requires level 4.", $ref: "#/components/schemas/TreasureCode" }
         question: { description: "Shown with the hint. At most 1000 bytes. Requires level 10.", type: string, maxLength: 1000 }
         picture: { description: "One of the hunt's files, shown with the hint. Requires level 10.", $ref: "#/components/schemas/DisplayPicture" }
+        alt: { description: "A description of the `picture`, for players who cannot see it. At most 300 bytes. Requires level 13.", type: string, maxLength: 300 }
+        scan: { description: "A code that players scan before they see the question. It is not secret, and must differ from the hunt's other codes. It requires `answers`. Not with `supply`. Requires level 13.", $ref: "#/components/schemas/TreasureCode" }
         area: { description: "A search area, shown with the hint: a circle that must contain the treasure's `at`. Requires level 10.", $ref: "#/components/schemas/Area" }
         choices: { description: "Makes the question multiple choice. Each of `answers` must be one of them. Not with `match` or `supply`. Requires level 12.", type: array, minItems: 2, maxItems: 6, items: { $ref: "#/components/schemas/Answer" } }
         answers: { description: "The claim must carry one of these. Not with `code`. Requires level 10.", type: array, minItems: 1, maxItems: 8, items: { $ref: "#/components/schemas/Answer" } }
@@ -4481,8 +4581,8 @@ components:
         far_away, file_too_large, floor_above_points, formula_cell, group_changed, group_member, group_size,
         guessable_prize, hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped, hunt_reopened, hunt_too_large,
         id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code, invalid_colour,
-        invalid_cost, invalid_decimal, invalid_degrees, invalid_id, invalid_language, invalid_last, invalid_link,
-        invalid_mark, invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points,
+        invalid_cost, invalid_decimal, invalid_degrees, invalid_id, invalid_instance, invalid_language, invalid_last,
+        invalid_link, invalid_mark, invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points,
         invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time,
         invalid_tolerance, join_code_known, join_removed, join_reopened, link_without_position, listed_twice, map_empty,
         mark_count, match_recommended, missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped,
@@ -4493,16 +4593,16 @@ components:
         picture_ignored, picture_missing, plane_changed, points_changed, position_column, position_from_link,
         position_ignored, precise_answer, prize_behind_skip, projected, public_without_join, punctuation_ignored,
         question_without_answers, raised_text, rate_delays_finds, rate_per_player, repeated_choice, repeated_code,
-        reveals_answer, route_changed, route_too_short, row_of_totals, same_position, several_answers, several_files,
-        several_positions, several_right, several_scores, several_sheets, short_code, short_join_code, short_plus_code,
-        short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted,
-        struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo, time_zone_missing, timing_needs_ttl,
-        title_is_answer, tolerance_needs_match, tolerance_needs_number, too_few_choices, too_long, too_many_answers,
-        too_many_hunts, too_many_ids, too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns,
-        unclear_heading, unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format,
-        unknown_key, unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre,
-        voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, workbook_too_large, wrong_encoding,
-        wrong_hunt, x_and_y]
+        reveals_answer, route_changed, route_too_short, row_of_totals, same_position, scan_is_join_code,
+        several_answers, several_files, several_positions, several_right, several_scores, several_sheets, short_code,
+        short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate,
+        station_blocks_route, stays_unlisted, struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo,
+        time_zone_missing, timing_needs_ttl, title_is_answer, tolerance_needs_match, tolerance_needs_number,
+        too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids, too_many_items, too_many_places,
+        too_many_tips, unclear_choice, unclear_columns, unclear_heading, unclear_hemisphere, unclear_key, unclear_marks,
+        unclear_order, unclear_radius, unknown_format, unknown_key, unknown_number_format, unknown_treasure,
+        unlock_impossible, unreachable, view_centre, voucher_id_too_long, voucher_needs_join, voucher_needs_prize,
+        whole_degrees, workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
@@ -4966,6 +5066,8 @@ components:
       required: [placed_codes]
       properties:
         placed_codes: { type: boolean, description: "Some treasure has both a code and a place, so a claim with a code may need a position." }
+        codeless: { const: true, description: No treasure has a `code`. }
+        preloaded: { const: true, description: "The hunt has a route whose stations are all open at once." }
         reactions: { type: array, minItems: 1, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
         rate:
           type: object

@@ -42,6 +42,7 @@ VALUES = {
     "DisplayPicture": "a file's SHA-256",
     "DisplayPoint": "`{x, y}`, integers within ±2147483647, or `{lat, lon}`, within ±90 and ±180 degrees",
     "Id": "1 to 63 characters of `a-z 0-9 -`",
+    "Instance": "16 hex digits",
     "Moment": "a timestamp",
     "TreasureCode": "1 to 24 letters (A to Z) and digits",
 }
@@ -49,7 +50,7 @@ ITEMS = {"Answer": "texts of up to 200 bytes", "DisplayPoint": "positions", "Emo
          "Id": "ids", "Treasure": "entries"}
 # The fuzzer's value for a named schema, if "a" is not valid.
 SAMPLES = {"Colour": "'#c8102e'", "DisplayPicture": "9c" * 32, "DisplayPoint": "{x: 0, y: 0}",
-           "Moment": "2026-12-01T18:00:00Z", "Treasure": "{id: a}"}
+           "Instance": "9c" * 8, "Moment": "2026-12-01T18:00:00Z", "Treasure": "{id: a}"}
 
 
 @dataclass

@@ -167,7 +167,10 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
     struct player_answer *player = &reply->player;
     struct player_page *page = &player->page;
-    const struct engine *engine = range_state_engine(local->state);
+    struct engine *engine = range_state_engine(local->state);
+    if (query->generation != 0)
+        engine_note_seen(engine, query->hunt, &query->player,
+                         (uint32_t)(cluster->now.physical_us / 1000000));
     const uint64_t now = hlc_from_us(cluster->now.physical_us);
     const uint64_t last = range_state_last_hlc(local->state);
     const uint64_t present = now > last ? now : last;

@@ -120,7 +120,8 @@ static void scan_range(const struct cluster *cluster, const struct query_message
     else if (ask->kind == ASK_FINDERS)
         engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
     else
-        engine_scan_wrong_answers(engine, ask->hunt, ask->one_player ? &ask->player : NULL, scan);
+        engine_scan_wrong_answers(engine, ask->hunt, ask->late,
+                                  ask->one_player ? &ask->player : NULL, scan);
 }
 
 static uint32_t count_ranges(const struct cluster *cluster, const struct range_set *ranges)
@@ -182,7 +183,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
                          struct lines *lines)
 {
     struct engine_holder *holder = arena_take(&cluster->arena, sizeof *holder);
-    const bool marks_erased = cluster_level(cluster) >= LEVEL_GRANTS; /* older peers reject it */
+    const uint32_t level = cluster_level(cluster); /* older peers reject newer members */
     uint32_t used = 0;
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
@@ -193,7 +194,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .name = holder->name,
             .score = holder->score,
             .banned = holder->banned,
-            .erased = marks_erased && holder->erased,
+            .erased = level >= LEVEL_GRANTS && holder->erased,
             .own_name = holder->own_name,
             .found = holder->found,
             .won = holder->won,
@@ -202,6 +203,8 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .joined = holder->joined,
             .misses = holder->misses,
             .wrong_codes = holder->wrong_codes,
+            .seen_s = level >= LEVEL_SEEN ? holder->seen_s : 0,
+            .generation = level >= LEVEL_TEAM_CODES ? holder->generation : 0,
         };
         if (copy_line(line, &read, lines->treasures, &used))
             continue;

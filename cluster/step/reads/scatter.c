@@ -376,6 +376,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .treasure = query->treasure,
                                               .order = query->order,
                                               .one_player = query->one_player,
+                                              .late = query->late,
                                               .types = query->types,
                                               .newest = query->newest,
                                               .until = query->before};

@@ -29,4 +29,5 @@ cairn_sources(cairn_node
     runs.c
     settings.c
     site.c
+    solutions.c
     usage.c)

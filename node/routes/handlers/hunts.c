@@ -6,6 +6,7 @@
 
 #include "cluster/hunt/phase.h"
 #include "node/base/tree.h"
+#include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
@@ -325,12 +326,24 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     routes_reply(call->request, &text);
 }
 
+/* Older nodes would serve a newer display key, but drop it when the hunt is edited through them. */
+static bool admit_display(const struct call *call, const struct definition *definition)
+{
+    const struct hunt_key *key =
+        hunt_display_above(definition, cluster_level(node_cluster(call->routes->node)));
+    if (key == NULL)
+        return true;
+    routes_refuse_level(call, strcmp(key->path, "solutions") == 0 ? key->path : "treasures",
+                        fault_field("`%s`", key->path).text, key->level);
+    return false;
+}
+
 /* Handles a valid file. Nothing else runs between these checks and the DEFINE proposal. */
 static void take_definition(const struct call *call, struct hunt_reading *reading)
 {
     const struct hunt *hunt =
         system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
-    if (!routes_admit_preconditions(call, hunt))
+    if (!admit_display(call, reading->definition) || !routes_admit_preconditions(call, hunt))
         return;
     if (reading->dry_run)
         reply_checked(call, reading);

@@ -35,6 +35,8 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
         json_text_add_number(text, "misses", line->misses);
         json_text_add_number(text, "wrong_codes", line->wrong_codes);
     }
+    if (line->seen_s != 0)
+        json_text_add_number(text, "seen_ms", line->seen_s * UINT64_C(1000));
     json_text_object_end(text);
 }
 
@@ -273,11 +275,22 @@ static bool take_player(const struct call *call, struct query *query)
     return false;
 }
 
+/* Parses the optional `late`. */
+static bool take_late(const struct call *call, struct query *query)
+{
+    if (!routes_flag_parameter(call, "late", &query->late))
+        return false;
+    if (!query->late || cluster_level(node_cluster(call->routes->node)) >= LEVEL_LATE_ANSWERS)
+        return true;
+    routes_refuse_level(call, "late", "listing late answers", LEVEL_LATE_ANSWERS);
+    return false;
+}
+
 void routes_get_wrong_answers(const struct call *call)
 {
     struct query query = {.kind = QUERY_WRONG_ANSWERS};
     const struct hunt *hunt = take_request(call, &query);
-    if (hunt == NULL || !take_player(call, &query))
+    if (hunt == NULL || !take_player(call, &query) || !take_late(call, &query))
         return;
     query.hunt = hunt->number;
     ask(call, &query, LIST_CURSOR_WRONG_ANSWERS);

@@ -131,10 +131,11 @@ bool routes_hunt_exists(const struct hunt *hunt)
     return hunt->ended_from == 0 && routes_has_info(hunt);
 }
 
-static bool has_placed_code(const struct definition *definition)
+static bool has_code(const struct definition *definition, bool with_place)
 {
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
-        if (code_given(&definition->treasures[i].code) && !definition->treasures[i].placeless)
+        if (code_given(&definition->treasures[i].code) &&
+            !(with_place && definition->treasures[i].placeless))
             return true;
     }
     return false;
@@ -162,7 +163,11 @@ static void write_rules(struct json_text *text, const struct definition *definit
     if (definition->join.fixed_names)
         json_text_add_bool(text, "join_rename", false);
     routes_write_flag(text, "keep_answers", definition->keep_answers);
-    json_text_add_bool(text, "placed_codes", has_placed_code(definition));
+    json_text_add_bool(text, "placed_codes", has_code(definition, true));
+    routes_write_flag(text, "codeless", !has_code(definition, false));
+    const struct hunt_route *route = &definition->route;
+    routes_write_flag(text, "preloaded",
+                      route->station_count > 0 && route->ahead >= route->station_count);
 }
 
 void routes_write_tile_source(struct json_text *text, const struct config *config)

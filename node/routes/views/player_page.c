@@ -35,12 +35,12 @@ static void write_question(struct json_text *text, enum matcher_edition edition,
         json_text_add_number(text, "wrong_cost", treasure->wrong_cost);
 }
 
-static void write_tips(struct json_text *text, const struct treasure *treasure, uint32_t taken)
+/* Writes an array of the first `listed` tips, with the texts of the first `taken`. */
+static void write_tips(struct json_text *text, const struct treasure *treasure, uint32_t listed,
+                       uint32_t taken)
 {
-    if (treasure->tip_count == 0)
-        return;
-    json_text_add_array(text, "tips");
-    for (uint16_t i = 0; i < treasure->tip_count; i++) {
+    json_text_array(text);
+    for (uint16_t i = 0; i < treasure->tip_count && i < listed; i++) {
         json_text_object(text);
         json_text_add_number(text, "cost", treasure->tips[i].cost);
         if (i < taken)
@@ -50,17 +50,29 @@ static void write_tips(struct json_text *text, const struct treasure *treasure, 
     json_text_array_end(text);
 }
 
-/* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
-static void write_open_one(struct json_text *text, const struct definition *definition,
-                           const struct treasure *treasure, const struct open_treasure *open)
+/* Writes what the player reads about the treasure at this index of the definition. */
+static void write_card(struct json_text *text, const struct player_answer *answer, uint16_t place)
 {
-    json_text_object(text);
+    const struct treasure *treasure = &answer->definition->treasures[place];
     json_text_add_string(text, "id", treasure->id.text);
     if (treasure->title != NULL)
         json_text_add_string(text, "title", treasure->title);
     if (treasure->hint != NULL)
         json_text_add_string(text, "hint", treasure->hint);
     display_write(text, treasure->display);
+    if (answer->page.places[place].step != 0)
+        json_text_add_number(text, "step", answer->page.places[place].step);
+}
+
+/* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
+static void write_open_one(struct json_text *text, const struct player_answer *answer,
+                           uint16_t place, const struct open_treasure *open)
+{
+    const struct definition *definition = answer->definition;
+    CHECK(place < definition->treasure_count);
+    const struct treasure *treasure = &definition->treasures[place];
+    json_text_object(text);
+    write_card(text, answer, place);
     json_text_add_number(text, "points", open->points);
     if (treasure->supply > 0 && open->supply_left != SUPPLY_HIDDEN)
         json_text_add_number(text, "supply_left", open->supply_left);
@@ -70,7 +82,10 @@ static void write_open_one(struct json_text *text, const struct definition *defi
     routes_write_flag(text, "by_answer", treasure->answer_count > 0);
     routes_write_flag(text, "placeless", treasure->placeless);
     write_question(text, definition->matcher, treasure, open);
-    write_tips(text, treasure, open->tips);
+    if (treasure->tip_count > 0) {
+        json_text_key(text, "tips");
+        write_tips(text, treasure, TIPS_MAX, open->tips);
+    }
     routes_write_flag(text, "skip", treasure->skip);
     if (treasure->shown && open->reactions_missing == 0) {
         write_position(text, definition->plane, treasure);
@@ -79,24 +94,16 @@ static void write_open_one(struct json_text *text, const struct definition *defi
     json_text_object_end(text);
 }
 
-static void write_open_list(struct json_text *text, const struct definition *definition,
-                            const uint16_t *places, const struct open_treasure *list,
-                            uint16_t count)
-{
-    for (uint16_t i = 0; i < count; i++) {
-        CHECK(places[i] < definition->treasure_count);
-        write_open_one(text, definition, &definition->treasures[places[i]], &list[i]);
-    }
-}
-
 /* Lists the open treasures, then those that lack only reactions. */
 static void write_open(struct json_text *text, const struct player_answer *answer, bool hide)
 {
     const struct player_page *page = &answer->page;
     json_text_add_array(text, "open");
     if (answer->definition != NULL && !hide) {
-        write_open_list(text, answer->definition, page->open, answer->open, page->open_count);
-        write_open_list(text, answer->definition, page->locked, answer->locked, page->locked_count);
+        for (uint16_t i = 0; i < page->open_count; i++)
+            write_open_one(text, answer, page->open[i], &answer->open[i]);
+        for (uint16_t i = 0; i < page->locked_count; i++)
+            write_open_one(text, answer, page->locked[i], &answer->locked[i]);
     }
     json_text_array_end(text);
 }
@@ -167,6 +174,18 @@ static void add_places(struct claimed_map *map, const uint16_t *numbers, uint16_
     }
 }
 
+/* A treasure can close between a tip and the next poll, and the tip has been paid for. */
+static void add_tips(struct claimed_map *map, const struct player_answer *answer)
+{
+    for (uint16_t place = 0; place < answer->definition->treasure_count; place++) {
+        const uint32_t taken = answer->page.places[place].tips;
+        if (taken == 0)
+            continue;
+        map_key(map, &answer->definition->treasures[place].id);
+        write_tips(map->text, &answer->definition->treasures[place], taken, taken);
+    }
+}
+
 static void write_claimed(struct json_text *text, const struct hunt *hunt,
                           const struct player_answer *answer)
 {
@@ -198,6 +217,9 @@ static void write_claimed(struct json_text *text, const struct hunt *hunt,
     map.key = "after";
     add_afters(&map, page->found, page->found_count);
     add_afters(&map, page->won, page->won_count);
+    map_end(&map);
+    map.key = "tips";
+    add_tips(&map, answer);
     map_end(&map);
 }
 
@@ -260,6 +282,21 @@ void player_page_write(struct json_text *text, const struct hunt *hunt,
     json_text_add_quoted(text, "epoch", answer->epoch);
     routes_write_settled(text, answer->settled, answer->settled_through);
     routes_write_behind(text, reply->behind_since_ms);
+}
+
+void player_page_write_solutions(struct json_text *text, const struct player_answer *answer)
+{
+    json_text_add_array(text, "solutions");
+    for (uint16_t place = 0; place < answer->definition->treasure_count; place++) {
+        const struct treasure *treasure = &answer->definition->treasures[place];
+        if (treasure->answer_count == 0 || answer->page.places[place].other)
+            continue;
+        json_text_object(text);
+        write_card(text, answer, place);
+        json_text_add_string(text, "answer", treasure->answers[0].text);
+        json_text_object_end(text);
+    }
+    json_text_array_end(text);
 }
 
 bool player_page_write_vouchers(struct json_text *text, const struct player_keys *keys,

@@ -16,6 +16,8 @@ void player_page_write(struct json_text *text, const struct hunt *hunt,
  */
 bool player_page_write_vouchers(struct json_text *text, const struct player_keys *keys,
                                 const struct player_id *player, const struct player_answer *answer);
+/* Writes the first answer of each of the player's questions. The answer must have a definition. */
+void player_page_write_solutions(struct json_text *text, const struct player_answer *answer);
 /* Writes no more than the board shows. */
 void player_page_write_brief(struct json_text *text, const struct player_id *player,
                              const struct query_reply *reply);

@@ -16,11 +16,11 @@ const wordsIn = async (language) => (await import(new URL(`words/faults-${langua
 const IN_ENGLISH = `answer_dropped answer_split cancelled_hunt choice_missing colour_unquoted conflicting_key
   comma_in_number comma_in_text cut_by_comment database decimal_comma doubtful_degrees doubtful_number duplicate_answer
   duplicate_key duplicate_reaction hemisphere_column hemisphere_ignored hint_dropped id_retired inconsistent
-  invalid_choice invalid_language invalid_link invalid_picture invalid_player invalid_plus_code invalid_point
-  invalid_reaction missing_value name_dropped needs_key needs_level needs_unpacking not_boolean not_for_organisers
-  not_list not_mapping not_string position_from_link position_ignored several_files several_positions
-  speed_delays_finds stays_unlisted syntax time_zone_missing timing_needs_ttl too_many_answers too_many_hunts
-  unclear_heading unclear_hemisphere unclear_order unclear_radius unknown_key unlock_impossible`.split(/\s+/);
+  invalid_choice invalid_instance invalid_language invalid_link invalid_picture invalid_player invalid_plus_code
+  invalid_point invalid_reaction missing_value name_dropped needs_key needs_level needs_unpacking not_boolean
+  not_for_organisers not_list not_mapping not_string position_from_link position_ignored several_files
+  several_positions speed_delays_finds stays_unlisted syntax time_zone_missing timing_needs_ttl too_many_answers
+  too_many_hunts unclear_heading unclear_hemisphere unclear_order unclear_radius unknown_key unlock_impossible`.split(/\s+/);
 
 const placeholders = (text) => [...new Set(text.match(/{\w+}/g))].sort();
 

@@ -226,7 +226,7 @@ static bool same_wrong_answers(const struct record *record, const struct engine 
                                .looks = UINT32_MAX,
                                .capacity = sizeof entries / sizeof entries[0],
                                .entries = entries};
-    engine_scan_wrong_answers(engine, record->hunt, &record->player, &scan);
+    engine_scan_wrong_answers(engine, record->hunt, false, &record->player, &scan);
     const bool hidden = record->erased_in > 0 || model_score_current(record)->banned;
     uint32_t count = 0;
     for (uint32_t i = 0; i < record->tried_count && !hidden; i++) {

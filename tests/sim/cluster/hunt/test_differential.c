@@ -289,7 +289,7 @@ static void draw_acceptance(struct game *game, struct correction *correction)
     static struct engine_scan_entry entries[256];
     struct engine_scan scan = {
         .before = UINT64_MAX, .looks = UINT32_MAX, .capacity = 256, .entries = entries};
-    engine_scan_wrong_answers(game->engine, HUNT, NULL, &scan);
+    engine_scan_wrong_answers(game->engine, HUNT, false, NULL, &scan);
     if (scan.count == 0)
         return;
     const struct engine_scan_entry entry = entries[rng_below(&game->rng, scan.count)];

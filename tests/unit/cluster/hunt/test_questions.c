@@ -33,7 +33,7 @@ static const char *listed(const struct engine *engine, const struct player_id *p
     size_t used = 0;
     for (text[0] = '\0'; scan.through != UINT64_MAX; scan.from = scan.through + 1) {
         scan.looks = 2;
-        engine_scan_wrong_answers(engine, STAGE_HUNT, player, &scan);
+        engine_scan_wrong_answers(engine, STAGE_HUNT, false, player, &scan);
         if (scan.count == 0)
             continue;
         struct engine_wrong_answer wrong;

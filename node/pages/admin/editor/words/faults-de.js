@@ -26,6 +26,7 @@ export default {
     plane_changed: "Eine veröffentlichte Suche kann nicht zwischen echten Orten und einem flachen Plan wechseln.",
     invalid_code: "Verwende 1 bis 24 Buchstaben (A bis Z) und Ziffern.",
     duplicate_code: "Eine andere Station hat denselben Code.",
+    scan_is_join_code: "Das ist der Code zum Beitreten. Gib der Karte einen anderen Code.",
     duplicate_id: "Eine andere Station hat dieselbe ID.",
     empty_answer: "Eine Antwort braucht einen Buchstaben oder eine Ziffer.",
     answers_and_code: "Eine Station hat entweder Antworten oder einen Code.",

@@ -26,6 +26,7 @@ export default {
     plane_changed: "A published hunt cannot change between real places and a flat map.",
     invalid_code: "Use 1 to 24 letters (A to Z) and digits.",
     duplicate_code: "Another station has the same code.",
+    scan_is_join_code: "This is the code for joining. Give the card another code.",
     duplicate_id: "Another station has the same id.",
     empty_answer: "An answer needs a letter or a digit.",
     answers_and_code: "A station has either answers or a code.",

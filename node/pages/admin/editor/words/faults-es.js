@@ -26,6 +26,7 @@ export default {
     plane_changed: "Una búsqueda publicada no puede cambiar entre lugares reales y un plano.",
     invalid_code: "Usa de 1 a 24 letras (A-Z) y cifras.",
     duplicate_code: "Otra estación tiene el mismo código.",
+    scan_is_join_code: "Este es el código para unirse. Pon otro código a la tarjeta.",
     duplicate_id: "Otra estación tiene el mismo identificador.",
     empty_answer: "Una respuesta necesita una letra o una cifra.",
     answers_and_code: "Una estación tiene respuestas o un código, no ambos.",

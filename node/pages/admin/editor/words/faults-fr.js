@@ -26,6 +26,7 @@ export default {
     plane_changed: "Une chasse publiée ne peut pas passer de lieux réels à un plan, ni l’inverse.",
     invalid_code: "Utilisez de 1 à 24 lettres (A à Z) et chiffres.",
     duplicate_code: "Une autre étape a le même code.",
+    scan_is_join_code: "C’est le code pour participer. Donnez un autre code à la carte.",
     duplicate_id: "Une autre étape a le même identifiant.",
     empty_answer: "Une réponse doit contenir une lettre ou un chiffre.",
     answers_and_code: "Une étape a soit des réponses, soit un code.",
