@@ -25,6 +25,7 @@ cairn_library(cairn_proto
         actions_scan.c
         answer_code.c
         base64.c
+        desk_token.c
         envelope.c
         frame_lz4.c
         gossip.c
@@ -49,5 +50,6 @@ cairn_library(cairn_proto
         proof_tree.c
         request.c
         result_fields.c
+        team_code.c
         typed_code.c
         wire.c)

@@ -8,6 +8,7 @@
  *    PLACE:  16 bytes player, the cutoff
  *    AROUND: the place, the cutoff
  *    the lists: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
+ *            PLAYERS, from LEVEL_TEAM_CODES: the cutoff 0 lists the current players;
  *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
  *            WRONG_ANSWERS: optionally 16 bytes player; from LEVEL_LATE_ANSWERS, optionally u8 1
  *    EVENTS: the cutoff, then see peer_events.h

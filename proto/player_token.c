@@ -7,6 +7,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "proto/base64.h"
+#include "proto/typed_code.h"
 
 #define CONTEXT "CairnPly"
 
@@ -28,10 +29,12 @@ void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRE
     (void)crypto_kdf_derive_from_key(ret_keys->masks, sizeof ret_keys->masks, 3, CONTEXT, secret);
     (void)crypto_kdf_derive_from_key(ret_keys->vouchers, sizeof ret_keys->vouchers, 4, CONTEXT,
                                      secret);
+    (void)crypto_kdf_derive_from_key(ret_keys->codes, sizeof ret_keys->codes, 6, CONTEXT, secret);
+    (void)crypto_kdf_derive_from_key(ret_keys->desks, sizeof ret_keys->desks, 7, CONTEXT, secret);
 }
 
-/* Computes the MAC of the hunt's name, a newline (which no name contains) and the data. */
-static void make_mac(uint8_t mac[16], const uint8_t key[32], const struct name *hunt,
+/* A newline, which no name contains, separates the name from the data. */
+void player_keys_mac(uint8_t mac[16], const uint8_t key[32], const struct name *hunt,
                      const void *data, size_t bytes)
 {
     uint8_t text[NAME_LENGTH_MAX + 1 + DATA_BYTES_MAX];
@@ -56,7 +59,7 @@ struct player_id player_of_key(const struct player_keys *keys, const struct name
 {
     struct player_id player;
     CHECK(player_key_is_valid(key));
-    make_mac(player.bytes, keys->ids, hunt, key, strlen(key));
+    player_keys_mac(player.bytes, keys->ids, hunt, key, strlen(key));
     player.bytes[6] = (uint8_t)(0x80 | (player.bytes[6] & 0x0f));
     player.bytes[8] = (uint8_t)(0x80 | (player.bytes[8] & 0x3f));
     return player;
@@ -78,7 +81,7 @@ static uint64_t short_mac(const uint8_t key[32], const struct name *hunt,
     writer_init(&writer, data, sizeof data);
     write_head(&writer, token);
     put_u64(&writer, number);
-    make_mac(mac, key, hunt, data, sizeof data);
+    player_keys_mac(mac, key, hunt, data, sizeof data);
     struct reader reader;
     reader_init(&reader, mac, sizeof mac);
     return take_u64(&reader);
@@ -91,7 +94,7 @@ static void encode(uint8_t bytes[HEAD_BYTES + 16], const struct player_keys *key
     writer_init(&writer, bytes, HEAD_BYTES + 16);
     write_head(&writer, token);
     if (token->instance == 0) {
-        make_mac(bytes + HEAD_BYTES, keys->tokens, hunt, bytes, HEAD_BYTES);
+        player_keys_mac(bytes + HEAD_BYTES, keys->tokens, hunt, bytes, HEAD_BYTES);
         return;
     }
     const uint64_t tag = short_mac(keys->tokens, hunt, token, token->instance);
@@ -151,15 +154,14 @@ bool player_token_verify(const struct player_keys *keys, const struct name *hunt
 void voucher_code(char text[VOUCHER_CODE_BYTES], const struct player_keys *keys,
                   const struct voucher *voucher)
 {
-    static const char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     uint8_t data[DATA_BYTES_MAX], mac[16];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, voucher->instance);
     put_bytes(&writer, voucher->player->bytes, sizeof voucher->player->bytes);
     put_bytes(&writer, voucher->treasure->text, strlen(voucher->treasure->text));
-    make_mac(mac, keys->vouchers, voucher->hunt, data, writer.used);
+    player_keys_mac(mac, keys->vouchers, voucher->hunt, data, writer.used);
     for (size_t i = 0; i + 1 < VOUCHER_CODE_BYTES; i++)
-        text[i] = alphabet[mac[i] % 32];
+        text[i] = CROCKFORD_DIGITS[mac[i] % 32];
     text[VOUCHER_CODE_BYTES - 1] = '\0';
 }

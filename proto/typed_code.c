@@ -2,6 +2,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "cluster/hunt/fold.h"
 
@@ -66,4 +67,11 @@ enum status typed_code_read(struct code *ret_code, const char *text, size_t byte
     if (code_set(ret_code, folded, length) != STATUS_OK)
         return explain(ret_fault, text, bytes);
     return STATUS_OK;
+}
+
+bool typed_code_to_crockford(struct code *code, size_t length)
+{
+    for (char *at = strpbrk(code->text, "OIL"); at != NULL; at = strpbrk(at, "OIL"))
+        *at = *at == 'O' ? '0' : '1';
+    return strlen(code->text) == length && strspn(code->text, CROCKFORD_DIGITS) == length;
 }

@@ -11,6 +11,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/status.h"
 #include "node/ctl/print.h"
+#include "proto/typed_code.h"
 
 /* Cards per page, in rows of two. */
 #define PAGE_CARDS 6
@@ -23,8 +24,7 @@
 
 void code_generate(char ret_code[DRAWN_CODE_LENGTH + 1])
 {
-    /* No vowels; no 0 O Q, 1 I L, 2 Z, 5 S, 8 B, U V. */
-    static const char characters[] = "CDFGHJKMNPRTWXY34679";
+    static const char characters[] = GENERATED_CODE_CHARACTERS;
     CHECK(sodium_init() >= 0);
     for (size_t i = 0; i < DRAWN_CODE_LENGTH; i++)
         ret_code[i] = characters[randombytes_uniform(sizeof characters - 1)];
@@ -121,8 +121,9 @@ static enum status write_link(FILE *file, const char *link)
 static void write_grouped(FILE *file, const char *code)
 {
     (void)fputs("<code>", file);
+    const bool grouped = strchr(code, '-') != NULL;
     for (size_t i = 0; code[i] != '\0'; i++) {
-        if (i > 0 && i % GROUP == 0)
+        if (!grouped && i > 0 && i % GROUP == 0)
             (void)fputc(' ', file);
         write_text(file, (const char[]){code[i], '\0'});
     }
@@ -146,7 +147,9 @@ static enum status write_card(FILE *file, const char *title, const json_t *card,
                               const char *heading)
 {
     const char *link = print_text(card, "link"), *code = print_text(card, "code");
-    char *address = link[0] != '\0' ? strndup(link, strcspn(link, "#")) : NULL;
+    const char *page =
+        print_text(card, json_object_get(card, "address") != NULL ? "address" : "link");
+    char *address = link[0] != '\0' ? strndup(page, strcspn(page, "#")) : NULL;
     if (address == NULL)
         return STATUS_NO_MEMORY;
     (void)fputs("<section>", file);

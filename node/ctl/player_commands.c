@@ -355,6 +355,11 @@ static void show_token(const json_t *object)
     (void)fputs("\nlink   ", stdout);
     print_clean(stdout, print_text(object, "link"));
     (void)fputs("   (append this to the URL that players open)\n", stdout);
+    if (print_text(object, "code")[0] == '\0')
+        return;
+    (void)fputs("code   ", stdout);
+    print_clean(stdout, print_text(object, "code"));
+    (void)fputs("   (or type this on the start page)\n", stdout);
 }
 
 /* The token goes in the fragment, which stays on the phone and out of server logs. */

@@ -167,6 +167,16 @@ static struct ctl_answer select_for_cards(struct team_job *job)
 
 /* --- Output ----------------------------------------------------------------------------------- */
 
+/* The code is typed on the start page. In the link, it outlasts the token if the next run keeps the
+ * team. */
+static json_t *card_of(const struct team_job *job, const char *link, const char *code)
+{
+    if (code[0] == '\0')
+        return json_pack("{s:s}", "link", link);
+    return json_pack("{s:s++, s:s, s:s}", "link", link, "&e=", code, "code", code, "address",
+                     job->base);
+}
+
 static struct ctl_answer add_link(const struct team_job *job, json_t *team)
 {
     const struct ctl_answer answer = send_write(
@@ -174,7 +184,8 @@ static struct ctl_answer add_link(const struct team_job *job, json_t *team)
     if (!answer.ok)
         return answer;
     char *link = code_link(job->base, job->hunt, 't', print_text(answer.json, "token"));
-    const bool added = json_object_set_new(team, "link", json_string(link)) == 0;
+    const char *code = print_text(answer.json, "code");
+    const bool added = link != NULL && json_object_update_new(team, card_of(job, link, code)) == 0;
     free(link);
     json_decref(answer.json);
     return added ? (struct ctl_answer){.ok = true} : ctl_problem("out of memory");

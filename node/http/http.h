@@ -273,6 +273,8 @@ bool http_request_origin_allowed(const struct http_request *request);
 /* Returns the time of the connection's last read before the request was dispatched, or of its last
  * redispatch: CLOCK_MONOTONIC in microseconds. */
 uint64_t http_request_received_us(const struct http_request *request);
+/* The same, but a redispatch does not change it. */
+uint64_t http_request_arrived_us(const struct http_request *request);
 
 /* Returns what the prepare callback returned for it, or NULL. */
 struct http_prepared *http_request_prepared(const struct http_request *request);

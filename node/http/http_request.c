@@ -277,6 +277,11 @@ uint64_t http_request_received_us(const struct http_request *request)
     return request->again_us != 0 ? request->again_us : request->received_us;
 }
 
+uint64_t http_request_arrived_us(const struct http_request *request)
+{
+    return request->received_us;
+}
+
 struct http_prepared *http_request_prepared(const struct http_request *request)
 {
     return request->prepared;

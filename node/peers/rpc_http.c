@@ -11,6 +11,7 @@
 #include "node/http/http.h"
 #include "node/http/http_amendment.h"
 #include "node/http/http_head.h"
+#include "proto/desk_token.h"
 #include "proto/organiser_token.h"
 #include "proto/player_token.h"
 
@@ -30,15 +31,16 @@ static bool starts_with(const char *text, const char *prefix)
     return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* Returns the Authorization header if it has a player's or an organiser's token, or else NULL. */
+/* Returns the Authorization header if it has a player, organiser or desk token, or else NULL. */
 static const char *forwarded_token(const struct http_request *request, bool sees_all)
 {
     const char *token = http_request_bearer(request);
     if (token == NULL)
         return NULL;
     /* An admin or back-end token may have any prefix. */
-    const bool of_organiser = !sees_all && starts_with(token, ORGANISER_TOKEN_PREFIX);
-    const bool forwarded = of_organiser || starts_with(token, PLAYER_TOKEN_PREFIX);
+    const bool of_hunt = !sees_all && (starts_with(token, ORGANISER_TOKEN_PREFIX) ||
+                                       starts_with(token, DESK_TOKEN_PREFIX));
+    const bool forwarded = of_hunt || starts_with(token, PLAYER_TOKEN_PREFIX);
     return forwarded ? http_request_header(request, "Authorization") : NULL;
 }
 

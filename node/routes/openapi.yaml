@@ -177,7 +177,9 @@ paths:
 
         With `info` and `neighbours`, one request is enough for a client that polls, and it reaches only the player's
         range.
-      security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
+
+        A desk token gets only the name, a ban, and the won treasures that have a voucher, also during a freeze.
+      security: [{ desk: [] }, { player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -487,6 +489,10 @@ paths:
         An administrator or organiser creates a player, such as a team, by joining without `code`. `join.max` applies to
         that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a player
         while joining is closed requires level 10.
+
+        From level 13, they can keep a player of an earlier run, by sending that player's last `token` in place of `key`
+        and `code`. The player gets the same ID and team code, and a new token; codes that were replaced stay revoked.
+        Repeat the request until it succeeds, because a replaced code may work while it is half done.
       security: [{ organiser: [] }, { admin: [] }, {}]
       x-access: anyone with the join code
       parameters:
@@ -507,18 +513,18 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Joined" } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401":
-          description: The organiser has issued the player a new token or erased them, which revoked this key (`unauthorized`).
+          description: The organiser has issued the player a new token or erased them, which revoked this key; or `token` was sent without an admin or organiser token (`unauthorized`).
           headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "403":
-          description: The join code is wrong (`wrong_code`), the hunt has no `join` (`no_join`), or it has ended or takes no new players (`join_closed`).
+          description: The join code is wrong (`wrong_code`), the hunt has no `join` (`no_join`), or it has ended or takes no new players (`join_closed`). With `token`, also as for any route of the organiser.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "404":
-          description: The hunt does not exist (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`), or the player of `token` was erased in this run (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -530,8 +536,8 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
           description: |
-            The key is invalid (`invalid_key`), the name is not allowed (`invalid_name`), or the hunt or the cluster has
-            reached its player limit (`full`).
+            The key is invalid (`invalid_key`), the token was not issued for this hunt (`invalid_token`), the name is not
+            allowed (`invalid_name`), or the hunt or the cluster has reached its player limit (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -547,6 +553,52 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/enter:
+    post:
+      operationId: enter
+      tags: [players]
+      summary: Look up a typed code, without knowing its hunt
+      description: |
+        A hunt's join code gives the IDs of the hunts that have it, listed or not. Only a generated one is found: 12 of
+        the characters `CDFGHJKMNPRTWXY34679`.
+
+        From level 13, a team's code gives its hunt and its current token. The node searches each hunt's first 1000
+        players who are not banned. Case, spaces and dashes are ignored; O counts as 0, and I and L as 1.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/EnterRequest" }
+            example: { code: 7K2M-Q0XD-41TB }
+      responses:
+        "200":
+          description: The code is right.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Entered" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "403":
+          description: No hunt or team has the code (`wrong_code`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429":
+          description: |
+            Too many attempts (`too_many_joins`), so the code was not compared with those of teams. The limits are those
+            of joining with a short code, and are shared with it. They never stop a hunt's right code.
+          headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/token:
     put:
@@ -729,8 +781,8 @@ paths:
       operationId: getCorrections
       tags: [players]
       summary: List the manual corrections to a player, with author and reason
-      description: Returns the latest 200 at most, oldest first. The list is empty for an unknown player.
-      security: [{ organiser: [] }, { admin: [] }, {}]
+      description: Returns the latest 200 at most, oldest first. The list is empty for an unknown player. A desk token gets only the handovers among them.
+      security: [{ desk: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -746,7 +798,7 @@ paths:
           content:
             application/json: { schema: { $ref: "#/components/schemas/Corrections" } }
         "400": { $ref: "#/components/responses/BadRequest" }
-        "401": { $ref: "#/components/responses/Unauthorized" }
+        "401": { $ref: "#/components/responses/DeskNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: The hunt does not exist (`unknown_hunt`).
@@ -769,7 +821,10 @@ paths:
       description: |
         Idempotent: each key is applied once. A negative total is shown as 0, but the true sum is kept. A player can
         have at most 64 adjustments.
-      security: [{ organiser: [] }, { admin: [] }, {}]
+
+        A handover is an adjustment of 0 points whose key is `handed-` and the ID of a treasure with `voucher`. A desk
+        token can make and withdraw only those. Its `by` is always `desk`, and it is not told the `score`.
+      security: [{ desk: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -787,7 +842,7 @@ paths:
           content:
             application/json: { schema: { $ref: "#/components/schemas/Adjusted" } }
         "400": { $ref: "#/components/responses/BadRequest" }
-        "401": { $ref: "#/components/responses/Unauthorized" }
+        "401": { $ref: "#/components/responses/DeskNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
@@ -818,7 +873,7 @@ paths:
       tags: [players]
       summary: Withdraw an adjustment
       description: The key can then be reused, with the same or different points.
-      security: [{ organiser: [] }, { admin: [] }, {}]
+      security: [{ desk: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -836,7 +891,7 @@ paths:
           content:
             application/json: { schema: { $ref: "#/components/schemas/Adjusted" } }
         "400": { $ref: "#/components/responses/BadRequest" }
-        "401": { $ref: "#/components/responses/Unauthorized" }
+        "401": { $ref: "#/components/responses/DeskNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
@@ -1092,11 +1147,15 @@ paths:
         Covers the epochs that all ranges have settled, so no `place` is skipped. With `epoch`, returns the awards as they
         were when that epoch was settled. `limit` counts winners. Callers without a token get an empty list before the
         hunt's `opens_at`, and while it waits in its `lobby`.
+
+        With `voucher`, the list has only that voucher's winner, or is empty, and has no further page. That needs level
+        13 and a desk, back-end, organiser or admin token, and also works during a freeze.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
         - { name: epoch, in: query, description: Only awards won by claims up to the end of this epoch., schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: voucher, in: query, description: "A voucher's code. Case, spaces and dashes are ignored; O counts as 0, and I and L as 1. Excludes `cursor` and `epoch`.", schema: { type: string } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1112,6 +1171,7 @@ paths:
               schema: { $ref: "#/components/schemas/Awards" }
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/DeskNeeded" }
         "403": { $ref: "#/components/responses/Frozen" }
         "404":
           description: The hunt does not exist (`unknown_hunt`), or the epoch has not begun or never existed (`unknown_epoch`).
@@ -1124,6 +1184,7 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/proof:
     get:
@@ -2246,6 +2307,48 @@ paths:
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/hunts/{hunt}/desk:
+    post:
+      operationId: postDesk
+      tags: [hunts]
+      summary: Issue a token for a prize desk
+      description: |
+        The desk's link is `/admin#hunt=HUNT&d=TOKEN`. Nothing is stored, so earlier tokens stay valid. A token ends when
+        it expires, when the hunt is run again, or when the hunt's organiser token changes. Requires level 13.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      requestBody:
+        required: false
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/DeskRequest" }, example: { hours: 8 } }
+      responses:
+        "200":
+          description: The token is issued.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/DeskToken" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/organiser:
     get:
       operationId: getOrganiser
@@ -3017,6 +3120,12 @@ components:
       description: |
         The token of one hunt's organiser. It starts with `o1.`, and also sees past that hunt's freeze. A route of the hunt
         that does not list it returns 403 if it needs a token. Outside the hunt it is an invalid token, even from loopback.
+    desk:
+      type: http
+      scheme: bearer
+      description: |
+        The token of one hunt's prize desk. It starts with `d1.`. A route that does not list it returns 403 (`admin_only`),
+        even from loopback, unless that route is public.
     backend:
       type: http
       scheme: bearer
@@ -3085,6 +3194,11 @@ components:
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+    DeskNeeded:
+      description: The token is missing or wrong, or is an organiser's or a desk's that is not valid for this hunt (`unauthorized`).
+      headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+      content:
+        application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
     PlayerNeeded:
       description: |
         The player token is invalid or revoked, or it is missing and the resource is private to the player
@@ -3101,7 +3215,7 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Forbidden:
       description: |
-        The route does not accept a back-end, organiser or player token (`admin_only`), or the token belongs to another
+        The route does not accept a back-end, organiser, desk or player token (`admin_only`), or the token belongs to another
         player (`other_player`).
         If the node has no admin token: the request is not from loopback, came through a proxy, or has
         a `Host` other than localhost or a loopback address (`loopback_only`); or it comes from a web page on another
@@ -3276,6 +3390,7 @@ components:
         - invalid_import
         - invalid_key
         - invalid_name
+        - invalid_token
         - join_closed
         - length_required
         - limited
@@ -3419,12 +3534,13 @@ components:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       properties:
         why:
-          enum: [replaced, unknown_player, other_hunt]
+          enum: [replaced, unknown_player, other_hunt, expired, revoked]
           description: |
             Why a player token that this cluster issued is rejected. `replaced`: the player has another token.
             `unknown_player`: the player was erased, or the hunt does not know them, as after a restore; confirm it
             with `consistent=true` before you discard anything. `other_hunt`: it is for an earlier hunt with this id.
             Writes report only `other_hunt`; get the player to learn the other reasons.
+            For a desk token: `expired`, or `revoked` if it is invalid for any other reason.
       unevaluatedProperties: false
     CursorProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -3714,9 +3830,10 @@ components:
     JoinRequest:
       type: object
       additionalProperties: false
-      required: [key]
+      oneOf: [{ required: [key], properties: { key: { type: string } } }, { required: [token], properties: { token: { type: string } } }]
       properties:
-        key: { type: string, description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
+        token: { type: [string, "null"], description: "In place of `key` and `code`: the player's last token of an earlier run." }
+        key: { type: [string, "null"], description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
         name: { type: [string, "null"], description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
         code: { type: [string, "null"], description: "The hunt's join code, which only the administrator or the organiser may omit. With their tokens, `null` therefore admits anyone. It is compared like a `TreasureCode`, so an empty one is wrong." }
     Joined:
@@ -3730,27 +3847,58 @@ components:
         token: { $ref: "#/components/schemas/PlayerToken" }
         last_seq: { $ref: "#/components/schemas/Quoted", description: The player's highest `seq` so far; see `Result`. }
     PlayerToken: { type: string, pattern: "^p1\\.[A-Za-z0-9_-]{48}$", description: The bearer token of a player who has joined a hunt. }
+    EnterRequest:
+      type: object
+      additionalProperties: false
+      required: [code]
+      properties:
+        code: { type: string, description: A hunt's join code or a team's code. }
+    Entered:
+      description: "`hunts` for a join code; `hunt` and `token` for a team's code."
+      type: object
+      additionalProperties: false
+      oneOf: [{ required: [hunts] }, { required: [hunt] }]
+      dependentRequired: { hunt: [token], token: [hunt] }
+      properties:
+        hunts: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Id" } }
+        hunt: { $ref: "#/components/schemas/Id" }
+        token: { $ref: "#/components/schemas/PlayerToken" }
+    DeskRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        hours: { type: [integer, "null"], description: How long the token is valid., minimum: 1, maximum: 720, default: 24 }
+    DeskToken:
+      type: object
+      additionalProperties: false
+      required: [token, expires_ms]
+      properties:
+        token: { type: string, pattern: "^d1\\.[A-Za-z0-9_-]{32}$" }
+        expires_ms: { type: integer, minimum: 1 }
     Token:
       type: object
       additionalProperties: false
       required: [player, token]
       properties:
+        code: { type: string, pattern: "^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$", description: "The team code, which `POST /v1/enter` exchanges for this token. From level 13, while the hunt has at most 1000 players." }
         player: { $ref: "#/components/schemas/Player16" }
         token: { $ref: "#/components/schemas/PlayerToken" }
     Player:
       description: |
         A player's state. If the player joined through the hunt's `join`, other callers get it without treasures and
-        `last_seq`.
+        `last_seq`. A desk token gets only `player`, `name`, `banned` and `won`; all others get `score` and `epoch`.
       type: object
       additionalProperties: false
-      required: [player, score, epoch]
+      required: [player]
+      if: { required: [won], not: { required: [last_seq] } }
+      then: { propertyNames: { enum: [player, name, banned, won] } }
+      else: { required: [score, epoch] }
       dependentRequired:
         rank: [rank_epoch]
         rank_epoch: [rank]
         last_seq: [found, pending, won, lost, open, reactions]
         found: [last_seq]
         pending: [last_seq]
-        won: [last_seq]
         lost: [last_seq]
         titles: [last_seq]
         places: [last_seq]
@@ -3898,12 +4046,12 @@ components:
     Adjusted:
       type: object
       additionalProperties: false
-      required: [player, key, points, score]
+      required: [player, key, points]
       properties:
         player: { $ref: "#/components/schemas/Player16" }
         key: { $ref: "#/components/schemas/Id" }
         points: { type: integer, description: 0 if the adjustment is withdrawn., minimum: -1000000, maximum: 1000000 }
-        score: { $ref: "#/components/schemas/Score" }
+        score: { $ref: "#/components/schemas/Score", description: Absent only for a desk token. }
     Corrections:
       type: object
       additionalProperties: false
@@ -5079,6 +5227,7 @@ components:
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
         timing: { const: player, description: "`max_speed` and `rate` use each claim's `time_ms`." }
         max_speed: { type: integer, description: In units or metres per second., minimum: 1, maximum: 1000000 }
+        join_full: { const: true, description: "All places of `join.max` are taken. Not in the `info` of a player's state." }
         join_rename: { const: false, description: Players cannot rename themselves. }
         keep_answers: { const: true, description: The organiser can see all wrong answers. }
         display: { $ref: "#/components/schemas/HuntDisplay" }

@@ -22,6 +22,7 @@
 #include "node/routes/request/join_budget.h"
 #include "node/routes/request/prepared_actions.h"
 #include "node/routes/request/reading.h"
+#include "node/routes/request/team_codes.h"
 #include "node/routes/request/throttling.h"
 #include "node/routes/request/token_budget.h"
 #include "node/routes/request/wire.h"
@@ -64,6 +65,7 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->player_keys = calloc(1, sizeof *routes->player_keys);
     routes->join_budget = join_budget_new();
     routes->token_budget = token_budget_new();
+    routes->team_codes = team_codes_new();
     routes->player_writes = calloc(1, sizeof *routes->player_writes);
     routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
@@ -80,7 +82,7 @@ static bool make_parts(struct routes *routes, struct node *node)
         routes->player_writes == NULL || routes->feeds == NULL || routes->proofs == NULL ||
         routes->shares == NULL || routes->origins == NULL || routes->files == NULL ||
         routes->file_uploads == NULL || routes->imports == NULL || routes->drafts == NULL ||
-        routes->usage == NULL || routes->token_budget == NULL)
+        routes->usage == NULL || routes->token_budget == NULL || routes->team_codes == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -197,6 +199,7 @@ void routes_free(struct routes *routes)
         sodium_memzero(routes->player_keys, sizeof *routes->player_keys);
     free(routes->player_keys);
     free(routes->join_budget);
+    free(routes->team_codes);
     token_budget_free(routes->token_budget);
     free(routes->player_writes);
     shares_free(routes->shares);

@@ -23,7 +23,7 @@ SOURCE = "node/routes/openapi.yaml"
 PAGE = "docs/api.md"
 UPDATE = "tests/style/reference_api.py . --update"
 LINE_MAX = 120
-TOKENS = {"player": "player", "backend": "back end", "organiser": "organiser", "admin": "admin"}
+TOKENS = {"desk": "desk", "player": "player", "backend": "back end", "organiser": "organiser", "admin": "admin"}
 # Any request can fail with these statuses, so the page lists them once instead of under every route.
 GENERIC_STATUSES = {"400", "408", "411", "413", "417", "431"}
 BOUNDS = [("minimum", "maximum", ""), ("minLength", "maxLength", "length "), ("minItems", "maxItems", "items: ")]

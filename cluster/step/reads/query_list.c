@@ -163,7 +163,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))
             continue;
-        rolled.before = ask->kind == ASK_PLAYERS ? ask->before : UINT64_MAX;
+        rolled.before = ask->kind == ASK_PLAYERS && ask->before != 0 ? ask->before : UINT64_MAX;
         rolled.looks = looks;
         scan_range(cluster, ask, range, &rolled);
         for (uint32_t i = 0; i < rolled.count; i++)

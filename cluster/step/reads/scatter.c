@@ -371,7 +371,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .limit = query->limit,
                                               .after = query->after,
                                               .player = query->player,
-                                              .before = view.end,
+                                              .before = query->current ? 0 : view.end,
                                               .beyond = query->beyond,
                                               .treasure = query->treasure,
                                               .order = query->order,

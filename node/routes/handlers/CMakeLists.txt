@@ -9,6 +9,8 @@ cairn_sources(cairn_node
     cluster.c
     corrections.c
     description.c
+    desk.c
+    enter.c
     events.c
     file_reads.c
     file_writes.c

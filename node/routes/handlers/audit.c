@@ -1,8 +1,10 @@
-/* The audit trail of a player's corrections, with author and reason, for the organiser. */
+/* The audit trail of a player's corrections, with author and reason, for the organiser. A desk sees
+ * only the handovers. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/handlers/handlers.h"
+#include "node/routes/request/desk.h"
 
 struct audit_read {
     uint16_t hunt;
@@ -54,18 +56,27 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
     routes_write_text(text, "role", author_role_name(done->reason.role));
 }
 
+static bool is_handover(const struct hunt *hunt, const struct engine_audit *done)
+{
+    return (done->kind == CORRECTION_ADJUST || done->kind == CORRECTION_WITHDRAW) &&
+           desk_is_handover(hunt, &done->key);
+}
+
 static void reply_done(const struct call *call, const struct audit_read *read,
                        const struct query_reply *reply)
 {
     const struct audit_answer *answer = &reply->by_hand;
     const struct system_state *system = routes_system_state(call->routes);
     const struct hunt *hunt = routes_hunt(call, read->hunt);
+    const bool for_desk = routes_has_desk_token(call);
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_player(&text, "player", &read->player);
     routes_write_text(&text, "name", reply->name.text);
     json_text_add_array(&text, "corrections");
     for (uint32_t i = 0; i < answer->count; i++) {
+        if (for_desk && !is_handover(hunt, &answer->list[i]))
+            continue;
         json_text_object(&text);
         write_one(&text, &answer->list[i], hunt);
         write_place(&text, &answer->list[i], answer->range,

@@ -1,4 +1,8 @@
-/* The awards: winners of limited treasures, page by page. */
+/* The awards: winners of limited treasures, page by page, or the one who has a voucher. */
+#include <string.h>
+
+#include <sodium.h>
+
 #include "cluster/base/check.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/hunts/display_json.h"
@@ -6,6 +10,7 @@
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
 #include "proto/player_token.h"
+#include "proto/typed_code.h"
 
 _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 
@@ -15,6 +20,7 @@ struct awards_read {
     uint64_t frozen_epoch;
     bool hides_voids, hides_treasures;
     bool may_freeze; /* no freeze limited it when it was submitted */
+    bool trusted;    /* the caller may see vouchers */
 };
 
 /* What the caller sees of a hunt's winners. */
@@ -25,19 +31,19 @@ struct awards_view {
     bool hides_voids;
 };
 
-static void write_voucher(struct json_text *text, const struct awards_view *view,
-                          const struct engine_award *award)
+/* Returns false if the award has no voucher, or the caller may not see it. */
+static bool voucher_of(char ret_code[VOUCHER_CODE_BYTES], const struct awards_view *view,
+                       const struct engine_award *award)
 {
     if (view->keys == NULL || view->definition == NULL || award->voided)
-        return;
+        return false;
     const struct treasure *treasure = display_treasure(view->definition, award->treasure);
     if (treasure == NULL || !treasure->voucher)
-        return;
-    char code[VOUCHER_CODE_BYTES];
-    voucher_code(code, view->keys,
+        return false;
+    voucher_code(ret_code, view->keys,
                  &(struct voucher){&view->hunt->name, view->definition->instance, &award->player,
                                    &treasure->id});
-    json_text_add_string(text, "voucher", code);
+    return true;
 }
 
 static void write_winner(struct json_text *text, const struct awards_view *view,
@@ -55,7 +61,9 @@ static void write_winner(struct json_text *text, const struct awards_view *view,
     json_text_add_quoted(text, "epoch", award->epoch);
     routes_write_flag(text, "voided", award->voided && !view->hides_voids);
     routes_write_flag(text, "banned", award->banned);
-    write_voucher(text, view, award);
+    char code[VOUCHER_CODE_BYTES];
+    if (voucher_of(code, view, award))
+        json_text_add_string(text, "voucher", code);
     json_text_object_end(text);
 }
 
@@ -110,7 +118,7 @@ static void reply_awards(const struct call *call, const struct awards_read *read
     const struct awards_answer *awards = &reply->awards;
     const struct hunt *hunt = routes_hunt(call, read->hunt);
     const struct definition *definition = display_definition(hunt);
-    const bool shows_vouchers = has_vouchers(definition) && routes_sees_hunt(call);
+    const bool shows_vouchers = has_vouchers(definition) && read->trusted;
     const struct awards_view view = {.hunt = hunt,
                                      .definition = definition,
                                      .keys = shows_vouchers ? routes_player_keys(call) : NULL,
@@ -209,11 +217,124 @@ static bool hides_treasures(const struct call *call, const struct hunt *hunt)
            !routes_sees_hunt(call);
 }
 
+/* --- Looking up a voucher --------------------------------------------------------------------- */
+
+/* The node reads all pages itself, because their cursors would show a desk what a freeze hides. */
+struct voucher_search {
+    struct code code;
+    struct query query;
+};
+
+/* Narrows the page to the voucher's winner, whose treasure it stores in *ret_treasure. Returns
+ * false, and leaves no treasure, if they are not on it. */
+static bool keep_winner(struct awards_answer *page, struct treasure_awards *ret_treasure,
+                        const struct awards_view *view, const struct code *wanted)
+{
+    char code[VOUCHER_CODE_BYTES];
+    for (uint32_t i = 0; i < page->treasure_count; i++) {
+        *ret_treasure = page->treasures[i];
+        for (; ret_treasure->winners > 0; ret_treasure->winners--, ret_treasure->first++) {
+            if (!voucher_of(code, view, &page->winners[ret_treasure->first].award) ||
+                sodium_memcmp(code, wanted->text, sizeof code) != 0)
+                continue;
+            ret_treasure->winners = 1;
+            page->treasures = ret_treasure;
+            page->treasure_count = 1;
+            return true;
+        }
+    }
+    page->treasure_count = 0;
+    return false;
+}
+
+static void search_page(const struct call *call, void *state);
+
+static void on_searched(const struct call *call, void *state, const struct query_reply *reply)
+{
+    struct voucher_search *search = state;
+    if (reply->status != STATUS_OK) {
+        routes_refuse_unanswered(call->request, reply);
+        return;
+    }
+    const struct hunt *hunt = routes_hunt(call, search->query.hunt);
+    const struct awards_view view = {
+        .hunt = hunt, .definition = display_definition(hunt), .keys = routes_player_keys(call)};
+    struct query_reply found = *reply;
+    struct treasure_awards treasure;
+    if (!keep_winner(&found.awards, &treasure, &view, &search->code) && found.awards.more) {
+        const struct engine_award *last =
+            &found.awards.winners[found.awards.winner_count - 1].award;
+        search->query.after = (struct engine_award_position){last->treasure, last->place};
+        routes_await_turn(call, search_page, search, sizeof *search);
+        return;
+    }
+    found.awards.more = false;
+    const struct awards_read read = {.hunt = hunt->number,
+                                     .frozen_epoch = routes_frozen_epoch(call->routes, hunt),
+                                     .trusted = true};
+    reply_awards(call, &read, &found);
+}
+
+static void search_page(const struct call *call, void *state)
+{
+    const struct voucher_search *search = state;
+    routes_query(call, &search->query, on_searched, search, sizeof *search);
+}
+
+static bool take_voucher(const struct call *call, const char *typed, struct code *ret_code)
+{
+    char text[HTTP_PARAMETER_VALUE_BYTES];
+    struct code_fault fault;
+    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_DESK)
+        routes_refuse_level(call, "voucher", "looking up a voucher", LEVEL_DESK);
+    else if (routes_text_parameter(call, "cursor", text) ||
+             routes_text_parameter(call, "epoch", text))
+        routes_refuse(call->request, 400, "malformed", "voucher",
+                      "cannot be combined with `cursor` or `epoch`");
+    else if (typed_code_read(ret_code, typed, strlen(typed), &fault) != STATUS_OK ||
+             !typed_code_to_crockford(ret_code, VOUCHER_CODE_BYTES - 1))
+        routes_refuse(call->request, 400, "malformed", "voucher",
+                      "must be the 8 letters and digits of a voucher");
+    else
+        return true;
+    return false;
+}
+
+static bool admit_search(const struct call *call)
+{
+    if (routes_has_desk_token(call) || routes_sees_hunt(call))
+        return true;
+    if (routes_has_organiser_token(call))
+        routes_refuse_organiser(call);
+    else
+        routes_challenge(
+            call->request,
+            "looking up a voucher requires a desk, organiser, back-end or admin token");
+    return false;
+}
+
+static void look_up_voucher(const struct call *call, const char *typed)
+{
+    struct voucher_search search = {.query = {.kind = QUERY_AWARDS, .limit = QUERY_LIMIT_MAX}};
+    const struct hunt *hunt = admit_search(call) ? routes_path_hunt(call) : NULL;
+    if (hunt == NULL || !take_voucher(call, typed, &search.code) || routes_forward_to_owner(call))
+        return;
+    search.query.hunt = hunt->number;
+    search_page(call, &search);
+}
+
+/* --- The handler ------------------------------------------------------------------------------ */
+
 void routes_get_awards(const struct call *call)
 {
+    char voucher[HTTP_PARAMETER_VALUE_BYTES];
     struct query query = {.kind = QUERY_AWARDS, .limit = ROUTES_LIMIT_DEFAULT};
     if (!routes_limit_parameter(call, &query.limit))
         return;
+    if (routes_text_parameter(call, "voucher", voucher)) {
+        look_up_voucher(call, voucher);
+        return;
+    }
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !take_epoch(call, &query))
         return;
@@ -232,6 +353,7 @@ void routes_get_awards(const struct call *call)
                                      .frozen_epoch = routes_frozen_epoch(call->routes, hunt),
                                      .hides_voids = hides_voids,
                                      .hides_treasures = hides_treasures(call, hunt),
-                                     .may_freeze = query.before == 0};
+                                     .may_freeze = query.before == 0,
+                                     .trusted = routes_sees_hunt(call)};
     routes_query(call, &query, on_awards, &read, sizeof read);
 }

@@ -7,6 +7,7 @@
 #include "cluster/base/hlc.h"
 #include "node/routes/codec/json_results.h"
 #include "node/routes/handlers/handlers.h"
+#include "node/routes/request/desk.h"
 
 /* A correction that awaits the core's reply. */
 struct pending_correction {
@@ -125,15 +126,18 @@ static void write_ban(struct json_text *text, const struct engine_corrected *cor
         json_text_add_number(text, "since_ms", hlc_us(corrected->since) / 1000);
 }
 
-static void write_adjustment(struct json_text *text, const struct correction *correction,
+/* A desk must not see past a freeze. */
+static void write_adjustment(struct json_text *text, const struct call *call,
+                             const struct correction *correction,
                              const struct engine_corrected *corrected)
 {
     json_text_add_string(text, "key", correction->key.text);
     json_text_add_signed(text, "points", correction->points);
-    json_text_add_quoted_signed(text, "score", corrected->score);
+    if (!routes_has_desk_token(call))
+        json_text_add_quoted_signed(text, "score", corrected->score);
 }
 
-static void reply(struct http_request *request, const struct correction *correction,
+static void reply(const struct call *call, const struct correction *correction,
                   const struct engine_corrected *corrected)
 {
     struct json_text text = {0};
@@ -145,10 +149,10 @@ static void reply(struct http_request *request, const struct correction *correct
         if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
             write_ban(&text, corrected);
         else
-            write_adjustment(&text, correction, corrected);
+            write_adjustment(&text, call, correction, corrected);
     }
     json_text_object_end(&text);
-    routes_reply(request, &text);
+    routes_reply(call->request, &text);
 }
 
 /* Logs the correction with its reason and author, for later audits. */
@@ -191,10 +195,20 @@ static void decided(const struct call *call, void *state, const struct query_rep
     else if (answer->corrected.status != STATUS_OK)
         refuse(call->request, &pending->correction, &answer->corrected);
     else
-        reply(call->request, &pending->correction, &answer->corrected);
+        reply(call, &pending->correction, &answer->corrected);
 }
 
 /* --- Handlers */
+
+static bool admit_desk(const struct call *call, const struct hunt *hunt,
+                       const struct correction *correction)
+{
+    if (!routes_has_desk_token(call) ||
+        (correction->points == 0 && desk_is_handover(hunt, &correction->key)))
+        return true;
+    desk_refuse(call->request, correction->points != 0 ? "points" : "key");
+    return false;
+}
 
 static void command(const struct call *call, struct correction *correction)
 {
@@ -202,8 +216,8 @@ static void command(const struct call *call, struct correction *correction)
         !routes_take_correction(call, correction, NULL))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_level(call) || routes_forward_to_owner(call) ||
-        !routes_admit_growth(call))
+    if (hunt == NULL || !admit_desk(call, hunt, correction) || !routes_admit_level(call) ||
+        routes_forward_to_owner(call) || !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
     const struct pending_correction pending = {

@@ -14,7 +14,7 @@
 
 route_fn routes_post_hunt, routes_post_claims, routes_get_receipt;
 route_fn routes_get_player, routes_get_solutions, routes_put_name, routes_erase_player;
-route_fn routes_join_hunt, routes_renew_token;
+route_fn routes_enter, routes_join_hunt, routes_renew_token;
 route_fn routes_ban_player, routes_unban_player, routes_ban_joined, routes_get_corrections;
 route_fn routes_put_adjustment, routes_delete_adjustment, routes_void_claim, routes_grant_find;
 route_fn routes_get_leaderboard, routes_get_around, routes_get_epoch;
@@ -26,7 +26,7 @@ route_fn routes_get_usage;
 route_fn routes_post_preview;
 route_fn routes_pause_hunt, routes_resume_hunt, routes_post_run;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
-route_fn routes_get_organiser, routes_put_organiser, routes_delete_organiser;
+route_fn routes_get_organiser, routes_put_organiser, routes_delete_organiser, routes_post_desk;
 route_fn routes_get_files, routes_get_file, routes_put_file, routes_delete_file;
 route_fn routes_post_import;
 route_fn routes_get_cluster, routes_get_health, routes_get_ready;

@@ -1,23 +1,24 @@
-/* Joining, by players or by an administrator or organiser for them, and reissuing a player's token.
- */
+/* Joining, by players or by an administrator or organiser for them, who can also carry a player
+ * over from an earlier run; and reissuing a player's token. */
 #include <stdio.h>
 #include <string.h>
 
 #include <sodium.h>
 
 #include "cluster/base/bytes.h"
-#include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/routes/handlers/handlers.h"
-#include "node/routes/request/join_budget.h"
 #include "node/routes/request/player_tokens.h"
+#include "node/routes/request/team_codes.h"
+#include "proto/team_code.h"
 #include "proto/typed_code.h"
 
 /* --- Parsing */
 
 struct join_request {
     char key[PLAYER_KEY_MAX + 1];
+    struct player_token earlier; /* in place of the key, unverified; generation 0: none */
     bool has_code;
     struct code code;             /* empty if it is malformed, which counts as a wrong code */
     struct code_fault code_fault; /* set if so */
@@ -26,11 +27,8 @@ struct join_request {
 
 /* Only an administrator or organiser may omit the code. An empty one is not omitted but wrong,
  * because a back end with such a token may pass on what a player has typed. */
-static bool check_code_member(const struct call *call, const struct body_member *member,
-                              const json_t *value)
+static bool may_omit_code(const struct call *call)
 {
-    if (value != NULL)
-        return body_check_text(call, member, value);
     if (routes_has_organiser_token(call))
         return routes_authorize(call, ACCESS_ORGANISER);
     /* A node that is behind forwards the request without telling the admin token from a back
@@ -46,27 +44,66 @@ static bool check_code_member(const struct call *call, const struct body_member 
 }
 
 static const struct body_schema join_schema = {
-    .expected = "one of: key, name, code",
-    .members = {{"key", body_check_text, .required = true},
-                {"code", .check = check_code_member},
-                {"name", .check = body_check_text}},
+    .expected = "one of: key, name, code, token",
+    .members = {{"key", .check = body_check_text},
+                {"code", .check = body_check_text},
+                {"name", .check = body_check_text},
+                {"token", .check = body_check_text}},
 };
 
-static bool take_members(const struct call *call, const json_t *body,
-                         struct join_request *ret_request)
+static bool take_key(const struct call *call, const json_t *body, struct join_request *ret_request)
 {
     const char *key = routes_member_text(body, "key"), *code = routes_member_text(body, "code");
+    ret_request->has_code = json_object_get(body, "code") != NULL;
+    if (json_object_get(body, "key") == NULL) {
+        routes_refuse(call->request, 400, "missing_field", "key", "the field is required");
+        return false;
+    }
+    if (!ret_request->has_code && !may_omit_code(call))
+        return false;
     if (!player_key_is_valid(key)) {
         routes_refuse(call->request, 422, "invalid_key", "key",
                       "must be 22 to 64 random characters of A-Z a-z 0-9 - _");
         return false;
     }
     memcpy(ret_request->key, key, strlen(key) + 1);
-    ret_request->has_code = json_object_get(body, "code") != NULL;
     if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
         STATUS_OK)
         ret_request->code = (struct code){""};
-    return routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
+    return true;
+}
+
+static void refuse_earlier_token(const struct call *call)
+{
+    routes_refuse(call->request, 422, "invalid_token", "token",
+                  "must be a player token that this cluster issued for a hunt with this id");
+}
+
+/* routes_authorize() admits any forwarded request, which may_omit_code() does not. */
+static bool take_earlier_token(const struct call *call, const json_t *body,
+                               struct player_token *ret_token)
+{
+    if (!routes_authorize(call, ACCESS_ORGANISER) || !may_omit_code(call))
+        return false;
+    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_KEPT_TEAMS)
+        routes_refuse_level(call, "token", "keeping a player of an earlier run", LEVEL_KEPT_TEAMS);
+    else if (json_object_get(body, "key") != NULL || json_object_get(body, "code") != NULL)
+        routes_refuse(call->request, 400, "malformed", "token",
+                      "cannot be combined with `key` or `code`");
+    else if (player_token_read(ret_token, routes_member_text(body, "token")) != STATUS_OK)
+        refuse_earlier_token(call);
+    else
+        return true;
+    return false;
+}
+
+static bool take_members(const struct call *call, const json_t *body,
+                         struct join_request *ret_request)
+{
+    const bool taken = json_object_get(body, "token") != NULL
+                           ? take_earlier_token(call, body, &ret_request->earlier)
+                           : take_key(call, body, ret_request);
+    return taken && routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
 }
 
 static bool take_request(const struct call *call, struct join_request *ret_request)
@@ -84,23 +121,15 @@ struct token_grant {
     uint16_t hunt;
     struct name hunt_name;
     struct player_id player;
-    bool below_level; /* by the administrator, whom older nodes stop at a closed entrance */
+    bool below_level;    /* by the administrator, whom older nodes stop at a closed entrance */
+    uint16_t generation; /* of the token of an earlier run; 0: none */
 };
 
 static void write_token(struct json_text *text, const struct call *call,
                         const struct token_grant *grant, uint16_t generation)
 {
-    const struct hunt *hunt = routes_hunt(call, grant->hunt);
-    const struct player_keys *keys = routes_player_keys(call);
-    char written[PLAYER_TOKEN_BYTES];
-    CHECK(keys != NULL); /* the handler had them */
-    const struct player_token token = {.player = grant->player,
-                                       .hunt = grant->hunt,
-                                       .generation = generation,
-                                       .instance = routes_token_instance(hunt)};
-    player_token_write(written, keys, &hunt->name, &token);
     json_text_add_player(text, "player", &grant->player);
-    json_text_add_string(text, "token", written);
+    routes_write_token(text, call, routes_hunt(call, grant->hunt), &grant->player, generation);
 }
 
 static void reply_entered(const struct call *call, const struct token_grant *grant,
@@ -145,6 +174,58 @@ static void entered(const struct call *call, void *state, const struct query_rep
         reply_entered(call, grant, &reply->done);
 }
 
+/* Returns false after replying with the error, if a RENEW has failed. */
+static bool was_renewed(const struct call *call, const struct query_reply *reply)
+{
+    struct http_request *request = call->request;
+    if (reply->status != STATUS_OK)
+        routes_refuse_player_command(request, reply->status);
+    else if (reply->done.status == STATUS_NOT_FOUND)
+        routes_refuse(request, 404, "unknown_player", "player", "the hunt has no such player");
+    else if (reply->done.status != STATUS_OK)
+        routes_refuse_player_command(request, STATUS_NOT_LEADER);
+    else
+        return true;
+    return false;
+}
+
+/* See player_command.h for the generations 0 and 1. */
+static void renew(const struct call *call, const struct token_grant *grant, uint16_t generation,
+                  routes_answer_fn *fn)
+{
+    struct player_command command = {
+        .kind = RECORD_RENEW, .hunt = grant->hunt, .player = grant->player, .bytes = RENEW_BYTES};
+    struct writer writer;
+    writer_init(&writer, command.body, RENEW_BYTES);
+    put_u16(&writer, generation);
+    routes_command_player(call, &command, fn, grant, sizeof *grant);
+}
+
+/* --- Keeping a player of an earlier run */
+
+static void restored(const struct call *call, void *state, const struct query_reply *reply)
+{
+    if (was_renewed(call, reply))
+        reply_entered(call, state, &reply->done);
+}
+
+static void restore_generation(const struct call *call, void *state)
+{
+    const struct token_grant *grant = state;
+    renew(call, grant, grant->generation, restored);
+}
+
+/* The player gets the generation that they had, so that their code holds, and those of their lost
+ * cards stay revoked. A conflict means that an earlier attempt has done so, or they were erased. */
+static void entered_again(const struct call *call, void *state, const struct query_reply *reply)
+{
+    if (reply->status == STATUS_OK &&
+        (reply->done.status == STATUS_OK || reply->done.status == STATUS_CONFLICT))
+        routes_await_turn(call, restore_generation, state, sizeof(struct token_grant));
+    else
+        entered(call, state, reply);
+}
+
 /* --- Joining */
 
 /* Returns the hunt's entrance, or NULL after replying with an error. */
@@ -158,17 +239,6 @@ static const struct entrance *find_entrance(const struct call *call, const struc
         routes_refuse(call->request, 403, "no_join", "hunt",
                       "this hunt does not allow joining; its players use the organiser's app");
     return entrance;
-}
-
-static bool admit_attempt(const struct call *call, const struct join_attempt *attempt)
-{
-    const enum join_verdict verdict = join_budget_admit(call->routes->join_budget, attempt);
-    if (verdict != JOIN_ADMITTED)
-        routes_refuse(call->request, 429, "too_many_joins", NULL,
-                      verdict == JOIN_TOO_MANY_WRONG
-                          ? "too many wrong join codes were tried; retry shortly"
-                          : "too many players are joining on this node; retry shortly");
-    return verdict == JOIN_ADMITTED;
 }
 
 static bool is_code_of(const struct entrance *entrance, const struct code *code)
@@ -203,31 +273,26 @@ static bool check_code(const struct call *call, const struct join_attempt *attem
     return false;
 }
 
-/* Parses the request and implements ACCESS_JOIN_CODE. Returns the token keys, or NULL after
- * replying with an error. */
-static const struct player_keys *open_entrance(const struct call *call, const struct hunt *hunt,
-                                               struct join_request *ret_request)
+/* Parses the request and implements ACCESS_JOIN_CODE. Returns false after replying with an error.
+ */
+static bool open_entrance(const struct call *call, const struct hunt *hunt,
+                          struct join_request *ret_request)
 {
     const struct entrance *entrance = find_entrance(call, hunt);
     if (entrance == NULL)
-        return NULL;
-    const struct join_attempt attempt = {
-        .caller = http_request_caller(call->request),
-        .privileged = http_request_is_privileged(call->request),
-        .guessable = strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH,
-        .hunt = hunt->name.text,
-        .now_us = node_monotonic_us(call->routes->node),
-    };
+        return false;
+    const struct join_attempt attempt = routes_join_attempt(
+        call, hunt->name.text, strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH);
     if (!take_request(call, ret_request))
-        return NULL;
+        return false;
     if (ret_request->has_code &&
-        !(admit_attempt(call, &attempt) && check_code(call, &attempt, hunt, ret_request)))
-        return NULL;
+        !(routes_admit_join(call, &attempt) && check_code(call, &attempt, hunt, ret_request)))
+        return false;
     const struct player_keys *keys = routes_player_keys(call);
     if (keys == NULL)
         routes_refuse(call->request, 503, "not_ready", NULL,
                       "the cluster has not generated its secret yet; retry shortly");
-    return keys;
+    return keys != NULL;
 }
 
 /* Without an admin token every local browser is the administrator, so one that sends a code is
@@ -238,63 +303,73 @@ static bool is_by_admin(const struct call *call, const struct join_request *requ
            (routes_has_token(call) && routes_is_admin(call));
 }
 
+/* An earlier token may have any hunt number and instance. */
+static bool identify(const struct call *call, const struct hunt *hunt, struct join_request *request,
+                     struct player_id *ret_player)
+{
+    const struct player_keys *keys = routes_player_keys(call);
+    if (request->earlier.generation == 0) {
+        *ret_player = player_of_key(keys, &hunt->name, request->key);
+        sodium_memzero(request->key, sizeof request->key);
+        return true;
+    }
+    *ret_player = request->earlier.player;
+    if (player_token_verify(keys, &hunt->name, &request->earlier))
+        return true;
+    refuse_earlier_token(call);
+    return false;
+}
+
 void routes_join_hunt(const struct call *call)
 {
     struct join_request wanted = {.key = ""};
     const struct hunt *hunt = routes_path_hunt(call);
-    const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted) : NULL;
-    if (keys == NULL || !routes_admit_growth(call))
+    if (hunt == NULL || !open_entrance(call, hunt, &wanted) || !routes_admit_growth(call))
         return;
     const bool by_admin = is_by_admin(call, &wanted);
     const bool supported = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FIXED_NAMES;
     struct player_command command = {
         .kind = RECORD_ENTER, .hunt = hunt->number, .by_admin = by_admin && supported};
-    command.player = player_of_key(keys, &hunt->name, wanted.key);
-    sodium_memzero(wanted.key, sizeof wanted.key);
-    if (!routes_admit_write(call, &command.player))
+    if (!identify(call, hunt, &wanted, &command.player) ||
+        !routes_admit_write(call, &command.player))
         return;
     command.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
     memcpy(command.body + ENTER_NAME_AT, wanted.name.text, command.bytes - ENTER_NAME_AT);
     const struct token_grant grant = {hunt->number, hunt->name, command.player,
-                                      by_admin && !supported};
-    routes_command_player(call, &command, entered, &grant, sizeof grant);
+                                      by_admin && !supported, wanted.earlier.generation};
+    routes_command_player(call, &command, grant.generation != 0 ? entered_again : entered, &grant,
+                          sizeof grant);
 }
 
 /* --- Replacing a token */
 
-static void reply_renewed(const struct call *call, const struct token_grant *grant,
-                          const struct player_command_result *done)
+static void renewed(const struct call *call, void *state, const struct query_reply *reply)
 {
+    const struct token_grant *grant = state;
+    if (!was_renewed(call, reply))
+        return;
+    const struct hunt *hunt = routes_hunt(call, grant->hunt);
+    const uint16_t generation = reply->done.generation;
     struct json_text text = {0};
     json_text_object(&text);
-    write_token(&text, call, grant, done->generation);
+    write_token(&text, call, grant, generation);
+    if (team_codes_offered(call, hunt)) {
+        char code[TEAM_CODE_BYTES];
+        team_code_write(
+            code, team_code(routes_player_keys(call), &hunt->name, &grant->player, generation));
+        json_text_add_string(&text, "code", code);
+    }
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
 
-static void renewed(const struct call *call, void *state, const struct query_reply *reply)
-{
-    struct http_request *request = call->request;
-    if (reply->status != STATUS_OK)
-        routes_refuse_player_command(request, reply->status);
-    else if (reply->done.status == STATUS_NOT_FOUND)
-        routes_refuse(request, 404, "unknown_player", "player", "the hunt has no such player");
-    else if (reply->done.status != STATUS_OK)
-        routes_refuse_player_command(request, STATUS_NOT_LEADER);
-    else
-        reply_renewed(call, state, &reply->done);
-}
-
 void routes_renew_token(const struct call *call)
 {
-    struct player_command command = {.kind = RECORD_RENEW, .bytes = RENEW_BYTES};
+    struct token_grant grant = {0};
     bool keep;
-    if (!routes_path_player(call, 4, &command.player) ||
+    if (!routes_path_player(call, 4, &grant.player) ||
         !routes_flag_parameter(call, "keep", &keep) || routes_settings(call) == NULL)
         return;
-    struct writer writer;
-    writer_init(&writer, command.body, RENEW_BYTES);
-    put_u16(&writer, keep ? 1 : 0);
     if (routes_player_keys(call) == NULL) {
         if (routes_admit_level(call))
             routes_refuse(call->request, 503, "not_ready", NULL,
@@ -302,9 +377,8 @@ void routes_renew_token(const struct call *call)
         return;
     }
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &command.player))
+    if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &grant.player))
         return;
-    command.hunt = hunt->number;
-    const struct token_grant grant = {.hunt = hunt->number, .player = command.player};
-    routes_command_player(call, &command, renewed, &grant, sizeof grant);
+    grant.hunt = hunt->number;
+    renew(call, &grant, keep ? 1 : 0, renewed);
 }

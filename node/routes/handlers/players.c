@@ -3,6 +3,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/stations.h"
 #include "cluster/hunt_numbers.h"
+#include "node/hunts/display_json.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
 #include "node/routes/request/player_tokens.h"
@@ -39,7 +40,7 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
     CHECK(valid); /* the handler has validated them */
     if (extras.info && routes_has_info(hunt)) {
         json_text_key(text, "info");
-        routes_write_info(text, call, hunt);
+        routes_write_info(text, call, hunt, false);
     }
     /* A node that may have missed a freeze shows no board to the public. */
     if (extras.neighbours > 0 &&
@@ -86,12 +87,36 @@ static void reply_page(const struct call *call, const struct page_read *read,
                 has_vouchers ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED);
 }
 
+/* It is current even during a freeze, so it has only what a handover depends on. */
+static void reply_to_desk(const struct call *call, const struct page_read *read,
+                          const struct query_reply *reply)
+{
+    const struct hunt *hunt = routes_hunt(call, read->hunt);
+    const struct player_page *page = &reply->player.page;
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_player(&text, "player", &read->player);
+    routes_write_text(&text, "name", reply->name.text);
+    routes_write_flag(&text, "banned", page->banned);
+    json_text_add_array(&text, "won");
+    for (uint16_t i = 0; i < page->won_count; i++) {
+        const struct treasure *treasure = display_treasure(display_definition(hunt), page->won[i]);
+        if (treasure != NULL && treasure->voucher)
+            json_text_string(&text, treasure->id.text);
+    }
+    json_text_array_end(&text);
+    json_text_object_end(&text);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
+}
+
 static void on_page(const struct call *call, void *state, const struct query_reply *reply)
 {
     const struct page_read *read = state;
     if (read->may_freeze && routes_retry_if_frozen(call, read->hunt))
         return;
-    if (reply->status == STATUS_OK)
+    if (reply->status == STATUS_OK && routes_has_desk_token(call))
+        reply_to_desk(call, read, reply);
+    else if (reply->status == STATUS_OK)
         reply_page(call, read, reply);
     else if (reply->status == STATUS_CONFLICT)
         routes_refuse_generation(call->request, reply);
@@ -106,13 +131,14 @@ static void get_page(const struct call *call, struct query query)
         !routes_admit_read(call, &query) || routes_forward_to_owner(call))
         return;
     query.hunt = hunt->number;
-    query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
+    const bool freezes = query.generation == 0 && !routes_has_desk_token(call);
+    query.before = freezes ? routes_frozen_since(call, hunt) : 0;
     const bool trusted = query.generation != 0 || routes_sees_hunt(call);
     const struct page_read read = {.hunt = hunt->number,
                                    .player = query.player,
                                    .trusted = trusted,
                                    .brief = !trusted && hunt_requires_tokens(hunt),
-                                   .may_freeze = !trusted && query.before == 0,
+                                   .may_freeze = freezes && !trusted && query.before == 0,
                                    .retry_until_ms = routes_retry_deadline_ms(call)};
     routes_query(call, &query, on_page, &read, sizeof read);
 }

@@ -5,6 +5,7 @@ cairn_sources(cairn_node
     body_reader.c
     call.c
     caller.c
+    desk.c
     forward.c
     forwarder.c
     frozen.c
@@ -18,6 +19,7 @@ cairn_sources(cairn_node
     reading.c
     reply.c
     shares.c
+    team_codes.c
     throttling.c
     token_budget.c
     waiting.c

@@ -52,6 +52,26 @@ bool routes_admit_write(const struct call *call, const struct player_id *player)
     return false;
 }
 
+struct join_attempt routes_join_attempt(const struct call *call, const char *hunt, bool guessable)
+{
+    return (struct join_attempt){.caller = http_request_caller(call->request),
+                                 .privileged = http_request_is_privileged(call->request),
+                                 .guessable = guessable,
+                                 .hunt = hunt,
+                                 .now_us = node_monotonic_us(call->routes->node)};
+}
+
+bool routes_admit_join(const struct call *call, const struct join_attempt *attempt)
+{
+    const enum join_verdict verdict = join_budget_admit(call->routes->join_budget, attempt);
+    if (verdict != JOIN_ADMITTED)
+        routes_refuse(call->request, 429, "too_many_joins", NULL,
+                      verdict == JOIN_TOO_MANY_WRONG
+                          ? "too many wrong join codes were tried; retry shortly"
+                          : "too many players are joining on this node; retry shortly");
+    return verdict == JOIN_ADMITTED;
+}
+
 const struct settings *routes_settings(const struct call *call)
 {
     const struct settings *settings = system_state_settings(routes_system_state(call->routes));

@@ -4,6 +4,7 @@
 #define CAIRN_NODE_ROUTES_REQUEST_ADMIT_H
 
 #include "node/routes/request/call.h"
+#include "node/routes/request/join_budget.h"
 
 /* Load shedding: 503 if the core's backlog is too long. */
 bool routes_admit_load(const struct call *call);
@@ -16,6 +17,10 @@ bool routes_admit_read(const struct call *call, const struct query *query);
 bool routes_admit_growth(const struct call *call);
 /* 503 if this node is cut off and the hunt's number may be stale (cluster_may_hold_write()). */
 bool routes_admit_write(const struct call *call, const struct player_id *player);
+/* Describes the call for the join budget. `hunt` is for the log, and is retained. */
+struct join_attempt routes_join_attempt(const struct call *call, const char *hunt, bool guessable);
+/* 429 unless the budget lets the attempt's code be compared. */
+bool routes_admit_join(const struct call *call, const struct join_attempt *attempt);
 /* 501 if the cluster's level is below the route's. The problem includes the `level` object. */
 bool routes_admit_level(const struct call *call);
 /* Like routes_admit_level(), without the `level` object. `field` may be NULL. */

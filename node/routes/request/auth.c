@@ -10,6 +10,7 @@
 #include "node/base/token_set.h"
 #include "node/routes/request/admit.h"
 #include "node/routes/request/caller.h"
+#include "node/routes/request/desk.h"
 #include "node/routes/request/forward.h"
 #include "node/routes/request/reply.h"
 #include "node/routes/request/token_budget.h"
@@ -141,8 +142,19 @@ static bool admit_organiser(const struct call *call, enum organiser_rule rule)
     return false;
 }
 
+/* Leaves the token unverified. Applies to forwarded requests too. */
+static bool admit_desk_method(const struct call *call, enum route_access access)
+{
+    if (call->method->desk || access == ACCESS_PUBLIC || access == ACCESS_UNTIL_FROZEN)
+        return true;
+    desk_refuse(call->request, NULL);
+    return false;
+}
+
 bool routes_authorize(const struct call *call, enum route_access access)
 {
+    if (routes_has_desk_token(call))
+        return admit_desk_method(call, access) && (!call->method->desk || desk_verify(call));
     if (routes_has_organiser_token(call))
         return admit_organiser(call, organiser_rule(access));
     switch (access) {
@@ -170,6 +182,8 @@ bool routes_authorize(const struct call *call, enum route_access access)
 
 bool routes_authorize_early(const struct call *call, enum route_access access)
 {
+    if (routes_has_desk_token(call))
+        return admit_desk_method(call, access);
     if (!routes_has_organiser_token(call))
         return routes_authorize(call, access);
     if (organiser_rule(access) == ORGANISER_OPTIONAL || routes_may_be_organiser(call))

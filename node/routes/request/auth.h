@@ -9,7 +9,7 @@
 /* Enforces the part of the rule that does not depend on the body. It may forward the request
  * instead of replying (routes_refuse_organiser()). */
 bool routes_authorize(const struct call *call, enum route_access access);
-/* Like routes_authorize(), for any thread: it leaves an organiser token unverified. */
+/* Like routes_authorize(), for any thread: it leaves an organiser or desk token unverified. */
 bool routes_authorize_early(const struct call *call, enum route_access access);
 /* Charges a request for which routes_has_wrong_token() holds (token_budget.h), and replies 429 if
  * its sender is over the limit. Any thread. */

@@ -50,6 +50,9 @@ bool routes_take_correction(const struct call *call, struct correction *correcti
     if (status != STATUS_OK)
         routes_refuse_body(request, status, &fault);
     correction->reason.role = (uint8_t)routes_author_role(call);
+    if (routes_has_desk_token(call))
+        correction->reason.by_bytes =
+            (uint8_t)snprintf(correction->reason.by, sizeof correction->reason.by, "desk");
     if (correction->reason.role == AUTHOR_ORGANISER) {
         organiser_text_sanitise(correction->reason.text);
         organiser_text_sanitise(correction->reason.by);

@@ -29,6 +29,7 @@ struct routes {
     struct shares *shares;             /* each client's part of bounded resources */
     struct join_budget *join_budget;   /* rate limits on joining */
     struct token_budget *token_budget; /* and on wrong tokens */
+    struct team_codes *team_codes;     /* the latest list of each hunt */
     void *description_gzip;            /* NULL if compression ran out of memory */
     size_t description_gzip_bytes;
     struct file_cache *files; /* fetched from other nodes */

@@ -8,6 +8,7 @@
 #include "cluster/system/hunt_organiser.h"
 #include "node/base/token_set.h"
 #include "node/peers/rpc_http.h"
+#include "proto/desk_token.h"
 #include "proto/organiser_token.h"
 
 bool routes_presents(const struct http_request *request, struct token_set *tokens)
@@ -61,11 +62,23 @@ bool routes_has_token(const struct call *call)
            routes_presents(call->request, routes->admin);
 }
 
+/* An admin or back-end token may have any prefix. */
+static bool has_prefix(const struct call *call, const char *prefix)
+{
+    const char *text = http_request_bearer(call->request);
+    return text != NULL && strncmp(text, prefix, strlen(prefix)) == 0 && !routes_has_token(call);
+}
+
+static bool has_staff_token(const struct call *call)
+{
+    return routes_has_organiser_token(call) || routes_has_desk_token(call);
+}
+
 bool routes_has_wrong_token(const struct call *call)
 {
     return (call->routes->admin != NULL || call->routes->backend != NULL) &&
            http_request_bearer(call->request) != NULL && !routes_is_player(call) &&
-           !routes_has_organiser_token(call) && !routes_has_token(call);
+           !has_staff_token(call) && !routes_has_token(call);
 }
 
 bool routes_is_admin(const struct call *call)
@@ -75,7 +88,7 @@ bool routes_is_admin(const struct call *call)
     if (routes->admin != NULL)
         return routes_presents(request, routes->admin);
     return !routes_presents(request, routes->backend) && !routes_is_player(call) &&
-           !routes_has_organiser_token(call) && routes_loopback_problem(request) == NULL;
+           !has_staff_token(call) && routes_loopback_problem(request) == NULL;
 }
 
 bool routes_sees_all(const struct call *call)
@@ -92,19 +105,21 @@ bool routes_sees_hunt(const struct call *call)
 
 bool routes_may_submit(const struct call *call)
 {
-    return !routes_has_organiser_token(call) &&
+    return !has_staff_token(call) &&
            (call->routes->backend == NULL || http_request_is_inside(call->request) ||
             routes_has_token(call) || routes_is_player(call));
 }
 
-/* --- Organiser tokens ------------------------------------------------------------------------- */
+/* --- Organiser and desk tokens ---------------------------------------------------------------- */
 
 bool routes_has_organiser_token(const struct call *call)
 {
-    const char *text = http_request_bearer(call->request);
-    return text != NULL &&
-           strncmp(text, ORGANISER_TOKEN_PREFIX, sizeof ORGANISER_TOKEN_PREFIX - 1) == 0 &&
-           !routes_has_token(call);
+    return has_prefix(call, ORGANISER_TOKEN_PREFIX);
+}
+
+bool routes_has_desk_token(const struct call *call)
+{
+    return has_prefix(call, DESK_TOKEN_PREFIX);
 }
 
 /* Returns the hunt id in the request's path, or NULL. It points into `path`, which is parsed anew
@@ -140,7 +155,7 @@ bool routes_is_organiser(const struct call *call)
 
 enum author_role routes_author_role(const struct call *call)
 {
-    return routes_has_organiser_token(call) ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
+    return has_staff_token(call) ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
 }
 
 uint64_t routes_organiser_tag(const struct hunt *hunt)

@@ -18,8 +18,8 @@ bool routes_sees_all(const struct call *call);
 bool routes_sees_hunt(const struct call *call);
 /* Returns true if the request has the admin or back-end token. */
 bool routes_has_token(const struct call *call);
-/* Returns true if the node has an admin or back-end token, and the request has another. Players'
- * and organisers' tokens, valid or not, do not count: they cannot be guessed. Any thread. */
+/* Returns true if the node has an admin or back-end token, and the request has another. Player,
+ * organiser and desk tokens, valid or not, do not count: they cannot be guessed. Any thread. */
 bool routes_has_wrong_token(const struct call *call);
 /* Returns true if ACCESS_ADMIN admits this request from a socket. */
 bool routes_is_admin(const struct call *call);
@@ -30,7 +30,7 @@ bool routes_presents(const struct http_request *request, struct token_set *token
 /* Returns the problem that says why a request without a token is not trusted, or NULL if it is. */
 const struct http_problem *routes_loopback_problem(const struct http_request *request);
 
-/* --- Organiser tokens ------------------------------------------------------------------------- */
+/* --- Organiser and desk tokens ---------------------------------------------------------------- */
 
 /* Returns true if the bearer token has an organiser token's prefix, valid or not. Any thread. */
 bool routes_has_organiser_token(const struct call *call);
@@ -38,13 +38,17 @@ bool routes_has_organiser_token(const struct call *call);
 bool routes_may_be_organiser(const struct call *call);
 /* Returns true if it is the current token of the path's hunt. */
 bool routes_is_organiser(const struct call *call);
-/* Returns the role of a caller whom ACCESS_ORGANISER has admitted. */
+/* Returns the role of a caller whom ACCESS_ORGANISER has admitted. A desk's is the organiser's. */
 enum author_role routes_author_role(const struct call *call);
 /* For a request that needed a token, and has waited since it was authorised: returns true if that
  * was an organiser token which is no longer valid. */
 bool routes_organiser_lapsed(const struct call *call);
 /* Returns a number that changes with the hunt's token, or 0 if it has none. */
 uint64_t routes_organiser_tag(const struct hunt *hunt);
+
+/* Returns true if the bearer token has a desk token's prefix. In the handler of a row with `desk`,
+ * it has been verified. Any thread. */
+bool routes_has_desk_token(const struct call *call);
 
 /* --- Player tokens ---------------------------------------------------------------------------- */
 

@@ -10,7 +10,8 @@
  *
  * Before it reads a chunked body or one above ROUTE_BODY_BYTES, it applies the steps that need only
  * the head: path, method, parameters, early_flag and access, and then body_bytes_max (413). An
- * organiser token is verified only afterwards, because HTTP worker threads cannot do that. */
+ * organiser or desk token is verified only afterwards, because HTTP worker threads cannot do that.
+ */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_METHOD_H
 #define CAIRN_NODE_ROUTES_REQUEST_METHOD_H
 
@@ -26,7 +27,10 @@ struct call;
 typedef void route_fn(const struct call *call);
 
 /* The rule that says who may call a method. "Trusted" means routes_sees_hunt(). An organiser token
- * that is not valid for the path counts as no token, except that loopback is then not trusted. */
+ * that is not valid for the path counts as no token, except that loopback is then not trusted.
+ *
+ * A desk token gets 403 unless the row has `desk`. Only ACCESS_PUBLIC and ACCESS_UNTIL_FROZEN take
+ * it as no token. */
 enum route_access {
     ACCESS_UNSET, /* a bug: the method is not routed */
 
@@ -93,6 +97,7 @@ struct route_method {
     size_t body_bytes_max; /* above ROUTE_BODY_BYTES, or 0 for that */
     uint32_t retry_ms;     /* of an idempotent write: how long it waits for a leader */
     bool sheds;            /* rejected under overload; for requests that load the core */
+    bool desk;             /* a desk token opens it, as far as the handler allows (desk.h) */
     bool needs_cluster;    /* rejected until this node knows the cluster's settings */
     const char *parameters[ROUTE_PARAMETERS_MAX]; /* the accepted query parameters */
     const char *early_flag; /* a boolean parameter that is validated before access, or NULL */

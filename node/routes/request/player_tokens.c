@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "cluster/base/check.h"
 #include "node/routes/request/auth.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
@@ -13,6 +14,20 @@ uint64_t routes_token_instance(const struct hunt *hunt)
     const struct hunt_version *version = hunt_newest_active(hunt);
     const struct definition *definition = version != NULL ? version->definition : NULL;
     return definition != NULL && definition->binds_tokens ? definition->instance : 0;
+}
+
+void routes_write_token(struct json_text *text, const struct call *call, const struct hunt *hunt,
+                        const struct player_id *player, uint16_t generation)
+{
+    const struct player_keys *keys = routes_player_keys(call);
+    CHECK(keys != NULL);
+    const struct player_token token = {.player = *player,
+                                       .hunt = hunt->number,
+                                       .generation = generation,
+                                       .instance = routes_token_instance(hunt)};
+    char written[PLAYER_TOKEN_BYTES];
+    player_token_write(written, keys, &hunt->name, &token);
+    json_text_add_string(text, "token", written);
 }
 
 void routes_refuse_token(struct http_request *request)

@@ -5,11 +5,15 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_PLAYER_TOKENS_H
 #define CAIRN_NODE_ROUTES_REQUEST_PLAYER_TOKENS_H
 
+#include "node/base/json_text.h"
 #include "node/routes/request/call.h"
 #include "proto/request.h"
 
 /* Returns the instance to which the hunt's tokens are bound, or 0. */
 uint64_t routes_token_instance(const struct hunt *hunt);
+/* Writes the member `token`. The cluster must have its secret. */
+void routes_write_token(struct json_text *text, const struct call *call, const struct hunt *hunt,
+                        const struct player_id *player, uint16_t generation);
 /* Verifies the player token, if there is one. Sets *ret_generation to its generation (which changes
  * when a token is replaced) if it is this player's, else to 0. The range's leader checks it. */
 bool routes_verify_player_token(const struct call *call, const struct hunt *hunt,

@@ -72,7 +72,8 @@ static uint64_t *balance_of(struct player_write_rates *rates, const struct hunt 
 
 bool routes_admit_player_writes(const struct call *call, uint32_t records)
 {
-    if (!routes_is_organiser(call))
+    const bool by_desk = routes_has_desk_token(call);
+    if (!by_desk && !routes_is_organiser(call))
         return true;
     const struct cluster *cluster = node_cluster(call->routes->node);
     const struct hunt *hunt =
@@ -81,12 +82,15 @@ bool routes_admit_player_writes(const struct call *call, uint32_t records)
         PLAYER_WRITES_BURST(hunt->organiser.players_max, cluster_settings(cluster)->ranges),
         PLAYER_WRITES_PER_S};
     const uint64_t now_us = node_monotonic_us(call->routes->node);
-    uint64_t *full_us = balance_of(call->routes->player_writes, hunt);
+    struct player_write_rates *rates = call->routes->player_writes;
+    uint64_t *full_us = by_desk ? &rates->desks_full_us[hunt->number] : balance_of(rates, hunt);
     const uint64_t wait_us = rate_wait_us(&rate, *full_us, now_us);
     if (wait_us > 0) {
-        refuse_throttled(call->request, "players",
-                         "the organiser's link has used up its allowance of changes to players",
-                         (wait_us + 999) / 1000);
+        refuse_throttled(
+            call->request, "players",
+            by_desk ? "the desk's link has used up its allowance of handovers"
+                    : "the organiser's link has used up its allowance of changes to players",
+            (wait_us + 999) / 1000);
         return false;
     }
     const uint64_t each = 1 + http_request_body_bytes(call->request) / PLAYER_WRITE_BYTES;

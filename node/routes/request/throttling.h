@@ -22,10 +22,12 @@ struct player_write_rates {
         uint64_t organiser; /* routes_organiser_tag() */
         uint64_t full_us;   /* cluster/base/rate.h */
     } list[HUNTS_MAX];
+    uint64_t
+        desks_full_us[HUNTS_MAX]; /* by number; apart, so that a desk cannot stop the organiser */
 };
 
-/* Charges a request that writes this many records, if it has the token of the path's organiser.
- * Replies 429 and returns false while their balance is empty. */
+/* Charges a request that writes this many records, if it has the token of the path's organiser or
+ * desk. Replies 429 and returns false while their balance is empty. */
 bool routes_admit_player_writes(const struct call *call, uint32_t records);
 
 /* Replies, and returns true, if the core has refused an organiser's request at a limit. */

@@ -213,11 +213,13 @@ void routes_write_draft_info(struct json_text *text, const struct config *config
     json_text_object_end(text);
 }
 
-void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt)
+void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt,
+                       bool counts_places)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     json_text_object(text);
     write_description(text, node_config(call->routes->node), hunt, status_of(call, hunt));
+    routes_write_flag(text, "join_full", counts_places && is_full(call->routes, hunt));
     if (hunt->began_plus_1 != 0)
         json_text_add_quoted(text, "first_epoch", hunt->began_plus_1 - 1);
     /* A node that is behind may describe an earlier hunt with this id. A client that already knows

@@ -251,7 +251,11 @@ static void check_described_access(struct stage *stage, const struct table_row *
             (void)snprintf(schemes + strlen(schemes), sizeof schemes - strlen(schemes), "%s ",
                            text_at(option->data.mapping.pairs.start->key));
     }
-    if (strcmp(schemes, expected_access[row->method->access].schemes) != 0)
+    char expected[64];
+    const bool lists_desk = row->method->desk && row->method->access != ACCESS_UNTIL_FROZEN;
+    (void)snprintf(expected, sizeof expected, "%s%s", lists_desk ? "desk " : "",
+                   expected_access[row->method->access].schemes);
+    if (strcmp(schemes, expected) != 0)
         fail_msg("%s %s: openapi.yaml lists [%s], which does not match .access", row->verb,
                  row->pattern, schemes);
     if (row->method->level.minimum != 0)

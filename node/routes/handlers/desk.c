@@ -1,0 +1,52 @@
+/* Issuing a desk token, on the system group's leader: a node that is behind would bind it to an
+ * earlier run or organiser token. */
+#include "node/base/log.h"
+#include "node/routes/handlers/handlers.h"
+#include "node/routes/request/desk.h"
+#include "node/routes/views/hunt_info.h"
+
+#define HOURS_DEFAULT 24
+#define HOURS_MAX     720
+#define HOUR_MS       UINT64_C(3600000)
+
+static bool take_hours(const struct call *call, uint32_t *ret_hours)
+{
+    static const struct body_schema schema = {
+        "only: hours", .members = {{"hours", body_check_integer, .min = 1, .max = HOURS_MAX}}};
+    *ret_hours = HOURS_DEFAULT;
+    if (http_request_body_bytes(call->request) == 0)
+        return true;
+    json_t *body = routes_take_object(call, &schema);
+    if (body == NULL)
+        return false;
+    if (routes_member_integer(body, "hours") != 0)
+        *ret_hours = routes_member_integer(body, "hours");
+    json_decref(body);
+    return true;
+}
+
+void routes_post_desk(const struct call *call)
+{
+    uint32_t hours;
+    const struct hunt *hunt = take_hours(call, &hours) ? routes_path_hunt(call) : NULL;
+    if (hunt == NULL || !routes_require_system_leader(call))
+        return;
+    const struct player_keys *keys = routes_player_keys(call);
+    if (keys == NULL || !routes_has_info(hunt)) {
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "the hunt is being published; retry shortly");
+        return;
+    }
+    char token[DESK_TOKEN_BYTES];
+    const struct desk_scope scope = desk_scope_of(hunt);
+    const uint64_t expires_ms = node_now(call->routes->node).physical_us / 1000 + hours * HOUR_MS;
+    desk_token_write(token, keys, &scope, expires_ms);
+    log_write(LOG_LEVEL_INFO, "desk token issued",
+              LOG_FIELDS(log_text("hunt", hunt->name.text), log_number("hours", hours)));
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "token", token);
+    json_text_add_number(&text, "expires_ms", expires_ms);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
+}

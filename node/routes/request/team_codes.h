@@ -1,0 +1,32 @@
+/* node/routes/request/team_codes.h -- The search for the team that has a code (proto/team_code.h).
+ *
+ * Codes are not stored, so the node lists a hunt's players and computes theirs. A request uses only
+ * a list that was begun after it arrived, so a code works as soon as it is issued, and no longer
+ * once it is replaced. Requests that wait share the next list, so that guesses do not each cost a
+ * scatter query. Event loop only. */
+#ifndef CAIRN_NODE_ROUTES_REQUEST_TEAM_CODES_H
+#define CAIRN_NODE_ROUTES_REQUEST_TEAM_CODES_H
+
+#include "node/routes/request/call.h"
+
+/* The players who are searched: those who joined first, of those who are not banned. */
+#define TEAM_CODES_PLAYERS_MAX 1000
+/* The pause between two lists of one hunt. */
+#define TEAM_CODES_PAUSE_MS 200
+
+/* Returns NULL if out of memory. Release it with free(). */
+struct team_codes *team_codes_new(void);
+
+/* Returns true if the hunt is small enough for all of its teams' codes to work. */
+bool team_codes_offered(const struct call *call, const struct hunt *hunt);
+
+/* Returns true if the hunt's list is recent enough for this call. Otherwise the call has been
+ * answered with 503, or will be dispatched again. The cluster must have its secret. */
+bool team_codes_await(const struct call *call, const struct hunt *hunt);
+
+/* Searches that list, and sets the token's player and generation. STATUS_NOT_FOUND: no team has the
+ * code. STATUS_NOT_LEADER: the same, but the list is incomplete or stale. */
+MUST_USE enum status team_codes_find(const struct call *call, const struct hunt *hunt,
+                                     uint64_t code, struct player_token *ret_token);
+
+#endif
