@@ -1,6 +1,6 @@
-# cmake -D FOLDER=folder -D GUIDE=pages -D CMARK=program -D OUT=file.c -P embed_site.cmake
+# cmake -D FOLDER=folder -D GUIDE=pages -D OPERATOR_HELP=pages -D CMARK=program -D OUT=file.c -P embed_site.cmake
 # Writes C that defines site_files[]: those files below the folder that browsers are given. What else
-# lies there, such as types for a checker, stays out. The organiser's guide is added as help/.
+# lies there, such as types for a checker, stays out. The organiser's guide and the operator's help are added as help/.
 # Each file is also compressed here, which would otherwise take most of the CPU time of a node's start.
 cmake_minimum_required(VERSION 3.25)
 include("${CMAKE_CURRENT_LIST_DIR}/guide.cmake")
@@ -119,7 +119,7 @@ foreach(path IN LISTS paths)
     endif()
 endforeach()
 
-foreach(file IN LISTS GUIDE)
+foreach(file IN LISTS GUIDE OPERATOR_HELP)
     cmake_path(GET file STEM name)
     cmake_path(GET file PARENT_PATH docs)
     guide_page("${file}" html)

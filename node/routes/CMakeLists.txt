@@ -27,12 +27,15 @@ set_target_properties(cairn_description PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 file(GLOB_RECURSE site CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/node/pages/*" "${PROJECT_SOURCE_DIR}/docs/*.png")
 set(guide event-day.md editor.md import.md answers.md player-page.md)
 list(TRANSFORM guide PREPEND "${PROJECT_SOURCE_DIR}/docs/")
+set(operator_help "${PROJECT_SOURCE_DIR}/docs/troubleshoot.md")
 find_program(CAIRN_CMARK cmark-gfm REQUIRED)
 add_custom_command(
     OUTPUT "${embedded}/site.c"
     COMMAND "${CMAKE_COMMAND}" -D "FOLDER=${PROJECT_SOURCE_DIR}/node/pages" -D "OUT=${embedded}/site.c"
-            -D "GUIDE=${guide}" -D "CMARK=${CAIRN_CMARK}" -P "${PROJECT_SOURCE_DIR}/cmake/embed_site.cmake"
-    DEPENDS ${site} ${guide} "${PROJECT_SOURCE_DIR}/cmake/embed_site.cmake" "${PROJECT_SOURCE_DIR}/cmake/guide.cmake"
+            -D "GUIDE=${guide}" -D "OPERATOR_HELP=${operator_help}" -D "CMARK=${CAIRN_CMARK}"
+            -P "${PROJECT_SOURCE_DIR}/cmake/embed_site.cmake"
+    DEPENDS ${site} ${guide} ${operator_help} "${PROJECT_SOURCE_DIR}/cmake/embed_site.cmake"
+            "${PROJECT_SOURCE_DIR}/cmake/guide.cmake"
     VERBATIM)
 add_library(cairn_site STATIC "${embedded}/site.c")
 target_link_libraries(cairn_site PRIVATE cairn_flags)
