@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 
 import { codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
-import { waitUntil } from "./harness/nodes.js";
+import { Cluster, waitUntil } from "./harness/nodes.js";
 import { showVoucher } from "./harness/play_steps.js";
 import { scanQrCode } from "./harness/printing.js";
-import { goTo, inviteOrganiser, open, press, said, visit } from "./harness/steps.js";
+import { goTo, inviteOrganiser, open, press, recordFrames, said, setHidden, visit } from "./harness/steps.js";
 
 const SEARCH = "Voucher code, winner or prize";
 
@@ -21,6 +21,87 @@ const prizeHunt = (hunt, supply) =>
 const rows = (page) => page.locator(".winners li");
 const handOver = (page) => page.getByRole("button", { name: /^Hand over:/ });
 const warning = (page, text) => page.getByRole("alert").getByText(text);
+
+const colourOf = (page) => page.locator(".verdict").getAttribute("data-kind");
+
+async function undo(page) {
+  await page.getByRole("button", { name: /^Undo:/ }).tap();
+  await press(page.getByRole("dialog"), "Undo");
+}
+
+/** Waits for the grey verdict, whose button must be disabled. */
+async function cannotCheck(page, why) {
+  await said(page, `Cannot check: ${why}`);
+  assert.equal(await colourOf(page), "unknown");
+  assert.equal(await handOver(page).and(page.locator("[aria-disabled=false]")).count(), 0);
+}
+
+/** Publishes a hunt in which each of these players has won. Resolves to them, with their vouchers' codes. */
+async function winnersOf(cluster, hunt, names) {
+  const [home] = cluster.nodes;
+  await cluster.play({ ...prizeHunt(hunt, names.length), listed: false });
+  const crowd = new Crowd(home, hunt);
+  const players = await crowd.add(names);
+  await crowd.find(players, "cup");
+  await crowd.awarded(names.length);
+  const { winners } = (await home.ask("GET", `/v1/hunts/${hunt}/awards`)).awards[0];
+  return players.map((one) => ({ ...one, code: winners.find(({ player }) => player === one.id).voucher }));
+}
+
+/** A phone that has opened a link. `colours()` resolves to the verdicts that it has shown since the last call. */
+async function deskAt(stage, url) {
+  const context = await stage.profile();
+  await recordFrames(context, () => document.querySelector(".verdict")?.dataset.kind ?? "none");
+  await context.addInitScript(installSlowNetwork);
+  const page = await open(context, url);
+  const colours = () => page.evaluate(() => window.frameLog.splice(0).map((frame) => JSON.parse(frame)));
+  return Object.assign(page, { colours, enter: (code) => page.getByLabel(/^Voucher code/).fill(code) });
+}
+
+/** Runs in a page. While `hold` matches a request, its real response is kept back until `release()`. */
+function installSlowNetwork() {
+  const direct = window.fetch;
+  window.held = [];
+  window.release = () => {
+    window.hold = undefined;
+    for (const resolve of window.held.splice(0)) resolve();
+  };
+  window.fetch = async (url, options) => {
+    const isSlow = window.hold?.test(url);
+    const response = await direct(url, options);
+    if (isSlow) await new Promise((resolve) => window.held.push(resolve));
+    return response;
+  };
+}
+
+async function holdResponses(page, pattern) {
+  await page.evaluate((hold) => (window.hold = hold), pattern);
+  await page.waitForFunction(() => window.held.length > 0);
+}
+
+const release = (page) => page.evaluate(() => window.release());
+
+/** Both desks press before either request is sent. Resolves to the one that was first, and the one that is warned. */
+async function pressTogether(desks) {
+  let held = 0;
+  const hold = async (route) => {
+    held++;
+    await waitUntil("both desks", () => held >= 2);
+    await route.continue();
+  };
+  for (const desk of desks) await desk.route(/adjustments/, hold, { times: 1 });
+  await Promise.all(desks.map((desk) => handOver(desk).tap()));
+  const warned = await waitUntil("one warning", async () => {
+    const counts = await Promise.all(
+      desks.map((desk) => desk.getByRole("dialog", { name: "Already handed over" }).count()),
+    );
+    return desks[counts.indexOf(1)];
+  });
+  const first = desks.find((desk) => desk !== warned);
+  await said(first, /^Handed over/);
+  assert.equal(await first.getByRole("alert").count(), 0);
+  return [first, warned];
+}
 
 async function look(stage, page, name) {
   assert.ok(await fits(page), name);
@@ -67,12 +148,11 @@ export const tests = {
     assert.ok(!(await list.content()).includes(code));
     const desk = await open(list.context(), link);
     await said(desk, "Valid voucher");
-    assert.equal(await rows(desk).count(), 1);
-    assert.ok(!(await rows(desk).getByRole("link").getAttribute("href")).endsWith(namesake.id));
+    assert.ok(!(await desk.locator(".voucher").getByRole("link").getAttribute("href")).endsWith(namesake.id));
     await look(stage, desk, "valid");
     await handOver(desk).tap();
     await dialog.getByText(/Collected at \d\d:\d\d/).waitFor({ timeout: 5000 });
-    await said(desk, /Headphones.* handed over to/);
+    await said(desk, /^Handed over \(\d\d:\d\d\)/);
     assert.equal(await desk.getByRole("alert").count(), 0);
     await stage.picture(desk, "desk-handed");
 
@@ -95,14 +175,204 @@ export const tests = {
       ],
     );
 
-    await rows(second).getByRole("button", { name: /^Undo/ }).tap();
-    await press(second.getByRole("dialog"), "Undo");
+    await undo(second);
     await dialog.getByText("Collected at").waitFor({ state: "detached" });
     await said(desk, "Valid voucher");
+  },
+
+  async "a desk link hands each prize over once, although a desk is offline and a node is killed"(stage) {
+    const { cluster } = stage;
+    const [home, , victim] = cluster.nodes;
+    const [zoe, ben, mia] = await winnersOf(cluster, "tent", ["Zoë", "Ben", "Mia"]);
+    const organiser = await deskAt(stage, home.url + (await inviteOrganiser(stage, "tent")));
+    await organiser.getByRole("link", { name: "Winners" }).tap();
+    assert.doesNotMatch(await organiser.locator(".dock").textContent(), /unlisted|start page/);
+    await press(organiser, "Desk link…");
+    await look(stage, organiser, "link-dialog");
+    await press(organiser, "Create link");
+    const link = await scanQrCode(organiser.getByRole("dialog").locator(".qr"));
+    await look(stage, organiser, "link");
+    await press(organiser.getByRole("dialog"), "Close");
+
+    const [a, b] = await Promise.all([deskAt(stage, link), deskAt(stage, link.replace(home.url, victim.url))]);
+    for (const desk of [a, b]) await desk.getByText("Harbour Night").waitFor();
+    assert.equal(new URL(a.url()).hash, "#/desk/tent");
+    assert.equal(await a.locator("a, main button, header button").count(), 0);
+    await look(stage, a, "page");
+    const token = link.split("&d=")[1];
+    for (const [method, path] of [
+      ["GET", ""],
+      ["GET", "/players"],
+      ["PUT", "/pause"],
+      ["POST", "/desk"],
+      ["PUT", `/players/${zoe.id}/ban`],
+    ]) {
+      const headers = { Authorization: `Bearer ${token}` };
+      const status = await a.evaluate(
+        async ([url, options]) => (await fetch(url, options)).status,
+        [`/v1/hunts/tent${path}`, { method, headers }],
+      );
+      assert.equal(status, 403, `${method} ${path}`);
+    }
+    await a.enter("UUUU UUUU");
+    await warning(a, "No such voucher.").waitFor();
+
+    // B loses its node, and two phones their signal. The organiser's has the list of winners already.
+    await cluster.kill(victim);
+    for (const page of [a, organiser]) await page.context().setOffline(true);
+    await b.enter(zoe.code);
+    await said(b, "Valid voucher");
+    await look(stage, b, "page-valid");
+    await handOver(b).tap();
+    await said(b, /^Handed over \(\d\d:\d\d, desk\)/);
+    await look(stage, b, "page-handed");
+    for (const page of [a, organiser]) {
+      await page.enter(zoe.code);
+      await cannotCheck(page, "no connection");
+    }
+    await warning(organiser, "No connection to the server.").first().waitFor();
+    await look(stage, organiser, "offline");
+    for (const page of [a, organiser]) {
+      await page.context().setOffline(false);
+      await warning(page, "Already handed over").waitFor();
+      const colours = await page.colours();
+      assert.ok(colours.includes("unknown") && !colours.includes("valid"), String(colours));
+    }
+    await look(stage, a, "page-used");
+    await undo(b);
+    await said(a, "Valid voucher");
+
+    // The camera opens a voucher in a new tab.
+    const scanned = await open(a.context(), `${home.url}/admin#/hunt/tent/winners/${ben.code}`);
+    await b.enter(ben.code);
+    for (const desk of [scanned, b]) await said(desk, "Valid voucher");
+    await scanned.getByRole("heading", { name: "Prize desk" }).waitFor();
+    await pressTogether([scanned, b]);
+    await goTo(a, `/hunt/tent/winners/${ben.code}`);
+    await warning(a, "Already handed over").waitFor();
+
+    // The notice of one handover is gone before the next.
+    await organiser.enter(mia.name);
+    await handOver(organiser).tap();
+    await said(organiser, /Headphones.* handed over to .*Mia/);
+    await organiser.enter(zoe.code);
+    await said(organiser, "Valid voucher");
+    assert.equal(await organiser.locator(".told").textContent(), "");
+
+    await cluster.restart(victim);
+    await inviteOrganiser(stage, "tent");
+    await warning(a, "Ask the organiser for a new one").waitFor();
+    await look(stage, a, "revoked");
+  },
+
+  async "green lasts five seconds from the request, and belongs to one code and one look at the tab"(stage) {
+    const [home] = stage.cluster.nodes;
+    const [zoe, ben] = await winnersOf(stage.cluster, "slow", ["Zoë", "Ben"]);
+    await home.ask("PUT", `/v1/hunts/slow/players/${ben.id}/adjustments/handed-cup`, { points: 0 });
+    const { token } = await home.ask("POST", "/v1/hunts/slow/desk", {});
+    const desk = await deskAt(stage, `${home.url}/admin#hunt=slow&d=${token}`);
+    const ofZoe = new RegExp(zoe.id);
+    await desk.enter(zoe.code);
+    await said(desk, "Valid voucher");
+
+    // The device sleeps for a minute without hiding the tab. Responses from before then are too old.
+    await holdResponses(desk, ofZoe);
+    await desk.evaluate(() => {
+      const { now } = Date;
+      Date.now = () => now() + 60_000;
+    });
+    await desk.getByText("Cannot check").waitFor({ timeout: 2000 });
+    await desk.colours();
+    await desk.evaluate(() => window.held.splice(0).forEach((resolve) => resolve()));
+    await holdResponses(desk, ofZoe);
+    await cannotCheck(desk, "no connection");
+    assert.ok(!(await desk.colours()).includes("valid"));
+    await release(desk);
+    await said(desk, "Valid voucher");
+
+    await desk.evaluate((hold) => (window.hold = hold), ofZoe);
+    await setHidden(desk, true);
+    await setHidden(desk, false);
+    assert.equal(await colourOf(desk), "unknown");
+
+    // The good news about Zoë's voucher arrives while Ben's is being checked.
+    await holdResponses(desk, new RegExp(`${zoe.id}|${ben.id}`));
+    await desk.enter(ben.code);
+    await desk.locator(".prize", { hasText: "Ben" }).waitFor();
+    await release(desk);
+    await warning(desk, "Already handed over").waitFor();
+    const colours = await desk.colours();
+    assert.ok(!colours.slice(colours.indexOf("unknown")).includes("valid"), String(colours));
+
+    // A check from before a handover arrives after it, and must not take it back.
+    await undo(desk);
+    await said(desk, "Valid voucher");
+    await holdResponses(desk, /corrections\?/);
+    await desk.evaluate(() => (window.hold = undefined));
+    await handOver(desk).tap();
+    await said(desk, /^Handed over/);
+    await desk.colours();
+    await Promise.all([desk.waitForResponse(/corrections\?/), release(desk)]);
+    assert.ok(!(await desk.colours()).includes("valid"));
+  },
+
+  async "without a quorum no voucher is green, and the organiser gets one lasting warning in their language"(stage) {
+    const { cluster } = stage;
+    const [home, ...others] = cluster.nodes;
+    const [zoe] = await winnersOf(cluster, "dark", ["Zoë"]);
+    const link = await inviteOrganiser(stage, "dark");
+    const desk = await phoneAt(stage, link, `/hunt/dark/winners/${zoe.code}`);
+    const teacher = await phoneAt(stage, link, "/hunt/dark/progress", { locale: "de-DE" });
+    await said(desk, "Valid voucher");
+    await teacher.locator(".standings").getByText("Zoë").waitFor();
+    const warnsOnce = async () => {
+      await warning(teacher, "Sag der Administration Bescheid.").waitFor();
+      assert.deepEqual(await teacher.getByRole("alert").allInnerTexts(), [
+        "Der Server hat ein Problem. Antworten bleiben auf den Telefonen gespeichert. Sag der Administration Bescheid.",
+      ]);
+    };
+    await Promise.all(others.map((node) => cluster.kill(node)));
+    try {
+      await cannotCheck(desk, "");
+      await warnsOnce();
+      await press(teacher, "Pause");
+      await press(teacher.getByRole("dialog"), "Pause");
+      await teacher.getByRole("dialog").getByText("Anfrage fehlgeschlagen: Der Server hat ein Problem.").waitFor();
+      await press(teacher, "Abbrechen");
+      await warnsOnce();
+      await look(stage, teacher, "no-quorum");
+      await teacher.reload();
+      await warnsOnce();
+      await look(stage, teacher, "no-quorum-reloaded");
+      await cannotCheck(desk, "");
+    } finally {
+      await Promise.all(others.map((node) => node.start(home.peer, node.peer)));
+      await cluster.becomeWhole();
+    }
+    await said(desk, "Valid voucher");
+    await teacher.locator(".standings").getByText("Zoë").waitFor();
+    await teacher.getByRole("alert").waitFor({ state: "detached" });
   },
 };
 
 export const longTests = {
+  async "below level 13 there is no desk link, and green in Winners still means just checked"(stage) {
+    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
+    try {
+      const [home] = cluster.nodes;
+      stage.origins.push(...cluster.nodes.map((node) => node.url));
+      const [zoe] = await winnersOf(cluster, "older", ["Zoë"]);
+      const link = await inviteOrganiser({ cluster }, "older");
+      const page = await phoneAt(stage, link, `/hunt/older/winners/${zoe.code}`, { node: home });
+      await said(page, "Valid voucher");
+      await page.context().setOffline(true);
+      await cannotCheck(page, "no connection");
+      assert.equal(await page.getByText("Desk link").count(), 0);
+    } finally {
+      await cluster.stop();
+    }
+  },
+
   async "a typed code finds its winner, and of two desks that press at once, one is warned"(stage) {
     const { nodes } = stage.cluster;
     await stage.cluster.play(prizeHunt("typed", 3));
@@ -133,24 +403,7 @@ export const longTests = {
       await desk.getByLabel(SEARCH).fill(typed);
       await said(desk, "Valid voucher");
     }
-    // Each request is held until both desks have pressed.
-    let held = 0;
-    const hold = async (route) => {
-      held++;
-      await waitUntil("both desks", () => held >= 2);
-      await route.continue();
-    };
-    for (const desk of desks) await desk.route(/adjustments/, hold);
-    await Promise.all(desks.map((desk) => handOver(desk).tap()));
-    const warned = await waitUntil("one warning", async () => {
-      const counts = await Promise.all(
-        desks.map((desk) => desk.getByRole("dialog", { name: "Already handed over" }).count()),
-      );
-      return desks[counts.indexOf(1)];
-    });
-    const first = warned === one ? other : one;
-    await said(first, /Headphones.* handed over to .*Benjamin/);
-    assert.equal(await first.getByRole("alert").count(), 0);
+    await pressTogether(desks);
     assert.equal((await crowd.ask("GET", benjamin, "corrections?consistent=true")).corrections.length, 1);
   },
 };

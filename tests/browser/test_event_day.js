@@ -174,6 +174,11 @@ export const longTests = {
     await button(page, "Unban").tap();
     await said(page, "Mammoths is unbanned.");
     await button(page, "Pause").tap();
+    const question = page.getByRole("dialog", { name: "Pause the hunt?" });
+    await button(question, "Cancel").tap();
+    assert.equal((await home.ask("GET", "/v1/hunts/stuck/info")).play, "open");
+    await button(page, "Pause").tap();
+    await button(question, "Pause").tap();
     await button(page, "Message").tap();
     await page.getByRole("dialog").getByRole("textbox").fill("Storm: come back to the tent");
     await button(page, "Send").tap();

@@ -45,6 +45,13 @@ export const tests = {
     const page = await visitAdmin(stage, "/");
     await page.getByRole("link", { name: "New hunt" }).waitFor();
     await openHelp(page, page.getByRole("banner"), "Event day");
+    await page.getByRole("link", { name: "Cluster" }).click();
+    await page.getByText("Last backup").waitFor();
+    const troubleshooting = await openHelp(page, page.getByRole("banner"), "Troubleshooting");
+    await troubleshooting.getByRole("navigation").getByRole("link", { name: "Quorum is lost" }).click();
+    assert.equal(await troubleshooting.locator(":target").textContent(), "Quorum is lost");
+    await stage.picture(troubleshooting, "help-troubleshooting");
+    await page.getByRole("link", { name: "Hunts" }).click();
     await page.getByRole("link", { name: "New hunt" }).click();
     await openHelp(page, page.locator(".start-file"), "Importing places");
     await openHelp(page, page.getByRole("banner"), "The editor");

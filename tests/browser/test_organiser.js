@@ -86,13 +86,26 @@ export const tests = {
     assert.equal(before.length, 2);
     for (const bad of ["/admin#hunt=kept&o=o1.x", link.slice(0, -1), replaced]) {
       const other = await visit(stage, context, bad);
-      await other.getByRole("heading", { level: 1 }).waitFor();
+      await other.getByRole("link", { name: "Winners" }).waitFor();
       assert.deepEqual((await stored()).sort(), before, bad);
       await other.waitForURL("**/admin#/hunt/kept");
     }
     const stranger = await visit(stage, context, "/admin#hunt=unknown&o=o1.x");
     await stranger.getByRole("heading", { name: "This link does not work" }).waitFor();
     assert.deepEqual((await stored()).sort(), before);
+  },
+
+  async "/admin says that it is loading, before its scripts arrive and while it checks the token"(stage) {
+    const context = await stage.profile({ locale: "de-DE" });
+    const scripts = new Promise((resolve) => context.route("**/pages/admin.js", resolve));
+    await context.route("**/v1/hunts/-", () => {});
+    const page = await context.newPage();
+    await page.goto(`${stage.cluster.nodes[0].url}/admin`, { waitUntil: "commit" });
+    await page.getByRole("heading", { name: "Cairn" }).waitFor();
+    await page.getByRole("status").getByText("Loading…").waitFor();
+    await (await scripts).continue();
+    await page.getByRole("status").getByText("Wird geladen").waitFor();
+    assert.equal(await page.locator("main").count(), 1);
   },
 
   async "a link that could not be checked survives a reload, and is stored once it is accepted"(stage) {

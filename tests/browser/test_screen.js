@@ -60,7 +60,7 @@ export const tests = {
     await stage.cluster.play(huntOf("private", { title: "Class 4b", listed: false, join: { code: "K7QX-M2PL-RT34" } }));
     const admin = await visitAdmin(stage, "/");
     const card = admin.locator(".cards li", { hasText: "Class 4b" });
-    await card.getByText("unlisted").waitFor();
+    await card.getByText("not on the start page").waitFor();
     await stage.picture(admin, "admin-unlisted");
     await card.getByRole("link", { name: "Class 4b" }).click();
     const play = `${home.url}/play/private`;
@@ -247,6 +247,7 @@ export const tests = {
 
     await page.getByRole("link", { name: "Summer Night in the Park" }).click();
     await page.getByRole("button", { name: "Pause" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Pause" }).click();
     await screen.getByText("Paused", { exact: true }).waitFor();
     await page.getByRole("button", { name: "Message" }).click();
     await page.getByLabel("Shown on all phones and screens").fill("Storm: come back to the tent");

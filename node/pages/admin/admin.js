@@ -2,25 +2,40 @@
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 import { checkAccess, isPlaceholder, isPlayerId } from "./api.js";
 import { ClusterPage } from "./cluster/cluster.js";
+import { Desk } from "./day/desk.js";
 import { countDrafts, discardAllDrafts, guardDrafts } from "./editor/draft.js";
 import { Editor } from "./editor/editor.js";
 import { Help } from "./help.js";
 import { Hunts } from "./hunts.js";
 import { UnconfirmedEnds } from "./day/closing.js";
+import { Outage } from "./outage.js";
 import { Dialog, Told, useDoer } from "./parts.js";
 import { PlayerPage } from "./day/player.js";
 import { Run } from "./day/run.js";
-import { dropLink, keepLink, openOrganiserLink, organiserOf, resumeOrganiser, signOut, token } from "./session.js";
+import {
+  deskOf,
+  dropLink,
+  keepLink,
+  openOrganiserLink,
+  openVoucherAtDesk,
+  organiserOf,
+  resumeOrganiser,
+  signOut,
+  token,
+} from "./session.js";
 import { LinkRejected, SignIn } from "./sign-in.js";
 import { w } from "./words.js";
 import { BASE_PATH } from "../shared/base.js";
-import { learnNodes } from "../shared/cluster.js";
+import { learnNodes, Silence } from "../shared/cluster.js";
 import { isThisMachine } from "../shared/join-link.js";
 import { Languages } from "../shared/languages.js";
 import { notePublicUrl } from "../shared/public-url.js";
 import { language, loadWords } from "../shared/words.js";
 
 /** @typedef {import("./parts.js").Doer} Doer */
+
+/** The wait before a token is tried again, while no node can check it. */
+const RETRY_MS = 3000;
 
 const learning = learnNodes().then(notePublicUrl, () => {});
 
@@ -29,7 +44,7 @@ const readRoute = () => location.hash.replace(/^#?\/?/, "").split("/");
 
 /** An organiser has only the pages of their own hunt. */
 const isAllowed = (/** @type {string[]} */ [part, id]) =>
-  !organiserOf() || (id === organiserOf() && (part === "hunt" || part === "edit"));
+  deskOf() !== "" || !organiserOf() || (id === organiserOf() && (part === "hunt" || part === "edit"));
 
 /** @param {{ doer: Doer, again: () => void }} props `again` signs in anew, and picks the first page. */
 function Page({ doer, again }) {
@@ -62,6 +77,7 @@ function Page({ doer, again }) {
   }, [part, id, player]);
   const pages = {
     cluster: () => html`<${ClusterPage} />`,
+    desk: () => html`<${Desk} key=${`${id} ${last}`} code=${last} ...${{ id, doer, again }} />`,
     edit: () => html`<${Editor} key=${id} ...${{ id, section, doer }} />`,
     hunt: () =>
       player
@@ -75,15 +91,21 @@ function Page({ doer, again }) {
   return html`<main ref=${main}>${isAllowed(route) && page()}</main>`;
 }
 
+const HELP_PAGES = new Map([
+  ["edit", "editor"],
+  ["new", "editor"],
+  ["cluster", "troubleshoot"],
+]);
+
 /** @param {{ signedIn: boolean, leave?: () => void }} props */
 function Header({ signedIn, leave }) {
-  const hunt = organiserOf();
+  const hunt = deskOf() || organiserOf();
   const logo = html`<img src="${BASE_PATH}/pages/icon.svg" alt="" width="28" height="28" /> Cairn`;
   const hasNav = signedIn && !hunt;
   return html`<header class="top ${hasNav ? "with-nav" : ""}">
     ${hunt ? html`<span class="home">${logo}</span>` : html`<a class="home" href="${BASE_PATH}/">${logo}</a>`}
     ${hasNav && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
-    <span class="end"><${Help} page=${["edit", "new"].includes(readRoute()[0]) ? "editor" : "event-day"} /></span>
+    <span class="end">${!deskOf() && html`<${Help} page=${HELP_PAGES.get(readRoute()[0]) ?? "event-day"} />`}</span>
     ${leave && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}
   </header>`;
 }
@@ -102,8 +124,11 @@ async function checkTokens() {
 /** Resolves to the refusal, if any. An organiser is sent to the editor while their hunt is empty. */
 async function enter() {
   const [part, id = ""] = readRoute();
-  if (!openOrganiserLink() && part !== "cluster" && part !== "new") resumeOrganiser(id);
-  const { refusal, hunt } = await checkTokens();
+  if (!openOrganiserLink() && !["cluster", "new", "desk"].includes(part)) resumeOrganiser(id);
+  // A scanned voucher opens Winners if this tab may see that, and else the desk.
+  if (organiserOf() ? organiserOf() !== id : !token()) openVoucherAtDesk();
+  let { refusal, hunt } = await checkTokens();
+  if (refusal?.status === 401 && openVoucherAtDesk()) ({ refusal, hunt } = await checkTokens());
   if (isThisMachine) await learning; // links and cards depend on it
   if (!refusal && !isAllowed(readRoute()))
     history.replaceState(null, "", `#/${isPlaceholder(hunt) ? "edit" : "hunt"}/${organiserOf()}`);
@@ -121,10 +146,19 @@ function Admin() {
   };
   useLayoutEffect(() => {
     again();
-    const onLink = () => (openOrganiserLink() ? again() : redraw({}));
+    const onLink = (/** @type {HashChangeEvent} */ { oldURL }) => {
+      const deskBefore = deskOf(new URL(oldURL).hash);
+      const opened = openOrganiserLink() || (deskBefore !== "" && openVoucherAtDesk());
+      return opened || deskOf() !== deskBefore ? again() : redraw({});
+    };
     addEventListener("hashchange", onLink);
     return () => removeEventListener("hashchange", onLink);
   }, []);
+  useEffect(() => {
+    if (!(refusal instanceof Silence)) return;
+    const retry = setTimeout(() => enter().then(refuse), RETRY_MS);
+    return () => clearTimeout(retry);
+  }, [refusal]);
   const [leaving, setLeaving] = useState(false);
   const leave = async () => {
     await discardAllDrafts();
@@ -136,11 +170,13 @@ function Admin() {
   // The Cluster page shows public data, and is needed most when no token can be checked for lack of a quorum.
   const isPublic = readRoute()[0] === "cluster" && !organiserOf();
   useEffect(() => void (refusal && !isPublic && again()), [isPublic]);
-  const mayLeave = organiserOf() !== "" || (signedIn && token() !== "");
+  const mayLeave = !deskOf() && (organiserOf() !== "" || (signedIn && token() !== ""));
   return html`<${Header} signedIn=${signedIn || isPublic} leave=${mayLeave ? askToLeave : undefined} />
+    ${!isPublic && html`<${Outage} />`}
     <${UnconfirmedEnds} />
+    ${refusal === null && !isPublic && html`<main class="loading"><p role="status">${w.loading}</p></main>`}
     ${(signedIn || isPublic) && html`<${Page} ...${{ doer, again }} />`}
-    ${refusal && !isPublic && html`<${organiserOf() ? LinkRejected : SignIn} ...${{ refusal, again }} />`}
+    ${refusal && !isPublic && html`<${deskOf() || organiserOf() ? LinkRejected : SignIn} ...${{ refusal, again }} />`}
     ${
       leaving &&
       html`<${Dialog} title=${w.signOut} label=${w.signOut} danger close=${() => setLeaving(false)} act=${leave}>
@@ -153,4 +189,5 @@ function Admin() {
 
 guardDrafts();
 await loadWords();
+document.body.replaceChildren();
 render(html`<${Admin} />`, document.body);

@@ -1,6 +1,7 @@
 /** The requests of /admin, with the token of the administrator or the organiser. */
-import { organiserOf, signature, token } from "./session.js";
-import { Problem, send as ask, sleep } from "../shared/cluster.js";
+import { deskOf, organiserOf, signature, token } from "./session.js";
+import { w as admin } from "./words.js";
+import { Problem, send as ask, Silence, sleep } from "../shared/cluster.js";
 import { language, wordsOf } from "../shared/words.js";
 
 export { organiserOf, privateStorage, signature, token } from "./session.js";
@@ -42,6 +43,20 @@ function explainThrottling({ why }, seconds) {
   return `${w.throttled[why] ?? w.throttled.changes} ${w.retry(when)}`;
 }
 
+/** Whether a request failed in the server, and not on its way there or for a fault of its own. */
+export const isServerFault = (/** @type {Refusal} */ error) =>
+  error instanceof Silence ? error.responded : [500, 503, 504].includes(error.status ?? 0);
+
+/**
+ * Throws the error. A node describes its own faults in English, for operators, so those get the page's words.
+ * @returns {never}
+ */
+function fail(/** @type {Refusal} */ error) {
+  if (isServerFault(error)) error.message = admin.outage.server;
+  else if (error instanceof Silence) error.message = admin.outage.offline;
+  throw error;
+}
+
 /**
  * @param {string} method
  * @param {string} path
@@ -58,10 +73,10 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
         ? { text: body, headers, patienceMs: UPLOAD_PATIENCE_MS }
         : { json: body, headers };
   for (let tries = 1; ; tries++) {
-    const answer = await ask(path, { method, token: token(), patienceMs, ...content });
+    const answer = await ask(path, { method, token: token(), patienceMs, ...content }).catch(fail);
     const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
     if (answer.status < 400) return { value, etag: answer.headers.get("ETag") ?? "" };
-    if (value.code !== "too_many_changes") throw new Problem(answer.status, value);
+    if (value.code !== "too_many_changes") fail(new Problem(answer.status, value));
     const seconds = Number(answer.headers.get("Retry-After")) || 1;
     if (seconds > THROTTLED_WAIT_S || tries === THROTTLED_TRIES)
       throw new Problem(answer.status, { ...value, detail: explainThrottling(value, seconds) });
@@ -109,11 +124,20 @@ export async function readQuota(id) {
   }
 }
 
+/** Tries the desk's token, on a player who cannot exist. */
+export const checkDesk = () =>
+  send("GET", `/v1/hunts/${deskOf()}/players/00000000-0000-4000-8000-000000000000/corrections`);
+
 /**
  * Tries the token. The administrator's is tried on a hunt that cannot exist.
  * @returns {Promise<{ refusal?: Refusal, hunt?: any }>} `hunt` is the organiser's
  */
 export async function checkAccess() {
+  if (deskOf())
+    return checkDesk().then(
+      () => ({}),
+      (refusal) => ({ refusal }),
+    );
   try {
     return { hunt: (await send("GET", `/v1/hunts/${organiserOf() || "-"}`)).value };
   } catch (error) {

@@ -1,6 +1,6 @@
 // All hunts, and what each is doing.
 import { html, useState } from "../vendor/preact.js";
-import { send } from "./api.js";
+import { organiserOf, send } from "./api.js";
 import { hasDraft } from "./editor/draft.js";
 import { Duplicate } from "./duplicate.js";
 import { InviteOrganiser, OrganiserLink, organiserWords } from "./organiser.js";
@@ -25,7 +25,7 @@ export function State({ hunt, now = Date.now(), frozen = isFrozen(hunt, now), br
     ${isLate(hunt, now) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}
     ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
     ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
-    ${hunt.listed === false && html`<${Badge}>${w.unlisted}<//>`}
+    ${hunt.listed === false && !organiserOf() && html`<${Badge}>${w.unlisted}<//>`}
   </span>`;
 }
 

@@ -1,11 +1,18 @@
 // What the organiser's pages are made of: questions that come again, a dialog that asks first, and
 // the one line that says what was done.
 import { html, useCallback, useEffect, useRef, useState } from "../vendor/preact.js";
+import { isServerFault } from "./api.js";
 import { w } from "./words.js";
 import { Silence } from "../shared/cluster.js";
 import { isPartial } from "../shared/hunt-model.js";
 
 /** @typedef {import("./api.js").Refusal} Refusal */
+
+/** The polls that no node can answer at present, for the page's one warning. */
+export const silences = { current: /** @type {Set<Error>} */ (new Set()), onChange: () => {} };
+
+/** A slow poll is retried this soon, so that the warning does not outlast the outage. */
+const RETRY_MS = 5000;
 
 /**
  * Asks again and again while somebody looks, and at once when `again` is called.
@@ -46,12 +53,30 @@ export function usePolled(read, everyMs, inputs) {
       clearInterval(timer);
     };
   }, [ask, everyMs]);
+  useEffect(() => {
+    const { trouble } = state;
+    if (!(trouble instanceof Silence)) return;
+    const retry = setTimeout(() => everyMs > RETRY_MS && ask(), RETRY_MS);
+    silences.current.add(trouble);
+    silences.onChange();
+    return () => {
+      clearTimeout(retry);
+      silences.current.delete(trouble);
+      silences.onChange();
+    };
+  }, [state.trouble]);
   return { ...state, again: ask };
 }
 
-/** @param {{ trouble?: Error }} props */
-export const Trouble = ({ trouble }) =>
-  trouble && html`<p class="trouble" role="alert">${w.refused} ${trouble.message}</p>`;
+/**
+ * The style sheet hides a `repeated` one while the page warns of the outage.
+ * @param {{ trouble?: Error }} props
+ */
+export function Trouble({ trouble }) {
+  if (!trouble) return null;
+  const repeated = trouble instanceof Silence || isServerFault(trouble);
+  return html`<p class="trouble ${repeated ? "repeated" : ""}" role="alert">${w.refused} ${trouble.message}</p>`;
+}
 
 export const Reason = () => html`<label>${w.reason}<input name="reason" maxlength="200" /></label>`;
 

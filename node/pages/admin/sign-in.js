@@ -1,6 +1,7 @@
 /** What /admin shows instead of its pages when a token is missing or rejected. */
 import { html, useEffect, useState } from "../vendor/preact.js";
-import { organiserOf, signIn, signature, token } from "./session.js";
+import { Trouble } from "./parts.js";
+import { deskOf, organiserOf, scannedVoucher, signIn, signature, token } from "./session.js";
 import { w } from "./words.js";
 import { ask, nodesInTurn } from "../shared/cluster.js";
 import { isThisMachine } from "../shared/join-link.js";
@@ -46,6 +47,7 @@ export function SignIn({ refusal, again }) {
   const wrong = token() !== "" && refusal.status === 401;
   return html`<main class="signin">
     <h1 tabindex="-1">${w.signIn}</h1>
+    ${scannedVoucher() && html`<p class="advice">${w.voucherSignIn}</p>`}
     <p>${w.signInHelp}</p>
     ${(wrong || refusal.status !== 401) && html`<p class="trouble" role="alert">${wrong ? w.wrongToken : refusal.message}</p>`}
     <form onSubmit=${submit}>
@@ -61,11 +63,16 @@ export function SignIn({ refusal, again }) {
 export function LinkRejected({ refusal, again }) {
   const invalid = refusal.status === 401 || refusal.status === 404;
   return html`<main class="signin">
-    <h1 tabindex="-1">${invalid ? w.linkInvalid : w.noConnection}</h1>
-    <p role="alert">${invalid ? w.linkInvalidHelp : w.noConnectionHelp}</p>
+    <h1 tabindex="-1">${invalid ? w.linkInvalid : w.outage.waiting}</h1>
+    ${
+      invalid
+        ? html`<p role="alert">${deskOf() ? w.deskInvalidHelp : w.linkInvalidHelp}</p>`
+        : html`<${Trouble} trouble=${refusal} />
+            <p>${w.outage.waitingHelp}</p>`
+    }
     <p class="buttons">
       <button class="main" onClick=${again}>${w.tryAgain}</button>
-      ${!organiserOf() && html`<a class="button" href="#/cluster">${w.cluster}</a>`}
+      ${!organiserOf() && !deskOf() && html`<a class="button" href="#/cluster">${w.cluster}</a>`}
     </p>
   </main>`;
 }

@@ -42,10 +42,12 @@ export class Silence extends Error {
   /**
    * @param {string} message
    * @param {boolean} busy a node responded with 503, so the network works
+   * @param {boolean} [responded] a node or its proxy responded at all
    */
-  constructor(message, busy) {
+  constructor(message, busy, responded = busy) {
     super(message);
     this.busy = busy;
+    this.responded = responded;
   }
 }
 
@@ -174,7 +176,7 @@ function isOfNodeOnly(answer, node) {
  * @returns {Promise<Answer>}
  */
 export async function send(path, asking = {}) {
-  let trouble = "no node responded";
+  let trouble = "";
   let busy = false;
   for (const node of nodesInTurn()) {
     try {
@@ -193,7 +195,7 @@ export async function send(path, asking = {}) {
       if (asking.signal?.aborted) throw error;
     }
   }
-  throw new Silence(trouble, busy);
+  throw new Silence(trouble || "no node responded", busy, trouble !== "");
 }
 
 /**

@@ -54,6 +54,17 @@ function Announce(props) {
   <//>`;
 }
 
+/**
+ * Asks first: on a phone, its button is next to whatever the organiser is tapping.
+ * @param {Props & { close: () => void }} props
+ */
+function Pause({ hunt, again, doer, close }) {
+  const path = `/v1/hunts/${hunt.hunt}/pause`;
+  const undo = () => changeHunt("DELETE", `${path}?extend=true`).finally(again);
+  const act = async () => doer.tell(t.isPaused, undo, await send("PUT", path, {}).finally(again));
+  return html`<${Dialog} title=${w.pauseTitle} label=${t.pause} ...${{ close, act }}><p>${w.pauseHelp}</p><//>`;
+}
+
 /** @param {Props & { close: () => void }} props */
 function Resume({ hunt, again, doer, close }) {
   const act = async (/** @type {FormData} */ fields) => {
@@ -69,13 +80,10 @@ function Resume({ hunt, again, doer, close }) {
 
 /** @param {Props & { file?: Tree, section: string, frozen: boolean }} props */
 export function Dock({ section, frozen, ...props }) {
-  const { hunt, again, doer } = props;
+  const { hunt } = props;
   const [asked, ask] = useState("");
   const close = () => ask("");
-  const path = `/v1/hunts/${hunt.hunt}/pause`;
   const paused = hunt.play === "paused";
-  const undo = () => changeHunt("DELETE", `${path}?extend=true`).finally(again);
-  const pause = () => doer.run(() => send("PUT", path, {}).finally(again), t.isPaused, undo);
   const now = useNow(hunt);
   const phase = phaseOf(hunt, now);
   const canStart = phase === "early" && !isImminent(hunt, now);
@@ -92,7 +100,7 @@ export function Dock({ section, frozen, ...props }) {
           html`<button
             class=${paused ? "main" : canStart ? "spare" : ""}
             disabled=${!paused && phase === "over"}
-            onClick=${paused ? () => ask("resume") : pause}
+            onClick=${() => ask(paused ? "resume" : "pause")}
           >
             ${paused ? w.resume : t.pause}
           </button>`
@@ -110,5 +118,6 @@ export function Dock({ section, frozen, ...props }) {
     </div>
     ${asked === "announce" && html`<${Announce} ...${props} close=${close} />`}
     ${asked === "start" && html`<${StartNow} ...${{ ...props, now, close }} />`}
+    ${asked === "pause" && html`<${Pause} ...${props} close=${close} />`}
     ${asked === "resume" && html`<${Resume} ...${props} close=${close} />`}`;
 }

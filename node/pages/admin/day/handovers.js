@@ -40,10 +40,17 @@ export class Handovers {
     this.cursor = "";
     /** @type {Map<string, Entry>} What the event feed has reported, by slot. */
     this.fed = new Map();
-    /** @type {Map<string, Entry>} What was read after a change made here, which the feed may not have yet. */
+    /** @type {Map<string, Entry>} What was read from the player's range, which the feed may not have yet. */
     this.confirmed = new Map();
     /** @type {Map<string, string>} The tags of handovers with an unknown outcome. A retry must recognise its own. */
     this.tags = new Map();
+    /** @type {Set<string>} The tags of all handovers that this page has sent. */
+    this.ownTags = new Set();
+  }
+
+  /** Whether this page made a handover, even if the response was lost. */
+  isOwn(/** @type {Handover} */ { reason = "" }) {
+    return this.ownTags.has(reason.slice(reason.lastIndexOf(" #")));
   }
 
   /** The handover of a prize, if it stands. */
@@ -107,6 +114,7 @@ export class Handovers {
     const slot = slotOf(win);
     const tag = this.tags.get(slot) ?? ` #${crypto.getRandomValues(new Uint32Array(1))[0].toString(36)}`;
     this.tags.set(slot, tag);
+    this.ownTags.add(tag);
     const tagged = [...reason].slice(0, REASON_CHARACTERS_MAX).join("") + tag;
     await correct("PUT", this.pathOf(win), { points: 0, reason: tagged });
     await this.confirm(win);
@@ -132,6 +140,8 @@ export class Handovers {
   async confirm(/** @type {Win} */ win) {
     const { corrections } = await getWithRetries(`${this.path}/players/${win.player}/corrections?consistent=true`);
     const [record, before] = corrections.filter((/** @type {any} */ one) => one.key === keyOf(win.treasure)).reverse();
-    if (record) this.confirmed.set(slotOf(win), { record, handed: !before?.withdrawn });
+    // A slow response may arrive after a newer one.
+    if (record && isAfter(record, this.confirmed.get(slotOf(win))))
+      this.confirmed.set(slotOf(win), { record, handed: !before?.withdrawn });
   }
 }

@@ -27,6 +27,22 @@ export default {
     "Er ist unvollständig, oder er wurde ersetzt oder widerrufen. Bitte um einen neuen Link. Dein Entwurf bleibt in diesem Browser.",
   noConnection: "Keine Verbindung",
   noConnectionHelp: "Der Server antwortet nicht. Prüfe deine Verbindung. Dein Entwurf bleibt in diesem Browser.",
+  loading: "Wird geladen …",
+  outage: {
+    server: "Der Server hat ein Problem.",
+    saved: "Antworten bleiben auf den Telefonen gespeichert.",
+    tellAdministrator: "Sag der Administration Bescheid.",
+    tellOrganiser: "Sag der Organisation Bescheid.",
+    openCluster: "Ursache ansehen",
+    offline: "Keine Verbindung zum Server.",
+    offlineHelp: "Diese Seite ist vielleicht veraltet. Prüfe WLAN oder mobile Daten.",
+    waiting: "Warten auf den Server",
+    waitingHelp: "Diese Seite öffnet sich, sobald der Server antwortet. Nichts Gespeichertes geht verloren.",
+  },
+  deskInvalidHelp:
+    "Dieser Ausgabe-Link ist abgelaufen, widerrufen oder unvollständig. Bitte die Organisation um einen neuen und öffne ihn auf diesem Gerät. Er wird unter „Gewinner“ erstellt.",
+  voucherSignIn:
+    "Um diesen Gutschein zu prüfen, öffne in diesem Browser den Ausgabe-Link und scanne den Gutschein noch einmal.",
   tryAgain: "Erneut versuchen",
   refused: "Anfrage fehlgeschlagen:",
   undo: "Rückgängig",
@@ -56,7 +72,7 @@ export default {
   continueNewHunt: "Neue Suche weiter bearbeiten",
   continueDraft: "Entwurf weiter bearbeiten",
   hasOrganiser: "hat Organisationslink",
-  roles: { administrator: "Administration", organiser: "Organisation" },
+  roles: { administrator: "Administration", organiser: "Organisation", desk: "Preisausgabe" },
   usage: {
     finds: "Funde",
     pictures: "Bilder",
@@ -67,13 +83,15 @@ export default {
       `Bereiche, die nicht antworten: ${count(ranges)}. Ihre Spieler, Funde und Korrekturen sind nicht mitgezählt.`,
     stale: "Ein Teil des Clusters hat keine Mehrheit. Die Zahlen können veraltet sein.",
   },
-  unlisted: "nicht gelistet",
+  unlisted: "nicht auf der Startseite",
   screen: "Leinwand",
   screenWithCode: "Leinwand mit Code",
   play: "Seite zum Mitspielen",
   noSuchHunt: "Diese Suche gibt es nicht.",
 
   state: "Status",
+  pauseTitle: "Suche pausieren?",
+  pauseHelp: "Das Spiel hält für alle an, bis du es fortsetzt.",
   resume: "Fortsetzen",
   endUnconfirmed: (parts) =>
     `Das neue Ende ist noch nicht bestätigt: Warten auf ${counted(parts, "Teil", "Teile")} des Clusters. Bis dahin kann für einige Mitspielende noch das alte gelten. Lass diese Seite offen.`,
@@ -101,6 +119,12 @@ export default {
     "Diese Links funktionieren nur auf diesem Computer. Starte für Telefone den lokalen Cluster mit ./dev up --lan, oder setze http.public auf eine Adresse, die sie erreichen.",
   needsHttps:
     "Diese Adresse nutzt unverschlüsseltes HTTP. So geben Telefone ihren Standort nicht an die Seite zum Mitspielen weiter. Richte HTTPS für Cairn ein.",
+  forOrganiser: {
+    onlyThisMachine:
+      "Diese Links funktionieren nur auf diesem Computer, Telefone können sie nicht öffnen. Bitte die Administration um einen Link, der auf Telefonen funktioniert.",
+    needsHttps:
+      "Unter dieser Adresse können Telefone ihren Standort nicht weitergeben. Bitte die Administration um einen Link, der mit https beginnt.",
+  },
   closeJoining: "Anmeldung schließen",
   reopenJoining: "Anmeldung wieder öffnen",
   isClosed: "Die Anmeldung ist geschlossen.",

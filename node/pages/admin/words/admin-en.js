@@ -25,8 +25,24 @@ export default {
   linkInvalid: "This link does not work",
   linkInvalidHelp:
     "It is incomplete, or it has been replaced or revoked. Ask the person who sent it for a new link. Your draft stays in this browser.",
+  // Release 0.4.0 uses these two, and may load these texts during an upgrade.
   noConnection: "No connection",
   noConnectionHelp: "The server did not respond. Check your connection. Your draft stays in this browser.",
+  loading: "Loading…",
+  outage: {
+    server: "The server has a problem.",
+    saved: "Answers are saved on the phones.",
+    tellAdministrator: "Tell your administrator.",
+    tellOrganiser: "Tell the organiser.",
+    openCluster: "See what is wrong",
+    offline: "No connection to the server.",
+    offlineHelp: "This page may be out of date. Check your Wi-Fi or mobile data.",
+    waiting: "Waiting for the server",
+    waitingHelp: "This page opens as soon as the server responds. Nothing that you have saved is lost.",
+  },
+  deskInvalidHelp:
+    "This desk link has expired, was revoked or is incomplete. Ask the organiser for a new one, and open it on this device. They create it under “Winners”.",
+  voucherSignIn: "To check this voucher, open the organiser’s desk link in this browser, then scan the voucher again.",
   tryAgain: "Try again",
   refused: "Request failed:",
   undo: "Undo",
@@ -56,7 +72,7 @@ export default {
   continueNewHunt: "Continue new hunt",
   continueDraft: "Continue draft",
   hasOrganiser: "has an organiser",
-  roles: { administrator: "administrator", organiser: "organiser" },
+  roles: { administrator: "administrator", organiser: "organiser", desk: "desk" },
   usage: {
     finds: "Finds",
     pictures: "Pictures",
@@ -67,13 +83,15 @@ export default {
       `Ranges that do not respond: ${count(ranges)}. Their players, finds and corrections are not counted.`,
     stale: "Part of the cluster has no quorum, so the figures may be out of date.",
   },
-  unlisted: "unlisted",
+  unlisted: "not on the start page",
   screen: "Big screen",
   screenWithCode: "Big screen with hunt code",
   play: "Player page",
   noSuchHunt: "Hunt not found.",
 
   state: "Status",
+  pauseTitle: "Pause the hunt?",
+  pauseHelp: "Play stops for everyone until you resume it.",
   resume: "Resume",
   endUnconfirmed: (/** @type {number} */ parts) =>
     `The new end is not confirmed yet: waiting for ${counted(parts, "part", "parts")} of the cluster. Until then, some players may still have the old one. Keep this page open.`,
@@ -101,6 +119,12 @@ export default {
     "These links work only on this computer. For phones, start the local cluster with ./dev up --lan, or set http.public to an address that they can reach.",
   needsHttps:
     "This address uses plain HTTP, so phones cannot share their position with the player page. Serve Cairn over HTTPS.",
+  forOrganiser: {
+    onlyThisMachine:
+      "These links work only on this computer, so phones cannot open them. Ask your administrator for a link that works on phones.",
+    needsHttps:
+      "Phones cannot share their position at this address. Ask your administrator for a link that begins with https.",
+  },
   closeJoining: "Close joining",
   reopenJoining: "Reopen joining",
   isClosed: "Joining closed.",

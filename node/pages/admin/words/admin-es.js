@@ -27,6 +27,21 @@ export default {
     "Está incompleto, o se ha sustituido o revocado. Pide un enlace nuevo a quien te lo envió. Tu borrador sigue en este navegador.",
   noConnection: "Sin conexión",
   noConnectionHelp: "El servidor no responde. Comprueba tu conexión. Tu borrador sigue en este navegador.",
+  loading: "Cargando…",
+  outage: {
+    server: "El servidor tiene un problema.",
+    saved: "Las respuestas quedan guardadas en los teléfonos.",
+    tellAdministrator: "Avisa a la administración.",
+    tellOrganiser: "Avisa a la organización.",
+    openCluster: "Ver la causa",
+    offline: "Sin conexión con el servidor.",
+    offlineHelp: "Puede que esta página no esté al día. Comprueba el wifi o los datos móviles.",
+    waiting: "Esperando al servidor",
+    waitingHelp: "Esta página se abrirá en cuanto responda el servidor. No se pierde nada de lo que has guardado.",
+  },
+  deskInvalidHelp:
+    "Este enlace del puesto ha caducado, se ha revocado o está incompleto. Pide uno nuevo a la organización y ábrelo en este dispositivo. Se crea en «Ganadores».",
+  voucherSignIn: "Para comprobar este vale, abre el enlace del puesto en este navegador y vuelve a escanear el vale.",
   tryAgain: "Reintentar",
   refused: "La solicitud ha fallado:",
   undo: "Deshacer",
@@ -56,7 +71,7 @@ export default {
   continueNewHunt: "Continuar la nueva búsqueda",
   continueDraft: "Continuar el borrador",
   hasOrganiser: "tiene enlace de organización",
-  roles: { administrator: "administración", organiser: "organización" },
+  roles: { administrator: "administración", organiser: "organización", desk: "puesto" },
   usage: {
     finds: "Hallazgos",
     pictures: "Imágenes",
@@ -67,13 +82,15 @@ export default {
       `Rangos que no responden: ${count(ranges)}. No se cuentan sus participantes, hallazgos ni correcciones.`,
     stale: "Parte del clúster no tiene cuórum: las cifras pueden estar desactualizadas.",
   },
-  unlisted: "no listada",
+  unlisted: "fuera de la página de inicio",
   screen: "Pantalla grande",
   screenWithCode: "Pantalla grande con el código",
   play: "Página de juego",
   noSuchHunt: "No se ha encontrado la búsqueda.",
 
   state: "Estado",
+  pauseTitle: "¿Pausar la búsqueda?",
+  pauseHelp: "El juego se detiene para todos hasta que lo reanudes.",
   resume: "Reanudar",
   endUnconfirmed: (parts) =>
     `El nuevo final aún no está confirmado: esperando a ${counted(parts, "parte", "partes")} del clúster. Hasta entonces, algunos jugadores pueden seguir con el anterior. Deja esta página abierta.`,
@@ -101,6 +118,12 @@ export default {
     "Estos enlaces solo funcionan en este ordenador. Para los teléfonos, inicia el clúster local con ./dev up --lan, o pon en http.public una dirección a la que puedan llegar.",
   needsHttps:
     "Esta dirección usa HTTP sin cifrar, así que los teléfonos no pueden compartir su ubicación con la página de juego. Configura HTTPS para Cairn.",
+  forOrganiser: {
+    onlyThisMachine:
+      "Estos enlaces solo funcionan en este ordenador, así que los teléfonos no pueden abrirlos. Pide a la administración un enlace que funcione en los teléfonos.",
+    needsHttps:
+      "En esta dirección, los teléfonos no pueden compartir su ubicación. Pide a la administración un enlace que empiece por https.",
+  },
   closeJoining: "Cerrar la inscripción",
   reopenJoining: "Reabrir la inscripción",
   isClosed: "Inscripción cerrada.",

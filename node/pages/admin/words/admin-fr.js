@@ -27,6 +27,21 @@ export default {
     "Il est incomplet, ou il a été remplacé ou révoqué. Demandez un nouveau lien à la personne qui vous l’a envoyé. Votre brouillon reste dans ce navigateur.",
   noConnection: "Pas de connexion",
   noConnectionHelp: "Le serveur ne répond pas. Vérifiez votre connexion. Votre brouillon reste dans ce navigateur.",
+  loading: "Chargement…",
+  outage: {
+    server: "Le serveur a un problème.",
+    saved: "Les réponses restent enregistrées sur les téléphones.",
+    tellAdministrator: "Prévenez votre administrateur.",
+    tellOrganiser: "Prévenez l’organisateur.",
+    openCluster: "Voir la cause",
+    offline: "Pas de connexion au serveur.",
+    offlineHelp: "Cette page n’est peut-être plus à jour. Vérifiez le Wi-Fi ou les données mobiles.",
+    waiting: "En attente du serveur",
+    waitingHelp: "Cette page s’ouvrira dès que le serveur répondra. Rien de ce que vous avez enregistré n’est perdu.",
+  },
+  deskInvalidHelp:
+    "Ce lien du stand a expiré, a été révoqué ou est incomplet. Demandez-en un nouveau à l’organisateur, et ouvrez-le sur cet appareil. Il se crée sous «\u00a0Gagnants\u00a0».",
+  voucherSignIn: "Pour vérifier ce bon, ouvrez le lien du stand dans ce navigateur, puis scannez le bon à nouveau.",
   tryAgain: "Réessayer",
   refused: "Échec de la requête\u00a0:",
   undo: "Revenir en arrière",
@@ -56,7 +71,7 @@ export default {
   continueNewHunt: "Reprendre la nouvelle chasse",
   continueDraft: "Reprendre le brouillon",
   hasOrganiser: "a un lien d’organisation",
-  roles: { administrator: "administration", organiser: "organisation" },
+  roles: { administrator: "administration", organiser: "organisation", desk: "stand" },
   usage: {
     finds: "Découvertes",
     pictures: "Images",
@@ -67,13 +82,15 @@ export default {
       `Plages qui ne répondent pas\u00a0: ${count(ranges)}. Leurs joueurs, découvertes et corrections ne sont pas comptés.`,
     stale: "Une partie du cluster n’a pas de quorum\u00a0: les chiffres peuvent dater.",
   },
-  unlisted: "non répertoriée",
+  unlisted: "absente de la page d’accueil",
   screen: "Grand écran",
   screenWithCode: "Grand écran avec le code",
   play: "Page des joueurs",
   noSuchHunt: "Chasse introuvable.",
 
   state: "État",
+  pauseTitle: "Mettre la chasse en pause\u202f?",
+  pauseHelp: "Le jeu s’arrête pour tout le monde jusqu’à la reprise.",
   resume: "Reprendre",
   endUnconfirmed: (parts) =>
     `La nouvelle fin n’est pas encore confirmée\u00a0: en attente de ${counted(parts, "partie", "parties")} du cluster. D’ici là, l’ancienne peut encore valoir pour certains joueurs. Gardez cette page ouverte.`,
@@ -101,6 +118,12 @@ export default {
     "Ces liens ne fonctionnent que sur cet ordinateur. Pour les téléphones, lancez le cluster local avec ./dev up --lan, ou donnez à http.public une adresse qu’ils peuvent joindre.",
   needsHttps:
     "Cette adresse utilise HTTP sans chiffrement\u00a0: les téléphones ne peuvent donc pas transmettre leur position à la page des joueurs. Configurez HTTPS pour Cairn.",
+  forOrganiser: {
+    onlyThisMachine:
+      "Ces liens ne fonctionnent que sur cet ordinateur\u00a0: les téléphones ne peuvent pas les ouvrir. Demandez à votre administrateur un lien qui fonctionne sur les téléphones.",
+    needsHttps:
+      "À cette adresse, les téléphones ne peuvent pas transmettre leur position. Demandez à votre administrateur un lien qui commence par https.",
+  },
   closeJoining: "Clore les inscriptions",
   reopenJoining: "Rouvrir les inscriptions",
   isClosed: "Inscriptions closes.",

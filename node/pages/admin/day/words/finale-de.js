@@ -72,6 +72,22 @@ export default {
   noVoucher: "Diesen Gutschein gibt es nicht.",
   noVoucherHelp:
     "Prüfe den Code. Ein annullierter Gewinn hat keinen Gutschein, und ein neuer erscheint hier in Sekunden.",
+  saving: "Wird gespeichert …",
+  cannotCheck: "Nicht prüfbar: keine Verbindung",
+  cannotCheckServer: "Nicht prüfbar: Serverproblem",
+  cannotCheckHelp: "Gib den Preis noch nicht aus. Die Seite versucht es weiter.",
+  desk: {
+    title: "Preisausgabe",
+    code: "Gutscheincode",
+    help: "Scanne den Gutschein mit der Kamera-App oder tippe seinen Code ein. Gib einen Preis nur aus, wenn sein Gutschein grün wird.",
+    link: "Ausgabe-Link",
+    linkHelp:
+      "Mit diesem Link können Helfende Gutscheine prüfen und Preise übergeben. Sonst können sie nichts sehen oder ändern.",
+    validFor: "Gültigkeit",
+    revokeHelp: "Früher endet er nur, wenn du die Suche neu startest oder einen neuen Organisationslink bekommst.",
+    create: "Link erstellen",
+    linkReady: (time) => `Scanne diesen Code mit jedem Telefon an der Preisausgabe. Gültig bis: ${time}.`,
+  },
   allWinners: "Alle Gewinner anzeigen",
   matches: (wins) => `${count(wins)} Treffer`,
   showMore: (left) => `Mehr anzeigen (noch ${count(left)})`,

@@ -75,6 +75,22 @@ export default {
   noVoucher: "Ce bon n’existe pas.",
   noVoucherHelp:
     "Vérifiez le code. Un gain invalidé n’a pas de bon, et un nouveau gain apparaît ici en quelques secondes.",
+  saving: "Enregistrement…",
+  cannotCheck: "Vérification impossible\u00a0: pas de connexion",
+  cannotCheckServer: "Vérification impossible\u00a0: problème de serveur",
+  cannotCheckHelp: "Ne remettez pas encore le lot. Cette page continue d’essayer.",
+  desk: {
+    title: "Stand des lots",
+    code: "Code du bon",
+    help: "Scannez le bon avec l’appareil photo, ou saisissez son code. Ne remettez un lot que si son bon passe au vert.",
+    link: "Lien du stand",
+    linkHelp:
+      "Avec ce lien, vos bénévoles peuvent vérifier les bons et remettre les lots. Ils ne peuvent rien voir ni modifier d’autre.",
+    validFor: "Durée de validité",
+    revokeHelp: "Il n’expire plus tôt que si vous relancez la chasse ou recevez un nouveau lien d’organisation.",
+    create: "Créer le lien",
+    linkReady: (time) => `Scannez ce code avec chaque téléphone du stand. Fin de validité\u00a0: ${time}.`,
+  },
   allWinners: "Afficher tous les gagnants",
   matches: (wins) => counted(wins, "résultat", "résultats"),
   showMore: (left) => `Afficher la suite (encore ${count(left)})`,

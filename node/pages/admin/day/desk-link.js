@@ -1,0 +1,57 @@
+/** The button and the dialog that create a desk link. */
+import { html, useState } from "../../vendor/preact.js";
+import { readLevel, send } from "../api.js";
+import { OnlyThisMachine, SharedLink } from "../links.js";
+import { Dialog, usePolled } from "../parts.js";
+import { moment, w as common } from "../words.js";
+import { publicUrl } from "../../shared/public-url.js";
+import { language, wordsOf } from "../../shared/words.js";
+
+/** @type {typeof import("./words/finale-en.js").default} */
+const w = wordsOf("finale");
+
+const LEVEL_DESK = 13;
+const HOURS = [4, 12, 24, 72, 168, 720];
+const DEFAULT_HOURS = 24;
+
+function durationOf(/** @type {number} */ hours) {
+  const [unit, count] = hours > 24 ? ["day", hours / 24] : ["hour", hours];
+  return count.toLocaleString(language, { style: "unit", unit, unitDisplay: "long" });
+}
+
+/** @param {{ id: string, close: () => void }} props */
+function DeskLinkDialog({ id, close }) {
+  const [issued, setIssued] = useState(/** @type {{ token: string, expires_ms: number } | undefined} */ (undefined));
+  const act = async (/** @type {FormData} */ fields) => {
+    setIssued((await send("POST", `/v1/hunts/${id}/desk`, { hours: Number(fields.get("hours")) })).value);
+    return true;
+  };
+  if (issued) {
+    const link = `${publicUrl()}/admin#hunt=${id}&d=${issued.token}`;
+    return html`<${Dialog} key="issued" title=${w.desk.link} label=${common.close} close=${close}>
+      <p>${w.desk.linkReady(moment(issued.expires_ms))}</p>
+      <${SharedLink} link=${link} label=${w.desk.link} title=${w.desk.title} />
+      <${OnlyThisMachine} />
+    <//>`;
+  }
+  const option = (/** @type {number} */ hours) =>
+    html`<option value=${hours} defaultSelected=${hours === DEFAULT_HOURS}>${durationOf(hours)}</option>`;
+  return html`<${Dialog} title=${w.desk.link} label=${w.desk.create} ...${{ close, act }}>
+    <p>${w.desk.linkHelp}</p>
+    <label
+      >${w.desk.validFor}<select name="hours">
+        ${HOURS.map(option)}
+      </select></label
+    >
+    <p class="quiet">${w.desk.revokeHelp}</p>
+  <//>`;
+}
+
+/** @param {{ id: string }} props The hunt's. */
+export function DeskLink({ id }) {
+  const [open, setOpen] = useState(false);
+  const { value: level = 0 } = usePolled(readLevel, 30_000, []);
+  if (level < LEVEL_DESK) return null;
+  return html`<button onClick=${() => setOpen(true)}>${w.desk.link}…</button>
+    ${open && html`<${DeskLinkDialog} id=${id} close=${() => setOpen(false)} />`}`;
+}
