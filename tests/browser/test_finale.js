@@ -107,6 +107,7 @@ async function playToTheEnd(stage, phone, screen, crowd, { players, prizes, late
     await confirm(phone, "Cancel");
   }
   await button(phone, "End now").tap();
+  await phone.getByLabel(`Wait ${late ? 15 : 5} minutes for phones`).setChecked(Boolean(late));
   await confirm(phone, "End now");
   if (late) {
     await said(phone, "Finds that were made offline can arrive until");
@@ -282,12 +283,13 @@ export const longTests = {
     await confirm(phone, "End now");
     await said(phone, "Hunt ended.");
     await phone.locator("h3:focus", { hasText: "End the hunt" }).waitFor();
-    const { title, closes_at, frozen_at } = await stored();
-    assert.deepEqual([title, frozen_at], ["Renamed", closes_at]);
+    const { title, closes_at, late_ms, frozen_at } = await stored();
+    assert.deepEqual([title, late_ms, frozen_at], ["Renamed", 300_000, closes_at]);
     assert.ok(Date.parse(closes_at) > before - 60_000 && Date.parse(closes_at) <= Date.now(), closes_at);
     await button(phone, "Undo").tap();
     await said(phone, "No end time is set.");
-    assert.equal((await stored()).frozen_at, undefined);
+    const reopened = await stored();
+    assert.deepEqual([reopened.late_ms, reopened.frozen_at], [undefined, undefined]);
 
     // The last epoch may be settled before the page asks, so the list is held at its present state.
     const json = await waitUntil("a list that is not final", () =>
@@ -295,6 +297,8 @@ export const longTests = {
     );
     await phone.route(/players\?/, (route) => route.fulfill({ json }));
     await button(phone, "End now").tap();
+    await phone.getByLabel("Wait 5 minutes for phones").uncheck();
+    await said(phone, "Finds that are still on a phone without a connection will not count.");
     await confirm(phone, "End now");
     await said(phone, "The last prizes are being decided");
     await phone.unroute(/players\?/);

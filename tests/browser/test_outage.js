@@ -114,6 +114,7 @@ async function endAndReveal(stage, lost) {
   await warns(page, "Joining closed.");
   await page.evaluate(() => (location.hash = "/hunt/frozen/reveal"));
   await press(page, "End now");
+  await page.getByLabel("Wait 5 minutes for phones").uncheck();
   await press(page.getByRole("dialog"), "End now");
   await warns(page, "Hunt ended.");
   await page.getByText(new RegExp(`not confirmed yet: waiting for ${lost.length} parts? of the cluster`)).waitFor();

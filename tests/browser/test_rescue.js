@@ -115,7 +115,7 @@ async function playRescue(stage, hunt) {
   await said(third.page, "Found: Bastille. 10 points!");
   for (const team of teams) assert.equal((await pageOf(team)).score, "10");
   await bastille.getByText("3 found", { exact: true }).waitFor();
-  assert.equal(await bastille.getByRole("button").count(), 0);
+  assert.deepEqual(await bastille.getByRole("button").allTextContents(), ["Replace the solution"]);
 
   await waitUntil("the answer on every disk", () => nodes.every((node) => isOnDisk(node, "zebra")));
   await stationOf(organiser, "Zoo").getByRole("link", { name: "Foxes" }).click();
@@ -224,16 +224,21 @@ export const tests = {
     await station.locator("li", { hasText: "×2" }).getByText("Foxes, Owls").waitFor();
     await press(page, "Accept this answer: 15");
     await page.getByText("every number from 14 to 16 becomes right").waitFor();
+    await page.getByText("This affects 3 teams or players.").waitFor();
     await look(stage, page, "tolerance-dialog");
     await page.route("**/finds/*", (route) => route.abort());
     await confirm(page, "Accept this answer");
     await page.getByRole("dialog").getByText("Request failed").waitFor();
     await page.unrouteAll();
-    await confirm(page, "Count as found");
+    await confirm(page, "Accept this answer");
     await said(page, "3 finds counted.");
     assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["10", "10", "10", "0"]);
     await station.locator("li", { hasText: "14,5" }).getByText("accepted").waitFor();
-    assert.equal(await station.getByRole("button").count(), 2, "only 17 and 18 can still be accepted");
+    assert.equal(
+      await station.getByRole("button", { name: "Accept" }).count(),
+      2,
+      "only 17 and 18 can still be accepted",
+    );
 
     await goTo(page, "/hunt/widened/export");
     await press(page, "Prepare files");
@@ -279,7 +284,7 @@ export const tests = {
     await look(stage, page, "skip-dialog");
     await confirm(page, "Skip for this team");
     await page.getByRole("region", { name: "Corrections" }).getByText("skipped Statue (roadworks)").waitFor();
-    await page.getByText("0 points · 1 of 3 found (1 skipped or failed)").waitFor();
+    await page.getByText("0 points · 0 of 3 found, 1 skipped").waitFor();
     await page.getByText("Hidden or later stations (1)").click();
     await page.getByRole("button", { name: "Count as found: End" }).waitFor();
     await look(stage, page, "team");
@@ -352,7 +357,7 @@ export const tests = {
 
     // The page only estimates the cluster's clock, and Run again is refused during a rollout.
     const ended = new Date(Date.now() - 5000).toISOString();
-    await home.ask("PUT", "/v1/hunts/late", { ...hunt, closes_at: ended, frozen_at: ended });
+    await home.ask("PUT", "/v1/hunts/late", { ...hunt, closes_at: ended, late_ms: 1000, frozen_at: ended });
     await awaitVersion(home, "late");
     await goTo(page, "/hunt/late/export");
     await press(page, "Run again…");
@@ -400,11 +405,14 @@ export const longTests = {
     await confirm(page, "Accept this answer");
     await page.getByRole("dialog").getByText("Request failed").waitFor();
     await page.unrouteAll();
-    await confirm(page, "Count as found");
+    await confirm(page, "Accept this answer");
     await stationOf(page, "Plant").getByText("30 found", { exact: true }).waitFor();
     for (const team of teams) assert.equal((await pageOf(team)).score, "10");
 
-    await accept(page, "Accept this answer", choices[1]);
+    await press(page, `Replace the solution: ${choices[1]}`);
+    await page.getByRole("radio", { name: "Accept this answer Still right as well: Yes" }).check();
+    await confirm(page, "Accept this answer");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
     await accept(page, "Accept this answer", "silver", (dialog) =>
       dialog.getByText("send this answer again").waitFor(),
     );

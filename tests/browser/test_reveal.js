@@ -155,6 +155,7 @@ export const tests = {
     await admin.getByText("The results are not final.").waitFor();
     await admin.getByRole("button", { name: "End now" }).click();
     await admin.getByLabel("Keep the result secret until").uncheck();
+    await admin.getByLabel("Wait 5 minutes for phones").uncheck();
     await admin.getByRole("dialog").getByRole("button", { name: "End now" }).click();
     await screen.locator(".podium .first", { hasText: "Anna" }).waitFor();
   },

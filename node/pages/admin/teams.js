@@ -87,7 +87,7 @@ export const epochBefore = (version) => Number(version.active_from_epoch) - 1;
  * @param {string} id
  * @param {number} epoch
  */
-async function awaitList(id, epoch) {
+export async function awaitList(id, epoch) {
   const until = Date.now() + EPOCH_WAIT_MS;
   while (Number((await get(`/v1/hunts/${id}/players?limit=1`)).epoch) < epoch) {
     if (Date.now() > until) throw new Error(t.noList);

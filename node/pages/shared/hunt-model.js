@@ -10,6 +10,7 @@
  * @property {number} version
  * @property {string} active_from_epoch Of this version, which is listed before it takes effect.
  * @property {string} [first_epoch] Of this run. Not in the list.
+ * @property {string} [instance] An opaque id of this run. Not in the list.
  * @property {true} [join] Players let themselves in.
  * @property {number} [treasures] How many there are.
  * @property {true} [join_closed]

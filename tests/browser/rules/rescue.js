@@ -1,14 +1,15 @@
-/** The rules for wrong answers, for starting a hunt, and for a voucher's code at the desk. */
+/** The rules for wrong answers, for starting and ending a hunt, and for a voucher's code at the desk. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 const DAY = new URL("../../../node/pages/admin/day/", import.meta.url);
 
-const { canGrant, creditedAmong, earliestOf, groupsOf, holdersOf, intervalOf, obstacleTo } = await import(
+const { canGrant, creditedAmong, earliestOf, groupsOf, holdersOf, intervalOf, obstacleTo, remediesFor } = await import(
   new URL("rescue-rules.js", DAY)
 );
 const { earliestStart, lobbyKeys, startKeys } = await import(new URL("start-rules.js", DAY));
-const { rowsOf } = await import(new URL("progress-rules.js", DAY));
+const { endKeys } = await import(new URL("end-rules.js", DAY));
+const { mergeCredits, rowsOf } = await import(new URL("progress-rules.js", DAY));
 const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));
 
 const wrong = (player, answer, more) => ({ player, answer, treasure: "a", ...more });
@@ -139,11 +140,54 @@ test("the other times come forward with the start only on request", () => {
   });
 });
 
-test("a new lobby drops the times that have passed, but not the time for late finds", () => {
-  const times = (file) => [lobbyKeys(file, NOON).closes_at, lobbyKeys(file, NOON).frozen_at];
-  assert.deepEqual(times({ closes_at: at("11:00"), frozen_at: at("11:00") }), [undefined, undefined]);
-  assert.deepEqual(times({ closes_at: at("13:00"), frozen_at: at("12:50") }), [at("13:00"), at("12:50")]);
-  assert.deepEqual(times({ closes_at: at("11:00"), late_ms: 1 }), [at("11:00"), undefined]);
+test("a new lobby drops the times that have passed, the wait that went with the end, and released solutions", () => {
+  const keys = (file) => JSON.parse(JSON.stringify({ ...file, ...lobbyKeys(file, NOON) }));
+  const past = { closes_at: at("11:00"), late_ms: 300_000, frozen_at: at("11:00"), solutions: "0123456789abcdef" };
+  assert.deepEqual(keys(past), { lobby: true });
+  const future = { closes_at: at("13:00"), late_ms: 300_000, frozen_at: at("12:50") };
+  assert.deepEqual(keys(future), { ...future, lobby: true });
+});
+
+test("End now waits as long as the file says, but not as briefly as an earlier Stop waiting", () => {
+  const lateOf = (file, wait = true) => endKeys(file, NOON, { wait, secret: false }).late_ms;
+  const planned = { closes_at: at("13:00") };
+  assert.deepEqual(
+    [undefined, 120_000, 12_345].map((late_ms) => lateOf({ ...planned, late_ms })),
+    [300_000, 120_000, 300_000],
+  );
+  assert.equal(lateOf({ ...planned, late_ms: 120_000 }, false), undefined);
+});
+
+test("a hunt that was paused beyond its end keeps that end, and waits from now for at most a day", () => {
+  const ended = (closes_at) => endKeys({ closes_at }, NOON, { wait: true, secret: false });
+  assert.deepEqual(ended(at("11:00")), { closes_at: at("11:00"), late_ms: 65 * 60_000 });
+  assert.equal(ended("2031-06-01T12:00:00Z").late_ms, 86_400_000);
+});
+
+test("replacing is the default for a choice, and remains for an answer that has been added", () => {
+  const remedies = (station, answer, isOwed = true) => remediesFor(station, { answer }, isOwed).join();
+  const choices = ["Venus", "Mercury"];
+  assert.equal(remedies({ choices, answers: ["Venus"] }, "Mercury"), "replace,accept,count");
+  assert.equal(remedies({ answers: ["Venus"] }, "Mercury"), "accept,count,replace");
+  assert.equal(remedies({ choices, answers: choices }, "Mercury", false), "replace");
+  assert.equal(remedies({ choices, answers: ["Mercury"] }, "Mercury", false), "");
+  assert.equal(remedies({ answers: [..."abcdefgh"] }, "z"), "count,replace");
+  assert.equal(remedies({ choices, answers: ["Venus"] }, "Pluto"), "count");
+});
+
+test("a failed station is no find, but a new search begins with it", () => {
+  const people = [{ player: 1, found: ["a"] }];
+  const events = [{ type: "found", how: "failed", player: 1, time_ms: NOON }];
+  const [row] = rowsOf({ treasures: [{ id: "a" }, { id: "b" }] }, people, events);
+  assert.deepEqual([row.lastFind, row.since], [undefined, NOON]);
+});
+
+test("a grant and the find that it replaced are one line, and any other void keeps its own", () => {
+  const grant = { type: "found", how: "granted", player: 1, treasure: "a", points: 10, time_ms: NOON };
+  const voided = (more) => ({ type: "voided", player: 1, treasure: "a", points: -8, time_ms: NOON, ...more });
+  assert.deepEqual(mergeCredits([voided(), grant]), [{ ...grant, points: 2 }]);
+  for (const other of [{ player: 2 }, { treasure: "b" }, { time_ms: NOON + 1 }, { time_ms: NOON - 60_000 }])
+    assert.deepEqual(mergeCredits([voided(other), grant]), [voided(other), grant]);
 });
 
 test("a voucher's code is read as people and scanners type it", () => {

@@ -2,6 +2,7 @@
 import { html, useRef } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { usePolled } from "../parts.js";
+import { mergeCredits } from "./progress-rules.js";
 import { clock, signed, w, whatHappened } from "../words.js";
 
 /** @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent */
@@ -43,7 +44,7 @@ export function Activity({ hunt, file, events }) {
     <h2 id="events">${w.events}</h2>
     ${events.length === 0 && html`<p class="quiet">${w.noEvents}</p>`}
     <ol class="events latest" role="list">
-      ${events.map(
+      ${mergeCredits(events).map(
         (event) =>
           html`<li key=${event.id}>
             <time>${clock(event.time_ms)}</time>

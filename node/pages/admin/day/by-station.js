@@ -1,26 +1,19 @@
-/** The view by station of Progress: each station's finds and wrong answers, and accepting one of those. */
-import { html, useRef, useState } from "../../vendor/preact.js";
+/** The view by station of Progress: each station's finds and wrong answers. */
+import { html, useState } from "../../vendor/preact.js";
+import { Accept } from "./accept.js";
 import { useFollowing } from "./day.js";
 import { amend } from "./ending.js";
-import { WRONG_ANSWERS_MAX, addAnswer, canBackdate, grantAll, readRightGroups, readWrongAnswers } from "./grants.js";
+import { WRONG_ANSWERS_MAX, canBackdate, readWrongAnswers } from "./grants.js";
+import { LateAnswers } from "./late-answers.js";
 import { ROWS, usePager } from "./pager.js";
-import { Badge, Dialog, Trouble } from "../parts.js";
-import {
-  ANSWERS_MAX,
-  canGrant,
-  creditedAmong,
-  earliestOf,
-  groupsOf,
-  holdersOf,
-  intervalOf,
-  obstacleTo,
-} from "./rescue-rules.js";
+import { Badge, Trouble } from "../parts.js";
+import { Names, Typed } from "./quoted.js";
+import { ANSWERS_MAX, canGrant, creditedAmong, groupsOf, holdersOf, obstacleTo, remediesFor } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { usePages } from "./roster.js";
 import { t } from "../team-rules.js";
 import { number } from "../words.js";
-import { namesOf, stationTitle } from "../../shared/names.js";
-import { locale } from "../../shared/words.js";
+import { stationTitle } from "../../shared/names.js";
 
 /**
  * @typedef {import("./rescue-rules.js").Group} Group
@@ -32,94 +25,61 @@ import { locale } from "../../shared/words.js";
  * @property {(group: Group) => Group["players"]} lackingIn
  * @property {(groups: Group[], player: string) => void} settle
  *
- * @typedef {{ day: Day, station: Tree, group: Group, groups: Group[], credits: Credits }} Answer
+ * @typedef {{ day: Day, station: Tree, group: Group, groups: Group[], credits: Credits,
+ *   finders: Finders["finders"] }} Answer
  */
+
+/** The page of release 0.4.0 imports this. */
+export { Typed };
 
 /** Further wrong answers of a station are shown on request, and further names are only counted. */
 const SHOWN = 5;
-
-/** @param {{ hunt: string, players: Group["players"] }} props */
-function Names({ hunt, players }) {
-  const links = namesOf(players)
-    .slice(0, SHOWN)
-    .map((name, at) => html`${at > 0 && ", "}<a href=${`#/hunt/${hunt}/${players[at].player}`}><bdi>${name}</bdi></a>`);
-  return html`${links}${players.length > SHOWN && ` ${w.andMore(players.length - SHOWN)}`}`;
-}
-
-/** @param {{ group: Pick<Group, "answer" | "cut"> }} props */
-export const Typed = ({ group }) => html`<bdi class="typed">${group.answer}${group.cut && "…"}</bdi>`;
-
-/** @param {{ tolerance: number, answer: string }} props */
-function Interval({ tolerance, answer }) {
-  const format = (/** @type {number} */ value) => value.toLocaleString(locale, { maximumFractionDigits: 6 });
-  const [from, to] = intervalOf(tolerance, answer)?.map(format) ?? [];
-  return html`<p class="advice">${from ? w.addsInterval(from, to) : w.addsTolerance(format(tolerance))}</p>`;
-}
-
-/** @param {Answer & { close: () => void }} props */
-function Accept({ day, station, group, groups, credits, close }) {
-  const lacking = credits.lackingIn(group);
-  const { hunt, file, again, doer } = day;
-  const obstacle = obstacleTo(station, group);
-  const [adds, setAdds] = useState(true);
-  const adding = !obstacle && (adds || lacking.length === 0);
-  // An answer that was right before is left alone: the organiser may have voided its find.
-  const [wasRight] = useState(() => new Set(groups.filter((one) => one.right).map((one) => one.key)));
-  /** The version that has the answer. It is kept for another try, after a grant has failed. */
-  const added = useRef(0);
-  const act = async () => {
-    const response = adding ? await addAnswer(hunt.hunt, station.id, group).finally(again) : undefined;
-    added.current = response?.value.version ?? added.current;
-    const right = added.current > 0 ? await readRightGroups(hunt.hunt, station, added.current) : [];
-    const accepted = [group, ...right.filter(({ key }) => !wasRight.has(key))];
-    const players = earliestOf(accepted.flatMap(credits.lackingIn));
-    const granted = await grantAll(hunt.hunt, players, station, (player) => credits.settle(accepted, player));
-    doer.tell(
-      [adding && w.isAccepted, (granted > 0 || !adding) && w.areGranted(granted)].filter(Boolean).join(" "),
-      undefined,
-      response,
-    );
-  };
-  const label = adding ? w.accept : w.count;
-  return html`<${Dialog} title=${label} ...${{ label, close, act }}>
-    <p class="whom">
-      <bdi>${stationTitle(station.id, station.title, file)}</bdi><br /><b><${Typed} group=${group} /></b>
-    </p>
-    <p role="status">${lacking.length > 0 && w.willGrant(lacking.length)}</p>
-    ${!canGrant(file, station) && html`<p>${station.supply ? w.prizeHelp : w.answerAgain}</p>`}
-    ${obstacle && obstacle !== "accepted" && html`<p class="advice">${w.obstacles[obstacle](ANSWERS_MAX)}</p>`}
-    ${
-      !obstacle &&
-      lacking.length > 0 &&
-      html`<label class="tick">
-        <input type="checkbox" checked=${adds} onChange=${() => setAdds(!adds)} /> ${w.alsoAdd}
-      </label>`
-    }
-    ${adding && station.tolerance > 0 && html`<${Interval} tolerance=${station.tolerance} answer=${group.answer} />`}
-    ${adding && html`<p class="quiet">${w.addHelp} ${canGrant(file, station) && !station.choices && w.othersToo}</p>`}
-  <//>`;
-}
 
 /** @param {Answer} answer */
 function WrongAnswer(answer) {
   const { day, station, group, credits } = answer;
   const [asked, ask] = useState(false);
   const obstacle = obstacleTo(station, group);
-  const label = obstacle ? w.count : w.accept;
-  const isActionable = !obstacle || (credits.known && credits.lackingIn(group).length > 0);
+  const remedies = remediesFor(station, group, credits.known && credits.lackingIn(group).length > 0);
+  const label = w[remedies[0]];
   const isStuck = station.supply && obstacle && obstacle !== "accepted";
+  const look = obstacle && remedies[0] === "replace" ? "plain" : "";
   return html`<li>
     <div>
       <p>
         <b><${Typed} group=${group} /></b> <span class="quiet">×${number(group.players.length)}</span>
         ${obstacle === "accepted" && html`${" "}<${Badge}>${w.accepted}<//>`}
       </p>
-      <p class="quiet"><${Names} hunt=${day.hunt.hunt} players=${group.players} /></p>
+      <p class="quiet"><${Names} hunt=${day.hunt.hunt} players=${group.players} max=${SHOWN} /></p>
       ${isStuck && html`<p class="quiet">${w.obstacles[obstacle](ANSWERS_MAX)}</p>`}
     </div>
-    ${isActionable && html`<button aria-label=${`${label}: ${group.answer}`} onClick=${() => ask(true)}>${label}</button>`}
-    ${asked && html`<${Accept} ...${answer} close=${() => ask(false)} />`}
+    ${label && html`<button class=${look} aria-label=${`${label}: ${group.answer}`} onClick=${() => ask(true)}>${label}</button>`}
+    ${asked && html`<${Accept} ...${answer} remedies=${remedies} close=${() => ask(false)} />`}
   </li>`;
+}
+
+/**
+ * The finds beside the count of each wrong choice. Which right choice a team made is not stored.
+ * @param {{ station: Tree, groups: Group[], found: number }} props
+ */
+function Choices({ station, groups, found }) {
+  /** @type {{ text: string, count: number }[]} */
+  const wrong = station.choices
+    .filter((/** @type {string} */ text) => !station.answers.includes(text))
+    .map((/** @type {string} */ text) => ({
+      text,
+      count: groups.find((one) => one.answer === text)?.players.length ?? 0,
+    }));
+  const rows = [{ text: station.answers.join(" · "), count: found }, ...wrong];
+  const most = Math.max(1, ...rows.map(({ count }) => count));
+  return html`<ul class="choice-counts" role="list" aria-label=${w.choices}>
+    ${rows.map(
+      ({ text, count }, at) =>
+        html`<li key=${text} style=${{ "--share": `${(100 * count) / most}%` }}>
+          <span>${at === 0 && `${t.solution}: `}<bdi>${text}</bdi></span> <b class="number">${number(count)}</b>
+        </li>`,
+    )}
+  </ul>`;
 }
 
 /**
@@ -149,11 +109,17 @@ function Station({ day, station, groups, page, players, backdates }) {
   const [shown, setShown] = useState(SHOWN);
   const holders = page && holdersOf(page.finders);
   const credits = useCredits(canGrant(day.file, station), page, backdates);
+  const sizeOf = (/** @type {Set<string>} */ set) => [...set].filter((player) => players?.has(player) ?? true).length;
   const facts = Object.entries(holders ?? {}).flatMap(([kind, set]) => {
-    const size = [...set].filter((player) => players?.has(player) ?? true).length;
+    const size = sizeOf(set);
     const text = w.held[/** @type {keyof typeof w.held} */ (kind)](`${number(size)}${page?.next_cursor ? "+" : ""}`);
     return size > 0 || kind === "found" ? text : [];
   });
+  const solution =
+    station.choices && holders
+      ? html`<${Choices} ...${{ station, groups }} found=${sizeOf(holders.found)} />`
+      : station.answers && html`<p>${t.solution}: <bdi>${station.answers.join(" · ")}</bdi></p>`;
+  const answer = { day, station, groups, credits, finders: page?.finders ?? [] };
   return html`<li>
     <div class="summary">
       <h3>
@@ -165,11 +131,11 @@ function Station({ day, station, groups, page, players, backdates }) {
     ${
       groups.length > 0 &&
       html`<p class="quiet" dir="auto">${station.question}</p>
-        ${station.answers && html`<p>${t.solution}: <bdi>${station.answers.join(" · ")}</bdi></p>`}
+        ${solution}
         <ul class="wrong-answers" role="list" aria-label=${w.wrongAnswers}>
           ${groups
             .slice(0, shown)
-            .map((group) => html`<${WrongAnswer} key=${group.key} ...${{ day, station, group, groups, credits }} />`)}
+            .map((group) => html`<${WrongAnswer} key=${group.key} ...${answer} group=${group} />`)}
         </ul>`
     }
     ${
@@ -218,6 +184,7 @@ export function ByStation({ roster, events, ...day }) {
     ${wrong && html`<${KeepAnswers} ...${day} />`}
     ${wrong?.full && file.keep_answers && html`<p class="advice obstacle">${w.answersFull}</p>`}
     ${wrong?.complete === false && html`<p class="advice">${w.firstAnswers(WRONG_ANSWERS_MAX)}</p>`}
+    <${LateAnswers} ...${day} roster=${roster} />
     <ol class="by-station" role="list" tabindex="-1" ref=${list}>
       ${inView.map((station) => {
         const view = { day, station, players, backdates, groups: groupsOf(station, wrong?.list ?? []) };

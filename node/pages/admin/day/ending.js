@@ -5,6 +5,9 @@ import { w } from "../words.js";
 import { toYaml } from "../yaml.js";
 import { send, sleep } from "../../shared/cluster.js";
 
+/** The page of release 0.4.0 imports this. */
+export { atLatest } from "./end-rules.js";
+
 /** Another version may be on its way, or the node that was read may lag. */
 const TRIES = 8;
 const RETRY_MS = 400;
@@ -31,7 +34,7 @@ export async function readClockAhead(id) {
  *
  * @param {string} id
  * @param {(file: Tree) => Tree} keysFor
- * @returns {Promise<{ value: { version: number, missing_ranges?: number[] }, before: Tree }>}
+ * @returns {Promise<{ value: { version: number, active_from_epoch?: string, missing_ranges?: number[] }, before: Tree }>}
  */
 export async function amend(id, keysFor) {
   const allowMissing = await canAllowMissing();
@@ -49,11 +52,3 @@ export async function amend(id, keysFor) {
     }
   }
 }
-
-/**
- * The present, unless `time` has passed already: moving a freeze or an end forward would show or allow more play.
- *
- * @param {string | undefined} time
- * @param {number} now
- */
-export const atLatest = (time, now) => (time && Date.parse(time) <= now ? time : new Date(now).toISOString());

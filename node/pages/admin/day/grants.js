@@ -24,17 +24,19 @@ export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_A
  * The earliest wrong answers. Resolves to undefined if the cluster's level is too low for them, and so for grants.
  *
  * @param {string} hunt
- * @param {{ player?: string, max?: number, signal?: AbortSignal }} options
+ * @param {{ player?: string, late?: boolean, max?: number, signal?: AbortSignal }} options With `late`, it lists the
+ *   answers that arrived after the end instead.
  * @returns {Promise<{ list: WrongAnswer[], complete: boolean, full: boolean, version: number } | undefined>}
  *   `version` is the oldest by which a page was judged. Release 0.4.0 judges none.
  */
-export async function readWrongAnswers(hunt, { player, max = WRONG_ANSWERS_MAX, signal } = {}) {
+export async function readWrongAnswers(hunt, { player, late, max = WRONG_ANSWERS_MAX, signal } = {}) {
   /** @type {WrongAnswer[]} */
   const list = [];
   let full = false;
   let version = Infinity;
+  const query = late ? "?late=true" : player ? `?player=${player}` : "";
   try {
-    for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${player ? `?player=${player}` : ""}`, signal)) {
+    for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${query}`, signal)) {
       list.push(...page.wrong_answers);
       full ||= page.full === true;
       version = Math.min(version, page.version ?? Infinity);
@@ -97,9 +99,10 @@ export function grant(hunt, player, station, body) {
  * @param {import("./rescue-rules.js").Group["players"]} players
  * @param {Tree} station
  * @param {(player: string) => void} settled Called for each player who needs no further request.
+ * @param {string} reason
  * @returns {Promise<number>} How many have the station now.
  */
-export async function grantAll(hunt, players, station, settled) {
+export async function grantAll(hunt, players, station, settled, reason = w.acceptedReason) {
   const waiting = [...players];
   const backdates = players.length > 0 && (await canBackdate());
   let granted = 0;
@@ -107,7 +110,7 @@ export async function grantAll(hunt, players, station, settled) {
     for (let one; (one = waiting.shift());) {
       const { player, hlc } = one;
       try {
-        await grant(hunt, player, station.id, { as_of: backdates ? hlc : undefined, reason: w.acceptedReason });
+        await grant(hunt, player, station.id, { as_of: backdates ? hlc : undefined, reason });
         granted++;
       } catch (error) {
         const { code } = /** @type {Refusal} */ (error);

@@ -3,7 +3,9 @@ import { html } from "../../vendor/preact.js";
 import { isPlaceholder } from "../api.js";
 import { Joining } from "./joining.js";
 import { OnlyThisMachine, PositionNeedsHttps } from "../links.js";
+import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Lobby } from "./lobby.js";
+import { ReadyTeams } from "./ready.js";
 import { codedOf } from "./sheets.js";
 import { Teams } from "./team-list.js";
 import { t } from "../team-rules.js";
@@ -27,6 +29,7 @@ function Stations({ hunt, file }) {
 /** @param {Day} day */
 export function Invite(day) {
   const { hunt, file, board } = day;
+  const level = useLevel();
   const toEditor = (/** @type {string} */ text) =>
     html`<div class="trouble obstacle">
       <p>${text}</p>
@@ -38,8 +41,10 @@ export function Invite(day) {
   const stations = html`<${Stations} key="stations" ...${day} />`;
   const phase = phaseOf(hunt, Date.now());
   const forTeams = file.look?.teams && file.join;
+  const ready =
+    forTeams && level >= LEVEL_EVENT_DAY && phase !== "over" && html`<${ReadyTeams} key="ready" ...${day} />`;
   // With cards only, the list of teams has everyone.
-  const hasArrivals = phase === "early" && file.join && !(forTeams && file.join.closed);
+  const hasArrivals = phase === "early" && file.join && !ready && !(forTeams && file.join.closed);
   const lobby = hasArrivals && html`<${Lobby} key="lobby" ...${day} />`;
   return html`<div class="notices">
       ${phase === "over" && toEditor(t.over(moment(hunt.closes_at_ms ?? 0)))}
@@ -48,7 +53,7 @@ export function Invite(day) {
       ${Number(board?.epoch) < epochBefore(hunt) && html`<p class="advice">${t.notActive}</p>`}
     </div>
     <div class="columns">
-      <div>${forTeams ? teams : [joining, lobby]}</div>
+      <div>${forTeams ? [ready, teams] : [joining, lobby]}</div>
       <div>${forTeams ? [lobby, stations, joining] : [stations, teams]}</div>
     </div>`;
 }

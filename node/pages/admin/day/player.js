@@ -4,7 +4,7 @@ import { correct, send } from "../api.js";
 import { Frame } from "./day.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
 import { PassOn, useCanPassOn } from "./pass-on.js";
-import { tallyOf } from "./progress-rules.js";
+import { mergeCredits, tallyOf } from "./progress-rules.js";
 import { titlesOf } from "../publish.js";
 import { RemoveTeam } from "./remove-team.js";
 import { OtherStations, StationHelp, describeFinds, nounOf, useRescue } from "./rescue.js";
@@ -307,7 +307,7 @@ function Corrections({ hunt, player, again, doer }) {
   return html`<section class="card" aria-labelledby="corrections">
     <h2 id="corrections">${w.corrections}</h2>
     <ol class="events" role="list">
-      ${[...list].reverse().map(
+      ${mergeCredits([...list].reverse()).map(
         (one) =>
           html`<li key=${`${one.range} ${one.hlc}`}>
             <time>${clock(one.time_ms)}</time>
@@ -382,7 +382,7 @@ function Details({ day, page, again }) {
   const facts = [
     w.hasPoints(Number(player.score)),
     player.rank && Number(player.score) > 0 && w.hasRank(player.rank),
-    describeFinds(held(page), total, player.how),
+    describeFinds(held(page), total, player.how, file),
   ];
   return html`<p>${facts.filter(Boolean).join(" · ")}</p>
     <div class="columns">

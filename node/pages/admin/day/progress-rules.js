@@ -1,4 +1,5 @@
 /** How far a player has got, and since when they have been searching. No I/O. */
+import { isGivenUp } from "./rescue-rules.js";
 
 /**
  * @typedef {import("./roster.js").Person} Person
@@ -8,6 +9,8 @@
 /** Without a find for this long, a player is marked as stuck. */
 export const STUCK_MINUTES = 15;
 const NEVER = Number.MAX_SAFE_INTEGER;
+/** A grant may take a request of its own after the void that makes room for it. */
+const REPLACED_MS = 10_000;
 const FINDS = ["found", "pending", "won", "lost"];
 
 /** The time of a stamp, which is 52 bits of microseconds and a 12-bit counter. */
@@ -52,15 +55,20 @@ function searchingIn(file) {
 export function rowsOf(file, listed, events) {
   const people = listed.filter((one) => !(one.banned && one.erased));
   const finds = events.filter((one) => FINDS.includes(one.type));
-  const recent = new Map([...finds].reverse().map((one) => [one.player, one.time_ms]));
-  const times = people.map((one) => Math.max(one.hlc ? timeOf(one.hlc) : 0, recent.get(one.player) ?? 0) || undefined);
+  const latestOf = (/** @type {typeof finds} */ some) => {
+    const recent = new Map([...some].reverse().map((one) => [one.player, one.time_ms]));
+    return people.map((one) => Math.max(one.hlc ? timeOf(one.hlc) : 0, recent.get(one.player) ?? 0) || undefined);
+  };
+  // A station that was skipped or failed is no find, but a new search begins with it.
+  const times = latestOf(finds);
+  const lastFinds = latestOf(finds.filter((one) => !isGivenUp(one.how)));
   const began = Math.min(NEVER, ...times.flatMap((time) => time ?? []), ...finds.map((one) => one.time_ms));
   const opens = file.opens_at ? Date.parse(file.opens_at) : 0;
   const isSearching = searchingIn(file);
   return people.map((one, i) => {
     const hasFound = (one.found?.length ?? 0) + (one.won?.length ?? 0) > 0;
     const since = times[i] ?? (hasFound ? NEVER : Math.max(began, one.joined_ms ?? 0));
-    return { ...one, lastFind: times[i], since: isSearching(one) ? Math.max(since, opens) : NEVER };
+    return { ...one, lastFind: lastFinds[i], since: isSearching(one) ? Math.max(since, opens) : NEVER };
   });
 }
 
@@ -69,3 +77,27 @@ export function rowsOf(file, listed, events) {
  * @param {number} now
  */
 export const isStuck = (row, now) => row.remaining !== 0 && now - row.since >= STUCK_MINUTES * 60_000;
+
+/**
+ * Events or corrections, with one line for a grant and the find that it replaced. Its points are the difference.
+ *
+ * @template {{ type: string, time_ms: number, player?: string, treasure?: string, how?: string, points?: number }} Line
+ * @param {Line[]} lines
+ * @returns {Line[]}
+ */
+export function mergeCredits(lines) {
+  /** @type {(grant: Line, voided: Line) => boolean} */
+  const replaces = (grant, voided) =>
+    grant.how === "granted" &&
+    voided.type === "voided" &&
+    grant.player === voided.player &&
+    grant.treasure === voided.treasure &&
+    grant.time_ms >= voided.time_ms &&
+    grant.time_ms < voided.time_ms + REPLACED_MS;
+  return lines
+    .filter((line) => !lines.some((grant) => replaces(grant, line)))
+    .map((line) => {
+      const voided = lines.find((one) => replaces(line, one));
+      return voided ? { ...line, points: (line.points ?? 0) + (voided.points ?? 0) } : line;
+    });
+}

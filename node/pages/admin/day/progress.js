@@ -3,6 +3,7 @@ import { html, useState } from "../../vendor/preact.js";
 import { Activity, useEvents } from "./activity.js";
 import { isPlayerId } from "../api.js";
 import { ByStation } from "./by-station.js";
+import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Misses } from "./misses.js";
 import { usePager } from "./pager.js";
 import { Badge, Trouble } from "../parts.js";
@@ -38,15 +39,30 @@ function describeOpen({ open, remaining }, file) {
   return t.lookingFor(open.map((one) => stationTitle(one.id, one.title, file)).join(" · "));
 }
 
-/** @param {{ hunt: string, file: Tree, row: Row, name: string, held: number, total: number, playing: boolean }} props */
-function Standing({ hunt, file, row, name, held, total, playing }) {
+const ago = (/** @type {number} */ time) => (Date.now() - time < 60_000 ? t.justNow : age(time));
+
+/**
+ * It never says "offline", because a locked phone does not poll. A team that has played was seen by an earlier leader.
+ * @param {Row} row
+ */
+function describeContact({ seen_ms, found, misses, wrong_codes }) {
+  if (seen_ms) return rescueWords.lastSeen(ago(seen_ms));
+  return found?.length === 0 && !misses && !wrong_codes && rescueWords.notSeen;
+}
+
+/**
+ * @param {{ hunt: string, file: Tree, row: Row, name: string, held: number, total: number, playing: boolean,
+ *   tracked: boolean }} props `tracked`: the roster says when each player was last seen.
+ */
+function Standing({ hunt, file, row, name, held, total, playing, tracked }) {
   const stuck = playing && isStuck(row, Date.now());
   const lastTries = Object.values(row.how ?? {}).filter((how) => how === "failed").length;
   const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0) + lastTries;
   const facts = [
-    row.found && describeFinds(held, total, row.how),
-    row.lastFind && t.lastFind(Date.now() - row.lastFind < 60_000 ? t.justNow : age(row.lastFind)),
+    row.found && describeFinds(held, total, row.how, file),
+    row.lastFind && t.lastFind(ago(row.lastFind)),
     wrong > 0 && t.wrongTries(wrong),
+    tracked && !row.erased && describeContact(row),
   ];
   return html`<li class=${stuck ? "stuck" : ""}>
     <span class="rank"
@@ -96,9 +112,11 @@ function useSearch(hunt, complete) {
 
 /**
  * Some rows at a time, each brought up to date by the player's page.
- * @param {Day & { rows: Row[], events: HuntEvent[], selection: string }} props A new `selection` starts at the top.
+ * @param {Day & { rows: Row[], events: HuntEvent[], selection: string, complete: boolean }} props A new `selection`
+ *   starts at the top.
  */
-function Rows({ hunt, file, board, rows, events, selection }) {
+function Rows({ hunt, file, board, rows, events, selection, complete }) {
+  const tracked = useLevel() >= LEVEL_EVENT_DAY && complete && file.join !== undefined;
   const { first, inView, list, pager } = usePager(rows, selection);
   const playing = phaseOf(hunt, Date.now()) === "open";
   const active = Number(board?.epoch) >= epochBefore(hunt);
@@ -110,7 +128,7 @@ function Rows({ hunt, file, board, rows, events, selection }) {
   return html`<ol class="standings" role="list" tabindex="-1" ref=${list}>
       ${inView.map((listed, i) => {
         const row = { ...listed, ...pages.get(listed.player), rank: listed.rank };
-        const view = { file, row, total, playing, name: names[first + i], held: held(row) };
+        const view = { file, row, total, playing, tracked, name: names[first + i], held: held(row) };
         return html`<${Standing} key=${row.player} hunt=${hunt.hunt} ...${view} />`;
       })}
     </ol>
@@ -151,7 +169,7 @@ function Standings({ roster: { people, complete }, searchable, ...props }) {
     ${complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}`;
   return html`${searchable && controls}
     <p role="status" class=${stuck > 0 ? "trouble" : "quiet"}>${status()}</p>
-    <${Rows} ...${props} rows=${rows} selection=${`${byWait} ${filter}`} />
+    <${Rows} ...${props} ...${{ rows, complete }} selection=${`${byWait} ${filter}`} />
     ${found?.cursor && html`<p><button onClick=${() => look(found)}>${w.searchOn}</button></p>`}`;
 }
 

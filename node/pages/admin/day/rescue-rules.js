@@ -14,6 +14,7 @@
  * @property {{ player: string, name?: string, hlc?: string }[]} players With the first time that each gave it.
  *
  * @typedef {"accepted" | "noQuestion" | "noChoice" | "cut" | "full"} Obstacle
+ * @typedef {"replace" | "accept" | "count"} Remedy Also the key of its text.
  */
 
 /** The most answers that a station can have. */
@@ -85,6 +86,13 @@ export function intervalOf(tolerance, answer) {
   return [value - tolerance, value + tolerance];
 }
 
+/** @type {(station: Tree, answer: string) => string[]} The station's answers, apart from this one. */
+export const otherAnswers = (station, answer) =>
+  (station.answers ?? []).filter((/** @type {string} */ one) => keyOf(station, one) !== keyOf(station, answer));
+
+/** @type {(station: Tree, answer: string) => boolean} */
+export const isListed = (station, answer) => otherAnswers(station, answer).length < station.answers?.length;
+
 /**
  * Why the answer cannot be added to the station's; undefined if it can.
  *
@@ -98,8 +106,39 @@ export function obstacleTo(station, { answer, cut, right }) {
   if (!answers) return "noQuestion";
   if (station.choices && !station.choices.includes(answer)) return "noChoice";
   if (cut) return "cut";
-  if (right || answers.some((one) => keyOf(station, one) === keyOf(station, answer))) return "accepted";
+  if (right || isListed(station, answer)) return "accepted";
   return answers.length >= ANSWERS_MAX ? "full" : undefined;
+}
+
+/**
+ * What the organiser can do about a wrong answer, the default first. A question with choices usually has one solution.
+ *
+ * @param {Tree} station
+ * @param {Pick<Group, "answer" | "cut" | "right">} group
+ * @param {boolean} isOwed Somebody who gave the answer has yet to be credited.
+ * @returns {Remedy[]}
+ */
+export function remediesFor(station, group, isOwed) {
+  const obstacle = obstacleTo(station, group);
+  const isOneOfSeveral = obstacle === "accepted" && isListed(station, group.answer) && station.answers.length > 1;
+  const possible = { replace: !obstacle || obstacle === "full" || isOneOfSeveral, accept: !obstacle, count: isOwed };
+  /** @type {Remedy[]} */
+  const order = station.choices && !obstacle ? ["replace", "accept", "count"] : ["accept", "count", "replace"];
+  return order.filter((one) => possible[one]);
+}
+
+/**
+ * The finds that players made with an answer of their own, and still hold.
+ *
+ * @param {Finder[]} finders
+ * @param {{ player: string }[]} except
+ */
+export function ownFinds(finders, except) {
+  const spared = new Set(except.map(({ player }) => player));
+  return finders.filter(
+    ({ player, outcome, how, voided, erased }) =>
+      outcome === "found" && !how && !voided && !erased && !spared.has(player),
+  );
 }
 
 /** Whether a station that is held in this way earned nothing, so that a grant can replace it. */

@@ -1,9 +1,9 @@
 /** The help on a team's page: its wrong answers, and counting a station as found or skipping it. */
 import { html, useState } from "../../vendor/preact.js";
-import { Typed } from "./by-station.js";
 import { useFollowing } from "./day.js";
 import { grant, readWrongAnswers } from "./grants.js";
 import { Dialog, Reason } from "../parts.js";
+import { Typed } from "./quoted.js";
 import { canGrant, groupsOf, isGivenUp } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { t } from "../team-rules.js";
@@ -32,15 +32,19 @@ export function useRescue(day, player, again) {
 export const nounOf = (/** @type {Tree} */ file) => (file.look?.teams ? "team" : "player");
 
 /**
- * Such as "3 of 7 found (1 skipped or failed)".
+ * Such as "3 of 7 found, 1 failed".
  *
- * @param {number} held
+ * @param {number} held Includes the stations that were skipped or failed.
  * @param {number} total
  * @param {Record<string, string>} [how] From the player's page.
+ * @param {Tree} [file] Leaves out the stations that have been removed.
  */
-export function describeFinds(held, total, how = {}) {
-  const givenUp = Object.values(how).filter(isGivenUp).length;
-  return t.foundOf(held, total) + (givenUp > 0 ? ` ${w.givenUp(givenUp)}` : "");
+export function describeFinds(held, total, how = {}, file = undefined) {
+  /** @type {(string | undefined)[]} */
+  const ways = file?.treasures.map((/** @type {Tree} */ { id }) => how[id]) ?? Object.values(how);
+  const [failed, skipped] = ["failed", "skipped"].map((way) => ways.filter((one) => one === way).length);
+  const found = t.foundOf(Math.max(0, held - failed - skipped), total);
+  return [found, failed > 0 && w.givenUp(failed), skipped > 0 && w.skipped(skipped)].filter(Boolean).join(", ");
 }
 
 /** @param {Rescue & { station: Tree, kind: "count" | "skip", close: () => void }} props */

@@ -1,19 +1,23 @@
-/** The Reveal card: freeze the board, end the hunt, wait until the results are final, and reveal them. */
+/** The Reveal card: freeze the board, end the hunt, wait for the final results, reveal them and the solutions. */
 import { html, useRef, useState } from "../../vendor/preact.js";
 import { changeHunt, send } from "../api.js";
 import { confirmEnd } from "./closing.js";
-import { amend, atLatest, readClockAhead } from "./ending.js";
+import { MINUTE_MS, atLatest, endKeys, waitOf } from "./end-rules.js";
+import { amend, readClockAhead } from "./ending.js";
 import { finalityOf } from "./finality.js";
+import { LateAnswersLink } from "./late-answers.js";
+import { LEVEL_EVENT_DAY, LEVEL_LATE_CLAIMS, useLevel } from "./level.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
 import { hasPrizes } from "./progress-rules.js";
+import { Names } from "./quoted.js";
+import { useLiveTeams } from "./roster.js";
 import { moment } from "../words.js";
 import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 import { wordsOf } from "../../shared/words.js";
 
 /**
- * @typedef {import("../../shared/hunt-model.js").Hunt} Hunt
- * @typedef {{ hunt: Hunt, file?: Tree, again: () => Promise<void>, doer: Doer }} Props
- * @typedef {Props & { close: () => void, amendNow: (keysFor: (file: Tree, now: number) => Tree) => ReturnType<amend> }} Asked
+ * @typedef {(keysFor: (file: Tree, now: number) => Tree) => ReturnType<amend>} AmendNow
+ * @typedef {Day & { level: number, close: () => void, amendNow: AmendNow }} Asked
  */
 
 /** @type {typeof import("./words/finale-en.js").default} */
@@ -21,6 +25,8 @@ const w = wordsOf("finale");
 
 const FINAL_MS = 2000;
 const CLOCK_MS = 60_000;
+/** Further teams that are not back are only counted. */
+const NOT_BACK_MAX = 30;
 
 /** @param {string} id */
 async function readFinal(id) {
@@ -32,7 +38,7 @@ async function readFinal(id) {
 /**
  * Why the results are not final; "" if they are.
  *
- * @param {Pick<Props, "hunt" | "file">} props
+ * @param {Pick<Day, "hunt" | "file">} props
  * @param {{ value?: { final: boolean, behind_since_ms?: number }, trouble?: Error }} list The player list.
  * @param {number} now
  */
@@ -41,34 +47,41 @@ function whyNotFinal({ hunt, file }, { value, trouble }, now) {
   if (isLate(hunt, now)) return w.whyLate(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)));
   if (trouble || value?.behind_since_ms !== undefined) return w.whyBehind;
   if (value?.final) return "";
-  return file && hasPrizes(file) ? w.whyPrizes : w.whyCounting;
+  return hasPrizes(file) ? w.whyPrizes : w.whyCounting;
 }
 
 /**
  * A paused hunt ends only once it is resumed, so this resumes it, and undoing that pauses it again.
  * @param {Asked & { frozen: boolean }} props
  */
-function End({ hunt, frozen, amendNow, again, close, doer }) {
+function End({ hunt, frozen, level, amendNow, again, close, doer }) {
+  const [wait, setWait] = useState(true);
+  const canWait = level === 0 || level >= LEVEL_LATE_CLAIMS;
   const act = async (/** @type {FormData} */ fields) => {
     const pause = hunt.play === "paused" && `/v1/hunts/${hunt.hunt}/pause`;
-    const ended = await amendNow((file, now) => ({
-      closes_at: atLatest(file.closes_at, now),
-      ...(fields.has("secret") && { frozen_at: atLatest(file.frozen_at, now) }),
-    }));
+    const choices = { wait: fields.has("wait"), secret: fields.has("secret") };
+    const ended = await amendNow((file, now) => endKeys(file, now, choices));
     void confirmEnd(hunt.hunt, ended.value, doer);
     if (pause) await changeHunt("DELETE", pause).finally(again);
-    const { before } = ended;
-    const reopen = { closes_at: before.closes_at, ...(fields.has("secret") && { frozen_at: before.frozen_at }) };
+    const { closes_at, late_ms, frozen_at } = ended.before;
     const undo = async () => {
       if (pause) await send("PUT", pause, {});
-      const reopened = await amendNow(() => reopen);
+      const reopened = await amendNow(() => ({ closes_at, late_ms, ...(choices.secret && { frozen_at }) }));
       void confirmEnd(hunt.hunt, reopened.value, doer);
       return reopened;
     };
     doer.tell(w.isEnded, undo, ended);
   };
   return html`<${Dialog} title=${w.endTitle} label=${w.end} danger ...${{ close, act }}>
-    <p>${w.endHelp} ${hunt.late_ms ? w.endLate(Math.ceil(hunt.late_ms / 60_000)) : w.endNoLate}</p>
+    <p>${w.endHelp}</p>
+    ${
+      canWait &&
+      html`<label class="tick">
+        <input type="checkbox" name="wait" checked=${wait} onChange=${() => setWait(!wait)} />
+        ${w.endLate(waitOf(hunt) / MINUTE_MS)}
+      </label>`
+    }
+    <p class=${canWait && wait ? "quiet" : "caution"} role="status">${canWait && wait ? w.waitHelp : w.endNoLate}</p>
     ${
       !frozen &&
       html`<label class="tick"><input type="checkbox" name="secret" defaultChecked /> ${w.keepSecret}</label>
@@ -77,8 +90,22 @@ function End({ hunt, frozen, amendNow, again, close, doer }) {
   <//>`;
 }
 
-/** @param {Asked} props */
-function StopWaiting({ hunt, amendNow, close, doer }) {
+/**
+ * The teams whose phones may still hold answers.
+ * @param {Day} day
+ */
+function NotBack(day) {
+  const { teams } = useLiveTeams(day);
+  if (!teams?.length) return null;
+  const away = teams.filter(({ seen_ms = 0 }) => seen_ms < (day.hunt.closes_at_ms ?? 0));
+  if (away.length === 0) return html`<p class="advice">${w.allBack}</p>`;
+  return html`<p class="caution">
+    ${w.notBack} <${Names} hunt=${day.hunt.hunt} players=${away} max=${NOT_BACK_MAX} />
+  </p>`;
+}
+
+/** @param {Asked & { notBack: unknown }} props */
+function StopWaiting({ hunt, file, level, notBack, amendNow, close, doer }) {
   const act = async () => {
     const response = await amendNow(({ closes_at, late_ms }, now) => {
       const waited = now - Date.parse(closes_at);
@@ -89,7 +116,20 @@ function StopWaiting({ hunt, amendNow, close, doer }) {
     doer.tell(w.isNotWaiting, undefined, response);
   };
   return html`<${Dialog} title=${w.stopWaitingTitle} label=${w.stopWaiting} danger ...${{ close, act }}>
-    <p>${w.stopWaitingHelp}</p>
+    ${notBack}
+    <p>${w.stopWaitingHelp} ${level >= LEVEL_EVENT_DAY && file.keep_answers && w.lateAnswersKept}</p>
+  <//>`;
+}
+
+/**
+ * The key names this run, so that neither the next run nor a copy of the hunt inherits the release.
+ * @param {Asked} props
+ */
+function Release({ hunt, amendNow, close, doer }) {
+  const act = async () => doer.tell(w.isReleased, undefined, await amendNow(() => ({ solutions: hunt.instance })));
+  return html`<${Dialog} title=${w.releaseTitle} label=${w.release} ...${{ close, act }}>
+    <p>${w.releaseHelp}</p>
+    <p class="caution">${w.releaseWarning}</p>
   <//>`;
 }
 
@@ -113,18 +153,19 @@ function Confirm({ hunt, why, over, amendNow, close, doer }) {
 
 /**
  * Focus moves to the step when its button has done its job and disappears.
- * @param {{ name: string, title: string, done: boolean, text: unknown, children?: unknown }} props
+ * @param {{ name: string, title: string, done: boolean, text: unknown, more?: unknown, children?: unknown }} props
  */
-const Step = ({ name, title, done, text, children }) =>
+const Step = ({ name, title, done, text, more, children }) =>
   html`<li class=${done ? "done" : ""}>
     <h3 tabindex="-1" data-step=${name}>${title}</h3>
     <p role="status">${text}</p>
-    ${children && html`<p class="buttons">${children}</p>`}
+    ${more} ${children && html`<p class="buttons">${children}</p>`}
   </li>`;
 
-/** @param {Props} props */
+/** @param {Day} props */
 export function Reveal(props) {
-  const { hunt, again, doer } = props;
+  const { hunt, file, again, doer } = props;
+  const level = useLevel();
   const id = hunt.hunt;
   const card = useRef(/** @type {HTMLElement | null} */ (null));
   const [asked, ask] = useState("");
@@ -141,7 +182,7 @@ export function Reveal(props) {
   const revealing = !frozen && hunt.frozen_epoch !== undefined;
   const shown = !frozen && !revealing && over;
 
-  /** @type {Asked["amendNow"]} */
+  /** @type {AmendNow} */
   const amendNow = async (keysFor) => {
     const time = Date.now() + (clock.value ?? (await readClockAhead(id)));
     return amend(id, (file) => keysFor(file, time)).finally(again);
@@ -158,7 +199,15 @@ export function Reveal(props) {
   };
   const button = (/** @type {string} */ label, /** @type {() => unknown} */ onClick, main = false) =>
     html`<button class=${main ? "main" : ""} onClick=${onClick}>${label}</button>`;
-  const all = { ...props, amendNow, close };
+  const withdraw = async () => {
+    await doer.run(() => amendNow(() => ({ solutions: undefined })), w.isWithdrawn);
+    focus("solutions");
+  };
+  const all = { ...props, level, amendNow, close };
+  const hasPhones = level >= LEVEL_EVENT_DAY && file.join !== undefined;
+  const notBack = late && hasPhones && html`<${NotBack} ...${props} />`;
+  const released = file.solutions !== undefined && file.solutions === hunt.instance;
+  const mayRelease = shown && !why && hunt.instance !== undefined;
 
   const freezes = hunt.frozen_at_ms === undefined ? undefined : moment(hunt.frozen_at_ms);
   const closes = hunt.closes_at_ms === undefined ? undefined : moment(hunt.closes_at_ms);
@@ -167,6 +216,7 @@ export function Reveal(props) {
     end: phase === "paused" ? w.pausedNoEnd : closes ? (over ? w.endedAt : w.endsAt)(closes) : w.noEnd,
     final: why ? `${w.notFinal} ${why}` : w.final,
     reveal: frozen ? w.hidden : revealing ? w.revealing : over && !why ? w.onScreen : w.onScreenLater,
+    solutions: released ? w.released : mayRelease ? w.notReleased : w.releaseLater,
   };
   const hasBegun = over || (!hunt.lobby && now > (hunt.opens_at_ms ?? 0));
   return html`<section class="card reveal" aria-labelledby="reveal-title" ref=${card}>
@@ -178,16 +228,30 @@ export function Reveal(props) {
       <${Step} name="end" title=${w.steps.end} done=${over} text=${hasBegun ? texts.end : w.notBegun}>
         ${!over && hasBegun && button(`${w.end}…`, () => ask("end"))}
       <//>
-      <${Step} name="final" title=${w.steps.final} done=${!why} text=${texts.final}>
+      <${Step}
+        name="final"
+        title=${w.steps.final}
+        done=${!why}
+        text=${texts.final}
+        more=${notBack || html`<${LateAnswersLink} ...${props} />`}
+      >
         ${late && button(`${w.stopWaiting}…`, () => ask("final"))}
       <//>
       <${Step} name="reveal" title=${w.steps.reveal} done=${shown && !why} text=${texts.reveal}>
         ${frozen && button(`${w.revealNow}…`, () => ask("reveal"), !why)}
       <//>
+      ${
+        hasPhones &&
+        file.treasures.some((/** @type {Tree} */ one) => one.answers) &&
+        html`<${Step} name="solutions" title=${w.solutionsStep} done=${released} text=${texts.solutions}>
+          ${released ? button(w.withdraw, withdraw) : mayRelease && button(`${w.release}…`, () => ask("solutions"))}
+        <//>`
+      }
     </ol>
     <${Trouble} trouble=${list.trouble} />
     ${asked === "end" && html`<${End} ...${all} frozen=${frozen} />`}
-    ${asked === "final" && html`<${StopWaiting} ...${all} />`}
+    ${asked === "final" && html`<${StopWaiting} ...${all} notBack=${notBack} />`}
+    ${asked === "solutions" && html`<${Release} ...${all} />`}
     ${asked === "reveal" && html`<${Confirm} ...${{ ...all, why, over }} />`}
   </section>`;
 }

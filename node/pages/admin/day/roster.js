@@ -2,6 +2,11 @@
 import { useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { useFollowing } from "./day.js";
+import { usePolled } from "../parts.js";
+import { withLastSeen } from "./seen.js";
+import { currentTeams } from "../teams.js";
+import { namesOf } from "../../shared/names.js";
+import { language } from "../../shared/words.js";
 
 /**
  * @typedef {object} Person
@@ -14,12 +19,15 @@ import { useFollowing } from "./day.js";
  * @property {string[]} [found] Not in a leaderboard's entry.
  * @property {string[]} [won]
  * @property {number} [joined_ms]
+ * @property {number} [seen_ms] When one of their phones last asked for its page.
  * @property {number} [misses]
  * @property {number} [wrong_codes]
  * @property {string} [hlc] Of the last find that earned points.
  * @property {{ id: string, title?: string }[]} [open] Only on the player's page.
  * @property {Record<string, string>} [how] Likewise: the finds that were skipped, failed or granted.
  * @property {number} [remaining]
+ *
+ * @typedef {Person & { name: string }} NamedPerson
  *
  * @typedef {object} Roster
  * @property {number} epoch
@@ -34,6 +42,7 @@ const PEOPLE = 100;
 /** The most pages of players that one reading takes. A page may be short. */
 const PAGES = 20;
 
+const LIVE_MS = 3000;
 const TICK_MS = 2000;
 /** A player's page is read again after this long, even without an event. */
 const PAGE_MS = 30_000;
@@ -77,15 +86,34 @@ async function readRoster(hunt, players) {
   return { epoch, complete: true, people: people.map((one) => ({ ...one, hlc: stamps.get(one.player) })) };
 }
 
+/** @param {Pick<Day, "hunt" | "board">} day */
+function useRosterReader({ hunt, board }) {
+  const players = useRef(0);
+  players.current = board?.players ?? 0;
+  return async () => withLastSeen(hunt, await readRoster(hunt.hunt, players.current));
+}
+
 /**
  * The players as of the latest leaderboard.
  *
  * @param {Pick<Day, "hunt" | "board">} day
  */
-export function useRoster({ hunt, board }) {
-  const players = useRef(0);
-  players.current = board?.players ?? 0;
-  return useFollowing(() => readRoster(hunt.hunt, players.current), board?.epoch);
+export const useRoster = (day) => useFollowing(useRosterReader(day), day.board?.epoch);
+
+/**
+ * The teams by name, for watching their phones appear. There are none in a hunt that is too large to list.
+ *
+ * @param {Pick<Day, "hunt" | "board">} day
+ * @returns {{ teams?: NamedPerson[], trouble?: Error }}
+ */
+export function useLiveTeams(day) {
+  const { value: roster, trouble } = usePolled(useRosterReader(day), LIVE_MS, []);
+  if (!roster?.complete) return { trouble };
+  const listed = currentTeams(day.hunt.hunt, /** @type {import("../teams.js").Team[]} */ (roster.people), roster.epoch);
+  const names = namesOf(listed);
+  const { compare } = new Intl.Collator(language, { numeric: true });
+  const teams = listed.map((one, at) => ({ score: "0", ...one, name: names[at] }));
+  return { teams: teams.sort((a, b) => compare(a.name, b.name)), trouble };
 }
 
 const plain = (/** @type {string} */ text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().trim();

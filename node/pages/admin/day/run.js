@@ -5,6 +5,7 @@ import { Frame } from "./day.js";
 import { Export } from "./export.js";
 import { Invite } from "./invite.js";
 import { Progress } from "./progress.js";
+import { ProjectedLobby } from "./ready.js";
 import { reuseWords } from "../reuse-words.js";
 import { Reveal } from "./reveal.js";
 import { RunAgain } from "./run-again.js";
@@ -21,6 +22,7 @@ const ExportAndRunAgain = (/** @type {import("./day.js").Day} */ day) =>
 const SECTIONS = new Map(
   /** @type {[string, [unknown, string]][]} */ ([
     ["invite", [Invite, "invite"]],
+    ["lobby", [ProjectedLobby, "invite"]],
     ["poster", [Poster, "invite"]],
     ["team-cards", [TeamCards, "invite"]],
     ["code-cards", [CodeCards, "invite"]],

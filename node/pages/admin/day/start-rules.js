@@ -33,8 +33,7 @@ export function startKeys(file, start, moveAll) {
 }
 
 /**
- * The keys that put a new run into the lobby, without the last run's end and freeze. An end with time for late finds
- * stays, because that time cannot be set without one.
+ * The keys that put a new run into the lobby, without the last run's end, freeze and release of the solutions.
  *
  * @param {Tree} file
  * @param {number} now
@@ -42,6 +41,13 @@ export function startKeys(file, start, moveAll) {
  */
 export function lobbyKeys(file, now) {
   const unlessPast = (/** @type {string} */ time) => (Date.parse(time) <= now ? undefined : time);
-  const closes_at = file.late_ms ? file.closes_at : unlessPast(file.closes_at);
-  return { lobby: true, opens_at: undefined, closes_at, frozen_at: unlessPast(file.frozen_at) };
+  const closes_at = unlessPast(file.closes_at);
+  return {
+    lobby: true,
+    opens_at: undefined,
+    closes_at,
+    late_ms: closes_at && file.late_ms,
+    frozen_at: unlessPast(file.frozen_at),
+    solutions: undefined,
+  };
 }

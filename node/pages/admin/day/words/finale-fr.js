@@ -25,7 +25,7 @@ export default {
   end: "Terminer maintenant",
   endTitle: "Terminer la chasse maintenant\u202f?",
   endHelp: "Le jeu s’arrête pour tout le monde.",
-  endLate: (minutes) => `Les trouvailles faites hors ligne ont ${counted(minutes, "minute", "minutes")} pour arriver.`,
+  endLate: (minutes) => `Attendre ${counted(minutes, "minute", "minutes")} les téléphones sans réseau`,
   endNoLate: "Les trouvailles restées sur un téléphone sans connexion ne compteront pas.",
   keepSecret: "Garder le résultat secret jusqu’à ce que je le dévoile",
   keepSecretHelp: "Sinon, le grand écran affiche le podium dès que les résultats sont définitifs.",
@@ -54,11 +54,28 @@ export default {
   revealAnyway: "Dévoiler quand même",
   revealTitle: "Dévoiler le résultat\u202f?",
   revealHelp:
-    "Le grand écran montre tour à tour la troisième, la deuxième et la première place. Les téléphones affichent aussitôt tout le classement.",
-  revealEarly:
-    "Les téléphones afficheront des rangs qui peuvent encore changer. Le podium attend les résultats définitifs.",
+    "Le grand écran montre tour à tour la troisième, la deuxième et la première place. Les téléphones proposent ensuite leur résultat.",
+  revealEarly: "Le podium et les téléphones attendent les résultats définitifs.",
   revealOpen: "Tout le monde reverra le classement en direct. Le podium attend les résultats définitifs.",
   isRevealed: "Résultat dévoilé.",
+  waitHelp:
+    "Ce qu’ils ont enregistré avant la fin compte encore. Vous pourrez abréger l’attente quand tout le monde sera là.",
+  notBack: "Aucun contact depuis la fin\u00a0:",
+  allBack: "Tout le monde s’est connecté depuis la fin.",
+  lateAnswersKept:
+    "Les réponses qui arrivent plus tard figurent dans Suivi, Par étape, où vous pourrez encore les valider.",
+  solutionsStep: "Montrer les solutions",
+  releaseLater: "Une fois les résultats définitifs dévoilés, vous pourrez afficher les solutions sur les téléphones.",
+  notReleased: "Les joueurs ne voient pas les solutions.",
+  released: "Les joueurs voient les solutions sur leur téléphone.",
+  release: "Publier les solutions",
+  releaseTitle: "Publier les solutions\u202f?",
+  releaseHelp:
+    "Chaque téléphone affichera toutes les questions avec leur solution. La prochaine partie commencera sans elles.",
+  releaseWarning: "Si une autre classe joue à cette chasse plus tard, celle-ci pourrait lui souffler les solutions.",
+  isReleased: "Solutions publiées.",
+  withdraw: "Masquer les solutions",
+  isWithdrawn: "Solutions masquées.",
 
   winners: "Gagnants",
   loading: "Chargement…",

@@ -1,0 +1,32 @@
+/**
+ * When each player's phones were last seen. Only the memory of a range's leader has that, and a new leader starts empty,
+ * so the tab keeps the latest time that it has read.
+ */
+import { storageName } from "../../shared/base.js";
+
+const KEY = storageName("cairn-seen");
+
+/**
+ * The roster, with the latest `seen_ms` that this tab knows of each player in this run.
+ *
+ * @param {Day["hunt"]} hunt
+ * @param {import("./roster.js").Roster} roster
+ */
+export function withLastSeen({ hunt, first_epoch }, roster) {
+  // A node that lags may still list the last run, whose teams can have the same ids.
+  if (!roster.complete || roster.epoch < Number(first_epoch)) return roster;
+  const run = `${hunt} ${first_epoch}`;
+  /** @type {Record<string, number | undefined>} */
+  const kept = JSON.parse(sessionStorage.getItem(KEY) ?? "{}")[run] ?? {};
+  const people = roster.people.map((one) => ({
+    ...one,
+    seen_ms: Math.max(one.seen_ms ?? 0, kept[one.player] ?? 0) || undefined,
+  }));
+  const seen = Object.fromEntries(people.map((one) => [one.player, one.seen_ms]));
+  try {
+    sessionStorage.setItem(KEY, JSON.stringify({ [run]: { ...kept, ...seen } }));
+  } catch {
+    // Drafts have filled the storage. The phones are seen again at their next request.
+  }
+  return { ...roster, people };
+}
