@@ -138,11 +138,11 @@ export async function open(context, url) {
 export const visit = (stage, context, path) => open(context, stage.cluster.nodes[0].url + path);
 
 /** The organiser's page, signed in, at the address after `#`. */
-export async function visitAdmin(stage, route, options) {
+export async function visitAdmin(stage, route, { node = stage.cluster.nodes[0], ...options } = {}) {
   const context = await stage.screen(options);
   const signIn = (token) => location.protocol === "https:" && sessionStorage.setItem("cairn-admin-token", token);
   await context.addInitScript(signIn, stage.cluster.token);
-  return visit(stage, context, `/admin#${route}`);
+  return open(context, `${node.url}/admin#${route}`);
 }
 
 /** Follows the Help link `within` a part of /admin. Resolves to the new tab, once it has loaded that page. */

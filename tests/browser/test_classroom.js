@@ -1,0 +1,176 @@
+/** A teacher's lesson: who is ready, a wrong solution, and an end at which phones are still without a signal. */
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+
+import { fits, phoneAt } from "./harness/finale_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { cardOf, choose, inLobby } from "./harness/play_steps.js";
+import { eventually, goTo, inviteOrganiser, open, Player, press, said, visitAdmin } from "./harness/steps.js";
+
+const PLANETS = {
+  id: "planets",
+  title: "Planets",
+  question: "Which planet is nearest to the sun?",
+  choices: ["Mercury", "Venus", "Earth", "Mars"],
+  answers: ["Venus"],
+  points: 10,
+};
+
+const rallyOf = (hunt, treasures, more) => ({
+  ...{ hunt, title: "Class 5b rally", plane: "flat", look: { teams: true }, keep_answers: true, treasures },
+  join: { code: "TENT", max: 99, closed: true },
+  ...more,
+});
+
+const confirm = (page, name) => press(page.getByRole("dialog").last(), name);
+const rowOf = (page, name) => page.locator(".standings li", { hasText: name });
+const scoresOf = (teams) =>
+  Promise.all(teams.map(async ({ node, path }) => (await node.ask("GET", `${path}?consistent=true`)).score));
+
+async function look(stage, page, name) {
+  assert.ok(await fits(page), name);
+  await stage.accessible(page);
+  await stage.picture(page, `classroom-${name}`, { fullPage: (await page.locator("dialog[open]").count()) === 0 });
+}
+
+/** Publishes the hunt and creates its teams. */
+async function teamsIn({ cluster }, hunt, names) {
+  const [node] = cluster.nodes;
+  await cluster.play(hunt);
+  const create = async (name) => {
+    const { player, token } = await node.ask("POST", `/v1/hunts/${hunt.hunt}/join`, { key: randomUUID(), name });
+    return Object.assign(new Player(node, hunt.hunt, player), { name, token });
+  };
+  return Promise.all(names.map(create));
+}
+
+const phoneOf = async (stage, { node, hunt, token }) =>
+  open(await stage.profile({ reducedMotion: "reduce" }), `${node.url}/play/${hunt}#t=${token}`);
+
+/** One request of a team's phone, which is then locked. Resolves to its status. */
+const requestAs = (page, { path, token }, part = "") =>
+  page.evaluate(
+    async ([url, Authorization]) => (await fetch(url, { headers: { Authorization }, cache: "no-store" })).status,
+    [path + part, `Bearer ${token}`],
+  );
+
+/** Runs `story` with the team's leader and a node that outlives it, and restarts the leader afterwards. */
+async function withLeaderOf({ cluster }, team, story) {
+  const claims = [{ player: team.id, seq: 1, time_ms: Date.now(), code: "NONE" }];
+  const { results } = await team.node.ask("POST", `/v1/hunts/${team.hunt}/claims`, { claims });
+  const { ranges } = await team.node.ask("GET", "/v1/cluster");
+  const leader = cluster.nodes.find((node) => node.name === ranges[results[0].range].leader);
+  try {
+    await story(
+      leader,
+      cluster.nodes.find((node) => node !== leader),
+    );
+  } finally {
+    if (leader.process.signalCode) await cluster.restart(leader);
+  }
+}
+
+export const tests = {
+  async "the count of ready teams outlives their leader, and the projected lobby gives way to the big screen"(stage) {
+    const names = ["Owls", "Foxes", "Hares", "Red Squirrels", "Wrens"];
+    const teams = await teamsIn(stage, rallyOf("ready", [PLANETS], { lobby: true }), names);
+    const [owls, foxes, hares, squirrels] = teams;
+    await withLeaderOf(stage, foxes, async (leader, node) => {
+      const page = await visitAdmin(stage, "/hunt/ready/invite", { node });
+      await page.getByRole("heading", { name: "0 of 5 teams ready" }).waitFor();
+      await inLobby(await phoneOf(stage, { ...owls, node }), "Owls");
+      for (const team of [foxes, hares]) assert.equal(await requestAs(page, team), 200);
+      await page.getByRole("heading", { name: "3 of 5 teams ready" }).waitFor();
+      await look(stage, page, "ready");
+
+      await stage.cluster.kill(leader);
+      await waitUntil("a list in which Foxes are unseen", async () => {
+        const response = await page.waitForResponse(/\/players\?/);
+        const row = response.ok() && (await response.json()).players.find(({ player }) => player === foxes.id);
+        return row && row.seen_ms === undefined;
+      });
+      const [projector] = await Promise.all([
+        page.context().waitForEvent("page"),
+        page.getByRole("link", { name: "Show the lobby" }).click(),
+      ]);
+      await said(projector, "teams ready");
+      for (const tab of [page, projector])
+        assert.deepEqual(await tab.locator(".ready-tiles .ready").allInnerTexts(), ["Foxes", "Hares", "Owls"]);
+      await look(stage, projector, "lobby");
+      await waitUntil("a fourth phone", async () => (await requestAs(page, squirrels)) === 200);
+      await said(projector, "4 of 5 teams ready");
+      await press(projector.getByRole("dialog"), "Start now");
+      await confirm(projector, "Start now");
+      await projector.getByRole("dialog").getByRole("timer").waitFor();
+      await look(stage, projector, "countdown");
+
+      await goTo(page, "/hunt/ready/progress");
+      await rowOf(page, "Wrens").getByText("not seen yet").waitFor();
+      await page.clock.setFixedTime(Date.now() + 225_000);
+      await rowOf(page, "Foxes").getByText("last seen 4 minutes ago").waitFor();
+      await look(stage, page, "last-seen");
+      await projector.waitForURL(`${node.url}/screen/ready`);
+    });
+  },
+
+  async "a wrong solution is replaced, and only those who gave it lose their points"(stage) {
+    const names = ["Owls", "Foxes", "Hares", "Wrens", "Moles", "Toads"];
+    const teams = await teamsIn(stage, rallyOf("key", [PLANETS]), names);
+    const [owls, foxes, hares, wrens, moles, toads] = teams;
+    const give = (team, answer) => team.claim({ treasure: "planets", answer });
+    // Toads answered while an earlier version had the right solution.
+    await stage.cluster.play(rallyOf("key", [{ ...PLANETS, answers: ["Mercury"] }]));
+    await give(toads, "Mercury");
+    await stage.cluster.play(rallyOf("key", [PLANETS]));
+    await Promise.all([give(owls, "Mercury"), give(foxes, "Venus"), give(hares, "Mars")]);
+    await wrens.node.ask("PUT", `${wrens.path}/finds/planets`, {});
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "key"), "/hunt/key/progress");
+    await rowOf(page, "Owls").getByText("0 of 1 found, 1 failed · 1 wrong try").waitFor();
+
+    await page.getByRole("link", { name: "By station" }).click();
+    const counts = page.getByRole("list", { name: "Answers given" }).getByRole("listitem");
+    await counts.getByText("3", { exact: true }).waitFor();
+    assert.deepEqual(await counts.allTextContents(), ["Solution: Venus 3", "Mercury 1", "Earth 0", "Mars 1"]);
+    await look(stage, page, "choices");
+    await press(page, "Replace the solution: Mercury");
+    assert.ok(await page.getByRole("radio", { name: "Replace the solution No longer right: Venus" }).isChecked());
+    const takeBack = page.getByRole("checkbox", { name: /^Take back the points of 2 teams The question reopens/ });
+    assert.ok(!(await takeBack.isChecked()));
+    await takeBack.check();
+    await look(stage, page, "replace");
+    await give(moles, "Venus");
+    await page.route("**/void", (route) => route.abort());
+    await confirm(page, "Replace the solution");
+    await page.getByRole("dialog").getByRole("alert").waitFor();
+    await page.unrouteAll();
+    await confirm(page, "Replace the solution");
+    await said(page, "2 finds taken back.");
+    assert.deepEqual((await owls.node.ask("GET", "/v1/hunts/key")).treasures[0].answers, ["Mercury"]);
+    assert.deepEqual(await scoresOf(teams), ["10", "0", "0", "10", "0", "10"]);
+    assert.equal(await give(foxes, "Mercury"), "found");
+    assert.deepEqual(await scoresOf([foxes]), ["10"]);
+
+    const lines = (name) => page.locator(".events li", { hasText: name }).locator("span");
+    await lines("Owls").getByText("was credited with Planets").waitFor();
+    assert.deepEqual(await lines("Owls").allInnerTexts(), ["was credited with Planets", "ran out of tries at Planets"]);
+    await lines("Moles").getByText("find voided: Planets (solution replaced)").waitFor();
+  },
+};
+
+export const longTests = {
+  async "of 61 teams, the lobby shows those that are missing, and Stop waiting names 30"(stage) {
+    const names = Array.from({ length: 61 }, (_, at) => `Team ${at + 1}`);
+    const teams = await teamsIn(stage, rallyOf("many", [PLANETS], { lobby: true }), names);
+    const page = await visitAdmin(stage, "/hunt/many/lobby");
+    for (const team of teams.slice(0, 40)) await requestAs(page, team);
+    await said(page, "40 of 61 teams ready");
+    const tiles = await page.locator(".ready-tiles li").allInnerTexts();
+    assert.deepEqual(tiles, [...names.slice(40), ...names.slice(0, 39)]);
+    await page.getByText("and 1 more").waitFor();
+    await look(stage, page, "lobby-many");
+    await confirm(page, "Close");
+    await stage.cluster.play(rallyOf("many", [PLANETS], { closes_at: new Date().toISOString(), late_ms: 300_000 }));
+    await goTo(page, "/hunt/many/reveal");
+    await page.getByText(/Not seen since the end: Team 1, .* Team 30 and 31 more/).waitFor();
+  },
+};
