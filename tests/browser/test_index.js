@@ -70,21 +70,34 @@ export const tests = {
     await page.getByRole("link", { name: "Play: Dinghy" }).waitFor();
   },
 
-  async "the field opens a hunt by its link, id or code, and a code discloses no unlisted hunt"(stage) {
+  async "the field opens a hunt by its link, id or code, and only a generated code leads to an unlisted hunt"(stage) {
     const [home, other] = stage.cluster.nodes;
     await Promise.all([
       stage.cluster.play(huntOf("den-x4kq", { title: "Den", listed: false, join: { code: "K7CX-M4PH-RT34" } })),
       stage.cluster.play(huntOf("fete", { title: "Fete", join: { code: "FETE-24", max: 10, open: true } })),
       stage.cluster.play(huntOf("club", { title: "Chess Club" })),
+      stage.cluster.play(huntOf("lair", { listed: false, join: { code: "OPEN-SESA-ME24" } })),
+      ...["5a", "5b"].map((id) =>
+        stage.cluster.play(huntOf(id, { title: `Class ${id}`, join: { code: "CDFGHJKMNPRT" } })),
+      ),
     ]);
     const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/");
     const asked = [];
     page.on("request", (request) => asked.push(request.url()));
     await page.getByRole("link", { name: "Play: Fete" }).waitFor();
-    await enter(page, "k7cx m4ph rt34");
+    await enter(page, "cdfg hjkm nprt");
+    await page.getByText("Which hunt is this code for?").waitFor();
+    assert.deepEqual((await page.getByRole("status").getByRole("link").allInnerTexts()).sort(), [
+      "Class 5a",
+      "Class 5b",
+    ]);
+    await enter(page, "open sesa me24");
+    await page.getByText("Code not recognised.").waitFor();
+    await enter(page, "k7cx m4ph rt36");
     const choice = page.getByRole("status").getByRole("link", { name: "Chess Club" });
-    assert.equal(await choice.getAttribute("href"), "/play/club#j=K7CXM4PHRT34");
-    assert.doesNotMatch((await page.content()) + asked.join(), /den-x4kq|k7cx-m4ph/);
+    await page.locator("a[href$=RT36]").first().waitFor();
+    assert.equal(await choice.getAttribute("href"), "/play/club#j=K7CXM4PHRT36");
+    assert.doesNotMatch((await page.content()) + asked.join(), /den-x4kq|lair|k7cx-m4ph/);
     await stage.picture(page, "front-code");
     await enter(page, "¿?");
     await page.getByText("That is neither").waitFor();
@@ -95,6 +108,10 @@ export const tests = {
     assert.equal(await elsewhere.getAttribute("href"), "https://play.example.org/play/club#j=TENT");
 
     await enter(page, `Come along (${other.url}/play/den-x4kq#j=K7CXM4PHRT34).`);
+    await page.waitForURL(`${home.url}/play/den-x4kq`);
+    assert.equal(await page.getByLabel("Hunt code").inputValue(), "K7CXM4PHRT34");
+    await page.goto(home.url);
+    await enter(page, "k7cx m4ph rt34");
     await page.waitForURL(`${home.url}/play/den-x4kq`);
     assert.equal(await page.getByLabel("Hunt code").inputValue(), "K7CXM4PHRT34");
     await page.goto(home.url);

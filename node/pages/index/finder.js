@@ -1,12 +1,12 @@
 /**
- * The start page's field for a link or a code. No route turns a join code into its hunt, since guessing would disclose
- * unlisted ones. So a code alone leads only to listed hunts, and an unlisted one needs its link or its id.
+ * The start page's field for a link or a code. A team's code and a generated join code lead to their hunt. A handwritten
+ * join code could be guessed, so it leads only to listed hunts.
  */
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 import { nameOf, offerOf, playLink } from "./hunts.js";
 import { readInvitation } from "./invitation.js";
 import { BASE_PATH } from "../shared/base.js";
-import { findHunt, nodesInTurn } from "../shared/cluster.js";
+import { ask, findHunt, nodesInTurn, Problem } from "../shared/cluster.js";
 import { withJoinCode } from "../shared/join-link.js";
 import { wordsOf } from "../shared/words.js";
 
@@ -18,6 +18,9 @@ import { wordsOf } from "../shared/words.js";
 
 /** @type {typeof import("./words/index-en.js").default} */
 const w = wordsOf("index");
+
+/** Of the codes that a node redeems. */
+const CODE_LENGTH = 12;
 
 /**
  * @param {import("./invitation.js").Link} link
@@ -32,6 +35,30 @@ async function resolveLink({ scheme, site, hunt, target }) {
 }
 
 /**
+ * @param {string} code
+ * @returns {Promise<Outcome | undefined>} undefined if the code is wrong, or the node is too old to redeem it
+ */
+async function redeem(code) {
+  /** @type {{ hunt?: string, token?: string, hunts?: string[] }} */
+  let entered;
+  try {
+    entered = await ask("/v1/enter", { method: "POST", json: { code } });
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    return error.status === 429 ? { message: "tooMany" } : undefined;
+  }
+  const { hunt, token, hunts = [] } = entered;
+  if (token !== undefined) return `${BASE_PATH}/play/${hunt}#t=${token}`;
+  const linkTo = (/** @type {string} */ id) => withJoinCode(`${BASE_PATH}/play/${id}`, code);
+  if (hunts.length === 1) return linkTo(hunts[0]);
+  const choiceOf = async (/** @type {string} */ id) => ({
+    label: nameOf((await findHunt(id)) ?? { hunt: id }),
+    href: linkTo(id),
+  });
+  return { message: "whichHunt", choices: await Promise.all(hunts.map(choiceOf)) };
+}
+
+/**
  * @param {import("./invitation.js").Typed} typed
  * @param {Hunt[]} listed
  * @returns {Promise<Outcome>}
@@ -39,26 +66,31 @@ async function resolveLink({ scheme, site, hunt, target }) {
 async function resolveTyped({ hunt, code }, listed) {
   const open = code && listed.find(({ join_code }) => join_code === code);
   if (open) return playLink(open);
+  const redeemed = code?.length === CODE_LENGTH && (await redeem(code));
+  if (redeemed) return redeemed;
   if (hunt !== undefined && (await findHunt(hunt))) return `${BASE_PATH}/play/${hunt}`;
   if (code === undefined) return { message: "unreadable" };
   const choices = listed
     .filter((one) => offerOf(one) === "code")
     .map((one) => ({ label: nameOf(one), href: withJoinCode(`${BASE_PATH}/play/${one.hunt}`, code) }));
-  return { message: choices.length > 0 ? "whichHunt" : "needsLink", choices };
+  return { message: choices.length > 0 ? "wrongOrListed" : "needsLink", choices };
 }
 
 /** @param {{ listed: Hunt[] }} props */
 export function Finder({ listed }) {
   const [advice, setAdvice] = useState(/** @type {Advice | undefined} */ (undefined));
+  const [busy, setBusy] = useState(false);
   const section = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
     if (advice) section.current?.scrollIntoView({ block: "nearest" });
   }, [advice]);
   const onSubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
+    if (busy) return;
     const text = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get("invitation");
     const invitation = readInvitation(String(text));
     setAdvice(undefined);
+    setBusy(true);
     try {
       const outcome = await ("target" in invitation ? resolveLink(invitation) : resolveTyped(invitation, listed));
       if (typeof outcome === "string") location.assign(outcome);
@@ -66,14 +98,20 @@ export function Finder({ listed }) {
     } catch {
       setAdvice({ message: "silent" });
     }
+    setBusy(false);
   };
-  return html`<section ref=${section}>
-    <h2>${w.invited}</h2>
+  return html`<section class="finder" aria-label=${w.invited} ref=${section}>
     <form onSubmit=${onSubmit}>
       <label
-        >${w.invitation}<input name="invitation" required autocomplete="off" autocapitalize="none" spellcheck=${false}
+        >${w.invitation}<input
+          name="invitation"
+          placeholder="XXXX-XXXX-XXXX"
+          required
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck=${false}
       /></label>
-      <button>${w.go}</button>
+      <button aria-disabled=${busy}>${w.go}</button>
     </form>
     <div role="status">
       ${advice && html`<p class="message">${advice.message === "silent" ? w.silent : w.finder[advice.message]}</p>`}

@@ -21,16 +21,17 @@ function Index() {
     </header>
     <main aria-busy=${!hunts && !failed}>
       ${failed && html`<p class="message" role="alert">${w.silent}</p>`}
+      ${(hunts || failed) && html`<${Finder} listed=${hunts ?? []} />`}
       ${hunts?.length === 0 && html`<p class="message">${w.none}</p>`}
       <${Hunts} hunts=${hunts ?? []} />
-      <div class="ways" hidden=${!hunts && !failed}>
-        <${Finder} listed=${hunts ?? []} />
-        <section>
+      ${
+        (hunts || failed) &&
+        html`<section class="own">
           <h2>${w.own}</h2>
           <p>${w.ownHelp}</p>
           <a class="button" href="${BASE_PATH}/admin#/new">${w.create}</a>
-        </section>
-      </div>
+        </section>`
+      }
     </main>
     <footer>
       <a href="${BASE_PATH}/admin">${w.admin}</a>

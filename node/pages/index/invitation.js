@@ -17,6 +17,8 @@ const PAGE = /\/(?:(play|screen)\/([a-z0-9-]+)\/?|admin(?![\w/-]))/.source;
 const LINK = new RegExp(`(https?://)?(${SITE})?${PAGE}(?:\\?[^\\s#]*)?(#[^\\s<>"]*)?`, "i");
 /** A poster and the big screen show the code, in capitals, beside the address. */
 const CODE_AFTER = /(?:^|[Cc][oó]d(?:e|igo)\s*:?)\s*([A-Z0-9]+(?:[ -][A-Z0-9]+)*)[\s.]*$/;
+/** A card's code at the end of a sentence or an address, with any separators. Two spaces give a full stop on phones. */
+const GROUPS = /(?:^|[\s/:])([a-z\d]{4})\s*[-.,_/]\s*([a-z\d]{4})\s*[-.,_/]\s*([a-z\d]{4})[\s.]*$/i;
 /** It is a secret, so it is not looked up as an id, which would put it in a URL. */
 const GENERATED_CODE = /^[CDFGHJKMNPRTWXY34679]{12}$/;
 
@@ -56,7 +58,7 @@ export function readInvitation(pasted) {
  * @returns {Typed}
  */
 function readTyped(text) {
-  const words = text
+  const words = (GROUPS.exec(text)?.slice(1).join("-") ?? text)
     .replace(/^.*c[oó]d(e|igo)\s*:/is, "")
     .replace(/^[\s"'“„«(]+|[\s"'“”».)]+$/g, "")
     .split(/[\s-]+/);

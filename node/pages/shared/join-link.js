@@ -20,6 +20,13 @@ export function givenJoinCode() {
   return code.length <= CODE_LENGTH_MAX ? code : "";
 }
 
+/** From this level on, every node redeems codes that are typed on the start page, and teams have one. */
+export const LEVEL_TYPED_CODES = 13;
+
+/** Whether a join code is a generated one. Only those lead from the start page to their hunt. */
+export const isGeneratedCode = (/** @type {string} */ code) =>
+  /^[CDFGHJKMNPRTWXY34679]{12}$/i.test(code.replace(/[ -]/g, ""));
+
 /** A generated code, which has no vowels, is easier to copy in groups of four. Words are left whole. */
 export const readableCode = (/** @type {string} */ code) =>
   /^[^\W_AEIOU]{8,}$/i.test(code) ? code.replace(/.{4}(?!$)/g, "$&-") : code;

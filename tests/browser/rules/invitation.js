@@ -41,8 +41,29 @@ test("an address may lack its scheme or host, and have a port or a path prefix",
 });
 
 test("cards, screens and organisers' links keep their secrets whole", () => {
-  for (const target of ["/play/a#t=p1.abc_-", "/play/a#c=K7QX&j=TENT", "/screen/a", "/admin#hunt=a&o=o1.xy_"])
+  for (const target of [
+    "/play/a#t=p1.abc_-&e=7H2K-Q9MW-0B4Z",
+    "/play/a#c=K7QX&j=TENT",
+    "/screen/a",
+    "/admin#hunt=a&o=o1.xy_",
+  ])
     assert.equal(readInvitation(`http://n1${target.replace("&", "&amp;")}.`).target, target);
+});
+
+test("a card's code is read as people type it, also after the server's address", () => {
+  const texts = [
+    "7h2k-q9mw-0b4z",
+    "7H2KQ9MW0B4Z",
+    " 7h2k q9mw 0b4z ",
+    "7h2k – q9mw – 0b4z",
+    "7h2k. Q9mw. 0b4z.",
+    "7h2k_q9mw_0b4z",
+    "7h2 kq9 mw0 b4z",
+    "play.example.org/7H2K-Q9MW-0B4Z",
+    "No camera? Open play.example.org and enter\n7H2K-Q9MW-0B4Z",
+  ];
+  for (const text of texts) assert.equal(readInvitation(text).code, "7H2KQ9MW0B4Z", text);
+  assert.equal(readInvitation("our-park-walk-2031").hunt, "our-park-walk-2031");
 });
 
 test("other text is an id or a code, and a generated code is never looked up as an id", () => {

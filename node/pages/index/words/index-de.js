@@ -30,8 +30,10 @@ export default {
     unknownLink: "Diese Suche gibt es nicht. Ist der Link vollständig?",
     elsewhere: "Dieser Link führt zu einer anderen Adresse. Öffne ihn dort:",
     needsLink:
-      "Keine Suche gefunden. Für eine private Suche brauchst du ihren Link oder die Adresse auf ihrem Plakat: Ein Code allein reicht nicht.",
-    whichHunt: "Für welche Suche ist dieser Code? Wenn sie hier nicht steht, füge stattdessen ihren Link ein.",
+      "Keine Suche und kein Team hat diesen Code. Prüfe jedes Zeichen oder nimm den Link aus deiner Einladung.",
+    wrongOrListed: "Code nicht erkannt. Prüfe jedes Zeichen oder wähle die Suche, für die er gilt:",
+    tooMany: "Es wurden zu viele falsche Codes eingegeben. Versuche es in einer Minute wieder oder scanne den QR-Code.",
+    whichHunt: "Für welche Suche ist dieser Code?",
   },
   own: "Veranstalte deine eigene",
   ownHelp: "Fang mit einer Vorlage oder einer Tabelle an.",

@@ -28,9 +28,10 @@ export default {
     unreadable: "That is neither a hunt’s link nor a code. Paste the whole link from your invitation.",
     unknownLink: "Hunt not found. Check that the link is complete.",
     elsewhere: "This link leads to another address. Open it there:",
-    needsLink:
-      "No hunt found. A private hunt needs its link, or the address on its poster: a code alone is not enough.",
-    whichHunt: "Which hunt is this code for? If it is not listed here, paste its link instead.",
+    needsLink: "No hunt or team has this code. Check each character, or use the link from your invitation.",
+    wrongOrListed: "Code not recognised. Check each character, or choose the hunt that it is for:",
+    tooMany: "Too many wrong codes have been entered. Try again in a minute, or scan the QR code.",
+    whichHunt: "Which hunt is this code for?",
   },
   own: "Run your own",
   ownHelp: "Start from a template or a spreadsheet.",

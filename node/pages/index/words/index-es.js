@@ -29,9 +29,10 @@ export default {
     unreadable: "Eso no es el enlace de una búsqueda ni un código. Pega el enlace completo de tu invitación.",
     unknownLink: "No se ha encontrado la búsqueda. Comprueba que el enlace esté completo.",
     elsewhere: "Este enlace lleva a otra dirección. Ábrelo allí:",
-    needsLink:
-      "No se ha encontrado ninguna búsqueda. Para una privada hace falta su enlace o la dirección de su cartel: el código solo no basta.",
-    whichHunt: "¿De qué búsqueda es este código? Si no aparece aquí, pega su enlace.",
+    needsLink: "Ninguna búsqueda ni equipo tiene este código. Revisa cada carácter o usa el enlace de tu invitación.",
+    wrongOrListed: "Código no reconocido. Revisa cada carácter o elige la búsqueda a la que pertenece:",
+    tooMany: "Se han escrito demasiados códigos erróneos. Vuelve a intentarlo en un minuto o escanea el código QR.",
+    whichHunt: "¿De qué búsqueda es este código?",
   },
   own: "Organiza la tuya",
   ownHelp: "Empieza con una plantilla o una hoja de cálculo.",

@@ -30,8 +30,10 @@ export default {
     unknownLink: "Chasse introuvable. Vérifiez que le lien est complet.",
     elsewhere: "Ce lien mène à une autre adresse. Ouvrez-le là-bas\u00a0:",
     needsLink:
-      "Aucune chasse trouvée. Pour une chasse privée, il faut son lien ou l’adresse de son affiche\u00a0: un code seul ne suffit pas.",
-    whichHunt: "À quelle chasse ce code correspond-il\u00a0? Si elle n’est pas ici, collez plutôt son lien.",
+      "Aucune chasse ni équipe n’a ce code. Vérifiez chaque caractère, ou utilisez le lien de votre invitation.",
+    wrongOrListed: "Code non reconnu. Vérifiez chaque caractère, ou choisissez la chasse correspondante\u00a0:",
+    tooMany: "Trop de codes erronés ont été saisis. Réessayez dans une minute, ou scannez le QR code.",
+    whichHunt: "À quelle chasse ce code correspond-il\u00a0?",
   },
   own: "Organisez la vôtre",
   ownHelp: "Partez d’un modèle ou d’un tableur.",
