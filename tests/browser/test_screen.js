@@ -101,7 +101,7 @@ export const tests = {
     const teams = await Promise.all(["Foxes", "Owls", "Otters"].map((name) => Player.join(home, "rally", name)));
     const screen = await visit(stage, await stage.screen(), "/screen/rally");
     await screen.getByText("Starting soon").waitFor();
-    await screen.getByText("3 teams joined").waitFor();
+    await screen.locator(".lobby").getByText("3 teams", { exact: true }).waitFor();
     assert.equal(await screen.getByText("Foxes").count(), 0);
     await stage.picture(screen, "screen-lobby");
 

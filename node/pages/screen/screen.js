@@ -8,7 +8,7 @@ import { namesOf, stationTitle, titleOf } from "../shared/names.js";
 import { isLoopback, publicUrl } from "../shared/public-url.js";
 import { QrCode } from "../shared/qr.js";
 import { keepAwake, noteRestingMouse } from "./awake.js";
-import { givenJoinCode, readableCode, withJoinCode } from "../shared/join-link.js";
+import { givenJoinCode, isGeneratedCode, readableCode, withJoinCode } from "../shared/join-link.js";
 import { Podium } from "./podium.js";
 import { duration, isLate, isPartial, phaseOf, standingOf } from "../shared/hunt-model.js";
 import { NOTHING, watch } from "./watch.js";
@@ -170,11 +170,15 @@ function Result(/** @type {{ view: View, awards: View["awards"] }} */ { view, aw
 }
 
 /** The way in: a QR code for phones, or a link if only this computer can reach the address. */
-function Join(/** @type {{ id: string, url: string, teams: boolean, open: boolean }} */ { id, url, teams, open }) {
-  const code = open ? "" : givenJoinCode();
-  const address = withJoinCode(`${url}/play/${id}`, code);
+function Join(/** @type {{ view: View, hunt: Hunt }} */ { view, hunt: { hunt: id, join_code } }) {
+  const [url, teams, open] = [view.standIn ?? publicUrl(), hasTeams(view), join_code !== undefined];
+  const address = withJoinCode(`${url}/play/${id}`, open ? "" : givenJoinCode());
+  const known = join_code ?? givenJoinCode();
+  const entersByCode = view.typedCodes && isGeneratedCode(known);
+  const code = entersByCode || !open ? known : "";
   const { host, pathname } = new URL(url);
-  const shown = html`${host}<wbr />${pathname.replace(/\/$/, "")}/<wbr />play/<wbr />${id}`;
+  const site = html`${host}<wbr />${pathname.replace(/\/$/, "")}`;
+  const shown = entersByCode ? site : html`${site}/<wbr />play/<wbr />${id}`;
   const local = isLoopback(address);
   return html`<section class="join" aria-labelledby="join">
     ${!local && html`<${QrCode} text=${address} label=${w.code} />`}
@@ -208,11 +212,15 @@ function Ends(/** @type {{ leftMs: number }} */ { leftMs }) {
 /** What everybody must read: the organiser's word before all. */
 function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number, brief: boolean }} */ props) {
   const { hunt, now, frozenAt, brief } = props;
+  // A message from before the result, such as "Come back to the hall", is out of date above the podium.
+  const earlier = useRef(hunt.message);
+  if (!brief) earlier.current = hunt.message;
+  else if (hunt.message !== earlier.current) earlier.current = undefined;
   const phase = phaseOf(hunt, now);
   const lines = [];
   if (phase === "paused") lines.push(html`<strong>${w.paused}</strong>`);
   if (phase === "over") lines.push(html`<strong>${w.over}</strong>`);
-  if (hunt.message) lines.push(html`<p class="message">${hunt.message}</p>`);
+  if (hunt.message && !(brief && earlier.current)) lines.push(html`<p class="message">${hunt.message}</p>`);
   if (phase === "paused" && hunt.paused_since_ms)
     lines.push(html`<p>${w.pausedSince(clockTime(hunt.paused_since_ms))}</p>`);
   // A frozen board stays, so `Waiting` is not shown.
@@ -267,7 +275,7 @@ function shownAwards(view, phase, standing) {
   return view.awards.filter((award) => award.winners.length > 0 || (phase !== "over" && isLeft(award)));
 }
 
-/** Before the start. Names are not public until they have points, so it only counts who has joined. */
+/** Before the start. Names are not public until they have points. A team exists before anybody has scanned its card. */
 function Lobby(/** @type {{ view: View, hunt: Hunt, now: number }} */ { view, hunt, now }) {
   const joined = isPartial(view.board) ? 0 : (view.board?.players ?? 0);
   return html`<div class="lobby">
@@ -276,7 +284,7 @@ function Lobby(/** @type {{ view: View, hunt: Hunt, now: number }} */ { view, hu
         ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
         : html`<p class="countdown"><strong>${w.soon}</strong></p>`
     }
-    ${joined > 0 && html`<p class="joined">${w.joined(hasTeams(view) ? w.teams(joined) : w.players(joined))}</p>`}
+    ${joined > 0 && html`<p class="joined">${hasTeams(view) ? w.teams(joined) : w.joined(w.players(joined))}</p>`}
   </div>`;
 }
 
@@ -292,14 +300,12 @@ function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["aw
   const waiting = standing === "late" || standing === "counting";
   // Events do not say which wins were voided, so after the end only the awards name winners.
   const finds = view.told ? view.finds.filter(({ type }) => !waiting || type !== "won") : [];
-  // A team's card works although joining is closed, so teams are not told that it is.
-  const join = hunt.join && phase !== "over" && !(hunt.join_closed && hasTeams(view));
+  // A team's card works although joining is closed or the hunt is full, so teams are not told that it is.
+  const join = hunt.join && phase !== "over" && !((hunt.join_closed || hunt.join_full) && hasTeams(view));
   const aside = finds.length > 0 || awards.length > 0 || join;
-  const url = view.standIn ?? publicUrl();
-  const entrance = hunt.join_closed
-    ? html`<p class="closed">${w.joinClosed}</p>`
-    : html`<${Join} id=${hunt.hunt} url=${url} teams=${hasTeams(view)} open=${hunt.join_code !== undefined} />`;
-  if (join && !hunt.join_closed && phase !== "early" && isRush(hunt, awards))
+  const obstacle = hunt.join_closed ? w.joinClosed : hunt.join_full && w.joinFull;
+  const entrance = obstacle ? html`<p class="closed">${obstacle}</p>` : html`<${Join} view=${view} hunt=${hunt} />`;
+  if (join && !obstacle && phase !== "early" && isRush(hunt, awards))
     return html`<main class="two rush">
       <div class="aside">
         <${Awards} awards=${awards} />
@@ -351,8 +357,9 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   const look = hunt?.display?.look ?? {};
   applyColour(look.colour);
   if (!useWords(hunt)) return html`<main aria-busy="true"></main>`;
+  const outage = view.down ? w.down : view.silent ? w.silent : "";
   if (view.missing) return html`<${Missing} id=${id} />`;
-  if (!hunt) return html`<main aria-busy="true"><p class="wait">${view.silent ? w.silent : ""}</p></main>`;
+  if (!hunt) return html`<main aria-busy="true"><p class="wait">${outage}</p></main>`;
   const now = Date.now() + view.ahead;
   const phase = phaseOf(hunt, now);
   const title = hunt.title || titleOf(hunt.hunt);
@@ -368,8 +375,8 @@ function Screen(/** @type {{ id: string }} */ { id }) {
     <${Notice} hunt=${hunt} now=${now} frozenAt=${standing === "frozen" ? frozenAt(view) : undefined} brief=${final} />
     ${final ? html`<${Result} ...${{ view, awards }} />` : html`<${Play} ...${{ view, hunt, now, awards }} />`}
     ${phase !== "over" && html`<${Cheer} view=${view} />`}
-    ${view.silent && html`<p class="silent" role="alert">${w.silent}</p>`}
-    <${Foot} view=${view} live=${standing === "live"} early=${phase === "early"} redraw=${redraw} />`;
+    ${outage && html`<p class="silent" role="alert">${outage}</p>`}
+    <${Foot} view=${view} live=${standing === "live" && !view.down} early=${phase === "early"} redraw=${redraw} />`;
 }
 
 keepAwake();

@@ -3,7 +3,7 @@
 import { BASE_URL } from "../shared/base.js";
 import { ask, findHunt, learnNodes, nodesInTurn, Problem, skipNode, sleep } from "../shared/cluster.js";
 import { follow } from "../shared/event-feed.js";
-import { isThisMachine } from "../shared/join-link.js";
+import { isThisMachine, LEVEL_TYPED_CODES } from "../shared/join-link.js";
 import { isLoopback, notePublicUrl, publicUrl } from "../shared/public-url.js";
 import {
   addFind,
@@ -31,6 +31,8 @@ import {
  * @property {string} [standIn] The URL at which players join while the node at `publicUrl()` is down.
  * @property {boolean} missing There is no such hunt.
  * @property {boolean} silent No node has answered for a while.
+ * @property {boolean} [down] Nodes respond, but the cluster has no quorum.
+ * @property {boolean} [typedCodes] The start page redeems generated join codes.
  * @property {boolean} told The hunt tells finds to everybody.
  * @property {import("../shared/hunt-model.js").Board} [board]
  * @property {Map<string, Entry>} before The board before this one.
@@ -87,6 +89,9 @@ function standInAmong(members) {
   const isUsable = (/** @type {string | undefined} */ url) => url && (isLoopback(publicUrl()) || !isLoopback(url));
   return members.find((member) => member.state === "alive" && isUsable(member.public))?.public;
 }
+
+const isDown = (/** @type {{ health?: { state: string } }} */ { health }) =>
+  health?.state === "down" || health?.state === "unknown";
 
 class Watcher {
   /**
@@ -162,8 +167,17 @@ class Watcher {
     notePublicUrl(cluster);
     const other = cluster.cluster_id !== this.cluster;
     this.cluster = cluster.cluster_id;
-    this.set({ epochMs: cluster.epoch_ms, ahead: clockAhead(cluster, Date.now()) });
+    const typedCodes = (cluster.level?.level ?? 0) >= LEVEL_TYPED_CODES;
+    this.set({ epochMs: cluster.epoch_ms, ahead: clockAhead(cluster, Date.now()), typedCodes });
+    if (isDown(cluster)) void this.run(this.readHealth);
     return other;
+  }
+
+  /** One node may be cut off from a working majority, so a second one must confirm an outage. */
+  async readHealth() {
+    const suspected = isDown(await learnNodes());
+    if (suspected) skipNode();
+    this.set({ down: suspected && isDown(await learnNodes()) });
   }
 
   async readStandIn() {
@@ -182,9 +196,9 @@ class Watcher {
 
   /** @param {Hunt | undefined} hunt */
   async takeHunt(hunt) {
-    const { hunt: held, epochMs, ahead } = this.view;
+    const { hunt: held, epochMs, ahead, typedCodes, down } = this.view;
     const runAgain = Number(hunt?.first_epoch) > Number(held?.first_epoch);
-    if (hunt === undefined || runAgain) this.view = { ...NOTHING, epochMs, ahead };
+    if (hunt === undefined || runAgain) this.view = { ...NOTHING, epochMs, ahead, typedCodes, down };
     if (hunt === undefined) return this.set({ missing: true });
     const older = held !== undefined && Number(hunt.active_from_epoch) < Number(held.active_from_epoch);
     if (older && !(await this.readCluster())) return skipNode();
@@ -281,6 +295,7 @@ class Watcher {
     if (all) {
       this.lookedAt = now;
       void this.run(this.readHunt);
+      if (this.view.down || now - due > OUTAGE_MS) void this.run(this.readHealth);
       if (this.view.standIn !== undefined || nodesInTurn()[0] !== BASE_URL) void this.run(this.readStandIn);
     }
     // Whether its boards are frozen must be known first.
