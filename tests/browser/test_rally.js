@@ -60,7 +60,10 @@ async function addStation(page, { click, fill }, [name, question, answer, place]
   await fill("Question", question);
   await fill("Réponse 1", answer);
   const there = page.getByLabel("Il faut aussi être sur place");
-  if (!(await there.isChecked())) await click(there);
+  if (!(await there.isChecked())) {
+    await click(page.getByText("Indice, carte et lieu"));
+    await click(there);
+  }
   await fill("Lieu", place);
   await page.keyboard.press("Enter");
   await page

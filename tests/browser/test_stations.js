@@ -11,6 +11,8 @@ import { inviteOrganiser, press, scoreIs, visitOrganiser } from "./harness/steps
 const DESK = { viewport: { width: 1400, height: 900 } };
 const CELLAR = { id: "cellar", title: "Cellar", code: "K7QXM2PLRA44", points: 5 };
 
+const SCORING = "Points, tries and comparison";
+
 const field = (page, name) => page.getByRole("textbox", { name, exact: true });
 const check = (page, name) => page.getByLabel(name, { exact: true }).check();
 const told = (page, text) => page.getByText(text).first().waitFor();
@@ -107,6 +109,7 @@ export const tests = {
     await field(page, "Answer 3").fill("l’éléphant");
     await check(page, "Scan a QR code");
     await check(page, "Answer a question");
+    await page.getByText("Hint, card and place").click();
     await check(page, "Players must also be at the place");
     await field(page, "Place").fill("behind the shed");
     await page.keyboard.press("Enter");
@@ -266,11 +269,13 @@ export const tests = {
     const page = await edit(stage, "quiz", { rate: { claims: 10, per_ms: 60000 }, treasures: [CELLAR, old] });
     const comparison = page.getByLabel("Comparison");
     await openCard(page, "Old");
+    await page.getByText(SCORING).click();
     assert.equal(await comparison.locator(":checked").innerText(), "Letters and digits only");
 
     await press(page, "Add a station");
     await field(page, "Station name").fill("Tower");
     await field(page, "Question").fill("How high is it?");
+    await page.getByText(SCORING).click();
     assert.deepEqual(await comparison.locator("option").allInnerTexts(), [
       "Normal",
       "Forgive one typing error",

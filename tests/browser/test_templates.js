@@ -47,11 +47,12 @@ export const tests = {
   async "each template gives a private hunt with three stations and no warnings, in each language"(stage) {
     const page = await visitAdmin(stage, "/new");
     const hunts = await checkTemplates(stage, page);
+    await page.getByRole("button", { name: /City walk.*This server has no street map/ }).waitFor();
     await stage.accessible(page);
     await stage.picture(page, "start", { fullPage: true });
     const { rally, home, prizes } = hunts;
     assert.ok(Object.values(hunts).every((hunt) => hunt.keep_answers));
-    assert.deepEqual([rally.lobby, rally.route.ahead, rally.route.stations.length], [true, 2, 3]);
+    assert.deepEqual([rally.lobby, rally.route.ahead, rally.route.stations.length], [true, 64, 3]);
     assert.deepEqual(
       [home.look.teams, home.lobby, home.treasures[2].requires],
       [undefined, undefined, [home.treasures[1].id]],
@@ -168,7 +169,7 @@ export const longTests = {
       await press(page, "Add a station");
       await field(page, "Answer 1").fill("50");
       const offered = page.getByText(
-        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers/,
+        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card/,
       );
       assert.equal(await offered.count(), 0);
       for (const [name, label] of [

@@ -51,5 +51,8 @@ const random = (/** @type {number} */ length) =>
 /** An id that gives no place away. The dry run takes a `y` for the vowel of a word. */
 export const randomId = () => random(8).toLowerCase().replaceAll("y", "z");
 
+/** The code that uncovers a question. It is no secret, so it is short. */
+export const randomScanCode = () => random(8);
+
 /** Twelve characters, which is what a code needs to be safe from guessing. */
 export const randomCode = () => [random(4), random(4), random(4)].join("-");

@@ -26,9 +26,11 @@ export const NameForm = ({ form }) =>
   html`<div class="naming"><${TextField} ...${form} path=${["title"]} label=${e.labels.title} /></div>
     ${stationsOf(form.hunt).some(needsPlace) && html`<${PositionNeedsHttps} plane=${form.hunt.plane} />`}`;
 
-/** @type {Write} The grace period comes and goes with the end. */
+/** @type {Write} The grace period comes and goes with the end. That of a past end may have been cut short. */
 function writeEnd(tree, time) {
-  const late = time === undefined ? undefined : tree.closes_at ? tree.late_ms : (tree.late_ms ?? LATE_MS);
+  const reopens = Date.parse(tree.closes_at) <= Date.now();
+  const kept = reopens ? Math.max(tree.late_ms ?? 0, LATE_MS) : tree.late_ms;
+  const late = time === undefined ? undefined : tree.closes_at ? kept : (kept ?? LATE_MS);
   return setAt(setAt(tree, ["closes_at"], time), ["late_ms"], late);
 }
 

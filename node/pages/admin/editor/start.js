@@ -3,6 +3,7 @@ import { html, useEffect, useState } from "../../vendor/preact.js";
 import { Help } from "../help.js";
 import { ChooseFile, ImportDialog } from "./import/import.js";
 import { addStations } from "./stations/edits.js";
+import { useTileSource } from "./stations/map.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES, templateWords } from "./templates.js";
 import { wordsOf } from "../../shared/words.js";
 
@@ -50,13 +51,16 @@ function useDrop(take) {
   return dragging;
 }
 
-/** @param {{ name: keyof typeof templateWords.templates, choose: () => void }} props */
-const TemplateCard = ({ name, choose }) =>
+/** @param {{ name: keyof typeof templateWords.templates, note?: string, choose: () => void }} props */
+const TemplateCard = ({ name, note, choose }) =>
   html`<li>
     <button type="button" onClick=${choose}>
       <${Drawing} name=${name} />
       <strong>${templateWords.templates[name].name}</strong>
-      <span>${templateWords.templates[name].help} <small>${templateWords.templates[name].next}</small></span>
+      <span
+        >${templateWords.templates[name].help} ${note && html`<em>${note}</em>`}
+        <small>${templateWords.templates[name].next}</small></span
+      >
     </button>
   </li>`;
 
@@ -69,6 +73,9 @@ export function Start({ id, base, done }) {
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
   const dragging = useDrop(setFile);
   const title = typed.trim();
+  const source = useTileSource(id);
+  const noteOn = (/** @type {{ kind: string }} */ { kind }) =>
+    kind === "place" && source && !source.tiles ? templateWords.noStreetMap : undefined;
   const importable = base?.plane !== "flat";
 
   const fromFile = (/** @type {Tree[]} */ stations) => {
@@ -97,7 +104,7 @@ export function Start({ id, base, done }) {
     <p id="start-name-help" class="quiet">${w.nameHelp}</p>
     <h2>${w.chooseTemplate}</h2>
     <ul class="start-templates">
-      ${TEMPLATES.map((one) => html`<${TemplateCard} key=${one.name} name=${one.name} choose=${() => choose(one)} />`)}
+      ${TEMPLATES.map((one) => html`<${TemplateCard} key=${one.name} name=${one.name} note=${noteOn(one)} choose=${() => choose(one)} />`)}
     </ul>
     ${
       importable &&

@@ -4,19 +4,22 @@ import { readLevel } from "../api.js";
 /** As in cluster/values/levels.h. */
 const LEVEL_QUESTIONS = 12;
 const LEVEL_OPEN_JOIN = 12;
+const LEVEL_STATION_CARDS = 13;
 
 /**
  * `questions`: kinds of question, tips, skipping, `after`, `keep_answers` and `retired`. `openJoin`: `join.open`,
- * `lobby`, `voucher`, and creating teams while joining is closed.
+ * `lobby`, `voucher`, and creating teams while joining is closed. `scan`: `scan`, `alt`, and a route that keeps its
+ * order on the phone although all its stations are open.
  */
-export const supports = { questions: false, openJoin: false };
+export const supports = { questions: false, openJoin: false, scan: false };
 
 /** A level never falls, so it is read only while something is missing. */
 export async function readSupport() {
-  if (supports.questions && supports.openJoin) return;
+  if (Object.values(supports).every(Boolean)) return;
   const level = await readLevel();
   supports.questions = level >= LEVEL_QUESTIONS;
   supports.openJoin = level >= LEVEL_OPEN_JOIN;
+  supports.scan = level >= LEVEL_STATION_CARDS;
 }
 
 /** The comparison of a new question's answers. */

@@ -1,6 +1,6 @@
 /** The settings and example stations that a new hunt starts with. */
 import { randomCode, randomId } from "./fields.js";
-import { addStations, merged, setOrder } from "./stations/edits.js";
+import { addStations, merged, setLoadsAll, setOrder } from "./stations/edits.js";
 import { RADIUS } from "./stations/places.js";
 import { supports } from "./support.js";
 import { language, wordsOf } from "../../shared/words.js";
@@ -130,5 +130,7 @@ export function fromTemplate(template, title, base) {
     points: POINTS,
     ...template.station(texts, index),
   }));
-  return setOrder(addStations(newHunt(title || name, { ...settings, look }, base), examples), template.order ?? "any");
+  const stocked = addStations(newHunt(title || name, { ...settings, look }, base), examples);
+  const hunt = setOrder(stocked, template.order ?? "any");
+  return hunt.route && supports.scan ? setLoadsAll(hunt, true) : hunt;
 }

@@ -1,5 +1,5 @@
 /** The form of one station. */
-import { html, useRef, useState } from "../../../vendor/preact.js";
+import { html, useLayoutEffect, useRef, useState } from "../../../vendor/preact.js";
 import { Choice, Toggle } from "../choice.js";
 import { CheckField, faultsAt, Messages, NumberField, randomCode, TextField } from "../fields.js";
 import { PictureField } from "../picture-field.js";
@@ -8,10 +8,11 @@ import { PlaceField } from "./place-field.js";
 import { editStation, merged } from "./edits.js";
 import { Links } from "./links.js";
 import * as places from "./places.js";
-import { AnswerForm } from "./question-form.js";
+import { AnswerForm, JudgingForm } from "./question-form.js";
 import { ANSWER_KEYS } from "./questions.js";
 import { STORY_KEYS, StoryForm } from "./story-form.js";
 import { qw, sw } from "./words.js";
+import { randomScanCode } from "../../tree.js";
 
 /**
  * @typedef {object} Card
@@ -25,11 +26,13 @@ import { qw, sw } from "./words.js";
  */
 
 const FORM_KEYS = "id title hint picture points at radius shown area code question answers supply requires one_of";
+const PENALTY_KEYS = ["tries", "wrong_cost", "tolerance"];
 
 /** @param {Tree} station @param {string} key */
 function hasField(station, key) {
   if (key === "area") return places.needsPlace(station);
   if (key === "voucher") return supports.openJoin && "supply" in station;
+  if (key === "alt") return supports.scan && "picture" in station;
   const asks = "answers" in station && ANSWER_KEYS.includes(key);
   return FORM_KEYS.split(" ").includes(key) || (supports.questions && (asks || STORY_KEYS.includes(key)));
 }
@@ -80,9 +83,12 @@ function Place({ id, form, station, path, edit, bind, showMap }) {
     }`;
 }
 
-/** @param {Card} card */
-function Way(card) {
-  const { station, edit, bind } = card;
+/**
+ * The changes of how a station is found.
+ *
+ * @param {Card} card
+ */
+function useWay({ station, edit }) {
   const way = places.wayOf(station);
   /** So that arrowing through the choice loses nothing. A new place is shown, unless it has a search area. */
   const earlier = useRef(
@@ -103,18 +109,86 @@ function Way(card) {
     const { at, radius = places.RADIUS, shown, area } = remember();
     edit((one) => (needed ? merged(one, { at, radius, shown, area: one.area ?? area }) : places.withoutPlace(one)));
   };
+  return { way, choose, needPlace };
+}
+
+/** @param {Card} card */
+function Scan({ station, bind }) {
+  /** So that a printed card survives unticking. */
+  const code = useRef("");
+  code.current = station.scan ?? (code.current || randomScanCode());
+  if (!supports.scan || ("supply" in station && !("scan" in station))) return null;
+  return html`<${CheckField} ...${bind("scan")} on=${code.current} label=${qw.scan} help=${qw.scanHelp} />`;
+}
+
+/** @param {Card} card */
+function Picture({ id, station, bind }) {
+  // The description goes with its picture.
+  const pictured = (/** @type {Tree} */ one, /** @type {unknown} */ picture) =>
+    merged(one, { picture, alt: picture ? one.alt : undefined });
+  return html`<${PictureField} ...${bind("picture", pictured)} id=${id} label=${sw.picture} />
+    ${hasField(station, "alt") && html`<${TextField} ...${bind("alt")} label=${sw.alt} help=${sw.altHelp} />`}`;
+}
+
+/**
+ * Fields that most questions leave alone. It opens when one of `keys` gets an error, or `used` becomes true.
+ *
+ * @param {{ card: Card, title: string, keys: string[], used: boolean, children: unknown }} props
+ */
+function Fold({ card: { form, path }, title, keys, used, children }) {
+  const wrong = keys.some((key) => faultsAt(form.faults, [...path, key]).some(({ note }) => !note));
+  const [open, setOpen] = useState(used);
+  useLayoutEffect(() => void ((used || wrong) && setOpen(true)), [used, wrong]);
+  return html`<details open=${open} onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
+    <summary>${title}</summary>
+    <div class="fields">${children}</div>
+  </details>`;
+}
+
+/** @param {Card} card */
+function Main(card) {
+  const { station, bind } = card;
+  const { way, choose, needPlace } = useWay(card);
+  const needsPlace = places.needsPlace(station);
+  const hint = html`<${TextField} ...${bind("hint")} label=${sw.hint} help=${sw.hintHelp} rows=${2} />`;
+  const question = html`<${TextField} ...${bind("question")} label=${sw.question} rows=${2} />`;
+  const place = html`${way !== "place" && html`<${Toggle} label=${sw.alsoPlace} checked=${needsPlace} set=${needPlace} />`}
+  ${needsPlace && html`<${Place} ...${card} />`}`;
+  const points = html`<${NumberField} ...${bind("points")} label=${sw.points} />`;
+  const has = (/** @type {string[]} */ keys) => keys.some((key) => key in station);
+  const asking = () =>
+    html`${question}<${AnswerForm} ...${card} /><${Picture} ...${card} />
+      <${Fold}
+        card=${card}
+        title=${qw.whereabouts}
+        keys=${["hint", "scan", "at", "radius", "area"]}
+        used=${needsPlace || has(["hint", "scan"])}
+      >
+        ${hint}<${Scan} ...${card} />${place}
+      <//>
+      <${Fold}
+        card=${card}
+        title=${supports.questions ? qw.scoring : sw.points}
+        keys=${["points", "match", ...PENALTY_KEYS]}
+        used=${has(PENALTY_KEYS)}
+      >
+        ${points}<${JudgingForm} ...${card} />
+      <//>`;
+  const seeking = () =>
+    html`${hint}${way === "code" && html`<${Code} ...${card} />`}${station.question && question}${place}
+      <${Picture} ...${card} />${points}`;
   return html`<${Choice} legend=${sw.way} value=${way} options=${sw.ways} choose=${choose} />
-    ${way === "code" && html`<${Code} ...${card} />`}
-    ${(way === "question" || station.question) && html`<${TextField} ...${bind("question")} label=${sw.question} rows=${2} />`}
-    ${way === "question" && html`<${AnswerForm} ...${card} />`}
-    ${way !== "place" && html`<${Toggle} label=${sw.alsoPlace} checked=${places.needsPlace(station)} set=${needPlace} />`}
-    ${places.needsPlace(station) && html`<${Place} ...${card} />`}`;
+    ${way === "question" && asking()}${way !== "question" && seeking()}`;
 }
 
 /** @param {Card} card */
 function Prize({ form, station, edit, bind }) {
   const set = (/** @type {boolean} */ on) => edit((one) => places.withPrize(one, on));
-  const obstacle = station.one_of ? sw.prizeInGroup : station.choices && qw.prizeWithChoices;
+  const obstacle = station.one_of
+    ? sw.prizeInGroup
+    : station.choices
+      ? qw.prizeWithChoices
+      : station.scan && qw.prizeWithScan;
   return html`<${Toggle}
       label=${sw.prize}
       help=${obstacle || (form.hunt.route ? sw.prizeOffRoute : sw.prizeHelp)}
@@ -166,10 +240,7 @@ export function StationForm({ id, form, index, remove, duplicate, showMap }) {
   const needsLinks = more || ["requires", "one_of"].some((key) => faultsAt(form.faults, [...path, key]).length > 0);
   return html`<div class="fields station-form">
     <${TextField} ...${bind("title")} label=${sw.title} />
-    <${TextField} ...${bind("hint")} label=${sw.hint} help=${sw.hintHelp} rows=${2} />
-    <${Way} ...${card} />
-    <${PictureField} ...${bind("picture")} id=${id} label=${sw.picture} />
-    <${NumberField} ...${bind("points")} label=${sw.points} />
+    <${Main} ...${card} />
     ${supports.questions && html`<${StoryForm} ...${card} />`}
     <details open=${more} onToggle=${(/** @type {any} */ event) => setMore(event.target.open)}>
       <summary>${sw.more}</summary>

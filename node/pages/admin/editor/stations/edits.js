@@ -11,6 +11,8 @@ export const STATIONS_MAX = 1024;
 export const STOPS_MAX = 64;
 export const REQUIRES_MAX = 16;
 export const GROUP_MAX = 16;
+/** With two stops open, one hard riddle does not stop play. */
+const AHEAD = 2;
 
 /** @param {Tree} tree @returns {Tree[]} */
 export const stationsOf = (tree) => tree.treasures ?? [];
@@ -269,10 +271,23 @@ export function setOrder(tree, order) {
   if (order === "listed") return withStations(merged(tree, { route: undefined }), stationsOf(tree), true);
   const free = was === "listed" ? { ...tree, treasures: stationsOf(tree).map((one) => requiring(one, [])) } : tree;
   if (order === "any") return merged(free, { route: undefined });
-  // With two stops open, one hard riddle does not stop play.
-  const route = tree.route ?? { ahead: 2, stations: possibleStops(free).slice(0, STOPS_MAX) };
+  const route = tree.route ?? { ahead: AHEAD, stations: possibleStops(free).slice(0, STOPS_MAX) };
   return { ...free, route: merged(route, { order, starts: undefined }) };
 }
+
+/** @param {Tree} tree */
+export const loadsAll = (tree) => tree.route?.ahead === STOPS_MAX;
+
+/** @param {Tree} tree @param {boolean} all */
+export const setLoadsAll = (tree, all) => ({ ...tree, route: { ...tree.route, ahead: all ? STOPS_MAX : AHEAD } });
+
+/**
+ * Whether a phone learns of the station only once the server has judged another, whatever `route.ahead` is.
+ *
+ * @param {Tree} tree
+ * @param {Tree} station
+ */
+export const needsSignal = (tree, station) => requiresOf(station).length > 0 || station.id === tree.route?.last;
 
 /**
  * Also puts the stops in the order of the list, unless they had another.

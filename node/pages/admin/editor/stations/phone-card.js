@@ -1,19 +1,55 @@
 /** A sketch of a station's card on the player's phone. Unlike the preview, it follows each key of an invalid draft. */
-import { html } from "../../../vendor/preact.js";
+import { html, useEffect, useState } from "../../../vendor/preact.js";
+import { send } from "../../api.js";
 import { useDraftPicture } from "../picture-field.js";
 import { wayOf } from "./places.js";
+import { readsNumbers } from "./questions.js";
 import { nameOf, qw, sw } from "./words.js";
+import { toYaml } from "../../yaml.js";
 import { paletteOf } from "../../../shared/colour.js";
 
-/** @param {{ station: Tree }} props */
-function Answer({ station: { choices } }) {
+/** After the last key. */
+const REST_MS = 600;
+const NOBODY = "00000000-0000-4000-8000-000000000001";
+
+/**
+ * Whether /play would ask for a number. Only a node knows all numbers and units, so it previews these answers alone.
+ *
+ * @param {string} id
+ * @param {Tree} station
+ */
+function useAsksNumber(id, { answers, match }) {
+  const [asks, setAsks] = useState(false);
+  const may =
+    readsNumbers(match) && answers.length > 0 && answers.every((/** @type {string} */ one) => /\p{N}/u.test(one));
+  useEffect(() => {
+    if (!may) return setAsks(false);
+    let stale = false;
+    const draft = toYaml({ hunt: id, plane: "geo", treasures: [{ id: "sketch", points: 1, answers, match }] });
+    const ask = async () => {
+      const played = await send("POST", `/v1/hunts/${id}/preview`, { draft, player: NOBODY }).catch(() => undefined);
+      if (!stale) setAsks(played?.value.player.open[0]?.input === "number");
+    };
+    const timer = setTimeout(ask, REST_MS);
+    return () => {
+      stale = true;
+      clearTimeout(timer);
+    };
+  }, [may, JSON.stringify(answers)]);
+  return may && asks;
+}
+
+/** @param {{ id: string, station: Tree }} props */
+function Answer({ id, station }) {
+  const { choices } = station;
+  const asksNumber = useAsksNumber(id, station);
   const choice = (/** @type {string} */ text) => html`<li dir="auto">${text}</li>`;
   return html`${
       choices
         ? html`<ul class="phone-choices">
             ${choices.map(choice)}
           </ul>`
-        : html`<p class="phone-input">${qw.phone.answer}</p>`
+        : html`<p class="phone-input">${asksNumber ? qw.phone.number : qw.phone.answer}</p>`
     }
     <p class="phone-button">${qw.phone.check}</p>`;
 }
@@ -37,7 +73,7 @@ export function PhoneCard({ id, hunt, index }) {
         <p class="phone-title" dir="auto">${nameOf(station, index)}</p>
         ${hint && html`<p dir="auto">${hint}</p>`} ${picture && html`<img src=${picture} alt="" />`}
         ${question && html`<p dir="auto"><b>${question}</b></p>`}
-        ${way === "question" && html`<${Answer} station=${station} />`}
+        ${way === "question" && html`<${Answer} id=${id} station=${station} />`}
         ${
           (tips || skip) &&
           html`<p class="phone-links">

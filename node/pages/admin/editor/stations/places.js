@@ -145,9 +145,9 @@ export const withPrize = (station, isPrize) =>
  * A new station that is found in the same way as `model`, and is worth as much.
  *
  * @param {Tree} model
- * @param {{ id: string, code: string, match?: string }} fresh
+ * @param {{ id: string, code: string, scan?: string, match?: string }} fresh
  */
-export function stationLike(model, { id, code, match }) {
+export function stationLike(model, { id, code, scan, match }) {
   const { points = 10, supply, shown, area, choices, tries, wrong_cost, skip, voucher, after } = model;
   const way = wayOf(model);
   return merged(
@@ -155,6 +155,7 @@ export function stationLike(model, { id, code, match }) {
     {
       code: way === "code" ? code : undefined,
       ...(way === "question" && { answers: [], ...(choices ? { choices: [] } : { match }), tries, wrong_cost }),
+      scan: model.scan && scan,
       ...(needsPlace(model) && {
         radius: model.radius ?? RADIUS,
         shown: shown || undefined,

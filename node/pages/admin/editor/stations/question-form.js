@@ -197,6 +197,10 @@ function Penalties({ station, bind }) {
 }
 
 /** @param {Card} card of a station with `answers` */
+export const JudgingForm = (card) =>
+  supports.questions && html`<${Penalties} ...${card} />${!card.station.choices && html`<${Comparison} ...${card} />`}`;
+
+/** @param {Card} card of a station with `answers` */
 export function AnswerForm(card) {
   const { station, edit } = card;
   const kind = questions.answerKindOf(station);
@@ -214,6 +218,5 @@ export function AnswerForm(card) {
       disabled=${"supply" in station && kind === "typed" ? ["choice"] : []}
       choose=${choose}
     />
-    ${kind === "choice" ? html`<${Choices} ...${card} />` : html`<${Answers} ...${card} /><${Comparison} ...${card} />`}
-    <${Penalties} ...${card} />`;
+    <${kind === "choice" ? Choices : Answers} ...${card} />`;
 }

@@ -8,7 +8,7 @@ export const CHOICES_MIN = 2;
 export const CHOICES_MAX = 6;
 
 /** The keys that only a station with `answers` can have. */
-export const ANSWER_KEYS = ["answers", "match", "tolerance", "choices", "tries", "wrong_cost"];
+export const ANSWER_KEYS = ["answers", "match", "tolerance", "choices", "tries", "wrong_cost", "scan"];
 
 /** @param {Tree} station @returns {AnswerKind} */
 export const answerKindOf = (station) => ("choices" in station ? "choice" : "typed");
@@ -26,7 +26,7 @@ export function withAnswerKind(station, kind, earlier) {
 }
 
 /** Whether a comparison reads numbers as such. */
-const readsNumbers = (/** @type {string | undefined} */ match) => match === "auto" || match === "typos";
+export const readsNumbers = (/** @type {string | undefined} */ match) => match === "auto" || match === "typos";
 
 /** @param {Tree} station @param {string} match */
 export const withMatch = (station, match) =>

@@ -1,9 +1,13 @@
 /** The form for the order in which players visit the stations. */
 import { html } from "../../../vendor/preact.js";
-import { Choice } from "../choice.js";
+import { Choice, Toggle } from "../choice.js";
 import { Messages, NumberField, SelectField } from "../fields.js";
+import { supports } from "../support.js";
 import * as edits from "./edits.js";
 import { nameOf, numberedName, sw } from "./words.js";
+
+/** The stations that a note names. */
+const NAMED_MAX = 5;
 
 /** @param {Form} form */
 function Stops({ hunt, change, faults }) {
@@ -28,11 +32,28 @@ function Stops({ hunt, change, faults }) {
 }
 
 /** @param {Form} form */
+function Ahead(form) {
+  const { hunt, change } = form;
+  const all = supports.scan && edits.loadsAll(hunt);
+  const set = (/** @type {boolean} */ on) => change((tree) => edits.setLoadsAll(tree, on));
+  const help = all ? sw.loadsAllHelp : sw.loadsSomeHelp;
+  return html`${supports.scan && html`<${Toggle} label=${sw.loadAll} checked=${all} ...${{ help, set }} />`}
+  ${!all && html`<${NumberField} ...${form} path=${["route", "ahead"]} label=${sw.ahead} help=${sw.aheadHelp} placeholder="1" />`}`;
+}
+
+/** @param {{ hunt: Tree }} props */
+function NeedSignal({ hunt }) {
+  const names = edits.stationsOf(hunt).flatMap((one, at) => (edits.needsSignal(hunt, one) ? nameOf(one, at) : []));
+  const text = sw.needSignal(names.slice(0, NAMED_MAX).join(", "), names.length - NAMED_MAX);
+  return html`<div role="status">${names.length > 0 && html`<p class="advice">${text}</p>`}</div>`;
+}
+
+/** @param {Form} form */
 function Personal(form) {
   const { hunt, faults } = form;
   const candidates = edits.stationsOf(hunt).flatMap((one, at) => (one.one_of ? [] : [[one.id, numberedName(one, at)]]));
   return html`<${Stops} ...${form} />
-    <${NumberField} ...${form} path=${["route", "ahead"]} label=${sw.ahead} help=${sw.aheadHelp} placeholder="1" />
+    <${Ahead} ...${form} />
     <${SelectField}
       ...${form}
       path=${["route", "last"]}
@@ -63,5 +84,6 @@ export function RouteForm({ hunt, change, faults }) {
     />
     <${Messages} faults=${faults} path=${["route"]} exact />
     ${hunt.route && html`<${Personal} ...${{ hunt, change, faults }} />`}
+    <${NeedSignal} hunt=${hunt} />
   </div>`;
 }

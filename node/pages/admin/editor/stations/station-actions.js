@@ -5,6 +5,7 @@ import { defaultMatch } from "../support.js";
 import * as edits from "./edits.js";
 import { lacksPlace, placed, RADIUS, stationLike } from "./places.js";
 import { nameOf, sw } from "./words.js";
+import { randomScanCode } from "../../tree.js";
 import { w } from "../../words.js";
 
 /**
@@ -71,7 +72,7 @@ export function useActions({ hunt, change }, kind, root) {
   };
   const add = (/** @type {Place | undefined} */ at) => {
     if (stations.length >= edits.STATIONS_MAX) return;
-    const fresh = { id: randomId(), code: randomCode(), match: defaultMatch() };
+    const fresh = { id: randomId(), code: randomCode(), scan: randomScanCode(), match: defaultMatch() };
     const like = stationLike(stations.at(-1) ?? MODELS[kind] ?? MODELS.place, fresh);
     const after = edits.addStations(hunt, [at ? placed(like, at) : like]);
     show(like.id, "input");
@@ -93,9 +94,9 @@ export function useActions({ hunt, change }, kind, root) {
       moveTo(id, to);
       focus(`${card(id)} [data-step="${step}"]`);
     },
-    duplicate(/** @type {Tree} */ { id, title, code }) {
+    duplicate(/** @type {Tree} */ { id, title, code, scan }) {
       const own = { id: randomId(), title: title && sw.copyOf(title), code: code === undefined ? code : randomCode() };
-      change((tree) => edits.duplicateStation(tree, id, own));
+      change((tree) => edits.duplicateStation(tree, id, { ...own, scan: scan && randomScanCode() }));
       show(own.id, "input");
     },
     remove(/** @type {string[]} */ ids, text = sw.removed(named(ids[0]))) {

@@ -21,6 +21,7 @@ function summaryOf(station, role) {
   const way = wayOf(station);
   return [
     way !== "place" && (station.choices ? qw.kinds.choice : sw.short[way]),
+    station.scan && qw.scanShort,
     station.at && sw.short.place,
     typeof station.points === "number" && sw.pointCount(station.points),
     station.picture && sw.short.picture,
@@ -57,6 +58,7 @@ function Card({ station, index, isLast, isOpen, isExample, role, fault, actions,
       <button type="button" aria-expanded=${isOpen} onClick=${() => actions.current.toggle(id)}>
         <span class="station-number">${index + 1}</span>
         <span class="station-name" dir="auto">${name}</span>
+        ${!isOpen && station.question && html`<span class="station-question" dir="auto">${station.question}</span>`}
         <span class="station-summary">
           ${fault && html`<span class="badge ${fault}">${fault === "error" ? sw.hasError : sw.hasNote}</span> `}
           ${isExample && html`<span class="badge">${sw.example}</span> `}

@@ -33,6 +33,13 @@ export default {
   wrongCost: "Abzug je Fehler",
   wrongCostHelp: "So viele Punkte dieser Station kostet jede falsche Antwort.",
   prizeWithChoices: "Eine Auswahlfrage kann keinen Preis haben.",
+  prizeWithScan: "Eine Frage hinter einer Karte kann keinen Preis haben.",
+  whereabouts: "Hinweis, Karte und Ort",
+  scoring: "Punkte, Versuche und Vergleich",
+  scan: "Zuerst eine Karte scannen",
+  scanHelp:
+    "Die Spieler sehen die Frage erst, wenn sie eine Karte scannen, die du an der Station aufhängst. Drucke sie nach dem Veröffentlichen unter „Einladen“.",
+  scanShort: "Zuerst Karte",
   voucher: "Wer gewinnt, bekommt einen Gutschein",
   voucherHelp: "Das Handy zeigt einen Code, den ihr an der Ausgabe scannt. Er gilt einmal.",
 
@@ -52,6 +59,7 @@ export default {
   phone: {
     caption: "Auf dem Handy im Spiel",
     answer: "Deine Antwort",
+    number: "Gib eine Zahl ein",
     check: "Prüfen",
     tip: (cost) => `Tipp zeigen${cost > 0 ? ` (−${counted(cost, "Punkt", "Punkte")})` : ""}`,
     skip: "Auslassen",

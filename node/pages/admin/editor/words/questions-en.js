@@ -33,6 +33,13 @@ export default {
   wrongCost: "Cost of a mistake",
   wrongCostHelp: "Points off this station for each wrong answer.",
   prizeWithChoices: "A multiple-choice question cannot have a prize.",
+  prizeWithScan: "A question behind a card cannot have a prize.",
+  whereabouts: "Hint, card and place",
+  scoring: "Points, tries and comparison",
+  scan: "Scan a card first",
+  scanHelp:
+    "Players see the question only after scanning a card that you put up at the station. After publishing, print it under “Invite”.",
+  scanShort: "Card first",
   voucher: "Winners get a voucher",
   voucherHelp: "Their phone shows a code that your desk scans. It works once.",
 
@@ -51,6 +58,7 @@ export default {
   phone: {
     caption: "On the player's phone",
     answer: "Your answer",
+    number: "Enter a number",
     check: "Check",
     tip: (/** @type {number} */ cost) => `Show a tip${cost > 0 ? ` (−${counted(cost, "point", "points")})` : ""}`,
     skip: "Skip",

@@ -33,6 +33,13 @@ export default {
   wrongCost: "Coste de un fallo",
   wrongCostHelp: "Puntos que resta a esta estación cada respuesta errónea.",
   prizeWithChoices: "Una pregunta de opción múltiple no puede tener premio.",
+  prizeWithScan: "Una pregunta tras una tarjeta no puede tener premio.",
+  whereabouts: "Pista, tarjeta y lugar",
+  scoring: "Puntos, intentos y comparación",
+  scan: "Escanear primero una tarjeta",
+  scanHelp:
+    "Los jugadores solo ven la pregunta tras escanear una tarjeta que colocas en la estación. Después de publicar, imprímela en «Invitar».",
+  scanShort: "Tarjeta primero",
   voucher: "Quien gana recibe un vale",
   voucherHelp: "Su móvil muestra un código que escaneas en el mostrador. Sirve una sola vez.",
 
@@ -51,6 +58,7 @@ export default {
   phone: {
     caption: "En el móvil de los jugadores",
     answer: "Tu respuesta",
+    number: "Escribe un número",
     check: "Probar",
     tip: (cost) => `Ver una ayuda${cost > 0 ? ` (−${counted(cost, "punto", "puntos")})` : ""}`,
     skip: "Saltar",

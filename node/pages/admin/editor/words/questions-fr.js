@@ -40,6 +40,13 @@ export default {
   wrongCost: "Coût d’une erreur",
   wrongCostHelp: "Points retirés à cette étape par mauvaise réponse.",
   prizeWithChoices: "Une question à choix multiple ne peut pas avoir de lot.",
+  prizeWithScan: "Une question derrière une carte ne peut pas faire gagner de lot.",
+  whereabouts: "Indice, carte et lieu",
+  scoring: "Points, essais et comparaison",
+  scan: "Scanner d’abord une carte",
+  scanHelp:
+    "Les joueurs ne voient la question qu’après avoir scanné une carte que vous placez à l’étape. Après la publication, imprimez-la dans «\u00a0Inviter\u00a0».",
+  scanShort: "Carte d’abord",
   voucher: "Les gagnants reçoivent un bon",
   voucherHelp: "Leur téléphone affiche un code que vous scannez au stand. Il ne sert qu’une fois.",
 
@@ -58,6 +65,7 @@ export default {
   phone: {
     caption: "Sur le téléphone des joueurs",
     answer: "Votre réponse",
+    number: "Saisissez un nombre",
     check: "Valider",
     tip: (cost) => `Coup de pouce${cost > 0 ? ` (−${counted(cost, "point", "points")})` : ""}`,
     skip: "Passer",

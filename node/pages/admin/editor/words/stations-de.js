@@ -122,6 +122,8 @@ export default {
   mapFailed: "Die Karte konnte nicht geladen werden. Lade die Seite neu; dein Entwurf bleibt erhalten.",
 
   picture: "Bild",
+  alt: "Beschreibung des Bildes",
+  altHelp: "Wird Spielern vorgelesen, die es nicht sehen können. Verrate die Antwort nicht.",
   choosePicture: "Bild wählen",
   replacePicture: "Ersetzen",
   takePhoto: "Foto aufnehmen",
@@ -170,6 +172,12 @@ export default {
   stopsCustom: "Diese Reihenfolge stammt aus dem YAML und weicht von deiner Liste ab.",
   sortStops: "Reihenfolge der Liste übernehmen",
   offRouteCount: (stations) => `${counted(stations, "Station liegt", "Stationen liegen")} abseits der Route.`,
+  loadAll: "Alle Stationen im Voraus laden",
+  loadsAllHelp:
+    "Die Spieler können sie ohne Empfang beantworten. Die Reihenfolge ist nur ein Vorschlag: Sie können auch vorauslesen.",
+  loadsSomeHelp: "Sonst kommen Spieler ohne Empfang nach den offenen Stationen nicht weiter.",
+  needSignal: (names, more) =>
+    `Diese Stationen öffnen sich nur mit Empfang: ${names}${more > 0 ? ` und ${count(more)} weitere` : ""}.`,
   ahead: "Gleichzeitig offene Stationen",
   aheadHelp: "Bei 2 hält ein schweres Rätsel niemanden auf.",
   last: "Ziel",

@@ -123,6 +123,8 @@ export default {
   mapFailed: "The map could not be loaded. Reload the page to try again; your draft is kept.",
 
   picture: "Picture",
+  alt: "Description of the picture",
+  altHelp: "Read aloud to players who cannot see it. Do not give the answer away.",
   choosePicture: "Choose a picture",
   replacePicture: "Replace",
   takePhoto: "Take a photo",
@@ -169,6 +171,11 @@ export default {
   sortStops: "Use the order of the list",
   offRouteCount: (/** @type {number} */ stations) =>
     `${counted(stations, "station is", "stations are")} off the route.`,
+  loadAll: "Load all stations in advance",
+  loadsAllHelp: "Players can answer them without a signal. The order is only advice, so they can also read ahead.",
+  loadsSomeHelp: "Otherwise, players without a signal have to stop after the stations that are open.",
+  needSignal: (/** @type {string} */ names, /** @type {number} */ more) =>
+    `These stations open only with a signal: ${names}${more > 0 ? ` and ${count(more)} more` : ""}.`,
   ahead: "Stations open at a time",
   aheadHelp: "With 2, one hard riddle does not hold anyone up.",
   last: "Finish",

@@ -122,6 +122,8 @@ export default {
   mapFailed: "No se ha podido cargar el mapa. Recarga la página; tu borrador se conserva.",
 
   picture: "Imagen",
+  alt: "Descripción de la imagen",
+  altHelp: "Se lee en voz alta a quien no puede verla. No reveles la respuesta.",
   choosePicture: "Elegir una imagen",
   replacePicture: "Cambiar",
   takePhoto: "Hacer una foto",
@@ -169,6 +171,12 @@ export default {
   stopsCustom: "Este orden viene del YAML y difiere de tu lista de estaciones.",
   sortStops: "Usar el orden de la lista",
   offRouteCount: (stations) => `${counted(stations, "estación queda", "estaciones quedan")} fuera de la ruta.`,
+  loadAll: "Cargar todas las estaciones por adelantado",
+  loadsAllHelp:
+    "Los jugadores pueden responderlas sin cobertura. El orden es solo un consejo: también pueden leer las siguientes.",
+  loadsSomeHelp: "Si no, los jugadores sin cobertura tienen que parar tras las estaciones abiertas.",
+  needSignal: (names, more) =>
+    `Estas estaciones solo se abren con cobertura: ${names}${more > 0 ? ` y ${count(more)} más` : ""}.`,
   ahead: "Estaciones abiertas a la vez",
   aheadHelp: "Con 2, un acertijo difícil no bloquea a nadie.",
   last: "Meta",

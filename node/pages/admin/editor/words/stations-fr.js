@@ -124,6 +124,8 @@ export default {
   mapFailed: "La carte n’a pas pu être chargée. Rechargez la page\u00a0; votre brouillon est conservé.",
 
   picture: "Image",
+  alt: "Description de l’image",
+  altHelp: "Lue aux joueurs qui ne peuvent pas la voir. Ne révélez pas la réponse.",
   choosePicture: "Choisir une image",
   replacePicture: "Remplacer",
   takePhoto: "Prendre une photo",
@@ -173,6 +175,12 @@ export default {
   stopsCustom: "Cet ordre vient du YAML et diffère de votre liste d’étapes.",
   sortStops: "Reprendre l’ordre de la liste",
   offRouteCount: (stations) => `${counted(stations, "étape est", "étapes sont")} hors parcours.`,
+  loadAll: "Charger toutes les étapes à l’avance",
+  loadsAllHelp:
+    "Les joueurs peuvent y répondre sans réseau. L’ordre n’est qu’un conseil\u00a0: ils peuvent aussi lire la suite.",
+  loadsSomeHelp: "Sinon, les joueurs sans réseau doivent s’arrêter après les étapes ouvertes.",
+  needSignal: (names, more) =>
+    `Ces étapes ne s’ouvrent qu’avec du réseau\u00a0: ${names}${more > 0 ? ` et ${count(more)} de plus` : ""}.`,
   ahead: "Étapes ouvertes à la fois",
   aheadHelp: "Avec 2, une énigme difficile ne bloque personne.",
   last: "Arrivée",

@@ -92,6 +92,8 @@ export default {
       ],
     },
   },
+  noStreetMap:
+    "Dieser Server hat keine Straßenkarte. Setze jeden Ort, indem du dort stehst, oder füge Koordinaten ein.",
   farewell: "Danke fürs Mitspielen!",
   collect: "Zeige diesen Gutschein am Infostand.",
 };

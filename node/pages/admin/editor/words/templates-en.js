@@ -91,6 +91,7 @@ export default {
       ],
     },
   },
+  noStreetMap: "This server has no street map. Set each place by standing there, or paste its coordinates.",
   farewell: "Thank you for playing!",
   collect: "Show this voucher at the information desk.",
 };

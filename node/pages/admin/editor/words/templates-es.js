@@ -92,6 +92,7 @@ export default {
       ],
     },
   },
+  noStreetMap: "Este servidor no tiene callejero. Fija cada lugar estando allí, o pega sus coordenadas.",
   farewell: "¡Gracias por jugar!",
   collect: "Muestra este vale en el punto de información.",
 };

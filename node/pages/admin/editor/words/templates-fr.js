@@ -92,6 +92,7 @@ export default {
       ],
     },
   },
+  noStreetMap: "Ce serveur n’a pas de fond de carte. Placez chaque lieu en vous y rendant, ou collez ses coordonnées.",
   farewell: "Merci d’avoir joué\u00a0!",
   collect: "Présentez ce bon à l’accueil.",
 };
