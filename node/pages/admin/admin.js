@@ -10,6 +10,7 @@ import { Hunts } from "./hunts.js";
 import { UnconfirmedEnds } from "./day/closing.js";
 import { Outage } from "./outage.js";
 import { Dialog, Told, useDoer } from "./parts.js";
+import { discardAllKeptTeams } from "./day/kept-teams.js";
 import { PlayerPage } from "./day/player.js";
 import { Run } from "./day/run.js";
 import {
@@ -162,6 +163,7 @@ function Admin() {
   const [leaving, setLeaving] = useState(false);
   const leave = async () => {
     await discardAllDrafts();
+    discardAllKeptTeams();
     signOut();
     again();
   };

@@ -18,7 +18,7 @@ const TITLE_LENGTH_MAX = 60;
  */
 function duplicateOf(original, { hunt, title, code }) {
   const joining = original.join && { join: { ...original.join, code } };
-  const copy = setAt({ ...original, hunt, title, ...joining }, ["retired"], undefined);
+  const copy = setAt({ ...original, hunt, title, ...joining, solutions: undefined }, ["retired"], undefined);
   return original.route ? setAt(copy, ["route", "starts"], undefined) : copy;
 }
 

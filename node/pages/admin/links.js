@@ -1,15 +1,22 @@
 /** The addresses that an organiser hands out, and the reasons why they may not work on a phone. */
 import { html, useState } from "../vendor/preact.js";
+import { readLevel } from "./api.js";
+import { usePolled } from "./parts.js";
+import { organiserOf } from "./session.js";
 import { t } from "./team-rules.js";
 import { w } from "./words.js";
+import { LEVEL_TYPED_CODES, isGeneratedCode } from "../shared/join-link.js";
 import { isLoopback, publicUrl } from "../shared/public-url.js";
 import { QrCode } from "../shared/qr.js";
 
+const LEVEL_MS = 60_000;
+
 /**
- * The address of the player page. Its fragment may hold the join code (`j`), a token (`t`) or a treasure's code (`c`).
+ * The address of the player page. Its fragment may hold the join code (`j`), a token (`t`), a treasure's code (`c`) or
+ * the code that uncovers a question (`q`).
  *
  * @param {string} hunt
- * @param {"j" | "t" | "c"} [key]
+ * @param {"j" | "t" | "c" | "q"} [key]
  * @param {string} [secret]
  */
 export const playLink = (hunt, key, secret = "") =>
@@ -22,6 +29,38 @@ export const playLink = (hunt, key, secret = "") =>
  */
 export const joinLink = ({ hunt, join }) => (join.open ? playLink(hunt) : playLink(hunt, "j", join.code));
 
+/**
+ * The link on a team's card. Its code (`e`) still works in a later run that has kept the team, and its token does not.
+ *
+ * @param {string} hunt
+ * @param {import("./teams.js").Card} card
+ */
+export const cardLink = (hunt, { token, code }) => playLink(hunt, "t", token) + (code ? `&e=${code}` : "");
+
+/** An address as it is printed for typing. Browsers try HTTPS by themselves. */
+export const typedAddress = (url = publicUrl()) => url.replace(/^https:\/\//, "");
+
+/**
+ * Whether the hunt's code leads to it from the start page. Undefined until that is known.
+ *
+ * @param {Tree} file
+ */
+export function useEntersByCode({ join }) {
+  const { value: level, trouble } = usePolled(readLevel, LEVEL_MS, []);
+  if (level === undefined) return trouble && false;
+  return level >= LEVEL_TYPED_CODES && isGeneratedCode(join?.code ?? "");
+}
+
+/** @param {{ code?: string }} props A hunt's or a team's code, as it is to be shown. */
+export const TypedCode = ({ code }) =>
+  code &&
+  html`<p class="typed-code">
+    ${t.withoutCamera(typedAddress())} <b><code>${code}</code></b>
+  </p>`;
+
+/** An organiser cannot change the server's configuration. */
+const advice = () => (organiserOf() ? w.forOrganiser : w);
+
 const isPlainHttp = () => !isSecureContext || (publicUrl().startsWith("http:") && !isLoopback(publicUrl()));
 
 /**
@@ -30,9 +69,9 @@ const isPlainHttp = () => !isSecureContext || (publicUrl().startsWith("http:") &
  * @param {{ plane: string }} props
  */
 export const PositionNeedsHttps = ({ plane }) =>
-  plane === "geo" && isPlainHttp() && html`<p class="trouble">${w.needsHttps}</p>`;
+  plane === "geo" && isPlainHttp() && html`<p class="trouble">${advice().needsHttps}</p>`;
 
-export const OnlyThisMachine = () => isLoopback(publicUrl()) && html`<p class="advice">${w.onlyThisMachine}</p>`;
+export const OnlyThisMachine = () => isLoopback(publicUrl()) && html`<p class="advice">${advice().onlyThisMachine}</p>`;
 
 /**
  * A link as a QR code and as text, with the ways that this browser has to pass it on.

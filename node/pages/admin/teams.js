@@ -13,6 +13,7 @@ import { Silence, sleep } from "../shared/cluster.js";
 /**
  * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
  *             banned?: true, erased?: true, own_name?: true, joined_ms?: number }} Team
+ * @typedef {{ token: string, code?: string }} Card There is no `code` below level 13, or among more than 1000 players.
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
  */
 
@@ -22,6 +23,8 @@ const TRIES = 20;
 const EPOCH_WAIT_MS = 1_800_000;
 /** Keys tried for one team: 16 for each range of a cluster with 32. */
 const KEYS_MAX = 512;
+/** Requests for cards at a time. */
+const PARALLEL = 4;
 /** The page of a player who does not exist still has the current epoch. */
 const NOBODY = "00000000-0000-4000-8000-000000000000";
 
@@ -106,7 +109,7 @@ const currentEpoch = async (/** @type {string} */ id) =>
  * @param {number} earliest The list is of this epoch or a later one.
  * @returns {Promise<Team[]>}
  */
-async function listTeams(id, earliest) {
+export async function listTeams(id, earliest) {
   const epoch = Math.max(earliest, await currentEpoch(id));
   await awaitList(id, epoch);
   /** @type {Team[]} */
@@ -120,6 +123,32 @@ async function listTeams(id, earliest) {
     cursor = page.next_cursor ?? "";
   } while (cursor);
   return teams;
+}
+
+/**
+ * A player's current card. It revokes nothing.
+ *
+ * @param {string} id
+ * @param {string} player
+ * @returns {Promise<Card>}
+ */
+export const readCard = async (id, player) =>
+  (await persist(() => send("PUT", `/v1/hunts/${id}/players/${player}/token?keep=true`, {}))).value;
+
+/**
+ * @param {string} id
+ * @param {string[]} players
+ * @param {() => boolean} [isStale]
+ * @returns {Promise<Map<string, Card>>}
+ */
+export async function readCards(id, players, isStale = () => false) {
+  const cards = new Map();
+  const left = [...players];
+  const work = async () => {
+    for (let next; !isStale() && (next = left.pop());) cards.set(next, await readCard(id, next));
+  };
+  await Promise.all(Array.from({ length: PARALLEL }, work)).finally(() => left.splice(0));
+  return cards;
 }
 
 /** Nobody keeps the key: the card's token is the only way to play as the team. */
@@ -209,6 +238,33 @@ async function run(id, names, report) {
   return teams;
 }
 
+/**
+ * Enters the teams of an earlier run with their old tokens, so that their codes work again. Idempotent.
+ *
+ * @param {string} id
+ * @param {{ name: string, token: string }[]} kept
+ * @param {(job: Job) => void} report
+ */
+export async function reenterTeams(id, kept, report) {
+  const { hunt } = await persist(() => read(id));
+  if (!hunt?.join) throw new Error(hunt ? t.needsJoin : t.noHunt);
+  // Until the newest version is active, a team could play before the lobby, or at the wrong station.
+  await awaitList(id, epochBefore(hunt));
+  /** @type {Team[]} */
+  const teams = [];
+  for (const { name, token } of kept) {
+    report({ step: "creating", done: teams.length, of: kept.length });
+    try {
+      const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, { token, name }));
+      teams.push({ player: value.player, name, found: [], won: [] });
+    } catch (error) {
+      // It was removed after an earlier attempt had entered it.
+      if (/** @type {Refusal} */ (error).code !== "unknown_player") throw error;
+    }
+  }
+  afterJob.set(id, { teams, epoch: await currentEpoch(id) });
+}
+
 /** @type {Map<string, Job>} */
 const jobs = new Map();
 /** @type {Set<() => void>} */
@@ -217,16 +273,19 @@ const watchers = new Set();
 let queue = Promise.resolve();
 
 /**
+ * Runs a job that changes a hunt's teams. `useTeamJob` has its progress.
+ *
+ * @template T
  * @param {string} id
- * @param {string[] | undefined} names
+ * @param {(report: (job: Job) => void) => Promise<T>} work
  */
-function enqueue(id, names) {
+export function enqueue(id, work) {
   const report = (/** @type {Job} */ job) => {
     jobs.set(id, job);
     watchers.forEach((redraw) => redraw());
   };
   if (!jobs.get(id)?.step) report({ step: "listing" });
-  const result = queue.then(() => run(id, names, report));
+  const result = queue.then(() => work(report));
   queue = result.then(
     () => report({}),
     (trouble) => report({ trouble }),
@@ -246,11 +305,11 @@ function enqueue(id, names) {
 export async function addTeams(id, names) {
   const fault = checkTeamNames(names);
   if (fault) throw new Error(fault);
-  return names.length === 0 ? [] : enqueue(id, names.map(collapseSpaces));
+  return names.length === 0 ? [] : enqueue(id, (report) => run(id, names.map(collapseSpaces), report));
 }
 
 /** Gives a start to every team that needs one, whoever created it. */
-export const spreadTeams = (/** @type {string} */ id) => enqueue(id, undefined);
+export const spreadTeams = (/** @type {string} */ id) => enqueue(id, (report) => run(id, undefined, report));
 
 /**
  * The progress of this page's `addTeams`, or why its last one failed.

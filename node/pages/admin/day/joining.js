@@ -1,7 +1,7 @@
 /** The Joining card: the link with which players join, or why they cannot and how to change that. */
 import { html, useState } from "../../vendor/preact.js";
 import { amend } from "./ending.js";
-import { SharedLink, joinLink } from "../links.js";
+import { SharedLink, TypedCode, joinLink, useEntersByCode } from "../links.js";
 import { Dialog } from "../parts.js";
 import { t } from "../team-rules.js";
 import { currentTeams } from "../teams.js";
@@ -79,16 +79,19 @@ export const StillOpen = (day) =>
 /** @param {Day} day */
 function Link({ hunt, file }) {
   const { code, open } = file.join;
+  const entersByCode = useEntersByCode(file);
   const screen = withJoinCode(`${BASE_PATH}/screen/${hunt.hunt}`, code);
   const early = hunt.lobby ? t.inLobby : t.early(moment(hunt.opens_at_ms ?? 0));
   return html`<${SharedLink} link=${joinLink(file)} label=${w.playLink} title=${hunt.title ?? hunt.hunt}>
       <a class="button" href=${`#/hunt/${hunt.hunt}/poster`}>${t.printPoster}</a>
     <//>
     ${
-      !open &&
-      html`<p>
-        ${t.huntCode} <b><code>${readableCode(code)}</code></b>
-      </p>`
+      entersByCode
+        ? html`<${TypedCode} code=${readableCode(code)} />`
+        : !open &&
+          html`<p>
+            ${t.huntCode} <b><code>${readableCode(code)}</code></b>
+          </p>`
     }
     <p class="links">
       <a href=${joinLink(file)} target="_blank" rel="noopener">${w.play}</a>

@@ -1,20 +1,21 @@
 /** The Run again card, which follows the export: it replaces the hunt by a run without players or scores. */
 import { html, useState } from "../../vendor/preact.js";
 import { changeHunt, readInfo, readLevel } from "../api.js";
-import { amend, readClockAhead } from "./ending.js";
+import { discardKeptTeams, pendingTeams, restoreTeams, saveTeams, setUpRun } from "./kept-teams.js";
 import { versionsOf } from "../lists.js";
-import { Dialog, usePolled } from "../parts.js";
+import { Dialog, Trouble, usePolled } from "../parts.js";
 import { read } from "../publish.js";
 import { rescueWords } from "./rescue-words.js";
 import { reuseWords as w } from "../reuse-words.js";
-import { lobbyKeys } from "./start-rules.js";
-import { persist } from "../teams.js";
+import { TEAMS_MAX } from "../team-rules.js";
 import { moment, w as admin } from "../words.js";
-import { isFrozen, phaseOf } from "../../shared/hunt-model.js";
+import { Silence } from "../../shared/cluster.js";
+import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 
 /** @typedef {import("./day.js").Hunt} Hunt */
 
 const LEVEL_LOBBY = 12;
+const LEVEL_KEPT_TEAMS = 13;
 const OFFER_MS = 60_000;
 
 /**
@@ -36,57 +37,82 @@ async function runAgain({ hunt: id, first_epoch }) {
 }
 
 /**
- * Whether a lobby is possible, and whether this run had one. Start now removes it, so only an earlier version tells.
+ * What the new run can have, and whether this run had a lobby. Start now removes it, so only an earlier version tells.
+ *
  * @param {Hunt} hunt
  */
-async function readLobbyOffer({ hunt: id, join }) {
-  if (!join || (await readLevel()) < LEVEL_LOBBY) return { possible: false, had: false };
-  for await (const version of versionsOf(id)) if (version.lobby) return { possible: true, had: true };
-  return { possible: true, had: false };
+async function readOffer({ hunt: id, join }) {
+  const level = join ? await readLevel() : 0;
+  const offer = { lobby: level >= LEVEL_LOBBY, teams: level >= LEVEL_KEPT_TEAMS, hadLobby: false };
+  if (offer.lobby) for await (const version of versionsOf(id)) if (version.lobby) return { ...offer, hadLobby: true };
+  return offer;
 }
 
-/**
- * It follows the new run, so that a refused Run again leaves the old one as it was. Resolves to whether the hunt is
- * still over.
- *
- * @param {string} id
- */
-async function enterLobby(id) {
-  const now = Date.now() + (await readClockAhead(id));
-  const { before } = await persist(() => amend(id, (file) => lobbyKeys(file, now)));
-  return Date.parse(lobbyKeys(before, now).closes_at) <= now;
-}
+/** It has no default: keeping the teams saves printing, and lets the last class in. */
+const TeamsChoice = () =>
+  html`<fieldset class="keep-teams">
+    <legend>${w.teams}</legend>
+    ${
+      /** @type {const} */ (["keep", "delete"]).map(
+        (choice) =>
+          html`<label class="tick">
+              <input type="radio" name="teams" value=${choice} required aria-describedby="teams-${choice}" />
+              ${w.teamChoices[choice]}
+            </label>
+            <p class="quiet" id="teams-${choice}">${w.teamHelps[choice]}</p>`,
+      )
+    }
+  </fieldset>`;
 
 /** @param {Day & { close: () => void }} props */
-function Confirm({ hunt, again, doer, close }) {
+function Confirm({ hunt, file, board, again, doer, close }) {
   const now = Date.now();
   const over = phaseOf(hunt, now) === "over";
-  const { value: offer, trouble } = usePolled(() => readLobbyOffer(hunt), OFFER_MS, []);
+  const { value: offer, trouble } = usePolled(() => readOffer(hunt), OFFER_MS, []);
+  const [saving, setSaving] = useState(false);
+  const asksTeams = offer?.teams && file.look?.teams && (board?.players ?? 0) <= TEAMS_MAX;
   const act = async (/** @type {FormData} */ fields) => {
-    const response = await runAgain(hunt);
-    const lobby = fields.has("lobby") || hunt.lobby;
+    const lobby = fields.has("lobby") || hunt.lobby === true;
+    const keep = fields.get("teams") === "keep";
+    if (keep && pendingTeams(hunt)) throw new Error(w.restoreFirst);
+    setSaving(keep);
+    if (keep) await saveTeams({ hunt, file }, lobby).finally(() => setSaving(false));
+    else discardKeptTeams(hunt.hunt);
+    const response = await runAgain(hunt).catch((error) => {
+      // Without a response, the new run may have begun.
+      if (!(error instanceof Silence)) discardKeptTeams(hunt.hunt);
+      throw error;
+    });
     // The new run closes this dialog, which therefore cannot show a later error.
     try {
-      const needsTimes = lobby ? await enterLobby(hunt.hunt) : over || isFrozen(hunt, now);
+      if (keep) restoreTeams(hunt.hunt, doer);
+      else await setUpRun(hunt.hunt, { lobby, starts: {} });
       await again();
-      doer.tell(needsTimes ? w.startedNeedsTimes : lobby ? rescueWords.isWaiting : w.started, undefined, response);
+      const needsTimes = !lobby && (over || isFrozen(hunt, now));
+      const started = keep ? w.restoringTeams : lobby ? rescueWords.isWaiting : w.started;
+      doer.tell(needsTimes ? w.startedNeedsTimes : started, undefined, response);
       location.hash = needsTimes ? `#/edit/${hunt.hunt}/times` : `#/hunt/${hunt.hunt}/invite`;
     } catch (error) {
       doer.fail(new Error(`${rescueWords.noLobby} (${/** @type {Error} */ (error).message})`));
     }
   };
-  const ready = offer !== undefined || trouble !== undefined;
+  // Deleting the teams must not become the only choice because a request failed.
+  const ready = offer !== undefined || (trouble !== undefined && !file.look?.teams);
   return html`<${Dialog} title=${w.confirmTitle} label=${w.runAgain} danger ...${{ ready, close, act }}>
     ${!over && html`<p class="caution">${w.notOver}</p>`}
-    <p><strong>${admin.noWayBack}</strong> ${w.confirmHelp}</p>
+    ${isLate(hunt, now) && html`<p class="caution">${w.stillLate}</p>`}
+    <p><strong>${admin.noWayBack}</strong> ${asksTeams ? w.confirmTeamsHelp : w.confirmHelp}</p>
+    ${asksTeams && html`<${TeamsChoice} />`}
     <label class="tick"><input type="checkbox" required /> ${w.exported}</label>
     ${
-      offer?.possible &&
+      offer?.lobby &&
       !hunt.lobby &&
       html`<label class="tick">
-        <input type="checkbox" name="lobby" defaultChecked=${offer.had} /> ${rescueWords.waitAgain}
+        <input type="checkbox" name="lobby" defaultChecked=${offer.hadLobby} /> ${rescueWords.waitAgain}
       </label>`
     }
+    <p role="status">${saving && w.savingTeams}</p>
+    ${!ready && html`<${Trouble} trouble=${trouble} />`}
   <//>`;
 }
 

@@ -4,6 +4,7 @@ import { AnswerSheet } from "./answer-sheet.js";
 import { Frame } from "./day.js";
 import { Export } from "./export.js";
 import { Invite } from "./invite.js";
+import { KeptTeams } from "./kept-teams.js";
 import { Progress } from "./progress.js";
 import { ProjectedLobby } from "./ready.js";
 import { reuseWords } from "../reuse-words.js";
@@ -52,10 +53,10 @@ export function Run({ id, section = "", code = "", doer }) {
       <${PageIdentity} id=${id} />
     </div>`;
   const body = (/** @type {import("./day.js").Day} */ day) =>
-    html`<${Section}
-      key=${`${link === "progress" ? link : section} ${code} ${day.hunt.first_epoch}`}
-      ...${{ ...day, only, code }}
-      byStation=${name === "stations"}
-    />`;
+    html`<${KeptTeams} ...${day} /><${Section}
+        key=${`${link === "progress" ? link : section} ${code} ${day.hunt.first_epoch}`}
+        ...${{ ...day, only, code }}
+        byStation=${name === "stations"}
+      />`;
   return html`<${Frame} section=${link} ...${{ id, doer, heading, body }} />`;
 }

@@ -2,10 +2,11 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { Joining } from "./joining.js";
-import { OnlyThisMachine, joinLink, playLink } from "../links.js";
+import { OnlyThisMachine, cardLink, joinLink, playLink, typedAddress, useEntersByCode } from "../links.js";
 import { Trouble } from "../parts.js";
-import { TeamStatus, firstTitleOf, readToken, useTeams } from "./team-list.js";
+import { TeamStatus, firstTitleOf, useTeams } from "./team-list.js";
 import { t } from "../team-rules.js";
+import { readCards } from "../teams.js";
 import { w } from "../words.js";
 import { paletteOf } from "../../shared/colour.js";
 import { Logo } from "../../shared/logo.js";
@@ -21,8 +22,6 @@ import { LANGUAGES, language } from "../../shared/words.js";
  */
 
 const PAGE_CARDS = 6;
-/** Requests for tokens at a time. */
-const PARALLEL = 4;
 
 /**
  * What `load` resolves to for the present inputs.
@@ -89,11 +88,12 @@ const paginate = (cards, perPage = PAGE_CARDS) =>
     (_, page) => html`<div class="paper">${cards.slice(page * perPage, (page + 1) * perPage)}</div>`,
   );
 
-const addressOf = (/** @type {string} */ hunt) => playLink(hunt).replace(/^https:\/\//, "");
+const addressOf = (/** @type {string} */ hunt) => typedAddress(playLink(hunt));
 
 /** @param {Day} day */
 export function Poster(day) {
   const { hunt, file } = day;
+  const entersByCode = useEntersByCode(file);
   if (!file.join || file.join.closed) return html`<${Joining} ...${day} />`;
   /** @type {Pages} */
   const pages = (words, head) =>
@@ -103,31 +103,20 @@ export function Poster(day) {
         <p class="welcome" dir="auto">${file.look?.welcome}</p>
         <h3>${file.look?.teams ? words.joinAsTeam : words.join}</h3>
         <${QrCode} text=${joinLink(file)} label=${words.qrCode} />
-        <p>${words.orOpen} <b>${addressOf(hunt.hunt)}</b></p>
-        ${!file.join.open && html`<p>${words.andEnter} <code>${readableCode(file.join.code)}</code></p>`}
+        <p>${words.orOpen} <b>${entersByCode ? typedAddress() : addressOf(hunt.hunt)}</b></p>
+        ${(entersByCode || !file.join.open) && html`<p>${words.andEnter} <code>${readableCode(file.join.code)}</code></p>`}
       </article>
     </div>`;
-  return html`<${Sheet} ...${day} title=${t.poster} help=${t.posterHelp} pages=${pages} />`;
+  return html`<${Sheet}
+    ...${day}
+    title=${t.poster}
+    help=${t.posterHelp}
+    pages=${entersByCode === undefined ? undefined : pages}
+  />`;
 }
 
 /**
- * @param {string} hunt
- * @param {string[]} players
- * @param {() => boolean} isStale
- * @returns {Promise<Map<string, string>>}
- */
-async function readTokens(hunt, players, isStale) {
-  const tokens = new Map();
-  const left = [...players];
-  const work = async () => {
-    for (let next; !isStale() && (next = left.pop());) tokens.set(next, await readToken(hunt, next));
-  };
-  await Promise.all(Array.from({ length: PARALLEL }, work)).finally(() => left.splice(0));
-  return tokens;
-}
-
-/**
- * A card's link for typing. Every other group of the token is bold: gaps would be typed as spaces.
+ * The link of a card that has no code. Every other group of the token is bold: gaps would be typed as spaces.
  *
  * @param {{ hunt: string, token: string }} props
  */
@@ -138,24 +127,32 @@ const TypedLink = ({ hunt, token }) =>
   </p>`;
 
 /**
- * @param {{ file: Tree, team: { player: string, name?: string }, token: string, words: Words, head: () => unknown }} props
+ * @param {{ file: Tree, team: { player: string, name?: string }, card: import("../teams.js").Card,
+ *           words: Words, head: () => unknown }} props
  */
-function TeamCard({ file, team: { player, name = player.slice(0, 4) }, token, words, head }) {
+function TeamCard({ file, team: { player, name = player.slice(0, 4) }, card, words, head }) {
   const first = firstTitleOf(file, player);
   return html`<article>
     ${head()}
     <h3 class=${name.length > 22 ? "long" : ""} dir="auto">${name}</h3>
     <div class="scan">
-      <${QrCode} text=${playLink(file.hunt, "t", token)} label=${words.qrCode} />
+      <${QrCode} text=${cardLink(file.hunt, card)} label=${words.qrCode} />
       <div>
         ${first && html`<p class="first">${words.firstStation} <bdi>${first}</bdi></p>`}
         <p>${words.scanTeam}</p>
       </div>
     </div>
-    <div>
-      <p class="fine">${words.orType}</p>
-      <${TypedLink} hunt=${file.hunt} token=${token} />
-    </div>
+    ${
+      card.code
+        ? html`<div class="typed">
+            <p class="fine">${words.noCamera} <b>${typedAddress()}</b> ${words.andEnterTeam}</p>
+            <code>${card.code}</code>
+          </div>`
+        : html`<div>
+            <p class="fine">${words.orType}</p>
+            <${TypedLink} hunt=${file.hunt} token=${card.token} />
+          </div>`
+    }
   </article>`;
 }
 
@@ -170,25 +167,20 @@ export function TeamCards(day) {
   /** @type {{ player: string, name?: string }[]} */
   const teams = only ? (one.value ?? []) : state.teams;
   const players = ready ? teams.map((team) => team.player) : [];
-  const { value: tokens, trouble } = useLoaded((isStale) => readTokens(id, players, isStale), players);
+  const { value: cards, trouble } = useLoaded((isStale) => readCards(id, players, isStale), players);
   /** @type {Pages} */
   const pages = (words, head) =>
     paginate(
       teams.map(
         (team) =>
-          html`<${TeamCard} key=${team.player} ...${{ file, team, words, head }} token=${tokens?.get(team.player)} />`,
+          html`<${TeamCard} key=${team.player} ...${{ file, team, words, head }} card=${cards?.get(team.player)} />`,
       ),
     );
   const failed = trouble ?? one.trouble;
   const none = ready && !only && teams.length === 0;
-  return html`<${Sheet}
-    ...${day}
-    title=${t.teamCards}
-    help=${t.teamSheetHelp}
-    pages=${tokens?.size ? pages : undefined}
-  >
+  return html`<${Sheet} ...${day} title=${t.teamCards} help=${t.teamSheetHelp} pages=${cards?.size ? pages : undefined}>
     <${TeamStatus} hunt=${id} ...${state} trouble=${failed ?? state.trouble} />
-    <p role="status" class="quiet">${none ? w.nobodyFound : ready && !tokens && !failed && t.preparing}</p>
+    <p role="status" class="quiet">${none ? w.nobodyFound : ready && !cards && !failed && t.preparing}</p>
   <//>`;
 }
 
@@ -198,8 +190,10 @@ export function TeamCards(day) {
  * @param {Tree} file
  * @param {Tree} treasure
  */
-const isPublic = ({ route }, { id, one_of, requires = [] }) =>
-  !route?.stations.includes(id) && route?.last !== id && !one_of && requires.length === 0;
+function isPublic({ route }, { id, one_of, requires = [] }) {
+  const opensLater = route?.last === id || (route?.stations.includes(id) && !(route.ahead >= route.stations.length));
+  return !opensLater && !one_of && requires.length === 0;
+}
 
 /**
  * The treasures that have a card, in the order of the cards' numbers.
@@ -207,7 +201,7 @@ const isPublic = ({ route }, { id, one_of, requires = [] }) =>
  * @param {Tree} file
  * @returns {Tree[]}
  */
-export const codedOf = (file) => file.treasures.filter((/** @type {Tree} */ one) => one.code);
+export const codedOf = (file) => file.treasures.filter((/** @type {Tree} */ one) => one.code ?? one.scan);
 
 export const groupedCode = (/** @type {string} */ code) => code.replace(/.{4}(?!$)/g, "$& ");
 
@@ -218,7 +212,7 @@ const CardKey = ({ file }) =>
     <p>${t.keyHelp}</p>
     <ol role="list">
       ${codedOf(file).map(
-        ({ id, title, hint, code }, i) =>
+        ({ id, title, hint, scan, code = scan }, i) =>
           html`<li>
             <b>${i + 1}</b><bdi>${stationTitle(id, title ?? hint, file)}</bdi><code>${groupedCode(code)}</code>
           </li>`,
@@ -236,13 +230,16 @@ export function CodeCards(day) {
   const pages = (words, head) => [
     paginate(
       coded.map(
-        (one, i) =>
-          html`<article key=${one.id} class=${large ? "coded poster" : "coded"}>
+        ({ id, scan, code = scan }, i) =>
+          html`<article key=${id} class=${large ? "coded poster" : "coded"}>
             ${head()}
-            <h3 class="long" dir="auto">${titleOn(one) ?? words.numbered(i + 1)}</h3>
-            <${QrCode} text=${playLink(hunt.hunt, "c", one.code)} label=${words.qrCode} level="Q" />
-            <code class=${one.code.length > 16 ? "long" : ""}>${groupedCode(one.code)}</code>
-            <p>${words.scanCode} ${file.join?.open && html`<b class="address">${addressOf(hunt.hunt)}</b>`}</p>
+            <h3 class="long" dir="auto">${titleOn(coded[i]) ?? words.numbered(i + 1)}</h3>
+            <${QrCode} text=${playLink(hunt.hunt, scan ? "q" : "c", code)} label=${words.qrCode} level="Q" />
+            <code class=${code.length > 16 ? "long" : ""}>${groupedCode(code)}</code>
+            <p>
+              ${scan ? words.scanQuestion : words.scanCode}
+              ${file.join?.open && html`<b class="address">${addressOf(hunt.hunt)}</b>`}
+            </p>
           </article>`,
       ),
       large ? 1 : PAGE_CARDS,

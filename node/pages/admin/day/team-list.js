@@ -2,7 +2,7 @@
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { Places, StillOpen } from "./joining.js";
-import { SharedLink, playLink } from "../links.js";
+import { SharedLink, TypedCode, cardLink } from "../links.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
 import { RemoveTeam } from "./remove-team.js";
 import { nounOf } from "./rescue.js";
@@ -19,7 +19,7 @@ import {
   readTeamNames,
   t,
 } from "../team-rules.js";
-import { addTeams, currentTeams, epochBefore, persist, spreadTeams, useTeamJob } from "../teams.js";
+import { addTeams, currentTeams, epochBefore, readCard, spreadTeams, useTeamJob } from "../teams.js";
 import { number } from "../words.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
@@ -33,14 +33,13 @@ const SHOWN = 12;
 const TOKEN_MS = 30_000;
 
 /**
- * A player's current token. It revokes nothing.
+ * The sheets of release 0.4.0 import it.
  *
  * @param {string} hunt
  * @param {string} player
  * @returns {Promise<string>}
  */
-export const readToken = async (hunt, player) =>
-  (await persist(() => send("PUT", `/v1/hunts/${hunt}/players/${player}/token?keep=true`, {}))).value.token;
+export const readToken = async (hunt, player) => (await readCard(hunt, player)).token;
 
 /**
  * The teams by name, and whether their cards may be handed out: once the hunt is open, a team that scans its card before
@@ -121,7 +120,7 @@ function AddTeams({ hunt, kept, keep, close }) {
  * @param {{ hunt: Day["hunt"], team: { player: string, name?: string }, close: () => void }} props
  */
 export function Card({ hunt, team, close }) {
-  const { value: token, trouble, again } = usePolled(() => readToken(hunt.hunt, team.player), TOKEN_MS, []);
+  const { value: card, trouble, again } = usePolled(() => readCard(hunt.hunt, team.player), TOKEN_MS, []);
   const [step, setStep] = useState("");
   const name = team.name ?? team.player.slice(0, 8);
   if (step === "asked") {
@@ -147,11 +146,11 @@ export function Card({ hunt, team, close }) {
     <p>${step === "replaced" ? html`<strong>${t.isReplaced}</strong>` : t.cardHelp}</p>
     <${Trouble} trouble=${trouble} />
     ${
-      token &&
+      card &&
       !trouble &&
-      html`<${SharedLink} link=${playLink(hunt.hunt, "t", token)} label=${t.cardLink} title=${name}>
-        <button type="button" onClick=${() => setStep("asked")}>${t.lostCard}…</button>
-      <//>`
+      html`<${SharedLink} link=${cardLink(hunt.hunt, card)} label=${t.cardLink} title=${name}>
+          <button type="button" onClick=${() => setStep("asked")}>${t.lostCard}…</button> <//
+        ><${TypedCode} code=${card.code} />`
     }
   <//>`;
 }

@@ -59,6 +59,7 @@ export default {
   limit: "Höchstzahl der Spieler oder Teams",
   quota: (max) => `Dein Organisationslink erlaubt bis zu ${count(max)}.`,
   isRaised: "Höchstzahl erhöht.",
+  withoutCamera: (address) => `Ohne Kamera: Öffne ${address} und gib diesen Code ein:`,
   huntCode: "Code der Suche:",
   qrCodeOf: (link) => `QR-Code: ${link}`,
   share: "Teilen",

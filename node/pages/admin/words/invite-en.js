@@ -59,6 +59,7 @@ export default {
   limit: "Most players or teams",
   quota: (/** @type {number} */ max) => `Your organiser link allows up to ${count(max)}.`,
   isRaised: "Limit raised.",
+  withoutCamera: (/** @type {string} */ address) => `Without a camera, open ${address} and enter`,
   huntCode: "Hunt code:",
   qrCodeOf: (/** @type {string} */ link) => `QR code: ${link}`,
   share: "Share",

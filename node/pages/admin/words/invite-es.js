@@ -58,6 +58,7 @@ export default {
   limit: "Máximo de participantes o equipos",
   quota: (max) => `Tu enlace de organización permite hasta ${count(max)}.`,
   isRaised: "Límite aumentado.",
+  withoutCamera: (address) => `Sin cámara, abre ${address} y escribe`,
   huntCode: "Código de la búsqueda:",
   qrCodeOf: (link) => `Código QR: ${link}`,
   share: "Compartir",

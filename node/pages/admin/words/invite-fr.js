@@ -59,6 +59,7 @@ export default {
   limit: "Nombre maximal de joueurs ou d’équipes",
   quota: (max) => `Votre lien d’organisation en autorise jusqu’à ${count(max)}.`,
   isRaised: "Limite augmentée.",
+  withoutCamera: (address) => `Sans caméra, ouvrez ${address} et saisissez`,
   huntCode: "Code de la chasse\u00a0:",
   qrCodeOf: (link) => `QR code\u00a0: ${link}`,
   share: "Partager",

@@ -1,17 +1,33 @@
 /** The texts for running a hunt again and duplicating it in German. */
+import { count } from "../../shared/words.js";
 
 /** @type {typeof import("./reuse-en.js").default} */
 export default {
   runAgain: "Neu starten",
   help: "Nutze diese Suche mit einer anderen Klasse oder Gruppe. Lade vorher oben die Ergebnisse herunter.",
   kept: "Stationen, Bilder, Links, der Code der Suche und gedruckte Stationskarten bleiben gleich.",
-  deleted:
-    "Alle Spieler, Teams und Punkte werden gelöscht. Teamkarten werden ungültig: Lege die Teams neu an und drucke ihre Karten.",
+  deleted: "Alle Spieler und Punkte werden gelöscht, auch die Teams und ihre Karten, wenn du sie nicht behältst.",
   endStays: (time) => `Die Zeiten bleiben, bis du neue veröffentlichst. Eingestelltes Ende: ${time}.`,
   staysClosed: "Die Anmeldung bleibt geschlossen, bis du sie öffnest.",
   confirmTitle: "Ergebnisse löschen und neu starten?",
   confirmHelp: "Alle Spieler, Teams, Punkte und Gewinner werden gelöscht, und alle müssen sich neu anmelden.",
+  confirmTeamsHelp: "Alle Punkte, Funde und Gewinner werden gelöscht.",
+  teams: "Teams",
+  teamChoices: { keep: "Teams und ihre Karten behalten", delete: "Teams löschen" },
+  teamHelps: {
+    keep: "Gib der nächsten Gruppe dieselben Karten. Wer sich den Code oder den Link einer Karte notiert hat, kann als dieses Team spielen.",
+    delete: "Alle Teamkarten werden ungültig. Lege die Teams neu an und drucke ihre Karten.",
+  },
+  savingTeams: "Die Teams werden gesichert. Das dauert einige Sekunden.",
+  restoringTeams: "Die Ergebnisse sind gelöscht. Lass diese Seite offen, bis die Teams wieder da sind.",
+  teamsRestored: (teams) => `Behaltene Teams: ${count(teams)}. Ihre Karten gelten wieder.`,
+  teamsPending: (teams) =>
+    `Die Teams des letzten Durchgangs (${count(teams)}) sind in diesem Browser gesichert, aber noch nicht alle wieder da.`,
+  restoreTeams: "Teams wiederherstellen",
+  discardTeams: "Verwerfen",
+  restoreFirst: "Stelle zuerst die Teams des letzten Durchgangs wieder her oder verwirf sie.",
   notOver: "Die Suche ist nicht beendet. Vielleicht sind noch Spieler unterwegs.",
+  stillLate: "Die Suche wartet noch auf Telefone ohne Empfang. Ihre Antworten gingen verloren.",
   exported: "Ich habe die Ergebnisse heruntergeladen oder brauche sie nicht",
   started: "Die Suche ist bereit für neue Spieler.",
   startedNeedsTimes: "Die Ergebnisse sind gelöscht. Veröffentliche neue Zeiten, damit neue Spieler starten können.",

@@ -1,15 +1,32 @@
 /** The texts for running a hunt again and duplicating it in English. */
+import { count } from "../../shared/words.js";
 
 export default {
   runAgain: "Run again",
   help: "Use this hunt with another class or group. Download the results above first.",
   kept: "The stations, pictures, links, hunt code and printed station cards stay the same.",
-  deleted: "All players, teams and scores are deleted. Team cards stop working, so create and print teams again.",
+  deleted: "All players and scores are deleted. Teams and their cards are deleted too, unless you choose to keep them.",
   endStays: (/** @type {string} */ time) => `The times stay until you publish new ones. The end is set to ${time}.`,
   staysClosed: "Joining stays closed until you open it.",
   confirmTitle: "Delete the results and run again?",
   confirmHelp: "All players, teams, scores and prize winners are deleted, and everyone has to join again.",
+  confirmTeamsHelp: "All scores, finds and prize winners are deleted.",
+  teams: "Teams",
+  teamChoices: { keep: "Keep the teams and their cards", delete: "Delete the teams" },
+  teamHelps: {
+    keep: "Hand the same cards to the next group. Anyone who has noted a card's code or kept its link can play as that team.",
+    delete: "All team cards stop working. Add teams and print their cards again.",
+  },
+  savingTeams: "Saving the teams. This takes a few seconds.",
+  restoringTeams: "The results are deleted. Keep this page open until the teams are back.",
+  teamsRestored: (/** @type {number} */ teams) => `Teams kept: ${count(teams)}. Their cards work again.`,
+  teamsPending: (/** @type {number} */ teams) =>
+    `The teams of the last run (${count(teams)}) are saved in this browser, but not all are back yet.`,
+  restoreTeams: "Restore the teams",
+  discardTeams: "Discard",
+  restoreFirst: "First restore or discard the teams of the last run.",
   notOver: "The hunt has not ended. Players may still be out looking.",
+  stillLate: "The hunt is still waiting for phones without a signal. Their answers would be lost.",
   exported: "I have downloaded the results, or do not need them",
   started: "The hunt is ready for new players.",
   startedNeedsTimes: "The results are deleted. Set new times and publish them, so that new players can start.",

@@ -1,4 +1,5 @@
 /** The texts for running a hunt again and duplicating it in Spanish. */
+import { count } from "../../shared/words.js";
 
 /** @type {typeof import("./reuse-en.js").default} */
 export default {
@@ -6,12 +7,28 @@ export default {
   help: "Usa esta búsqueda con otra clase u otro grupo. Descarga antes los resultados de arriba.",
   kept: "Las estaciones, las imágenes, los enlaces, el código de la búsqueda y las tarjetas de estación impresas no cambian.",
   deleted:
-    "Se eliminan los jugadores, los equipos y los puntos. Las tarjetas de equipo dejan de funcionar: crea los equipos e imprímelas de nuevo.",
+    "Se eliminan los jugadores y los puntos. También los equipos y sus tarjetas, salvo que decidas conservarlos.",
   endStays: (time) => `Los horarios se mantienen hasta que publiques otros. Fin fijado: ${time}.`,
   staysClosed: "La inscripción sigue cerrada hasta que la abras.",
   confirmTitle: "¿Eliminar los resultados y repetir?",
   confirmHelp: "Se eliminan los jugadores, los equipos, los puntos y los ganadores, y todos deben unirse de nuevo.",
+  confirmTeamsHelp: "Se eliminan los puntos, los hallazgos y los ganadores.",
+  teams: "Equipos",
+  teamChoices: { keep: "Conservar los equipos y sus tarjetas", delete: "Eliminar los equipos" },
+  teamHelps: {
+    keep: "Da las mismas tarjetas al siguiente grupo. Quien haya anotado el código de una tarjeta o guardado su enlace podrá jugar como ese equipo.",
+    delete: "Las tarjetas de equipo dejan de funcionar. Crea los equipos e imprímelas de nuevo.",
+  },
+  savingTeams: "Guardando los equipos. Tarda unos segundos.",
+  restoringTeams: "Se han eliminado los resultados. Deja esta página abierta hasta que vuelvan los equipos.",
+  teamsRestored: (teams) => `Equipos conservados: ${count(teams)}. Sus tarjetas vuelven a funcionar.`,
+  teamsPending: (teams) =>
+    `Los equipos de la última partida (${count(teams)}) están guardados en este navegador, pero aún no han vuelto todos.`,
+  restoreTeams: "Restaurar los equipos",
+  discardTeams: "Descartar",
+  restoreFirst: "Primero restaura o descarta los equipos de la última partida.",
   notOver: "La búsqueda no ha terminado. Puede que aún haya jugadores buscando.",
+  stillLate: "La búsqueda aún espera a los teléfonos sin cobertura. Sus respuestas se perderían.",
   exported: "Ya tengo los resultados o no los necesito",
   started: "La búsqueda está lista para nuevos jugadores.",
   startedNeedsTimes: "Los resultados se han eliminado. Publica nuevos horarios para que se pueda empezar a jugar.",

@@ -1,4 +1,5 @@
 /** The texts for running a hunt again and duplicating it in French. */
+import { count } from "../../shared/words.js";
 
 /** @type {typeof import("./reuse-en.js").default} */
 export default {
@@ -6,12 +7,28 @@ export default {
   help: "Réutilisez cette chasse avec une autre classe ou un autre groupe. Téléchargez d’abord les résultats ci-dessus.",
   kept: "Les étapes, les images, les liens, le code de la chasse et les cartes d’étape imprimées restent les mêmes.",
   deleted:
-    "Les joueurs, les équipes et les scores sont supprimés. Les cartes d’équipe cessent de fonctionner\u00a0: recréez les équipes et imprimez leurs cartes.",
+    "Les joueurs et les scores sont supprimés. Les équipes et leurs cartes aussi, sauf si vous choisissez de les garder.",
   endStays: (time) => `Les horaires restent jusqu’à ce que vous en publiiez d’autres. Fin prévue\u00a0: ${time}.`,
   staysClosed: "Les inscriptions restent fermées jusqu’à ce que vous les ouvriez.",
   confirmTitle: "Supprimer les résultats et relancer\u00a0?",
   confirmHelp: "Les joueurs, les équipes, les scores et les gagnants sont supprimés, et chacun doit se réinscrire.",
+  confirmTeamsHelp: "Les scores, les trouvailles et les gagnants sont supprimés.",
+  teams: "Équipes",
+  teamChoices: { keep: "Garder les équipes et leurs cartes", delete: "Supprimer les équipes" },
+  teamHelps: {
+    keep: "Donnez les mêmes cartes au groupe suivant. Quiconque a noté le code d’une carte ou gardé son lien peut jouer pour cette équipe.",
+    delete: "Les cartes d’équipe cessent de fonctionner. Recréez les équipes et imprimez leurs cartes.",
+  },
+  savingTeams: "Sauvegarde des équipes. Cela prend quelques secondes.",
+  restoringTeams: "Les résultats sont supprimés. Gardez cette page ouverte jusqu’au retour des équipes.",
+  teamsRestored: (teams) => `Équipes gardées\u00a0: ${count(teams)}. Leurs cartes fonctionnent de nouveau.`,
+  teamsPending: (teams) =>
+    `Les équipes de la dernière partie (${count(teams)}) sont sauvegardées dans ce navigateur, mais pas encore toutes rétablies.`,
+  restoreTeams: "Rétablir les équipes",
+  discardTeams: "Abandonner",
+  restoreFirst: "Rétablissez ou abandonnez d’abord les équipes de la dernière partie.",
   notOver: "La chasse n’est pas terminée. Des joueurs cherchent peut-être encore.",
+  stillLate: "La chasse attend encore les téléphones sans réseau. Leurs réponses seraient perdues.",
   exported: "J’ai téléchargé les résultats, ou je n’en ai pas besoin",
   started: "La chasse est prête pour de nouveaux joueurs.",
   startedNeedsTimes: "Les résultats sont supprimés. Publiez de nouveaux horaires pour que les joueurs puissent partir.",

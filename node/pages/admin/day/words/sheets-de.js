@@ -9,7 +9,10 @@ export default {
   qrCode: "QR-Code",
   scanTeam: "Scannt die Karte mit jedem Telefon eures Teams. Zeigt sie keinem anderen Team.",
   firstStation: "Erste Station:",
+  noCamera: "Keine Kamera? Öffnet",
+  andEnterTeam: "und gebt ein:",
   orType: "Keine Kamera? Tippt diese Adresse genau so ein:",
   scanCode: "Scanne die Karte oder gib den Code im Spiel ein. Bitte lass sie hier.",
+  scanQuestion: "Scanne die Karte oder gib den Code im Spiel ein, um die Frage zu sehen. Bitte lass sie hier.",
   numbered: (number) => `Karte ${number}`,
 };

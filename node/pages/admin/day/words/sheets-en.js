@@ -8,7 +8,10 @@ export default {
   qrCode: "QR code",
   scanTeam: "Scan this with each of your team's phones. Do not show it to other teams.",
   firstStation: "First station:",
+  noCamera: "No camera? Open",
+  andEnterTeam: "and enter",
   orType: "No camera? Type this address, with its capitals:",
   scanCode: "Scan this, or enter the code in the game. Please leave the card here.",
+  scanQuestion: "Scan this to see the question, or enter the code in the game. Please leave the card here.",
   numbered: (/** @type {number} */ number) => `Card ${number}`,
 };

@@ -9,7 +9,10 @@ export default {
   qrCode: "Código QR",
   scanTeam: "Escanea la tarjeta con cada teléfono de tu equipo. No se la enseñes a otros equipos.",
   firstStation: "Primera estación:",
+  noCamera: "¿Sin cámara? Abre",
+  andEnterTeam: "y escribe",
   orType: "¿Sin cámara? Escribe esta dirección, con sus mayúsculas:",
   scanCode: "Escanea la tarjeta o escribe el código en el juego. Por favor, déjala aquí.",
+  scanQuestion: "Para ver la pregunta, escanea la tarjeta o escribe el código en el juego. Por favor, déjala aquí.",
   numbered: (number) => `Tarjeta ${number}`,
 };

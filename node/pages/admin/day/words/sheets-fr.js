@@ -9,7 +9,10 @@ export default {
   qrCode: "QR code",
   scanTeam: "Scannez cette carte avec chaque téléphone de l’équipe. Ne la montrez pas aux autres équipes.",
   firstStation: "Première étape\u00a0:",
+  noCamera: "Sans caméra, ouvrez",
+  andEnterTeam: "et saisissez",
   orType: "Sans caméra, tapez cette adresse, majuscules comprises\u00a0:",
   scanCode: "Scannez la carte ou saisissez le code dans le jeu. Merci de la laisser ici.",
+  scanQuestion: "Pour voir la question, scannez la carte ou saisissez le code dans le jeu. Merci de la laisser ici.",
   numbered: (number) => `Carte ${number}`,
 };
