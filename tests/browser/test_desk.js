@@ -67,16 +67,16 @@ function installSlowNetwork() {
     for (const resolve of window.held.splice(0)) resolve();
   };
   window.fetch = async (url, options) => {
-    const isSlow = window.hold?.test(url);
     const response = await direct(url, options);
-    if (isSlow) await new Promise((resolve) => window.held.push(resolve));
+    if (window.hold?.test(url)) await new Promise((resolve) => window.held.push(resolve));
     return response;
   };
 }
 
-async function holdResponses(page, pattern) {
+/** A check is two requests. */
+async function holdResponses(page, pattern, count = 2) {
   await page.evaluate((hold) => (window.hold = hold), pattern);
-  await page.waitForFunction(() => window.held.length > 0);
+  await page.waitForFunction((least) => window.held.length >= least, count);
 }
 
 const release = (page) => page.evaluate(() => window.release());
@@ -214,8 +214,10 @@ export const tests = {
       );
       assert.equal(status, 403, `${method} ${path}`);
     }
-    await a.enter("UUUU UUUU");
-    await warning(a, "No such voucher.").waitFor();
+    for (const code of ["UUUU UUUU", "ABCD 2345"]) {
+      await a.enter(code);
+      await warning(a, "No such voucher.").waitFor();
+    }
 
     // B loses its node, and two phones their signal. The organiser's has the list of winners already.
     await cluster.kill(victim);
@@ -224,7 +226,7 @@ export const tests = {
     await said(b, "Valid voucher");
     await look(stage, b, "page-valid");
     await handOver(b).tap();
-    await said(b, /^Handed over \(\d\d:\d\d, desk\)/);
+    await said(b, /^Handed over/);
     await look(stage, b, "page-handed");
     for (const page of [a, organiser]) {
       await page.enter(zoe.code);
@@ -234,7 +236,7 @@ export const tests = {
     await look(stage, organiser, "offline");
     for (const page of [a, organiser]) {
       await page.context().setOffline(false);
-      await warning(page, "Already handed over").waitFor();
+      await warning(page, /Already handed over \(\d\d:\d\d, desk\)/).waitFor();
       const colours = await page.colours();
       assert.ok(colours.includes("unknown") && !colours.includes("valid"), String(colours));
     }
@@ -277,11 +279,14 @@ export const tests = {
 
     // The device sleeps for a minute without hiding the tab. Responses from before then are too old.
     await holdResponses(desk, ofZoe);
-    await desk.evaluate(() => {
+    const afterWaking = await desk.evaluate(async () => {
       const { now } = Date;
       Date.now = () => now() + 60_000;
+      // The page's own timer is due before this one.
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      return document.querySelector(".verdict").dataset.kind;
     });
-    await desk.getByText("Cannot check").waitFor({ timeout: 2000 });
+    assert.equal(afterWaking, "unknown");
     await desk.colours();
     await desk.evaluate(() => window.held.splice(0).forEach((resolve) => resolve()));
     await holdResponses(desk, ofZoe);
@@ -307,7 +312,7 @@ export const tests = {
     // A check from before a handover arrives after it, and must not take it back.
     await undo(desk);
     await said(desk, "Valid voucher");
-    await holdResponses(desk, /corrections\?/);
+    await holdResponses(desk, /corrections\?/, 1);
     await desk.evaluate(() => (window.hold = undefined));
     await handOver(desk).tap();
     await said(desk, /^Handed over/);

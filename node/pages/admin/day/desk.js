@@ -24,6 +24,8 @@ const ACCESS_MS = 5000;
  * @returns {Promise<{ win?: Win }>}
  */
 async function lookUp(id, code) {
+  // Crockford's base32 has no U, so the server would reject the code.
+  if (code.includes("U")) return {};
   const { value } = await send("GET", `/v1/hunts/${id}/awards?voucher=${code}`);
   const [award] = value.awards;
   const winner = award?.winners.find((/** @type {{ voucher?: string }} */ { voucher }) => voucher === code);

@@ -5,6 +5,7 @@
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { isServerFault } from "../api.js";
 import { HandOverButton, whenAndWho } from "./handing.js";
+import { moment } from "../words.js";
 import { sleep } from "../../shared/cluster.js";
 import { wordsOf } from "../../shared/words.js";
 
@@ -80,7 +81,7 @@ function verdictOf({ begun, standing, trouble }, { win, missing, lookupTrouble, 
   if (win && handing.isBusy(win)) return { kind: "unknown", title: w.saving };
   const handover = win && handing.handovers.of(win);
   if (handover && pressed && handing.handovers.isOwn(handover))
-    return { kind: "handed", title: w.handed(whenAndWho(handover)) };
+    return { kind: "handed", title: w.handed(moment(handover.time_ms)) };
   if (handover) return { kind: "stop", title: w.usedVoucher(whenAndWho(handover)), help: w.usedVoucherHelp };
   const failure = win ? trouble : lookupTrouble;
   if (!win && missing && !failure) return { kind: "stop", title: w.noVoucher, help: w.noVoucherHelp };
