@@ -128,6 +128,7 @@ STEPS = [
     steps_questions.an_accepted_answer_replaces_a_worse_find,
     steps_questions.a_voided_prize_and_its_voucher_are_passed_on,
     steps_questions.a_lobby_is_described,
+    steps_questions.late_answers_and_solutions_are_described,
     steps_serialisers.a_retry_in_another_spelling_is_a_replay,
     steps_serialisers.the_description_allows_exactly_the_claims_that_are_accepted,
     steps_serialisers.every_body_takes_null_for_optional_members_only,

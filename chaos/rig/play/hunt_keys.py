@@ -19,8 +19,9 @@ JUDGED = frozenset("""
 # These affect no result.
 DISPLAYED = frozenset("""
     title language look look.colour look.logo look.welcome look.farewell look.teams map map.picture map.bounds map.tiles
-    retired retired.id retired.title""".split()) | frozenset(
-    f"treasures.{key}" for key in "title question picture area area.at area.radius hint tips.text after shown".split())
+    solutions retired retired.id retired.title""".split()) | frozenset(
+    f"treasures.{key}" for key in """
+    title question picture alt scan area area.at area.radius hint tips.text after shown""".split())
 
 # With what the rig does instead.
 UNJUDGED = {
@@ -32,7 +33,7 @@ UNJUDGED = {
     "join.open": "Players join with the code; that it is published is not checked.",
     "join.rename": "Players keep the names with which they joined.",
     "public": "The public event feed is not read.",
-    "keep_answers": "Wrong answers are sent, but the organiser's list of them is not read.",
+    "keep_answers": "Wrong and late answers are sent, but the organiser's lists of them are not read.",
     "treasures.voucher": "The winners are judged, but their voucher codes are not read.",
 }
 UNKNOWN = "This version of the rig does not know the key, so the copy is played without it."

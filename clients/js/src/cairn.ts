@@ -90,10 +90,11 @@ export interface Player {
   lost: string[];
   open: OpenTreasure[];
   remaining?: number;
-  titles?: Record<string, string>; // by treasure id, like the next three
+  titles?: Record<string, string>; // by treasure id, like the next four
   places?: Record<string, Point>;
   how?: Record<string, How>;
   after?: Record<string, string>;
+  tips?: Record<string, { cost: number; text: string }[]>;
   vouchers?: { treasure: string; code: string; collected_ms?: number }[];
   reactions?: Record<string, number>;
   /** The next `seq` is one more. */
@@ -111,7 +112,9 @@ export interface OpenTreasure extends Point {
   points: number;
   title?: string;
   hint?: string;
-  display?: { question?: string; picture?: string; area?: { at: Point; radius: number } };
+  display?: { question?: string; picture?: string; alt?: string; scan?: string; area?: { at: Point; radius: number } };
+  /** Its position in the player's route, from 1. */
+  step?: number;
   radius?: number;
   supply_left?: number;
   reactions_missing?: number;
@@ -148,6 +151,8 @@ export interface Info {
   treasures?: number;
   placeless?: true;
   placed_codes?: boolean;
+  codeless?: true;
+  preloaded?: true;
   listed?: false;
   lobby?: true;
   play?: Play;
@@ -173,6 +178,7 @@ export interface Info {
     language?: string;
     look?: { colour?: string; logo?: string; welcome?: string; farewell?: string; teams?: boolean };
     map?: { picture?: string; bounds?: Point[]; tiles?: boolean };
+    solutions?: string;
   };
   tiles?: { url: string; attribution: string };
 }

@@ -129,7 +129,7 @@ Named = TypedDict("Named", {"player": str, "name": str})
 Point = TypedDict("Point", {"x": int, "y": int, "lat": float, "lon": float}, total=False)
 Look = TypedDict("Look", {"colour": str, "logo": str, "welcome": str, "farewell": str, "teams": bool}, total=False)
 Map = TypedDict("Map", {"picture": str, "bounds": List[Point], "tiles": bool}, total=False)
-HuntDisplay = TypedDict("HuntDisplay", {"language": str, "look": Look, "map": Map}, total=False)
+HuntDisplay = TypedDict("HuntDisplay", {"language": str, "look": Look, "map": Map, "solutions": str}, total=False)
 Rate = TypedDict("Rate", {"claims": int, "per_ms": int})
 Tiles = TypedDict("Tiles", {"url": str, "attribution": str})
 HuntInfo = TypedDict("HuntInfo", {
@@ -138,7 +138,8 @@ HuntInfo = TypedDict("HuntInfo", {
     "placeless": bool, "lobby": bool, "opens_at_ms": int, "closes_at_ms": int, "late_ms": int, "frozen_at_ms": int,
     "frozen_epoch": str, "paused_since_ms": int, "message": str, "listed": bool, "join": bool, "join_closed": bool,
     "join_code": str, "join_rename": bool, "reactions": List[str], "rate": Rate, "timing": str, "max_speed": int,
-    "keep_answers": bool, "display": HuntDisplay, "tiles": Tiles, "first_epoch": str, "instance": str}, total=False)
+    "keep_answers": bool, "display": HuntDisplay, "tiles": Tiles, "first_epoch": str, "instance": str,
+    "codeless": bool, "preloaded": bool}, total=False)
 
 Entry = TypedDict("Entry", {
     "player": Required[str], "score": Required[str], "rank": int, "name": str, "hlc": str}, total=False)
@@ -162,13 +163,14 @@ Awards = TypedDict("Awards", {
     "next_cursor": str, "behind_since_ms": int}, total=False)
 
 Area = TypedDict("Area", {"at": Point, "radius": int})
-TreasureDisplay = TypedDict("TreasureDisplay", {"area": Area, "picture": str, "question": str}, total=False)
+TreasureDisplay = TypedDict("TreasureDisplay", {
+    "area": Area, "picture": str, "alt": str, "question": str, "scan": str}, total=False)
 Tip = TypedDict("Tip", {"cost": Required[int], "text": str}, total=False)
 OpenTreasure = TypedDict("OpenTreasure", {
     "id": Required[str], "points": Required[int], "title": str, "hint": str, "display": TreasureDisplay,
     "supply_left": int, "reactions_missing": int, "by_code": bool, "by_answer": bool, "placeless": bool,
     "choices": List[str], "tries_left": int, "wrong_cost": int, "tips": List[Tip], "skip": bool, "x": int, "y": int,
-    "lat": float, "lon": float, "radius": int, "input": str}, total=False)
+    "lat": float, "lon": float, "radius": int, "input": str, "step": int}, total=False)
 Voucher = TypedDict("Voucher", {"treasure": Required[str], "code": Required[str], "collected_ms": int}, total=False)
 Player = TypedDict("Player", {
     "player": Required[str], "score": Required[str], "epoch": Required[str], "name": str, "banned": bool, "rank": int,
@@ -176,7 +178,7 @@ Player = TypedDict("Player", {
     "titles": Dict[str, str], "places": Dict[str, Point], "how": Dict[str, str], "after": Dict[str, str],
     "vouchers": List[Voucher], "remaining": int, "open": List[OpenTreasure], "last_seq": str,
     "reactions": Dict[str, int], "settled_through_epoch": str, "behind_since_ms": int, "info": HuntInfo,
-    "neighbours": Around}, total=False)
+    "neighbours": Around, "tips": Dict[str, List[Tip]]}, total=False)
 
 Event = TypedDict("Event", {
     "id": Required[str], "type": Required[str], "range": Required[int], "hlc": Required[str], "time_ms": Required[int],

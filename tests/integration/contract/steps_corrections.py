@@ -104,6 +104,7 @@ def older_nodes_hold_it_back(contract):
         said = b'{"points":1}' if path.startswith("/adj") and method == "PUT" else b"{}"
         contract.refused(method, PLAYERS + player(1) + path, 501, "not_supported", [JSON], said, node)
     contract.refused("GET", "/v1/hunts/hand/wrong-answers", 501, "not_supported", node=node)
+    contract.refused("GET", f"{PLAYERS}{player(1)}/solutions", 501, "not_supported", node=node)
 
 
 def ban_until_refused(contract, target, headers, node):

@@ -8,7 +8,7 @@ from integration.contract.steps_files import PNG, sha
 
 
 def target_of(operation):
-    hunt = "school" if operation.path.endswith("/organiser") else "quay"
+    hunt = {"organiser": "school", "solutions": "solved"}.get(operation.path.rpartition("/")[2], "quay")
     return (operation.path.replace("{hunt}", hunt).replace("{player}", player(1))
             .replace("{seq}", "1").replace("{epoch}", "latest").replace("{name}", "n1").replace("{key}", "dog")
             .replace("{group}", "0").replace("{treasure}", "gate").replace("{file}", sha(PNG)))

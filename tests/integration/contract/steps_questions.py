@@ -208,3 +208,27 @@ def a_question_asks_for_a_number_in_both_encodings(contract):
 def a_lobby_is_described(contract):
     contract.ask("PUT", "/v1/hunts/lobby", 200, [YAML], (SIMPLE % ("lobby", "lobby: true\n")).encode())
     expect(contract.get("/v1/hunts/lobby/info").value["lobby"], True)
+
+
+def late_answers_and_solutions_are_described(contract):
+    base = "/v1/hunts/solved/"
+    text = ("hunt: solved\nplane: flat\nkeep_answers: true\nroute: { order: shuffle, ahead: 64, stations: [a, b] }\n"
+            "treasures:\n  - { id: a, title: A, hint: H, question: Q, alt: P, scan: S1, answers: [x], points: 1 }\n"
+            "  - { id: b, answers: [y], points: 1, tips: [{ text: T }] }\n")
+    target = f"{base}players/{player(1)}/solutions"
+    contract.put(text)
+    contract.post("solved", [answered(1, 1, treasure="b", tip=1), answered(1, 2, treasure="b", answer="y")])
+    own = contract.get(f"{base}players/{player(1)}?info=true").value
+    expect((own["tips"], own["open"][0]["display"]),
+           ({"b": [{"cost": 0, "text": "T"}]}, {"question": "Q", "alt": "P", "scan": "S1"}))
+    contract.refused("GET", target, 403, "not_released")
+    contract.put(f"closes_at: 2020-01-01T00:00:00Z\nsolutions: '{own['info']['instance']}'\n{text}")
+    expect(contract.outcome("solved", {**answered(1, 3, treasure="a", answer="x"), "time_ms": 0}), "ended")
+    late, = contract.get(base + "wrong-answers?late=true").value["wrong_answers"]
+    expect((late["answer"], late["right"]), ("x", True))
+    wait_until("the result", lambda: contract.get(base + "leaderboard").value.get("final"))
+    expect([one["answer"] for one in contract.get(target).value["solutions"]], ["x", "y"])
+    contract.ask("PUT", f"{base}players/{player(1)}/finds/a", 200, [JSON], json.dumps({"as_of": late["hlc"]}).encode())
+    contract.refused("GET", base + "wrong-answers?late=maybe", 400, "malformed")
+    contract.refused("GET", target.replace("solved", "none"), 404, "unknown_hunt")
+    contract.refused("GET", target, 401, "unauthorized", node=contract.small)

@@ -100,7 +100,7 @@ static const struct treasure *find_grantable(const struct viewer *viewer, const 
     return NULL;
 }
 
-/* Returns true if the stamp is that of a lost claim or, without a supply, of a wrong answer. */
+/* Returns true if the stamp is that of a lost claim or, without a supply, of a stored answer. */
 static bool names_attempt(const struct record *record, const struct treasure *treasure,
                           uint64_t hlc)
 {

@@ -94,16 +94,19 @@ static bool bound_to_join(const struct trial *trial)
 
 enum timeliness { IN_TIME, LATE, TOO_LATE };
 
+static bool made_in_time(const struct trial *trial, const struct definition *hunt)
+{
+    return trial->action->kind == ACTION_CLAIM && trial->action->time_ms < hunt->closes_at_ms &&
+           (!bound_to_join(trial) || before(hlc_us(trial->record->joined), hunt->closes_at_ms));
+}
+
 static enum timeliness timeliness(const struct trial *trial, const struct definition *hunt)
 {
     if (!hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms))
         return IN_TIME;
-    if (bound_to_join(trial) && !before(hlc_us(trial->record->joined), hunt->closes_at_ms))
-        return TOO_LATE;
-    const bool made_in_time =
-        trial->action->kind == ACTION_CLAIM && trial->action->time_ms < hunt->closes_at_ms;
-    return made_in_time && before(trial->t_us, hunt->closes_at_ms + hunt->late_ms) ? LATE
-                                                                                   : TOO_LATE;
+    return made_in_time(trial, hunt) && before(trial->t_us, hunt->closes_at_ms + hunt->late_ms)
+               ? LATE
+               : TOO_LATE;
 }
 
 static enum outcome line_opening(struct trial *trial)
@@ -114,6 +117,7 @@ static enum outcome line_opening(struct trial *trial)
     const struct definition *newest = waiting != NULL ? &waiting->definition : hunt;
     const enum timeliness now = timeliness(trial, hunt), next = timeliness(trial, newest);
     trial->paused = next < now;
+    trial->made_in_time = made_in_time(trial, newest);
     if (trial->paused)
         return OUTCOME_NOT_OPEN;
     if (next == TOO_LATE && now != TOO_LATE)
@@ -391,7 +395,8 @@ static bool comes_to(struct trial *trial, const struct treasure *treasure,
     return false;
 }
 
-static enum outcome match_named(struct trial *trial)
+/* Returns the treasure that the claim names, if it offers that, is in reach and is open. */
+static const struct treasure *find_named(struct trial *trial)
 {
     const struct definition *hunt = &trial->version->definition;
     const struct action *action = trial->action;
@@ -399,12 +404,33 @@ static enum outcome match_named(struct trial *trial)
     while (treasure < end && action_name_hash(&treasure->id) != action->treasure)
         treasure++;
     if (treasure == end || !model_offers(treasure, action))
-        return OUTCOME_NOTHING;
+        return NULL;
     const bool answers = action->request == REQUEST_ANSWER;
     const struct distance distance =
         model_distance_between(hunt->plane, treasure->x, treasure->y, action->x, action->y);
-    if ((answers && !is_at(trial, treasure, &distance)) || !is_open(trial, treasure))
+    return (!answers || is_at(trial, treasure, &distance)) && is_open(trial, treasure) ? treasure
+                                                                                       : NULL;
+}
+
+static void keep_if_late(struct trial *trial)
+{
+    if (trial->model->logs[trial->place->range].rules < 13 || !trial->known ||
+        !trial->made_in_time || !trial->version->definition.keep_answers ||
+        trial->action->request != REQUEST_ANSWER)
+        return;
+    const struct treasure *treasure = find_named(trial);
+    if (treasure != NULL && treasure->supply == 0 &&
+        !model_holds_or_awaits(trial->record, treasure->number))
+        model_keep_late(trial, treasure);
+}
+
+static enum outcome match_named(struct trial *trial)
+{
+    const struct action *action = trial->action;
+    const struct treasure *treasure = find_named(trial);
+    if (treasure == NULL)
         return OUTCOME_NOTHING;
+    const bool answers = action->request == REQUEST_ANSWER;
     const enum outcome class = class_of(trial, treasure);
     if (class == OUTCOME_NONE)
         return model_judge_named(trial, treasure);
@@ -536,6 +562,8 @@ void model_try_action(struct trial *trial)
     trial->outcome = OUTCOME_NONE;
     for (trial->line = 0; trial->outcome == OUTCOME_NONE; trial->line++)
         trial->outcome = lines[trial->line](trial);
+    if (trial->outcome == OUTCOME_ENDED)
+        keep_if_late(trial);
     /* Only an action that would be stored needs capacity. */
     if (trial->line > 2 && !trial->paused && !trial->stranger && no_capacity(trial))
         *trial = (struct trial){.model = trial->model,

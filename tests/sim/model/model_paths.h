@@ -30,8 +30,9 @@ enum model_path {
     MODEL_PATH_MATCHED, /* by a `match` other than `text` */
     MODEL_PATH_CHOSEN,
     MODEL_PATH_NO_CHOICE,
-    MODEL_PATH_COUNTED, /* a wrong answer, for `tries` or `wrong_cost` */
-    MODEL_PATH_KEPT,    /* only for `keep_answers` */
+    MODEL_PATH_COUNTED,   /* a wrong answer, for `tries` or `wrong_cost` */
+    MODEL_PATH_KEPT,      /* only for `keep_answers` */
+    MODEL_PATH_KEPT_LATE, /* needs level 13 */
     MODEL_PATH_REPEATED,
     MODEL_PATH_SAME_FORM, /* this and the next need the second matcher */
     MODEL_PATH_NO_NUMBER,

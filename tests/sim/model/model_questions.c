@@ -20,7 +20,7 @@ struct spent model_spent(const struct record *record, uint16_t treasure)
     struct spent spent = {0};
     for (uint32_t i = 0; i < record->tried_count; i++) {
         const struct tried *row = &record->tried[i];
-        if (row->treasure != treasure)
+        if (row->treasure != treasure || row->is_late)
             continue;
         ++*(row->is_tip ? &spent.tips : &spent.wrong);
         *(row->is_tip ? &spent.on_tips : &spent.on_wrong) += row->cost;
@@ -113,7 +113,8 @@ static bool is_repeated(const struct trial *trial, const struct treasure *treasu
         return false;
     for (uint32_t i = 0; i < trial->record->tried_count; i++) {
         const struct tried *row = &trial->record->tried[i];
-        if (row->treasure == treasure->number && !row->is_tip && row->answer.cut == answer->cut &&
+        if (row->treasure == treasure->number && !row->is_tip && !row->is_late &&
+            row->answer.cut == answer->cut &&
             (by_form ? strcmp(model_form(&row->answer), model_form(answer))
                      : strcmp(row->answer.text, answer->text)) == 0)
             return true;
@@ -173,6 +174,19 @@ static enum outcome judge_answer(struct trial *trial, const struct treasure *tre
                                                   : MODEL_PATH_NONE);
 }
 
+void model_keep_late(struct trial *trial, const struct treasure *treasure)
+{
+    for (uint32_t i = 0; i < trial->record->tried_count; i++) {
+        if (trial->record->tried[i].is_late && trial->record->tried[i].treasure == treasure->number)
+            return;
+    }
+    if (!has_space(trial, 2))
+        return;
+    add_row(trial, treasure, 0);
+    trial->row.is_late = true;
+    trial->asked = MODEL_PATH_KEPT_LATE;
+}
+
 bool model_offers(const struct treasure *treasure, const struct action *action)
 {
     if (action->request == REQUEST_ANSWER)
@@ -202,6 +216,28 @@ static bool same_hows(const struct record *record, const struct player_page *pag
     return true;
 }
 
+static bool same_places(const struct model *model, const struct model_reading *reading,
+                        const struct record *record, const struct player_page *page)
+{
+    const struct version *version =
+        model_version_active(model, reading->range, reading->hunt, reading->epoch);
+    if (version == NULL)
+        return true;
+    const struct viewer viewer = {&version->definition, &reading->player, record};
+    for (uint16_t i = 0; i < page->open_count; i++) {
+        if (page->places[page->open[i]].step !=
+            model_route_step(&viewer, &viewer.hunt->treasures[page->open[i]]))
+            return false;
+    }
+    for (uint16_t i = 0; i < viewer.hunt->treasure_count; i++) {
+        const struct treasure *treasure = &viewer.hunt->treasures[i];
+        const bool shown = treasure->tip_count > 0 && model_holds(record, treasure->number);
+        if (page->places[i].tips != (shown ? model_spent(record, treasure->number).tips : 0))
+            return false;
+    }
+    return true;
+}
+
 static struct engine_offer expected_offer(const struct model *model,
                                           const struct model_reading *reading,
                                           const struct record *record, uint16_t place)
@@ -219,20 +255,20 @@ static struct engine_offer expected_offer(const struct model *model,
     };
 }
 
-static bool same_wrong_answers(const struct record *record, const struct engine *engine)
+static bool same_answers(const struct record *record, const struct engine *engine, bool late)
 {
     static struct engine_scan_entry entries[8 * TREASURE_NUMBERS_MAX];
     struct engine_scan scan = {.before = UINT64_MAX,
                                .looks = UINT32_MAX,
                                .capacity = sizeof entries / sizeof entries[0],
                                .entries = entries};
-    engine_scan_wrong_answers(engine, record->hunt, false, &record->player, &scan);
+    engine_scan_wrong_answers(engine, record->hunt, late, &record->player, &scan);
     const bool hidden = record->erased_in > 0 || model_score_current(record)->banned;
     uint32_t count = 0;
     for (uint32_t i = 0; i < record->tried_count && !hidden; i++) {
         const struct tried *row = &record->tried[i];
         struct engine_wrong_answer shown;
-        if (row->is_tip)
+        if (row->is_tip || row->is_late != late)
             continue;
         if (count == scan.count)
             return false;
@@ -265,7 +301,12 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
             right.tries_left);
         return false;
     }
-    const bool hows = same_hows(record, page);
-    (void)snprintf(why, size, hows ? "the wrong answers differ" : "a find has another `how`");
-    return hows && same_wrong_answers(record, engine);
+    const char *fault = !same_hows(record, page) ? "a find has another `how`"
+                        : !same_places(model, reading, record, page)
+                            ? "a step or the tips of a find differ"
+                        : !same_answers(record, engine, false) ? "the wrong answers differ"
+                        : !same_answers(record, engine, true)  ? "the late answers differ"
+                                                               : "";
+    (void)snprintf(why, size, "%s", fault);
+    return fault[0] == '\0';
 }

@@ -140,6 +140,18 @@ bool model_is_station(const struct definition *hunt, const struct treasure *trea
     return station_index(&hunt->route, station_name(treasure)) < hunt->route.station_count;
 }
 
+uint32_t model_route_step(const struct viewer *viewer, const struct treasure *treasure)
+{
+    const struct hunt_route *route = &viewer->hunt->route;
+    if (!model_is_station(viewer->hunt, treasure))
+        return strcmp(route->last.text, treasure->id.text) == 0 ? route->station_count + 1u : 0;
+    uint32_t order[STATIONS_MAX] = {0}, at = 0;
+    model_route_order(route, viewer->player, order);
+    while (order[at] != station_index(route, station_name(treasure)))
+        at++;
+    return at + 1;
+}
+
 enum model_path model_route_bar(const struct viewer *viewer, const struct treasure *treasure)
 {
     const struct hunt_route *route = &viewer->hunt->route;

@@ -22,10 +22,10 @@ struct judged {
     enum how how;
 };
 
-/* A tip that was taken, or a wrong answer that was stored. */
+/* A tip that was taken, or a wrong or late answer that was stored. */
 struct tried {
     uint16_t treasure;
-    bool is_tip;
+    bool is_tip, is_late;
     uint32_t cost;
     uint64_t hlc;
     struct answer_text answer;
@@ -224,6 +224,9 @@ enum model_path model_route_bar(const struct viewer *viewer, const struct treasu
 
 /* Returns true if the route lists the treasure or its group. */
 bool model_is_station(const struct definition *hunt, const struct treasure *treasure);
+
+/* Returns the treasure's position in the player's route, from 1, or 0 if it is not on it. */
+uint32_t model_route_step(const struct viewer *viewer, const struct treasure *treasure);
 
 /* Returns NULL if `starts` does not name the player. */
 const struct route_start *model_route_start(const struct hunt_route *route,

@@ -35,6 +35,7 @@ struct trial {
     bool banned;                 /* rejected because of a ban */
     bool stranger;               /* an unknown player after the end, who stays unknown */
     bool late;                   /* it arrived during the grace period of `late_ms` */
+    bool made_in_time;           /* set by rule 2: it says that it precedes the closing time */
     enum model_path barred;      /* why a matching treasure was no candidate */
     const struct treasure *treasure;
     uint32_t points;
@@ -67,6 +68,9 @@ bool model_offers(const struct treasure *treasure, const struct action *action);
 
 /* Judges a claim on a treasure in class 1 that offers it. NONE: it continues with rule 8. */
 enum outcome model_judge_named(struct trial *trial, const struct treasure *treasure);
+
+/* Keeps an answer that was made in time and is `ended`, unless the question has such a row. */
+void model_keep_late(struct trial *trial, const struct treasure *treasure);
 
 enum model_verdict { MODEL_RIGHT, MODEL_WRONG, MODEL_NO_CHOICE, MODEL_NO_NUMBER };
 enum model_verdict model_verdict(enum matcher_edition edition, const struct treasure *treasure,

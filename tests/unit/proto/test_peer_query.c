@@ -40,8 +40,12 @@ static int fill_lines(void **state)
 {
     (void)state;
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
-        lines[i] = (struct list_line){
-            .place = {.hlc = i}, .outcome = OUTCOME_WON, .treasures = numbers, .counted = true};
+        lines[i] = (struct list_line){.place = {.hlc = i},
+                                      .outcome = OUTCOME_WON,
+                                      .treasures = numbers,
+                                      .counted = true,
+                                      .seen_s = 1,
+                                      .generation = 1};
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
         memset(lines[i].name.text, 'n', PLAYER_NAME_BYTES_MAX);
         answer_text_set(&lines[i].answer, lines[i].name.text, PLAYER_NAME_BYTES_MAX);
@@ -187,13 +191,29 @@ TEST(the_order_of_players_is_optional)
     assert_int_equal(pass_query(&ask, NULL), 0);
 }
 
+TEST(a_query_for_wrong_answers_may_name_a_player_and_ask_for_late_ones)
+{
+    const size_t plain =
+        pass_query(&(struct query_message){.kind = ASK_WRONG_ANSWERS, .limit = 1}, NULL);
+    for (unsigned flags = 0; flags < 4; flags++) {
+        const bool late = flags % 2 == 1, one_player = flags >= 2;
+        struct query_message ask = {
+            .kind = ASK_WRONG_ANSWERS, .limit = 1, .late = late, .one_player = one_player};
+        assert_int_equal(pass_query(&ask, NULL), plain + late + one_player * sizeof ask.player);
+        assert_int_equal(ask.late, late);
+        assert_int_equal(ask.one_player, one_player);
+    }
+}
+
 TEST(a_player_has_counts_only_if_they_were_requested)
 {
-    for (unsigned flags = 0; flags < 16; flags++) {
+    for (unsigned flags = 0; flags < 64; flags++) {
         const struct list_line line = {.banned = flags % 2 == 1,
                                        .counted = flags % 4 >= 2,
                                        .own_name = flags % 8 >= 4,
-                                       .erased = flags >= 8,
+                                       .erased = flags % 16 >= 8,
+                                       .seen_s = flags % 32 >= 16 ? UINT32_MAX : 0,
+                                       .generation = flags >= 32 ? 3 : 0,
                                        .joined = UINT64_MAX,
                                        .misses = 2,
                                        .wrong_codes = UINT32_MAX};
@@ -206,6 +226,8 @@ TEST(a_player_has_counts_only_if_they_were_requested)
         assert_int_equal(reply.lines->counted, line.counted);
         assert_int_equal(reply.lines->own_name, line.own_name);
         assert_int_equal(reply.lines->erased, line.erased);
+        assert_int_equal(reply.lines->seen_s, line.seen_s);
+        assert_int_equal(reply.lines->generation, line.generation);
         assert_int_equal(reply.lines->joined, line.counted ? line.joined : 0);
         assert_int_equal(reply.lines->misses, line.counted ? line.misses : 0);
         assert_int_equal(reply.lines->wrong_codes, line.counted ? line.wrong_codes : 0);

@@ -22,6 +22,9 @@ namespace Cairn.Client
 
         /// <summary>The players' map.</summary>
         public HuntMap? Map { get; }
+
+        /// <summary>The instance of the run whose solutions are released.</summary>
+        public string? Solutions => Json["solutions"].AsString();
     }
 
     /// <summary>A hunt's colour, logo and greetings.</summary>

@@ -45,6 +45,12 @@ namespace Cairn.Client
         /// <summary>Whether a claim with a code may need a position.</summary>
         public bool PlacedCodes => Json["placed_codes"].AsBoolean() ?? false;
 
+        /// <summary>Whether no treasure has a code.</summary>
+        public bool Codeless => Json["codeless"].AsBoolean() ?? false;
+
+        /// <summary>Whether all stations of the route are open at once.</summary>
+        public bool Preloaded => Json["preloaded"].AsBoolean() ?? false;
+
         /// <summary>Whether the hunt waits for the organiser to start it.</summary>
         public bool Lobby => Json["lobby"].AsBoolean() ?? false;
 

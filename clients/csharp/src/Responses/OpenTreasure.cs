@@ -26,6 +26,9 @@ namespace Cairn.Client
         /// <summary>Its question, picture and search area.</summary>
         public TreasureDisplay? Display { get; }
 
+        /// <summary>Its position in the player's route, from 1.</summary>
+        public int? Step => Json["step"].AsInt32();
+
         /// <summary>Its value now, less the costs of the player's tips and wrong answers.</summary>
         public int Points => Json["points"].AsInt32() ?? 0;
 
@@ -105,6 +108,12 @@ namespace Cairn.Client
 
         /// <summary>The SHA-256 of one of the hunt's files.</summary>
         public string? Picture => Json["picture"].AsString();
+
+        /// <summary>A description of the picture.</summary>
+        public string? Alt => Json["alt"].AsString();
+
+        /// <summary>The code to scan before the picture and the question are shown.</summary>
+        public string? Scan => Json["scan"].AsString();
 
         /// <summary>The question to answer.</summary>
         public string? Question => Json["question"].AsString();

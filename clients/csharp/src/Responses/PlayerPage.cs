@@ -1,6 +1,7 @@
 #nullable enable
 
 using System.Collections.Generic;
+using System.Linq;
 
 namespace Cairn.Client
 {
@@ -17,6 +18,7 @@ namespace Cairn.Client
             Places = ReadMap("places", item => new MapPoint(item));
             How = ReadMap("how", ReadString);
             After = ReadMap("after", ReadString);
+            Tips = ReadMap<IReadOnlyList<Tip>>("tips", list => list.Items.Select(item => new Tip(item)).ToArray());
             Vouchers = ReadList("vouchers", item => new Voucher(item));
             Open = ReadList("open", item => new OpenTreasure(item));
             Reactions = ReadMap("reactions", ReadInt64);
@@ -65,6 +67,9 @@ namespace Cairn.Client
 
         /// <summary>The organiser's texts for the treasures that the player holds, by id.</summary>
         public IReadOnlyDictionary<string, string> After { get; }
+
+        /// <summary>The tips that the player took for the treasures that they hold, by id.</summary>
+        public IReadOnlyDictionary<string, IReadOnlyList<Tip>> Tips { get; }
 
         /// <summary>The vouchers for the player's prizes.</summary>
         public IReadOnlyList<Voucher> Vouchers { get; }

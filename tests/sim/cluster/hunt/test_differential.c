@@ -283,13 +283,14 @@ static void compare_grant(struct game *game, const struct correction *grant, uin
         generate_learn(game->players, actual);
 }
 
-/* Turns the correction into a grant that accepts a stored wrong answer, or misses it by a stamp. */
+/* Turns the correction into a grant that accepts a wrong or late answer, or misses it by a stamp.
+ */
 static void draw_acceptance(struct game *game, struct correction *correction)
 {
     static struct engine_scan_entry entries[256];
     struct engine_scan scan = {
         .before = UINT64_MAX, .looks = UINT32_MAX, .capacity = 256, .entries = entries};
-    engine_scan_wrong_answers(game->engine, HUNT, false, NULL, &scan);
+    engine_scan_wrong_answers(game->engine, HUNT, game->log_index % 4 == 0, NULL, &scan);
     if (scan.count == 0)
         return;
     const struct engine_scan_entry entry = entries[rng_below(&game->rng, scan.count)];

@@ -24,8 +24,8 @@ static uint32_t rows(void)
     return engine_usage(quiz.stage.engine, RESOURCE_ATTEMPTS).used;
 }
 
-/* Returns the wrong answers that an organiser sees, each followed by a space. */
-static const char *listed(const struct engine *engine, const struct player_id *player)
+/* Returns the wrong or late answers that an organiser sees, each followed by a space. */
+static const char *scanned(const struct engine *engine, bool late, const struct player_id *player)
 {
     static char text[1024];
     struct engine_scan_entry entry;
@@ -33,7 +33,7 @@ static const char *listed(const struct engine *engine, const struct player_id *p
     size_t used = 0;
     for (text[0] = '\0'; scan.through != UINT64_MAX; scan.from = scan.through + 1) {
         scan.looks = 2;
-        engine_scan_wrong_answers(engine, STAGE_HUNT, false, player, &scan);
+        engine_scan_wrong_answers(engine, STAGE_HUNT, late, player, &scan);
         if (scan.count == 0)
             continue;
         struct engine_wrong_answer wrong;
@@ -41,6 +41,11 @@ static const char *listed(const struct engine *engine, const struct player_id *p
         used += (size_t)snprintf(text + used, sizeof text - used, "%s ", wrong.answer.text);
     }
     return text;
+}
+
+static const char *listed(const struct engine *engine, const struct player_id *player)
+{
+    return scanned(engine, false, player);
 }
 
 static void assert_miss(struct result result, bool counted)
@@ -452,13 +457,94 @@ static struct reader *read_back(void)
     return &reader;
 }
 
+/* Ends the hunt a second from now, and lets that second pass. */
+static void end_quiz(uint32_t rules)
+{
+    quiz.stage.rules = rules;
+    (void)engine_raise(quiz.stage.engine, rules, quiz.stage.hlc, quiz.stage.log_index);
+    quiz.stage.us += 1000000;
+    quiz.stage.definition.has_closes_at = true;
+    quiz.stage.definition.closes_at_ms = (int64_t)(stage_us(&quiz.stage) / 1000);
+    stage_activate(&quiz.stage);
+}
+
+static void answer_late(uint8_t player, uint16_t place, const char *text)
+{
+    struct action claim = quiz_claim(&quiz, player, place, text);
+    claim.time_ms = quiz.stage.definition.closes_at_ms - 1;
+    const struct result result = stage_judge(&quiz.stage, &claim);
+    assert_int_equal(result.outcome, OUTCOME_ENDED);
+    assert_int_equal(result.treasure, TREASURE_NONE);
+}
+
+TEST(only_the_first_late_answer_of_a_known_player_to_an_open_question_is_kept)
+{
+    play_a_little();
+    quiz.stage.treasures[3].supply = 1;
+    end_quiz(LEVEL_LATE_ANSWERS);
+    assert_int_equal(quiz_answer(&quiz, 1, 0, "afterwards").outcome, OUTCOME_ENDED);
+    answer_late(1, 0, "50");
+    answer_late(1, 0, "second");
+    answer_late(1, 2, "held");
+    answer_late(1, 3, "prize");
+    answer_late(3, 0, "stranger");
+    answer_late(2, 0, "51");
+    assert_string_equal(scanned(quiz.stage.engine, true, NULL), "50 51 ");
+    assert_string_equal(listed(quiz.stage.engine, NULL), "zebra yak ox ");
+    assert_int_equal(offer(2, 0).points, 10);
+    erase(1, 9);
+    assert_string_equal(scanned(quiz.stage.engine, true, NULL), "51 ");
+    assert_int_equal(quiz.stage.engine->attempts.list[4].answer.length, 0);
+    stage_fini(&quiz.stage);
+}
+
+TEST(late_answers_need_their_level_and_keep_answers_and_space)
+{
+    play_a_little();
+    end_quiz(LEVEL_LATE_ANSWERS - 1);
+    answer_late(1, 0, "level");
+    quiz.stage.definition.keep_answers = false;
+    end_quiz(LEVEL_LATE_ANSWERS);
+    answer_late(1, 0, "key");
+    assert_int_equal(rows(), 4);
+    fill_attempts(STAGE_HUNT + 1, true);
+    for (uint16_t hunt = 0; engine_admits_attempt(quiz.stage.engine, STAGE_HUNT, false); hunt++)
+        fill_attempts(STAGE_HUNT + 2 + hunt, true);
+    quiz.stage.definition.keep_answers = true;
+    stage_activate(&quiz.stage);
+    answer_late(1, 0, "space");
+    assert_string_equal(scanned(quiz.stage.engine, true, NULL), "");
+    stage_fini(&quiz.stage);
+}
+
+TEST(being_seen_changes_no_digest_and_ends_with_an_erasure)
+{
+    static struct engine_holder holder;
+    const struct player_id first = stage_player(1);
+    play_a_little();
+    const uint64_t digest = engine_digest(quiz.stage.engine);
+    engine_note_seen(quiz.stage.engine, STAGE_HUNT, &first, 1790000000);
+    assert_true(engine_digest(quiz.stage.engine) == digest);
+    struct engine *left = engine_delete_hunt(quiz.stage.engine, UINT64_C(1) << (STAGE_HUNT + 1));
+    engine_free(quiz.stage.engine);
+    quiz.stage.engine = left;
+    engine_read_holder(left, 0, UINT64_MAX, &holder);
+    assert_int_equal(holder.seen_s, 1790000000);
+    erase(1, 9);
+    engine_read_holder(left, 0, UINT64_MAX, &holder);
+    assert_int_equal(holder.seen_s, 0);
+    stage_fini(&quiz.stage);
+}
+
 TEST(a_snapshot_has_the_attempts_of_its_moment)
 {
     play_a_little();
+    end_quiz(LEVEL_LATE_ANSWERS);
+    answer_late(1, 0, "slow");
     struct engine *engine = quiz.stage.engine;
     const uint64_t digest = engine_digest(engine);
     struct engine_restore restore = {.engine = quiz_engine(),
-                                     .rules = LEVEL_QUESTIONS,
+                                     .rules = LEVEL_LATE_ANSWERS,
                                      .ranges = 1,
                                      .last_hlc = quiz.stage.hlc,
                                      .last_index = quiz.stage.log_index};
@@ -467,10 +553,10 @@ TEST(a_snapshot_has_the_attempts_of_its_moment)
     assert_int_equal(engine_restore_head(&restore, read_back()), STATUS_OK);
     engine_put_hunt(engine, STAGE_HUNT, start_writing());
     assert_int_equal(engine_restore_hunt(&restore, read_back()), STATUS_OK);
-    assert_int_equal(engine_restore_active(&restore, STAGE_HUNT, 1, &quiz.stage.definition),
+    assert_int_equal(engine_restore_active(&restore, STAGE_HUNT, 2, &quiz.stage.definition),
                      STATUS_OK);
     erase(1, 9);
-    assert_miss(quiz_answer(&quiz, 2, 1, "later"), false);
+    answer_late(2, 1, "later");
     for (enum engine_list list = 0; list < ENGINE_LISTS; list++) {
         if (engine_cut_left(engine, list) == 0)
             continue;
@@ -480,6 +566,7 @@ TEST(a_snapshot_has_the_attempts_of_its_moment)
     assert_int_equal(engine_restore_finish(&restore), STATUS_OK);
     assert_true(engine_digest(restore.engine) == digest);
     assert_string_equal(listed(restore.engine, NULL), "zebra yak ox ");
+    assert_string_equal(scanned(restore.engine, true, NULL), "slow ");
     /* Stamps must increase, so a block cannot be restored twice. */
     assert_int_equal(engine_restore_block(&restore, ENGINE_ATTEMPTS, read_back()), STATUS_CORRUPT);
     engine_free(restore.engine);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/values/levels.h"
+#include "node/hunts/hunt_display.h"
 #include "tests/unit/node/hunts/hunt_text.h"
 
 #define SHA    "9cd2e24daa7ef44fcf22a55bcb1ff1276aa016443a26e7bd32aae1d87281406f"
@@ -118,6 +119,37 @@ TEST(bad_answers_are_reported_once)
                "4 treasures[0].radius: is missing");
 }
 
+TEST(a_scan_is_a_code_that_needs_a_question_and_differs_from_every_other)
+{
+    assert_display(TREASURE "  answers: a\n  scan: k7-qx", "{\"scan\":\"K7QX\"}");
+    assert_bad(TREASURE "  answers: a\n  scan: a+", "7 treasures[0].scan: must have only letters");
+    assert_bad(CARD "  scan: S", "7 treasures[0].scan: needs `answers`");
+    assert_bad(TREASURE "  answers: a\n  scan: S\n  supply: 1",
+               "7 treasures[0].scan: cannot be combined with `supply`");
+    assert_bad(TREASURE "  answers: a\n  scan: S-1\njoin: {code: s1}",
+               "7 treasures[0].scan: is the same as join.code");
+    assert_bad(TREASURE "  answers: a\n  scan: S\n- {id: b, code: s, points: 1}",
+               "7 treasures[0].scan: is the same as treasures[1].code");
+    assert_bad(TREASURE "  answers: a\n  scan: S\n- {id: b, answers: b, scan: s, points: 1}",
+               "8 treasures[1].scan: is the same as treasures[0].scan");
+}
+
+TEST(solutions_are_released_only_by_the_instance_of_the_run)
+{
+    struct definition *hunt = read_good(
+        GEO "solutions: 000000000000002A\nlook: {welcome: '\"solutions\":\"0000000000000007\"'}");
+    static const uint64_t instances[] = {0x2a, 0, 7, 0x12a};
+    for (size_t i = 0; i < 4; i++) {
+        hunt->instance = instances[i];
+        assert_int_equal(hunt_releases_solutions(hunt), i == 0);
+    }
+    definition_free(hunt);
+    hunt = read_good(GEO "solutions: 0000000000000000");
+    assert_false(hunt_releases_solutions(hunt));
+    definition_free(hunt);
+    assert_bad(GEO "solutions: true", "5 solutions: must be the `instance` of a run");
+}
+
 TEST(texts_keep_their_lines_but_not_the_space_around_them)
 {
     assert_display(CARD "  question: |\n    Who is \"it\"?\n      <b>\\\n\n",
@@ -137,6 +169,7 @@ TEST(texts_may_reach_their_limits_even_if_all_of_them_is_escaped)
     } texts[] = {
         {CARD "  title: \"a", "7 treasures[0].title", TITLE_BYTES_MAX},
         {CARD "  question: \"a", "7 treasures[0].question", QUESTION_BYTES_MAX},
+        {CARD "  alt: \"a", "7 treasures[0].alt", ALT_BYTES_MAX},
         {TREASURE "  answers: \"a", "6 treasures[0].answers[0]", ANSWER_BYTES_MAX},
         {GEO "look:\n  welcome: \"a", "6 look.welcome", GREETING_BYTES_MAX},
         {GEO "look:\n  farewell: \"a", "6 look.farewell", GREETING_BYTES_MAX},

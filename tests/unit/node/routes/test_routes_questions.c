@@ -111,9 +111,10 @@ TEST(a_page_shows_a_tip_once_it_is_taken_and_after_once_the_treasure_is_held)
     claim(stage, &anna, "\"treasure\":\"pet\",\"answer\":\"Cat\"");
     read_as(stage, anna.page, anna.headers);
     assert_body_has("\"how\":{\"pet\":\"failed\"},\"after\":{\"sum\":\"Carry\"}");
+    assert_body_has("\"tips\":{\"sum\":[{\"cost\":3,\"text\":\"Halve\"}]}");
     assert_body_has("\"score\":\"6\"");
     read_as(stage, anna.page, PUBLICLY);
-    assert_false(body_has("Carry") || body_has("failed"));
+    assert_false(body_has("Carry") || body_has("failed") || body_has("Halve"));
     read_as(stage, ben.page, ben.headers);
     assert_body_has("\"tips\":[{\"cost\":3},{\"cost\":0}]");
     assert_false(body_has("Carry"));
@@ -304,4 +305,31 @@ TEST(below_its_level_an_answer_is_judged_by_its_code_and_the_rest_is_not_support
     get(stage, PATH "/players");
     assert_body_has("\"found\":[\"sum\"]");
     assert_false(body_has("erased"));
+}
+
+#define SCANNED(keys) HEAD JOIN "treasures: [{ id: sum, answers: ['50'], points: 1, " keys " }]\n"
+
+TEST(level_12_has_no_newer_display_key_late_answer_last_contact_or_solution)
+{
+    (void)close_stage(state);
+    stage_level = stage_level_known = LEVEL_QUESTIONS;
+    (void)open_harbour_as(state, SCANNED("question: '\"scan\": or \"alt\":?'"));
+    stage_level = stage_level_known = 0;
+    struct stage *stage = *state;
+    put_hunt(stage, PATH "?dry_run=true", SCANNED("scan: S"));
+    assert_problem(501, "not_supported", "treasures");
+    assert_body_has("`scan` requires cluster level 13");
+    put_hunt(stage, PATH, SCANNED("alt: A"));
+    assert_problem(501, "not_supported", "treasures");
+    put_hunt(stage, PATH, "solutions: 0123456789abcdef\n" SCANNED("title: A"));
+    assert_problem(501, "not_supported", "solutions");
+    assert_get_refused(stage, PATH "/wrong-answers?late=true", 501, "not_supported", "late");
+    struct phone anna = join(stage, 'a');
+    correct(stage, "GET", &anna, "solutions", NULL);
+    assert_problem(501, "not_supported", "");
+    read_as(stage, anna.page, anna.headers);
+    pass_epochs(stage, 3);
+    get(stage, PATH "/players");
+    assert_body_has(anna.player);
+    assert_false(body_has("seen_ms"));
 }

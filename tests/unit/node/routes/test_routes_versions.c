@@ -172,6 +172,7 @@ TEST(info_adds_the_rules_to_the_entry_of_the_list)
     assert_int_equal(json_object_del(info, "first_epoch"), 0);
     assert_true(json_is_false(json_object_get(info, "placed_codes")));
     assert_int_equal(json_object_del(info, "placed_codes"), 0);
+    assert_int_equal(json_object_del(info, "codeless"), 0);
     assert_true(json_equal(info, json_array_get(json_object_get(list, "hunts"), 0)));
     json_decref(list);
     json_decref(info);
