@@ -167,6 +167,7 @@ export interface Info {
   frozen_epoch?: string;
   join?: true;
   join_closed?: true;
+  join_full?: true;
   join_code?: string;
   join_rename?: false;
   reactions?: string[];

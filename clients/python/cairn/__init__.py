@@ -139,7 +139,7 @@ HuntInfo = TypedDict("HuntInfo", {
     "frozen_epoch": str, "paused_since_ms": int, "message": str, "listed": bool, "join": bool, "join_closed": bool,
     "join_code": str, "join_rename": bool, "reactions": List[str], "rate": Rate, "timing": str, "max_speed": int,
     "keep_answers": bool, "display": HuntDisplay, "tiles": Tiles, "first_epoch": str, "instance": str,
-    "codeless": bool, "preloaded": bool}, total=False)
+    "codeless": bool, "preloaded": bool, "join_full": bool}, total=False)
 
 Entry = TypedDict("Entry", {
     "player": Required[str], "score": Required[str], "rank": int, "name": str, "hlc": str}, total=False)

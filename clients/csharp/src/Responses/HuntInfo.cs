@@ -84,6 +84,9 @@ namespace Cairn.Client
         /// <summary>Whether joining is closed to new players.</summary>
         public bool JoinClosed => Json["join_closed"].AsBoolean() ?? false;
 
+        /// <summary>Whether all places are taken. The info on a player's page never says so.</summary>
+        public bool JoinFull => Json["join_full"].AsBoolean() ?? false;
+
         /// <summary>The code to join with, if it is public.</summary>
         public string? JoinCode => Json["join_code"].AsString();
 

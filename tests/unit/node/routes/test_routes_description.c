@@ -293,9 +293,9 @@ static void call_row(struct stage *stage, const struct table_row *row, const cha
 
 static void assert_denial(const struct table_row *row, const char *caller, int expected)
 {
-    /* The hunt has no `join`, which does not depend on the caller. */
-    const bool denied =
-        reply.status == 401 || (reply.status == 403 && strstr(reply.body, "\"no_join\"") == NULL);
+    /* The hunt has no `join` and no released solutions, which does not depend on the caller. */
+    const bool denied = reply.status == 401 || (reply.status == 403 && !body_has("\"no_join\"") &&
+                                                !body_has("\"not_released\""));
     const int denial = denied ? reply.status : 0;
     if (denial != expected || reply.status == 405 || reply.status == 411)
         fail_msg("%s %s, %s: status %d", row->verb, row->pattern, caller, reply.status);
