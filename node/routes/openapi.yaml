@@ -369,12 +369,14 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
+        - { $ref: "#/components/parameters/accept_encoding" }
       responses:
         "200":
           description: The solutions.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
-            Vary: { $ref: "#/components/headers/vary_origin" }
+            Vary: { $ref: "#/components/headers/vary" }
+            Content-Encoding: { $ref: "#/components/headers/gzip" }
           content:
             application/json: { schema: { $ref: "#/components/schemas/Solutions" } }
         "400": { $ref: "#/components/responses/BadRequest" }

@@ -214,7 +214,7 @@ def late_answers_and_solutions_are_described(contract):
     base = "/v1/hunts/solved/"
     text = ("hunt: solved\nplane: flat\nkeep_answers: true\nroute: { order: shuffle, ahead: 64, stations: [a, b] }\n"
             "treasures:\n  - { id: a, title: A, hint: H, question: Q, alt: P, scan: S1, answers: [x], points: 1 }\n"
-            "  - { id: b, answers: [y], points: 1, tips: [{ text: T }] }\n")
+            f"  - {{ id: b, question: {'Q' * 1000}, answers: [y], points: 1, tips: [{{ text: T }}] }}\n")
     target = f"{base}players/{player(1)}/solutions"
     contract.put(text)
     contract.post("solved", [answered(1, 1, treasure="b", tip=1), answered(1, 2, treasure="b", answer="y")])
@@ -227,7 +227,7 @@ def late_answers_and_solutions_are_described(contract):
     late, = contract.get(base + "wrong-answers?late=true").value["wrong_answers"]
     expect((late["answer"], late["right"]), ("x", True))
     wait_until("the result", lambda: contract.get(base + "leaderboard").value.get("final"))
-    expect([one["answer"] for one in contract.get(target).value["solutions"]], ["x", "y"])
+    expect([one["answer"] for one in contract.get(target, headers=[GZIP]).value["solutions"]], ["x", "y"])
     contract.ask("PUT", f"{base}players/{player(1)}/finds/a", 200, [JSON], json.dumps({"as_of": late["hlc"]}).encode())
     contract.refused("GET", base + "wrong-answers?late=maybe", 400, "malformed")
     contract.refused("GET", target.replace("solved", "none"), 404, "unknown_hunt")
