@@ -8,6 +8,7 @@
 
 /* In addition to the CORS-safelisted headers. */
 #define EXPOSED "ETag, Retry-After, Allow, Accept-Encoding, WWW-Authenticate"
+#define HTTPS   "https://"
 
 static bool is_listed(const struct http_settings *settings, const char *origin)
 {
@@ -55,6 +56,17 @@ bool http_request_origin_allowed(const struct http_request *request)
            allowed_origin(request, is_listed(&request->connection->front->settings, "*")) != NULL;
 }
 
+/* Browsers send Origin with every module of a page, although its own origin needs no permission.
+ * The headers would be a twentieth of the bytes of /play. Host must agree, so that a forged
+ * Sec-Fetch-Site cannot put a response without them into a shared cache. */
+static bool is_same_origin(const struct http_request *request, const char *origin)
+{
+    const char *site = http_request_header(request, "sec-fetch-site");
+    const char *host = http_request_header(request, "host");
+    return site != NULL && host != NULL && strcmp(site, "same-origin") == 0 &&
+           strncmp(origin, HTTPS, strlen(HTTPS)) == 0 && strcmp(origin + strlen(HTTPS), host) == 0;
+}
+
 size_t http_cors_headers(const struct http_request *request,
                          struct http_header headers[HTTP_CORS_HEADERS_MAX])
 {
@@ -68,7 +80,7 @@ size_t http_cors_headers(const struct http_request *request,
     /* A cache must not serve one origin's response to another. */
     if (!any)
         headers[count++] = (struct http_header){"Vary", "Origin"};
-    if (allowed != NULL) {
+    if (allowed != NULL && !is_same_origin(request, allowed)) {
         headers[count++] = (struct http_header){"Access-Control-Allow-Origin", allowed};
         headers[count++] = (struct http_header){"Access-Control-Expose-Headers", EXPOSED};
     }

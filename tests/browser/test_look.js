@@ -79,11 +79,24 @@ export const tests = {
   },
 
   /** Follows the imports of each source and of its served script side by side, which pairs files with their URLs. */
-  async "the served scripts differ from their sources only by comments and the paths of imports"(stage) {
-    const { tokenize } = createRequire(new URL("../../build/browser/", import.meta.url))("espree");
+  async "the served scripts differ from their sources only by comments, indentation and the paths of imports"(stage) {
+    const { parse, tokenize } = createRequire(new URL("../../build/browser/", import.meta.url))("espree");
     const tokens = (text) => tokenize(text, { ecmaVersion: "latest", sourceType: "module", loc: true });
     const isImport = ({ value }) => /^"\.\.?\/.*\.js"$/.test(value);
-    const code = (all) => all.map((token) => `${token.loc.start.line} ${isImport(token) || token.value}`).join("\n");
+    const code = (all) =>
+      all
+        .map((token) => `${token.loc.start.line} ${isImport(token) || token.value}`)
+        .join("\n")
+        .replace(/\n +/g, "\n");
+    // Indentation means nothing in markup, but any other template must keep it.
+    const plainTemplates = (text) => {
+      const parts = [];
+      JSON.stringify(parse(text, { ecmaVersion: "latest", sourceType: "module" }), (_, node) => {
+        if (node?.type === "TemplateElement") parts.push(node.value.raw);
+        return node?.tag?.name === "html" ? node.quasi.expressions : typeof node === "bigint" ? null : node;
+      });
+      return parts;
+    };
     const imports = (all, from) => all.filter(isImport).map(({ value }) => join(from, "..", JSON.parse(value)));
     const folder = new URL("../../node/pages/", import.meta.url);
     const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".js"));
@@ -99,6 +112,7 @@ export const tests = {
       if (file.startsWith("vendor/")) assert.ok(texts[0] === texts[1], file);
       const [source, served] = texts.map(tokens);
       assert.ok(code(source) === code(served), file);
+      if (texts[0].includes("`")) assert.deepEqual(...texts.map(plainTemplates), file);
       const targets = imports(served, url);
       for (const [at, target] of imports(source, file).entries()) {
         assert.equal(targets[at], urls.get(target) ?? targets[at], `${file} imports ${target}`);

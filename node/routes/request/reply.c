@@ -146,7 +146,11 @@ void routes_reply_body(struct http_request *request, const struct routes_body *b
 {
     struct tags tags;
     struct headers headers = {.count = 0};
-    const bool gzip = !body->incompressible && routes_wants_gzip(request, body->bytes);
+    /* The minimum size saves CPU time, so it does not apply to a body that is compressed already.
+     */
+    const bool is_packed = body->gzip_bytes > 0 && body->gzip_bytes < body->bytes;
+    const bool gzip =
+        !body->incompressible && routes_wants_gzip(request, is_packed ? SIZE_MAX : body->bytes);
     write_tags(&tags, body->digest);
     add(&headers, "Cache-Control", body->cache_control);
     for (size_t i = 0; i < body->headers_count; i++)

@@ -54,6 +54,23 @@ static int open_to_all(void **state)
 
 /* --- Responses */
 
+TEST(a_page_of_the_same_origin_gets_no_cors_headers)
+{
+    struct asking asking = {.method = "GET",
+                            .path = "/healthz",
+                            .host = "play.example",
+                            .headers = FROM(PLAY) "Sec-Fetch-Site: same-origin\r\n"};
+    stage_call(*state, &asking, &reply);
+    assert_true(allows_no_origin() && has("\r\nVary: Origin"));
+    asking.host = "api.example";
+    stage_call(*state, &asking, &reply);
+    assert_true(allows(PLAY));
+    asking.host = "play.example";
+    asking.headers = FROM(PLAY) "Sec-Fetch-Site: cross-site\r\n";
+    stage_call(*state, &asking, &reply);
+    assert_true(allows(PLAY));
+}
+
 TEST(a_listed_origin_may_read)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY));

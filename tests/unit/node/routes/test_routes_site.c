@@ -173,6 +173,8 @@ TEST(a_page_is_gzipped_once_and_small)
     const size_t bytes = reply.body_bytes;
     get(*state, "/pages/play.css");
     assert_true(bytes * 2 < reply.body_bytes);
+    ask(*state, "/pages/base.js", "Accept-Encoding: gzip\r\n");
+    assert_true(has("\r\nContent-Encoding: gzip"));
 }
 
 TEST(only_the_worker_may_look_after_pages)
