@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, phoneIn, said, scoreIs, sendCode, waiting } from "./harness/steps.js";
+import { showResult } from "./harness/play_steps.js";
+import { phoneIn, said, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
 const HOUR_MS = 3600000;
 const OWN_CLOCK = { timing: "player", claim_ttl_ms: HOUR_MS };
@@ -76,7 +77,7 @@ async function playInRealTime(stage, id, keys) {
   await sleep(closesMs + lateMs - 10000 - Date.now());
   await waitUntil("the final list", async () => (await listOf(stage, id)).final);
   assert.ok(Date.now() >= closesMs + lateMs, "the list was final before late_ms had passed");
-  await eventually(phone.page, phone.page.getByText("Final result"));
+  await showResult(phone.page);
 }
 
 export const tests = {

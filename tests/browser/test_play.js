@@ -215,7 +215,10 @@ export const tests = {
     await said(page, "Found: Crane.");
 
     // Somebody else's link asks first, and playwright says no.
-    await page.goto(`${home.url}/play/quay#t=p1.${"A".repeat(48)}`);
+    const { token } = await home.ask("POST", "/v1/hunts/quay/join", { key: "A".repeat(22), name: "Rival" });
+    const asked = page.waitForEvent("dialog").then((dialog) => dialog.dismiss());
+    await page.goto(`${home.url}/play/quay#t=${token}`);
+    await asked;
     await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
     await said(page, "Found: Lighthouse.");
   },

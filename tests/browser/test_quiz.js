@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 
 import { waitUntil } from "./harness/nodes.js";
-import { answer, cardOf, choose, showVoucher, skip, takeTip } from "./harness/play_steps.js";
+import { answer, cardOf, choose, next, saved, showVoucher, skip, takeTip, unfold } from "./harness/play_steps.js";
 import {
   eventually,
   huntOf,
@@ -104,7 +104,8 @@ function claimRaw(page, action) {
 
 async function miss(card, text) {
   await answer(card, text);
-  await card.getByText(`“${text}” is not it.`).waitFor();
+  await card.locator(".feedback", { hasText: "Not quite." }).waitFor();
+  assert.equal(await card.locator(".struck").inputValue(), text);
 }
 
 /** Gives a wrong number, a text that only the server can tell is none, and then the fraction with the signs' buttons. */
@@ -170,13 +171,13 @@ export const tests = {
     await assertUntold(AFTER, OTHER_AFTER);
     await answer(cards[0], "50,0");
     await said(page, "Found: States. 7 points!");
-    await page.locator(".story").getByText(AFTER).waitFor();
+    await cards[0].getByText(AFTER).waitFor();
     await eventually(second.page, second.page.locator(".story").getByText(AFTER));
     await assertUntold(OTHER_AFTER);
     await answer(cardOf(page, "Note"), "c#");
     await scoreIs(page, "17");
-    await page.locator(".story").getByText(OTHER_AFTER).waitFor();
-    assert.equal(await page.locator(".story").count(), 1, "the new text replaces the last one");
+    await eventually(second.page, second.page.locator(".story").getByText(OTHER_AFTER));
+    assert.equal(await second.page.locator(".story").count(), 1, "the new text replaces the last one");
     await assertUntold();
     assert.ok((await first.heard()).includes(TIP), "the recording has the responses");
     // A question without the new keys is found by its code, so the code above was the right one.
@@ -191,7 +192,7 @@ export const tests = {
     assert.equal(await song.getByLabel("Your answer").getAttribute("inputmode"), null);
     for (const text of ["wren", "Wren."]) await miss(song, text);
     await miss(song, "lark");
-    await song.getByText("1 try left").waitFor();
+    await song.getByText("Not quite. 1 try left").waitFor();
 
     await context.setOffline(true);
     await answer(slope, "seven");
@@ -208,7 +209,7 @@ export const tests = {
     await stage.cluster.play(huntOf("help", { plane: "geo", keep_answers: true, treasures: [TREES, GATE, lake] }));
     const context = await stage.profile({ serviceWorkers: "block" }); // its requests would bypass the routes
     await context.addInitScript("Math.random = () => 0"); // each seq follows the last
-    const framesOf = await recordFrames(context, () => document.querySelector(".celebration p")?.dataset.title ?? "");
+    const framesOf = await recordFrames(context, () => document.querySelector(".right h3, .celebration")?.textContent);
     const page = await visit(stage, context, "/play/help");
     await join(page, "Anna", "TENT");
     const trees = cardOf(page, "Three trees");
@@ -222,6 +223,8 @@ export const tests = {
 
     await context.setOffline(true);
     await press(trees, "Check");
+    await saved(trees);
+    await unfold(trees);
     await trees.getByText("It will be checked when you are back online.").waitFor();
     assert.ok(await trees.getByRole("radio", { name: "Scots pine" }).isDisabled());
     assert.ok(await trees.getByRole("button", { name: "Tips need a connection" }).isDisabled());
@@ -233,7 +236,7 @@ export const tests = {
     await context.setOffline(false);
     await page.locator(".late").getByText("Skipped: Gate.").waitFor();
     await press(page.locator(".late"), "OK");
-    await trees.getByText("1 try left").waitFor();
+    await trees.getByText("Not quite. 1 try left").waitFor();
     await trees.getByText("7 points", { exact: true }).waitFor();
     await page.getByText("1 of 3 done").waitFor();
 
@@ -245,7 +248,7 @@ export const tests = {
     await choose(trees, "Scots pine <b>");
     await said(page, "Found: Three trees. 5 points!");
     assert.deepEqual((await framesOf(page)).filter(Boolean), ["Three trees"]);
-    await page.locator(".story").waitFor();
+    await trees.getByText(TREES.after).waitFor();
     await page.reload();
     await page.locator(".story").getByText(TREES.after).waitFor();
     await stage.picture(page, "play-after", { fullPage: true });
@@ -286,10 +289,11 @@ export const longTests = {
     await takeTip(trees);
     await trees.getByText("Think of Scotland.").waitFor();
     await choose(trees, "Larch");
-    await trees.getByText("1 try left").waitFor();
+    await trees.getByText("Not quite. 1 try left").waitFor();
     await choose(trees, "Scots pine <b>");
     await scoreIs(phone, "5");
-    await phone.locator(".story").getByText(TREES.after).waitFor();
+    await trees.getByText(TREES.after).waitFor();
+    await next(trees);
     await skip(cardOf(phone, "Gate"));
     await said(phone, "Skipped: Gate.");
     await solveSlope(phone);

@@ -1,7 +1,7 @@
 /** Titles, questions and routes on /play. */
 import assert from "node:assert/strict";
 
-import { answer, cardOf } from "./harness/play_steps.js";
+import { answer, cardOf, next, saved, unfold } from "./harness/play_steps.js";
 import { eventually, phoneIn, said, scoreIs } from "./harness/steps.js";
 
 const HERE = { lat: 52.5, lon: 13.4 };
@@ -52,7 +52,10 @@ export const tests = {
     await zoo.getByRole("textbox").fill("L’ÉLÉPHANT !");
     await page.keyboard.press("Enter");
     await said(page, "Found: Le zoo <b>. 20 points!");
-    await page.locator("h2:focus").waitFor();
+    await page.locator(".verdict:focus").waitFor();
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.locator(".treasure:focus", { hasText: "Bell" }).waitFor();
     assert.deepEqual(
       claims.map(({ treasure, answer, lat, lon }) => [treasure, answer, lat, lon]),
       ["?!", "la girafe", "L’ÉLÉPHANT !"].map((text) => ["t1", text, undefined, undefined]),
@@ -91,6 +94,7 @@ export const tests = {
       const title = await page.locator(".treasure h3").first().textContent();
       if (done === 2) await context.setOffline(true);
       await answer(cardOf(page, title), title.at(-1));
+      if (done < 2) await next(cardOf(page, title));
     }
 
     // The phone has never seen the last station's title when its result arrives.
@@ -101,6 +105,7 @@ export const tests = {
     await context.setOffline(false);
     await page.locator(".collected").getByText("Finish line").waitFor();
     await page.getByText("4 of 4 found").waitFor();
+    await next(page);
     await page.getByText("Thank you for playing").waitFor();
     await stage.picture(page, "play-finish");
     await stage.accessible(page);
@@ -138,10 +143,11 @@ export const longTests = {
     await context.setOffline(true);
     for (const text of ["lion", "lion", "l'elephant"]) {
       await answer(zoo, text);
-      await zoo.getByText("It will be checked when you are back online.").waitFor();
+      await saved(zoo);
     }
     await page.reload();
     await page.getByText("2 finds to send").waitFor();
+    await unfold(zoo);
     assert.equal(await zoo.getByRole("textbox").inputValue(), "l'elephant");
     await context.setOffline(false);
     await zoo.getByText("That was a lot of tries").waitFor();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
+import { showResult } from "./harness/play_steps.js";
 import { eventually, huntOf, join, phoneIn, Player, said, scoreIs, sendCode, visit } from "./harness/steps.js";
 
 const timestamp = (ms) => new Date(ms).toISOString();
@@ -117,7 +118,7 @@ export const tests = {
     await timed(-hour, Date.now() - now);
     await context.setOffline(false);
     await page.locator(".late").getByText("This arrived after the hunt had ended, so it does not count.").waitFor();
-    await eventually(page, page.getByText("Final result: Rank 1 of 1"));
+    await (await showResult(page)).getByText("Rank 1 of 1").waitFor();
     await timer.getByText("The hunt is over").waitFor();
     assert.equal(await page.getByRole("button", { name: "I have a code" }).count(), 0);
     await stage.picture(page, "play-over");

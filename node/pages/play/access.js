@@ -14,6 +14,29 @@ export function isRejectedToken(error) {
 }
 
 /**
+ * The token to use for a link: its own, or the current one of a team that was kept for another run. Rejects with a
+ * Problem if the link no longer works, and with Silence if the cluster cannot tell.
+ *
+ * @param {string} hunt
+ * @param {import("./identity.js").Me} me of the link
+ * @param {string | null} code the team's, which outlasts a run
+ * @returns {Promise<string | undefined>}
+ */
+export async function checkLink(hunt, { player, token }, code) {
+  try {
+    await ask(`/v1/hunts/${hunt}/players/${player}?consistent=true`, { token });
+    return token;
+  } catch (error) {
+    if (error instanceof Problem && !isRejectedToken(error)) return token; // the page explains a missing hunt
+    if (!code || !isRejectedToken(error) || /** @type {{ why?: string }} */ (error.told).why !== "other_hunt")
+      throw error;
+    const entered = await ask("/v1/enter", { method: "POST", json: { code } });
+    if (entered.hunt !== hunt) throw error;
+    return entered.token;
+  }
+}
+
+/**
  * An older node does not say why it rejects a token. An unknown player's public page is blank.
  *
  * @param {string} path

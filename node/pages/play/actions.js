@@ -15,6 +15,7 @@ import {
   onNews,
   say,
   sayResult,
+  titleOfTreasure,
   view,
   words,
 } from "./session.js";
@@ -111,7 +112,7 @@ async function findPosition() {
 
 /**
  * @param {Reply} reply
- * @param {string} [trouble] why a code has no position
+ * @param {string} [trouble] why a claim may fail: a code has no position, or the position is far away
  */
 function sayReply(reply, trouble) {
   const { outbox } = game;
@@ -141,17 +142,43 @@ async function submit(draft) {
 
 /**
  * @param {import("./rules.js").Draft} draft
- * @param {string} [trouble] why a code has no position
+ * @param {string} [trouble] as for sayReply()
  */
 export async function claim(draft, trouble) {
   const id = await submit(draft);
   if (id !== undefined) sayReply(await game.follow(id), trouble);
 }
 
+/**
+ * How far a claim is from a treasure that is found by its place alone. NaN for any other, or if either place is unknown.
+ *
+ * @param {import("./rules.js").Place} place
+ * @param {import("./game.js").Open} open
+ */
+export function distanceTo({ x = NaN, y = NaN, lat, lon = NaN }, open) {
+  if (open.by_code || open.by_answer) return NaN;
+  if (lat === undefined) return Math.hypot(x - Number(open.x), y - Number(open.y));
+  return distance({ lat, lon }, { lat: Number(open.lat), lon: Number(open.lon) });
+}
+
+/**
+ * A warning for a claim that has to wait, if it is outside every place that the player may be looking for.
+ *
+ * @param {Fix} fix
+ */
+function describeDistance(fix) {
+  const gaps = (game.page?.open ?? [])
+    .filter((open) => !open.by_code && !open.by_answer)
+    .map((open) => ({ open, metres: distanceTo(fix, open) }))
+    .sort((a, b) => a.metres - b.metres);
+  if (gaps.length === 0 || !gaps.every(({ open, metres }) => metres > Number(open.radius))) return undefined;
+  return words.stillAway(count(Math.round(gaps[0].metres)), titleOfTreasure(gaps[0].open.id));
+}
+
 export async function claimHere() {
   const { fix, trouble } = await findPosition();
   if (fix === undefined) say(trouble);
-  else await claim({ action: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
+  else await claim({ action: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy }, describeDistance(fix));
 }
 
 /** @param {string} code */
@@ -234,8 +261,15 @@ async function placeOfAnswer(open) {
   return { place: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy };
 }
 
+/** Why an answer has to wait. */
+export function describeKeptAnswer() {
+  if (game.outbox?.isVolatile()) return words.keptInMemory;
+  const obstacle = game.online ? game.outbox?.entries.find(isWaiting)?.hold?.why : "offline";
+  return words.answerKept[obstacle ?? ""] ?? words.answerKept.other;
+}
+
 /**
- * The question's own form reports everything that leaves it open, since the keyboard may cover the page's message.
+ * The question's own form reports a miss, since the keyboard may cover the page's message.
  *
  * @param {import("./game.js").Open} open
  * @param {string} answer
@@ -249,12 +283,13 @@ export async function claimAnswer(open, answer) {
   const action = { treasure: open.id, answer, ...place };
   // Each copy would use up one of the hunt's attempts.
   const { outbox } = game;
-  if (outbox?.entries.some((one) => isWaiting(one) && JSON.stringify(one.action) === JSON.stringify(action))) return "";
-  const id = await game.submit({ action, accuracy });
+  const same = outbox?.waiting().find((one) => JSON.stringify(one.action) === JSON.stringify(action));
+  const id = same?.id ?? (await game.submit({ action, accuracy }));
   if (id === undefined) return words.queueFull;
   const reply = await game.follow(id);
-  if ("obstacle" in reply) return "";
-  if (isMiss(reply.entry) && !isAccepted(reply.entry)) await outbox?.acknowledge([reply.entry]);
+  view.unfolded.delete(open.id);
+  if ("obstacle" in reply) say(describeKeptAnswer());
+  else if (isMiss(reply.entry) && !isAccepted(reply.entry)) await outbox?.acknowledge([reply.entry]);
   else sayReply(reply);
   return "";
 }

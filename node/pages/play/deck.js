@@ -1,6 +1,7 @@
 /** The bottom bar of /play: the last message, and the buttons for a code and for the player's position. */
 import { claimCode, claimHere } from "./actions.js";
 import { CodeInput } from "./entrance.js";
+import { scan, stationOfScan } from "./scan.js";
 import { draw, game, needsPosition, phase, view, words } from "./session.js";
 import { findable, isComplete } from "./treasures.js";
 import { html, useCallback } from "../vendor/preact.js";
@@ -19,7 +20,10 @@ function CodeForm() {
   const onSubmit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const code = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get("code")).trim();
-    if (code !== "") claimCode(code);
+    if (stationOfScan(code)) {
+      view.codeForm = undefined;
+      scan(code);
+    } else if (code !== "") claimCode(code);
   };
   return html`<form onSubmit=${onSubmit}>
     <label>${words.treasureCode}<${CodeInput} text=${view.codeForm} inputRef=${focus} /></label>
@@ -39,10 +43,12 @@ function buttons() {
   const open = findable();
   const styled = game.info?.display !== undefined || open.some((one) => one.by_answer);
   const all = !styled || (open.length === 0 && !isComplete());
-  const code = all || open.some((one) => one.by_code);
+  const hasCodes = !game.info?.codeless;
+  const code = (all && hasCodes) || open.some((one) => one.by_code);
   const here = needsPosition() && (all || open.some((one) => !one.by_code && !one.by_answer));
   const unseen = !game.online && (game.page?.remaining ?? Infinity) > open.length;
-  return unseen ? { code: true, here: needsPosition(), spare: !code && !here } : { code, here, spare: false };
+  if (!unseen) return { code, here, spare: false };
+  return { code: hasCodes, here: needsPosition(), spare: !code && !here && (hasCodes || needsPosition()) };
 }
 
 function Buttons() {
@@ -57,11 +63,16 @@ function Buttons() {
 
 /** The buttons within reach of the thumb, and the last message above them. */
 export function Deck() {
-  const { text, good } = view.said;
+  const { text, good, unseen } = view.said;
   const hasButtons = view.codeForm !== undefined || Object.values(buttons()).includes(true);
-  return html`<div class="deck ${!hasButtons && text === "" ? "idle" : ""}">
+  return html`<div class="deck ${!hasButtons && (text === "" || unseen) ? "idle" : ""}">
     <div>
-      <p class="said ${good ? "good" : ""} ${text.length > LONG_MESSAGE ? "long" : ""}" role="status">${text}</p>
+      <p
+        class="${unseen ? "unseen" : "said"} ${good ? "good" : ""} ${text.length > LONG_MESSAGE ? "long" : ""}"
+        role="status"
+      >
+        ${text}
+      </p>
       ${hasButtons && html`<${Buttons} />`}
     </div>
   </div>`;

@@ -1,5 +1,6 @@
 /** The views of /play about who is playing: joining, and a token that no longer works. */
-import { Problem } from "../shared/cluster.js";
+import { BASE_PATH } from "../shared/base.js";
+import { Problem, Silence } from "../shared/cluster.js";
 import { heldCode } from "./actions.js";
 import { Greeting } from "./greetings.js";
 import { isBusy } from "./identity.js";
@@ -15,7 +16,7 @@ const isHomeScreenApp = /** @type {{ standalone?: boolean }} */ (navigator).stan
 
 /** @param {unknown} error */
 export function describeFailure(error) {
-  if (isBusy(error)) return words.tooMany;
+  if (isBusy(error)) return error instanceof Silence ? words.serverBusy : words.tooMany;
   if (!(error instanceof Problem)) return words.noNode;
   if (error.code === "wrong_code" || error.field === "code") return words.wrongCode;
   if (error.code === "invalid_name")
@@ -90,7 +91,7 @@ function PasteLink() {
   const onSubmit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const link = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get("link"));
-    const [fragment] = /#t=[\w.-]+/.exec(link) ?? [];
+    const [fragment] = /#t=[\w.-]+(&e=[\w-]+)?/.exec(link) ?? [];
     if (fragment === undefined) say(words.brokenLink);
     else location.hash = fragment;
   };
@@ -113,12 +114,24 @@ function PlayingAlready() {
   </div>`;
 }
 
+/** Why the last link was not accepted. */
+const Said = () => view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`;
+
+function ScanCard() {
+  return html`<section class="lobby card">
+    <h2>${words.scanCard}</h2>
+    <p>${words.scanCardHow}</p>
+    <a class="button" href="${BASE_PATH}/">${words.typeCard}</a>
+  </section>`;
+}
+
 export function Replaced() {
   const waiting = game.outbox?.waiting().length ?? 0;
   // A team that came by its card is on the organiser's list. Joining again would add a second one.
   const mayJoin = !game.info?.join_closed && !(isTeam() && game.me.key === undefined);
   return html`<main>
     <p class="notice alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}</p>
+    ${view.said.text === words.oldCard && html`<${Said} />`}
     ${waiting > 0 && html`<p class="next">${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
     ${mayJoin && html`<p class="next"><button onClick=${() => game.forget()}>${wording().joinAnew}</button></p>`}
   </main>`;
@@ -139,6 +152,7 @@ export function Entrance() {
   const obstacle = info !== undefined && (info.join ? info.join_closed && words.joinClosed : words.noJoin);
   // A join whose response was lost can be retried after joining has closed.
   const mayTry = !over && (!obstacle || (info?.join && me.key !== undefined));
+  const byCard = isTeam() && info?.join && !over && (me.reset || obstacle);
   const scanned = heldCode() !== "";
   // Whoever has scanned a card but cannot join with it is probably a player in the wrong browser.
   const strayed = scanned && !(mayTry && knowsJoinCode());
@@ -148,12 +162,12 @@ export function Entrance() {
     <${PlayingAlready} />
   </details>`;
   return html`<main>
-    ${me.gone && html`<p class="notice" role="status">${me.reset ? words.reset : words.gone}</p>`}
+    ${me.gone && html`<p class="notice" role="status">${me.reset ? wording().reset : words.gone}</p>`}
     <${Dropped} />
     <${Notices} />
-    ${!scanned && greeting} ${view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`}
-    ${isHomeScreenApp && html`<${PasteLink} />`} ${obstacle && html`<p class="notice">${obstacle}</p>`}
-    ${strayed && !over && html`<${PlayingAlready} />`} ${mayTry && html`<${JoinForm} />`}
-    ${!strayed && !over && (scanned || !me.gone) && already} ${scanned && greeting}
+    ${!scanned && greeting} <${Said} />
+    ${isHomeScreenApp && html`<${PasteLink} />`} ${obstacle && !byCard && html`<p class="notice">${obstacle}</p>`}
+    ${byCard && html`<${ScanCard} />`} ${strayed && !over && html`<${PlayingAlready} />`}
+    ${mayTry && html`<${JoinForm} />`} ${!strayed && !over && (scanned || !me.gone) && already} ${scanned && greeting}
   </main>`;
 }

@@ -8,7 +8,7 @@ import { notePublicUrl } from "../shared/public-url.js";
 import { checkAccess, isRejectedToken } from "./access.js";
 import { Identity, isBusy, playerOf } from "./identity.js";
 import { Outbox } from "./outbox.js";
-import { awaitsStart, lobbyPauseMs, poll, repeat } from "./poll.js";
+import { awaitsStart, lobbyPauseMs, nextEnding, poll, repeat } from "./poll.js";
 import { clearProof, Proof } from "./proof.js";
 import { isAccepted, isClaim, isUnsolved, isWaiting } from "./rules.js";
 import { clearQueues, localKey, readLocal, writeLocal } from "./store.js";
@@ -122,7 +122,18 @@ export class Game {
 
   /** @param {string} id of a treasure that is open or was claimed */
   titleOf(id) {
-    return this.about("titles", id) ?? this.page?.open.find((one) => one.id === id)?.title;
+    const open = this.page?.open.find((one) => one.id === id);
+    return this.about("titles", id) ?? open?.title ?? this.requestsFor(id).at(-1)?.title;
+  }
+
+  /**
+   * This phone's answers and requests for a treasure. A team that is kept for the next run keeps its queue.
+   *
+   * @param {string} id
+   */
+  requestsFor(id) {
+    const present = runOf(this.me.token);
+    return this.outbox?.entries.filter(({ action, run = present }) => action.treasure === id && run === present) ?? [];
   }
 
   /**
@@ -213,8 +224,9 @@ export class Game {
   comeWith(token) {
     const player = playerOf(token);
     if (token === this.me.token) return;
-    const instance = player === this.me.player ? this.me.instance : undefined;
-    if (player !== this.me.player) {
+    const isSame = player === this.me.player && runOf(token) === runOf(this.me.token);
+    const instance = isSame ? this.me.instance : undefined;
+    if (this.isIn() && !isSame) {
       this.clearMemory();
       this.clearCache();
     }
@@ -258,7 +270,9 @@ export class Game {
   async forget(me = {}) {
     const unsent = (/** @type {Entry} */ entry) =>
       isClaim(entry) && (isWaiting(entry) || (entry.untold && entry.rejection?.code === "other_hunt"));
+    const { token } = this.me;
     const dropped = ((await this.outbox?.queue.list()) ?? []).filter(unsent).length;
+    if (token !== this.me.token) return 0; // a card was scanned meanwhile
     this.clearMemory();
     this.identity.replace(me.gone ? { ...me, dropped } : me);
     this.clearCache();
@@ -278,7 +292,7 @@ export class Game {
   }
 
   clearCache() {
-    for (const what of ["page", "around", "places", "unread"]) writeLocal(this.hunt, what, undefined);
+    for (const what of ["page", "around", "places", "unread", "scans"]) writeLocal(this.hunt, what, undefined);
   }
 
   /** Storage that cannot be opened must not keep anyone from joining. */
@@ -296,7 +310,8 @@ export class Game {
    */
   async submit(draft) {
     const origin = { instance: this.info?.instance, run: runOf(this.me.token) };
-    return this.outbox?.queue.add({ ...draft, ...origin, ahead_ms: this.aheadMs });
+    const title = draft.action.treasure && this.titleOf(draft.action.treasure);
+    return this.outbox?.queue.add({ ...draft, ...origin, title, ahead_ms: this.aheadMs });
   }
 
   /**
@@ -351,6 +366,10 @@ export class Game {
 
   /** @param {Entry[]} ended */
   take(ended) {
+    for (const answered of ended.filter((one) => isAccepted(one) || one.result?.outcome === "already")) {
+      const { treasure, answer } = answered.action;
+      if (treasure !== undefined && answer !== undefined) this.tell({ kind: "verdict", treasure, answered });
+    }
     for (const entry of ended.filter(isAccepted)) {
       const { result = { outcome: "" } } = entry;
       const { outcome, how, treasure = "", points = 0 } = result;
@@ -410,6 +429,13 @@ export class Game {
     if (error instanceof Problem) return;
     this.online = isBusy(error);
     this.lookedAt = 0;
+  }
+
+  /** Whether the network works, but the cluster keeps failing. */
+  isServerFailing() {
+    const first = this.outbox?.entries.find(isWaiting);
+    const failures = first?.hold?.why === "unavailable" ? first.sends : first && this.failedSends;
+    return this.online && Math.max(this.failedLooks, failures ?? 0) > 1;
   }
 
   /** A hunt can be replaced, or the cluster restored, unnoticed only during an outage or a gap between polls. */
@@ -487,7 +513,8 @@ export class Game {
       this.places = {};
       clearProof(this.hunt).catch(() => {});
     }
-    this.identity.update({ name: page.name, cluster: this.cluster, instance });
+    const ending = this.info && nextEnding(this.me.ending, this.info, around, this.now(), Date.now());
+    this.identity.update({ name: page.name, cluster: this.cluster, instance, ending });
     const before = this.page ?? page;
     // New texts replace older ones, which stay under the finds. A phone that joins its team late gets only one.
     const texts = Object.keys(page.after ?? {}).filter((id) => this.about("after", id) === undefined);

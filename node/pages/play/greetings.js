@@ -1,7 +1,8 @@
 /** The organiser's texts on /play as the game goes on: the lobby, the welcome, the text after a find, and the finish. */
 import { Schedule } from "./notices.js";
-import { authored, draw, game, look, phase, textOf, titleOfTreasure, words } from "./session.js";
+import { authored, draw, game, look, textOf, titleOfTreasure, view, words } from "./session.js";
 import { isComplete, missedPrizes } from "./treasures.js";
+import { phaseOf } from "../shared/hunt-model.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
 /** Characters that fit into the two lines of a folded welcome on a phone. */
@@ -16,7 +17,7 @@ export function Greeting({ text }) {
 export function Lobby({ children }) {
   const { info, page, me } = game;
   const name = page === undefined ? me.name : page.name;
-  const isDue = game.now() >= (info?.opens_at_ms ?? Infinity);
+  const isDue = info !== undefined && phaseOf(info, game.now()) === "open";
   return html`<section class="lobby card">
     <h2>${words.youAreIn}${name !== undefined && html`, <bdi>${name}</bdi>`}</h2>
     ${children}
@@ -53,11 +54,12 @@ function Finish({ title }) {
 /** The organiser's welcome until the first find, unless the join form has shown it; the farewell at the end. */
 export function Greetings() {
   const { page, me } = game;
+  if (view.verdicts.size > 0) return null;
   const fresh = page !== undefined && page.found.length + page.won.length === 0;
   if (isComplete() && page?.found.length === 0 && missedPrizes() > 0)
     return html`<${Finish} title=${fresh ? words.prizesGone : words.prizesGoneOrYours} />`;
   if (isComplete() && !fresh) return html`<${Finish} title=${words.complete} />`;
-  if (isComplete() || phase() === "over") return html`<${Greeting} text=${look().farewell} />`;
+  if (isComplete()) return html`<${Greeting} text=${look().farewell} />`;
   return fresh && (me.key === undefined || me.guest) && html`<${Welcome} />`;
 }
 
@@ -65,7 +67,7 @@ export function Greetings() {
 function Story({ id }) {
   const card = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
-    if (!document.activeElement?.closest("form")) card.current?.scrollIntoView({ block: "nearest" });
+    if (!document.activeElement?.closest(".answer, .verdict")) card.current?.scrollIntoView({ block: "nearest" });
   }, []);
   const onClick = () => {
     game.setUnread(game.unread.filter((one) => one !== id));
@@ -81,7 +83,9 @@ function Story({ id }) {
 /** The texts after finds, until the player dismisses them. That of a prize is on its voucher. */
 export function Stories() {
   const isShown = (/** @type {string} */ id) =>
-    game.about("after", id) !== undefined && !game.page?.vouchers?.some(({ treasure }) => treasure === id);
+    game.about("after", id) !== undefined &&
+    !view.verdicts.has(id) &&
+    !game.page?.vouchers?.some(({ treasure }) => treasure === id);
   return html`<div aria-live="polite">
     ${game.unread.filter(isShown).map((id) => html`<${Story} key=${id} id=${id} />`)}
   </div>`;

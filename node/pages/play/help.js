@@ -8,10 +8,7 @@ import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 /** @typedef {import("./game.js").Open} Open */
 
 /** @param {Open} open */
-const requestsFor = ({ id }) => game.outbox?.entries.filter(({ action }) => action.treasure === id) ?? [];
-
-/** @param {Open} open */
-export const isSkipping = (open) => requestsFor(open).some((entry) => entry.action.skip && isWaiting(entry));
+export const isSkipping = (open) => game.requestsFor(open.id).some((entry) => entry.action.skip && isWaiting(entry));
 
 /** @param {{ question: string, label: string, confirm: (event: Event) => void, cancel: () => void }} props */
 function Confirmation({ question, label, confirm, cancel }) {
@@ -32,7 +29,9 @@ function Confirmation({ question, label, confirm, cancel }) {
 /** @param {{ open: Open, tip: number, cost: number, onClick: () => void }} props */
 function TipButton({ open, tip, cost, onClick }) {
   // The text comes with the poll that follows the result.
-  const coming = requestsFor(open).some((entry) => entry.action.tip === tip && (isWaiting(entry) || isTip(entry)));
+  const coming = game
+    .requestsFor(open.id)
+    .some((entry) => entry.action.tip === tip && (isWaiting(entry) || isTip(entry)));
   const label = !game.online ? words.tipOffline : coming ? words.loading : words.showTip(cost);
   return html`<button class="plain" disabled=${coming || !game.online} onClick=${onClick}>${label}</button>`;
 }
@@ -44,6 +43,15 @@ export function Tips({ open }) {
   return html`<div class="tips" aria-live="polite">
     ${taken.map(({ text }, at) => html`<p key=${at}><b>${words.tip(at + 1)}</b> <span ...${authored()}>${text}</span></p>`)}
   </div>`;
+}
+
+/** @param {{ id: string }} props a closed treasure. It may have closed before its card could show a tip. */
+export function PaidTips({ id }) {
+  const { tips = {} } = game.page ?? {};
+  return (Object.hasOwn(tips, id) ? tips[id] : []).map(
+    ({ cost, text }) =>
+      html`<p class="paid-tip"><b>${words.paidTip(cost)}</b> <span ...${authored()}>${text}</span></p>`,
+  );
 }
 
 /** @param {{ open: Open }} props */

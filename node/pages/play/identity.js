@@ -12,6 +12,7 @@ import { readLocal, writeLocal } from "./store.js";
  * @property {true} [guest] joined without the form, under a generated name
  * @property {string} [cluster] the id of the cluster that last accepted the token
  * @property {string} [instance] of the hunt that last accepted the token
+ * @property {import("./poll.js").Ending} [ending]
  * @property {true} [gone] the previous player was forgotten, and nobody has joined since
  * @property {true} [reset] with `gone`: because the hunt was run or created again
  * @property {number} [dropped] finds of the previous player that were deleted unsent, until the player has seen that

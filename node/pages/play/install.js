@@ -1,8 +1,10 @@
 /** /play as an app: the service worker that opens it without a network, and the manifest for the home screen. */
 import { BASE_PATH } from "../shared/base.js";
+import { loadPicture } from "../shared/picture-store.js";
+import { useEffect, useState } from "../vendor/preact.js";
 import { language } from "../shared/words.js";
 import { hasMap } from "./map.js";
-import { game, hunt } from "./session.js";
+import { game, hunt, textOf } from "./session.js";
 
 /** What the service worker was last asked to keep. */
 let asked = "";
@@ -14,7 +16,9 @@ export async function keepOffline() {
   const qr = Boolean(
     page && (page.vouchers?.length || page.pending.length || page.open.some((one) => one.supply_left)),
   );
-  const parts = { language, map: hasMap(), qr, guest: game.me.guest };
+  // A first visit has enough to load, so the result's screen waits for the first find.
+  const finale = Boolean(game.me.ending || page?.found.length || page?.won.length);
+  const parts = { language, map: hasMap(), qr, guest: game.me.guest, finale };
   if (JSON.stringify(parts) === asked) return;
   asked = JSON.stringify(parts);
   try {
@@ -26,6 +30,30 @@ export async function keepOffline() {
   } catch {
     // Without HTTPS there is none.
   }
+}
+
+/**
+ * Stores the treasures' pictures, including those that no card shows yet. They load one at a time, so that claims get
+ * through, and missing ones are tried again after each poll.
+ *
+ * @param {import("./game.js").Open[]} open
+ * @returns {boolean} whether the phone has them all, and the page itself where the browser can keep it
+ */
+export function useReadyOffline(open) {
+  const [stored, setStored] = useState(/** @type {string[]} */ ([]));
+  const [hasPage, setHasPage] = useState(!navigator.serviceWorker);
+  const missing = open
+    .flatMap(({ display }) => textOf(display?.picture) ?? [])
+    .filter((file) => !stored.includes(file));
+  useEffect(() => void navigator.serviceWorker?.ready.then(() => setHasPage(true)), []);
+  useEffect(() => {
+    let isCurrent = true;
+    (async () => {
+      for (const file of missing) if (isCurrent && (await loadPicture(hunt, file))) setStored((all) => [...all, file]);
+    })();
+    return () => void (isCurrent = false);
+  }, [game.page]);
+  return hasPage && missing.length === 0;
 }
 
 /** Each hunt has a manifest of its own, which the page's HTML cannot name. */

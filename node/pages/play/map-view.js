@@ -8,6 +8,7 @@ import { heldPlaces, tapped } from "./map.js";
 import { askForPosition, usePosition } from "./place.js";
 import { isAccepted } from "./rules.js";
 import { draw, game, hunt, onNews, say, titleOfTreasure, view } from "./session.js";
+import { savedFor } from "./treasures.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
@@ -56,7 +57,8 @@ function targetsOf(plane, open) {
     /** @returns {Mark[]} */ (one) => {
       const { id, title, radius = 0, display } = one;
       const at = placeOf(plane, one);
-      if (at !== undefined) return [{ id, kind: "place", at, radius, label: titleOfTreasure(id) }];
+      if (at !== undefined)
+        return [{ id, kind: "place", at, radius, label: titleOfTreasure(id), saved: !!savedFor(one) }];
       const [centre, reach] = [placeOf(plane, display?.area?.at), display?.area?.radius];
       if (centre === undefined || typeof reach !== "number" || reach <= 0) return [];
       return [{ id, kind: "area", at: centre, radius: reach, label: title ?? `${mapWords.area} ${++untitled}` }];
@@ -99,7 +101,11 @@ function missesOf() {
 function GeoMap({ map, targets, over }) {
   const [chosen, choose] = useState("");
   const { fix, ask } = usePosition(!over);
-  const nearest = fix && [...targets].sort((a, b) => metresTo(fix, a) - a.radius - (metresTo(fix, b) - b.radius))[0];
+  const nearest =
+    fix &&
+    targets
+      .filter(({ saved }) => !saved)
+      .sort((a, b) => metresTo(fix, a) - a.radius - (metresTo(fix, b) - b.radius))[0];
   const target = targets.find(({ id }) => id === chosen) ?? nearest ?? targets[0];
   /** @type {import("../shared/map.js").Props["onPick"]} */
   const onPick = (_, mark) => mark && choose(mark.id);

@@ -80,7 +80,5 @@ export function MapSection() {
   if (loaded !== undefined) return html`<${loaded.PlayMap} key=${game.info?.plane} />`;
   if (!failed) return html`<section class="map-to-come"></section>`;
   // A browser never repeats a failed import.
-  return html`<section>
-    <button class="plain" onClick=${() => location.reload()}>${words.reloadForMap}</button>
-  </section>`;
+  return html`<button class="plain" onClick=${() => location.reload()}>${words.reloadForMap}</button>`;
 }

@@ -2,12 +2,11 @@
 import { backoffMs, sleep } from "../shared/cluster.js";
 import { namesOf } from "../shared/names.js";
 import { react } from "./actions.js";
+import { Cairn, STONES_MAX, tally } from "./cairn.js";
 import { fetchNeighbours } from "./poll.js";
-import { isUnsolved } from "./rules.js";
-import { missedPrizes } from "./treasures.js";
-import { game, wording, words } from "./session.js";
+import { game, view, wording, words } from "./session.js";
 import { isFrozen, phaseOf } from "../shared/hunt-model.js";
-import { html, useEffect, useState } from "../vendor/preact.js";
+import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 import { count } from "../shared/words.js";
 
 /** @typedef {import("./game.js").Around} Around */
@@ -34,45 +33,48 @@ function neighbours(around) {
   return entries;
 }
 
+/** From then on, ranks are kept for the result's screen. */
+export const hasEnded = () => game.info !== undefined && phaseOf(game.info, game.now()) === "over";
+
 function describeRank() {
   const { info, around, page } = game;
   const own = neighbours(around).find(({ player }) => player === game.me.player);
-  if (!Number(own?.score ?? page?.score)) return "";
+  if (!Number(own?.score ?? page?.score) || hasEnded()) return "";
   const rank = own?.rank ?? page?.rank;
   const frozen = around?.frozen_epoch !== undefined || (info !== undefined && isFrozen(info, game.now()));
   if (rank === undefined) return frozen ? "" : words.unranked;
   const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
-  if (frozen) return words.rankAtFreeze(standing);
-  if (info === undefined || phaseOf(info, game.now()) !== "over") return standing;
-  return around?.final ? words.finalRank(standing) : words.counting(standing);
+  return frozen ? words.rankAtFreeze(standing) : standing;
 }
 
-/** How far the player has got. An older node does not say how many treasures remain. */
-function Progress() {
-  const { page } = game;
-  if (page?.remaining === undefined) return null;
-  const done = page.found.length + page.won.length + page.pending.length;
-  const all = done + page.remaining + missedPrizes();
-  if (all === 0) return null;
-  const describe = Object.values(page.how ?? {}).some(isUnsolved) ? words.progressDone : words.progress;
-  return html`<p class="progress">
-    <progress max=${all} value=${done} aria-labelledby="progress" />
-    <span id="progress" class="number">${describe(done, all)}</span>
+/** @param {{ score: number }} props When it changes, the previous score stays in front until the points have landed. */
+function Points({ score }) {
+  const last = useRef({ score, before: /** @type {string | undefined} */ (undefined) });
+  if (score !== last.current.score) last.current = { score, before: count(last.current.score) };
+  const before = view.verdicts.size > 0 ? last.current.before : undefined;
+  return html`<p class="score">
+    <strong class="number" key=${score} data-before=${before}>${count(score)}</strong> ${words.points(score)}
   </p>`;
 }
 
 /** @param {{ children?: unknown }} props shown beside the name */
 export function Score({ children }) {
-  const score = Number(game.page?.score ?? 0);
   const name = game.page === undefined ? game.me.name : game.page.name;
   const received = Object.entries(game.page?.reactions ?? {});
-  return html`<div class="standing card">
+  const { all, done, solved } = tally();
+  const progress = html`<span id="progress" class="number"
+    >${(solved < done ? words.progressDone : words.progress)(done, all)}</span
+  >`;
+  const hasCairn = all > 0 && all <= STONES_MAX;
+  return html`<div class="standing card ${hasCairn ? "with-cairn" : ""} ${view.verdicts.size > 0 ? "is-pinned" : ""}">
+    ${hasCairn && html`<${Cairn} all=${all} done=${done} solved=${solved} />`}
     <div class="who">
       ${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`} ${children}
+      ${hasCairn && html`<p class="quiet">${progress}</p>`}
       ${!game.page?.banned && html`<p class="quiet">${describeRank()}</p>`}
     </div>
-    <p class="score"><strong class="number">${count(score)}</strong> ${words.points(score)}</p>
-    <${Progress} />
+    <${Points} score=${Number(game.page?.score ?? 0)} />
+    ${all > STONES_MAX && html`<p class="progress"><progress max=${all} value=${done} aria-labelledby="progress" />${progress}</p>`}
     ${
       received.length > 0 &&
       html`<p class="received">
@@ -159,9 +161,12 @@ function ListOnRequest() {
   </section>`;
 }
 
+/** During a freeze nobody else can be identified. */
+export const hasNeighbours = () => (game.around?.players ?? 0) > 1 && game.around?.frozen_epoch === undefined;
+
 export function Neighbours() {
   const { around, me } = game;
-  // The board lists only the best 1000 with points. During a freeze nobody else can be identified.
-  const unlisted = around && around.entries.length < 2 && around.players > 1 && around.frozen_epoch === undefined;
+  // The board lists only the best 1000 with points.
+  const unlisted = hasNeighbours() && (around?.entries.length ?? 0) < 2;
   return unlisted ? html`<${ListOnRequest} key=${me.token} />` : html`<${List} around=${around} />`;
 }

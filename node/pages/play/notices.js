@@ -11,6 +11,7 @@ import {
   isMiss,
   needsPosition,
   say,
+  titleOfTreasure,
   words,
 } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
@@ -64,6 +65,7 @@ export function Notices() {
   return html`
     ${info.message !== undefined && info.message === dismissed && html`<p class="notice" ...${authored()}>${info.message}</p>`}
     ${phaseOf(info, game.now()) === "paused" && html`<p class="notice">${words.paused}</p>`}
+    ${game.isIn() && game.isServerFailing() && html`<p class="notice" role="alert">${words.serverProblem}</p>`}
     ${!isSecureContext && needsPosition() && html`<p class="notice alarm">${words.noPosition.insecure}</p>`}
   `;
 }
@@ -145,6 +147,12 @@ export function Waiting() {
   `;
 }
 
+/** @param {{ action: import("./rules.js").Action }} props The station and the answer, if it was one. */
+function Subject({ action: { treasure, answer } }) {
+  if (treasure === undefined || answer === undefined) return null;
+  return html`<span class="subject"><b>${titleOfTreasure(treasure)}</b> <q ...${authored()}>${answer}</q> </span>`;
+}
+
 /** The results of claims that had to wait, if any of them did not count. They stay until the player dismisses them. */
 export function LateResults() {
   const { outbox } = game;
@@ -162,6 +170,7 @@ export function LateResults() {
           html`<li key=${entry.id}>
             <span class="quiet number">${timeOf(entry.made_ms)}</span>
             <span class="what">
+              <${Subject} action=${entry.action} />
               ${describe(entry)}
               ${entry.action.code !== undefined && !isFind(entry) && html` <span class="code">${entry.action.code}</span>`}
             </span>

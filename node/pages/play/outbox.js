@@ -41,6 +41,11 @@ export class Outbox {
     return this.entries.filter((entry) => isClaim(entry) && isWaiting(entry));
   }
 
+  /** Waiting claims whose submitter knows that they have to wait. */
+  saved() {
+    return this.waiting().filter(({ id }) => !this.expected.has(id));
+  }
+
   /** Claims whose late result the player has not seen. */
   late() {
     return this.entries.filter((entry) => isClaim(entry) && entry.untold && !this.replied.has(entry.id));

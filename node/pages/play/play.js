@@ -1,22 +1,24 @@
 /**
- * The player's page, /play/{hunt}. Its link may carry a treasure's code (`#c=`), the join code (`#j=`), a token (`#t=`),
- * or the request to join without a form (`#guest=1`).
+ * The player's page, /play/{hunt}. Its link may carry a treasure's code (`#c=`), the join code (`#j=`), a token (`#t=`)
+ * with its team's code (`&e=`), the code that shows a question (`#q=`), or the request to join without a form (`#guest=1`).
  */
-import { sleep } from "../shared/cluster.js";
+import { Problem, sleep } from "../shared/cluster.js";
 import { applyColour } from "../shared/colour.js";
 import { Languages } from "../shared/languages.js";
+import { checkLink } from "./access.js";
 import { claimCode, claimHeldCode } from "./actions.js";
 import { Celebration } from "./celebration.js";
 import { Deck } from "./deck.js";
-import { Entrance, Replaced, Restored } from "./entrance.js";
+import { describeFailure, Entrance, Replaced, Restored } from "./entrance.js";
 import { Greetings, Lobby, Stories } from "./greetings.js";
 import { Header, huntTitle } from "./header.js";
-import { playerOf } from "./identity.js";
+import { isBusy, playerOf } from "./identity.js";
 import { keepOffline, linkManifest } from "./install.js";
 import { hasMap, MapSection } from "./map.js";
-import { Neighbours, Score } from "./neighbours.js";
+import { hasEnded, Neighbours, Score } from "./neighbours.js";
 import { Announcement, Dropped, Freeze, LateResults, Notices, Sanction, Waiting } from "./notices.js";
-import { draw, game, huntLanguage, isMiss, look, phase, say, view, words } from "./session.js";
+import { scan } from "./scan.js";
+import { draw, game, hunt, huntLanguage, isMiss, look, phase, say, sayBriefly, view, words } from "./session.js";
 import { Transfer } from "./transfer.js";
 import { findable, Finds, isComplete, Treasures } from "./treasures.js";
 import { Vouchers } from "./voucher.js";
@@ -37,7 +39,7 @@ function Shortcut() {
     heading.scrollIntoView();
     heading.focus();
   };
-  if (!hasMap() || length === 0 || phase() === "over") return null;
+  if (!hasMap() || length === 0) return null;
   return html`<button class="plain shortcut" onClick=${onClick}>${words.toClues(length)}</button>`;
 }
 
@@ -50,39 +52,55 @@ function ChangeName() {
   return module && html`<${module.ChangeName} />`;
 }
 
+/** @type {typeof import("./finale.js") | "failed" | undefined} The result's screen is loaded on demand, too. */
+let finale;
+
+async function loadFinale() {
+  try {
+    const module = await import("./finale.js");
+    await module.loadFinale();
+    finale = module;
+  } catch {
+    finale = "failed";
+  }
+  draw();
+}
+
+function Ending() {
+  useEffect(() => void (finale ?? loadFinale()), []);
+  if (typeof finale === "object") return html`<${finale.Finale} />`;
+  // A browser never repeats a failed import.
+  const reload = html`<p class="next"><button onClick=${() => location.reload()}>${words.reloadForResult}</button></p>`;
+  return html`<${Score} />${finale === "failed" && reload}`;
+}
+
 /** After a route, the list still explains a prize that has run out. */
-const isFinishEnough = () => isComplete() && !(game.page?.open.length && game.page.found.length);
+const isFinishEnough = () =>
+  isComplete() && view.verdicts.size === 0 && !(game.page?.open.length && game.page.found.length);
 
 function Playing() {
   if (game.page?.banned)
     return html`<main><${Notices} /><${Sanction} /><${LateResults} /><${Score} /><${Finds} /></main>`;
   const notices = html`<${Notices} /><${Sanction} /><${Dropped} /><${Waiting} />`;
-  if (isInLobby())
-    return html`<main>
-        <${Vouchers} />${notices}<${Lobby}><${ChangeName} /><//><${LateResults} /><${Transfer} />
-      </main>
-      <${Deck} />`;
-  return html`<main class="playing">
-      <div>
-        <${Vouchers} />
-        ${notices}
-        <${Score}><${ChangeName} /><//>
-        <${Freeze} />
-        <${LateResults} />
-        <${Stories} />
-        <${Greetings} />
-        <${Shortcut} />
-      </div>
-      <div class="map-column"><${MapSection} /></div>
-      <div class="clues">
-        ${phase() !== "over" && !isFinishEnough() && html`<${Treasures} />`}
-        <${Finds} />
-        <${Neighbours} />
-        <${Transfer} />
-      </div>
-    </main>
-    <${Celebration} />
-    <${Deck} />`;
+  const lobby = html`<main>
+    <${Vouchers} />${notices}<${Lobby}><${ChangeName} /><//><${LateResults} /><${Transfer} />
+  </main>`;
+  const isOver = phase() === "over";
+  const ending = html`<${LateResults} /><${Ending} />`;
+  const standing = html`<${Score}><${ChangeName} /><//>
+    <${Freeze} /><${LateResults} /><${Stories} /><${Greetings} /><${Shortcut} />`;
+  const playing = html`<main class="playing">
+    <div class="top"><${Vouchers} />${notices}${isOver ? ending : standing}</div>
+    <div class="map-column ${game.info?.plane}"><${MapSection} /></div>
+    <div class="clues">
+      ${!isOver && !isFinishEnough() && html`<${Treasures} />`}
+      <${Finds} />
+      ${!hasEnded() && html`<${Neighbours} />`}
+      <${Transfer} />
+    </div>
+  </main>`;
+  // The bar outlasts the lobby, since screen readers announce changes only in a region that they know.
+  return html`${isInLobby() ? lobby : playing}<${Celebration} /><${Deck} />`;
 }
 
 function Body() {
@@ -104,8 +122,13 @@ function App() {
     <footer><${Languages} onChange=${onLanguage} /></footer>`;
 }
 
-/** The player's standing when the page was last drawn, and whether it listed late results. */
-let drawn = { standing: "", missed: false };
+/** The player's standing when the page was last drawn, and whether it listed late results or showed the lobby. */
+let drawn = { standing: "", missed: false, lobby: false };
+
+function announceStart() {
+  /** @type {HTMLElement | null} */ (root.querySelector(".clues h2"))?.focus({ preventScroll: true });
+  sayBriefly(words.started, true);
+}
 
 function renderPage() {
   // A notice or a voucher at the top explains each change of it.
@@ -113,30 +136,57 @@ function renderPage() {
   const missed = game.outbox?.late().some(isMiss) ?? false;
   const typing = document.activeElement?.closest(".answer");
   if ((drawn.standing !== "" && drawn.standing !== standing) || (missed && !drawn.missed && !typing)) scrollTo(0, 0);
-  drawn = { standing, missed };
+  const hasStarted = drawn.lobby && !isInLobby() && findable().length > 0;
+  drawn = { standing, missed, lobby: isInLobby() && game.page !== undefined };
   document.title = `${huntTitle()} · ${words.title}`;
   applyColour(look().colour);
   root.className = isPlaying() && !isInLobby() && hasMap() ? "with-map" : "";
   render(html`<${App} />`, root);
   const deck = root.querySelector(".deck")?.clientHeight ?? 0;
   document.documentElement.style.setProperty("--deck", `${deck}px`);
+  if (hasStarted) announceStart();
   claimHeldCode();
+}
+
+/**
+ * An old card must not sign a phone out, so its token is checked first.
+ *
+ * @param {{ player: string, token: string }} link
+ * @param {string | null} code
+ * @returns {Promise<string | undefined>} the token to adopt
+ */
+async function tokenOf(link, code) {
+  view.joining = true;
+  draw();
+  try {
+    return await checkLink(hunt, link, code);
+  } catch (error) {
+    if (error instanceof Problem) return void say(isBusy(error) ? describeFailure(error) : words.oldCard);
+    // Without an answer, the phone's own token may well be the newer one.
+    return game.mayPlay() && link.player === game.me.player ? undefined : link.token;
+  } finally {
+    view.joining = false;
+  }
 }
 
 /**
  * Whoever made the link may play as its player, too, and would get the finds of all who open it.
  *
- * @param {string} token
+ * @param {string} given
+ * @param {string | null} code
  */
-async function takeToken(token) {
-  const player = playerOf(token);
+async function takeToken(given, code) {
+  const player = playerOf(given);
   if (player === undefined) return say(words.brokenLink);
+  const token = await tokenOf({ player, token: given }, code);
+  if (token === undefined) return;
   game.followOtherTabs();
   if (game.isIn() && player !== game.me.player) {
     await game.outbox?.reload();
     const waiting = game.outbox?.waiting().length ?? 0;
     if (!confirm([words.otherPlayer, ...(waiting > 0 ? [words.wouldDrop(waiting)] : [])].join("\n\n"))) return;
   }
+  if (view.said.text === words.oldCard) say("");
   game.comeWith(token);
 }
 
@@ -154,13 +204,16 @@ async function takeGuestLink() {
 /** The fragment is in no server's log, and must not stay in the address either. */
 async function takeLink() {
   const link = new URLSearchParams(location.hash.slice(1));
-  const [token, code, joinCode, guest] = ["t", "c", "j", "guest"].map((name) => link.get(name));
-  if (token === null && code === null && joinCode === null && guest === null) return;
-  history.replaceState(null, "", location.pathname);
+  const parts = ["t", "c", "j", "q", "guest"].map((name) => link.get(name));
+  if (parts.every((part) => part === null)) return;
+  const [token, code, joinCode, scanned, guest] = parts;
   view.joinCode = joinCode ?? view.joinCode;
-  if (token !== null) await takeToken(token);
-  else if (guest === "1") takeGuestLink();
+  // On a poor signal the check takes a while, and a reload must not lose the link.
+  if (token !== null) await takeToken(token, link.get("e"));
+  history.replaceState(null, "", location.pathname);
+  if (token === null && guest === "1") takeGuestLink();
   if (code) claimCode(code);
+  if (scanned) scan(scanned);
   draw();
 }
 

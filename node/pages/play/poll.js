@@ -1,6 +1,6 @@
 /** The reads with which /play follows its player: the periodic poll, and the neighbours at any rank. */
 import { ask, Problem } from "../shared/cluster.js";
-import { phaseOf } from "../shared/hunt-model.js";
+import { nextBoard, phaseOf, standingOf } from "../shared/hunt-model.js";
 
 /** @typedef {import("./game.js").Around} Around */
 /** @typedef {import("./identity.js").Me} Me */
@@ -13,6 +13,8 @@ const LOBBY_MS = 5000;
 const START_SPREAD_MS = 1000;
 /** How far the phone's clock may be ahead of the cluster's without the page knowing. */
 const START_DOUBT_MS = 10000;
+/** The time that the big screen gets for its podium before phones offer the result. */
+const PODIUM_MS = 20000;
 
 /**
  * Whether the player waits for the start. Around it, the player's page counts for more than the phone's clock.
@@ -26,7 +28,34 @@ export function awaitsStart(info, page, nowMs) {
   const phase = phaseOf(info, nowMs);
   if (phase !== "open") return phase === "early";
   const hasPlayed = page !== undefined && [page.found, page.pending, page.won, page.lost].flat().length > 0;
-  return !hasPlayed && nowMs < (info.opens_at_ms ?? -Infinity) + START_DOUBT_MS;
+  // The hunt's first version takes effect a few seconds after it is published.
+  const isNew = page?.remaining === undefined && Number(page?.epoch) < Number(info.active_from_epoch);
+  return !hasPlayed && (isNew || nowMs < (info.opens_at_ms ?? -Infinity) + START_DOUBT_MS);
+}
+
+/**
+ * @typedef {object} Ending What this phone has seen of the hunt's end.
+ * @property {true} [frozen] the board was frozen, so the organiser probably reveals it on a screen
+ * @property {number} [due_ms] when the result may be shown, by the phone's clock; absent until it is final
+ * @property {true} [shown]
+ */
+
+/**
+ * The ending after a poll. A final result stays, although each later version of the hunt is counted again.
+ *
+ * @param {Ending | undefined} ending
+ * @param {import("./types").Hunt} info
+ * @param {Around | undefined} around
+ * @param {number} nowMs the cluster's time
+ * @param {number} phoneMs
+ * @returns {Ending | undefined}
+ */
+export function nextEnding(ending, info, around, nowMs, phoneMs) {
+  const standing = standingOf(info, around && nextBoard(undefined, /** @type {any} */ (around), info, nowMs), nowMs);
+  if (standing === "live") return undefined;
+  if (standing === "frozen") return { frozen: true };
+  if (standing === "late") return { frozen: ending?.frozen };
+  return standing === "final" ? { due_ms: phoneMs + (ending?.frozen ? PODIUM_MS : 0), ...ending } : ending;
 }
 
 /**

@@ -1,25 +1,43 @@
 /** The form in which a player answers a treasure's question, and what became of their last answer. */
-import { claimAnswer } from "./actions.js";
+import { claimAnswer, describeKeptAnswer } from "./actions.js";
 import { isAccepted, isWaiting } from "./rules.js";
-import { authored, describe, game, view, words } from "./session.js";
+import { authored, describe, draw, game, view, words } from "./session.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
 /** @typedef {import("./game.js").Open} Open */
 
 /** In UTF-8, as the nodes count. */
 const ANSWER_BYTES_MAX = 200;
+/** More tries than this are only counted in words. */
+const DOTS_MAX = 10;
 
 /**
  * The queue has the last answer, so this survives a reload, and covers results that arrive late.
  *
- * @param {import("./rules.js").Entry | undefined} last
+ * @param {Open} open
  */
-function feedbackOn(last) {
-  if (last === undefined || isAccepted(last)) return "";
-  if (!isWaiting(last)) return describe(last);
-  if (game.outbox?.isVolatile()) return words.keptInMemory;
-  const obstacle = game.online ? game.outbox?.entries.find(isWaiting)?.hold?.why : "offline";
-  return words.answerKept[obstacle ?? ""] ?? words.answerKept.other;
+const lastAnswer = ({ id }) =>
+  game
+    .requestsFor(id)
+    .filter(({ action }) => action.answer)
+    .at(-1);
+
+/** @param {Open} open */
+export function wasWrong(open) {
+  const { outcome, why } = lastAnswer(open)?.result ?? {};
+  return outcome === "nothing" && why === undefined;
+}
+
+/** @param {Open} open */
+function feedbackOn(open) {
+  const last = lastAnswer(open);
+  if (last === undefined || isAccepted(last) || last.result?.outcome === "already") return "";
+  if (isWaiting(last)) return describeKeptAnswer();
+  if (!wasWrong(open)) return describe(last);
+  // The tries that are left come with the poll that follows the result.
+  const isCurrent = Number(game.page?.last_seq) >= Number(last.seq);
+  const tries = last.result?.treasure && open.tries_left;
+  return html`<b>${words.notQuite}</b> ${tries ? isCurrent && words.triesLeft(tries) : describe(last)}`;
 }
 
 /** In an input method, Enter confirms a word. Safari reports that key after the composition has ended. */
@@ -39,15 +57,19 @@ export const isCounted = (open) => open.tries_left !== undefined || open.wrong_c
 
 /** @param {{ open: Open }} props */
 function Stakes({ open }) {
-  const { id, tries_left, wrong_cost } = open;
+  const { id, tries_left = 0, wrong_cost } = open;
+  const most = useRef(0);
+  most.current = Math.max(most.current, tries_left);
   const stakes = [tries_left && words.triesLeft(tries_left), wrong_cost && words.wrongCost(wrong_cost)].filter(Boolean);
-  return stakes.length > 0 && html`<p id="stakes-${id}" class="stakes">${stakes.join(" · ")}</p>`;
+  const length = tries_left > 0 && most.current <= DOTS_MAX ? most.current : 0;
+  const dots = Array.from({ length }, (_, at) => html`<i class=${at < tries_left ? "try" : "try used"}></i>`);
+  return stakes.length > 0 && html`<p id="stakes-${id}" class="stakes">${dots}${stakes.join(" · ")}</p>`;
 }
 
-/** @typedef {{ open: Open, typed: string | undefined, describedBy: string, disabled: boolean }} FieldProps */
+/** @typedef {{ open: Open, typed?: string, isWrong: boolean, describedBy: string, disabled: boolean }} FieldProps */
 
 /** @param {FieldProps} props */
-function TextField({ open, typed, describedBy, disabled }) {
+function TextField({ open, typed, isWrong, describedBy, disabled }) {
   // The field is uncontrolled, since setting its value would break a composition.
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
   useLayoutEffect(() => {
@@ -56,7 +78,11 @@ function TextField({ open, typed, describedBy, disabled }) {
     // The queue is read after the first render.
     if (input.current?.value === "") input.current.value = view.drafts.get(open.id) ?? typed ?? "";
   }, [typed]);
-  const onInput = () => view.drafts.set(open.id, input.current?.value ?? "");
+  const isStruck = isWrong && (view.drafts.get(open.id)?.trim() ?? typed) === typed;
+  const onInput = () => {
+    view.drafts.set(open.id, input.current?.value ?? "");
+    if (isStruck) draw();
+  };
   const type = (/** @type {string} */ sign) => {
     const field = input.current;
     if (field === null) return;
@@ -74,6 +100,7 @@ function TextField({ open, typed, describedBy, disabled }) {
     <input
       id=${id}
       name="answer"
+      class=${isStruck ? "struck" : ""}
       inputmode=${numeric ? "decimal" : undefined}
       required
       readonly=${disabled}
@@ -91,13 +118,13 @@ function TextField({ open, typed, describedBy, disabled }) {
 }
 
 /** @param {FieldProps} props */
-function Choices({ open, typed, describedBy, disabled }) {
+function Choices({ open, typed, isWrong, describedBy, disabled }) {
   const chosen = disabled ? typed : (view.drafts.get(open.id) ?? typed);
   return html`<fieldset aria-describedby=${describedBy} disabled=${disabled}>
     <legend>${open.placeless ? words.answer : words.answerThere}</legend>
     ${open.choices?.map(
       (choice) =>
-        html`<label key=${choice} class="choice">
+        html`<label key=${choice} class="choice ${isWrong && choice === typed ? "struck" : ""}">
           <input
             type="radio"
             name="answer"
@@ -114,7 +141,7 @@ function Choices({ open, typed, describedBy, disabled }) {
 
 /** @param {{ open: Open, describedBy?: string }} props */
 export function AnswerForm({ open, describedBy = "" }) {
-  const last = game.outbox?.entries.filter(({ action }) => action.treasure === open.id && action.answer).at(-1);
+  const last = lastAnswer(open);
   // The player must know what one try has cost before they spend another.
   const blocked = last !== undefined && isWaiting(last) && isCounted(open);
   const [busy, setBusy] = useState(false);
@@ -134,14 +161,15 @@ export function AnswerForm({ open, describedBy = "" }) {
     setTrouble(await claimAnswer(open, text));
     sending.current = false;
     setBusy(false);
-    keepFocus(form);
+    keepFocus(form, document.getElementById(`station-${open.id}`));
   };
-  const feedback = busy ? (view.locating ? words.locating : words.checking) : trouble || feedbackOn(last);
+  const feedback = busy ? (view.locating ? words.locating : words.checking) : trouble || feedbackOn(open);
   return html`<form class="answer" onSubmit=${onSubmit}>
     <${Stakes} open=${open} />
     <${open.choices ? Choices : TextField}
       open=${open}
       typed=${last?.action.answer}
+      isWrong=${wasWrong(open)}
       describedBy="${describedBy} stakes-${open.id} feedback-${open.id}"
       disabled=${blocked && !busy}
     />
@@ -150,12 +178,22 @@ export function AnswerForm({ open, describedBy = "" }) {
   </form>`;
 }
 
+/** @param {Element | null} card It gets the focus, and is scrolled into view. */
+function reveal(card) {
+  /** @type {HTMLElement | null} */ (card)?.focus({ preventScroll: true });
+  card?.scrollIntoView({ block: "nearest" });
+}
+
+/** @param {string} [id] of a treasure */
+export const showCard = (id = "") => reveal(document.getElementById(`station-${id}`));
+
 /**
- * A find removes its card, which must not leave the keyboard's focus nowhere.
+ * A card that goes or folds must not leave the keyboard's focus nowhere.
  *
  * @param {Element} used a part of the card
+ * @param {Element | null} [next] by default the first card that is open, or else the heading
  */
-export function keepFocus(used) {
+export function keepFocus(used, next) {
   if (!used.isConnected && document.activeElement === document.body)
-    /** @type {HTMLElement | null} */ (document.querySelector("h2[tabindex]"))?.focus();
+    reveal(next ?? document.querySelector(".treasure:not(.is-folded)") ?? document.querySelector("h2[tabindex]"));
 }

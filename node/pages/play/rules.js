@@ -20,6 +20,7 @@
  * @property {Action} action
  * @property {string} [instance] of the hunt in which the player made it
  * @property {string} [run] of the token that the phone had then, which it knows even without an `instance`
+ * @property {string} [title] of its treasure, which the player's page omits after the end
  * @property {number} [accuracy] of the position, in metres
  * @property {number} [ahead_ms] how far the cluster's clock was ahead of the phone's, if that was known
  * @property {true} [unplaced] a code that may need a position, which the phone has not supplied
@@ -174,7 +175,8 @@ export function heldMs({ hold }, nowMs) {
 const differ = (a, b) => a !== undefined && b !== undefined && a !== b;
 
 /**
- * Whether a later claim may close the station of this waiting tip, which would then be charged and never shown.
+ * Whether a later claim may close the station of this waiting tip, which would then be charged in vain. If an earlier
+ * send has arrived, the player's page has the tip.
  *
  * @param {State} state
  * @param {Entry} entry

@@ -22,8 +22,12 @@ export const hunt = huntOfPage();
 export const game = new Game(hunt, draw, tell);
 
 export const view = {
-  /** The last message; screen readers read it out. */
-  said: { text: "", good: false, at: 0 },
+  /** The last message; screen readers read it out. It is `unseen` if a card shows the same. */
+  said: { text: "", good: false, at: 0, unseen: false },
+  /** @type {Map<string, Entry>} the answers whose verdict the player has not dismissed, by treasure */
+  verdicts: new Map(),
+  /** @type {Set<string>} the treasures whose folded card the player has opened */
+  unfolded: new Set(),
   /** @type {Map<string, string>} what the player has typed as the answer, by treasure */
   drafts: new Map(),
   locating: false,
@@ -48,13 +52,14 @@ export function draw() {
  * @param {string | (() => string)} message a function if it names a treasure, whose title may come with the next poll
  * @param {boolean} [good]
  */
-export function say(message, good = false) {
+export function say(message, good = false, unseen = false) {
   view.said = {
     get text() {
       return typeof message === "string" ? message : message();
     },
     good,
     at: Date.now(),
+    unseen,
   };
   draw();
 }
@@ -64,17 +69,20 @@ export function say(message, good = false) {
  *
  * @param {string | (() => string)} message
  */
-function sayBriefly(message, good = false) {
-  say(message, good);
+export function sayBriefly(message, good = false, unseen = false) {
+  say(message, good, unseen);
   const { said } = view;
   const expire = () => view.said === said && (document.hidden ? setTimeout(expire, RESULT_MS) : say(""));
   setTimeout(expire, RESULT_MS);
 }
 
-/** Offline, the times may be out of date, so the page takes finds unless the hunt has set a limit for late ones. */
+/**
+ * Offline, the times may be out of date, so the page takes finds unless the hunt has set a limit for late ones, or its
+ * result is final.
+ */
 export function phase() {
   if (game.info === undefined) return "open";
-  return game.online || hasClosed() ? phaseOf(game.info, game.now()) : "open";
+  return game.online || hasClosed() || game.me.ending?.due_ms ? phaseOf(game.info, game.now()) : "open";
 }
 
 export const hasClosed = () => game.info !== undefined && isClosed(game.info, game.now());
@@ -147,6 +155,15 @@ function describeMiss({ action, accuracy = 0, unplaced, result }) {
   return accuracy > DOUBTFUL_M ? `${miss} ${accuracyAdvice(accuracy)}` : miss;
 }
 
+/** @param {string} id of a treasure that was closed before. The poll after the claim tells how. */
+function describeAlready(id) {
+  const [how, title] = [game.about("how", id), titleOfTreasure(id)];
+  if (how === "failed") return wording().usedLastTry(title);
+  if (how === "skipped") return words.saidSkipped(title);
+  if (!isTeam()) return words.said.already;
+  return game.page?.open.some((one) => one.id === id) ? words.alreadyClosed(title) : words.team.hadFound(title);
+}
+
 /**
  * How a claim has ended, as a sentence.
  *
@@ -156,7 +173,7 @@ export function describe(entry) {
   if (entry.rejection !== undefined) return describeRejection(entry.rejection);
   const { outcome = "", why, how, treasure = "", points = 0 } = entry.result ?? {};
   if (isTip(entry)) return words.saidTip(titleOfTreasure(treasure));
-  if (outcome === "already" && isTeam()) return words.team.hadFound(titleOfTreasure(treasure));
+  if (outcome === "already") return describeAlready(treasure);
   if (how === "skipped") return words.saidSkipped(titleOfTreasure(treasure));
   if (how === "failed") return words.saidFailed(titleOfTreasure(treasure));
   if (outcome === "found") return words.saidFound(titleOfTreasure(treasure), points);
@@ -195,7 +212,8 @@ export function isMiss(entry) {
 
 /** @param {Entry} entry */
 export function sayResult(entry) {
-  sayBriefly(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap");
+  const isOnCard = view.verdicts.get(entry.action.treasure ?? "")?.id === entry.id;
+  sayBriefly(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap", isOnCard);
 }
 
 /**
@@ -206,11 +224,14 @@ export function sayResult(entry) {
 function summarise(late) {
   const repeated = late.filter((entry) => entry.result?.outcome === "already" && !isTip(entry));
   const tries = late.filter((entry) => !repeated.includes(entry) && !isTip(entry) && entry.result?.how !== "skipped");
-  const titles = [...new Set(repeated.map(({ result }) => result?.treasure ?? ""))].map(titleOfTreasure);
+  const ids = [...new Set(repeated.map(({ result }) => result?.treasure ?? ""))];
+  const unsolved = ids.filter((id) => isUnsolved(game.about("how", id)));
+  const titles = ids.filter((id) => !unsolved.includes(id)).map(titleOfTreasure);
   const parts = [
     tries.length === 1 && describe(tries[0]),
     tries.length > 1 && words.lateSummary(tries.filter(isFind).length, tries.length),
     titles.length > 0 && wording().hadFound(titles.join(", ")),
+    ...unsolved.map(describeAlready),
   ];
   return parts.filter(Boolean).join(" ") || describe(late[late.length - 1]);
 }
@@ -253,7 +274,7 @@ function tell(news) {
   else if (news.kind === "elsewhere" && isTeam())
     mention(words.teamFound(news.treasures.map(titleOfTreasure).join(", ")));
   else if (news.kind === "forgotten") {
-    view.drafts.clear();
+    for (const kept of [view.drafts, view.verdicts, view.unfolded]) kept.clear();
     announced = view.joinFailure = "";
     Object.assign(view, { said: { text: "", good: false, at: 0 }, locating: false, codeForm: undefined });
   }

@@ -1,14 +1,29 @@
 /** The treasures on /play: those to find, as cards, and those that were found. */
 import { Picture } from "../shared/picture.js";
-import { claim } from "./actions.js";
-import { Help, isSkipping, Tips } from "./help.js";
+import { claim, distanceTo } from "./actions.js";
+import { Help, isSkipping, PaidTips, Tips } from "./help.js";
+import { useReadyOffline } from "./install.js";
 import { usePosition } from "./place.js";
 import { distance } from "../shared/position.js";
-import { AnswerForm, isCounted } from "./question.js";
+import { AnswerForm, isCounted, showCard, wasWrong } from "./question.js";
 import { isUnsolved } from "./rules.js";
-import { accuracyAdvice, authored, COARSE_M, game, hunt, textOf, titleOfTreasure, wording, words } from "./session.js";
+import { isScanned, needsScan, ScanForm } from "./scan.js";
+import {
+  accuracyAdvice,
+  authored,
+  COARSE_M,
+  draw,
+  game,
+  hunt,
+  textOf,
+  titleOfTreasure,
+  view,
+  wording,
+  words,
+} from "./session.js";
+import { Mark, Verdict } from "./verdict.js";
 import { phaseOf } from "../shared/hunt-model.js";
-import { html } from "../vendor/preact.js";
+import { html, useRef } from "../vendor/preact.js";
 import { count } from "../shared/words.js";
 
 /** @typedef {import("./game.js").Open} Open */
@@ -30,13 +45,27 @@ export function missedPrizes() {
 export const isComplete = () => game.page?.remaining === 0 && game.page.pending.length === 0;
 
 /**
+ * The last saved claim that is meant to close the treasure.
+ *
+ * @param {Open} open
+ */
+export function savedFor(open) {
+  const isFor = (/** @type {import("./rules.js").Entry} */ { action }) =>
+    action.treasure
+      ? action.treasure === open.id && !action.tip
+      : !action.code && distanceTo(action, open) <= Number(open.radius);
+  return game.outbox?.saved().filter(isFor).at(-1);
+}
+
+/**
  * An id often names the place ("old-mill"), so it stands in for a missing title only if the place is shown anyway.
  *
  * @param {Open} open
  */
 function Texts(open) {
   const { id, title, hint, radius } = open;
-  const question = textOf(open.display?.question);
+  const display = needsScan(open) ? undefined : open.display;
+  const question = textOf(display?.question);
   const bare = title === undefined && hint === undefined && question === undefined;
   const instead = radius !== undefined ? titleOfTreasure(id) : open.by_code ? words.noHintCode : words.noHint;
   return html`${title !== undefined && html`<h3 ...${authored()}>${title}</h3>`}
@@ -44,11 +73,31 @@ function Texts(open) {
     ${hint !== undefined && html`<p class="hint" ...${authored()}>${hint}</p>`}
     <${Picture}
       hunt=${hunt}
-      file=${open.display?.picture}
-      alt=${words.picture}
+      file=${display?.picture}
+      alt=${textOf(display?.alt) ?? words.picture}
       labels=${{ enlarge: words.enlarge, close: words.close }}
     />
     ${question !== undefined && html`<p class="question" id="question-${id}" ...${authored()}>${question}</p>`}`;
+}
+
+/** @param {{ open: Open }} props A card as one line: it is saved, or its turn on the route has not come. */
+function Folded({ open }) {
+  const saved = savedFor(open);
+  const onClick = () => {
+    view.unfolded.add(open.id);
+    draw();
+    showCard(open.id);
+  };
+  const name = open.title ?? open.hint ?? (needsScan(open) ? undefined : textOf(open.display?.question));
+  return html`<li id="station-${open.id}" class="treasure card is-folded ${saved ? "is-saved" : ""}" tabindex="-1">
+    <h3>
+      <button aria-expanded="false" onClick=${onClick}>
+        ${saved ? html`<${Mark} kind="undecided" />` : html`<span class="step number">${count(open.step ?? 0)}</span>`}
+        <span class="what" ...${authored()}>${name ?? words.noHint}</span>
+        ${saved && html` <span class="quiet">${words.saved}</span>`}
+      </button>
+    </h3>
+  </li>`;
 }
 
 /** @param {{ open: Open, fix?: Fix }} props */
@@ -63,15 +112,18 @@ function Treasure({ open, fix }) {
   ].filter(Boolean);
   const kind = open.by_answer ? "answer" : open.by_code ? "code" : "place";
   const question = textOf(open.display?.question) && `question-${id}`;
-  return html`<li class="treasure card">
+  const [isHidden, saved] = [needsScan(open), savedFor(open)];
+  const state = saved ? "is-saved" : wasWrong(open) ? "wrong" : "";
+  return html`<li id="station-${id}" class="treasure card ${state}" tabindex="-1">
     <p class="kind">
-      <span>${words.kinds[kind]}</span>
+      <span>${game.info?.preloaded && open.step && `${count(open.step)} · `}${words.kinds[kind]}</span>
+      ${saved && html`<span class="saved"><${Mark} kind="undecided" />${words.saved}</span>`}
       <span class="worth number">${count(points)} ${words.points(points)}</span>
     </p>
     <${Texts} ...${open} />
     ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
-    <${Tips} open=${open} />
-    ${open.by_answer && !locked && !isSkipping(open) && html`<${AnswerForm} open=${open} describedBy=${question} />`}
+    ${!isHidden && html`<${Tips} open=${open} />`}
+    ${open.by_answer && !locked && !isSkipping(open) && html`<${isHidden ? ScanForm : AnswerForm} open=${open} describedBy=${question} />`}
     ${
       kind === "place" &&
       x !== undefined &&
@@ -80,7 +132,7 @@ function Treasure({ open, fix }) {
         ${words.claim}
       </button>`
     }
-    ${!locked && html`<${Help} open=${open} />`}
+    ${!locked && html`<${Help} open=${isHidden ? { ...open, tips: undefined } : open} />`}
   </li>`;
 }
 
@@ -96,22 +148,48 @@ function whyNothing() {
   return game.page === undefined ? words.loading : words.nothingOpen;
 }
 
+/** @param {{ open: Open[], fix?: Fix }} props */
+function Cards({ open, fix }) {
+  const sorted = open.filter(({ id }) => !view.verdicts.has(id)).sort((a, b) => (a.step ?? 0) - (b.step ?? 0));
+  const current = sorted.find((one) => one.step && !savedFor(one));
+  const isFolded = (/** @type {Open} */ one) => {
+    if (view.unfolded.has(one.id)) return false;
+    const saved = savedFor(one);
+    if (saved?.action.treasure) return true;
+    const isBegun = !saved && (view.drafts.has(one.id) || wasWrong(one) || isScanned(one));
+    return game.info?.preloaded && one.step && one !== current && !isBegun;
+  };
+  const cards = sorted.map((one) => ({
+    id: one.id,
+    card: html`<${isFolded(one) ? Folded : Treasure} key=${one.id} open=${one} fix=${fix} />`,
+  }));
+  // A verdict takes the place of its question.
+  const drawn = useRef(/** @type {string[]} */ ([]));
+  const placeOf = (/** @type {string} */ id) => Math.max(0, drawn.current.indexOf(id));
+  for (const [id, entry] of [...view.verdicts].sort(([a], [b]) => placeOf(a) - placeOf(b)))
+    cards.splice(placeOf(id), 0, { id, card: html`<${Verdict} key=${id} id=${id} entry=${entry} />` });
+  drawn.current = cards.map(({ id }) => id);
+  return html`<ul class="cards">
+    ${cards.map(({ card }) => card)}
+  </ul>`;
+}
+
 export function Treasures() {
   const open = findable();
+  const isReady = useReadyOffline(open);
   const soldOut = (game.page?.open.length ?? 0) - open.length;
   const { fix, ask } = usePosition(open.some(({ lat }) => lat !== undefined));
   const later = (game.page?.remaining ?? 0) - open.length;
   const watched = open.some((one) => one.by_answer && (game.info?.keep_answers || isCounted(one)));
   return html`<section>
     <h2 tabindex="-1">${words.open}</h2>
-    ${open.length === 0 && html`<p class="quiet">${whyNothing()}</p>`}
-    ${!game.online && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
+    ${open.length + view.verdicts.size === 0 && html`<p class="quiet">${whyNothing()}</p>`}
+    ${game.info?.preloaded && open.length > 0 && html`<p class="quiet readiness ${isReady ? "is-ready" : ""}" aria-live="polite">${isReady ? words.readyOffline : words.preparing}</p>`}
+    ${!game.online && !game.info?.preloaded && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
     ${watched && html`<p class="quiet">${words.answersSeen}</p>`}
     ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}
     ${ask !== undefined && html`<button class="plain" onClick=${ask}>${words.showDistances}</button>`}
-    <ul class="cards">
-      ${open.map((one) => html`<${Treasure} key=${one.id} open=${one} fix=${fix} />`)}
-    </ul>
+    <${Cards} open=${open} fix=${fix} />
     ${later > 0 && open.length > 0 && html`<p class="later quiet">${words.later(later)}</p>`}
     ${soldOut > 0 && html`<p class="quiet">${words.soldOut(soldOut)}</p>`}
   </section>`;
@@ -132,6 +210,7 @@ function Find({ id, kind }) {
     <span class="what" ...${authored()}>${titleOfTreasure(id)}</span>
     <span class="quiet">${how ? words.how[how] : words[kind]}</span>
     ${after !== undefined && html`<p class="after" ...${authored()}>${after}</p>`}
+    <${PaidTips} id=${id} />
   </li>`;
 }
 

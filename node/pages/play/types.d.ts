@@ -13,6 +13,8 @@ export interface Look {
 export interface Display {
   language?: string;
   look?: Look;
+  /** The `instance` of the run whose solutions are released. */
+  solutions?: string;
   map?: { picture?: string; bounds?: Place[]; tiles?: boolean };
 }
 
@@ -24,6 +26,10 @@ export type Hunt = Listed &
     placed_codes?: boolean;
     /** No treasure has a place. An older node does not say. */
     placeless?: true;
+    /** No treasure has a code. */
+    codeless?: true;
+    /** All stations of the route are open from the start. */
+    preloaded?: true;
     display?: Display;
     tiles?: { url: string; attribution: string };
   };
@@ -34,7 +40,9 @@ export interface Open extends Place {
   points: number;
   title?: string;
   hint?: string;
-  display?: { question?: string; picture?: string; area?: { at: Place; radius: number } };
+  display?: { question?: string; picture?: string; alt?: string; scan?: string; area?: { at: Place; radius: number } };
+  /** Its position in the player's route, from 1. */
+  step?: number;
   supply_left?: number;
   reactions_missing?: number;
   by_code?: true;
@@ -72,6 +80,8 @@ export interface Page {
   how?: Record<string, How>;
   /** The organiser's texts for found and won treasures. */
   after?: Record<string, string>;
+  /** The tips that were paid for, of found and won treasures. */
+  tips?: Record<string, { cost: number; text: string }[]>;
   vouchers?: Voucher[];
   /** Of found treasures, if they were shown. */
   places?: Record<string, Place>;
@@ -79,6 +89,7 @@ export interface Page {
   remaining?: number;
   reactions: Record<string, number>;
   last_seq: string;
+  epoch?: string;
 }
 
 export interface Neighbour {
@@ -100,6 +111,8 @@ export interface Around {
 export type News =
   /** A claim of this phone was accepted. */
   | { kind: "found" | "pending"; treasure: string; points: number; entry: Entry }
+  /** An answer of this phone has closed its question, or found it closed. */
+  | { kind: "verdict"; treasure: string; answered: Entry }
   /** A pending prize was decided. */
   | { kind: "won"; treasure: string }
   | { kind: "lost"; treasure: string }

@@ -24,6 +24,7 @@ const FILES = [
   "/pages/play-access.js",
   "/pages/play-actions.js",
   "/pages/play-browser-check.js",
+  "/pages/play-cairn.js",
   "/pages/play-celebration.css",
   "/pages/play-celebration.js",
   "/pages/play-deck.js",
@@ -44,10 +45,12 @@ const FILES = [
   "/pages/play-question.js",
   "/pages/play-queue.js",
   "/pages/play-rules.js",
+  "/pages/play-scan.js",
   "/pages/play-session.js",
   "/pages/play-store.js",
   "/pages/play-transfer.js",
   "/pages/play-treasures.js",
+  "/pages/play-verdict.js",
   "/pages/play-voucher.js",
   "/pages/play.css",
   "/pages/play.html",
@@ -75,13 +78,18 @@ const MAP_FILES = [
 /** Kept only once a page has shown a prize, for its voucher. */
 const QR_FILES = ["/pages/qr.js", "/pages/vendor/qrcode.js"].map((file) => BASE_PATH + file);
 
+/** Kept only once the player has found something. */
+const FINALE_FILES = ["/pages/play-finale.css", "/pages/play-finale.js", "/pages/play-solutions.js"].map(
+  (file) => BASE_PATH + file,
+);
+
 /** Kept only for a guest. */
 const GUEST_FILE = `${BASE_PATH}/pages/play-guest.js`;
 
 /** Texts are kept only in the languages that a page has used. */
 const WORDS = `${BASE_PATH}/pages/words/`;
 
-/** @typedef {{ language?: string, map?: boolean, qr?: boolean, guest?: boolean }} Parts */
+/** @typedef {{ language?: string, map?: boolean, qr?: boolean, guest?: boolean, finale?: boolean }} Parts */
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -121,7 +129,7 @@ async function fetchOfRelease(file, name) {
  *
  * @param {Parts} parts to keep from now on
  */
-async function renew({ language, map, qr, guest }) {
+async function renew({ language, map, qr, guest, finale }) {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
@@ -130,11 +138,13 @@ async function renew({ language, map, qr, guest }) {
   // The page of release 0.2.0 has its two languages in one file, and never names the one in use.
   if (paths.includes("/pages/play-words.js")) languages.add("en").add("de");
   const withMap = map || paths.includes(MAP_FILES[0]);
-  const tables = withMap ? ["play", "map"] : ["play"];
+  const withFinale = finale || paths.includes(FINALE_FILES[0]);
+  const tables = ["play", withMap && "map", withFinale && "result"].filter(Boolean);
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
   const withQr = qr || paths.includes(QR_FILES[0]);
   const forGuest = guest || paths.includes(GUEST_FILE) ? [GUEST_FILE] : [];
-  const missing = [...FILES, ...(withMap ? MAP_FILES : []), ...(withQr ? QR_FILES : []), ...forGuest, ...texts].filter(
+  const parts = [withMap ? MAP_FILES : [], withQr ? QR_FILES : [], withFinale ? FINALE_FILES : []].flat();
+  const missing = [...FILES, ...parts, ...forGuest, ...texts].filter(
     (file) => before[0] !== name || !paths.includes(file),
   );
   const answers = await Promise.all(missing.map((file) => fetchOfRelease(file, name)));
@@ -168,7 +178,8 @@ async function answer(request) {
 const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
 /** @param {string} path */
-const isPart = (path) => [...FILES, ...MAP_FILES, ...QR_FILES, GUEST_FILE].includes(path) || path.startsWith(WORDS);
+const isPart = (path) =>
+  [...FILES, ...MAP_FILES, ...QR_FILES, ...FINALE_FILES, GUEST_FILE].includes(path) || path.startsWith(WORDS);
 
 /*
  * The page names its language during the first renewal, and the installation waits for that one too. The worker then

@@ -16,6 +16,7 @@ const { L } = window;
  * @typedef {object} Mark
  * @property {string} id
  * @property {"place" | "area" | "found" | "miss"} kind
+ * @property {boolean} [saved] a claim for it waits on the phone
  * @property {Place} at
  * @property {number} radius in metres or the hunt's units; 0 for none
  * @property {string} label
@@ -187,7 +188,7 @@ export class MapCanvas {
    */
   draw(mark, isChosen, rank) {
     const at = this.toLatLng(mark.at);
-    const state = `is-${mark.kind}${isChosen ? " is-chosen" : ""}`;
+    const state = `is-${mark.kind}${isChosen ? " is-chosen" : ""}${mark.saved ? " is-waiting" : ""}`;
     const [node, label] = [span(`map-mark ${state}`), span("map-label", mark.label)];
     label.dir = "auto";
     node.append(span("map-pin", mark.kind === "found" ? "✓" : ""), label);

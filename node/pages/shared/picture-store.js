@@ -97,10 +97,8 @@ async function readOrDownload(hunt, file) {
     const picture = await download(node + path, file).catch(nothing);
     if (picture === undefined) continue;
     const headers = { "Content-Type": picture.type, "Content-Length": String(picture.size) };
-    cache
-      ?.put(BASE_URL + path, new Response(picture, { headers }))
-      .finally(() => prune(cache, hunt))
-      .catch(nothing);
+    await cache?.put(BASE_URL + path, new Response(picture, { headers })).catch(nothing);
+    if (cache !== undefined) prune(cache, hunt).catch(nothing);
     return picture;
   }
   return undefined;

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { cardOf } from "./play_steps.js";
+import { cardOf, next } from "./play_steps.js";
 
 const FOLDER = fileURLToPath(new URL("../../../configs/hunts/island", import.meta.url));
 
@@ -58,6 +58,7 @@ export async function solve(page, gesture, title) {
     await card.locator("button > img").waitFor();
     await card.getByRole("textbox").fill(solution);
     await card.getByRole("textbox").press("Enter");
+    await next(card);
   } else {
     await touchPlan(page, gesture, solution);
   }

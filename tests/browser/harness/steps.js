@@ -64,7 +64,7 @@ export class Player {
   }
 }
 
-/** The map loads on demand, and moves the buttons below it. A tap in that moment can miss. */
+/** The map loads on demand. On the page of an earlier release, it moves the buttons below it. */
 const mapSettled = (page) => page.locator(".map-to-come").waitFor({ state: "detached" });
 
 /** Joins, also on the page of an earlier release. A hunt that is open to all needs no `code`. */

@@ -3,6 +3,7 @@ import { host, moved } from "./device.js";
 import "../play.js";
 import { claim, claimCode } from "../actions.js";
 import { Outbox } from "../outbox.js";
+import { scan } from "../scan.js";
 import { game } from "../session.js";
 
 // The page is still waiting for the hunt's description, and starts the game afterwards.
@@ -13,6 +14,7 @@ Outbox.prototype.isVolatile = () => false;
 
 host.phone = {
   moved,
+  scan,
   refresh: () => game.refresh(),
   claim: (action) => (action.x === undefined ? claimCode(action.code ?? "") : claim({ action })),
 };

@@ -20,6 +20,8 @@ export interface Phone {
   /** `position` has changed. */
   moved(): void;
   refresh(): void;
+  /** Shows a question as its scanned card does. */
+  scan(code: string): void;
   /** Claims as a scanned QR code does or, with a place, as a tap on a flat hunt's map. */
   claim(action: Place & { code?: string }): void;
 }

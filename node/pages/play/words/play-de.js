@@ -231,7 +231,7 @@ export default {
 
   youAreIn: "Du bist dabei",
   lobby: "Gleich gibt die Spielleitung den Start frei.",
-  starting: "Es geht los …",
+  starting: "Gleich geht es los …",
   more: "Mehr",
   prizesGone: "Alle Preise sind vergeben",
   prizesGoneOrYours: "Alle Preise sind vergeben oder gehören dir",
@@ -244,6 +244,33 @@ export default {
   showVoucher: "An der Ausgabe zeigen",
   collected: (time) => `Abgeholt: ${time}`,
 
+  right: "Richtig!",
+  notQuite: "Leider nicht.",
+  noTries: "Das war der letzte Versuch.",
+  next: "Weiter",
+  saved: "Gespeichert",
+  paidTip: (points) => `Tipp (−${counted(points, "Punkt", "Punkte")}):`,
+  usedLastTry: (what) => `${what}: Es gibt keinen Versuch mehr.`,
+  alreadyClosed: (what) => `Schon erledigt: ${what}.`,
+  stillAway: (metres, what) => `Du bist noch ${metres} m entfernt von: ${what}.`,
+  started: "Die Schatzsuche hat begonnen!",
+  preparing: "Wird für offline vorbereitet …",
+  readyOffline: "Bereit, offline zu spielen",
+  serverProblem:
+    "Der Server hat ein Problem. Deine Antworten und Funde bleiben auf diesem Telefon und werden später gesendet.",
+  serverBusy: "Der Server ist ausgelastet oder hat ein Problem. Versuch es gleich noch einmal.",
+  reloadForResult: "Seite für das Ergebnis neu laden",
+
+  scanFirst: "Scanne die Karte der Station, um die Frage zu sehen.",
+  scanCode: "Oder gib ihren Code ein",
+  scanOpen: "Öffnen",
+  scanned: (what) => `Gescannt: ${what}.`,
+  scannedEarly: "Karte gescannt. Ihre Station ist gerade nicht offen, aber dieses Telefon merkt sie sich.",
+  scanCard: "Scannt eure Karte",
+  scanCardHow: "Richte die Kamera des Telefons auf die Karte deines Teams.",
+  typeCard: "Stattdessen den Code eingeben",
+  oldCard: "Diese Karte oder dieser Link gilt nicht mehr. Bitte die Spielleitung um Ersatz.",
+
   addPhone: "Telefon hinzufügen",
   addPhoneIntro: "Scanne diesen Code mit einem anderen Telefon deines Teams. Wer ihn hat, kann für dein Team spielen.",
   teamLink: "Link deines Teams",
@@ -252,6 +279,8 @@ export default {
   teamCardReplaced:
     "Dein Team hat eine neue Karte, deshalb ist dieses Telefon abgemeldet. Scanne die neue Karte oder frag die Spielleitung danach.",
   team: {
+    usedLastTry: (what) => `${what}: Jemand aus deinem Team hat den letzten Versuch verbraucht.`,
+    reset: "Die Spielleitung hat diese Schatzsuche neu gestartet.",
     hadFound: (what) => `Dein Team hatte schon gefunden: ${what}.`,
     playingAlreadyLink: "Dein Team spielt schon?",
     joinIntro:

@@ -67,6 +67,7 @@ export default {
   rank: (/** @type {string} */ rank, /** @type {string} */ players) => `Rank ${rank} of ${players}`,
   unranked: "Your rank appears with the next update",
   rankAtFreeze: (/** @type {string} */ rank) => `${rank} before the freeze`,
+  /** For an open page of release 0.4.0, which may load this table. */
   counting: (/** @type {string} */ rank) => `${rank}. Counting the final scores…`,
   finalRank: (/** @type {string} */ rank) => `Final result: ${rank}`,
   paused: "The hunt is paused. Your finds are saved and will count when it resumes.",
@@ -230,7 +231,7 @@ export default {
 
   youAreIn: "You are in",
   lobby: "Waiting for the organiser to start.",
-  starting: "Starting…",
+  starting: "Starting in a moment…",
   more: "More",
   prizesGone: "All prizes are gone",
   prizesGoneOrYours: "All prizes are gone or yours",
@@ -244,6 +245,33 @@ export default {
   showVoucher: "Show at the desk",
   collected: (/** @type {string} */ time) => `Collected at ${time}`,
 
+  right: "Right!",
+  notQuite: "Not quite.",
+  noTries: "No tries are left.",
+  next: "Next",
+  saved: "Saved",
+  paidTip: (/** @type {number} */ points) => `Tip (−${counted(points, "point", "points")}):`,
+  usedLastTry: (/** @type {string} */ what) => `${what}: no tries are left.`,
+  alreadyClosed: (/** @type {string} */ what) => `${what} is already done.`,
+  stillAway: (/** @type {string} */ metres, /** @type {string} */ what) =>
+    `You are still ${metres} m away from ${what}.`,
+  started: "The hunt has started!",
+  preparing: "Preparing to play offline…",
+  readyOffline: "Ready to play offline",
+  serverProblem: "The server has a problem. Your answers and finds are saved on this phone, and sent later.",
+  serverBusy: "The server is busy or has a problem. Please try again shortly.",
+  reloadForResult: "Reload the page for the result",
+
+  scanFirst: "Scan the station's card to see the question.",
+  scanCode: "Or type its code",
+  scanOpen: "Open",
+  scanned: (/** @type {string} */ what) => `Scanned: ${what}.`,
+  scannedEarly: "Card scanned. Its station is not open now, but this phone remembers it.",
+  scanCard: "Scan your card",
+  scanCardHow: "Point the phone's camera at your team's card.",
+  typeCard: "Type its code instead",
+  oldCard: "This card or link no longer works. Ask the organiser for a new one.",
+
   addPhone: "Add a phone",
   addPhoneIntro: "Scan this code with a team-mate's phone. Anyone who has it can play for your team.",
   teamLink: "Your team's link",
@@ -253,6 +281,8 @@ export default {
     "Your team has a new card, so this phone is signed out. Scan the new card, or ask the organiser for it.",
   /** These replace the texts with the same keys in a hunt for teams. */
   team: {
+    usedLastTry: (/** @type {string} */ what) => `${what}: a team-mate has used the last try.`,
+    reset: "The organiser has started this hunt again.",
     hadFound: (/** @type {string} */ what) => `Your team had already found ${what}.`,
     playingAlreadyLink: "Is your team playing already?",
     joinIntro:

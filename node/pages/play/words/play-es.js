@@ -230,7 +230,7 @@ export default {
 
   youAreIn: "Ya estás dentro",
   lobby: "Esperando a que la organización dé la salida.",
-  starting: "Empezando…",
+  starting: "Empezamos en un momento…",
   more: "Más",
   prizesGone: "Ya no quedan premios",
   prizesGoneOrYours: "Todos los premios están agotados o son tuyos",
@@ -243,6 +243,33 @@ export default {
   showVoucher: "Enseñar en el mostrador",
   collected: (time) => `Recogido: ${time}`,
 
+  right: "¡Correcto!",
+  notQuite: "No es eso.",
+  noTries: "No quedan intentos.",
+  next: "Siguiente",
+  saved: "Guardado",
+  paidTip: (points) => `Ayuda (−${counted(points, "punto", "puntos")}):`,
+  usedLastTry: (what) => `${what}: no quedan intentos.`,
+  alreadyClosed: (what) => `Estación ya terminada: ${what}.`,
+  stillAway: (metres, what) => `Aún estás a ${metres}\u00a0m de: ${what}.`,
+  started: "¡La búsqueda ha empezado!",
+  preparing: "Preparando el juego sin conexión…",
+  readyOffline: "Listo para jugar sin conexión",
+  serverProblem:
+    "El servidor tiene un problema. Tus respuestas y hallazgos se guardan en este teléfono y se enviarán más tarde.",
+  serverBusy: "El servidor está ocupado o tiene un problema. Vuelve a intentarlo en un momento.",
+  reloadForResult: "Recargar la página para ver el resultado",
+
+  scanFirst: "Escanea la tarjeta de la estación para ver la pregunta.",
+  scanCode: "O escribe su código",
+  scanOpen: "Abrir",
+  scanned: (what) => `Tarjeta escaneada: ${what}.`,
+  scannedEarly: "Tarjeta escaneada. Su estación no está abierta, pero este teléfono la recordará.",
+  scanCard: "Escanea tu tarjeta",
+  scanCardHow: "Apunta con la cámara a la tarjeta de tu equipo.",
+  typeCard: "Escribir su código",
+  oldCard: "Esta tarjeta o enlace ya no funciona. Pide otro a la organización.",
+
   addPhone: "Añadir un teléfono",
   addPhoneIntro: "Escanea este código con otro teléfono del equipo. Quien lo tenga puede jugar por tu equipo.",
   teamLink: "Enlace de tu equipo",
@@ -251,6 +278,8 @@ export default {
   teamCardReplaced:
     "Tu equipo tiene una tarjeta nueva y este teléfono ya no tiene acceso. Escanéala o pídesela a la organización.",
   team: {
+    usedLastTry: (what) => `${what}: alguien de tu equipo ha usado el último intento.`,
+    reset: "La organización ha vuelto a empezar esta búsqueda.",
     hadFound: (what) => `Tu equipo ya había encontrado: ${what}.`,
     playingAlreadyLink: "¿Tu equipo ya está jugando?",
     joinIntro:

@@ -236,7 +236,7 @@ export default {
 
   youAreIn: "Vous êtes de la partie",
   lobby: "Les organisateurs vont donner le départ.",
-  starting: "C’est parti…",
+  starting: "Départ dans un instant…",
   more: "Suite",
   prizesGone: "Tous les lots sont partis",
   prizesGoneOrYours: "Tous les lots sont partis ou à vous",
@@ -250,6 +250,33 @@ export default {
   showVoucher: "Présenter au stand",
   collected: (time) => `Retiré\u00a0: ${time}`,
 
+  right: "Bonne réponse\u202f!",
+  notQuite: "Pas tout à fait.",
+  noTries: "C’était le dernier essai.",
+  next: "Suivant",
+  saved: "Enregistré",
+  paidTip: (points) => `Coup de pouce (−${counted(points, "point", "points")})\u00a0:`,
+  usedLastTry: (what) => `${what}\u00a0: il ne reste plus d’essai.`,
+  alreadyClosed: (what) => `Étape déjà terminée\u00a0: ${what}.`,
+  stillAway: (metres, what) => `${what}\u00a0: vous en êtes encore à ${metres}\u00a0m.`,
+  started: "La chasse a commencé\u202f!",
+  preparing: "Préparation du jeu hors ligne…",
+  readyOffline: "Prêt à jouer hors ligne",
+  serverProblem:
+    "Le serveur a un problème. Vos réponses et trouvailles sont enregistrées sur ce téléphone et seront envoyées plus tard.",
+  serverBusy: "Le serveur est occupé ou a un problème. Réessayez dans un instant.",
+  reloadForResult: "Recharger la page pour le résultat",
+
+  scanFirst: "Scannez la carte de l’étape pour voir la question.",
+  scanCode: "Ou saisissez son code",
+  scanOpen: "Ouvrir",
+  scanned: (what) => `Carte scannée\u00a0: ${what}.`,
+  scannedEarly: "Carte scannée. Son étape n’est pas ouverte, mais ce téléphone s’en souviendra.",
+  scanCard: "Scannez votre carte",
+  scanCardHow: "Visez la carte de votre équipe avec l’appareil photo.",
+  typeCard: "Saisir plutôt son code",
+  oldCard: "Cette carte ou ce lien n’est plus valable. Adressez-vous aux organisateurs.",
+
   addPhone: "Ajouter un téléphone",
   addPhoneIntro:
     "Scannez ce code avec un autre téléphone de l’équipe. Toute personne qui l’a peut jouer pour votre équipe.",
@@ -259,6 +286,8 @@ export default {
   teamCardReplaced:
     "Votre équipe a une nouvelle carte\u00a0: ce téléphone est déconnecté. Scannez-la ou demandez-la aux organisateurs.",
   team: {
+    usedLastTry: (what) => `${what}\u00a0: un membre de votre équipe a utilisé le dernier essai.`,
+    reset: "Les organisateurs ont relancé cette chasse.",
     hadFound: (what) => `Votre équipe avait déjà trouvé\u00a0: ${what}.`,
     playingAlreadyLink: "Votre équipe joue déjà\u202f?",
     joinIntro:

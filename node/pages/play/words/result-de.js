@@ -1,0 +1,22 @@
+/** The texts of the result and the solutions in German. */
+import { count } from "../../shared/words.js";
+
+/** @type {typeof import("./result-en.js").default} */
+export default {
+  wellPlayed: "Gut gespielt!",
+  late: "Wir warten auf Telefone ohne Empfang …",
+  counting: "Der Endstand wird ausgezählt …",
+  bigScreen: "Alle Augen auf die Leinwand!",
+  ready: "Das Ergebnis steht fest.",
+  show: "Mein Ergebnis zeigen",
+  showTeam: "Unser Ergebnis zeigen",
+  solved: (solved, all) => `${count(solved)} von ${count(all)} gelöst`,
+
+  solutions: "Lösungen",
+  solution: "Lösung",
+  yourAnswer: "Deine Antwort:",
+  noQuestions: "Diese Schatzsuche hatte keine Fragen.",
+  noSolutions: "Die Lösungen konnten nicht geladen werden.",
+  retry: "Noch einmal versuchen",
+  outcomes: { solved: "Gelöst", missed: "Nicht gelöst", skipped: "Ausgelassen" },
+};

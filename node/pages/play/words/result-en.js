@@ -1,0 +1,21 @@
+/** The texts of the result and the solutions in English. */
+import { count } from "../../shared/words.js";
+
+export default {
+  wellPlayed: "Well played!",
+  late: "Waiting for phones without a signal…",
+  counting: "Counting the final scores…",
+  bigScreen: "Eyes on the big screen!",
+  ready: "The result is ready.",
+  show: "Show my result",
+  showTeam: "Show our result",
+  solved: (/** @type {number} */ solved, /** @type {number} */ all) => `${count(solved)} of ${count(all)} solved`,
+
+  solutions: "Solutions",
+  solution: "Solution",
+  yourAnswer: "Your answer:",
+  noQuestions: "This hunt had no questions.",
+  noSolutions: "The solutions could not be loaded.",
+  retry: "Try again",
+  outcomes: { solved: "Solved", missed: "Missed", skipped: "Skipped" },
+};
