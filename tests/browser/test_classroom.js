@@ -118,7 +118,7 @@ export const tests = {
     const teams = await teamsIn(stage, rallyOf("key", [PLANETS]), names);
     const [owls, foxes, hares, wrens, moles, toads] = teams;
     const give = (team, answer) => team.claim({ treasure: "planets", answer });
-    // Toads answered while an earlier version had the right solution.
+    // Toads answer while an earlier version has the right solution. The dialog counts them, but they are spared.
     await stage.cluster.play(rallyOf("key", [{ ...PLANETS, answers: ["Mercury"] }]));
     await give(toads, "Mercury");
     await stage.cluster.play(rallyOf("key", [PLANETS]));
@@ -134,7 +134,7 @@ export const tests = {
     await look(stage, page, "choices");
     await press(page, "Replace the solution: Mercury");
     assert.ok(await page.getByRole("radio", { name: "Replace the solution No longer right: Venus" }).isChecked());
-    const takeBack = page.getByRole("checkbox", { name: /^Take back the points of 2 teams The question reopens/ });
+    const takeBack = page.getByRole("checkbox", { name: /^Take back the points of 2 teams .* question reopens/ });
     assert.ok(!(await takeBack.isChecked()));
     await takeBack.check();
     await look(stage, page, "replace");

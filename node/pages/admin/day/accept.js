@@ -114,7 +114,7 @@ export function Accept(props) {
         <input type="checkbox" name="take-back" />
         <span>
           ${w.takeBack[file.look?.teams ? "team" : "player"](losers)}
-          <small class="quiet">${phaseOf(hunt, Date.now()) !== "over" && w.reopens} ${w.takeBackHelp}</small>
+          <small class="quiet">${w.takeBackHelp} ${phaseOf(hunt, Date.now()) !== "over" && w.reopens}</small>
         </span>
       </label>`
     }

@@ -53,7 +53,7 @@ export function Invite(day) {
       ${Number(board?.epoch) < epochBefore(hunt) && html`<p class="advice">${t.notActive}</p>`}
     </div>
     <div class="columns">
-      <div>${forTeams ? [ready, teams] : [joining, lobby]}</div>
-      <div>${forTeams ? [lobby, stations, joining] : [stations, teams]}</div>
+      <div>${forTeams ? teams : [joining, lobby]}</div>
+      <div>${forTeams ? [ready, lobby, stations, joining] : [stations, teams]}</div>
     </div>`;
 }
