@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
 import { showsQrCodeOf } from "./harness/qr.js";
-import { goTo, huntOf, join, open, press, sendCode } from "./harness/steps.js";
+import { goTo, huntOf, inviteOrganiser, join, open, press, sendCode } from "./harness/steps.js";
 
 const loopbackOf = (node) => `https://127.0.0.1:${node.port}`;
 
@@ -32,6 +32,21 @@ export const tests = {
     await showsQrCodeOf(page, `${home.url}/admin#/hunt/garden/winners/${code}`);
     await page.getByRole("button", { name: "Continue on another phone" }).click();
     assert.ok((await page.getByLabel("Your personal link", { exact: true }).inputValue()).startsWith(`${play}#t=`));
+  },
+
+  async "an organiser whose links work only on this computer is sent to the administrator"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("attic", { join: { code: "TENT", max: 30 } }));
+    stage.origins.push(loopbackOf(home));
+    const context = await stage.screen();
+    const json = await home.ask("GET", "/v1/cluster");
+    for (const member of json.members) delete member.public;
+    await context.route("**/v1/cluster", (route) => route.fulfill({ json }));
+    const page = await open(context, loopbackOf(home) + (await inviteOrganiser(stage, "attic")));
+    await page.getByRole("link", { name: "Invite" }).click();
+    const advice = await page.getByText("only on this computer").textContent();
+    assert.match(advice, /Ask your administrator/);
+    assert.doesNotMatch(advice, /dev up|http\.public/);
   },
 
   async "only a page on loopback fails over to a loopback address"(stage) {

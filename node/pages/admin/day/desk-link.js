@@ -1,8 +1,9 @@
 /** The button and the dialog that create a desk link. */
 import { html, useState } from "../../vendor/preact.js";
-import { readLevel, send } from "../api.js";
+import { send } from "../api.js";
+import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { OnlyThisMachine, SharedLink } from "../links.js";
-import { Dialog, usePolled } from "../parts.js";
+import { Dialog } from "../parts.js";
 import { moment, w as common } from "../words.js";
 import { publicUrl } from "../../shared/public-url.js";
 import { language, wordsOf } from "../../shared/words.js";
@@ -10,7 +11,6 @@ import { language, wordsOf } from "../../shared/words.js";
 /** @type {typeof import("./words/finale-en.js").default} */
 const w = wordsOf("finale");
 
-const LEVEL_DESK = 13;
 const HOURS = [4, 12, 24, 72, 168, 720];
 const DEFAULT_HOURS = 24;
 
@@ -50,8 +50,7 @@ function DeskLinkDialog({ id, close }) {
 /** @param {{ id: string }} props The hunt's. */
 export function DeskLink({ id }) {
   const [open, setOpen] = useState(false);
-  const { value: level = 0 } = usePolled(readLevel, 30_000, []);
-  if (level < LEVEL_DESK) return null;
+  if (useLevel() < LEVEL_EVENT_DAY) return null;
   return html`<button onClick=${() => setOpen(true)}>${w.desk.link}…</button>
     ${open && html`<${DeskLinkDialog} id=${id} close=${() => setOpen(false)} />`}`;
 }
