@@ -224,8 +224,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"teams cards", "HUNT [TEAM...]", ctl_team_cards, 1, CTL_WORDS_MAX, "Print the teams' cards",
      TAKES(URL),
      .details = "Requires --url. TEAM is a name or a player id; the default is all teams. A card "
-                "holds the team's current token, so earlier cards stay valid until `token` "
-                "replaces it."},
+                "holds the team's current token, and a code to type on the start page, so earlier "
+                "cards stay valid until `token` replaces both."},
     {"teams remove", "HUNT PLAYER", ctl_remove_team, 2, 2, "Remove a team permanently",
      LOGGED | TAKES(YES),
      .details = "Bans and erases the team, and publishes the hunt without its entry in "
@@ -243,7 +243,7 @@ const struct ctl_command_info ctl_commands[] = {
          "otherwise. The default limit is 20 players."},
     {"name", "HUNT PLAYER NAME", ctl_name, 3, 3, .summary = "Set a player's name; \"\" removes it"},
     {"token", "HUNT PLAYER", ctl_token, 2, 2,
-     .summary = "Issue a new token, and revoke the old one"},
+     .summary = "Issue a new token and code, and revoke the old ones"},
     {"erase", "HUNT PLAYER", ctl_erase, 2, 2, "Anonymise a player permanently", TAKES(YES),
      .details = "Other players keep their ranks and awards."},
     {"ban", "HUNT PLAYER", ctl_ban, 2, 2, "Ban a player from a hunt",

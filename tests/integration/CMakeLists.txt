@@ -95,6 +95,9 @@ endforeach()
 cairn_python_test(integration_backup_command_long integration 240 integration/test_backup_command.py --long
     NEEDS cairnctl)
 cairn_python_test(integration_stored_data_long integration 240 integration/test_stored_data.py --long NEEDS cairnd)
+foreach(name IN ITEMS access team_codes)
+    cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS cairnd)
+endforeach()
 cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NEEDS ${all_programs})
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_replay_questions integration 240 integration/test_replay_questions.py

@@ -15,10 +15,10 @@ import time
 
 from harness import SOURCE, Cluster, Node
 from harness.cases import fixture, main, needs
-from integration.contract import (steps_actions, steps_answers, steps_codes, steps_corrections, steps_events,
-                                  steps_fair_play, steps_files, steps_hunts, steps_import, steps_join, steps_names,
-                                  steps_orders, steps_organisers, steps_pages, steps_paths, steps_preview, steps_proof,
-                                  steps_questions, steps_rest, steps_runs, steps_serialisers, steps_teams,
+from integration.contract import (steps_access, steps_actions, steps_answers, steps_codes, steps_corrections,
+                                  steps_events, steps_fair_play, steps_files, steps_hunts, steps_import, steps_join,
+                                  steps_names, steps_orders, steps_organisers, steps_pages, steps_paths, steps_preview,
+                                  steps_proof, steps_questions, steps_rest, steps_runs, steps_serialisers, steps_teams,
                                   steps_throttling)
 from integration.contract.asking import BACKEND, TOKEN, Contract
 
@@ -129,6 +129,10 @@ STEPS = [
     steps_questions.a_voided_prize_and_its_voucher_are_passed_on,
     steps_questions.a_lobby_is_described,
     steps_questions.late_answers_and_solutions_are_described,
+    steps_access.a_team_enters_wins_and_collects,
+    steps_access.bad_requests_get_no_desk_token,
+    steps_access.level_12_has_only_the_codes_of_hunts,
+    steps_access.wrong_codes_are_limited,
     steps_serialisers.a_retry_in_another_spelling_is_a_replay,
     steps_serialisers.the_description_allows_exactly_the_claims_that_are_accepted,
     steps_serialisers.every_body_takes_null_for_optional_members_only,
@@ -151,8 +155,9 @@ if "CAIRN_HTTP_THREADS" not in os.environ:
     STEPS.append(steps_rest.nearly_right_answers_are_refused)
 
 # A step of these modules needs only `hunts_are_put` and the earlier steps of its module. Others need all earlier steps.
-SELF_CONTAINED = {steps_codes, steps_corrections, steps_fair_play, steps_import, steps_orders, steps_organisers,
-                  steps_preview, steps_questions, steps_runs, steps_serialisers, steps_teams, steps_throttling}
+SELF_CONTAINED = {steps_access, steps_codes, steps_corrections, steps_fair_play, steps_import, steps_orders,
+                  steps_organisers, steps_preview, steps_questions, steps_runs, steps_serialisers, steps_teams,
+                  steps_throttling}
 
 
 def compile_messages(folder):

@@ -180,6 +180,8 @@ def test_a_token_acts_as_the_administrators_in_its_hunt(cluster):
             request = cluster.request(operation, "park")
             if operation in forbidden:
                 assert ask(node, token, *request, 403).value["code"] == "admin_only"
+            elif operation[2]["operationId"] == "getSolutions":  # test_access.py lets it succeed
+                assert ask(node, token, *request, 403).value["code"] == "not_released"
             elif operation[0] == "GET":
                 wait_until(request[1], lambda: ask(node, token, *request).status == 200)
                 assert_same_view(node, operation, request, token, ADMIN)

@@ -1,6 +1,7 @@
 """`cairnctl teams` at a real node: creating teams, listing them, and printing and reprinting their cards."""
 
 import json
+import re
 import uuid
 
 from harness import Node, cairnctl, send, wait_until
@@ -30,8 +31,8 @@ def put(node, name, keys):
 
 def status_of(node, hunt, team):
     """Of the team's page, with the token of its card."""
-    address, token = team["link"].split("#t=")
-    assert address == URL + "/play/" + hunt, address
+    address, token, code = re.split("#t=|&e=", team["link"])
+    assert (address, code) == (URL + "/play/" + hunt, team["code"]), team
     path = "/v1/hunts/%s/players/%s" % (hunt, team["player"])
     return send(node, "GET", path, [("Authorization", "Bearer " + token)]).status
 
@@ -53,13 +54,14 @@ def test_cards_stay_valid_until_the_token_is_replaced(node):
     cards = teams(node, "cards", "cup", "--url", URL + "/")
     sheet = Sheet(ctl(node, "teams", "cards", "cup", "--url", URL)[0])
     assert len(sheet.cards) == len(cards) == 4
-    for team, (title, name, box, outlines, address) in zip(cards, sheet.cards):
-        assert (title, name, address) == ("Cup", team["name"], URL + "/play/cup")
+    for team, (title, name, box, outlines, code, address) in zip(cards, sheet.cards):
+        assert (title, name, code, address) == ("Cup", team["name"], team["code"], URL)
         assert read_symbols(*pixels_of(box, outlines)) == [team["link"]]
         assert status_of(node, "cup", team) == 200
     old = cards[0]
-    ctl(node, "token", "cup", old["player"])
+    out = ctl(node, "token", "cup", old["player"])[0]
     [new] = teams(node, "cards", "cup", old["name"], "--url", URL)
+    assert "\ncode   " + new["code"] in out, out
     assert [status_of(node, "cup", team) for team in (old, new, cards[1])] == [401, 200, 200]
     assert teams(node, "cards", "cup", old["player"].upper(), "--url", URL) == [new]
     ctl(node, "name", "cup", cards[1]["player"], old["name"])
@@ -95,7 +97,8 @@ def test_a_player_who_takes_a_name_is_not_that_team(node):
     assert cards_of(node, rival) == ([("Foxes", rival)], "")
 
     for team, name in ((foxes, "Foxes"), (owls, "Bears")):
-        as_player(node, "PUT", "/players/%s/name" % team["player"], {"name": name}, team["link"].split("#t=")[1])
+        token = re.split("#t=|&e=", team["link"])[1]
+        as_player(node, "PUT", "/players/%s/name" % team["player"], {"name": name}, token)
     ctl(node, "name", "open", rival, "Wolves")
     again, bears, wolves = (team["player"] for team in teams(node, "add", "open", "Foxes", "Bears", "Wolves"))
     assert (again, wolves) == (foxes["player"], rival) and bears != owls["player"]

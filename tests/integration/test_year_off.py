@@ -10,7 +10,7 @@ import time
 import uuid
 from pathlib import Path
 
-from harness import Node, send, wait_until
+from harness import Node, insist, send, wait_until
 from harness.cases import ARGUMENTS, main, only_if, skip
 
 FAKETIME = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
@@ -102,6 +102,24 @@ def test_a_lone_node_waits_for_evidence(stack):
     node.await_refusal("365 days ahead of the log")
     Path(node.folder, "synchronised").touch()
     node.win(365)
+
+
+@only_if("--long" not in ARGUMENTS)
+def test_a_desk_token_expires(stack):
+    node = ClockNode(stack, "n1")
+    node.publish()
+    short, long = (insist(node, "POST", "/v1/hunts/fair/desk", {"hours": hours}, status=200).value["token"]
+                   for hours in (23, 25))
+    insist(node, "GET", "/v1/hunts/fair/awards", token=short, status=200)
+    node.kill()
+    node.start_at(1)
+    node.await_ready()
+    insist(node, "GET", "/v1/hunts/fair/awards", token=long, status=200)
+    page = f"/v1/hunts/fair/players/{uuid.uuid4()}"
+    for method, target in (("GET", "/v1/hunts/fair/awards?voucher=00000000"), ("GET", page),
+                           ("GET", page + "/corrections"), ("PUT", page + "/adjustments/handed-cup"),
+                           ("DELETE", page + "/adjustments/handed-cup")):
+        assert insist(node, method, target, b"", short, status=401).value["why"] == "expired", (method, target)
 
 
 @only_if("--long" in ARGUMENTS)

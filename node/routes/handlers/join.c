@@ -79,11 +79,21 @@ static void refuse_earlier_token(const struct call *call)
                   "must be a player token that this cluster issued for a hunt with this id");
 }
 
-/* routes_authorize() admits any forwarded request, which may_omit_code() does not. */
+/* routes_authorize() admits any forwarded request, but a node that does not know the hunt forwards
+ * without checking access. */
+static bool may_keep_player(const struct call *call)
+{
+    if (!http_request_is_inside(call->request) || routes_sees_all(call) ||
+        routes_has_organiser_token(call))
+        return routes_authorize(call, ACCESS_ORGANISER) && may_omit_code(call);
+    routes_challenge(call->request, "keeping a player requires the organiser or admin token");
+    return false;
+}
+
 static bool take_earlier_token(const struct call *call, const json_t *body,
                                struct player_token *ret_token)
 {
-    if (!routes_authorize(call, ACCESS_ORGANISER) || !may_omit_code(call))
+    if (!may_keep_player(call))
         return false;
     if (cluster_level(node_cluster(call->routes->node)) < LEVEL_KEPT_TEAMS)
         routes_refuse_level(call, "token", "keeping a player of an earlier run", LEVEL_KEPT_TEAMS);

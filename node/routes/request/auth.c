@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt_numbers.h"
 #include "cluster/values/levels.h"
 #include "node/base/clock.h"
 #include "node/base/token_set.h"
@@ -142,6 +143,47 @@ static bool admit_organiser(const struct call *call, enum organiser_rule rule)
     return false;
 }
 
+static void challenge_desk(struct http_request *request)
+{
+    routes_challenge_why(request,
+                         "the desk token is not valid here: it is incomplete, is for another hunt "
+                         "or run, or the organiser token has changed; ask for a new one",
+                         "revoked");
+}
+
+/* A node of an earlier release would take a forwarded request as authorised. */
+static bool admit_desk_level(const struct call *call)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    if (routes_settings(call) == NULL)
+        return false;
+    if (cluster_level(cluster) >= LEVEL_DESK)
+        return true;
+    if (cluster_system_current(cluster))
+        challenge_desk(call->request);
+    else
+        routes_refuse_stale(call->request);
+    return false;
+}
+
+static bool admit_desk_token(const struct call *call)
+{
+    if (!admit_desk_level(call))
+        return false;
+    const char *token = http_request_bearer(call->request);
+    const uint64_t expires_ms = desk_token_expiry_ms(token);
+    if (!desk_was_issued(call, token)) {
+        /* It may be for a run or an organiser token that this node does not know yet. */
+        if (expires_ms == 0 || routes_require_system_leader(call))
+            challenge_desk(call->request);
+        return false;
+    }
+    if (node_now(call->routes->node).physical_us / 1000 < expires_ms)
+        return true;
+    routes_challenge_why(call->request, "the desk token has expired; ask for a new one", "expired");
+    return false;
+}
+
 /* Leaves the token unverified. Applies to forwarded requests too. */
 static bool admit_desk_method(const struct call *call, enum route_access access)
 {
@@ -154,7 +196,7 @@ static bool admit_desk_method(const struct call *call, enum route_access access)
 bool routes_authorize(const struct call *call, enum route_access access)
 {
     if (routes_has_desk_token(call))
-        return admit_desk_method(call, access) && (!call->method->desk || desk_verify(call));
+        return admit_desk_method(call, access) && (!call->method->desk || admit_desk_token(call));
     if (routes_has_organiser_token(call))
         return admit_organiser(call, organiser_rule(access));
     switch (access) {

@@ -12,9 +12,8 @@
 /* The hunt must have an active version. The result points into it. */
 struct desk_scope desk_scope_of(const struct hunt *hunt);
 
-/* Verifies the request's desk token against the path's hunt. On false the call has been answered or
- * forwarded, or will be dispatched again. */
-bool desk_verify(const struct call *call);
+/* Returns true if the token is for the path's hunt as this node knows it. It may have expired. */
+bool desk_was_issued(const struct call *call, const char *token);
 
 /* Returns true if the key is that of a handover: `handed-` and the id of a treasure with a voucher.
  */

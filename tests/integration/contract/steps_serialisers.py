@@ -12,7 +12,7 @@ from integration.contract.asking import JSON, YAML, expect, player
 SEED = 1
 BASE = "/v1/hunts/forms"
 PLAYER = f"{BASE}/players/{player(1)}"
-HUNT = {"hunt": "forms", "plane": "flat", "join": {"code": "HAFEN", "max": 9}, "treasures": [
+HUNT = {"hunt": "forms", "plane": "flat", "join": {"code": "CCCC-DDDD-3333", "max": 9}, "treasures": [
     {"id": "gate", "at": {"x": 0, "y": 0}, "radius": 1, "points": 1},
     {"id": "card", "code": "K7QXM2PLRA", "points": 1},
     {"id": "zoo", "answers": ["lion"], "points": 1, "tips": [{"text": "It roars"}]},
@@ -64,6 +64,8 @@ BODIES = {
     "postClaims": (BASE + "/claims", {"claims": [claim(1, x=0, y=0)]}),
     "putName": (PLAYER + "/name", {"name": "Anna"}),
     "joinHunt": (BASE + "/join", {"key": "k" * 22}),
+    "enter": ("/v1/enter", {"code": "CCCC-DDDD-3333"}),
+    "postDesk": (BASE + "/desk", {}),
     "putAdjustment": (PLAYER + "/adjustments/bonus", {"points": 3.0}),
     "withdrawAdjustment": (PLAYER + "/adjustments/bonus", {}),
     "voidClaim": (PLAYER + "/actions/2/void", {}),

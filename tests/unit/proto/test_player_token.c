@@ -6,7 +6,9 @@
 
 #include <sodium.h>
 
+#include "proto/desk_token.h"
 #include "proto/player_token.h"
+#include "proto/team_code.h"
 #include "tests/lib/test.h"
 
 #define KEY "kX1vR0uPzq3m8yW2bT6nAg"
@@ -153,4 +155,16 @@ TEST(a_voucher_code_is_fixed_and_depends_on_every_part_of_the_win)
         voucher_code(other, &keys, &others[i]);
         assert_string_not_equal(other, code);
     }
+}
+
+/* They are printed, and stored nowhere. The values were computed with Python's hashlib. */
+TEST(team_codes_and_desk_tokens_never_change)
+{
+    const struct player_keys keys = keys_of(0);
+    char code[TEAM_CODE_BYTES], token[DESK_TOKEN_BYTES];
+    team_code_write(code, team_code(&keys, &PARK, &(struct player_id){{1}}, 2));
+    assert_string_equal(code, "523T-QCAT-58GV");
+    const struct desk_scope scope = {&PARK, 5, &(struct organiser){.token_hash = {9}}};
+    desk_token_write(token, &keys, &scope, UINT64_C(1800000000000));
+    assert_string_equal(token, "d1.AFBcGKMBAABN12_K4YCptadef5LxaYPv");
 }

@@ -1,0 +1,89 @@
+"""Typed codes, desk tokens and kept teams. test_access.py has the rights, and test_team_codes.py the limits."""
+
+import json
+
+from harness import Node, send, wait_until
+from integration.contract.asking import BACKEND, JSON, SIMPLE, expect
+from integration.contract.steps_teams import EMPTY, PUBLIC, bearer, join
+
+HUNT = "/v1/hunts/desks"
+JOIN_CODE = "XYWT-9764-CCDD"
+FILE = """
+hunt: desks
+plane: flat
+join: { code: %s, max: 1 }
+treasures: [{ id: cup, code: CUP, points: 1, supply: 1, voucher: true }]
+""" % JOIN_CODE
+
+
+def post(contract, target, status, node=None, **members):
+    return contract.ask("POST", target, status, [JSON], json.dumps(members).encode(), node).value
+
+
+def card_of(contract, team, node=None):
+    return contract.ask("PUT", f"{HUNT}/players/{team['player']}/token?keep=true", 200, [EMPTY], node=node).value
+
+
+def a_team_enters_wins_and_collects(contract):
+    contract.put(FILE)
+    card = card_of(contract, join(contract, "desks", 200, name="Owls"))
+    wait_until("the hunt to be full", lambda: contract.get(HUNT + "/info").value.get("join_full"))
+    expect(post(contract, "/v1/enter", 200, code=card["code"]), {"hunt": "desks", "token": card["token"]})
+    expect(post(contract, "/v1/enter", 200, code=JOIN_CODE), {"hunts": ["desks"]})
+    expect(post(contract, HUNT + "/join", 200, token=card["token"], key=None)["token"], card["token"])
+    expect(post(contract, HUNT + "/join", 422, token="p1.")["code"], "invalid_token")
+    for other in ("key", "code"):
+        expect(post(contract, HUNT + "/join", 400, token=card["token"], **{other: 22 * "k"})["field"], "token")
+    expect(post(contract, HUNT + "/join", 400, key=None)["field"], "key")
+
+    page, desk = f"{HUNT}/players/{card['player']}", [bearer(post(contract, HUNT + "/desk", 200)["token"])]
+    contract.post("desks", [{"player": card["player"], "seq": 1, "code": "CUP", "time_ms": 0}])
+    [voucher] = wait_until("the voucher", lambda: contract.get(page).value.get("vouchers"))
+    wait_until("the award", lambda: contract.get(f"{HUNT}/awards?voucher={voucher['code']}", 200, desk).value["awards"])
+    expect(contract.get(page, 200, desk).value["won"], ["cup"])
+    contract.ask("PUT", page + "/adjustments/handed-cup", 200, [JSON, *desk], b'{"points":0}')
+    expect(len(contract.get(page + "/corrections", 200, desk).value["corrections"]), 1)
+    for target in (page, page + "/corrections", HUNT + "/awards"):
+        expect(contract.get(target, 401, [bearer("d1.")]).value["why"], "revoked")
+    contract.refused("GET", HUNT + "/awards?voucher=00000000", 401, "unauthorized", [PUBLIC])
+    for query in ("", "0000000", "0000000U", "00000000&epoch=1", "00000000&cursor=x"):
+        expect(contract.get(f"{HUNT}/awards?voucher={query}", 400).value["field"], "voucher")
+
+
+def bad_requests_get_no_desk_token(contract):
+    target = HUNT + "/desk"
+    short, long, default = (post(contract, target, 200, **hours)["expires_ms"]
+                            for hours in ({"hours": 1}, {"hours": 720}, {}))
+    expect([round((one - short) / 3600000) for one in (long, default)], [719, 23])
+    for hours in (0, 721):
+        expect(post(contract, target, 422, hours=hours)["field"], "hours")
+    expect(post(contract, "/v1/hunts/none/desk", 404)["code"], "unknown_hunt")
+    contract.refused("POST", target, 401, "unauthorized", [PUBLIC], b"", contract.small)
+    contract.refused("POST", target, 403, "admin_only", [bearer(BACKEND)], b"", contract.small)
+    for path in (target, "/v1/enter"):
+        contract.refused("POST", path, 415, "unsupported_type", body=b"{}")
+
+
+def level_12_has_only_the_codes_of_hunts(contract):
+    desk = [bearer(post(contract, HUNT + "/desk", 200)["token"])]
+    with Node(ranges=1, level=12) as node:
+        contract.put(FILE, node)
+        card = card_of(contract, join(contract, "desks", 200, node=node), node)
+        expect(set(card), {"player", "token"})
+        expect(post(contract, "/v1/enter", 200, node, code=JOIN_CODE), {"hunts": ["desks"]})
+        post(contract, HUNT + "/desk", 501, node)
+        post(contract, HUNT + "/join", 501, node, token=card["token"])
+        contract.get(HUNT + "/awards?voucher=00000000", 501, node=node)
+        contract.get(f"{HUNT}/players/{card['player']}/corrections", 401, desk, node)
+
+
+def wrong_codes_are_limited(contract):
+    def guess():
+        answer = send(node, "POST", "/v1/enter", [JSON], b'{"code":"0000-0000-0000"}')
+        contract.description.check("POST", "/v1/enter", answer)
+        return answer.value["code"]
+
+    with Node(ranges=1) as node:
+        contract.put(SIMPLE % ("cup", ""), node)
+        expect(guess(), "wrong_code")
+        wait_until("the limit", lambda: guess() == "too_many_joins", pause_s=0)
