@@ -32,7 +32,8 @@ OPTIONAL = {
 }
 
 # Further ones, by operation.
-OPTIONAL_IN = {"getUsage": {"players_max", "throttled_changes"}, "getPlayers": {"own_name"},
+OPTIONAL_IN = {"putAdjustment": {"score"}, "withdrawAdjustment": {"score"}, "renewToken": {"code"},
+               "getUsage": {"players_max", "throttled_changes"}, "getPlayers": {"own_name"},
                "importPlaces": {"shown", "requires", "name", "description", "lines"},
                "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"},
                "grantFind": {"how"}, "getWrongAnswers": {"cut"}, "getCluster": {"state_since_ms"}}
