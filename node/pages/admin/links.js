@@ -1,15 +1,12 @@
 /** The addresses that an organiser hands out, and the reasons why they may not work on a phone. */
 import { html, useState } from "../vendor/preact.js";
-import { readLevel } from "./api.js";
-import { usePolled } from "./parts.js";
+import { useLevel } from "./day/level.js";
 import { organiserOf } from "./session.js";
 import { t } from "./team-rules.js";
 import { w } from "./words.js";
 import { LEVEL_TYPED_CODES, isGeneratedCode } from "../shared/join-link.js";
 import { isLoopback, publicUrl } from "../shared/public-url.js";
 import { QrCode } from "../shared/qr.js";
-
-const LEVEL_MS = 60_000;
 
 /**
  * The address of the player page. Its fragment may hold the join code (`j`), a token (`t`), a treasure's code (`c`) or
@@ -46,8 +43,8 @@ export const typedAddress = (url = publicUrl()) => url.replace(/^https:\/\//, ""
  * @param {Tree} file
  */
 export function useEntersByCode({ join }) {
-  const { value: level, trouble } = usePolled(readLevel, LEVEL_MS, []);
-  if (level === undefined) return trouble && false;
+  const level = useLevel();
+  if (level === 0) return undefined;
   return level >= LEVEL_TYPED_CODES && isGeneratedCode(join?.code ?? "");
 }
 

@@ -2,7 +2,7 @@
  * The teams that Run again keeps. A new run has no players, so the browser holds their names and tokens until it has
  * entered them again. Every step is idempotent, and a reload resumes.
  */
-import { html, useEffect, useState } from "../../vendor/preact.js";
+import { html, useEffect } from "../../vendor/preact.js";
 import { privateStorage } from "../api.js";
 import { amend, readClockAhead } from "./ending.js";
 import { reuseWords as w } from "../reuse-words.js";
@@ -111,7 +111,6 @@ export function restoreTeams(id, doer) {
  */
 export function KeptTeams({ hunt, doer }) {
   const { step } = useTeamJob(hunt.hunt);
-  const [, redraw] = useState({});
   const kept = pendingTeams(hunt);
   const restore = () => restoreTeams(hunt.hunt, doer);
   useEffect(() => {
@@ -120,7 +119,7 @@ export function KeptTeams({ hunt, doer }) {
   if (!kept || step) return null;
   const discard = () => {
     discardKeptTeams(hunt.hunt);
-    redraw({});
+    doer.tell(w.teamsDiscarded, async () => writeKept(hunt.hunt, kept));
   };
   return html`<div class="notices">
     <div class="advice obstacle">

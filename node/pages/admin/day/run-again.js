@@ -2,6 +2,7 @@
 import { html, useState } from "../../vendor/preact.js";
 import { changeHunt, readInfo, readLevel } from "../api.js";
 import { discardKeptTeams, pendingTeams, restoreTeams, saveTeams, setUpRun } from "./kept-teams.js";
+import { LEVEL_EVENT_DAY } from "./level.js";
 import { versionsOf } from "../lists.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
 import { read } from "../publish.js";
@@ -15,7 +16,6 @@ import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 /** @typedef {import("./day.js").Hunt} Hunt */
 
 const LEVEL_LOBBY = 12;
-const LEVEL_KEPT_TEAMS = 13;
 const OFFER_MS = 60_000;
 
 /**
@@ -43,7 +43,7 @@ async function runAgain({ hunt: id, first_epoch }) {
  */
 async function readOffer({ hunt: id, join }) {
   const level = join ? await readLevel() : 0;
-  const offer = { lobby: level >= LEVEL_LOBBY, teams: level >= LEVEL_KEPT_TEAMS, hadLobby: false };
+  const offer = { lobby: level >= LEVEL_LOBBY, teams: level >= LEVEL_EVENT_DAY, hadLobby: false };
   if (offer.lobby) for await (const version of versionsOf(id)) if (version.lobby) return { ...offer, hadLobby: true };
   return offer;
 }
@@ -98,7 +98,12 @@ function Confirm({ hunt, file, board, again, doer, close }) {
   };
   // Deleting the teams must not become the only choice because a request failed.
   const ready = offer !== undefined || (trouble !== undefined && !file.look?.teams);
-  return html`<${Dialog} title=${w.confirmTitle} label=${w.runAgain} danger ...${{ ready, close, act }}>
+  return html`<${Dialog}
+    title=${w.confirmTitle}
+    label=${saving ? w.savingTeams : w.runAgain}
+    danger
+    ...${{ ready, close, act }}
+  >
     ${!over && html`<p class="caution">${w.notOver}</p>`}
     ${isLate(hunt, now) && html`<p class="caution">${w.stillLate}</p>`}
     <p><strong>${admin.noWayBack}</strong> ${asksTeams ? w.confirmTeamsHelp : w.confirmHelp}</p>
@@ -111,7 +116,6 @@ function Confirm({ hunt, file, board, again, doer, close }) {
         <input type="checkbox" name="lobby" defaultChecked=${offer.hadLobby} /> ${rescueWords.waitAgain}
       </label>`
     }
-    <p role="status">${saving && w.savingTeams}</p>
     ${!ready && html`<${Trouble} trouble=${trouble} />`}
   <//>`;
 }

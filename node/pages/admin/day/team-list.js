@@ -148,9 +148,13 @@ export function Card({ hunt, team, close }) {
     ${
       card &&
       !trouble &&
-      html`<${SharedLink} link=${cardLink(hunt.hunt, card)} label=${t.cardLink} title=${name}>
-          <button type="button" onClick=${() => setStep("asked")}>${t.lostCard}…</button> <//
-        ><${TypedCode} code=${card.code} />`
+      html`<${TypedCode} code=${card.code} /><${SharedLink}
+          link=${cardLink(hunt.hunt, card)}
+          label=${t.cardLink}
+          title=${name}
+        >
+          <button type="button" onClick=${() => setStep("asked")}>${t.lostCard}…</button>
+        <//>`
     }
   <//>`;
 }
