@@ -41,7 +41,7 @@ def request(node, method, target, token=None, **members):
         own = [("Authorization", "Bearer " + token), ("X-Forwarded-For", "192.0.2.7")] if token else []
         answer = send(node, method, target, [*JSON, *own], json.dumps(members).encode() if members else None)
         value = json.loads(answer.body)
-        return answer.status not in (409, 503) and (answer.status, value.get("code", value))
+        return answer.status not in (409, 503) and (answer.status, value if answer.status < 400 else value["code"])
 
     return wait_until(method + " " + target, attempt)
 
