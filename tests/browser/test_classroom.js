@@ -4,8 +4,8 @@ import { randomUUID } from "node:crypto";
 
 import { fits, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { cardOf, choose, inLobby } from "./harness/play_steps.js";
-import { eventually, goTo, inviteOrganiser, open, Player, press, said, visitAdmin } from "./harness/steps.js";
+import { answer, cardOf, inLobby, saved, scan } from "./harness/play_steps.js";
+import { eventually, goTo, inviteOrganiser, open, Player, press, said, scoreIs, visitAdmin } from "./harness/steps.js";
 
 const PLANETS = {
   id: "planets",
@@ -70,7 +70,109 @@ async function withLeaderOf({ cluster }, team, story) {
   }
 }
 
+/** Seven stations. In the editor, the teacher gives the first a card too, and has phones load them all. */
+async function prepareRally(stage) {
+  const treasures = ["Gym", "Pond", "Oak", "Gate", "Lab", "Hall", "Shed"].map((title, at) => ({
+    ...{ id: title.toLowerCase(), title, hint: `Go to the ${title}.`, points: 10 },
+    ...{ question: "What is on the sign?", answers: [`${title} sign`], scan: at > 0 ? `CARD000${at}` : undefined },
+  }));
+  const route = { order: "rotate", stations: treasures.map(({ id }) => id) };
+  const teams = await teamsIn(stage, rallyOf("offline", treasures, { route }), ["Owls", "Foxes"]);
+  const editor = await visitAdmin(stage, "/edit/offline");
+  await editor.locator(".station-name").getByText("Gym", { exact: true }).click();
+  await editor.getByLabel("Scan a card first").check();
+  await editor.getByRole("link", { name: "Route and map", exact: true }).click();
+  await editor.getByLabel("Load all stations in advance").check();
+  await press(editor, "Publish");
+  await said(editor, "Version 2");
+  await editor.close();
+  return { teams, stations: (await teams[0].node.ask("GET", "/v1/hunts/offline")).treasures };
+}
+
+/** Resolves to the team's phone, on which the stations' answers wait for a signal. */
+async function playOffline(stage, team, stations) {
+  const phone = await phoneOf(stage, team);
+  await eventually(phone, phone.getByText("Ready to play offline"));
+  await phone.context().setOffline(true);
+  for (const { title, scan: code, answers } of stations) {
+    await scan(phone, code);
+    await cardOf(phone, title).getByText("What is on the sign?").waitFor();
+    await answer(cardOf(phone, title), answers[0]);
+    await saved(cardOf(phone, title));
+  }
+  return phone;
+}
+
+async function creditFoxes(stage, page, phone) {
+  await page.getByRole("link", { name: "4 answers arrived too late" }).click();
+  const late = page.getByRole("region", { name: "4 answers arrived too late" });
+  await late.getByText("a phone can misreport the time").waitFor();
+  await late.locator("li", { hasText: "Foxes · Gate" }).getByText("Exit wrong").waitFor();
+  await press(late, "Count as found: Foxes, Gym");
+  await confirm(page, "Count as found");
+  await said(page, "1 find counted.");
+  await look(stage, page, "late-answers");
+  await press(late, "Count the 2 right answers");
+  await look(stage, page, "late-dialog");
+  await confirm(page, "Count as found");
+  await said(page, "2 finds counted.");
+  await eventually(phone, phone.locator(".score strong").getByText("30", { exact: true }));
+  await page.reload();
+  await waitUntil("three counted answers", async () => (await late.locator(".counted").count()) === 3);
+}
+
+async function releaseSolutions(stage, page, team) {
+  const isAnswered = (status) => async () => (await requestAs(page, team, "/solutions")) === status;
+  await page.getByRole("link", { name: "Reveal" }).click();
+  await press(page, "Release the solutions…");
+  assert.equal(await requestAs(page, team, "/solutions"), 403);
+  await look(stage, page, "release");
+  await confirm(page, "Release the solutions");
+  await said(page, "Players can see the solutions");
+  await waitUntil("the solutions", isAnswered(200));
+  await look(stage, page, "released");
+  await press(page, "Hide the solutions");
+  await waitUntil("the solutions to be hidden", isAnswered(403));
+}
+
 export const tests = {
+  async "answers saved offline count after End now, and by hand after Stop waiting, although a node dies"(stage) {
+    const { teams, stations } = await prepareRally(stage);
+    const [owls, foxes] = teams;
+    const link = await inviteOrganiser(stage, "offline");
+    await withLeaderOf(stage, owls, async (leader, node) => {
+      const [owlsPhone, foxesPhone, page] = await Promise.all([
+        playOffline(stage, owls, stations),
+        playOffline(stage, foxes, [...stations.slice(0, 3), { ...stations[3], answers: ["Exit"] }]),
+        phoneAt(stage, link, "/hunt/offline/reveal", { node }),
+      ]);
+      await stage.cluster.kill(leader);
+      await press(page, "End now…");
+      assert.ok(await page.getByLabel("Wait 5 minutes for phones without a signal").isChecked());
+      await look(stage, page, "end");
+      await confirm(page, "End now");
+      await page.getByText("Not seen since the end: Foxes, Owls").waitFor();
+      await look(stage, page, "waiting");
+      // An impatient reveal does not end the wait.
+      await press(page, "Reveal now…");
+      await confirm(page, "Reveal anyway");
+      await said(page, "Result revealed.");
+      await owlsPhone.context().setOffline(false);
+      await scoreIs(owlsPhone, "70");
+      await eventually(owlsPhone, page.getByText("Not seen since the end: Foxes", { exact: true }));
+      assert.equal(await page.getByRole("button", { name: "Release the solutions" }).count(), 0);
+
+      await press(page, "Stop waiting…");
+      await page.getByRole("dialog").getByText("Not seen since the end: Foxes", { exact: true }).waitFor();
+      await look(stage, page, "stop-waiting");
+      await confirm(page, "Stop waiting");
+      await said(page, "The results are final.");
+      await foxesPhone.context().setOffline(false);
+      await creditFoxes(stage, page, foxesPhone);
+      await releaseSolutions(stage, page, owls);
+    });
+  },
+
   async "the count of ready teams outlives their leader, and the projected lobby gives way to the big screen"(stage) {
     const names = ["Owls", "Foxes", "Hares", "Red Squirrels", "Wrens"];
     const teams = await teamsIn(stage, rallyOf("ready", [PLANETS], { lobby: true }), names);

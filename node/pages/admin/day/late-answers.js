@@ -1,5 +1,5 @@
 /** The answers that phones saved before the end but sent too late, and counting them by hand. */
-import { html, useState } from "../../vendor/preact.js";
+import { html, useRef, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { WRONG_ANSWERS_MAX, grantAll, readWrongAnswers } from "./grants.js";
 import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
@@ -18,7 +18,10 @@ const keyOf = (/** @type {Pick<WrongAnswer, "player" | "treasure">} */ one) => `
 /** @param {Day} day */
 function useLateAnswers({ hunt, file, board }) {
   const mayExist = useLevel() >= LEVEL_EVENT_DAY && file.keep_answers && phaseOf(hunt, Date.now()) === "over";
-  const read = async () => (mayExist ? readWrongAnswers(hunt.hunt, { late: true }) : undefined);
+  // useFollowing() keeps the first `read`, from before the level was known.
+  const wanted = useRef(false);
+  wanted.current = mayExist;
+  const read = async () => (wanted.current ? readWrongAnswers(hunt.hunt, { late: true }) : undefined);
   const { value, trouble } = useFollowing(read, mayExist && board?.epoch);
   const ids = new Set(file.treasures.map((/** @type {Tree} */ one) => one.id));
   const answers = mayExist && value ? value.list.filter((one) => ids.has(one.treasure)) : [];
