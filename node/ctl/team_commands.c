@@ -168,11 +168,13 @@ static struct ctl_answer select_for_cards(struct team_job *job)
 /* --- Output ----------------------------------------------------------------------------------- */
 
 /* The code is typed on the start page. In the link, it outlasts the token if the next run keeps the
- * team. */
+ * team. Scripts take the token from the end of the link, so in JSON that has no code. */
 static json_t *card_of(const struct team_job *job, const char *link, const char *code)
 {
     if (code[0] == '\0')
         return json_pack("{s:s}", "link", link);
+    if (job->ctl->json)
+        return json_pack("{s:s, s:s}", "link", link, "code", code);
     return json_pack("{s:s++, s:s, s:s}", "link", link, "&e=", code, "code", code, "address",
                      job->base);
 }

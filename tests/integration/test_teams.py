@@ -1,7 +1,6 @@
 """`cairnctl teams` at a real node: creating teams, listing them, and printing and reprinting their cards."""
 
 import json
-import re
 import uuid
 
 from harness import Node, cairnctl, send, wait_until
@@ -31,8 +30,8 @@ def put(node, name, keys):
 
 def status_of(node, hunt, team):
     """Of the team's page, with the token of its card."""
-    address, token, code = re.split("#t=|&e=", team["link"])
-    assert (address, code) == (URL + "/play/" + hunt, team["code"]), team
+    address, token = team["link"].split("#t=")
+    assert address == URL + "/play/" + hunt, address
     path = "/v1/hunts/%s/players/%s" % (hunt, team["player"])
     return send(node, "GET", path, [("Authorization", "Bearer " + token)]).status
 
@@ -56,7 +55,7 @@ def test_cards_stay_valid_until_the_token_is_replaced(node):
     assert len(sheet.cards) == len(cards) == 4
     for team, (title, name, box, outlines, code, address) in zip(cards, sheet.cards):
         assert (title, name, code, address) == ("Cup", team["name"], team["code"], URL)
-        assert read_symbols(*pixels_of(box, outlines)) == [team["link"]]
+        assert read_symbols(*pixels_of(box, outlines)) == [team["link"] + "&e=" + team["code"]]
         assert status_of(node, "cup", team) == 200
     old = cards[0]
     out = ctl(node, "token", "cup", old["player"])[0]
@@ -97,8 +96,7 @@ def test_a_player_who_takes_a_name_is_not_that_team(node):
     assert cards_of(node, rival) == ([("Foxes", rival)], "")
 
     for team, name in ((foxes, "Foxes"), (owls, "Bears")):
-        token = re.split("#t=|&e=", team["link"])[1]
-        as_player(node, "PUT", "/players/%s/name" % team["player"], {"name": name}, token)
+        as_player(node, "PUT", "/players/%s/name" % team["player"], {"name": name}, team["link"].split("#t=")[1])
     ctl(node, "name", "open", rival, "Wolves")
     again, bears, wolves = (team["player"] for team in teams(node, "add", "open", "Foxes", "Bears", "Wolves"))
     assert (again, wolves) == (foxes["player"], rival) and bears != owls["player"]
