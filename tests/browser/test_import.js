@@ -228,7 +228,7 @@ Pont;52;13;;`;
     await pick(cardOf(phone, "Gate"), "Gold");
     await said(phone, "Gate: that was wrong");
     await answer(cardOf(phone, "Oak"), "8");
-    await cardOf(phone, "Oak").getByText("“8” is not it.").waitFor();
+    await cardOf(phone, "Oak").getByText("Not quite.").waitFor();
     await scoreIs(phone, "0");
     await answer(cardOf(phone, "Oak"), "6");
     await scoreIs(phone, "10");

@@ -236,7 +236,7 @@ export const tests = {
       .play(rally("ahead", { treasures, lobby: true }))
       .then(() => addTeam(stage, "ahead", "Owls"));
     const route = { order: "rotate", ahead: 64, stations: ["oak", "gym", "pond"], starts: { [team.player]: "oak" } };
-    const ahead = rally("ahead", { treasures, route });
+    const ahead = rally("ahead", { treasures, route, keep_answers: true });
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/ahead/files/${HASH}`, PICTURE);
     const page = await phoneOf(stage, "ahead", team);
     await inLobby(page, "Owls");
@@ -284,6 +284,9 @@ export const tests = {
       "The pond toad ",
     ]);
     await look(stage, page, "sent-later");
+    await page.locator(".late li").first().getByText("Only the organiser can still count it.").waitFor();
+    await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/ahead/players/${team.player}/finds/oak`, {});
+    await eventually(page, page.locator(".late").getByText("The organiser has counted The old tree as found."));
   },
 
   async "a team-mate's last try is no find, and a tip whose response was lost is shown"(stage) {

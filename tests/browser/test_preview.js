@@ -82,6 +82,7 @@ export const tests = {
       if (answer === "lion") await phone.locator(".feedback").getByText("lion").waitFor();
     }
     await scoreIs(phone, "20");
+    await press(phone, "Next");
     await phone.getByRole("application", { name: "Map" }).waitFor();
     await press(phone, "I am here");
     await said(phone, "Nothing");
@@ -149,6 +150,8 @@ export const longTests = {
     assert.equal(await page.getByRole("dialog").getByRole("alert").count(), 0);
     await press(page, "Skip to the end");
     await phone.getByText("Goodbye").waitFor();
+    await press(phone, "Show our result");
+    await phone.locator(".medal.gold").waitFor();
     await press(page, "Start again");
     await scoreIs(phone, "0");
   },

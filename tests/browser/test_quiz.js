@@ -231,7 +231,7 @@ export const tests = {
     await skip(cardOf(page, "Gate"));
     await waiting(page, 2);
     assert.equal(await cardOf(page, "Gate").getByRole("textbox").count(), 0);
-    await page.getByText("For stations that this phone cannot load").waitFor();
+    assert.equal(await page.locator(".deck button, .spare").count(), 0, "the hidden station can have no code or place");
     await stage.picture(page, "play-help-offline", { fullPage: true });
     await context.setOffline(false);
     await page.locator(".late").getByText("Skipped: Gate.").waitFor();

@@ -78,7 +78,7 @@ async function startFromLobby(stage, organiser, teams) {
 
 async function answerWrongly({ page }, title, text) {
   await answer(cardOf(page, title), text);
-  await cardOf(page, title).getByText(`“${text}” is not it.`).waitFor();
+  await cardOf(page, title).getByText("Not quite.").waitFor();
 }
 
 /** Resolves once the erased answer is off the list. */

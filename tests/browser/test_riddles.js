@@ -100,6 +100,7 @@ export const tests = {
     // The phone has never seen the last station's title when its result arrives.
     await page.getByText("1 find to send").waitFor();
     assert.equal(await page.getByText("Thank you for playing").count(), 0);
+    await page.getByText("For stations that this phone cannot load").waitFor();
     await page.getByRole("button", { name: "I am here" }).tap();
     await page.getByText("2 finds to send").waitFor();
     await context.setOffline(false);

@@ -5,7 +5,7 @@ import { missedPrizes } from "./treasures.js";
 import { html } from "../vendor/preact.js";
 
 /** By the number of stones: how many lie in each row, from the ground up. */
-const ROWS = ["", "1", "11", "111", "211", "221", "321", "3211", "3221", "3321", "4321", "43211", "43221"];
+const ROWS = ["", "1", "11", "111", "1111", "221", "321", "3211", "3221", "3321", "4321", "33221", "43221"];
 export const STONES_MAX = ROWS.length - 1;
 
 /** The player's stations in numbers. `all` is 0 if the node does not say how many remain. */
@@ -22,8 +22,8 @@ export function Cairn({ all, done, solved }) {
   const scale = Math.min(1, STONES_MAX / all);
   const rows = [...ROWS[Math.min(all, STONES_MAX)]].map(Number);
   const places = rows.flatMap((length, row) => {
-    const rx = (46 - (row * 32) / Math.max(2, rows.length - 1)) / length;
-    const ry = Math.min(13, 38 / rows.length);
+    const rx = (46 - (row * 29) / Math.max(2, rows.length - 1)) / length;
+    const ry = Math.min(10.5, 38 / rows.length);
     return Array.from({ length }, (_, at) => {
       const [cx, cy] = [50 + (2 * at + 1 - length) * rx, 78 - (2 * row + 1) * ry];
       return { cx, cy, rx: rx - 1, ry: ry - 1, transform: `rotate(${((row * 5 + at * 7) % 9) - 4} ${cx} ${cy})` };

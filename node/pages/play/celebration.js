@@ -50,7 +50,7 @@ onNews((news) => {
 /** @param {number} i */
 function piece(i) {
   // The golden angle spreads the pieces evenly, without a visible pattern.
-  const style = `--turn:${i * 137.5}deg;--reach:${70 + ((i * 53) % 110)}px;--hue:${i * 47}`;
+  const style = `--turn:${i * 137.5}deg;--reach:${60 + ((i * i * 37) % 131)}px;--hue:${i * 47}`;
   return html`<i class="confetti" style=${style}></i>`;
 }
 

@@ -1,13 +1,13 @@
 /** The bottom bar of /play: the last message, and the buttons for a code and for the player's position. */
 import { claimCode, claimHere } from "./actions.js";
-import { CodeInput } from "./entrance.js";
+import { CodeInput } from "./question.js";
 import { scan, stationOfScan } from "./scan.js";
 import { draw, game, needsPosition, phase, view, words } from "./session.js";
 import { findable, isComplete } from "./treasures.js";
 import { html, useCallback } from "../vendor/preact.js";
 
 /** Characters from which a message gets a smaller font, so that it leaves room for the page. */
-const LONG_MESSAGE = 60;
+const LONG_MESSAGE = 55;
 
 /** @param {string | undefined} text what the form holds at first; undefined closes it */
 function showCodeForm(text) {

@@ -5,11 +5,12 @@ import { heldCode } from "./actions.js";
 import { Greeting } from "./greetings.js";
 import { isBusy } from "./identity.js";
 import { Dropped, Notices } from "./notices.js";
+import { CodeInput } from "./question.js";
 import { game, isTeam, look, phase, say, view, wording, words } from "./session.js";
 import { html, useState } from "../vendor/preact.js";
 
-// The page of release 0.3.0 imports it from here.
-export { Greeting };
+// The pages of earlier releases import these from here.
+export { CodeInput, Greeting };
 
 /** Only iOS has this member. */
 const isHomeScreenApp = /** @type {{ standalone?: boolean }} */ (navigator).standalone === true;
@@ -71,19 +72,6 @@ function JoinForm() {
       <button class="main" disabled=${asking}>${asking ? words.joining : words.start}</button>
     </form>
   </section>`;
-}
-
-/** @param {{ text: string, inputRef?: (input: HTMLInputElement | null) => void }} props */
-export function CodeInput({ text, inputRef }) {
-  return html`<input
-    name="code"
-    required
-    autocomplete="off"
-    autocapitalize="characters"
-    spellcheck=${false}
-    defaultValue=${text}
-    ref=${inputRef}
-  />`;
 }
 
 /** On an iPhone, a page on the home screen has storage of its own, and links open in Safari instead. */

@@ -117,6 +117,19 @@ function TextField({ open, typed, isWrong, describedBy, disabled }) {
     ${numeric && html`<div class="signs" onMouseDown=${keepKeypad}>${Object.entries(words.signs).map(signButton)}</div>`}`;
 }
 
+/** @param {{ text: string, inputRef?: (input: HTMLInputElement | null) => void }} props */
+export function CodeInput({ text, inputRef }) {
+  return html`<input
+    name="code"
+    required
+    autocomplete="off"
+    autocapitalize="characters"
+    spellcheck=${false}
+    defaultValue=${text}
+    ref=${inputRef}
+  />`;
+}
+
 /** @param {FieldProps} props */
 function Choices({ open, typed, isWrong, describedBy, disabled }) {
   const chosen = disabled ? typed : (view.drafts.get(open.id) ?? typed);
@@ -147,6 +160,11 @@ export function AnswerForm({ open, describedBy = "" }) {
   const [busy, setBusy] = useState(false);
   const [trouble, setTrouble] = useState("");
   const sending = useRef(false);
+  const note = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => {
+    if (note.current?.parentElement?.contains(document.activeElement))
+      note.current.scrollIntoView({ block: "nearest" });
+  }, [busy]);
   const onSubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.currentTarget);
@@ -174,7 +192,7 @@ export function AnswerForm({ open, describedBy = "" }) {
       disabled=${blocked && !busy}
     />
     <button class="main" aria-disabled=${busy || blocked}>${words.check}</button>
-    <p id="feedback-${open.id}" class="feedback" aria-live="polite">${feedback}</p>
+    <p id="feedback-${open.id}" class="feedback" aria-live="polite" ref=${note}>${feedback}</p>
   </form>`;
 }
 

@@ -1,6 +1,5 @@
 /** Stations whose question stays hidden until their card is scanned. Nothing is sent, so this works offline. */
-import { CodeInput } from "./entrance.js";
-import { showCard } from "./question.js";
+import { CodeInput, showCard } from "./question.js";
 import { game, hunt, onNews, sayBriefly, textOf, titleOfTreasure, words } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
 import { html, useState } from "../vendor/preact.js";

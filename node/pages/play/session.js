@@ -139,10 +139,8 @@ function describeRejection({ code, field, detail }) {
 /** @param {Entry} entry */
 function describeMiss({ action, accuracy = 0, unplaced, result }) {
   if (action.tip !== undefined || action.skip) return words.said.closed;
-  // The station may have been closed or granted while the answer was waiting.
-  const how = game.about("how", action.treasure ?? "");
-  if (isUnsolved(how)) return words.said.closed;
-  if (how === "granted") return words.saidGranted(titleOfTreasure(action.treasure ?? ""));
+  // The station may have been closed while the answer was waiting.
+  if (isUnsolved(game.about("how", action.treasure ?? ""))) return words.said.closed;
   if (result?.why === "not_a_number") return words.notNumber;
   // An answer is counted only at the right place.
   if (action.answer !== undefined && result?.treasure !== undefined) return words.wrongAnswer(isolated(action.answer));
@@ -180,6 +178,10 @@ export function describe(entry) {
   if (outcome === "pending") return words.saidPending(titleOfTreasure(treasure));
   if (outcome === "won") return words.saidWon(titleOfTreasure(treasure));
   if (outcome === "lost") return words.saidLost(titleOfTreasure(treasure));
+  const { treasure: asked = "", answer } = entry.action;
+  if (answer !== undefined && game.about("how", asked) === "granted") return words.saidGranted(titleOfTreasure(asked));
+  if (outcome === "ended" && answer !== undefined && why === undefined && game.info?.keep_answers)
+    return words.lateAnswer;
   if (outcome === "nothing") return describeMiss(entry);
   if (outcome === "closed" && hasClosed()) return words.lateClosed;
   if (why === "banned") return words.banned;

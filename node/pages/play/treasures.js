@@ -184,7 +184,7 @@ export function Treasures() {
   return html`<section>
     <h2 tabindex="-1">${words.open}</h2>
     ${open.length + view.verdicts.size === 0 && html`<p class="quiet">${whyNothing()}</p>`}
-    ${game.info?.preloaded && open.length > 0 && html`<p class="quiet readiness ${isReady ? "is-ready" : ""}" aria-live="polite">${isReady ? words.readyOffline : words.preparing}</p>`}
+    ${game.info?.preloaded && open.length > 0 && html`<p class="quiet ${isReady ? "is-ready" : ""}" aria-live="polite">${isReady ? words.readyOffline : words.preparing}</p>`}
     ${!game.online && !game.info?.preloaded && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
     ${watched && html`<p class="quiet">${words.answersSeen}</p>`}
     ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { awaitsStart, lobbyPauseMs } from "../../../node/pages/play/poll.js";
+import { awaitsStart, lobbyPauseMs, nextEnding } from "../../../node/pages/play/poll.js";
 import * as rules from "../../../node/pages/play/rules.js";
 
 const HERE = { x: 1, y: 2 };
@@ -330,6 +330,28 @@ test("an answer, a tip or a skip whose seq a grant has taken is sent again above
 });
 
 const NO_FINDS = { open: [], found: [], pending: [], won: [], lost: [] };
+
+test("a phone waits for a hunt whose first version is not active yet", () => {
+  const info = { play: "open", active_from_epoch: "10" };
+  const waits = (page) => awaitsStart(info, { ...NO_FINDS, ...page }, 0);
+  assert.deepEqual([{ epoch: "9" }, { epoch: "10" }, { epoch: "9", remaining: 0 }].map(waits), [true, false, false]);
+});
+
+test("the result is due once a current board is final, 20 s later after a freeze, and never while the hunt is open", () => {
+  const over = { play: "open", closes_at_ms: 1000, active_from_epoch: "10" };
+  const board = { epoch: "10", final: true };
+  const after = (ending, info, around) => nextEnding(ending, info, around, 2000, 50);
+  assert.deepEqual(after(undefined, over, board), { due_ms: 50 });
+  for (const early of [undefined, { epoch: "10" }, { ...board, epoch: "8" }])
+    assert.equal(after(undefined, over, early), undefined);
+  assert.equal(after(undefined, { ...over, late_ms: 5000 }, board).due_ms, undefined);
+  const frozen = after({ due_ms: 1, shown: true }, { ...over, frozen_at_ms: 500 }, board);
+  assert.deepEqual(frozen, { frozen: true });
+  assert.equal(after(frozen, over, board).due_ms, 20050);
+  const shown = { due_ms: 1, shown: true };
+  assert.deepEqual([after(shown, over, board), after(shown, over, { epoch: "11" })], [shown, shown]);
+  assert.equal(after(shown, { ...over, closes_at_ms: undefined }, board), undefined);
+});
 
 test("a waiting phone sees the start within two seconds, also if its clock is fast", () => {
   const info = { play: "open", opens_at_ms: 60000 };

@@ -135,7 +135,8 @@ export class PreviewGame {
   async page() {
     const { played } = this;
     const { player, info } = played && this.now() - played.now_ms < FRESH_MS ? played : await this.play();
-    return { ...player, name: this.name, rank: 1, info: { title: titleOf(this.id), ...info } };
+    const neighbours = { players: 1, entries: [], final: true, epoch: info.active_from_epoch };
+    return { ...player, name: this.name, rank: 1, neighbours, info: { title: titleOf(this.id), ...info } };
   }
 
   /**

@@ -176,6 +176,7 @@ export default {
   closedNow: "Die Schatzsuche ist vorbei, deshalb wurde das nicht gespeichert.",
   lateDeadline: (time) =>
     `Funde von vor dem Ende zählen noch, wenn sie bis ${time} gesendet werden. Lass die Seite offen und geh online.`,
+  lateAnswer: "Das kam nach dem Ende an. Nur die Spielleitung kann es noch werten.",
   lateClosed: "Das kam nach dem Ende an. Preise und zeitlich begrenzte Stationen waren da schon entschieden.",
   keptForNewLink: "Wartende Funde werden gesendet, sobald du den neuen Link auf diesem Telefon öffnest.",
 

@@ -173,6 +173,7 @@ export default {
   closedNow: "The hunt is over, so this was not saved.",
   lateDeadline: (/** @type {string} */ time) =>
     `Finds made before the end still count if they are sent by ${time}. Keep this page open and get online.`,
+  lateAnswer: "This arrived after the end. Only the organiser can still count it.",
   lateClosed: "This arrived after the end, when prizes and timed stations had already been decided.",
   keptForNewLink: "Waiting finds are sent once you open the new link on this phone.",
 

@@ -174,6 +174,7 @@ export default {
   closedNow: "La búsqueda ha terminado, así que no se ha guardado.",
   lateDeadline: (time) =>
     `Los hallazgos anteriores al final aún cuentan si se envían a tiempo (límite: ${time}). Deja la página abierta y conéctate.`,
+  lateAnswer: "Ha llegado después del final. Solo la organización puede darla por válida.",
   lateClosed: "Ha llegado después del final, cuando los premios y las estaciones con horario ya estaban decididos.",
   keptForNewLink: "Los hallazgos pendientes se enviarán cuando abras el enlace nuevo en este teléfono.",
 

@@ -180,6 +180,7 @@ export default {
   closedNow: "La chasse est terminée\u00a0: cet essai n’a pas été enregistré.",
   lateDeadline: (time) =>
     `Les trouvailles faites avant la fin comptent encore si elles sont envoyées à temps (limite\u00a0: ${time}). Gardez cette page ouverte et connectez-vous.`,
+  lateAnswer: "Cette réponse est arrivée après la fin. Seuls les organisateurs peuvent encore la valider.",
   lateClosed: "Cet essai est arrivé après la fin, quand les lots et les étapes à durée limitée étaient déjà attribués.",
   keptForNewLink: "Les trouvailles en attente seront envoyées quand vous ouvrirez le nouveau lien sur ce téléphone.",
 
