@@ -33,7 +33,7 @@ const Answers = ({ station: { answers, tolerance } }) =>
  * @returns {[string, unknown][]}
  */
 function factsOf(station, card) {
-  const { hint, question, choices, answers, code, at, tips = [], after } = station;
+  const { hint, question, choices, answers, scan, code = scan, at, tips = [], after } = station;
   const { labels } = t.answerSheet;
   const tipFacts = tips.map((/** @type {Tree} */ tip, /** @type {number} */ i) => [
     labels.tip(i + 1, tip.cost),

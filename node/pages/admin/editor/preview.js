@@ -73,9 +73,10 @@ function Whereabouts({ game, hunt, choice, choose }) {
     });
     return options.length > 0 && html`<optgroup label=${label}>${options}</optgroup>`;
   };
-  const { code, answers, at } = stations.find(({ id }) => id === choice) ?? {};
+  const { code, scan, answers, at } = stations.find(({ id }) => id === choice) ?? {};
   const place = flat ? at : undefined;
   const answer = answers?.[0];
+  const facts = [(code ?? scan) && words.code(code ?? scan), answer !== undefined && words.answer(answer)];
   const onChange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);
   const claim = () => game.phone?.claim({ ...place, code });
   return html`<div class="preview-place">
@@ -86,7 +87,8 @@ function Whereabouts({ game, hunt, choice, choose }) {
       ${group(words.openNow, true)}${group(words.others, false)}
     </select>
     ${(code || (place && answer === undefined)) && html`<button onClick=${claim}>${code ? words.scan : words.tap}</button>`}
-    <p class="quiet" aria-live="polite">${code ? words.code(code) : answer !== undefined && words.answer(answer)}</p>
+    ${scan && html`<button onClick=${() => game.phone?.scan(scan)}>${words.scan}</button>`}
+    <p class="quiet" aria-live="polite">${facts.filter(Boolean).join(" · ")}</p>
   </div>`;
 }
 

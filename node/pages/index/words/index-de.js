@@ -5,7 +5,7 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Mach jeden Ort zur Schatzsuche.",
   what: "Rätsel, Karten und eine Live-Rangliste auf jedem Telefon. Ohne App, ohne Konto.",
-  none: "Hier ist gerade keine öffentliche Suche.",
+  none: "Hier ist keine Suche aufgeführt. Eine private Suche öffnest du mit ihrem Code.",
   silent: "Der Server ist nicht erreichbar. Versuch es gleich noch einmal.",
   play: "Mitspielen",
   resume: "Weiterspielen",
@@ -29,8 +29,7 @@ export default {
     unreadable: "Das ist weder der Link einer Suche noch ein Code. Füge den ganzen Link aus deiner Einladung ein.",
     unknownLink: "Diese Suche gibt es nicht. Ist der Link vollständig?",
     elsewhere: "Dieser Link führt zu einer anderen Adresse. Öffne ihn dort:",
-    needsLink:
-      "Keine Suche und kein Team hat diesen Code. Prüfe jedes Zeichen oder nimm den Link aus deiner Einladung.",
+    needsLink: "Code nicht erkannt. Prüfe jedes Zeichen oder nimm den Link aus deiner Einladung.",
     wrongOrListed: "Code nicht erkannt. Prüfe jedes Zeichen oder wähle die Suche, für die er gilt:",
     tooMany: "Es wurden zu viele falsche Codes eingegeben. Versuche es in einer Minute wieder oder scanne den QR-Code.",
     whichHunt: "Für welche Suche ist dieser Code?",

@@ -4,7 +4,7 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Turn any place into a treasure hunt.",
   what: "Riddles, maps and a live leaderboard on every phone. No app, no account.",
-  none: "No hunt is listed here at the moment.",
+  none: "No hunt is listed here. A private hunt opens with its code.",
   silent: "Cannot reach the server. Try again in a moment.",
   play: "Play",
   resume: "Continue",
@@ -28,7 +28,7 @@ export default {
     unreadable: "That is neither a hunt’s link nor a code. Paste the whole link from your invitation.",
     unknownLink: "Hunt not found. Check that the link is complete.",
     elsewhere: "This link leads to another address. Open it there:",
-    needsLink: "No hunt or team has this code. Check each character, or use the link from your invitation.",
+    needsLink: "Code not recognised. Check each character, or use the link from your invitation.",
     wrongOrListed: "Code not recognised. Check each character, or choose the hunt that it is for:",
     tooMany: "Too many wrong codes have been entered. Try again in a minute, or scan the QR code.",
     whichHunt: "Which hunt is this code for?",

@@ -5,7 +5,7 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Convierte cualquier lugar en una búsqueda del tesoro.",
   what: "Acertijos, mapas y una clasificación en directo en cada teléfono. Sin aplicación y sin cuenta.",
-  none: "Ahora mismo no hay búsquedas públicas.",
+  none: "Aquí no aparece ninguna búsqueda. Una privada se abre con su código.",
   silent: "No se puede conectar con el servidor. Vuelve a intentarlo en un momento.",
   play: "Jugar",
   resume: "Continuar",
@@ -29,7 +29,7 @@ export default {
     unreadable: "Eso no es el enlace de una búsqueda ni un código. Pega el enlace completo de tu invitación.",
     unknownLink: "No se ha encontrado la búsqueda. Comprueba que el enlace esté completo.",
     elsewhere: "Este enlace lleva a otra dirección. Ábrelo allí:",
-    needsLink: "Ninguna búsqueda ni equipo tiene este código. Revisa cada carácter o usa el enlace de tu invitación.",
+    needsLink: "Código no reconocido. Revisa cada carácter o usa el enlace de tu invitación.",
     wrongOrListed: "Código no reconocido. Revisa cada carácter o elige la búsqueda a la que pertenece:",
     tooMany: "Se han escrito demasiados códigos erróneos. Vuelve a intentarlo en un minuto o escanea el código QR.",
     whichHunt: "¿De qué búsqueda es este código?",

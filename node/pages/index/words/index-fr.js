@@ -5,7 +5,7 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Faites de n’importe quel lieu une chasse au trésor.",
   what: "Des énigmes, des cartes et un classement en direct sur chaque téléphone. Sans application ni compte.",
-  none: "Aucune chasse publique pour le moment.",
+  none: "Aucune chasse n’est listée ici. Une chasse privée s’ouvre avec son code.",
   silent: "Le serveur est injoignable. Réessayez dans un instant.",
   play: "Jouer",
   resume: "Continuer",
@@ -29,8 +29,7 @@ export default {
     unreadable: "Ce n’est ni le lien d’une chasse ni un code. Collez le lien complet de votre invitation.",
     unknownLink: "Chasse introuvable. Vérifiez que le lien est complet.",
     elsewhere: "Ce lien mène à une autre adresse. Ouvrez-le là-bas\u00a0:",
-    needsLink:
-      "Aucune chasse ni équipe n’a ce code. Vérifiez chaque caractère, ou utilisez le lien de votre invitation.",
+    needsLink: "Code non reconnu. Vérifiez chaque caractère, ou utilisez le lien de votre invitation.",
     wrongOrListed: "Code non reconnu. Vérifiez chaque caractère, ou choisissez la chasse correspondante\u00a0:",
     tooMany: "Trop de codes erronés ont été saisis. Réessayez dans une minute, ou scannez le QR code.",
     whichHunt: "À quelle chasse ce code correspond-il\u00a0?",
