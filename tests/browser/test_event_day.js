@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
 
-import { cairnctl } from "./harness/cairnctl.js";
+import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
 import { goTo, huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./harness/steps.js";
@@ -79,7 +79,7 @@ export const tests = {
     await button(page, "Print team cards").tap();
     await page.locator(".sheet[lang=fr]").getByText("Scannez cette carte").first().waitFor();
     await look(stage, page, "team-cards");
-    const links = (await listing).teams.map((team) => team.link);
+    const links = (await listing).teams.map(cardLinkOf);
     await assertPrints(page, "teams", "Letter", sheetsOf(links));
 
     await link(page, "Back").tap();

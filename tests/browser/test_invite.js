@@ -1,7 +1,7 @@
 /** Invite on the event-day screen: who is waiting, the list of teams, and the sheets that it prints. */
 import assert from "node:assert/strict";
 
-import { cairnctl } from "./harness/cairnctl.js";
+import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
 import { goTo, inviteOrganiser, open, Player, press, visitOrganiser } from "./harness/steps.js";
@@ -101,8 +101,8 @@ export const tests = {
     await page.locator(".sheet article").first().waitFor();
     assert.deepEqual(await page.locator(".sheet h3").allTextContents(), kept);
     const { teams } = await cairnctl(stage.cluster, "teams", "cards", "table", ...kept, "--url", home.url);
-    const links = teams.map((team) => team.link);
-    const codes = links.map((link) => link.split("&e=")[1]);
+    const links = teams.map(cardLinkOf);
+    const codes = teams.map((team) => team.code);
     assert.deepEqual(await page.locator(".sheet code").allTextContents(), codes);
     await assertPrints(page, "team-cards", "A4", [links]);
     await look(stage, page, "team-cards");

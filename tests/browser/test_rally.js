@@ -1,7 +1,7 @@
 /** A school rally in French, from the administrator's invitation to a team's first find, with forms only. */
 import assert from "node:assert/strict";
 
-import { cairnctl } from "./harness/cairnctl.js";
+import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { gpsPhoto, hasMetadata } from "./harness/photos.js";
 import { assertPrints } from "./harness/printing.js";
 import { scoreIs, visitAdmin, visitOrganiser } from "./harness/steps.js";
@@ -117,7 +117,7 @@ export const tests = {
     const page = await build(stage, link);
     const names = Array.from({ length: TEAMS }, (_, i) => `Équipe ${i + 1}`);
     const { teams } = await cairnctl(stage.cluster, "teams", "cards", id, ...names, "--url", home.url);
-    const cards = teams.map((team) => team.link);
+    const cards = teams.map(cardLinkOf);
     await assertPrints(page, "rally", "A4", [cards]);
 
     const { treasures } = await second.ask("GET", `/v1/hunts/${id}`);

@@ -15,3 +15,6 @@ export function runCairnctl({ certificate, token }, node, ...words) {
 export async function cairnctl(cluster, ...words) {
   return JSON.parse((await runCairnctl(cluster, cluster.nodes.at(-1), "--json", ...words)).stdout);
 }
+
+/** The link on the printed card of a team that `teams cards` lists. */
+export const cardLinkOf = ({ link, code }) => `${link}&e=${code}`;
