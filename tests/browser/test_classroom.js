@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { fits, phoneAt } from "./harness/finale_steps.js";
-import { waitUntil } from "./harness/nodes.js";
+import { Cluster, waitUntil } from "./harness/nodes.js";
 import { answer, cardOf, inLobby, saved, scan } from "./harness/play_steps.js";
 import { eventually, goTo, inviteOrganiser, open, Player, press, said, scoreIs, visitAdmin } from "./harness/steps.js";
 
@@ -260,6 +260,50 @@ export const tests = {
 };
 
 export const longTests = {
+  async "resuming a hunt whose end has passed during the pause waits for phones too"(stage) {
+    const [owls] = await teamsIn(stage, rallyOf("storm", [PLANETS]), ["Owls"]);
+    const claims = [{ player: owls.id, seq: 1, time_ms: Date.now(), treasure: "planets", answer: "Venus" }];
+    await owls.node.ask("PUT", "/v1/hunts/storm/pause", {});
+    await stage.cluster.play(rallyOf("storm", [PLANETS], { closes_at: new Date(Date.now() + 300).toISOString() }));
+    const page = await visitAdmin(stage, "/hunt/storm/reveal");
+    await press(page, "Resume");
+    await page.getByLabel("Postpone its times").uncheck();
+    await confirm(page, "Resume");
+    await page.getByText("Not seen since the end: Owls").waitFor();
+    const outcome = await waitUntil("a judged answer", async () => {
+      const [{ outcome }] = (await owls.node.ask("POST", "/v1/hunts/storm/claims", { claims })).results;
+      return outcome !== "not_open" && outcome;
+    });
+    assert.equal(outcome, "found");
+  },
+
+  async "nodes below level 13 get the wait for phones, and none of the controls that need that level"(stage) {
+    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
+    const old = Object.assign(Object.create(stage), { cluster });
+    stage.origins.push(...cluster.nodes.map((node) => node.url));
+    try {
+      await teamsIn(old, rallyOf("old", [PLANETS]), ["Owls"]);
+      const page = await visitAdmin(old, "/hunt/old/invite");
+      const assertNoneOffered = async () =>
+        assert.doesNotMatch(await page.innerText("main"), /teams? ready|seen|solutions|failed/);
+      await page.getByRole("link", { name: "Owls" }).waitFor();
+      await assertNoneOffered();
+      await goTo(page, "/hunt/old/progress");
+      await rowOf(page, "Owls").waitFor();
+      await assertNoneOffered();
+      await goTo(page, "/hunt/old/reveal");
+      await press(page, "End now…");
+      await confirm(page, "End now");
+      await press(page, "Stop waiting…");
+      await assertNoneOffered();
+      await confirm(page, "Stop waiting");
+      await said(page, "The results are final.");
+      await page.close();
+    } finally {
+      await cluster.stop();
+    }
+  },
+
   async "of 61 teams, the lobby shows those that are missing, and Stop waiting names 30"(stage) {
     const names = Array.from({ length: 61 }, (_, at) => `Team ${at + 1}`);
     const teams = await teamsIn(stage, rallyOf("many", [PLANETS], { lobby: true }), names);

@@ -1,6 +1,7 @@
 /** The controls that stay in view on event day: the hunt's state, Start now or Pause, the announcement, and the sections. */
 import { html, useState } from "../../vendor/preact.js";
 import { changeHunt, send } from "../api.js";
+import { waitForPhonesIfOver } from "./ending.js";
 import { State } from "../hunts.js";
 import { Dialog } from "../parts.js";
 import { rescueWords } from "./rescue-words.js";
@@ -68,6 +69,7 @@ function Pause({ hunt, again, doer, close }) {
 /** @param {Props & { close: () => void }} props */
 function Resume({ hunt, again, doer, close }) {
   const act = async (/** @type {FormData} */ fields) => {
+    if (!fields.has("extend")) await waitForPhonesIfOver(hunt);
     const path = `/v1/hunts/${hunt.hunt}/pause?extend=${fields.has("extend")}`;
     doer.tell(w.goesOn, undefined, await changeHunt("DELETE", path).finally(again));
   };

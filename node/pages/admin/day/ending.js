@@ -1,9 +1,11 @@
 /** The changes to a hunt that end an event: freeze the board, close the hunt, stop waiting for late finds, reveal. */
 import { canAllowMissing } from "../api.js";
+import { endKeys } from "./end-rules.js";
 import { publish, read } from "../publish.js";
 import { w } from "../words.js";
 import { toYaml } from "../yaml.js";
 import { send, sleep } from "../../shared/cluster.js";
+import { phaseOf } from "../../shared/hunt-model.js";
 
 /** The page of release 0.4.0 imports this. */
 export { atLatest } from "./end-rules.js";
@@ -51,4 +53,18 @@ export async function amend(id, keysFor) {
       await sleep(RETRY_MS);
     }
   }
+}
+
+/**
+ * Call it before resuming a hunt without postponing its times. If its end has passed during the pause, that ends it,
+ * so the phones get the same wait as after End now.
+ *
+ * @param {Day["hunt"]} hunt
+ */
+export async function waitForPhonesIfOver(hunt) {
+  const now = Date.now() + (await readClockAhead(hunt.hunt));
+  if (phaseOf(hunt, now) !== "paused" || now < (hunt.closes_at_ms ?? Infinity)) return;
+  await amend(hunt.hunt, (file) =>
+    Date.parse(file.closes_at) <= now ? endKeys(file, now, { wait: true, secret: false }) : {},
+  );
 }
