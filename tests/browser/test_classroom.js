@@ -313,6 +313,7 @@ export const longTests = {
     const tiles = await page.locator(".ready-tiles li").allInnerTexts();
     assert.deepEqual(tiles, [...names.slice(40), ...names.slice(0, 39)]);
     await page.getByText("and 1 more").waitFor();
+    assert.ok(await page.getByRole("dialog").evaluate((lobby) => lobby.scrollHeight <= lobby.clientHeight));
     await look(stage, page, "lobby-many");
     await confirm(page, "Close");
     await stage.cluster.play(rallyOf("many", [PLANETS], { closes_at: new Date().toISOString(), late_ms: 300_000 }));

@@ -362,6 +362,7 @@ export const tests = {
     await goTo(page, "/hunt/late/export");
     await press(page, "Run again…");
     assert.ok(await page.getByLabel("wait in a lobby").isChecked());
+    await page.getByLabel("Delete the teams").check();
     await page.getByLabel("I have downloaded the results").check();
     await look(stage, page, "run-again-dialog");
     await confirm(page, "Run again");

@@ -29,7 +29,7 @@ function Tiles({ teams }) {
       </svg>
       <bdi>${team.name}</bdi>
     </li>`;
-  const columns = Math.max(3, Math.ceil(Math.sqrt(shown.length * 0.6)));
+  const columns = Math.max(3, Math.ceil(Math.sqrt(shown.length)));
   return html`<ul class="ready-tiles" role="list" style=${{ "--columns": `${columns}` }}>
       ${shown.map(tile)}
     </ul>
