@@ -234,7 +234,11 @@ export const tests = {
     await (await Player.join(home, ended.hunt, "Ada")).find("crane");
     await waitUntil("a result", async () => (await home.ask("GET", `/v1/hunts/${ended.hunt}/leaderboard`)).players > 0);
     await put(stage, { ...ended, closes_at: "2020-01-01T00:00:00Z" });
-    const files = [...FAULTY.slice(1), ended, { ...limited, join: { code: "A", max: 6 }, treasures: long }];
+    const carded = { ...limited, hunt: "faulty-cards", treasures: [coded("a")] };
+    await put(stage, carded);
+    const asked = { id: "a", points: 1, question: "How many?", answers: ["8 legs"], match: "auto" };
+    const edited = [asked, { ...asked, scan: carded.join.code }].map((one) => ({ ...carded, treasures: [one] }));
+    const files = [...FAULTY.slice(1), ...edited, ended, { ...limited, join: { code: "A", max: 6 }, treasures: long }];
     const { unknown, unused } = await page.evaluate(async (hunts) => {
       const { check } = await import("/pages/admin-publish.js");
       const { toYaml } = await import("/pages/admin-yaml.js");
