@@ -25,7 +25,10 @@ async function findOfflineUnderRate(stage, id, more) {
   const { context, page } = await phoneIn(stage, id, "Anna");
   await page.getByRole("button", { name: "Claim: S9" }).waitFor();
   await context.setOffline(true);
-  for (let miss = 1; miss <= 4; miss++) await sendCode(page, `WRONG${miss}`);
+  for (let miss = 1; miss <= 4; miss++) {
+    await page.goto(`${page.url().split("#")[0]}#c=WRONG${miss}`);
+    await waiting(page, miss);
+  }
   for (let at = 0; at < 10; at++) await claim(page, `S${at}`);
   await waiting(page, 14);
   await context.setOffline(false);
@@ -228,7 +231,7 @@ export const longTests = {
     const released = new Promise((resolve) => (release = resolve));
     await context.route(/\/claims$/, (route) => released.then(() => route.continue()));
     await context.route(/\/players\//, (route) => route.abort());
-    await sendCode(page, "WRONG");
+    await page.goto(`${page.url().split("#")[0]}#c=WRONG`);
     await page.waitForTimeout(2500); // the player's patience
     await claim(page, "Lighthouse");
     await said(page, "The connection is slow");

@@ -67,10 +67,12 @@ export const tests = {
     await press(guest, "Change name");
     await stranger.getByLabel("Your name").waitFor();
     await stranger.route(/\/info/, () => {});
+    await guest.route(/info=true/, (route) => route.abort()); // the end would replace the dialog
     await stage.cluster.play(huntOf("ends", { join: OPEN, closes_at: new Date().toISOString() }));
     await rename(guest, "Rude");
     await guest.getByText("Only the organiser can change your name now.").waitFor();
     await press(guest, "Cancel");
+    await guest.unrouteAll();
     await eventually(guest, guest.getByText("The hunt is over"));
     assert.equal(await guest.getByRole("button", { name: "Change name" }).count(), 0);
     await stranger.getByLabel("Your name").fill("Late");

@@ -179,7 +179,7 @@ export function AnswerForm({ open, describedBy = "" }) {
     setTrouble(await claimAnswer(open, text));
     sending.current = false;
     setBusy(false);
-    keepFocus(form, document.getElementById(`station-${open.id}`));
+    keepFocus(form, document.getElementById(cardId(open.id)));
   };
   const feedback = busy ? (view.locating ? words.locating : words.checking) : trouble || feedbackOn(open);
   return html`<form class="answer" onSubmit=${onSubmit}>
@@ -202,8 +202,17 @@ function reveal(card) {
   card?.scrollIntoView({ block: "nearest" });
 }
 
+/** @type {Map<string, string>} */
+const cardIds = new Map();
+
+/** @param {string} id of a treasure. It may name a hidden place, so its card has a number instead. */
+export function cardId(id) {
+  if (!cardIds.has(id)) cardIds.set(id, `card-${cardIds.size}`);
+  return /** @type {string} */ (cardIds.get(id));
+}
+
 /** @param {string} [id] of a treasure */
-export const showCard = (id = "") => reveal(document.getElementById(`station-${id}`));
+export const showCard = (id = "") => reveal(document.getElementById(cardId(id)));
 
 /**
  * A card that goes or folds must not leave the keyboard's focus nowhere.

@@ -5,7 +5,7 @@ import { Help, isSkipping, PaidTips, Tips } from "./help.js";
 import { useReadyOffline } from "./install.js";
 import { usePosition } from "./place.js";
 import { distance } from "../shared/position.js";
-import { AnswerForm, isCounted, showCard, wasWrong } from "./question.js";
+import { AnswerForm, cardId, isCounted, showCard, wasWrong } from "./question.js";
 import { isUnsolved } from "./rules.js";
 import { isScanned, needsScan, ScanForm } from "./scan.js";
 import {
@@ -89,7 +89,7 @@ function Folded({ open }) {
     showCard(open.id);
   };
   const name = open.title ?? open.hint ?? (needsScan(open) ? undefined : textOf(open.display?.question));
-  return html`<li id="station-${open.id}" class="treasure card is-folded ${saved ? "is-saved" : ""}" tabindex="-1">
+  return html`<li id=${cardId(open.id)} class="treasure card is-folded ${saved ? "is-saved" : ""}" tabindex="-1">
     <h3>
       <button aria-expanded="false" onClick=${onClick}>
         ${saved ? html`<${Mark} kind="undecided" />` : html`<span class="step number">${count(open.step ?? 0)}</span>`}
@@ -114,7 +114,7 @@ function Treasure({ open, fix }) {
   const question = textOf(open.display?.question) && `question-${id}`;
   const [isHidden, saved] = [needsScan(open), savedFor(open)];
   const state = saved ? "is-saved" : wasWrong(open) ? "wrong" : "";
-  return html`<li id="station-${id}" class="treasure card ${state}" tabindex="-1">
+  return html`<li id=${cardId(id)} class="treasure card ${state}" tabindex="-1">
     <p class="kind">
       <span>${game.info?.preloaded && open.step && `${count(open.step)} · `}${words.kinds[kind]}</span>
       ${saved && html`<span class="saved"><${Mark} kind="undecided" />${words.saved}</span>`}

@@ -1,7 +1,7 @@
 /** The card of a question that this phone's answer has closed. It stays until the player presses Next. */
 import { Confetti } from "./celebration.js";
 import { PaidTips } from "./help.js";
-import { keepFocus, showCard } from "./question.js";
+import { cardId, keepFocus, showCard } from "./question.js";
 import { isUnsolved } from "./rules.js";
 import { authored, describe, draw, game, isMiss, titleOfTreasure, view, words } from "./session.js";
 import { html, useLayoutEffect, useRef } from "../vendor/preact.js";
@@ -69,11 +69,11 @@ export function Verdict({ id, entry }) {
   const onNext = (/** @type {MouseEvent} */ { currentTarget }) => {
     view.verdicts.delete(id);
     game.setUnread(game.unread.filter((one) => one !== id));
-    const next = document.querySelector(`#station-${id} ~ :not(.is-folded)`);
+    const next = document.querySelector(`#${cardId(id)} ~ :not(.is-folded)`);
     draw();
     keepFocus(/** @type {Element} */ (currentTarget), document.querySelector(".verdict") ?? next);
   };
-  return html`<li id="station-${id}" class="treasure card verdict ${kind}" tabindex="-1" ref=${card}>
+  return html`<li id=${cardId(id)} class="treasure card verdict ${kind}" tabindex="-1" ref=${card}>
     <h3 ...${authored()}>${titleOfTreasure(id)}</h3>
     <div class="burst"><${Mark} key=${kind} kind=${kind} />${points > 0 && html`<${Confetti} />`}</div>
     ${headline && html`<p class="headline">${headline}</p>`}
