@@ -118,6 +118,7 @@ async function playToTheEnd(page, check) {
   await said(page, "Planets: that was wrong, and no tries are left.");
   await planets.getByText("No tries are left.").waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /Mercury/);
+  assert.equal(await page.locator("[data-before]").count(), 0, "the score does not show its previous value again");
   await check("last");
   await next(planets);
   assert.equal(await page.locator(".story").count(), 0, "Next has dismissed the text after the find");

@@ -8,7 +8,8 @@ import { heldPlaces, tapped } from "./map.js";
 import { askForPosition, usePosition } from "./place.js";
 import { isAccepted } from "./rules.js";
 import { draw, game, hunt, onNews, say, titleOfTreasure, view } from "./session.js";
-import { savedFor } from "./treasures.js";
+// An open page of release 0.4.0 loads this file on demand, and has no savedFor().
+import * as treasures from "./treasures.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
@@ -58,7 +59,7 @@ function targetsOf(plane, open) {
       const { id, title, radius = 0, display } = one;
       const at = placeOf(plane, one);
       if (at !== undefined)
-        return [{ id, kind: "place", at, radius, label: titleOfTreasure(id), saved: !!savedFor(one) }];
+        return [{ id, kind: "place", at, radius, label: titleOfTreasure(id), saved: !!treasures.savedFor?.(one) }];
       const [centre, reach] = [placeOf(plane, display?.area?.at), display?.area?.radius];
       if (centre === undefined || typeof reach !== "number" || reach <= 0) return [];
       return [{ id, kind: "area", at: centre, radius: reach, label: title ?? `${mapWords.area} ${++untitled}` }];

@@ -51,7 +51,8 @@ function describeRank() {
 function Points({ score }) {
   const last = useRef({ score, before: /** @type {string | undefined} */ (undefined) });
   if (score !== last.current.score) last.current = { score, before: count(last.current.score) };
-  const before = view.verdicts.size > 0 ? last.current.before : undefined;
+  if (view.verdicts.size === 0) last.current.before = undefined;
+  const { before } = last.current;
   return html`<p class="score">
     <strong class="number" key=${score} data-before=${before}>${count(score)}</strong> ${words.points(score)}
   </p>`;
