@@ -40,6 +40,6 @@ endforeach()
 
 # ./dev soak browsers installs these browsers and runs the tests.
 foreach(engine IN ITEMS firefox webkit)
-    cairn_test(integration_journey_${engine} integration 180
-        COMMAND "${journey}/isolate" "${nodejs}" "${journey}/journey.js" ${engine} NEEDS cairnd)
+    cairn_test(integration_journey_${engine} integration 400
+        COMMAND "${journey}/isolate" "${nodejs}" "${journey}/journey.js" ${engine} NEEDS cairnd cairnctl)
 endforeach()

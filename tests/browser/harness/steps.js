@@ -86,7 +86,7 @@ export async function phoneIn(stage, hunt, name, options) {
 
 export async function sendCode(page, code, words = ENGLISH) {
   await page.getByRole("button", { name: words.haveCode }).tap();
-  await (words.treasureCode ? page.getByLabel(words.treasureCode) : page.locator("input[name=code]")).fill(code);
+  await (words.treasureCode ? page.getByLabel(words.treasureCode) : page.locator(".deck input[name=code]")).fill(code);
   await page.getByRole("button", { name: words.send, exact: true }).tap();
 }
 

@@ -1,10 +1,10 @@
 /**
- * The player's main journey on /play, at real nodes, in the browsers that run.js cannot drive:
+ * The player's main journeys on /play, at real nodes, in the browsers that run.js cannot drive:
  *
  *     tests/browser/journey/isolate node tests/browser/journey/journey.js firefox|webkit
  *
- * CAIRN_SHOTS names a folder for screenshots. Nothing in the page is stubbed: the position comes through the browser's
- * own Geolocation API, and the network is lost by cutting the browser's proxy.
+ * CAIRN_SHOTS names a folder for screenshots, and CAIRN_ONLY selects `walk` or `rally`. Nothing in the page is stubbed:
+ * the position comes through the browser's own Geolocation API, and the network is lost by cutting the browser's proxy.
  */
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -13,6 +13,7 @@ import { Program } from "./driver.js";
 import * as firefox from "./firefox.js";
 import { Page } from "./page.js";
 import { NodeProxy } from "./proxy.js";
+import { rallySteps } from "./rally.js";
 import * as webkit from "./webkit.js";
 import { Cluster, waitUntil } from "../harness/nodes.js";
 import { huntOf, join, said, scoreIs, sendCode } from "../harness/steps.js";
@@ -98,6 +99,9 @@ class Phone {
   async screenshot(name) {
     const folder = process.env.CAIRN_SHOTS;
     if (folder === undefined) return;
+    await this.page.evaluate(() => {
+      for (const one of document.getAnimations()) if (one.effect?.getTiming().iterations !== Infinity) one.finish();
+    });
     mkdirSync(folder, { recursive: true });
     writeFileSync(`${folder}/journey-${this.name}-${name}.png`, await this.driver.screenshot(), "base64");
   }
@@ -248,10 +252,13 @@ async function main(name) {
     const phone = new Phone(name, await engine.launch(proxy.address));
     await phone.reportFix();
     console.log(name, phone.driver.version);
-    await runSteps(phone, {
+    const walk = {
       ...stepsOf(phone, cluster.nodes[0], proxy),
       "preview the hunt in the editor": () => previewInEditor(phone, cluster.nodes[0], cluster.token),
-    });
+    };
+    const rally = await rallySteps(phone.page, cluster, proxy);
+    const only = process.env.CAIRN_ONLY;
+    await runSteps(phone, { ...(only !== "rally" && walk), ...(only !== "walk" && rally) });
     return 0;
   } catch (error) {
     for (const { path, output } of Program.all) console.log(`Output of ${path}:\n${output}`);

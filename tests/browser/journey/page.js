@@ -52,13 +52,48 @@ async function evaluateJson(driver, expression) {
   return JSON.parse(await driver.evaluate(`(async () => JSON.stringify((await ${expression}) ?? null))()`));
 }
 
-class Locator {
+/** The page, or an element, in which others are looked for. */
+class Scope {
+  /**
+   * @param {Driver} driver
+   * @param {string} selector
+   */
+  constructor(driver, selector) {
+    this.driver = driver;
+    this.selector = selector;
+  }
+
+  /**
+   * @param {string} selector
+   * @param {Omit<Query, "selector">} [options]
+   * @returns {Locator}
+   */
+  locator(selector, options) {
+    return new Locator(this.driver, { selector: `${this.selector} :is(${selector})`, ...options });
+  }
+
+  /** @param {string} name */
+  getByLabel(name) {
+    return this.locator("input", { name });
+  }
+
+  /**
+   * @param {string} role
+   * @param {{ name?: string, exact?: boolean }} [options]
+   */
+  getByRole(role, options) {
+    if (!(role in ROLES)) throw new Error(`unknown role ${role}; add it to ROLES`);
+    return this.locator(ROLES[role], options);
+  }
+}
+
+class Locator extends Scope {
   /**
    * @param {Driver} driver
    * @param {Query} query
    */
   constructor(driver, query) {
-    this.driver = driver;
+    super(driver, query.selector);
     this.query = query;
   }
 
@@ -96,21 +131,26 @@ class Locator {
   }
 
   /**
-   * Types into an empty field.
+   * Replaces the text of a field by typing.
    *
    * @param {string} text
    */
   async fill(text) {
-    await this.tap();
+    // A tap misses if the page moves under it while it loads.
+    await waitUntil(`the focus in ${JSON.stringify(this.query)}`, async () => {
+      await this.tap();
+      return (await this.#until((field) => ({ focused: field === document.activeElement }))).focused;
+    });
+    await evaluateJson(this.driver, "document.activeElement.select()");
     const actions = [...text].flatMap((value) => ["keyDown", "keyUp"].map((type) => ({ type, value })));
     await this.driver.perform({ type: "key", id: "keyboard", actions });
   }
 }
 
-export class Page {
+export class Page extends Scope {
   /** @param {Driver} driver */
   constructor(driver) {
-    this.driver = driver;
+    super(driver, ":root");
   }
 
   /**
@@ -122,27 +162,8 @@ export class Page {
     return evaluateJson(this.driver, `(${code})(${JSON.stringify(argument)})`);
   }
 
-  /** @param {string} selector */
-  locator(selector) {
-    return new Locator(this.driver, { selector });
-  }
-
   /** @param {string} text */
   getByText(text) {
     return this.locator("body").getByText(text);
-  }
-
-  /** @param {string} name */
-  getByLabel(name) {
-    return new Locator(this.driver, { selector: "input", name });
-  }
-
-  /**
-   * @param {string} role
-   * @param {{ name?: string, exact?: boolean }} [options]
-   */
-  getByRole(role, options) {
-    if (!(role in ROLES)) throw new Error(`unknown role ${role}; add it to ROLES`);
-    return new Locator(this.driver, { selector: ROLES[role], ...options });
   }
 }
