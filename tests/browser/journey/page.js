@@ -33,13 +33,15 @@ function find({ selector, name, text, exact }) {
 }
 
 /**
- * Runs in the page. Scrolls to the element and returns its centre, or null while it is disabled or covered.
+ * Runs in the page. Scrolls to the element and returns its centre, or null while it is disabled, covered or moving.
  *
  * @param {Element} element
  */
-function reach(element) {
+async function reach(element) {
   element.scrollIntoView({ block: "center", behavior: "instant" });
   const { left, top, width, height } = element.getBoundingClientRect();
+  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  if (element.getBoundingClientRect().top !== top) return null;
   const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
   return element.matches(":enabled") && element.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
 }

@@ -156,6 +156,7 @@ export async function rallySteps(page, cluster, proxy) {
       await tap(page, "Show our result");
       await page.locator(".medal.gold").waitFor();
       await page.locator(".award").getByText("Rank 1 of 1").waitFor();
+      assert.equal(await page.evaluate(() => document.querySelector(".finale")?.scrollTop), 0);
       await scoreIs(page, "29");
     },
     async "read the solutions"() {
