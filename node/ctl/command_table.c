@@ -242,8 +242,7 @@ const struct ctl_command_info ctl_commands[] = {
          "A claim that finds nothing is a wrong code if it has a code or an answer, and a miss "
          "otherwise. The default limit is 20 players."},
     {"name", "HUNT PLAYER NAME", ctl_name, 3, 3, .summary = "Set a player's name; \"\" removes it"},
-    {"token", "HUNT PLAYER", ctl_token, 2, 2,
-     .summary = "Issue a new token and code, and revoke the old ones"},
+    {"token", "HUNT PLAYER", ctl_token, 2, 2, .summary = "Replace a player's token and code"},
     {"erase", "HUNT PLAYER", ctl_erase, 2, 2, "Anonymise a player permanently", TAKES(YES),
      .details = "Other players keep their ranks and awards."},
     {"ban", "HUNT PLAYER", ctl_ban, 2, 2, "Ban a player from a hunt",
