@@ -8,10 +8,11 @@ static char *take_line(struct fuzz_input *input)
     const uint8_t *feed = memchr(input->data, '\n', input->left);
     if (feed == NULL)
         return NULL;
-    char *line = feed > input->data
-                     ? strndup((const char *)input->data, (size_t)(feed - input->data))
-                     : NULL;
-    *input = (struct fuzz_input){feed + 1, input->left - (size_t)(feed + 1 - input->data)};
+    const size_t bytes = (size_t)(feed - input->data);
+    char *line = bytes > 0 ? calloc(bytes + 1, 1) : NULL;
+    if (line != NULL)
+        memcpy(line, input->data, bytes);
+    *input = (struct fuzz_input){feed + 1, input->left - bytes - 1};
     return line;
 }
 

@@ -20,7 +20,9 @@ const IN_ENGLISH = `answer_dropped answer_split cancelled_hunt choice_missing co
   invalid_point invalid_reaction missing_value name_dropped needs_key needs_level needs_unpacking not_boolean
   not_for_organisers not_list not_mapping not_string position_from_link position_ignored several_files
   several_positions speed_delays_finds stays_unlisted syntax time_zone_missing timing_needs_ttl too_many_answers
-  too_many_hunts unclear_heading unclear_hemisphere unclear_order unclear_radius unknown_key unlock_impossible`.split(/\s+/);
+  too_many_hunts unclear_heading unclear_hemisphere unclear_order unclear_radius unknown_key unlock_impossible`.split(
+  /\s+/,
+);
 
 const placeholders = (text) => [...new Set(text.match(/{\w+}/g))].sort();
 
