@@ -25,6 +25,7 @@ def a_table_is_read_with_a_plan(contract):
     contract.refused("POST", TARGET + "?columns=A:nmae", 400, "malformed", body=quiz)
     contract.refused("POST", TARGET + "?key=", 400, "malformed", body=quiz)
     contract.refused("POST", TARGET + "?sheet=65", 422, "out_of_range", body=quiz)
+    contract.refused("POST", f"{TARGET}?header={2 ** 24 + 1}", 422, "out_of_range", body=quiz)
 
 
 def places_are_imported(contract):

@@ -5,6 +5,7 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/hunt/engine_snapshot.h"
+#include "cluster/hunt/question.h"
 #include "tests/unit/cluster/hunt/quiz.h"
 
 #define DOTS "................................................................"
@@ -585,4 +586,18 @@ TEST(deleting_a_hunt_frees_its_attempts_and_keeps_the_others)
     assert_true(engine_digest(left) == digest);
     assert_int_equal(offer(1, 0).points, 5);
     stage_fini(&quiz.stage);
+}
+
+TEST(a_key_of_more_than_32_bytes_does_not_ask_for_a_number)
+{
+    char key[40];
+    struct treasure_answer answer = {.text = key};
+    const struct treasure treasure = {.answers = &answer, .answer_count = 1, .match = MATCH_AUTO};
+    const struct action claim = {.answer = {.text = "five"}};
+    for (int bytes = 32; bytes <= 33; bytes++) {
+        assert_int_equal(bytes, snprintf(key, sizeof key, "5%*s", bytes - 1, "km"));
+        assert_int_equal(bytes == 32, question_asks_number(MATCHER_SECOND, &treasure));
+        assert_int_equal(bytes == 32 ? ANSWER_NO_NUMBER : ANSWER_WRONG,
+                         question_judge(MATCHER_SECOND, &treasure, &claim));
+    }
 }

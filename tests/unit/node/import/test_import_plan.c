@@ -314,7 +314,8 @@ TEST(a_list_of_labels_loses_none)
     static const char *const lists[] = {
         "A or C", "a and c", "A & C",   "A und C", "A oder C",          "A et C", "A ou C", "A y C",
         "A o C",  "A C",     "1 and 3", "a), c)",  "Option A, Option C"};
-    static const char *const others[] = {"A or D", "A/C", "1.3", "1:3", "2²", "2 €", "A but C"};
+    static const char *const others[] = {"A or D", "A/C",     "1.3",     "1:3",    "2²",
+                                         "2 €",    "A but C", "1 or 31", "1 or 33"};
     char text[200];
     for (size_t i = 0; i < COUNT(lists); i++) {
         (void)snprintf(text, sizeof text, NUMBERED "fir;oak;yew;%s", lists[i]);
