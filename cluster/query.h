@@ -31,6 +31,7 @@ enum query_kind {
     QUERY_WRONG_ANSWERS, /* the stored wrong answers, likewise; from LEVEL_QUESTIONS */
     QUERY_EVENTS,        /* a hunt's events after a cursor */
     QUERY_USAGE,         /* what each hunt uses; `hunt` is HUNTS_MAX and `limit` is 1 */
+    QUERY_PHOTOS, /* a list of photos; from LEVEL_PHOTOS. `hunt` may be HUNTS_MAX: of all hunts */
 };
 
 #define QUERY_LIMIT_MAX 1000
@@ -82,7 +83,7 @@ struct query {
     uint16_t treasure;        /* FINDERS */
     enum players_order order; /* PLAYERS */
     bool current;    /* PLAYERS: who plays now, not as of a board; without scores or finds */
-    bool one_player; /* WRONG_ANSWERS: only those of `player` */
+    bool one_player; /* WRONG_ANSWERS, PHOTOS: only those of `player` */
     bool late;       /* WRONG_ANSWERS, from LEVEL_LATE_ANSWERS: the late ones instead */
 
     /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
@@ -103,6 +104,7 @@ struct query {
 struct open_treasure {
     uint32_t points;            /* its current value to the player */
     uint32_t tips, tries_left;  /* as in struct engine_offer */
+    bool rejected;              /* likewise */
     uint32_t supply_left;       /* if limited; SUPPLY_HIDDEN: frozen, and not known */
     uint32_t reactions_missing; /* 0: unlocked */
 };
@@ -176,7 +178,8 @@ struct around_answer {
     uint32_t count;
 };
 
-/* One row of a list: a player as of a board, the current state of a claim, or a wrong answer. */
+/* One row of a list: a player as of a board, the current state of a claim, a wrong answer or a
+ * photo. */
 struct list_line {
     struct list_place place; /* of the player's first action, or of the claim */
     struct player_id player;
@@ -202,9 +205,16 @@ struct list_line {
     uint8_t how; /* enum how */
     bool voided;
     uint64_t log_index;
-    /* WRONG_ANSWERS. */
+    /* WRONG_ANSWERS, and PHOTOS, which also have `seq` and the current `banned`. */
     uint16_t treasure;
-    struct answer_text answer;
+    union {
+        struct answer_text answer;
+        struct {
+            struct photo photo;
+            uint16_t photo_days;
+            uint64_t instance; /* of the photo's hunt */
+        };
+    };
 };
 
 /* One page. Work per page is bounded, so it may be short or empty even though more follows. */
@@ -212,6 +222,9 @@ struct list_answer {
     uint64_t epoch; /* PLAYERS: of the board */
     bool final;     /* PLAYERS: the board of `epoch` is final */
     bool full;      /* WRONG_ANSWERS: a range stores no more of those that are only for this list */
+    /* PHOTOS: the lowest stamp that a range had applied. Pages may come from stale replicas, so a
+     * whole listing has every row up to the lowest of its pages' values. */
+    uint64_t applied;
     const struct list_line *lines;
     uint32_t count;
     bool more; /* continue after `next` */
@@ -236,11 +249,12 @@ struct events_answer {
     struct range_set silent; /* ranges that did not respond */
 };
 
-/* What one hunt uses. All but `throttled` are sums of engine_hunt_usage(). */
+/* What one hunt uses. All but `throttled` are sums over the ranges. */
 struct hunt_usage {
     uint64_t players, finds, corrections;
-    uint64_t throttled; /* cluster_throttled_changes() at the system group's leader */
-    uint64_t attempts;  /* from LEVEL_ATTEMPT_LIMITS on */
+    uint64_t throttled;        /* cluster_throttled_changes() at the system group's leader */
+    uint64_t attempts;         /* from LEVEL_ATTEMPT_LIMITS on */
+    struct photo_usage photos; /* from LEVEL_PHOTOS on */
 };
 
 /* The usage of all hunts, summed over the ranges that responded in time. Requires LEVEL_USAGE;

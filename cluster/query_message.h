@@ -27,12 +27,14 @@ enum ask_kind {
     ASK_EVENTS = 7,        /* what has happened since; from LEVEL_EVENTS on */
     ASK_USAGE = 8,         /* what each hunt uses; from LEVEL_USAGE on */
     ASK_WRONG_ANSWERS = 9, /* from LEVEL_QUESTIONS on */
+    ASK_PHOTOS = 10,       /* from LEVEL_PHOTOS on */
 };
 
 /* Returns true if the response is a list of rows in stamp order. */
 static inline bool ask_is_list(enum ask_kind kind)
 {
-    return kind == ASK_PLAYERS || kind == ASK_FINDERS || kind == ASK_WRONG_ANSWERS;
+    return kind == ASK_PLAYERS || kind == ASK_FINDERS || kind == ASK_WRONG_ANSWERS ||
+           kind == ASK_PHOTOS;
 }
 
 /* The most neighbours in a response, on both sides together: a page, and a few to spare. */
@@ -51,13 +53,15 @@ struct query_message {
     /* AWARDS: winners after this position, from epochs before `settled_next`. */
     struct engine_award_position after;
     uint64_t settled_next;
-    struct player_id player;  /* PLACE; WRONG_ANSWERS with `one_player` */
+    struct player_id player;  /* PLACE, or with `one_player` */
     struct board_entry place; /* AROUND */
     uint64_t before;          /* the first stamp not included in the sender's board */
     struct list_place beyond; /* the lists: continue after this position */
     uint16_t treasure;        /* FINDERS */
     enum players_order order; /* PLAYERS */
-    bool one_player, late;    /* WRONG_ANSWERS */
+    bool one_player;          /* WRONG_ANSWERS, PHOTOS */
+    bool late;                /* WRONG_ANSWERS */
+    bool every_hunt;          /* PHOTOS: `hunt` is unused */
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;
@@ -102,6 +106,7 @@ struct query_reply_message {
     struct list_place through; /* LIST_END: the list is complete */
     bool final;                /* PLAYERS: only nodes of release 0.4.0 and earlier read it */
     bool full;                 /* WRONG_ANSWERS, from LEVEL_ATTEMPT_LIMITS on: as in list_answer */
+    uint64_t applied;          /* PHOTOS: likewise */
     /* EVENTS: in (hlc, range) order, with the cursor that each range has reached. */
     uint32_t event_count;
     const struct hunt_event *events;
@@ -112,6 +117,7 @@ struct query_reply_message {
     const struct hunt_usage *usage;
     bool has_throttled; /* the responder leads the system group */
     bool has_attempts;  /* from LEVEL_ATTEMPT_LIMITS on */
+    bool has_photos;    /* from LEVEL_PHOTOS on */
 };
 
 #endif

@@ -11,6 +11,7 @@
  *            PLAYERS, from LEVEL_TEAM_CODES: the cutoff 0 lists the current players;
  *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
  *            WRONG_ANSWERS: optionally 16 bytes player; from LEVEL_LATE_ANSWERS, optionally u8 1
+ *            PHOTOS: u8 whether of every hunt; optionally 16 bytes player
  *    EVENTS: the cutoff, then see peer_events.h
  *
  *  Reply: u64 number, u8 kind, the ranges that it covers, u64 behind since, then
@@ -22,7 +23,7 @@
  *    PLACE:   u8 known, the player as a neighbour
  *    AROUND:  u32 before, u32 after, the neighbours
  *    the lists: u64 stamp and u32 range up to which the list is complete, u8 flags (1 final, 2 from
- *             LEVEL_ATTEMPT_LIMITS: full),
+ *             LEVEL_ATTEMPT_LIMITS: full), for PHOTOS u64 lowest applied stamp,
  *             u32 rows, each: u64 stamp, u32 range, 16 bytes player, u8 length and name, then
  *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
  *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
@@ -31,10 +32,12 @@
  *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index. From
  *        LEVEL_AS_OF the byte also has 32: banned, 64: erased, and 128: u64 as_of follows
  *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
+ *      PHOTOS: u16 treasure, u32 seq, u8 banned, u16 days, u64 instance, the photo (photo_encode)
  *    EVENTS:  see peer_events.h
- *    USAGE:   u8 flags (1 the sender leads the system group, 2 from LEVEL_ATTEMPT_LIMITS), u32
- * hunts, each: u64 players, u64 finds, u64 corrections, u64 throttled changes; with flag 2: u64
- * attempts */
+ *    USAGE:   u8 flags (1 the sender leads the system group, 2 from LEVEL_ATTEMPT_LIMITS, 4 from
+ *             LEVEL_PHOTOS), u32 hunts, each: u64 players, u64 finds, u64 corrections,
+ *             u64 throttled changes; with flag 2: u64 attempts; with flag 4: u64 photos, u64 their
+ *             bytes, u64 removed photos */
 #include "proto/peer_query.h"
 
 #include <string.h>
@@ -44,15 +47,16 @@
 #include "proto/peer_events.h"
 
 #define ASK_BYTES          256
-#define HEAD_BYTES         160
+#define HEAD_BYTES         192
 #define MEMBER_STATE_BYTES 36
 #define TREASURE_BYTES     10
 #define WINNER_BYTES       76 /* at most, without the name */
 #define WINNER_BYTES_MIN   60
-#define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
-#define LINE_BYTES         64                       /* at most, without treasures and texts */
-#define LINE_BYTES_MIN     32                       /* a wrong answer, without its texts */
-#define USAGE_BYTES        40
+#define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9)   /* without the name */
+#define LINE_BYTES         64                         /* at most, without treasures and texts */
+#define LINE_BYTES_MIN     32                         /* a wrong answer, without its texts */
+#define PHOTO_LINE_BYTES   (46 + PHOTO_ENCODED_BYTES) /* without the name */
+#define USAGE_BYTES        64
 #define USAGE_BYTES_MIN    32
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
@@ -70,6 +74,9 @@ _Static_assert(HEAD_BYTES + ASK_LIMIT_MAX *
                                 (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX + ANSWER_TEXT_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "so must one of wrong answers");
+_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
+                   SNAPSHOT_CHUNK_BYTES_MAX,
+               "and one of photos");
 
 static uint32_t treasures_of(const struct list_line *line)
 {
@@ -79,6 +86,8 @@ static uint32_t treasures_of(const struct list_line *line)
 static size_t line_bytes(enum ask_kind kind, const struct list_line *line)
 {
     const size_t name = strlen(line->name.text);
+    if (kind == ASK_PHOTOS)
+        return PHOTO_LINE_BYTES + name;
     return kind == ASK_WRONG_ANSWERS ? LINE_BYTES_MIN + name + line->answer.length
                                      : LINE_BYTES + name + 2 * (size_t)treasures_of(line);
 }
@@ -176,7 +185,7 @@ static void read_list_place(struct list_place *place, struct reader *reader)
 
 static bool is_kind(uint8_t kind)
 {
-    return kind >= ASK_SETTLED && kind <= ASK_WRONG_ANSWERS;
+    return kind >= ASK_SETTLED && kind <= ASK_PHOTOS;
 }
 
 /* --- Queries ---------------------------------------------------------------------------------- */
@@ -206,7 +215,9 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         put_u16(writer, query->treasure);
         if (query->kind == ASK_PLAYERS && query->order != PLAYERS_PLAIN)
             put_u8(writer, (uint8_t)query->order);
-        if (query->kind == ASK_WRONG_ANSWERS && query->one_player)
+        if (query->kind == ASK_PHOTOS)
+            put_u8(writer, query->every_hunt);
+        if (query->kind >= ASK_WRONG_ANSWERS && query->one_player)
             peer_player_write(&query->player, writer);
         if (query->kind == ASK_WRONG_ANSWERS && query->late)
             put_u8(writer, 1);
@@ -214,6 +225,27 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         put_u64(writer, query->before);
         peer_events_query_write(query, writer);
     }
+}
+
+static void read_list_query(struct query_message *query, struct reader *reader)
+{
+    const enum ask_kind kind = query->kind;
+    read_list_place(&query->beyond, reader);
+    query->before = take_u64(reader);
+    query->treasure = take_u16(reader);
+    if (kind == ASK_PLAYERS && reader_left(reader) > 0) {
+        const uint8_t order = take_u8(reader);
+        reader->failed |= order == PLAYERS_PLAIN || order > PLAYERS_WRONG_CODES;
+        query->order = (enum players_order)order;
+    }
+    const uint8_t every_hunt = kind == ASK_PHOTOS ? take_u8(reader) : 0;
+    query->every_hunt = every_hunt == 1;
+    query->one_player = kind >= ASK_WRONG_ANSWERS && reader_left(reader) > 1;
+    if (query->one_player)
+        peer_player_read(&query->player, reader);
+    query->late = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 0;
+    if (every_hunt > 1 || (query->late && take_u8(reader) != 1))
+        reader->failed = true;
 }
 
 bool peer_query_read(struct query_message *query, struct arena *arena, struct reader *reader)
@@ -239,20 +271,7 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         read_place(&query->place, reader);
         query->before = take_u64(reader);
     } else if (ask_is_list(query->kind)) {
-        read_list_place(&query->beyond, reader);
-        query->before = take_u64(reader);
-        query->treasure = take_u16(reader);
-        if (kind == ASK_PLAYERS && reader_left(reader) > 0) {
-            const uint8_t order = take_u8(reader);
-            reader->failed |= order == PLAYERS_PLAIN || order > PLAYERS_WRONG_CODES;
-            query->order = (enum players_order)order;
-        }
-        query->one_player = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 1;
-        if (query->one_player)
-            peer_player_read(&query->player, reader);
-        query->late = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 0;
-        if (query->late && take_u8(reader) != 1)
-            return false;
+        read_list_query(query, reader);
     } else if (kind == ASK_EVENTS) {
         query->before = take_u64(reader);
         if (!peer_events_query_read(query, arena, reader))
@@ -508,11 +527,35 @@ static bool read_wrong_line(struct list_line *line, struct reader *reader)
     return line->treasure < TREASURE_NUMBERS_MAX && answer_text_decode(&line->answer, reader);
 }
 
+static void write_photo_line(const struct list_line *line, struct writer *writer)
+{
+    put_u16(writer, line->treasure);
+    put_u32(writer, line->seq);
+    put_u8(writer, line->banned);
+    put_u16(writer, line->photo_days);
+    put_u64(writer, line->instance);
+    photo_encode(&line->photo, writer);
+}
+
+static bool read_photo_line(struct list_line *line, struct reader *reader)
+{
+    line->treasure = take_u16(reader);
+    line->seq = take_u32(reader);
+    const uint8_t banned = take_u8(reader);
+    line->banned = banned == 1;
+    line->photo_days = take_u16(reader);
+    line->instance = take_u64(reader);
+    return line->treasure < TREASURE_NUMBERS_MAX && banned <= 1 &&
+           photo_decode(&line->photo, reader);
+}
+
 static void write_lines(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->line_count <= ASK_LIMIT_MAX);
     write_list_place(&reply->through, writer);
     put_u8(writer, (uint8_t)(reply->final | reply->full << 1));
+    if (reply->kind == ASK_PHOTOS)
+        put_u64(writer, reply->applied);
     put_u32(writer, reply->line_count);
     for (uint32_t i = 0; i < reply->line_count; i++) {
         const struct list_line *line = &reply->lines[i];
@@ -523,6 +566,8 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
             write_player_line(line, writer);
         else if (reply->kind == ASK_FINDERS)
             write_finder_line(line, writer);
+        else if (reply->kind == ASK_PHOTOS)
+            write_photo_line(line, writer);
         else
             write_wrong_line(line, writer);
     }
@@ -534,6 +579,7 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
 {
     read_list_place(&reply->through, reader);
     const uint8_t flags = take_u8(reader);
+    reply->applied = reply->kind == ASK_PHOTOS ? take_u64(reader) : 0;
     const uint32_t count = take_u32(reader);
     const bool players = reply->kind == ASK_PLAYERS;
     if (flags > (reply->kind == ASK_WRONG_ANSWERS ? 3 : 1) || count > ASK_LIMIT_MAX ||
@@ -551,6 +597,7 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
             (i > 0 && !list_place_before(&list[i - 1].place, &list[i].place)) ||
             !(players                      ? read_player_line(&list[i], treasures, &used, reader)
               : reply->kind == ASK_FINDERS ? read_finder_line(&list[i], reader)
+              : reply->kind == ASK_PHOTOS  ? read_photo_line(&list[i], reader)
                                            : read_wrong_line(&list[i], reader)))
             return false;
     }
@@ -564,7 +611,8 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
 static void write_usage(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->usage_count <= HUNTS_MAX);
-    put_u8(writer, (uint8_t)(reply->has_throttled | reply->has_attempts << 1));
+    put_u8(writer,
+           (uint8_t)(reply->has_throttled | reply->has_attempts << 1 | reply->has_photos << 2));
     put_u32(writer, reply->usage_count);
     for (uint32_t i = 0; i < reply->usage_count; i++) {
         put_u64(writer, reply->usage[i].players);
@@ -573,6 +621,11 @@ static void write_usage(const struct query_reply_message *reply, struct writer *
         put_u64(writer, reply->usage[i].throttled);
         if (reply->has_attempts)
             put_u64(writer, reply->usage[i].attempts);
+        if (reply->has_photos) {
+            put_u64(writer, reply->usage[i].photos.count);
+            put_u64(writer, reply->usage[i].photos.bytes);
+            put_u64(writer, reply->usage[i].photos.removed);
+        }
     }
 }
 
@@ -581,10 +634,11 @@ static bool read_usage(struct query_reply_message *reply, struct arena *arena,
 {
     const uint8_t flags = take_u8(reader);
     const uint32_t count = take_u32(reader);
-    if (flags > 3 || count > HUNTS_MAX || count * (size_t)USAGE_BYTES_MIN > reader_left(reader))
+    if (flags > 7 || count > HUNTS_MAX || count * (size_t)USAGE_BYTES_MIN > reader_left(reader))
         return false;
     reply->has_throttled = (flags & 1) != 0;
     reply->has_attempts = (flags & 2) != 0;
+    reply->has_photos = (flags & 4) != 0;
     struct hunt_usage *list = arena_take(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].players = take_u64(reader);
@@ -592,6 +646,9 @@ static bool read_usage(struct query_reply_message *reply, struct arena *arena,
         list[i].corrections = take_u64(reader);
         list[i].throttled = take_u64(reader);
         list[i].attempts = reply->has_attempts ? take_u64(reader) : 0;
+        list[i].photos.count = reply->has_photos ? take_u64(reader) : 0;
+        list[i].photos.bytes = reply->has_photos ? take_u64(reader) : 0;
+        list[i].photos.removed = reply->has_photos ? take_u64(reader) : 0;
     }
     reply->usage = list;
     reply->usage_count = count;
@@ -625,6 +682,7 @@ void peer_query_reply_write(const struct query_reply_message *reply, struct writ
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
+    case ASK_PHOTOS:
         write_lines(reply, writer);
         return;
     case ASK_EVENTS:
@@ -660,6 +718,7 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
+    case ASK_PHOTOS:
         return read_lines(reply, arena, reader);
     case ASK_EVENTS:
         return peer_events_read(reply, arena, reader);

@@ -18,18 +18,23 @@
 #define FLAG_VOIDED   8
 #define WHY_SHIFT     4
 #define HOW_SHIFT     6
-_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_COUNT == 5 && HOW_COUNT == 4,
+_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_COUNT == 6 && HOW_COUNT == 4,
                "the other reasons fill two bits, and so does `how`");
 
-/* From level 13. With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. */
+/* From level 13. With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. With `expired`:
+ * WHY_UPLOAD. */
 #define OUTCOME_BIT_SPECIAL 0x80
+
+static bool is_special(const struct result *result)
+{
+    return result->stranger || result->why >= WHY_NOT_A_NUMBER;
+}
 
 static void write_result(const struct result *result, struct writer *writer)
 {
     put_bytes(writer, result->player.bytes, sizeof result->player.bytes);
     put_u32(writer, result->seq);
-    const bool special = result->stranger || result->why == WHY_NOT_A_NUMBER;
-    put_u8(writer, (uint8_t)(result->outcome | (special ? OUTCOME_BIT_SPECIAL : 0)));
+    put_u8(writer, (uint8_t)(result->outcome | (is_special(result) ? OUTCOME_BIT_SPECIAL : 0)));
     put_u16(writer, result->treasure);
     put_u32(writer, result->points);
     put_i64(writer, result->score);
@@ -54,7 +59,7 @@ static void write_one(const struct forwarded_result *forwarded, struct writer *w
     put_u8(writer,
            (uint8_t)(FLAG_JUDGED | (result->final ? FLAG_FINAL : 0) |
                      (result->replayed ? FLAG_REPLAYED : 0) | (result->voided ? FLAG_VOIDED : 0) |
-                     ((unsigned)result->why & 3) << WHY_SHIFT |
+                     (result->why < WHY_NOT_A_NUMBER ? (unsigned)result->why : 0) << WHY_SHIFT |
                      (unsigned)result->how << HOW_SHIFT));
     write_result(result, writer);
 }
@@ -81,11 +86,11 @@ static bool read_result(struct result *result, uint8_t flags, struct reader *rea
     result->seq = take_u32(reader);
     const uint8_t coded = take_u8(reader);
     result->stranger = coded == (OUTCOME_ENDED | OUTCOME_BIT_SPECIAL);
-    const bool no_number =
-        coded == (OUTCOME_NOTHING | OUTCOME_BIT_SPECIAL) && result->why == WHY_NONE;
-    const uint8_t outcome = result->stranger ? OUTCOME_ENDED : no_number ? OUTCOME_NOTHING : coded;
-    if (no_number)
+    if (coded == (OUTCOME_NOTHING | OUTCOME_BIT_SPECIAL) && result->why == WHY_NONE)
         result->why = WHY_NOT_A_NUMBER;
+    if (coded == (OUTCOME_EXPIRED | OUTCOME_BIT_SPECIAL) && result->why == WHY_NONE)
+        result->why = WHY_UPLOAD;
+    const uint8_t outcome = is_special(result) ? (uint8_t)(coded - OUTCOME_BIT_SPECIAL) : coded;
     result->treasure = take_u16(reader);
     result->points = take_u32(reader);
     result->score = take_i64(reader);

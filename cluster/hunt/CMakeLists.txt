@@ -33,6 +33,7 @@ cairn_sources(cairn_cluster
     engine_judge.c
     engine_names.c
     engine_past.c
+    engine_photos.c
     engine_rank.c
     engine_read.c
     engine_restore.c

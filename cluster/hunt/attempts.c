@@ -62,6 +62,13 @@ void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint
     table_insert(&attempts->index, index_hash(attempt->player, attempt->treasure), attempts->count);
     attempts->list[attempts->count++] = *attempt;
     share_add(&attempts->by_hunt, hunt, 1);
+    if (attempt_has_photo(attempt)) {
+        attempts->photo_count++;
+        attempts->photos[hunt].count++;
+        attempts->photos[hunt].bytes += attempt->taken.photo.bytes;
+    } else if (attempt->kind == ATTEMPT_PHOTO) {
+        attempts->photos[hunt].removed++;
+    }
 }
 
 struct attempts_walk attempts_of_player(const struct attempts *attempts, uint32_t player,
@@ -96,6 +103,9 @@ struct attempts_made attempts_made(const struct attempts *attempts, uint32_t pla
             made.tip_costs += row->cost;
         } else if (row->kind == ATTEMPT_LATE) {
             made.late = true;
+        } else if (row->kind == ATTEMPT_PHOTO) {
+            made.photos++;
+            made.rejected |= row->taken.rejected;
         } else {
             made.wrong++;
             made.wrong_costs += row->cost;
@@ -119,12 +129,37 @@ bool attempts_have_form(const struct attempts *attempts, uint32_t player, uint16
     return false;
 }
 
-void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure)
+void attempts_empty(struct attempts *attempts, uint32_t at, uint16_t hunt)
+{
+    cut_touch(&attempts->cut, at);
+    struct attempt *row = &attempts->list[at];
+    if (row->kind != ATTEMPT_PHOTO) {
+        row->answer = (struct answer_text){0};
+    } else if (attempt_has_photo(row)) {
+        attempts->photo_count--;
+        attempts->photos[hunt].count--;
+        attempts->photos[hunt].bytes -= row->taken.photo.bytes;
+        attempts->photos[hunt].removed++;
+        row->taken.photo = (struct photo){0};
+    }
+}
+
+void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure, uint16_t hunt)
+{
+    struct attempts_walk walk = attempts_of_player(attempts, player, treasure);
+    for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;)
+        attempts_empty(attempts, (uint32_t)(row - attempts->list), hunt);
+}
+
+void attempts_reject_photo(struct attempts *attempts, uint32_t player, uint16_t treasure,
+                           uint32_t seq, uint16_t hunt)
 {
     struct attempts_walk walk = attempts_of_player(attempts, player, treasure);
     for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;) {
         const uint32_t at = (uint32_t)(row - attempts->list);
-        cut_touch(&attempts->cut, at);
-        attempts->list[at].answer = (struct answer_text){0};
+        if (row->kind == ATTEMPT_PHOTO && row->taken.seq == seq) {
+            attempts_empty(attempts, at, hunt);
+            attempts->list[at].taken.rejected = true;
+        }
     }
 }

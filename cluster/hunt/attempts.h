@@ -1,4 +1,4 @@
-/* cluster/hunt/attempts.h -- The tips, wrong answers and late answers of a range's players.
+/* cluster/hunt/attempts.h -- The tips, wrong or late answers, and photos of a range's players.
  *
  * A growing array (list.h) in log order, with an index by player and treasure. A player's record
  * holds only a flag, so a hunt without attempts costs nothing. Rows last as long as their hunt. */
@@ -13,6 +13,7 @@
 #include "cluster/base/status.h"
 #include "cluster/base/table.h"
 #include "cluster/values/answer_text.h"
+#include "cluster/values/photo.h"
 
 /* The values are stored in snapshots and are never reused. */
 enum attempt_kind {
@@ -20,6 +21,15 @@ enum attempt_kind {
     ATTEMPT_TIP = 1,   /* at most TIPS_MAX per player and treasure */
     ATTEMPT_WRONG = 2, /* at most TRIES_MAX */
     ATTEMPT_LATE = 3,  /* at most one: an answer made in time that arrived after the end */
+    ATTEMPT_PHOTO = 4, /* at most TRIES_MAX, one for each find */
+};
+
+/* An emptied row names no photo, but still counts as a try. */
+struct taken_photo {
+    struct photo photo; /* all zeros once the row is emptied */
+    uint32_t seq;       /* of the find */
+    uint16_t days;      /* of retention */
+    bool rejected;      /* the find was voided */
 };
 
 struct attempt {
@@ -27,14 +37,27 @@ struct attempt {
     uint32_t player; /* slot in the player array */
     uint32_t cost;   /* in points, as of the version that was active */
     uint16_t treasure;
-    uint8_t kind;              /* enum attempt_kind */
-    struct answer_text answer; /* WRONG and LATE; empty after an erasure */
+    uint8_t kind; /* enum attempt_kind */
+    union {
+        struct answer_text answer; /* WRONG and LATE; empty after an erasure */
+        struct taken_photo taken;  /* PHOTO */
+    };
 };
+
+/* The state of such a row in a snapshot. */
+enum taken_state { TAKEN_KEPT = 0, TAKEN_EMPTIED = 1, TAKEN_REJECTED = 2 };
+
+static inline bool attempt_has_photo(const struct attempt *attempt)
+{
+    return attempt->kind == ATTEMPT_PHOTO && attempt->taken.photo.bytes > 0;
+}
 
 struct attempts {
     struct attempt *list;
     uint32_t count, capacity, allocated;
     struct share_tally by_hunt;
+    struct photo_usage photos[HUNTS_MAX];
+    uint32_t photo_count; /* of all hunts */
     struct table index;
     struct cut cut; /* while a snapshot is being taken */
 };
@@ -69,9 +92,10 @@ const struct attempt *attempts_next(struct attempts_walk *walk);
 
 /* The sum of a player's rows for one treasure. */
 struct attempts_made {
-    uint32_t tips, wrong;
+    uint32_t tips, wrong, photos;
     uint32_t tip_costs, wrong_costs;
     bool late;     /* it has a late answer, which the other members ignore */
+    bool rejected; /* one of the photos is */
     bool repeated; /* one of the wrong answers equals `answer`, which may be NULL */
 };
 struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,
@@ -82,7 +106,14 @@ struct attempts_made attempts_made(const struct attempts *attempts, uint32_t pla
 bool attempts_have_form(const struct attempts *attempts, uint32_t player, uint16_t treasure,
                         const struct answer_text *answer);
 
-/* Empties the texts of a player's rows for one treasure. Their costs stay. */
-void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure);
+/* Removes the text or the photo from the row at this index, which belongs to `hunt`. */
+void attempts_empty(struct attempts *attempts, uint32_t at, uint16_t hunt);
+
+/* Empties a player's rows for one treasure. Their costs stay. */
+void attempts_erase(struct attempts *attempts, uint32_t player, uint16_t treasure, uint16_t hunt);
+
+/* Empties the row of the find with this seq, if it has one, and marks it as rejected. */
+void attempts_reject_photo(struct attempts *attempts, uint32_t player, uint16_t treasure,
+                           uint32_t seq, uint16_t hunt);
 
 #endif

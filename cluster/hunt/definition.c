@@ -144,6 +144,15 @@ static uint32_t added_rules(const struct definition *definition)
     return definition->resumes != 0 || definition->ends ? LEVEL_HUNT_COMMANDS : RULES_FIRST;
 }
 
+bool definition_has_photos(const struct definition *definition)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        if (definition->treasures[i].photo)
+            return true;
+    }
+    return false;
+}
+
 uint32_t definition_rules(const struct definition *definition)
 {
     const uint32_t file = definition_feature(definition).level, added = added_rules(definition);

@@ -77,7 +77,7 @@ struct treasure {
     int32_t x, y;     /* geo: longitude, latitude in 1e-7 degrees */
     uint32_t radius;  /* units or metres */
     struct code code; /* if set, only claims with this code match the treasure */
-    bool placeless;   /* a code or an answer suffices: x, y and radius are 0 */
+    bool placeless;   /* a code, an answer or a photo suffices: x, y and radius are 0 */
     uint32_t points;
     uint32_t supply;  /* 0: unlimited, once per player */
     bool shown;       /* players to whom it is open see its position */
@@ -112,12 +112,27 @@ struct treasure {
     const char **choices;
     struct treasure_tip *tips;
     const char *after; /* shown once the player holds it */
+
+    bool photo; /* it is found by sending a photo; `tries` limits their number */
 };
 
 /* Returns true if only a claim with a code, printed or derived from an answer, matches. */
 static inline bool treasure_needs_code(const struct treasure *treasure)
 {
     return code_given(&treasure->code) || treasure->answer_count > 0;
+}
+
+/* Returns true if a position alone finds it. */
+static inline bool treasure_found_by_place(const struct treasure *treasure)
+{
+    return !treasure_needs_code(treasure) && !treasure->photo;
+}
+
+/* Returns how many more photos a player may send who has sent `sent`. */
+static inline uint32_t treasure_photos_left(const struct treasure *treasure, uint32_t sent)
+{
+    const uint32_t tries = treasure->tries > 0 ? treasure->tries : PHOTO_TRIES_DEFAULT;
+    return sent < tries ? tries - sent : 0;
 }
 
 /* A treasure of an earlier version, which pages still name among the finds. */
@@ -199,7 +214,8 @@ struct definition {
     struct retired_treasure *retired;
     const char *display; /* JSON for the pages (`language`, `look`, `map`); NULL: none */
     struct hunt_route route;
-    uint32_t late_ms; /* how long after `closes_at` earlier claims still count; 0: not at all */
+    uint32_t late_ms;    /* how long after `closes_at` earlier claims still count; 0: not at all */
+    uint32_t photo_days; /* 0: see definition_photo_days() */
 
     /* Identifies this creation of the hunt; 0: it was created below LEVEL_HUNT_INSTANCE. The system
      * group sets it, never a file. It is part of every version, so that the ranges have it too and
@@ -233,6 +249,14 @@ struct definition_feature definition_feature(const struct definition *definition
 
 /* Returns true if the hunt has `frozen_at`, and sets *ret_last to the last public board's epoch. */
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last);
+
+bool definition_has_photos(const struct definition *definition);
+
+/* Returns for how many days the photos that this version accepts are kept. */
+static inline uint32_t definition_photo_days(const struct definition *definition)
+{
+    return definition->photo_days > 0 ? definition->photo_days : PHOTO_DAYS_DEFAULT;
+}
 
 /* Returns a deep copy of a valid definition, or NULL if out of memory. */
 struct definition *definition_copy(const struct definition *definition);

@@ -98,7 +98,7 @@ static void check_place(const struct definition_position *place, const struct tr
 static void check_site(const struct definition_position *place, const struct treasure *treasure,
                        enum plane plane)
 {
-    if (treasure->placeless && !treasure_needs_code(treasure))
+    if (treasure->placeless && treasure_found_by_place(treasure))
         fault_at(place, "code", fault_inconsistent__code());
     if (!treasure->placeless) {
         check_place(place, treasure, plane);
@@ -148,6 +148,21 @@ static void check_voucher(const struct definition_position *place,
         fault_at(place, "voucher", fault_voucher_id_too_long(VOUCHER_ID_LENGTH_MAX));
 }
 
+/* An upload needs a player's token. */
+static void check_photo(const struct definition_position *place,
+                        const struct definition *definition, const struct treasure *treasure)
+{
+    const char *conflict = code_given(&treasure->code)  ? "code"
+                           : treasure->answer_count > 0 ? "answers"
+                           : treasure->supply > 0       ? "supply"
+                           : treasure->taps_count > 0   ? "taps"
+                                                        : NULL;
+    if (conflict != NULL)
+        fault_at(place, "photo", fault_conflicting_key(conflict));
+    if (!code_given(&definition->join.code))
+        fault_at(place, "photo", fault_needs_key("join"));
+}
+
 static void check_treasure(const struct definition *definition, uint16_t at,
                            struct definition_faults *faults)
 {
@@ -163,6 +178,8 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     check_question(&place, treasure);
     if (treasure->voucher)
         check_voucher(&place, definition, treasure);
+    if (treasure->photo)
+        check_photo(&place, definition, treasure);
     check_requires(&place, definition, at);
     if (treasure->has_window && treasure->window_from_ms >= treasure->window_to_ms)
         fault_at(&place, "window.to", fault_ends_too_early("from"));

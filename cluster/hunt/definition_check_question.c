@@ -107,7 +107,7 @@ static void check_combinations(const struct definition_position *place,
     } keys[] = {
         {"choices", treasure->choice_count > 0, .needs_answers = true},
         {"match", treasure->match != MATCH_TEXT, .needs_answers = true, .allows_supply = true},
-        {"tries", treasure->tries > 0, .needs_answers = true},
+        {"tries", treasure->tries > 0, .needs_answers = !treasure->photo},
         {"wrong_cost", treasure->wrong_cost > 0, .needs_answers = true, .allows_supply = true},
         {"skip", treasure->skip, .needs_answers = false},
     };

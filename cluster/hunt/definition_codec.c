@@ -10,7 +10,8 @@
  *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens,
  *             64 play flags follow, 128 retired
  *   u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open;
- *             from level 13: 8 the second matcher
+ *             from level 13: 8 the second matcher, 16 photo_days
+ *   u32 photo_days                                        only with its flag
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
@@ -28,7 +29,7 @@
  *     i64 decay_delay_ms                        only with its flag
  *     code (code_encode)                        only with its flag
  *     u8 game flags, only with flag 32 and never 0: 1 title, 2 display, 4 one_of, 8 answers;
- *               from level 12: 16 question
+ *               from level 12: 16 question; from level 13: 32 photo
  *     text title, display, one_of               each only with its flag
  *     u8 answer_count, each: text, code         only with its flag
  *     question (question_codec.h)               only with its flag
@@ -76,6 +77,7 @@
 #define FLAG_LOBBY     2u
 #define FLAG_OPEN      4u
 #define FLAG_MATCHER   8u
+#define FLAG_DAYS      16u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
@@ -87,6 +89,7 @@
 #define FLAG_ONE_OF    4u
 #define FLAG_ANSWERS   8u
 #define FLAG_QUESTION  16u
+#define FLAG_PHOTO     32u
 
 /* Sizes without the variable-length texts, names and lists. */
 #define DEFINITION_FIXED_BYTES (4 + 1 + 2 + 5 * 4 + 1 + 2)
@@ -104,7 +107,8 @@ static uint8_t game_flags(const struct treasure *treasure)
                      (treasure->display != NULL ? FLAG_DISPLAY : 0u) |
                      (treasure->one_of != NULL ? FLAG_ONE_OF : 0u) |
                      (treasure->answer_count > 0 ? FLAG_ANSWERS : 0u) |
-                     (question_codec_applies(treasure) ? FLAG_QUESTION : 0u));
+                     (question_codec_applies(treasure) ? FLAG_QUESTION : 0u) |
+                     (treasure->photo ? FLAG_PHOTO : 0u));
 }
 
 static size_t game_bytes(const struct treasure *treasure)
@@ -131,7 +135,8 @@ static uint8_t play_flags(const struct definition *definition)
     return (uint8_t)((definition->keep_answers ? FLAG_KEEP : 0u) |
                      (definition->lobby ? FLAG_LOBBY : 0u) |
                      (definition->join.open ? FLAG_OPEN : 0u) |
-                     (definition->matcher == MATCHER_SECOND ? FLAG_MATCHER : 0u));
+                     (definition->matcher == MATCHER_SECOND ? FLAG_MATCHER : 0u) |
+                     (definition->photo_days != 0 ? FLAG_DAYS : 0u));
 }
 
 static uint8_t further_flags(const struct definition *definition)
@@ -178,7 +183,8 @@ size_t definition_bytes(const struct definition *definition)
                   (definition->resumes != 0 ? 4 : 0) + (definition->paused_at_ms != 0 ? 8 : 0) +
                   (more_flags(definition) != 0 ? 1 : 0) + (further_flags(definition) != 0 ? 1 : 0) +
                   (definition->instance != 0 ? 8 : 0) + flagged_text_bytes(definition->display) +
-                  (definition->late_ms != 0 ? 4 : 0) + (play_flags(definition) != 0 ? 1 : 0);
+                  (definition->late_ms != 0 ? 4 : 0) + (play_flags(definition) != 0 ? 1 : 0) +
+                  (definition->photo_days != 0 ? 4 : 0);
     if (definition->route.order != ROUTE_ORDER_NONE)
         size += route_codec_bytes(&definition->route);
     if (code_given(&definition->join.code))
@@ -286,6 +292,8 @@ static void put_flags(struct writer *writer, const struct definition *definition
         put_u8(writer, further_flags(definition));
     if (play_flags(definition) != 0)
         put_u8(writer, play_flags(definition));
+    if (definition->photo_days != 0)
+        put_u32(writer, definition->photo_days);
 }
 
 static void put_optional(struct writer *writer, const struct definition *definition)
@@ -377,10 +385,11 @@ static enum status take_answers(struct reader *reader, struct definition *defini
 static enum status take_game(struct reader *reader, struct definition *definition,
                              struct treasure *treasure)
 {
-    const uint8_t flags =
-        take_flags(reader, FLAG_TITLE | FLAG_DISPLAY | FLAG_ONE_OF | FLAG_ANSWERS | FLAG_QUESTION);
+    const uint8_t flags = take_flags(reader, FLAG_TITLE | FLAG_DISPLAY | FLAG_ONE_OF |
+                                                 FLAG_ANSWERS | FLAG_QUESTION | FLAG_PHOTO);
     if (flags == 0 || !reader_ok(reader))
         return STATUS_INVALID;
+    treasure->photo = (flags & FLAG_PHOTO) != 0;
     enum status status =
         take_flagged_text(reader, definition, (flags & FLAG_TITLE) != 0, &treasure->title);
     if (status == STATUS_OK)
@@ -495,12 +504,17 @@ static void take_optional(struct reader *reader, struct definition *definition, 
 
 static void take_play_flags(struct reader *reader, struct definition *definition)
 {
-    const uint8_t flags = take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN | FLAG_MATCHER);
+    const uint8_t flags =
+        take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN | FLAG_MATCHER | FLAG_DAYS);
     reader->failed |= flags == 0;
     definition->keep_answers = (flags & FLAG_KEEP) != 0;
     definition->lobby = (flags & FLAG_LOBBY) != 0;
     definition->join.open = (flags & FLAG_OPEN) != 0;
     definition->matcher = (flags & FLAG_MATCHER) != 0 ? MATCHER_SECOND : MATCHER_FIRST;
+    if ((flags & FLAG_DAYS) != 0) {
+        definition->photo_days = take_u32(reader);
+        reader->failed |= definition->photo_days == 0;
+    }
 }
 
 static uint8_t take_further_flags(struct reader *reader, struct definition *definition,

@@ -485,7 +485,8 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
 struct engine_offer {
     uint32_t points;     /* after decay and the costs of their attempts */
     uint32_t tips;       /* taken; an edit may have removed some of them */
-    uint32_t tries_left; /* 0: unlimited */
+    uint32_t tries_left; /* 0: unlimited, or for a photo treasure none */
+    bool rejected;       /* one of their photos was, so they may skip it */
 };
 
 /* Returns the offer, at the stamp `hlc`, of the treasure at index `place` in the active definition;

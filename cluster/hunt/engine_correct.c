@@ -250,6 +250,9 @@ void engine_void(struct engine *engine, struct player *player, uint32_t receipt,
     struct receipt *voided = receipts_modify(&engine->receipts, receipt);
     voided->voided = true;
     player->own &= ~player_bit(voided->treasure);
+    if (player->attempted)
+        attempts_reject_photo(&engine->attempts, players_slot(&engine->players, player),
+                              voided->treasure, voided->seq, player->hunt);
     engine_rescore(engine, player, moment->hlc);
 }
 

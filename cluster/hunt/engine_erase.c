@@ -102,7 +102,7 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
     engine->work +=
         (uint64_t)WORK_VISIT * (known->history + engine_hunt(engine, hunt)->names_count);
     for (uint16_t i = 0; known->attempted && i < engine_hunt(engine, hunt)->names_count; i++)
-        attempts_erase(&engine->attempts, slot, i);
+        attempts_erase(&engine->attempts, slot, i, hunt);
     board_change_id(engine_hunt(engine, hunt)->board, slot, other);
     engine_rank_moved(engine, known);
     names_set(&engine->names, slot, &(struct player_name){""});

@@ -74,7 +74,8 @@ static const struct attempt *find_answer(const struct grant_target *target)
     struct attempts_walk walk =
         attempts_of_player(&target->engine->attempts, target->slot, target->treasure->number);
     const struct attempt *row = attempts_next(&walk);
-    while (row != NULL && (row->kind == ATTEMPT_TIP || row->hlc != target->grant->as_of))
+    while (row != NULL && (row->kind == ATTEMPT_TIP || row->kind == ATTEMPT_PHOTO ||
+                           row->hlc != target->grant->as_of))
         row = attempts_next(&walk);
     return row;
 }

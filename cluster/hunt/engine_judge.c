@@ -247,7 +247,13 @@ static void add_attempt(struct engine *engine, struct player *player,
         .treasure = verdict->tried,
         .kind = verdict->attempt,
     };
-    if (attempt.kind != ATTEMPT_TIP)
+    if (attempt.kind == ATTEMPT_PHOTO)
+        attempt.taken = (struct taken_photo){
+            .photo = judgement->action->photo,
+            .seq = judgement->action->seq,
+            .days = (uint16_t)definition_photo_days(engine_hunt(engine, player->hunt)->definition),
+        };
+    else if (attempt.kind != ATTEMPT_TIP)
         attempt.answer = judgement->action->answer;
     attempts_add(&engine->attempts, &attempt, player->hunt);
     player->attempted = true;
@@ -468,12 +474,16 @@ static void judge(struct engine *engine, struct player *player, const struct act
     engine->work += action_work(hunt->definition, action, history_of(hunt, player));
     if (player != NULL && answer_known_seq(engine, player, action, moment->rules, ret_result))
         return;
-    /* Neither case is recorded in the window, so the same seq may be retried. */
+    /* None of these cases is recorded in the window, so the same seq may be retried. */
     if (player != NULL && player->banned) {
         ret_result->outcome = OUTCOME_ENDED;
         ret_result->why = WHY_BANNED;
     } else if (moment_pauses(moment, action->hunt)) {
         ret_result->why = WHY_PAUSED;
+    } else if (action->request == REQUEST_PHOTO &&
+               !photo_claimable(&action->photo.id, moment->hlc)) {
+        ret_result->outcome = OUTCOME_EXPIRED;
+        ret_result->why = WHY_UPLOAD;
     } else {
         judge_new(engine, player, action, moment, ret_result);
     }

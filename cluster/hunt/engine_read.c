@@ -173,7 +173,9 @@ struct engine_offer engine_offer(const struct engine *engine, uint16_t hunt,
         .points = rules_value(played, treasure, engine->config.epoch_ms, hlc_us(hlc),
                               made.tip_costs + made.wrong_costs),
         .tips = made.tips,
-        .tries_left = question_tries_left(treasure, made.wrong),
+        .tries_left = treasure->photo ? treasure_photos_left(treasure, made.photos)
+                                      : question_tries_left(treasure, made.wrong),
+        .rejected = treasure->photo && made.rejected,
     };
 }
 

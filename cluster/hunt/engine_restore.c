@@ -372,8 +372,20 @@ static bool may_attempt(const struct engine *engine, const struct player *player
         return false;
     if (attempt->kind == ATTEMPT_LATE)
         return engine->rules >= LEVEL_LATE_ANSWERS && !made.late && attempt->cost == 0;
+    if (attempt->kind == ATTEMPT_PHOTO)
+        return engine->rules >= LEVEL_PHOTOS && made.photos < TRIES_MAX && attempt->cost == 0;
     return attempt->kind == ATTEMPT_TIP ? made.tips < TIPS_MAX
                                         : attempt->kind == ATTEMPT_WRONG && made.wrong < TRIES_MAX;
+}
+
+static bool take_photo(struct taken_photo *taken, struct reader *reader)
+{
+    *taken = (struct taken_photo){.seq = take_u32(reader)};
+    taken->days = take_u16(reader);
+    const uint8_t state = take_u8(reader);
+    taken->rejected = state == TAKEN_REJECTED;
+    return reader_ok(reader) && taken->days >= 1 && taken->days <= PHOTO_DAYS_MAX &&
+           (state == TAKEN_KEPT ? photo_decode(&taken->photo, reader) : state <= TAKEN_REJECTED);
 }
 
 static bool take_attempt(struct engine_restore *restore, struct reader *reader)
@@ -386,8 +398,10 @@ static bool take_attempt(struct engine_restore *restore, struct reader *reader)
     attempt.treasure = take_u16(reader);
     attempt.kind = take_u8(reader);
     const uint64_t last = attempts->count > 0 ? attempts->list[attempts->count - 1].hlc : 0;
-    if (!answer_text_decode(&attempt.answer, reader) || attempt.player >= engine->players.count ||
-        attempt.hlc <= last || attempt.hlc > restore->last_hlc || attempt.cost > POINTS_MAX)
+    const bool valid = attempt.kind == ATTEMPT_PHOTO ? take_photo(&attempt.taken, reader)
+                                                     : answer_text_decode(&attempt.answer, reader);
+    if (!valid || attempt.player >= engine->players.count || attempt.hlc <= last ||
+        attempt.hlc > restore->last_hlc || attempt.cost > POINTS_MAX)
         return false;
     struct player *player = &engine->players.records[attempt.player];
     if (!may_attempt(engine, player, &attempt))

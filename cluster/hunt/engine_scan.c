@@ -145,6 +145,26 @@ void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt, bool 
         scan->through = list[at - 1].hlc;
 }
 
+void engine_scan_photos(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        struct engine_scan *scan)
+{
+    const struct attempts *attempts = &engine->attempts;
+    const struct attempt *list = attempts->list;
+    begin(scan);
+    if ((hunt < HUNTS_MAX ? attempts->photos[hunt].count : attempts->photo_count) == 0)
+        return;
+    uint32_t at = engine_seek(&list->hlc, sizeof list[0], attempts->count, scan->from);
+    for (; at < attempts->count && may_continue(scan); at++, scan->looks--) {
+        const struct player *owner = &engine->players.records[list[at].player];
+        if (attempt_has_photo(&list[at]) && (hunt == HUNTS_MAX || owner->hunt == hunt) &&
+            engine_hunt(engine, owner->hunt)->definition != NULL &&
+            (player == NULL || player_id_equal(&owner->id, player)))
+            enter(scan, list[at].hlc, at);
+    }
+    if (at < attempts->count)
+        scan->through = list[at - 1].hlc;
+}
+
 /* A set of treasure numbers. */
 struct marked {
     uint64_t words[TREASURE_NUMBERS_MAX / 64];
@@ -231,4 +251,21 @@ void engine_read_wrong_answer(const struct engine *engine, uint32_t at,
         .answer = attempt->answer,
     };
     (void)engine_name_at(engine, attempt->player, &ret_wrong->name);
+}
+
+void engine_read_photo(const struct engine *engine, uint32_t at, struct engine_photo *ret_photo)
+{
+    CHECK(at < engine->attempts.count);
+    const struct attempt *attempt = &engine->attempts.list[at];
+    const struct player *player = &engine->players.records[attempt->player];
+    *ret_photo = (struct engine_photo){
+        .player = player->id,
+        .banned = player->banned,
+        .treasure = attempt->treasure,
+        .days = attempt->taken.days,
+        .seq = attempt->taken.seq,
+        .instance = engine_hunt(engine, player->hunt)->definition->instance,
+        .photo = attempt->taken.photo,
+    };
+    (void)engine_name_at(engine, attempt->player, &ret_photo->name);
 }

@@ -1,5 +1,5 @@
 /* cluster/hunt/engine_scan.h -- Paginated scans of a range, in log order from any stamp: a hunt's
- * players, a treasure's claims, and a hunt's wrong answers.
+ * players, a treasure's claims, a hunt's wrong answers, and photos.
  *
  * The records are stored in that order, so a scan resumes by binary search, and new records appear
  * at the end. Each call visits a bounded number of records, whatever their total: it may stop
@@ -40,6 +40,11 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
  * of `player` alone unless that is NULL. */
 void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt, bool late,
                                const struct player_id *player, struct engine_scan *scan);
+
+/* The photos of a hunt, or with HUNTS_MAX of every hunt that has not been deleted. `player` is as
+ * above. Banned players' are included. */
+void engine_scan_photos(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        struct engine_scan *scan);
 
 /* A player as the boards counted them before `before`, the first stamp of an epoch. `treasures`
  * lists those found and then those won, each in ascending order. */
@@ -82,5 +87,16 @@ struct engine_wrong_answer {
 };
 void engine_read_wrong_answer(const struct engine *engine, uint32_t at,
                               struct engine_wrong_answer *ret_wrong);
+
+struct engine_photo {
+    struct player_id player;
+    struct player_name name;
+    bool banned;
+    uint16_t treasure, days;
+    uint32_t seq;
+    uint64_t instance; /* of its hunt */
+    struct photo photo;
+};
+void engine_read_photo(const struct engine *engine, uint32_t at, struct engine_photo *ret_photo);
 
 #endif

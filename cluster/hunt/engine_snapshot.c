@@ -342,7 +342,17 @@ static void put_attempt(struct writer *writer, const void *element)
     put_u32(writer, attempt->cost);
     put_u16(writer, attempt->treasure);
     put_u8(writer, attempt->kind);
-    answer_text_encode(&attempt->answer, writer);
+    if (attempt->kind != ATTEMPT_PHOTO) {
+        answer_text_encode(&attempt->answer, writer);
+        return;
+    }
+    put_u32(writer, attempt->taken.seq);
+    put_u16(writer, attempt->taken.days);
+    put_u8(writer, attempt_has_photo(attempt) ? TAKEN_KEPT
+                   : attempt->taken.rejected  ? TAKEN_REJECTED
+                                              : TAKEN_EMPTIED);
+    if (attempt_has_photo(attempt))
+        photo_encode(&attempt->taken.photo, writer);
 }
 
 static void put_element(const struct engine *engine, enum engine_list list, struct writer *writer,

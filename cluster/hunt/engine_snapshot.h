@@ -43,7 +43,9 @@
  * From level 12, and without a length in the head, so that a range without any has no trace of
  * them:
  *
- *   attempt     u64 hlc, u32 player, u32 cost, u16 treasure, u8 kind, text (answer_text_encode)
+ *   attempt     u64 hlc, u32 player, u32 cost, u16 treasure, u8 kind, text (answer_text_encode).
+ *               A photo has instead of the text: u32 seq, u16 days, u8 enum taken_state, and if it
+ *               is kept, the photo (photo_encode)
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H

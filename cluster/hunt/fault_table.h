@@ -136,6 +136,8 @@ FAULT_1(over_quota, number, "must be at most {max} in this hunt")
 FAULT_1(over_quota__no_join, number, "is required in this hunt, with a `max` of at most {max}")
 FAULT_1(over_quota__no_max, number, "is required in this hunt, and must be at most {max}")
 FAULT_0(not_for_organisers, "is not allowed in a hunt with an organiser")
+FAULT_0(no_photo_quota, "cannot have a photo task, because the organiser's link has no space for photos: ask the administrator for a new link")
+FAULT_0(photo_needs_rerun, "cannot have a photo task in a hunt that an early release created: run the hunt again, or copy it")
 
 /* Warnings. */
 FAULT_0(cut_by_comment, "ends at the #, which starts a comment: quote the text if the # is part of it")

@@ -85,6 +85,10 @@ const struct hunt_key hunt_keys[] = {
     {"keep_answers", KEY_FLAG, FIELD(keep_answers), .level = LEVEL_QUESTIONS, .pass = 2,
      .summary = "answers   wrong answers are kept for the organiser",
      .help = "Keeps [wrong answers](#wrong-answers) for the organiser, and says so to players."},
+    {"photo_days", KEY_NUMBER, FIELD(photo_days), RANGE(1, PHOTO_DAYS_MAX), .level = LEVEL_PHOTOS,
+     .pass = 1, .summary = "photos    are kept for {} days",
+     .help = "How long [photos](#photo-tasks) are kept, instead of 30 days. A change affects later "
+             "photos only."},
     {"reactions", KEY_LIST, MARKER(emoji_count), .max = EMOJI_MAX, .schema = "Emoji",
      .always = true, .pass = 2,
      .help = "The emoji that players may send each other. U+FE0F is ignored in comparisons."},
@@ -153,8 +157,8 @@ const struct hunt_key treasure_keys[] = {
      .help = "The name of a group of 2 to 16 treasures, of which [each player gets "
              "one](#personal-routes)."},
     {"at", KEY_OTHER, .schema = "DisplayPoint", .pass = 1,
-     .help = "The position, required unless there is a `code` or `answers`. Degrees are stored to "
-             "seven decimal places, about a centimetre."},
+     .help = "The position, required unless there is a `code`, `answers` or `photo`. Degrees are "
+             "stored to seven decimal places, about a centimetre."},
     {"radius", KEY_NUMBER, FIELD(radius), RANGE(RADIUS_MIN, RADIUS_MAX), .pass = 1,
      .help = "In units or metres, and required with `at`. Outdoors, a phone's position is off by 5 "
              "to 30 m."},
@@ -193,10 +197,14 @@ const struct hunt_key treasure_keys[] = {
     {"tolerance", KEY_DECIMAL, FIELD(tolerance), .max = TOLERANCE_KEY_MAX, .level = LEVEL_QUESTIONS,
      .help = "The largest accepted difference from an answer that is a number. It requires `match` "
              "to be `auto` or `typos`."},
+    {"photo", KEY_FLAG, FIELD(photo), .level = LEVEL_PHOTOS,
+     .help = "The player finds it by [sending a photo](#photo-tasks). It requires `join`. Not with "
+             "`code`, `answers`, `supply` or `taps`."},
     {"tries", KEY_NUMBER, FIELD(tries), RANGE(1, TRIES_MAX), .level = LEVEL_QUESTIONS,
      .help = "After this many different wrong answers, the question is "
              "[failed](#multiple-choice-and-tries), for 0 points. `choices` without `wrong_cost` "
-             "implies 1. Not with `supply`."},
+             "implies 1. Not with `supply`. With `photo`: the photos that a player may send, "
+             "instead of 3."},
     {"wrong_cost", KEY_NUMBER, FIELD(wrong_cost), RANGE(1, POINTS_MAX), .level = LEVEL_QUESTIONS,
      .help = "Each different wrong answer, up to 8, lowers its value to that player by this much."},
     {"points", KEY_NUMBER, FIELD(points), .max = POINTS_MAX, .required = true, .pass = 1,

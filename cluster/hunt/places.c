@@ -63,7 +63,7 @@ static uint16_t indexed_codes(const struct treasure *treasure)
 static bool is_named(const struct definition *definition, const struct treasure *treasure)
 {
     return question_needs_name(treasure) || treasure->tip_count > 0 || treasure->skip ||
-           (definition->keep_answers && treasure->answer_count > 0);
+           treasure->photo || (definition->keep_answers && treasure->answer_count > 0);
 }
 
 static uint32_t count_named(const struct definition *definition)
@@ -86,7 +86,7 @@ static uint32_t count_uncoded(const struct definition *definition)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < definition->treasure_count; i++)
-        count += !treasure_needs_code(&definition->treasures[i]);
+        count += treasure_found_by_place(&definition->treasures[i]);
     return count;
 }
 
@@ -109,7 +109,7 @@ static void fill_sites(struct places *places, const struct definition *definitio
             places->sites[places->count + named] = site;
             places->hashes[named++] = action_name_hash(&treasure->id);
         }
-        if (treasure_needs_code(treasure))
+        if (!treasure_found_by_place(treasure))
             continue;
         places->sites[open++] = site;
         if (site.reach > places->widest)
@@ -186,7 +186,7 @@ static const void *intern_key(struct intern_pool *pool, const struct definition 
             .radius = treasure->radius,
             .plane = (uint16_t)definition->plane,
         };
-        if (!treasure_needs_code(treasure))
+        if (treasure_found_by_place(treasure))
             keys[count++] = key;
         while (key.code_number < indexed_codes(treasure)) {
             key.code = code_hash(treasure_code(treasure, key.code_number++));

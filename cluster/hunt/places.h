@@ -5,7 +5,8 @@
  *
  * Treasures with a code or answers are kept separately: a claim with a code matches only the
  * treasure with that code, and a claim without one matches none of them. A third list has those
- * that a claim can name. A question that needs a name (question.h) is only there. */
+ * that a claim can name. A photo treasure, or a question that needs a name (question.h), is only
+ * there. */
 #ifndef CAIRN_CLUSTER_HUNT_PLACES_H
 #define CAIRN_CLUSTER_HUNT_PLACES_H
 
@@ -50,9 +51,9 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit);
 bool places_coded(const struct places *places, const struct code *code, const struct spot *spot,
                   struct places_hit *ret_hit);
 
-/* Finds the treasure with this action_name_hash(), if the name matters to it: it has tips, `skip`
- * or a question that needs a name, or its wrong answers are kept. Otherwise like places_coded(),
- * but with `anywhere`, any position will do. */
+/* Finds the treasure with this action_name_hash(), if the name matters to it: it has tips, `skip`,
+ * `photo` or a question that needs a name, or its wrong answers are kept. Otherwise like
+ * places_coded(), but with `anywhere`, any position will do. */
 bool places_named(const struct places *places, uint64_t name, const struct spot *spot,
                   bool anywhere, struct places_hit *ret_hit);
 

@@ -328,7 +328,7 @@ bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim)
     const struct spot spot = geo_spot(hunt->definition->plane, claim->x, claim->y);
     const struct spot *here = claim->placeless ? NULL : &spot;
     struct places_hit hit;
-    if (action_asks_for_help(claim))
+    if (action_asks_for_help(claim) || claim->request == REQUEST_PHOTO)
         return false;
     if (claim->request == REQUEST_ANSWER &&
         places_named(hunt->places, claim->treasure, here, false, &hit) &&
@@ -456,7 +456,10 @@ static void judge_help(const struct trial *trial, const struct rules_candidate *
 {
     const struct treasure *treasure = &trial->hunt->definition->treasures[named->place];
     const bool skips = trial->action->request == REQUEST_SKIP;
-    if (skips ? !treasure->skip : treasure->tip_count == 0)
+    /* A rejected photo must not block a route. */
+    const bool may_skip =
+        treasure->skip || (treasure->photo && attempts_of(trial, treasure, NULL).rejected);
+    if (skips ? !may_skip : treasure->tip_count == 0)
         return;
     if (named->class != CLASS_FREE) {
         judge_candidate(trial, named, verdict);
@@ -533,6 +536,8 @@ __attribute__((noinline)) static bool judge_named(const struct trial *trial,
     const struct treasure *treasure = &trial->hunt->definition->treasures[named.place];
     if (asks)
         judge_help(trial, &named, verdict);
+    else if (treasure->photo)
+        return true;
     else if (named.class == CLASS_FREE && treasure->answer_count > 0)
         judge_answer(trial, &named, verdict);
     else if (question_needs_name(treasure))
@@ -542,12 +547,37 @@ __attribute__((noinline)) static bool judge_named(const struct trial *trial,
     return true;
 }
 
+/* Rules 7 and 9 for a photo. Other finds overtake its upload, so it has no part in the speed
+ * check. */
+__attribute__((noinline)) static void judge_photo(const struct trial *trial,
+                                                  const struct spot *spot, struct verdict *verdict)
+{
+    struct rules_candidate named = named_candidate(trial, spot);
+    const struct treasure *treasure = &trial->hunt->definition->treasures[named.place];
+    if (!treasure->photo)
+        named.class = CLASS_NONE;
+    else if (named.class == CLASS_FREE &&
+             treasure_photos_left(treasure, attempts_of(trial, treasure, NULL).photos) == 0)
+        named.class = CLASS_CLOSED;
+    judge_candidate(trial, &named, verdict);
+    verdict->moves = false;
+    if (verdict->outcome != OUTCOME_FOUND)
+        return;
+    verdict->needs_row = true;
+    verdict->attempt = ATTEMPT_PHOTO;
+    verdict->tried = treasure->number;
+}
+
 /* Rules 6 to 9. */
 static void judge_claim(const struct trial *trial, struct verdict *verdict)
 {
     const struct definition *definition = trial->hunt->definition;
     const struct spot spot = geo_spot(definition->plane, trial->action->x, trial->action->y);
     const struct spot *here = trial->action->placeless ? NULL : &spot;
+    if (trial->action->request == REQUEST_PHOTO) {
+        judge_photo(trial, here, verdict);
+        return;
+    }
     if (here != NULL && is_too_fast(trial, verdict->pace_us, here)) {
         verdict->outcome = OUTCOME_TOO_FAST;
         return;

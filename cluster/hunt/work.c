@@ -79,7 +79,7 @@ static uint32_t scan_work(const struct definition *definition)
     uint32_t count = 0, widest = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        if (treasure_needs_code(treasure))
+        if (!treasure_found_by_place(treasure))
             continue;
         sites[count++] = (struct work_site){
             geo_spot(definition->plane, treasure->x, treasure->y).first, candidate_work(treasure)};

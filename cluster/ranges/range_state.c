@@ -8,6 +8,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/summary_codec.h"
+#include "cluster/hunt/engine_photos.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_closing.h"
 #include "cluster/ranges/range_player_commands.h"
@@ -120,6 +121,10 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
     range_frozen_closed(&state->frozen, summary);
 
     engine_close_epoch(state->engine);
+    const uint64_t end_ms = (through + 1) * state->epoch_ms;
+    if (end_ms / PHOTO_EXPIRY_PERIOD_MS !=
+        state->open_epoch * state->epoch_ms / PHOTO_EXPIRY_PERIOD_MS)
+        engine_expire_photos(state->engine, end_ms);
     range_ended_closed(&state->ended, state->graveyard.open);
     state->open_epoch = through + 1;
     const uint64_t digest =
@@ -156,8 +161,8 @@ uint64_t range_state_stamp(const struct range_state *state, uint64_t stamp, uint
     return base;
 }
 
-/* Decodes a record's actions and returns their count, or 0 if they are malformed. Codes and named
- * claims are invalid below their levels, where older programs cannot decode them. */
+/* Decodes a record's actions and returns their count, or 0 if they are malformed. Codes, named
+ * claims and photos are invalid below their levels, where older programs cannot decode them. */
 static uint32_t decode_actions(const struct record *record, uint32_t rules, struct action *actions)
 {
     struct reader reader;
@@ -165,7 +170,8 @@ static uint32_t decode_actions(const struct record *record, uint32_t rules, stru
     for (uint32_t i = 0; i < record->count; i++) {
         if (!action_decode(&actions[i], &reader) ||
             (rules < LEVEL_CODES && code_given(&actions[i].code)) ||
-            (rules < LEVEL_QUESTIONS && actions[i].request != REQUEST_NONE))
+            (rules < LEVEL_QUESTIONS && actions[i].request != REQUEST_NONE) ||
+            (rules < LEVEL_PHOTOS && actions[i].request == REQUEST_PHOTO))
             return 0;
     }
     return reader_done(&reader) ? record->count : 0;

@@ -50,10 +50,12 @@ static size_t uploaded_bytes(const struct definition *definition)
     return definition_bytes(&uploaded);
 }
 
-void hunt_organiser_check_join(const struct definition *definition, uint32_t players_max,
-                               struct definition_faults *faults)
+void hunt_organiser_check_quotas(const struct definition *definition,
+                                 const struct organiser *organiser,
+                                 struct definition_faults *faults)
 {
     const struct entrance *join = &definition->join;
+    const uint32_t players_max = organiser->players_max;
     if (!code_given(&join->code))
         definition_fault(faults, "join", fault_over_quota__no_join(players_max));
     else if (join->max == 0)
@@ -62,6 +64,8 @@ void hunt_organiser_check_join(const struct definition *definition, uint32_t pla
         definition_fault(faults, "join.max", fault_over_quota(players_max));
     if (join->reuse)
         definition_fault(faults, "join.reuse", fault_not_for_organisers());
+    if (organiser->photos_mib == 0 && definition_has_photos(definition))
+        definition_fault(faults, "treasures", fault_no_photo_quota());
 }
 
 void hunt_organiser_check_size(const struct definition *definition,
@@ -74,23 +78,23 @@ void hunt_organiser_check_size(const struct definition *definition,
                                                          (int64_t)((bytes + 1023) >> 10)));
 }
 
-static void check_version(const struct hunt_version *version, uint32_t players_max,
+static void check_version(const struct hunt_version *version, const struct organiser *organiser,
                           struct definition_faults *faults)
 {
     if (version == NULL || version->definition == NULL)
         return;
-    hunt_organiser_check_join(version->definition, players_max, faults);
+    hunt_organiser_check_quotas(version->definition, organiser, faults);
     hunt_organiser_check_size(version->definition, faults);
 }
 
 /* Older versions do not matter: joining follows the newest active one as soon as it is decided. */
-void hunt_organiser_check(const struct hunt *hunt, uint32_t players_max,
+void hunt_organiser_check(const struct hunt *hunt, const struct organiser *organiser,
                           struct definition_faults *faults)
 {
     const uint32_t before = faults->count;
-    check_version(hunt_newest_active(hunt), players_max, faults);
+    check_version(hunt_newest_active(hunt), organiser, faults);
     if (faults->count == before)
-        check_version(hunt_undecided(hunt), players_max, faults);
+        check_version(hunt_undecided(hunt), organiser, faults);
 }
 
 enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record)
@@ -103,10 +107,11 @@ enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record)
     struct organiser organiser;
     reader_init(&reader, record->body, record->body_bytes);
     if (!organiser_decode(&organiser, &reader) || !reader_done(&reader) ||
-        hunt_newest_active(hunt) == NULL)
+        hunt_newest_active(hunt) == NULL ||
+        (organiser.photos_mib != 0 && record->rules < LEVEL_PHOTOS))
         return STATUS_INVALID;
     struct definition_faults faults = {0};
-    hunt_organiser_check(hunt, organiser.players_max, &faults);
+    hunt_organiser_check(hunt, &organiser, &faults);
     if (faults.count > 0)
         return STATUS_CONFLICT;
     hunt->organiser = organiser;

@@ -7,7 +7,8 @@
  *
  *   - `join.max` is within the quota. Without `join`, any claim would create a player.
  *   - `join.reuse` is off, because banned and erased players still take memory.
- *   - The encoding has at most ORGANISER_HUNT_BYTES_MAX. */
+ *   - The encoding has at most ORGANISER_HUNT_BYTES_MAX.
+ *   - There is no photo treasure without a quota for photos. */
 #ifndef CAIRN_CLUSTER_SYSTEM_HUNT_ORGANISER_H
 #define CAIRN_CLUSTER_SYSTEM_HUNT_ORGANISER_H
 
@@ -58,9 +59,9 @@ uint64_t organisers_players_max(const struct system_state *state);
  * and never creates one. */
 bool hunt_organiser_matches(const struct hunt *hunt, const uint8_t hash[ORGANISER_HASH_BYTES]);
 
-/* Lists every fault for which ORGANISER with this quota would get STATUS_CONFLICT: those of the
+/* Lists every fault for which ORGANISER with these quotas would get STATUS_CONFLICT: those of the
  * newest active version, or else those of the undecided one. */
-void hunt_organiser_check(const struct hunt *hunt, uint32_t players_max,
+void hunt_organiser_check(const struct hunt *hunt, const struct organiser *organiser,
                           struct definition_faults *faults);
 
 #endif

@@ -149,14 +149,18 @@ void system_state_check(const struct system_state *state, const struct definitio
     const struct definition_feature news = definition_feature(definition);
     if (hunt != NULL && hunt->organiser.players_max != 0) {
         hunt_organiser_check_size(definition, faults);
-        hunt_organiser_check_join(definition, hunt->organiser.players_max, faults);
+        hunt_organiser_check_quotas(definition, &hunt->organiser, faults);
     }
     if (definition_rules(definition) > state->rules)
         definition_fault(faults, news.field,
                          fault_needs_level(news.what, definition_rules(definition), state->rules));
     const struct hunt_version *before = version_before(hunt);
-    if (before != NULL && before->definition != NULL)
-        definition_check_change(before->definition, definition, &hunt->names, state->rules, faults);
+    if (before == NULL || before->definition == NULL)
+        return;
+    definition_check_change(before->definition, definition, &hunt->names, state->rules, faults);
+    /* The store files photos under the instance. */
+    if (before->definition->instance == 0 && definition_has_photos(definition))
+        definition_fault(faults, "treasures", fault_photo_needs_rerun());
 }
 
 static enum status define_allowed(const struct system_state *state,

@@ -18,7 +18,7 @@
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
-     4 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES +                 \
+     4 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES_MAX +             \
      HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + 2 * (TREASURE_NUMBERS_MAX * 8 + 8))
 
 /* Member fields added by level 3. */

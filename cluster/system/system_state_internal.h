@@ -93,8 +93,9 @@ void hunt_files_clear(struct hunt_files *files);
 enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record);
 /* Report violations of an organiser's limits (hunt_organiser.h). Only a definition that has passed
  * definition_check() has a size. */
-void hunt_organiser_check_join(const struct definition *definition, uint32_t players_max,
-                               struct definition_faults *faults);
+void hunt_organiser_check_quotas(const struct definition *definition,
+                                 const struct organiser *organiser,
+                                 struct definition_faults *faults);
 void hunt_organiser_check_size(const struct definition *definition,
                                struct definition_faults *faults);
 

@@ -9,6 +9,7 @@ cairn_sources(cairn_cluster
     hunt_event.c
     live_settings.c
     organiser.c
+    photo.c
     player_command.c
     record.c
     result.c

@@ -17,8 +17,9 @@
  *            form 2, reaction: to, 16 bytes; u8 length of the emoji; its bytes
  *            form 3, claim with a code: i32 x, i32 y, the code (code_encode)
  *            form 4, claim with a code and no position: the code
- *            form 5, named claim: u64 treasure, u8 request; for a tip: u8 which; for an answer: u8
- *                    placeless, else i32 x and i32 y, the code, the text (answer_text_encode)
+ *            form 5, named claim: u64 treasure, u8 request; for a tip: u8 which; for an answer or a
+ *                    photo: u8 placeless, else i32 x and i32 y; then for an answer the code and the
+ *                    text (answer_text_encode), or the photo (photo_encode)
  *
  * Forms 3 and 4 are valid from LEVEL_CODES and form 5 from LEVEL_QUESTIONS, and are never written
  * before.
@@ -34,6 +35,7 @@ _Static_assert(HEADER_BYTES + 8 + 1 + 1 + CLAIM_BYTES + 1 + CODE_LENGTH_MAX + 1 
                        ANSWER_TEXT_BYTES_MAX <=
                    ACTION_BYTES_MAX,
                "an answer fits");
+_Static_assert(PHOTO_ENCODED_BYTES <= ANSWER_TEXT_BYTES_MAX, "a photo fits");
 _Static_assert(HEADER_BYTES + 16 + 1 + EMOJI_BYTES_MAX <= ACTION_BYTES_MAX, "a reaction fits");
 
 bool emoji_equal(const struct emoji *a, const struct emoji *b)
@@ -103,10 +105,22 @@ __attribute__((noinline)) static uint64_t help_content(const struct action *acti
     return hash_chain(ACTION_CLAIM, bytes, sizeof bytes);
 }
 
+__attribute__((noinline)) static uint64_t photo_content(const struct action *action)
+{
+    uint8_t bytes[25 + PHOTO_HASH_BYTES];
+    store_u64(bytes, action->treasure);
+    store_u64(bytes + 8, (uint64_t)action->time_ms);
+    store_u32(bytes + 16, (uint32_t)action->x);
+    store_u32(bytes + 20, (uint32_t)action->y);
+    bytes[24] = action->placeless;
+    memcpy(bytes + 25, photo_hash(&action->photo.id), PHOTO_HASH_BYTES);
+    return hash_chain(ACTION_CLAIM, bytes, sizeof bytes);
+}
+
 uint64_t action_content(const struct action *action)
 {
-    if (action_asks_for_help(action))
-        return help_content(action);
+    if (action->request > REQUEST_ANSWER)
+        return action->request == REQUEST_PHOTO ? photo_content(action) : help_content(action);
     if (action->kind == ACTION_CLAIM && code_given(&action->code))
         return code_content(action);
     if (action->kind == ACTION_CLAIM) {
@@ -141,12 +155,16 @@ static void encode_named(const struct action *action, struct writer *writer)
     put_u8(writer, action->request);
     if (action->request == REQUEST_TIP)
         put_u8(writer, action->tip);
-    if (action->request != REQUEST_ANSWER)
+    if (action_asks_for_help(action))
         return;
     put_u8(writer, action->placeless);
     if (!action->placeless) {
         put_i32(writer, action->x);
         put_i32(writer, action->y);
+    }
+    if (action->request == REQUEST_PHOTO) {
+        photo_encode(&action->photo, writer);
+        return;
     }
     code_encode(&action->code, writer);
     answer_text_encode(&action->answer, writer);
@@ -216,7 +234,7 @@ static bool decode_reaction(struct action *action, struct reader *reader)
     return emoji_decode(&action->emoji, reader);
 }
 
-static bool decode_answer(struct action *action, struct reader *reader)
+static bool decode_optional_position(struct action *action, struct reader *reader)
 {
     const uint8_t placeless = take_u8(reader);
     action->placeless = placeless != 0;
@@ -224,8 +242,7 @@ static bool decode_answer(struct action *action, struct reader *reader)
         action->x = take_i32(reader);
         action->y = take_i32(reader);
     }
-    return placeless <= 1 && action->x >= -COORDINATE_MAX && action->y >= -COORDINATE_MAX &&
-           code_decode(&action->code, reader) && answer_text_decode(&action->answer, reader);
+    return placeless <= 1 && action->x >= -COORDINATE_MAX && action->y >= -COORDINATE_MAX;
 }
 
 static bool decode_named(struct action *action, struct reader *reader)
@@ -233,7 +250,10 @@ static bool decode_named(struct action *action, struct reader *reader)
     action->treasure = take_u64(reader);
     action->request = take_u8(reader);
     if (action->request == REQUEST_ANSWER)
-        return decode_answer(action, reader);
+        return decode_optional_position(action, reader) && code_decode(&action->code, reader) &&
+               answer_text_decode(&action->answer, reader);
+    if (action->request == REQUEST_PHOTO)
+        return decode_optional_position(action, reader) && photo_decode(&action->photo, reader);
     action->placeless = true;
     if (action->request != REQUEST_TIP)
         return action->request == REQUEST_SKIP;

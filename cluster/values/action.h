@@ -11,6 +11,7 @@
 #include "cluster/base/ids.h"
 #include "cluster/values/answer_text.h"
 #include "cluster/values/code.h"
+#include "cluster/values/photo.h"
 
 enum action_kind {
     ACTION_CLAIM = 1,
@@ -39,6 +40,7 @@ enum claim_request {
     REQUEST_ANSWER = 1, /* with the answer's code and text, and perhaps a position */
     REQUEST_SKIP = 2,   /* this and a tip are `placeless`, and have no code */
     REQUEST_TIP = 3,
+    REQUEST_PHOTO = 4, /* with the photo, and perhaps a position; requires LEVEL_PHOTOS */
 };
 
 struct action {
@@ -58,9 +60,12 @@ struct action {
     uint8_t tip;      /* REQUEST_TIP: from 1 to TIPS_MAX */
 
     union {
-        struct {                       /* claims with a request */
-            uint64_t treasure;         /* action_name_hash() of its id */
-            struct answer_text answer; /* REQUEST_ANSWER */
+        struct {               /* claims with a request */
+            uint64_t treasure; /* action_name_hash() of its id */
+            union {
+                struct answer_text answer; /* REQUEST_ANSWER */
+                struct photo photo;        /* REQUEST_PHOTO */
+            };
         };
         struct { /* reactions */
             struct player_id to;
@@ -75,12 +80,13 @@ uint64_t action_name_hash(const struct name *treasure);
 /* Returns true for a tip or a skip. */
 static inline bool action_asks_for_help(const struct action *action)
 {
-    return action->request > REQUEST_ANSWER;
+    return action->request == REQUEST_SKIP || action->request == REQUEST_TIP;
 }
 
 /* Hashes the fields that distinguish a retry from a conflicting use of the same (player, seq):
  * kind, client time, and either position and code, treasure and request, or recipient and emoji. An
- * answer counts by its code alone, so its retry is recognised across the rise in level. */
+ * answer counts by its code alone, so its retry is recognised across the rise in level. A
+ * photo counts by its hash, so the retry may name another upload of it. */
 uint64_t action_content(const struct action *action);
 
 /* Writes the canonical encoding used in log records, which includes the hunt. */

@@ -109,5 +109,6 @@
 #define LEVEL_TEAM_CODES     13 /* typed codes for players; rows of players have the generation */
 #define LEVEL_DESK           13 /* desk tokens */
 #define LEVEL_KEPT_TEAMS     13 /* a player of an earlier run joins under the same id */
+#define LEVEL_PHOTOS         13 /* photo treasures and claims, their lists and quotas; `link` */
 
 #endif

@@ -1,8 +1,8 @@
-/* cluster/values/organiser.h -- A hunt's organiser: the hash of their token, and their player quota
+/* cluster/values/organiser.h -- A hunt's organiser: the hash of their token, and their quotas
  * (LEVEL_ORGANISERS).
  *
- * It is encoded as u32 `players_max` and the 32 bytes of the hash. The token itself never reaches
- * the core. */
+ * It is encoded as u32 `players_max` and the 32 bytes of the hash, and from LEVEL_PHOTOS on u32
+ * `photos_mib` unless that is 0. The token itself never reaches the core. */
 #ifndef CAIRN_CLUSTER_VALUES_ORGANISER_H
 #define CAIRN_CLUSTER_VALUES_ORGANISER_H
 
@@ -12,11 +12,13 @@
 #include "cluster/base/bytes.h"
 
 #define ORGANISER_HASH_BYTES 32
-#define ORGANISER_BYTES      (4 + ORGANISER_HASH_BYTES)
+#define ORGANISER_BYTES      (4 + ORGANISER_HASH_BYTES) /* without `photos_mib` */
+#define ORGANISER_BYTES_MAX  (ORGANISER_BYTES + 4)
 
 struct organiser {
     uint32_t players_max; /* the highest `join.max`: 1 to PLAYERS_MAX_LIMIT; 0: no organiser */
     uint8_t token_hash[ORGANISER_HASH_BYTES]; /* SHA-256 */
+    uint32_t photos_mib; /* the space for photos; 0: the hunt cannot have photo treasures */
 };
 
 /* The limits on an organiser's requests to the system group (step/hunts/organiser_limits.h). */
@@ -30,7 +32,8 @@ enum organiser_limit {
 };
 
 void organiser_encode(const struct organiser *organiser, struct writer *writer);
-/* Returns false, changing nothing, if the input is too short or the quota is out of range. */
+/* Reads to the end of the input. Returns false, changing nothing, if that is too short or a quota
+ * is out of range. */
 bool organiser_decode(struct organiser *ret_organiser, struct reader *reader);
 
 #endif

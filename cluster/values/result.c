@@ -7,7 +7,8 @@ const char *why_name(enum why why)
     static const char *const names[WHY_COUNT] = {[WHY_PAUSED] = "paused",
                                                  [WHY_BANNED] = "banned",
                                                  [WHY_TOKEN] = "token",
-                                                 [WHY_NOT_A_NUMBER] = "not_a_number"};
+                                                 [WHY_NOT_A_NUMBER] = "not_a_number",
+                                                 [WHY_UPLOAD] = "upload"};
     CHECK(why < WHY_COUNT);
     return names[why];
 }

@@ -18,6 +18,7 @@ enum why {
     WHY_TOKEN = 3, /* invalid: the token is not the player's current one. The client's whole request
                     * is rejected */
     WHY_NOT_A_NUMBER = 4, /* nothing: it cost no try. Unlike the others, it consumes the seq */
+    WHY_UPLOAD = 5,       /* expired: the photo must be uploaded again (photo_claimable()) */
     WHY_COUNT,
 };
 

@@ -30,13 +30,14 @@ static enum status read_after(struct section *section)
     return section_copy_text(section, "after", AFTER_BYTES_MAX, &treasure->after);
 }
 
-/* A treasure with a code or answers needs no place, and without a place it has no radius. */
+/* A treasure with a code, answers or a photo needs no place, and without a place it has no radius.
+ */
 static enum status read_place(struct section *section)
 {
     struct treasure *treasure = section->owner;
     struct section at;
     treasure->placeless = (section_has(section, "code") || section_has(section, "answers") ||
-                           section_has(section, "choices")) &&
+                           section_has(section, "choices") || treasure->photo) &&
                           !section_has(section, "at");
     if (!treasure->placeless) {
         section_require(section, "at");

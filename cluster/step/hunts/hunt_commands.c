@@ -68,12 +68,16 @@ static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_com
 }
 
 /* Encodes the body of ORGANISER into the turn's arena. */
-static const uint8_t *encode_organiser(struct cluster *cluster, const struct organiser *organiser)
+static const uint8_t *encode_organiser(struct cluster *cluster, struct organiser organiser,
+                                       size_t *ret_bytes)
 {
     struct writer writer;
-    uint8_t *body = arena_take(&cluster->arena, ORGANISER_BYTES);
-    writer_init(&writer, body, ORGANISER_BYTES);
-    organiser_encode(organiser, &writer);
+    uint8_t *body = arena_take(&cluster->arena, ORGANISER_BYTES_MAX);
+    writer_init(&writer, body, ORGANISER_BYTES_MAX);
+    if (cluster_level(cluster) < LEVEL_PHOTOS)
+        organiser.photos_mib = 0;
+    organiser_encode(&organiser, &writer);
+    *ret_bytes = writer.used;
     return body;
 }
 
@@ -166,8 +170,7 @@ static void propose_command(struct cluster *cluster, const struct hunt *hunt,
         break;
     case HUNT_SET_ORGANISER:
         record.kind = RECORD_ORGANISER;
-        record.body = encode_organiser(cluster, &command->organiser);
-        record.body_bytes = ORGANISER_BYTES;
+        record.body = encode_organiser(cluster, command->organiser, &record.body_bytes);
         break;
     case HUNT_REVOKE_ORGANISER:
         record.kind = RECORD_ORGANISER;

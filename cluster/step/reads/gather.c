@@ -10,7 +10,7 @@
 static bool is_list(const struct query *query)
 {
     return query->kind == QUERY_PLAYERS || query->kind == QUERY_FINDERS ||
-           query->kind == QUERY_WRONG_ANSWERS;
+           query->kind == QUERY_WRONG_ANSWERS || query->kind == QUERY_PHOTOS;
 }
 
 bool gather_init(struct scatter *scatter)
@@ -82,6 +82,7 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
+    case ASK_PHOTOS:
         lines_take(&scatter->lines, response);
         return;
     case ASK_EVENTS:

@@ -132,6 +132,7 @@ static struct open_treasure *describe_open(struct cluster *cluster,
             .points = offer.points,
             .tips = offer.tips,
             .tries_left = offer.tries_left,
+            .rejected = offer.rejected,
             .supply_left = engine_left(engine, places->hunt, treasure->number),
             .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
         };

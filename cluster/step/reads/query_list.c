@@ -18,8 +18,11 @@ size_t lines_bytes(uint32_t capacity)
 void lines_init(struct lines *lines, uint32_t capacity, void *memory)
 {
     struct list_line *list = memory;
-    *lines = (struct lines){
-        .capacity = capacity, .list = list, .spare = list + capacity, .through = LIST_END};
+    *lines = (struct lines){.capacity = capacity,
+                            .list = list,
+                            .spare = list + capacity,
+                            .through = LIST_END,
+                            .applied = UINT64_MAX};
     lines->treasures = (uint16_t *)(void *)(list + 2 * (size_t)capacity);
     lines->spare_treasures = lines->treasures + LIST_TREASURES_MAX;
 }
@@ -80,12 +83,17 @@ void lines_take(struct lines *lines, const struct query_reply_message *response)
 {
     lines->through = earlier(lines->through, response->through);
     lines->full |= response->full;
+    if (response->applied < lines->applied)
+        lines->applied = response->applied;
     lines_merge(lines, response->lines, response->line_count);
 }
 
 struct list_answer lines_page(const struct lines *lines, uint32_t limit)
 {
-    struct list_answer page = {.lines = lines->list, .next = lines->through, .full = lines->full};
+    struct list_answer page = {.lines = lines->list,
+                               .next = lines->through,
+                               .full = lines->full,
+                               .applied = lines->applied};
     while (page.count < limit && page.count < lines->count &&
            !list_place_before(&lines->through, &lines->list[page.count].place))
         page.count++;
@@ -119,6 +127,9 @@ static void scan_range(const struct cluster *cluster, const struct query_message
         engine_scan_players(engine, ask->hunt, scan);
     else if (ask->kind == ASK_FINDERS)
         engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
+    else if (ask->kind == ASK_PHOTOS)
+        engine_scan_photos(engine, ask->every_hunt ? HUNTS_MAX : ask->hunt,
+                           ask->one_player ? &ask->player : NULL, scan);
     else
         engine_scan_wrong_answers(engine, ask->hunt, ask->late,
                                   ask->one_player ? &ask->player : NULL, scan);
@@ -248,6 +259,34 @@ static void read_wrong_answers(const struct cluster *cluster, struct lines *line
     }
 }
 
+static void read_photos(const struct cluster *cluster, struct lines *lines)
+{
+    for (uint32_t i = 0; i < lines->count; i++) {
+        struct list_line *line = &lines->list[i];
+        struct engine_photo row;
+        engine_read_photo(engine_of(cluster, line->place.range), line->seq, &row);
+        *line = (struct list_line){.place = line->place,
+                                   .player = row.player,
+                                   .name = row.name,
+                                   .banned = row.banned,
+                                   .seq = row.seq,
+                                   .treasure = row.treasure,
+                                   .photo = row.photo,
+                                   .photo_days = row.days,
+                                   .instance = row.instance};
+    }
+}
+
+static uint64_t lowest_applied(const struct cluster *cluster, struct range_set left)
+{
+    uint64_t lowest = UINT64_MAX;
+    for (uint32_t range = 0; range_set_take(&left, &range);) {
+        const uint64_t applied = range_state_last_hlc(cluster->range_replicas[range]->state);
+        lowest = applied < lowest ? applied : lowest;
+    }
+    return lowest;
+}
+
 static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, struct range_set left)
 {
     for (uint32_t range = 0; range_set_take(&left, &range);) {
@@ -279,8 +318,12 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
         read_players(cluster, ask, &lines);
     else if (ask->kind == ASK_FINDERS)
         read_finders(cluster, &lines);
+    else if (ask->kind == ASK_PHOTOS)
+        read_photos(cluster, &lines);
     else
         read_wrong_answers(cluster, &lines);
+    if (ask->kind == ASK_PHOTOS)
+        response->applied = lowest_applied(cluster, response->ranges);
     response->lines = lines.list;
     response->line_count = lines.count;
     response->through = lines.through;

@@ -1,5 +1,5 @@
-/* cluster/step/reads/query_list.h -- The lists of players, finders and wrong answers, in stamp
- * order: reading local ranges and merging the nodes' responses. */
+/* cluster/step/reads/query_list.h -- The lists of players, finders, wrong answers and photos, in
+ * stamp order: reading local ranges and merging the nodes' responses. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_LIST_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_LIST_H
 
@@ -17,6 +17,7 @@ struct lines {
     uint16_t *treasures, *spare_treasures; /* LIST_TREASURES_MAX each; rows point into them */
     struct list_place through;             /* the list is complete up to here */
     bool full;                             /* as in list_answer */
+    uint64_t applied;                      /* likewise */
 };
 
 /* The caller provides the memory, aligned for any type. */

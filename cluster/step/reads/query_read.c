@@ -256,6 +256,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
+    case ASK_PHOTOS:
     case ASK_EVENTS:
         return cluster_level(cluster) < LEVEL_SCATTER ||
                cluster_behind_since_ms(cluster, range) != 0 ||
@@ -269,7 +270,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
  * with the same id. */
 static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *ask)
 {
-    return ask->kind != ASK_SETTLED && ask->kind != ASK_USAGE &&
+    return ask->kind != ASK_SETTLED && ask->kind != ASK_USAGE && !ask->every_hunt &&
            range_state_hunt_ended(local->state, ask->hunt);
 }
 
@@ -314,6 +315,7 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
+    case ASK_PHOTOS:
         query_list_read(cluster, ask, ret_response);
         return;
     case ASK_EVENTS:

@@ -3,7 +3,15 @@
 #include <string.h>
 
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/engine_photos.h"
 #include "cluster/step/state.h"
+
+static void add_photos(struct photo_usage *sum, struct photo_usage more)
+{
+    sum->count += more.count;
+    sum->bytes += more.bytes;
+    sum->removed += more.removed;
+}
 
 static void add_range(struct hunt_usage list[HUNTS_MAX], const struct engine *engine)
 {
@@ -12,6 +20,7 @@ static void add_range(struct hunt_usage list[HUNTS_MAX], const struct engine *en
         list[hunt].finds += engine_hunt_usage(engine, hunt, RESOURCE_FINDS);
         list[hunt].corrections += engine_hunt_usage(engine, hunt, RESOURCE_CORRECTIONS);
         list[hunt].attempts += engine_hunt_usage(engine, hunt, RESOURCE_ATTEMPTS);
+        add_photos(&list[hunt].photos, engine_photo_usage(engine, hunt));
     }
 }
 
@@ -28,6 +37,7 @@ void query_usage_read(struct cluster *cluster, struct query_reply_message *respo
         list[i].throttled =
             cluster_throttled_changes(cluster, system_state_hunt(cluster->system, i));
     response->has_attempts = cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS;
+    response->has_photos = cluster_level(cluster) >= LEVEL_PHOTOS;
     response->usage = list;
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         if (list[i].players > 0 || list[i].throttled > 0)
@@ -42,6 +52,7 @@ void query_usage_add(struct usage_sum *sum, const struct query_reply_message *re
         sum->hunts[i].finds += response->usage[i].finds;
         sum->hunts[i].corrections += response->usage[i].corrections;
         sum->hunts[i].attempts += response->usage[i].attempts;
+        add_photos(&sum->hunts[i].photos, response->usage[i].photos);
         /* The system group's leader responds twice if it also leads ranges. */
         if (response->has_throttled)
             sum->hunts[i].throttled = response->usage[i].throttled;

@@ -302,6 +302,7 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
+    case ASK_PHOTOS:
         end_scatter(cluster, scatter, gather_list(cluster, scatter));
         return false;
     case ASK_EVENTS:
@@ -342,7 +343,8 @@ static bool open_view(const struct cluster *cluster, const struct query *query,
         query_board_view_open_at(cluster, query->epoch, ret_view))
         return true;
     return query_board_view_open(cluster, ret_view) || query->kind == QUERY_FINDERS ||
-           query->kind == QUERY_WRONG_ANSWERS || query->kind == QUERY_EVENTS;
+           query->kind == QUERY_WRONG_ANSWERS || query->kind == QUERY_PHOTOS ||
+           query->kind == QUERY_EVENTS;
 }
 
 static bool has_space(const struct cluster *cluster, uint16_t hunt)
@@ -384,7 +386,8 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
         scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
         if (query->kind == QUERY_AWARDS && cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
             scatter->ask.before = query->before;
-        if (query->kind == QUERY_USAGE)
+        scatter->ask.every_hunt = query->kind == QUERY_PHOTOS && query->hunt == HUNTS_MAX;
+        if (query->kind == QUERY_USAGE || scatter->ask.every_hunt)
             scatter->ask.hunt = 0; /* unused, but must be a hunt's number */
         if (query->before == 0)
             scatter->ask.until = UINT64_MAX;
@@ -420,6 +423,8 @@ static enum ask_kind first_kind(enum query_kind kind)
         return ASK_FINDERS;
     case QUERY_WRONG_ANSWERS:
         return ASK_WRONG_ANSWERS;
+    case QUERY_PHOTOS:
+        return ASK_PHOTOS;
     case QUERY_EVENTS:
         return ASK_EVENTS;
     case QUERY_USAGE:
@@ -437,6 +442,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     struct scatter *scatter = NULL;
     if ((query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) ||
         (query->kind == QUERY_WRONG_ANSWERS && cluster_level(cluster) < LEVEL_QUESTIONS) ||
+        (query->kind == QUERY_PHOTOS && cluster_level(cluster) < LEVEL_PHOTOS) ||
         (query->kind == QUERY_USAGE && cluster_level(cluster) < LEVEL_USAGE)) {
         query_reject(cluster, query->token, STATUS_UNSUPPORTED);
         return;

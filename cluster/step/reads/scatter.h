@@ -6,6 +6,7 @@
  *   AROUND            ASK_PLACE (the player's range)   then ASK_AROUND that entry
  *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
  *   WRONG_ANSWERS     ASK_WRONG_ANSWERS (for one player, only their range)
+ *   PHOTOS            ASK_PHOTOS (likewise)
  *   EVENTS            ASK_EVENTS
  *   USAGE             ASK_USAGE
  *

@@ -192,6 +192,8 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
 /* Returns true if the action may be neither proposed nor forwarded at the cluster's level. */
 static bool is_too_new(const struct cluster *cluster, const struct action *action)
 {
+    if (action->request == REQUEST_PHOTO)
+        return cluster_level(cluster) < LEVEL_PHOTOS;
     if (action_asks_for_help(action))
         return cluster_level(cluster) < LEVEL_QUESTIONS;
     return code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES;

@@ -44,7 +44,8 @@ static void refuse_hunt(const struct call *call, const struct organiser_change *
     struct definition_faults faults = {.list = &fault, .capacity = 1};
     char detail[sizeof fault.field + sizeof fault.detail + 128] =
         "the hunt was being changed; retry";
-    hunt_organiser_check(routes_hunt(call, issue->hunt), issue->players_max, &faults);
+    hunt_organiser_check(routes_hunt(call, issue->hunt),
+                         &(struct organiser){.players_max = issue->players_max}, &faults);
     if (faults.count > 0) {
         /* No quota admits a hunt without `join.max`, which is another row. */
         const bool too_high = strcmp(fault.row, "over_quota") == 0;

@@ -228,7 +228,7 @@ static void assert_excluded(struct definition *definition, const char *field, co
 
     struct definition_faults faults = {.list = listed, .capacity = 4};
     memset(listed, 0, sizeof listed);
-    hunt_organiser_check(hunt_at(1), QUOTA, &faults);
+    hunt_organiser_check(hunt_at(1), &(struct organiser){.players_max = QUOTA}, &faults);
     assert_fault(field, detail);
     command(RECORD_ACTIVATE, 1);
     assert_int_equal(set(1, 1, QUOTA), STATUS_OK);

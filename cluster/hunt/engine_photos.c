@@ -1,0 +1,24 @@
+#include "cluster/hunt/engine_photos.h"
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/engine_internal.h"
+
+struct photo_usage engine_photo_usage(const struct engine *engine, uint16_t hunt)
+{
+    CHECK(hunt < HUNTS_MAX);
+    return engine->attempts.photos[hunt];
+}
+
+void engine_expire_photos(struct engine *engine, uint64_t now_ms)
+{
+    struct attempts *attempts = &engine->attempts;
+    if (attempts->photo_count == 0)
+        return;
+    engine->work += (uint64_t)WORK_VISIT * attempts->count;
+    for (uint32_t at = 0; at < attempts->count; at++) {
+        const struct attempt *row = &attempts->list[at];
+        if (attempt_has_photo(row) &&
+            photo_expires_ms(&row->taken.photo.id, row->taken.days) <= now_ms)
+            attempts_empty(attempts, at, engine->players.records[row->player].hunt);
+    }
+}
