@@ -17,8 +17,9 @@ set(names
     "admin/editor/(dialogs|forms|publish|state|summary|words|yaml)\\.js" "admin-editor-\\1.js"
     "admin/editor/import/(faults|pack)\\.js" "admin-import-\\1.js"
     "admin/editor/stations/(card|edits|links|places|words)\\.js" "admin-station-\\1.js"
-    "admin/.*(picture-(drafts|encode|hash)\\.js)" "\\1"
+    "admin/.*(picture-(drafts|hash)\\.js)" "\\1"
     "play/preview/(.*)" "preview-\\1"
+    "shared/picture-format\\.js" "admin-picture-format.js"
     "shared/(event|join)-(feed|stream|link)\\.js" "screen-\\2.js"
     "shared/hunt-model\\.js" "screen-state.js"
     # All others.

@@ -3,7 +3,7 @@ import { send } from "../api.js";
 import { reuseWords } from "../reuse-words.js";
 import { sw } from "./stations/words.js";
 import { clearDrafts, draftSizes, readDraft, storeDraft } from "./picture-drafts.js";
-import { encodePicture, LIMITS } from "./picture-encode.js";
+import { encodePicture, LIMITS } from "../../shared/picture-encode.js";
 import { sha256 } from "../picture-hash.js";
 import { clearPictures, loadPicture } from "../../shared/picture-store.js";
 
@@ -64,12 +64,12 @@ async function listFiles(id) {
  *
  * @param {Blob} source
  * @param {{ id: string, tree: Tree, kind: keyof typeof LIMITS, replaces?: string }} target
- * @returns {Promise<{ file: string, size: import("./picture-encode.js").Size, animated: boolean, stored: boolean }>}
+ * @returns {Promise<{ file: string, size: import("../../shared/picture-encode.js").Size, animated: boolean, stored: boolean }>}
  *   without `stored`, a reload loses it
  */
 export async function addPicture(source, { id, tree, kind, replaces }) {
   const [{ picture, size, animated }, published, drafts] = await Promise.all([
-    encodePicture(source, LIMITS[kind]).catch((/** @type {import("./picture-encode.js").Failure} */ why) => {
+    encodePicture(source, LIMITS[kind]).catch((/** @type {import("../../shared/picture-encode.js").Failure} */ why) => {
       throw new Error(sw.badPicture[why]);
     }),
     // In the park there may be no network. Publishing checks the quota again.
