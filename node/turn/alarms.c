@@ -41,6 +41,9 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_ZONE_QUORUM] = "zone_quorum",
         [ALARM_BROKEN_LINK] = "broken_link",
         [ALARM_SHORT_TOKEN] = "short_token",
+        [ALARM_PHOTO_STORE_DOWN] = "photo_store_down",
+        [ALARM_PHOTO_STORE_SPLIT] = "photo_store_split",
+        [ALARM_PHOTOS_MISSING] = "photos_missing",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];
@@ -89,9 +92,8 @@ static void add_groups(char text[ALARM_BYTES], const struct stall *stall)
         alarm_add(text, "%sthe system group", stall->range_count > 0 ? " and " : "");
 }
 
-/* "n1, n2 or n3", where `last` is " or ". */
-static void add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
-                      uint32_t count, const char *last)
+void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
+                     uint32_t count, const char *last)
 {
     for (uint32_t i = 0; i < count; i++) {
         const char *name = cluster_node_name(cluster, nodes[i]);
@@ -122,7 +124,7 @@ void alarms_add_health(struct alarms *alarms, const struct cluster *cluster,
         char *text = alarms->text[ALARM_MAJORITY];
         add_ranges(text, health->stalled);
         alarm_add(text, " have no majority: their claims are refused until ");
-        add_nodes(text, cluster, health->missing, health->missing_count, " or ");
+        alarm_add_nodes(text, cluster, health->missing, health->missing_count, " or ");
         alarm_add(text, " is back");
     }
     if (health->ranges_short > 0)
@@ -329,7 +331,7 @@ static void add_slow_pings(char text[ALARM_BYTES], const struct cluster *cluster
 {
     const uint32_t wanted_ms = timeouts_recommend(slow->measured_ms);
     alarm_add(text, "pings to ");
-    add_nodes(text, cluster, &slow->node, 1, "");
+    alarm_add_nodes(text, cluster, &slow->node, 1, "");
     alarm_add(text,
               " take at least %" PRIu32 " ms, but timeouts allow for %" PRIu32
               " ms, so failover may be slow or impossible: ",
@@ -357,7 +359,7 @@ void alarms_add_stalls(struct alarms *alarms, const struct cluster *cluster,
         alarm_add(text, "%s", sentence->between);
         if (stall->node_count == 0 && sentence->last[0] != '\0')
             alarm_add(text, "the other nodes");
-        add_nodes(text, cluster, stall->nodes, stall->node_count, sentence->last);
+        alarm_add_nodes(text, cluster, stall->nodes, stall->node_count, sentence->last);
         alarm_add(text, "%s", sentence->after);
     }
     if (stalls->list[STALL_SETTLING].present)

@@ -33,8 +33,14 @@ enum alarm_kind {
     ALARM_ZONE_QUORUM,    /* one of several zones holds a quorum of some group */
     ALARM_BROKEN_LINK,    /* members reach each other only through a third */
     ALARM_SHORT_TOKEN,    /* other machines can try to guess a token */
+    /* Set by node/photos/collector.c. */
+    ALARM_PHOTO_STORE_DOWN,
+    ALARM_PHOTO_STORE_SPLIT, /* members do not share it, or a copy of the cluster uses it too */
+    ALARM_PHOTOS_MISSING,
     ALARM_COUNT,
 };
+
+#define ALARM_FIRST_PHOTO ALARM_PHOTO_STORE_DOWN
 
 /* A text holds every node's name with a separator (4), up to ALARM_SPANS_MAX spans of ranges such
  * as ", 3-7" (11 each; the rest is abbreviated), and the sentence itself (384). */
@@ -51,6 +57,10 @@ const char *alarm_cause(enum alarm_kind kind);
 
 /* Appends to `text`. A truncated text ends in "...". */
 PRINTF_LIKE(2, 3) void alarm_add(char text[ALARM_BYTES], const char *format, ...);
+
+/* Appends "n1, n2 or n3", where `last` is " or ". */
+void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
+                     uint32_t count, const char *last);
 
 /* Like cluster_health(), except that a deliberate single node wants only one copy: it is the only
  * member, and its configuration expects no peers. */

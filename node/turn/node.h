@@ -180,6 +180,8 @@ const struct snapshots *node_snapshot_files(const struct node *node);
 struct store *node_store(const struct node *node);
 
 void node_alarms(const struct node *node, struct alarms *ret_alarms);
+/* Sets the text of an alarm from ALARM_FIRST_PHOTO on; "" clears it. */
+void node_set_photo_alarm(struct node *node, enum alarm_kind kind, const char *text);
 const struct history *node_history(const struct node *node);
 
 /* Expiry of the HTTPS certificate, in Unix seconds; 0 if there is none. */

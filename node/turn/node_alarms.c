@@ -183,10 +183,18 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
         node_outsiders_explain(node, alarms->text[ALARM_JOINING]);
 }
 
+void node_set_photo_alarm(struct node *node, enum alarm_kind kind, const char *text)
+{
+    CHECK(kind >= ALARM_FIRST_PHOTO && kind < ALARM_COUNT);
+    (void)snprintf(node->photo_alarms[kind - ALARM_FIRST_PHOTO], ALARM_BYTES, "%s", text);
+}
+
 void node_alarms(const struct node *node, struct alarms *ret_alarms)
 {
     for (int kind = 0; kind < ALARM_COUNT; kind++)
         ret_alarms->text[kind][0] = '\0';
+    for (int kind = ALARM_FIRST_PHOTO; kind < ALARM_COUNT; kind++)
+        alarm_add(ret_alarms->text[kind], "%s", node->photo_alarms[kind - ALARM_FIRST_PHOTO]);
     if (node->disk_full)
         alarm_add(ret_alarms->text[ALARM_DISK],
                   "the disk is nearly full: claims and hunts are refused");
@@ -211,10 +219,11 @@ static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const c
                       uint64_t now_us)
 {
     const bool active = *text != '\0';
-    const bool repeats =
-        kind != ALARM_COPIES && kind != ALARM_UNSYNCHRONISED && kind != ALARM_CLOCK_SET &&
-        kind != ALARM_CERTIFICATE && kind != ALARM_CAPACITY_LOW && kind != ALARM_FEW_RANGES &&
-        kind != ALARM_MEMORY && kind != ALARM_ZONE_QUORUM && kind != ALARM_SHORT_TOKEN;
+    const bool repeats = kind != ALARM_COPIES && kind != ALARM_UNSYNCHRONISED &&
+                         kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE &&
+                         kind != ALARM_CAPACITY_LOW && kind != ALARM_FEW_RANGES &&
+                         kind != ALARM_MEMORY && kind != ALARM_ZONE_QUORUM &&
+                         kind != ALARM_SHORT_TOKEN && kind != ALARM_PHOTOS_MISSING;
     if (kind == ALARM_DISK || kind == ALARM_MOVES || (!active && logged->since_us == 0))
         return;
     if (!active) {

@@ -171,6 +171,7 @@ struct node {
     struct history history;
     struct zone_watch zone_watch;
     char zone_alarm[ALARM_BYTES]; /* as of the last check, so that requests only copy it */
+    char photo_alarms[ALARM_COUNT - ALARM_FIRST_PHOTO][ALARM_BYTES];
 
     /* Events to step as soon as the turn allows. */
     bool persisted_due, tick_due, flush_due, stop_due;

@@ -52,6 +52,20 @@ static enum alarm_kind find_cause(const struct alarms *alarms)
     return alarms->clock_far_off ? ALARM_CLOCK_SET : ALARM_COUNT;
 }
 
+/* Like find_cause(), for the alarms that must not hide how many failures a damaged cluster
+ * survives. */
+static enum alarm_kind find_lesser_cause(const struct alarms *alarms)
+{
+    static const enum alarm_kind causes[] = {ALARM_COPIES, ALARM_PHOTO_STORE_DOWN,
+                                             ALARM_PHOTO_STORE_SPLIT, ALARM_PHOTOS_MISSING,
+                                             ALARM_SHORT_TOKEN};
+    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
+        if (is_active(alarms, causes[i]))
+            return causes[i];
+    }
+    return ALARM_COUNT;
+}
+
 /* --- Lists of nodes --------------------------------------------------------------------------- */
 
 static bool is_down(const struct survey_member *member)
@@ -150,11 +164,8 @@ static void decide_state(struct cluster_verdict *verdict, const struct survey *s
 {
     const bool incomplete = verdict->down.count + verdict->suspected.count > 0;
     verdict->cause = find_cause(alarms);
-    if (verdict->cause == ALARM_COUNT && !incomplete && is_active(alarms, ALARM_COPIES))
-        verdict->cause = ALARM_COPIES;
-    /* Last, so that it never hides how many failures a damaged cluster survives. */
-    if (verdict->cause == ALARM_COUNT && !incomplete && is_active(alarms, ALARM_SHORT_TOKEN))
-        verdict->cause = ALARM_SHORT_TOKEN;
+    if (verdict->cause == ALARM_COUNT && !incomplete)
+        verdict->cause = find_lesser_cause(alarms);
     if (verdict_is_down(alarms)) {
         verdict->state = VERDICT_DOWN;
         return;
