@@ -12,13 +12,13 @@ from collections.abc import Container
 from dataclasses import replace
 from typing import Any
 
-from judge.distance import place_of
 from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json, may_be_judged_late
 from judge.findings import Findings
 from judge.hand import LATE_US, Correction, Hand
 from judge.operations import differences, showing
-from judge.rules import Claim, Player, Ruling, View, brings, bucket_units, judge, write_down
+from judge.rules import (UPLOAD, Claim, Player, Ruling, View, brings, bucket_units, is_upload_expired, judge,
+                         place_reached, write_down)
 from judge.timeline import Stamp
 from judge.versions import STRANGER
 from judge.views import showing_winners
@@ -196,13 +196,17 @@ class Replay:
         if may_be_judged_late(line, self.orders):
             self.late_tries[line["player"]] += 1
             self.late_until[line["player"]] = int(line["returned_us"]) + LATE_US
-            if (place := place_of(line)) is not None:
+            if (place := place_reached(line)) is not None:
                 self.late_places.setdefault(line["player"], []).append((place, int(line["invoked_us"])))
             if "emoji" in line:
                 self.reacted.append((epoch, line["to"], line["emoji"], False))
         player = self.players.get(line["player"])
         if line["result"]["why"] == "paused":
             self.hand.check_pause(line)
+        elif line["result"]["why"] == UPLOAD:
+            if not is_upload_expired(line, int(line["result"]["hlc"]) >> 12):
+                self.findings.add("exact", f"player {line['player'][:8]} was told that a recent upload had expired",
+                                  answer=line)
         elif line["result"]["why"] != STRANGER and (player is None or not player.banned):
             self.findings.add("exact", f"player {line['player'][:8]} was wrongly rejected as banned", answer=line)
 

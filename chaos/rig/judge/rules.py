@@ -17,17 +17,30 @@ from judge.typed import answer_code
 PATTERNS = 4  # unfinished click patterns of a player
 OPEN, LATE, ENDED = range(3)  # how rule 2 rates an action, from the least strict
 ACCEPTED = frozenset(("found", "pending", "won", "lost"))
+PHOTO_TRIES = 3
+PHOTO_CLAIM_MS, PHOTO_EARLY_MS = 180000, 10000  # a claim's stamp may be this long after and before the upload
+UPLOAD = "upload"  # the `why` of a claim outside that time
 
 # Paths through the rules for routes, answers and late claims. Outcomes do not show them, so a ruling names
 # those it took, and a run can be checked for having taken each. "group_held" needs an edit or an erasure, and
 # "joined_late" a player with a token.
 PATHS = ("other_member", "off_route", "last_too_early", "station", "last", "answer", "late_find", "late_prize")
+PHOTO_PATHS = ("photo", "retaken", "no_photos_left", "skipped_rejected")
 
 
 def time_us(text: str) -> int:
     moment = datetime.datetime.fromisoformat(text.replace("Z", "+00:00"))
     since = moment - datetime.datetime(1970, 1, 1, tzinfo=datetime.timezone.utc)
     return since // datetime.timedelta(microseconds=1)
+
+
+def stored_ms(photo: str) -> int:
+    """Of a photo's id, or of its ticket, which begins with the id."""
+    return int(photo.partition("-")[0])
+
+
+def is_upload_expired(action: dict[str, Any], t_us: int) -> bool:
+    return "photo" in action and not -PHOTO_EARLY_MS <= t_us // 1000 - stored_ms(action["photo"]) <= PHOTO_CLAIM_MS
 
 
 @cache
@@ -53,6 +66,7 @@ class Treasure:
     answers: frozenset[str] = frozenset()  # their codes
     one_of: str = ""
     question: Question = Question()
+    photos: int = 0  # that a player may send; 0: it is no photo treasure
 
     @staticmethod
     def read(page: dict[str, Any]) -> "Treasure":
@@ -69,7 +83,8 @@ class Treasure:
             decay=(decay["per_ms"] * 1000, decay["points"], decay["floor"], decay.get("delay_ms", 0) * 1000)
             if decay else None,
             answers=frozenset(answer_code(page["id"], answer) for answer in page.get("answers", ())),
-            one_of=page.get("one_of", ""), question=Question.read(page))
+            one_of=page.get("one_of", ""), question=Question.read(page),
+            photos=page.get("tries", PHOTO_TRIES) if page.get("photo") else 0)
 
     @property
     def station(self) -> str:
@@ -145,6 +160,7 @@ class Claim:
     won: bool = False  # of a limited one, once its epoch is settled
     voided: bool = False  # by hand: it is not his, and brings nothing
     how: str = ""
+    has_photo: bool = False
 
 
 @dataclass
@@ -296,10 +312,28 @@ def possible_picks(candidates: list[tuple[int, Distance, int, Treasure]]) -> lis
         and (rank < best_rank or at < best_at or (one.x, one.y) != (best.x, best.y)) and one is not best)]
 
 
-def is_meant(treasure: Treasure, action: dict[str, Any]) -> bool:
-    if "treasure" in action:
-        return bool(action["treasure"] == treasure.id) and treasure.question.offers(action)
-    return not treasure.question.needs_name and plain(action.get("code", "")) in (treasure.answers or (treasure.code,))
+def photos_sent(player: Player, treasure: Treasure) -> list[Claim]:
+    return [claim for claim in player.claims if claim.has_photo and claim.treasure == treasure.id]
+
+
+def is_meant(player: Player, treasure: Treasure, action: dict[str, Any]) -> bool:
+    if "treasure" not in action:
+        return not (treasure.photos or treasure.question.needs_name) and plain(action.get("code", "")) in (
+            treasure.answers or (treasure.code,))
+    if action["treasure"] != treasure.id:
+        return False
+    if "photo" in action:
+        return treasure.photos > 0
+    return treasure.question.offers(action) or (
+        "skip" in action and treasure.photos > 0 and any(claim.voided for claim in photos_sent(player, treasure)))
+
+
+def judge_photo(player: Player, treasure: Treasure) -> Ruling:
+    """For a treasure in class 1."""
+    sent = len(photos_sent(player, treasure))
+    if sent >= treasure.photos:
+        return Ruling("closed", treasure, rule=7, paths=("no_photos_left",))
+    return Ruling("", treasure, rule=7, paths=("retaken" if sent else "photo",))
 
 
 def judge_named(hunt: Hunt, player: Player, action: dict[str, Any], treasure: Treasure, there: Ruling) -> Ruling:
@@ -308,6 +342,10 @@ def judge_named(hunt: Hunt, player: Player, action: dict[str, Any], treasure: Tr
     if there.outcome:
         hidden = "answer" in action and not (question.needs_name or question.accepts(action["answer"], hunt.edition))
         return Ruling("nothing", rule=7) if hidden else there
+    if "photo" in action:
+        return judge_photo(player, treasure)
+    if "skip" in action and not question.skip:
+        return Ruling("found", treasure, rule=7, paths=("skipped_rejected",), how="skipped")
     effect = question.judge(action, player.attempts.get(treasure.id, []), hunt.keep_answers, hunt.edition)
     return Ruling(effect.outcome, treasure if effect.names_treasure else None, rule=7,
                   paths=(effect.path,) if effect.path else (), how=effect.how, attempt=effect.attempt, why=effect.why)
@@ -320,7 +358,7 @@ def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int,
     candidates, bars, place = [], [], place_of(action)
     for at, treasure in enumerate(hunt.treasures):
         apart = ZERO if asks_for_help else distance_to(hunt, treasure, place)
-        if apart is None or not is_meant(treasure, action) or not is_open(player, treasure, view):
+        if apart is None or not is_meant(player, treasure, action) or not is_open(player, treasure, view):
             continue
         if bar := bar_of(hunt, player, treasure, view):
             bars.append(bar)
@@ -374,6 +412,11 @@ def is_too_fast(hunt: Hunt, player: Player, place: tuple[int, int] | None, t_us:
     return between(last, place, hunt.geo).exceeds(hunt.max_speed * max(0, t_us - since_us), 10 ** 6)
 
 
+def place_reached(action: dict[str, Any]) -> tuple[int, int] | None:
+    """For the speed limit, in which a photo has no part."""
+    return None if "photo" in action else place_of(action)
+
+
 def judge_any_action(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int) -> Ruling | None:
     """Rules 2 to 5. None: it is a claim that goes on to rule 6."""
     if hunt.opens_us is not None and t_us < hunt.opens_us:
@@ -400,9 +443,11 @@ def judge_any_action(hunt: Hunt, player: Player, action: dict[str, Any], t_us: i
 def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> list[Ruling]:
     """Of an action with a seq that is new. Changes nothing. There are several rulings only if a distance on a geo
     hunt is too close to a limit, or to another distance, to tell."""
+    if is_upload_expired(action, t_us):
+        return [Ruling("expired", rule=1, why=UPLOAD)]
     if ruling := judge_any_action(hunt, player, action, t_us):
         return [ruling]
-    too_fast = is_too_fast(hunt, player, place_of(action), pace_us(hunt, player, action, t_us))
+    too_fast = is_too_fast(hunt, player, place_reached(action), pace_us(hunt, player, action, t_us))
     picks = what_is_there(hunt, player, action, t_us, view) if False in too_fast else []
     rulings = [judge_find(hunt, player, t_us, there) for there in picks]
     return [*rulings, Ruling("too_fast", rule=6)] if True in too_fast else rulings
@@ -443,12 +488,14 @@ def grant(hunt: Hunt, player: Player, name: str, skip: bool, hlc: int, view: Vie
 def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epoch: int,
                ruling: Ruling) -> None:
     """What the action leaves behind."""
+    if ruling.why == UPLOAD:
+        return
     player.seqs.append(action["seq"])
     now_us = pace_us(hunt, player, action, hlc >> 12)  # may lie before that of an earlier action
     if ruling.rule > 3 and hunt.rate:
         player.bucket = (bucket_units(hunt, player, now_us) - hunt.rate[1] * 1000,
                          max(now_us, player.bucket[1] if player.bucket else 0))
-    place = place_of(action)
+    place = place_reached(action)
     if place is not None and (ruling.outcome in ACCEPTED or (hunt.max_speed_misses and ruling.rule > 6)):
         player.position = (place, max(now_us, player.position[1] if player.position else 0))
     if ruling.attempt:
@@ -463,4 +510,4 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     if ruling.outcome in ACCEPTED:
         player.clicks.pop(treasure.id, None)
         player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0,
-                                   how=ruling.how))
+                                   how=ruling.how, has_photo="photo" in action))

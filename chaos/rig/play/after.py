@@ -18,7 +18,8 @@ OWN = 8  # of them of one player: a request takes 16
 RECENT = 8  # a player's last actions are always remembered
 ANSWERS_S = 60.0
 PAUSE_S = 0.1
-WORDS = ("player", "seq", "x", "y", "lat", "lon", "code", "treasure", "answer", "tip", "skip", "to", "emoji", "time_ms")
+WORDS = ("player", "seq", "x", "y", "lat", "lon", "code", "treasure", "answer", "tip", "skip", "photo", "to", "emoji",
+         "time_ms")
 
 
 def body_of(line: Json) -> Json:

@@ -13,7 +13,7 @@ JUDGED = frozenset("""
     route route.order route.ahead route.stations route.last route.starts treasures""".split()) | frozenset(
     f"treasures.{key}" for key in """
     id one_of at radius code choices answers match tolerance tries wrong_cost points tips tips.cost skip supply requires
-    window window.from window.to taps taps.count taps.within_ms unlock unlock.reactions
+    photo window window.from window.to taps taps.count taps.within_ms unlock unlock.reactions
     decay decay.per_ms decay.points decay.floor decay.delay_ms""".split())
 
 # These affect no result.
@@ -34,6 +34,7 @@ UNJUDGED = {
     "join.rename": "Players keep the names with which they joined.",
     "public": "The public event feed is not read.",
     "keep_answers": "Wrong and late answers are sent, but the organiser's lists of them are not read.",
+    "photo_days": "No photo is read back, and none gets old enough to expire.",
     "treasures.voucher": "The winners are judged, but their voucher codes are not read.",
 }
 UNKNOWN = "This version of the rig does not know the key, so the copy is played without it."
