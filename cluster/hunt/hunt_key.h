@@ -19,6 +19,7 @@
 #define PICTURE_HASH_LENGTH   64 /* a file's SHA-256, in lower-case hex */
 #define INSTANCE_LENGTH       16 /* a run's instance, likewise */
 #define COLOUR_LENGTH         7  /* #rrggbb */
+#define WEB_LINK_BYTES_MAX    500
 
 /* With six decimals, it has the 15 digits that a JSON number holds exactly. */
 #define TOLERANCE_KEY_MAX (INT64_C(1000000000) * HUNT_KEY_DECIMAL_UNIT)

@@ -96,12 +96,15 @@ const struct hunt_key hunt_keys[] = {
      .help = "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`."},
     {"look", KEY_GROUP, .display = true, MARKER(display), .schema = "Look", .level = LEVEL_DISPLAY,
      .feature = "`language`, `look` or `map`",
-     .help = "The pages' [colour, logo and greetings](#titles-language-and-look), all public."},
+     .help = "The pages' [colour, logo, greetings and privacy notice](#titles-language-and-look), "
+             "all public."},
     {"look.colour", KEY_TEXT, .max = COLOUR_LENGTH, .schema = "Colour"},
     {"look.logo", KEY_TEXT, .max = PICTURE_HASH_LENGTH, .schema = "DisplayPicture"},
     {"look.welcome", KEY_TEXT, .max = GREETING_BYTES_MAX},
     {"look.farewell", KEY_TEXT, .max = GREETING_BYTES_MAX},
     {"look.teams", KEY_FLAG, .help = "Pages say \"team\" instead of \"player\"."},
+    {"look.privacy", KEY_TEXT, .display = true, .max = WEB_LINK_BYTES_MAX, .schema = "WebLink",
+     .level = LEVEL_PHOTOS, .help = "The organiser's privacy notice."},
     {"map", KEY_GROUP, .display = true, .schema = "Map", .level = LEVEL_DISPLAY,
      .help =
          "The players' [map](#the-map). `picture` requires `bounds`, and `tiles` a `geo` hunt."},
@@ -172,6 +175,8 @@ const struct hunt_key treasure_keys[] = {
      .level = LEVEL_DISPLAY, .help = "One of the hunt's [files](#pictures), shown with the hint."},
     {"alt", KEY_TEXT, .display = true, .max = ALT_BYTES_MAX, .level = LEVEL_STATION_KEYS,
      .help = "A description of the `picture`, for players who cannot see it."},
+    {"link", KEY_TEXT, .display = true, .max = WEB_LINK_BYTES_MAX, .schema = "WebLink",
+     .level = LEVEL_PHOTOS, .help = "A [web page](#links), offered with the hint."},
     {"scan", KEY_CODE, .display = true, .level = LEVEL_STATION_KEYS,
      .help = "A code that players [scan before they see the question](#scan-then-answer). It is "
              "not secret, and must differ from the hunt's other codes. It requires `answers`. Not "

@@ -12,6 +12,7 @@ cairn_sources(cairn_node
     hunt_file_fault.c
     hunt_file_game_notes.c
     hunt_file_keys.c
+    hunt_file_link.c
     hunt_file_notes.c
     hunt_file_play_notes.c
     hunt_file_question.c

@@ -110,6 +110,7 @@ void hunt_display_unpack(struct hunt_display *ret_display, const struct definiti
     const json_t *look = json_object_get(json, "look"), *map = json_object_get(json, "map");
     *ret_display =
         (struct hunt_display){.look.teams = json_is_true(json_object_get(look, "teams"))};
+    ret_display->look.has_privacy = json_is_string(json_object_get(look, "privacy"));
     take_text(ret_display->look.logo, sizeof ret_display->look.logo, look, "logo");
     take_text(ret_display->map.picture, sizeof ret_display->map.picture, map, "picture");
     ret_display->map.tiles = json_is_true(json_object_get(map, "tiles"));
@@ -156,12 +157,11 @@ bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *
 static const struct hunt_key *key_above(const struct hunt_key *keys, const char *display,
                                         uint32_t level)
 {
-    for (const struct hunt_key *key = keys; display != NULL && key != NULL;
-         key = hunt_key_next(key)) {
+    for (const struct hunt_key *key = keys; display != NULL && key->path != NULL; key++) {
         if (!key->display || key->level <= level)
             continue;
         char member[32];
-        (void)snprintf(member, sizeof member, "\"%s\":", key->path);
+        (void)snprintf(member, sizeof member, "\"%s\":", hunt_key_name(key));
         if (strstr(display, member) != NULL)
             return key;
     }

@@ -27,7 +27,7 @@ struct treasure_display {
 struct hunt_display {
     struct hunt_look {
         char logo[PICTURE_HASH_LENGTH + 1];
-        bool teams;
+        bool teams, has_privacy;
     } look;
     struct hunt_map {
         char picture[PICTURE_HASH_LENGTH + 1];

@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file_keys.h"
+#include "node/hunts/hunt_file_link.h"
 #include "node/hunts/hunt_json.h"
 
 #define LETTERS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -190,6 +191,8 @@ static bool read_text(const struct section *section, const struct hunt_key *key,
         read_colour(section, text);
     else if (strcmp(name, "solutions") == 0)
         read_hex(section, name, text, INSTANCE_LENGTH, fault_invalid_instance());
+    else if (key->schema != NULL && strcmp(key->schema, "WebLink") == 0)
+        section_get_link(section, name, text);
     else if (key->schema != NULL)
         read_hex(section, name, text, PICTURE_HASH_LENGTH, fault_invalid_picture());
     else

@@ -45,6 +45,8 @@ void hunt_note_display(const struct tree *tree, const struct definition *definit
     hunt_display_unpack(&display, definition);
     if (display.look.teams && definition->max_speed > 0)
         hunt_fault_in(notes, tree, "max_speed", fault_team_speed());
+    if (!display.look.has_privacy && definition_has_photos(definition))
+        hunt_fault_in(notes, tree, "look.privacy", fault_no_privacy_notice());
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         if (is_centred(&definition->treasures[i], definition->plane))
             hunt_fault_in(notes, tree, TREASURE_FIELD(i, "area"), fault_area_centred());

@@ -80,6 +80,8 @@ static bool has_guessable(const struct definition *definition)
 {
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
+        if (treasure->photo && treasure->placeless)
+            continue;
         if (code_given(&treasure->code) ? is_short(&treasure->code) : !treasure->shown)
             return true;
     }
@@ -149,7 +151,7 @@ uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles
     uint16_t count = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        const bool nowhere = treasure->placeless && treasure->answer_count > 0;
+        const bool nowhere = treasure->placeless && !code_given(&treasure->code);
         if (!treasure->shown && !nowhere && has_telling_id(treasure, titles_intended) &&
             count++ == 0)
             *ret_first = i;

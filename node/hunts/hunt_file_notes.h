@@ -64,8 +64,8 @@ void hunt_note_questions(const struct tree *tree, const struct definition *defin
 void hunt_note_matching(const struct tree *tree, const struct definition *definition,
                         struct hunt_faults *notes);
 
-/* Warns about teams with a speed limit, areas that give their place away, and treasures outside
- * the map. */
+/* Warns about teams with a speed limit, photos without a privacy notice, areas that give their
+ * place away, and treasures outside the map. */
 void hunt_note_display(const struct tree *tree, const struct definition *definition,
                        struct hunt_faults *notes);
 

@@ -183,12 +183,12 @@ void hunt_note_matching(const struct tree *tree, const struct definition *defini
 
 /* --- Questions -------------------------------------------------------------------------------- */
 
-/* A question may also lead to a printed code. */
+/* A question may also lead to a printed code, or ask for a photo. */
 static bool lacks_answers(const struct noted_treasure *noted)
 {
     const struct tree_node *question = tree_member(noted->map, "question");
     return question != NULL && !tree_is_null(question) && question->word[0] != '\0' &&
-           !treasure_needs_code(noted->treasure);
+           treasure_found_by_place(noted->treasure);
 }
 
 static void note_question(const struct noted_treasure *noted)
@@ -210,7 +210,7 @@ static void note_question(const struct noted_treasure *noted)
 
 static bool can_be_given_up(const struct treasure *treasure)
 {
-    return treasure->skip || question_tries(treasure) > 0;
+    return treasure->skip || (has_answers(treasure) && question_tries(treasure) > 0);
 }
 
 static bool is_station(const struct hunt_route *route, const struct treasure *treasure)
@@ -240,6 +240,25 @@ static const struct treasure *find_shortcut(const struct definition *definition,
     return NULL;
 }
 
+/* Returns a photo treasure among those that this one waits for, directly or not. `seen` marks the
+ * treasures that have been searched. */
+static const struct treasure *find_photo(const struct definition *definition, uint16_t at,
+                                         bool seen[TREASURES_MAX])
+{
+    const struct treasure *treasure = &definition->treasures[at], *found = NULL;
+    if (treasure->photo || seen[at])
+        return treasure->photo ? treasure : NULL;
+    seen[at] = true;
+    for (uint16_t i = 0; found == NULL && i < treasure->requires_count; i++)
+        found = find_photo(definition, treasure->requires[i], seen);
+    const bool last = name_equal(&definition->route.last, &treasure->id);
+    for (uint16_t i = 0; last && found == NULL && i < definition->treasure_count; i++) {
+        const struct treasure *station = &definition->treasures[i];
+        found = station->photo && is_station(&definition->route, station) ? station : NULL;
+    }
+    return found;
+}
+
 static void note_prize(const struct noted_treasure *noted, const struct definition *definition)
 {
     const struct treasure *prize = noted->treasure, *shortcut = find_shortcut(definition, prize);
@@ -249,6 +268,9 @@ static void note_prize(const struct noted_treasure *noted, const struct definiti
         note(noted, "supply", fault_guessable_prize());
     if (shortcut != NULL)
         note(noted, "supply", fault_prize_behind_skip(shortcut->id.text));
+    const struct treasure *photo = find_photo(definition, noted->at, (bool[TREASURES_MAX]){0});
+    if (photo != NULL)
+        note(noted, "supply", fault_prize_behind_photo(photo->id.text));
 }
 
 static void note_public_help(const struct tree *tree, const struct definition *definition,

@@ -179,12 +179,16 @@ static void settle(struct preview *preview)
     CHECK(status == STATUS_OK);
 }
 
-static void judge(struct preview *preview, const struct action *action, struct result *ret_result)
+static void judge(struct preview *preview, struct action action, struct result *ret_result)
 {
-    advance(preview, clamp(action->time_ms, preview->clock.start_ms, preview->clock.now_ms));
-    if (engine_guards_seq(preview->engine, action, &preview->moment, ret_result))
+    advance(preview, clamp(action.time_ms, preview->clock.start_ms, preview->clock.now_ms));
+    if (action.request == REQUEST_PHOTO) {
+        const uint64_t now_ms = preview->moment.epoch;
+        action.photo = (struct photo){photo_id_make(now_ms, (uint8_t[PHOTO_HASH_BYTES]){0}), 1};
+    }
+    if (engine_guards_seq(preview->engine, &action, &preview->moment, ret_result))
         return;
-    engine_judge_all(preview->engine, action, 1, &preview->moment, ret_result);
+    engine_judge_all(preview->engine, &action, 1, &preview->moment, ret_result);
     if (!ret_result->final)
         settle(preview);
 }
@@ -201,7 +205,7 @@ void preview_judge(struct preview *preview, const struct action *actions, uint32
             reaction == count ||
             (claim < claims && actions[claim].time_ms <= actions[reaction].time_ms);
         const uint32_t at = claim_is_next ? claim++ : reaction++;
-        judge(preview, &actions[at], &results[at]);
+        judge(preview, actions[at], &results[at]);
     }
 }
 

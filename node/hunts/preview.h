@@ -1,9 +1,9 @@
 /* node/hunts/preview.h -- A throwaway game of a draft hunt, judged by an engine of its own.
  *
- * It differs from a real hunt in three ways. The caller sets the clock. `rate` and `max_speed` are
+ * It differs from a real hunt in four ways. The caller sets the clock. `rate` and `max_speed` are
  * off, because an organiser at a desk is faster than any player. An epoch lasts a millisecond and
- * is settled at once, so a prize is won before the next action. It touches no other state, and may
- * run on any thread. */
+ * is settled at once, so a prize is won before the next action. Every photo counts as just
+ * uploaded. It touches no other state, and may run on any thread. */
 #ifndef CAIRN_NODE_HUNTS_PREVIEW_H
 #define CAIRN_NODE_HUNTS_PREVIEW_H
 

@@ -4125,6 +4125,7 @@ components:
       properties:
         alt: { type: string, minLength: 1, maxLength: 300, description: A description of the picture. }
         area: { $ref: "#/components/schemas/Area" }
+        link: { $ref: "#/components/schemas/WebLink", description: "A web page to offer with the hint." }
         picture: { $ref: "#/components/schemas/DisplayPicture" }
         question: { type: string, minLength: 1, maxLength: 1000 }
         scan: { type: string, pattern: "^[A-Z0-9]{1,24}$", description: "A page should hide the picture and the question until the player has scanned or typed this code. It is never sent in a claim." }
@@ -4137,10 +4138,11 @@ components:
         look: { $ref: "#/components/schemas/Look" }
         map: { $ref: "#/components/schemas/Map" }
         solutions: { $ref: "#/components/schemas/Instance", description: "The organiser has released the solutions, if this equals the hunt's `instance`." }
+    WebLink: { type: string, maxLength: 500, description: "An `https://` address without user information. It is stored as printable ASCII, and nodes never fetch it." }
     Colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
     # Generated from hunt_key_table.c: shared groups.
     Look:
-      description: "The pages' colour, logo and greetings, all public."
+      description: "The pages' colour, logo, greetings and privacy notice, all public."
       type: object
       additionalProperties: false
       properties:
@@ -4149,6 +4151,7 @@ components:
         welcome: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
         farewell: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
         teams: { description: "Pages say \"team\" instead of \"player\".", type: boolean, default: false }
+        privacy: { description: "The organiser's privacy notice. Requires level 13.", $ref: "#/components/schemas/WebLink" }
     Map:
       description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt."
       type: object
@@ -4225,7 +4228,15 @@ components:
         reactions_missing: { type: integer, minimum: 1 }
         by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
         by_answer: { const: true, description: The treasure is claimed with `treasure` and `answer`. }
-        placeless: { const: true, description: "With `by_code` or `by_answer`: that alone suffices, so the claim needs no position." }
+        photo:
+          type: object
+          description: The treasure is claimed with `treasure` and the ticket of an uploaded `photo`.
+          additionalProperties: false
+          required: [tries_left, rejected]
+          properties:
+            tries_left: { type: integer, minimum: 0, maximum: 8, description: How many more photos the player may send. }
+            rejected: { type: boolean, description: The organiser has rejected one of the player's photos for it. }
+        placeless: { const: true, description: "With `by_code`, `by_answer` or `photo`: that alone suffices, so the claim needs no position." }
         choices: { type: array, minItems: 2, maxItems: 6, items: { type: string, minLength: 1, maxLength: 200 }, description: The texts of which one is sent as `answer`. }
         input: { const: number, description: "The question asks for a number. Any other answer is `nothing` with `why: not_a_number`." }
         tries_left: { type: integer, minimum: 1, maximum: 8, description: "A wrong answer with the last one closes the treasure, for no points. Absent if there is no limit." }
@@ -4242,7 +4253,7 @@ components:
             properties:
               cost: { $ref: "#/components/schemas/Count", description: What it takes off `points`. }
               text: { type: string, minLength: 1, maxLength: 500, description: Present once the player has taken it. }
-        skip: { const: true, description: The player may give the treasure up. }
+        skip: { const: true, description: "The player may give the treasure up: it has `skip`, or their photo was rejected." }
         x: { $ref: "#/components/schemas/X" }
         y: { $ref: "#/components/schemas/X" }
         lat: { $ref: "#/components/schemas/Latitude" }
@@ -4573,9 +4584,10 @@ components:
             rename: { description: "`false` lets only the organiser change names. Requires level 10.", type: boolean, default: true }
         public: { description: "What is public besides boards and awards. `finds`: who found which treasure, and for how many points. Requires level 4.", type: array, items: { enum: [finds] } }
         keep_answers: { description: "Keeps wrong answers for the organiser, and says so to players. Requires level 12.", type: boolean, default: false }
+        photo_days: { description: "How long photos are kept, instead of 30 days. A change affects later photos only. Requires level 13.", type: integer, minimum: 1, maximum: 365 }
         reactions: { description: "The emoji that players may send each other. U+FE0F is ignored in comparisons.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" } }
         language: { description: "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`. At most 35 bytes. Requires level 10.", type: string, minLength: 1, maxLength: 35 }
-        look: { description: "The pages' colour, logo and greetings, all public. Requires level 10.", $ref: "#/components/schemas/Look" }
+        look: { description: "The pages' colour, logo, greetings and privacy notice, all public. Requires level 10.", $ref: "#/components/schemas/Look" }
         map: { description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10.", $ref: "#/components/schemas/Map" }
         solutions: { description: "Releases the solutions of the run with this `instance`, once its result is final. Requires level 13.", $ref: "#/components/schemas/Instance" }
         route:
@@ -4638,19 +4650,21 @@ components:
         id: { description: "Unique within the hunt. **Visible to players**, and with a `supply` to anyone, so it must not name a hidden place.", $ref: "#/components/schemas/Id" }
         title: { description: "The name that pages show instead of the id. At most 200 bytes. Requires level 10.", type: string, maxLength: 200 }
         one_of: { description: "The name of a group of 2 to 16 treasures, of which each player gets one. Requires level 10.", $ref: "#/components/schemas/Id" }
-        at: { description: "The position, required unless there is a `code` or `answers`. Degrees are stored to seven decimal places, about a centimetre.", oneOf: [{ type: object, additionalProperties: false, required: [x, y], properties: { x: { $ref: "#/components/schemas/X" }, y: { $ref: "#/components/schemas/X" } } }, { type: object, additionalProperties: false, required: [lat, lon], properties: { lat: { $ref: "#/components/schemas/Latitude" }, lon: { $ref: "#/components/schemas/Longitude" } } }] }
+        at: { description: "The position, required unless there is a `code`, `answers` or `photo`. Degrees are stored to seven decimal places, about a centimetre.", oneOf: [{ type: object, additionalProperties: false, required: [x, y], properties: { x: { $ref: "#/components/schemas/X" }, y: { $ref: "#/components/schemas/X" } } }, { type: object, additionalProperties: false, required: [lat, lon], properties: { lat: { $ref: "#/components/schemas/Latitude" }, lon: { $ref: "#/components/schemas/Longitude" } } }] }
         radius: { description: "In units or metres, and required with `at`. Outdoors, a phone's position is off by 5 to 30 m.", type: integer, minimum: 1, maximum: 1000000 }
         code: { description: "A secret that the claim must carry, unique within the hunt. Requires level 4.", $ref: "#/components/schemas/TreasureCode" }
         question: { description: "Shown with the hint. At most 1000 bytes. Requires level 10.", type: string, maxLength: 1000 }
         picture: { description: "One of the hunt's files, shown with the hint. Requires level 10.", $ref: "#/components/schemas/DisplayPicture" }
         alt: { description: "A description of the `picture`, for players who cannot see it. At most 300 bytes. Requires level 13.", type: string, maxLength: 300 }
+        link: { description: "A web page, offered with the hint. Requires level 13.", $ref: "#/components/schemas/WebLink" }
         scan: { description: "A code that players scan before they see the question. It is not secret, and must differ from the hunt's other codes. It requires `answers`. Not with `supply`. Requires level 13.", $ref: "#/components/schemas/TreasureCode" }
         area: { description: "A search area, shown with the hint: a circle that must contain the treasure's `at`. Requires level 10.", $ref: "#/components/schemas/Area" }
         choices: { description: "Makes the question multiple choice. Each of `answers` must be one of them. Not with `match` or `supply`. Requires level 12.", type: array, minItems: 2, maxItems: 6, items: { $ref: "#/components/schemas/Answer" } }
         answers: { description: "The claim must carry one of these. Not with `code`. Requires level 10.", type: array, minItems: 1, maxItems: 8, items: { $ref: "#/components/schemas/Answer" } }
         match: { description: "How typed answers are compared. `text`: by their letters and digits only. `auto`: as numbers, symbols or words, whichever the answer is. `typos`: likewise, and forgives one typing error. `exact`: with punctuation and articles. Requires level 12.", enum: [text, auto, typos, exact], default: text }
         tolerance: { description: "The largest accepted difference from an answer that is a number. It requires `match` to be `auto` or `typos`. Requires level 12.", type: number, minimum: 0, maximum: 1000000000, default: 0 }
-        tries: { description: "After this many different wrong answers, the question is failed, for 0 points. `choices` without `wrong_cost` implies 1. Not with `supply`. Requires level 12.", type: integer, minimum: 1, maximum: 8 }
+        photo: { description: "The player finds it by sending a photo. It requires `join`. Not with `code`, `answers`, `supply` or `taps`. Requires level 13.", type: boolean, default: false }
+        tries: { description: "After this many different wrong answers, the question is failed, for 0 points. `choices` without `wrong_cost` implies 1. Not with `supply`. With `photo`: the photos that a player may send, instead of 3. Requires level 12.", type: integer, minimum: 1, maximum: 8 }
         wrong_cost: { description: "Each different wrong answer, up to 8, lowers its value to that player by this much. Requires level 12.", type: integer, minimum: 1, maximum: 1000000 }
         points: { description: "Points for finding it.", type: integer, minimum: 0, maximum: 1000000 }
         hint: { description: "A clue, shown to a player who has everything in its `requires`, once their route reaches it. At most 500 bytes.", type: string, maxLength: 500 }
@@ -5095,6 +5109,7 @@ components:
             open: { const: true }
             rename: { const: false }
         keep_answers: { const: true }
+        photo_days: { type: integer, minimum: 1, maximum: 365 }
         route:
           description: "Present if the hunt has `route`. Omits `starts`."
           type: object
@@ -5232,6 +5247,7 @@ components:
         join_full: { const: true, description: "All places of `join.max` are taken. Not in the `info` of a player's state." }
         join_rename: { const: false, description: Players cannot rename themselves. }
         keep_answers: { const: true, description: The organiser can see all wrong answers. }
+        photo_days: { type: integer, minimum: 1, maximum: 365, description: How long a photo that is sent now is kept. Present if the hunt has a photo treasure. }
         display: { $ref: "#/components/schemas/HuntDisplay" }
         tiles: { $ref: "#/components/schemas/Tiles", description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`. }
         first_epoch:

@@ -45,12 +45,14 @@ VALUES = {
     "Instance": "16 hex digits",
     "Moment": "a timestamp",
     "TreasureCode": "1 to 24 letters (A to Z) and digits",
+    "WebLink": "an `https://` address of up to 500 bytes",
 }
 ITEMS = {"Answer": "texts of up to 200 bytes", "DisplayPoint": "positions", "Emoji": "emoji of up to 32 bytes",
          "Id": "ids", "Treasure": "entries"}
 # The fuzzer's value for a named schema, if "a" is not valid.
 SAMPLES = {"Colour": "'#c8102e'", "DisplayPicture": "9c" * 32, "DisplayPoint": "{x: 0, y: 0}",
-           "Instance": "9c" * 8, "Moment": "2026-12-01T18:00:00Z", "Treasure": "{id: a}"}
+           "Instance": "9c" * 8, "Moment": "2026-12-01T18:00:00Z", "Treasure": "{id: a}",
+           "WebLink": "'https://a.example:1/b?c#d'"}
 
 
 @dataclass

@@ -22,6 +22,7 @@ const DEFAULTS = {
   reactions: [],
   match: "text",
   tolerance: 0,
+  photo: false,
   skip: false,
   shown: false,
   voucher: false,

@@ -163,6 +163,8 @@ static void write_rules(struct json_text *text, const struct definition *definit
     if (definition->join.fixed_names)
         json_text_add_bool(text, "join_rename", false);
     routes_write_flag(text, "keep_answers", definition->keep_answers);
+    if (definition_has_photos(definition))
+        json_text_add_number(text, "photo_days", definition_photo_days(definition));
     json_text_add_bool(text, "placed_codes", has_code(definition, true));
     routes_write_flag(text, "codeless", !has_code(definition, false));
     const struct hunt_route *route = &definition->route;

@@ -35,6 +35,14 @@ static void write_question(struct json_text *text, enum matcher_edition edition,
         json_text_add_number(text, "wrong_cost", treasure->wrong_cost);
 }
 
+static void write_photo(struct json_text *text, const struct open_treasure *open)
+{
+    json_text_add_object(text, "photo");
+    json_text_add_number(text, "tries_left", open->tries_left);
+    json_text_add_bool(text, "rejected", open->rejected);
+    json_text_object_end(text);
+}
+
 /* Writes an array of the first `listed` tips, with the texts of the first `taken`. */
 static void write_tips(struct json_text *text, const struct treasure *treasure, uint32_t listed,
                        uint32_t taken)
@@ -81,12 +89,15 @@ static void write_open_one(struct json_text *text, const struct player_answer *a
     routes_write_flag(text, "by_code", code_given(&treasure->code));
     routes_write_flag(text, "by_answer", treasure->answer_count > 0);
     routes_write_flag(text, "placeless", treasure->placeless);
-    write_question(text, definition->matcher, treasure, open);
+    if (treasure->photo)
+        write_photo(text, open);
+    else
+        write_question(text, definition->matcher, treasure, open);
     if (treasure->tip_count > 0) {
         json_text_key(text, "tips");
         write_tips(text, treasure, TIPS_MAX, open->tips);
     }
-    routes_write_flag(text, "skip", treasure->skip);
+    routes_write_flag(text, "skip", treasure->skip || open->rejected);
     if (treasure->shown && open->reactions_missing == 0) {
         write_position(text, definition->plane, treasure);
         json_text_add_number(text, "radius", treasure->radius);

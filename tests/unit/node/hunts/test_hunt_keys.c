@@ -55,7 +55,7 @@ static void make_room(json_t *hunt, const struct hunt_key *key)
     } needs[] = {
         {"match", "{\"answers\": [5]}"}, {"tolerance", "{\"answers\": [5], \"match\": \"auto\"}"},
         {"tries", "{\"answers\": [5]}"}, {"wrong_cost", "{\"answers\": [5]}"},
-        {"voucher", "{\"supply\": 5}"},
+        {"voucher", "{\"supply\": 5}"},  {"photo", "{\"taps\": null}"},
     };
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
         if (strcmp(key->path, needs[i].path) == 0)
@@ -234,14 +234,16 @@ TEST(every_key_without_a_field_survives_too)
         "{hunt: h, plane: geo, rate: {claims: 5, per_ms: 5}, join: {code: B}, public: [finds], "
         "reactions: [a],"
         " solutions: 0123456789abcdef,"
-        " language: fr, look: {colour: '#c8102e', logo: %s, welcome: a, farewell: b, teams: true},"
+        " language: fr, look: {colour: '#c8102e', logo: %s, welcome: a, farewell: b, teams: true,"
+        "  privacy: 'https://example.org'},"
         " map: {picture: %s, bounds: [{lat: 0, lon: 0}, {lat: 1, lon: 1}], tiles: true},"
         " route: {order: rotate, stations: [c, d], starts: {4be0643f-1d98-573b-97cd-ca98a65347dd: "
         "c}},"
         " retired: [{id: e, title: E}],"
         " treasures: [{id: a, one_of: g, at: {lat: 0, lon: 0}, radius: 5, points: 1, question: a,"
         "  picture: %s, area: {at: {lat: 0, lon: 0}, radius: 9}, answers: [a], requires: [d],"
-        "  alt: a, scan: S, choices: [a, b], tips: [{text: a, cost: 1}],"
+        "  alt: a, link: 'https://example.org', scan: S, choices: [a, b], tips: [{text: a, cost: "
+        "1}],"
         "  window: {from: 2030-01-01T01:00:00Z, to: 2030-01-01T09:00:00Z}, unlock: {reactions: 5},"
         "  taps: {count: 5, within_ms: 5}, decay: {per_ms: 5, points: 5}},"
         " {id: b, one_of: g, code: B, points: 1}, {id: c, code: C, points: 1}, {id: d, code: D, "
