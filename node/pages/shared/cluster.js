@@ -17,6 +17,7 @@ const BACKOFF_MAX_MS = 15000;
  * @property {boolean} [personal] keeps the response out of the browser's cache, as a token does
  * @property {unknown} [json] the body, as a value
  * @property {string | Blob} [text] the body, as it is
+ * @property {boolean} [binary] puts the body of a successful response into `blob`
  * @property {Record<string, string>} [headers]
  * @property {AbortSignal} [signal]
  * @property {number} [patienceMs] for one node to answer
@@ -125,7 +126,7 @@ export function skipNode() {
   present = nodesInTurn()[1] ?? present;
 }
 
-/** @typedef {{ status: number, headers: Headers, text: string }} Answer */
+/** @typedef {{ status: number, headers: Headers, text: string, blob?: Blob }} Answer */
 
 /**
  * One node's answer, whatever it says. Rejects when it takes too long, or cannot be reached.
@@ -151,7 +152,8 @@ export async function askOne(url, asking) {
       signal: control.signal,
       cache: asking.token || asking.personal ? "no-store" : "default",
     });
-    return { status: answer.status, headers: answer.headers, text: await answer.text() };
+    const blob = asking.binary && answer.ok ? await answer.blob() : undefined;
+    return { status: answer.status, headers: answer.headers, text: blob ? "" : await answer.text(), blob };
   } finally {
     clearTimeout(timer);
     asking.signal?.removeEventListener("abort", giveUp);
