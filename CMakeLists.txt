@@ -71,6 +71,7 @@ if(major VERSION_GREATER CAIRN_ROCKSDB_TRIED)
 endif()
 pkg_check_modules(LIBEVENT REQUIRED IMPORTED_TARGET libevent>=2.1.12 libevent_pthreads libevent_openssl)
 pkg_check_modules(OPENSSL REQUIRED IMPORTED_TARGET openssl>=3.0)
+pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl>=7.85)
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
@@ -95,7 +96,6 @@ set_target_properties(http_parser PROPERTIES
     INTERFACE_INCLUDE_DIRECTORIES "${HTTP_PARSER_INCLUDE_DIR}")
 
 # What cairn-relay takes events to. No node needs it.
-pkg_check_modules(CURL QUIET IMPORTED_TARGET libcurl>=7.85)
 pkg_check_modules(PQ QUIET IMPORTED_TARGET libpq)
 pkg_check_modules(NATS QUIET IMPORTED_TARGET libnats>=3.4)
 

@@ -7,7 +7,7 @@ endif()
 cairn_library(cairn_node SYSTEM
     LINKS cairn_proto cairn_description cairn_site PkgConfig::JANSSON PkgConfig::ROCKSDB PkgConfig::LIBEVENT
           PkgConfig::OPENSSL PkgConfig::YAML PkgConfig::UTF8PROC PkgConfig::ZLIB http_parser nng::nng
-          csv PkgConfig::EXPAT PkgConfig::LIBZIP Threads::Threads m)
+          csv PkgConfig::CURL PkgConfig::EXPAT PkgConfig::LIBZIP Threads::Threads m)
 
 add_subdirectory(base)
 add_subdirectory(hunts)
@@ -17,6 +17,7 @@ add_subdirectory(store)
 add_subdirectory(peers)
 add_subdirectory(config)
 add_subdirectory(turn)
+add_subdirectory(photos)
 add_subdirectory(recover)
 add_subdirectory(backup)
 add_subdirectory(feed)

@@ -23,6 +23,7 @@
 #include "node/config/reload.h"
 #include "node/config_warnings.h"
 #include "node/http/http.h"
+#include "node/photos/photos.h"
 #include "node/routes/routes.h"
 #include "node/turn/contacts.h"
 #include "node/turn/node.h"
@@ -45,6 +46,7 @@ struct program {
     struct routes *routes;
     struct reload *reload;
     struct node *node;
+    struct photos *photos;
     struct loop_event *terminate, *interrupt, *hangup, *delay_timer, *stop_timer;
     uint64_t stop_deadline_us;
     bool delaying; /* the stop is announced, and waits for http.shutdown_delay_ms */
@@ -114,6 +116,7 @@ static void begin_to_stop(struct program *program)
     program->stop_deadline_us = clock_monotonic_us() + UINT64_C(1000) * CLUSTER_STOP_MS;
     http_server_stop(program->http);
     routes_stop(program->routes);
+    photos_stop(program->photos);
     stop_node_when_read(program);
     loop_timer_after(program->stop_timer, 0);
 }
@@ -287,6 +290,15 @@ static bool start_http(struct program *program)
     return false;
 }
 
+static bool start_photos(struct program *program)
+{
+    const struct photos_settings settings = {.boot = node_boot(program->node),
+                                             .budget = node_write_budget(program->node),
+                                             .timeout_ms = PHOTO_STORE_TIMEOUT_MS};
+    program->photos = photos_new(program->node);
+    return program->photos != NULL && photos_start(program->photos, &settings);
+}
+
 static bool start_node(struct program *program)
 {
     const struct node_settings settings = {
@@ -302,7 +314,9 @@ static bool start_node(struct program *program)
         return false;
     const struct certificate *certificate = http_server_certificate(program->http);
     node_set_certificate_end(program->node, certificate != NULL ? certificate->end_s : 0);
-    program->routes = routes_new(program->node);
+    if (!start_photos(program))
+        return false;
+    program->routes = routes_new(program->node, program->photos);
     if (program->routes == NULL || !routes_attach(program->routes, program->http))
         return false;
     node_watch_tokens(program->node, routes_admin_tokens(program->routes),
@@ -338,7 +352,9 @@ static void run(struct program *program)
         log_write(LOG_LEVEL_INFO, "stopped", NULL);
     }
     reload_stop(program->reload);
+    photos_stop(program->photos);
     http_server_close(program->http);
+    (void)photos_close(program->photos);
     node_close(program->node);
     routes_free(program->routes);
     loop_event_free(program->terminate);
@@ -349,6 +365,7 @@ static void run(struct program *program)
     loop_free(program->base);
     program->reload = NULL;
     program->http = NULL;
+    program->photos = NULL;
     program->node = NULL;
     program->routes = NULL;
     program->terminate = program->interrupt = program->hangup = NULL;

@@ -21,6 +21,9 @@
 #define NUMBER(section, key, default_value, min, max)                                              \
     {#section,        #key,  CONFIG_NUMBER, offsetof(struct config, section.key),                  \
      (default_value), (min), (max)}
+#define LARGE_NUMBER(section, key, default_value)                                                  \
+    {#section,        #key, CONFIG_LARGE_NUMBER,       offsetof(struct config, section.key),       \
+     (default_value), 1,    UINT64_C(1000000000000000)}
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 _Static_assert(RULES_NEWEST == 13,
@@ -72,6 +75,12 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
      offsetof(struct config, disk.background_bytes_per_s), "auto", 1 << 20, 1 << 30},
     TEXT(archive, directory, ""),
     NUMBER(archive, keep_days, "30", 1, 3650),
+    TEXT(photos, store, ""),
+    TEXT(photos, region, "us-east-1"),
+    TEXT(photos, key_file, ""),
+    TEXT(photos, copy_from, ""),
+    LARGE_NUMBER(photos, hunt_bytes, "2147483648"),
+    LARGE_NUMBER(photos, total_bytes, "21474836480"),
     {"log", "level", CONFIG_LEVEL, offsetof(struct config, log.level), "info", 0, 0},
     {"log", "format", CONFIG_FORMAT, offsetof(struct config, log.format), "text", 0, 0},
     {"secrets", "world_readable", CONFIG_FLAG, offsetof(struct config, secrets.world_readable),
@@ -115,6 +124,11 @@ bool config_is_exposed(const struct config *config)
 bool config_expects_peers(const struct config *config)
 {
     return config->cluster.expect != 1 && config->cluster.join.count > 0;
+}
+
+bool config_is_url(const char *location)
+{
+    return strstr(location, "://") != NULL;
 }
 
 /* Reports an error that concerns the whole file. */
@@ -281,6 +295,9 @@ static void print_value(const struct config *config, const struct config_field *
             (void)fputs("auto", out);
         else
             (void)fprintf(out, "%" PRIu32, *(const uint32_t *)at);
+        return;
+    case CONFIG_LARGE_NUMBER:
+        (void)fprintf(out, "%" PRIu64, *(const uint64_t *)at);
         return;
     case CONFIG_FLAG:
         (void)fputs(*(const bool *)at ? "true" : "false", out);

@@ -14,9 +14,11 @@
 #include "node/base/secret.h"
 
 #define CONFIG_FILE_BYTES_MAX  (UINT32_C(1) << 20)
-#define CONFIG_LIST_MAX        64  /* items in a list */
-#define CONFIG_PATH_PREFIX_MAX 128 /* characters of http.path_prefix */
-#define CONFIG_MAP_TEXT_MAX    500 /* bytes of http.map_tiles, and of http.map_attribution */
+#define CONFIG_LIST_MAX        64   /* items in a list */
+#define CONFIG_PATH_PREFIX_MAX 128  /* characters of http.path_prefix */
+#define CONFIG_MAP_TEXT_MAX    500  /* bytes of http.map_tiles, and of http.map_attribution */
+#define CONFIG_LOCATION_MAX    4000 /* bytes of a photo store's path */
+#define CONFIG_BUCKET_URL_MAX  500  /* and of its URL */
 
 #define CONFIG_AUTO UINT32_MAX /* the value `auto` of a number that allows it */
 
@@ -33,6 +35,7 @@ enum config_secret {
     CONFIG_ADMIN_TOKEN,
     CONFIG_BACKEND_TOKEN,
     CONFIG_CLUSTER_KEY,
+    CONFIG_PHOTOS_KEY,
     CONFIG_SECRETS,
 };
 
@@ -87,6 +90,13 @@ struct config {
         uint32_t keep_days;
     } archive;
     struct {
+        char *store; /* a path, "https://host/bucket/prefix", or "" for the data directory */
+        char *region;
+        char *key_file;  /* use config_secret() */
+        char *copy_from; /* like `store`, but it ends in a cluster's id; or "" */
+        uint64_t hunt_bytes, total_bytes;
+    } photos;
+    struct {
         enum log_level level;
         enum log_format format;
     } log;
@@ -140,6 +150,9 @@ void config_warn_of_overrides(const struct config_source *source);
 bool config_is_exposed(const struct config *config);
 /* Returns true if the configuration says that the cluster has other nodes. */
 bool config_expects_peers(const struct config *config);
+
+/* Returns true if the location of a photo store is a URL, and false if it is a path. */
+bool config_is_url(const char *location);
 
 bool config_has_secret(const struct config *config, enum config_secret secret);
 /* Returns the source of any secret but CONFIG_CLUSTER_KEY. It borrows from `config`. */

@@ -36,6 +36,7 @@ static const char *find_reference(const char *text, int *ret_length)
 static bool is_path(size_t field)
 {
     return field == FIELD(node, data) || field == FIELD(archive, directory) ||
+           field == FIELD(photos, store) || field == FIELD(photos, copy_from) ||
            config_field_secret(field) < CONFIG_SECRETS;
 }
 
@@ -202,16 +203,22 @@ static void check_path_prefix(struct config_loader *loader)
         config_set_text(loader, field, path);
 }
 
+/* Returns the path of an HTTP or HTTPS URL that is just an origin and a plain path, or NULL. */
+static const char *url_path(const char *url)
+{
+    char origin[CONFIG_BUCKET_URL_MAX + 1];
+    if (strlen(url) >= sizeof origin ||
+        (strncmp(url, "https://", 8) != 0 && strncmp(url, "http://", 7) != 0))
+        return NULL;
+    const char *path = strchrnul(strchr(url, '/') + 2, '/');
+    (void)snprintf(origin, sizeof origin, "%.*s", (int)(path - url), url);
+    return is_origin(origin) && is_url_path(path) ? path : NULL;
+}
+
 /* Its origin ends up among those that browsers are told to trust. */
 static bool is_public_url(const char *url)
 {
-    char origin[ADDRESS_LENGTH_MAX + 1];
-    if (strlen(url) > ADDRESS_LENGTH_MAX ||
-        (strncmp(url, "https://", 8) != 0 && strncmp(url, "http://", 7) != 0))
-        return false;
-    const char *path = strchrnul(strchr(url, '/') + 2, '/');
-    (void)snprintf(origin, sizeof origin, "%.*s", (int)(path - url), url);
-    return is_origin(origin) && is_url_path(path);
+    return strlen(url) <= ADDRESS_LENGTH_MAX && url_path(url) != NULL;
 }
 
 static void check_public(struct config_loader *loader)
@@ -388,6 +395,54 @@ static void check_cluster(struct config_loader *loader)
                     preferred);
 }
 
+/* Returns true if the path or the URL is valid. The messages do not quote it, since a URL may
+ * contain a password. A missing directory is no error: a node starts without its photo store. */
+static bool check_location(struct config_loader *loader, size_t field, char *location)
+{
+    if (strlen(location) > 1)
+        drop_trailing_slash(location);
+    const char *path = url_path(location);
+    if (strlen(location) > CONFIG_LOCATION_MAX)
+        config_fail(loader, field, -1, "has at most %d bytes", CONFIG_LOCATION_MAX);
+    else if (config_is_url(location) && (path == NULL || path[0] == '\0'))
+        config_fail(loader, field, -1,
+                    "must be a directory, or a URL such as https://s3.example.org/bucket/prefix: "
+                    "up to %d of a-z A-Z 0-9 - . _ ~ /, with the host in lower case, and without "
+                    "a user or the default port",
+                    CONFIG_BUCKET_URL_MAX);
+    else if (path != NULL && !config_has_secret(loader->config, CONFIG_PHOTOS_KEY))
+        config_fail(loader, field, -1,
+                    "is a bucket: photos.key_file must name a file with its access key, or "
+                    "CAIRN_PHOTOS_KEY hold one");
+    else
+        return true;
+    return false;
+}
+
+/* In a URL, the id must follow the bucket. */
+static bool ends_in_cluster_id(const char *location)
+{
+    const char *slash = strrchr(location, '/');
+    const char *name = slash != NULL ? slash + 1 : location;
+    return strlen(name) == 16 && strspn(name, "0123456789abcdef") == 16 &&
+           (slash == NULL || slash != url_path(location));
+}
+
+static void check_photos(struct config_loader *loader)
+{
+    const struct config *config = loader->config;
+    char *source = config->photos.copy_from;
+    const size_t length = strlen(config->photos.region);
+    (void)check_location(loader, FIELD(photos, store), config->photos.store);
+    if (length == 0 || length > NAME_LENGTH_MAX ||
+        strspn(config->photos.region, WORD_LETTERS "-") != length)
+        config_fail(loader, FIELD(photos, region), -1, "must be a region such as eu-west-1");
+    if (source[0] != '\0' && check_location(loader, FIELD(photos, copy_from), source) &&
+        !ends_in_cluster_id(source))
+        config_fail(loader, FIELD(photos, copy_from), -1,
+                    "must end in the folder of a cluster, whose name is its id of 16 hex digits");
+}
+
 void config_check(struct config_loader *loader)
 {
     check_all_expanded(loader);
@@ -395,5 +450,6 @@ void config_check(struct config_loader *loader)
     check_http(loader);
     check_peer(loader);
     check_cluster(loader);
+    check_photos(loader);
     config_check_secrets(loader);
 }

@@ -15,6 +15,7 @@ enum config_kind {
     CONFIG_TEXT,
     CONFIG_NUMBER,
     CONFIG_NUMBER_OR_AUTO,
+    CONFIG_LARGE_NUMBER, /* uint64_t */
     CONFIG_FLAG,
     CONFIG_LEVEL,
     CONFIG_FORMAT,
@@ -27,10 +28,10 @@ struct config_field {
     enum config_kind kind;
     size_t offset;             /* in struct config */
     const char *default_value; /* NULL if the key is required; "" for lists */
-    uint32_t min, max;         /* of a number */
+    uint64_t min, max;         /* of a number */
 };
 
-#define CONFIG_FIELDS 45
+#define CONFIG_FIELDS 51
 extern const struct config_field config_fields[CONFIG_FIELDS];
 
 /* Returns the key's index, or CONFIG_FIELDS if it is unknown. */

@@ -19,6 +19,7 @@ const struct config_secret_field config_secrets[CONFIG_SECRETS] = {
     [CONFIG_ADMIN_TOKEN] = {"CAIRN_ADMIN_TOKEN", "http", "admin_token_file"},
     [CONFIG_BACKEND_TOKEN] = {"CAIRN_BACKEND_TOKEN", "http", "backend_token_file"},
     [CONFIG_CLUSTER_KEY] = {"CAIRN_CLUSTER_KEY", "peer", "keys"},
+    [CONFIG_PHOTOS_KEY] = {"CAIRN_PHOTOS_KEY", "photos", "key_file"},
 };
 
 size_t config_secret_field(enum config_secret secret)
@@ -80,6 +81,8 @@ static bool may_read(const struct config_loader *loader, const struct secret_sou
 /* The variable for a file is easily mistaken for the one that takes the secret itself. */
 static bool may_be_the_secret(const struct config_loader *loader, size_t field, const char *path)
 {
+    if (field == config_secret_field(CONFIG_PHOTOS_KEY) && strchr(path, ':') != NULL)
+        return access(path, F_OK) != 0;
     return loader->origins[field].variable[0] != '\0' && access(path, F_OK) != 0 &&
            ((path[0] != '/' && path[0] != '.') || strpbrk(path, "=+\n") != NULL);
 }
@@ -197,9 +200,25 @@ static void check_keys(struct config_loader *loader)
     sodium_memzero(&ring, sizeof ring);
 }
 
+static void check_photos_key(struct config_loader *loader)
+{
+    const struct secret_source source = config_secret(loader->config, CONFIG_PHOTOS_KEY);
+    char key[TOKEN_BYTES] = "";
+    if (!may_read(loader, &source))
+        return;
+    const enum status status = token_read_first(key, &source);
+    const char *colon = strchr(key, ':');
+    if (status != STATUS_OK)
+        fail_source(loader, CONFIG_PHOTOS_KEY, -1, &source, token_file_refusal(status));
+    else if (colon == NULL || colon == key || colon[1] == '\0')
+        fail_source(loader, CONFIG_PHOTOS_KEY, -1, &source, "must hold an access key as ID:SECRET");
+    sodium_memzero(key, sizeof key);
+}
+
 void config_check_secrets(struct config_loader *loader)
 {
     check_certificate(loader);
     check_tokens(loader);
     check_keys(loader);
+    check_photos_key(loader);
 }

@@ -77,7 +77,12 @@ void config_fail(struct config_loader *loader, size_t field, long item, const ch
     uint32_t line = node != NULL ? node->line : 0;
     if (loader->muted[field])
         return;
-    if (origin->setting != NULL) {
+    if (origin->setting != NULL && about->kind == CONFIG_TEXT &&
+        strcmp(about->section, "photos") == 0) {
+        /* The value may hold the store's key by mistake. */
+        (void)snprintf(place, sizeof place, "--set %s.%s", about->section, about->key);
+        line = UINT32_MAX;
+    } else if (origin->setting != NULL) {
         (void)snprintf(place, sizeof place, "--set %s", origin->setting);
         line = UINT32_MAX;
     } else if (origin->variable[0] != '\0') {
@@ -133,25 +138,28 @@ static void set_number(struct config_loader *loader, size_t field, const char *t
 {
     const struct config_field *about = &config_fields[field];
     const bool allows_auto = about->kind == CONFIG_NUMBER_OR_AUTO;
-    uint32_t *place = field_at(loader, field);
+    void *place = field_at(loader, field);
     if (allows_auto && strcasecmp(text, "auto") == 0) {
-        *place = CONFIG_AUTO;
+        *(uint32_t *)place = CONFIG_AUTO;
         return;
     }
     uint64_t number = 0;
     const size_t length = strlen(text);
-    bool valid = length >= 1 && length <= 10;
+    bool valid = length >= 1 && length <= 19;
     for (size_t i = 0; i < length && valid; i++) {
         valid = text[i] >= '0' && text[i] <= '9';
         number = number * 10 + (uint64_t)(text[i] - '0');
     }
     if (!valid || number < about->min || number > about->max) {
         config_fail(loader, field, -1,
-                    "must be %sa whole number from %" PRIu32 " to %" PRIu32 ", got '%.40s'",
+                    "must be %sa whole number from %" PRIu64 " to %" PRIu64 ", got '%.40s'",
                     allows_auto ? "auto or " : "", about->min, about->max, text);
         return;
     }
-    *place = (uint32_t)number;
+    if (about->kind == CONFIG_LARGE_NUMBER)
+        *(uint64_t *)place = number;
+    else
+        *(uint32_t *)place = (uint32_t)number;
 }
 
 static void set_scalar(struct config_loader *loader, size_t field, const char *text)
@@ -163,6 +171,7 @@ static void set_scalar(struct config_loader *loader, size_t field, const char *t
         return;
     case CONFIG_NUMBER:
     case CONFIG_NUMBER_OR_AUTO:
+    case CONFIG_LARGE_NUMBER:
         set_number(loader, field, text);
         return;
     case CONFIG_FLAG:

@@ -29,11 +29,11 @@ set(sources
     trust.c
     webhook.c
     webhook_call.c)
-if(CURL_FOUND AND PQ_FOUND AND NATS_FOUND)
+if(PQ_FOUND AND NATS_FOUND)
     cairn_program(cairn-relay
         LINKS cairn_events cairn_option PkgConfig::CURL PkgConfig::PQ PkgConfig::NATS PkgConfig::UTF8PROC
         SOURCES ${sources})
 else()
-    message(STATUS "cairn-relay is not built: libcurl, libpq or libnats is missing")
+    message(STATUS "cairn-relay is not built: libpq or libnats is missing")
     cairn_listed(${sources})
 endif()

@@ -56,9 +56,10 @@ static bool init_scratch(const struct routes *routes, struct wire_scratch *scrat
                              bytes_max) == STATUS_OK;
 }
 
-static bool make_parts(struct routes *routes, struct node *node)
+static bool make_parts(struct routes *routes, struct node *node, struct photos *photos)
 {
     routes->node = node;
+    routes->photos = photos;
     routes->pages = calloc(1, sizeof *routes->pages);
     routes->scratch = calloc(1, sizeof *routes->scratch);
     routes->forwarder = routes_forwarder_new(routes);
@@ -91,13 +92,13 @@ static bool make_parts(struct routes *routes, struct node *node)
     return init_scratch(routes, routes->scratch, ROUTES_LARGE_BYTES);
 }
 
-struct routes *routes_new(struct node *node)
+struct routes *routes_new(struct node *node, struct photos *photos)
 {
     const struct config *config = node_config(node);
     struct routes *routes = calloc(1, sizeof *routes);
     if (routes == NULL)
         log_write(LOG_LEVEL_ERROR, "cannot initialise the HTTP routes: out of memory", NULL);
-    else if (!make_parts(routes, node))
+    else if (!make_parts(routes, node, photos))
         log_write(LOG_LEVEL_ERROR,
                   "cannot initialise the HTTP routes: out of memory, descriptors or threads", NULL);
     else if (take_tokens(&routes->admin, config_secret(config, CONFIG_ADMIN_TOKEN),

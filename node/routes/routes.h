@@ -7,12 +7,13 @@
 #include "node/routes/dispatch.h"
 #include "node/turn/node.h"
 
+struct photos;
 struct routes;
 struct token_set;
 
-/* Reads the configured token files. `node` must outlive the routes. Logs an error and returns NULL
- * if a token cannot be read, or if out of memory, descriptors or threads. */
-struct routes *routes_new(struct node *node);
+/* Reads the configured token files. `node` and `photos` must outlive their requests. Logs an error
+ * and returns NULL if a token cannot be read, or if out of memory, descriptors or threads. */
+struct routes *routes_new(struct node *node, struct photos *photos);
 
 /* Call after the HTTP server is closed; the node may still owe replies. Accepts NULL. */
 void routes_free(struct routes *routes);

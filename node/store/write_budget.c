@@ -18,6 +18,7 @@
 
 struct write_budget {
     uint64_t fixed_bytes_s;
+    atomic_uint references;
     atomic_bool enforced;
     atomic_uint_fast64_t bytes_s, bytes, waited_us;
 
@@ -48,16 +49,25 @@ struct write_budget *write_budget_new(uint64_t fixed_bytes_s)
         return NULL;
     }
     write_rate_init(&budget->rate);
+    budget->references = 1;
     budget->fixed_bytes_s = fixed_bytes_s;
     budget->bytes_s = fixed_bytes_s != 0 ? fixed_bytes_s : budget->rate.bytes_s;
     budget->period_began_us = budget->verdict_began_us = clock_monotonic_us();
     return budget;
 }
 
-void write_budget_free(struct write_budget *budget)
+struct write_budget *write_budget_share(struct write_budget *budget)
 {
     if (budget != NULL)
-        (void)pthread_mutex_destroy(&budget->mutex);
+        budget->references++;
+    return budget;
+}
+
+void write_budget_free(struct write_budget *budget)
+{
+    if (budget == NULL || --budget->references > 0)
+        return;
+    (void)pthread_mutex_destroy(&budget->mutex);
     free(budget);
 }
 

@@ -1,5 +1,5 @@
 /* node/store/write_budget.h -- The budget that a node's background writes share, so that they do
- * not starve the log: memtable flushes, compactions, purges, snapshots and the archive.
+ * not starve the log: memtable flushes, compactions, purges, snapshots, the archive and photos.
  *
  * Each writer pays for a portion before it hands that to the disk, and has at most two portions in
  * flight. The rate is fixed, or adapts to the disk (write_rate.h). The log itself never waits here.
@@ -23,6 +23,8 @@ struct write_budget;
 
 /* `fixed_bytes_s` is 0 to adapt. Returns NULL if out of memory. */
 struct write_budget *write_budget_new(uint64_t fixed_bytes_s);
+/* Returns another reference, for a thread that may outlive the node. Each one is freed. */
+struct write_budget *write_budget_share(struct write_budget *budget);
 void write_budget_free(struct write_budget *budget);
 
 /* Starts or ends the limit. A new budget has none, so that a node starts and stops quickly. */

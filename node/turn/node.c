@@ -487,6 +487,16 @@ uint64_t node_id(const struct node *node)
     return node->identity.node;
 }
 
+uint64_t node_boot(const struct node *node)
+{
+    return node->identity.boot;
+}
+
+struct write_budget *node_write_budget(const struct node *node)
+{
+    return node->budget;
+}
+
 const struct contacts *node_contacts(const struct node *node)
 {
     return &node->remembered;

@@ -132,6 +132,8 @@ bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *fr
 const struct cluster *node_cluster(const struct node *node);
 const struct config *node_config(const struct node *node);
 uint64_t node_id(const struct node *node);
+uint64_t node_boot(const struct node *node);
+struct write_budget *node_write_budget(const struct node *node);
 /* Returns the other members' last known addresses. */
 const struct contacts *node_contacts(const struct node *node);
 struct event_base *node_base(const struct node *node);

@@ -17,6 +17,7 @@
 
 struct routes {
     struct node *node;
+    struct photos *photos;
     struct forwarder *forwarder;
     struct page_cache *pages;            /* pages of complete boards */
     struct wire_scratch *scratch;        /* buffers for POST /hunt */

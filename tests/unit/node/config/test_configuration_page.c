@@ -58,9 +58,10 @@ static void compare(const struct row *row, const struct config_field *field)
     assert_string_equal(row->cells[0], expected);
     write_default(field, expected);
     assert_string_equal(row->cells[1], expected);
-    if (field->kind == CONFIG_NUMBER || field->kind == CONFIG_NUMBER_OR_AUTO) {
-        (void)snprintf(expected, sizeof expected, "%s%" PRIu32 " to %" PRIu32,
-                       field->kind == CONFIG_NUMBER ? "" : "`auto`, or ", field->min, field->max);
+    if (field->max > 0) {
+        (void)snprintf(expected, sizeof expected, "%s%" PRIu64 " to %" PRIu64,
+                       field->kind == CONFIG_NUMBER_OR_AUTO ? "`auto`, or " : "", field->min,
+                       field->max);
         assert_string_equal(row->cells[2], expected);
     }
     assert_true(row->cells[3][0] != '\0');

@@ -21,6 +21,7 @@
 #include "node/base/loop.h"
 #include "node/base/token_set.h"
 #include "node/peers/peers.h"
+#include "node/photos/photos.h"
 #include "node/routes/proof/proofs.h"
 #include "node/routes/request/call.h"
 #include "node/routes/routes.h"
@@ -79,6 +80,7 @@ struct stage {
     struct node node;
     struct event_base *base;
     struct http_server *server;
+    struct photos *photos; /* not started */
     struct routes *routes;
     uint16_t port;
 };
@@ -575,7 +577,8 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     stage->base = loop_new();
     assert_non_null(stage->base);
     stage->node.base = stage->base;
-    stage->routes = routes_new(&stage->node);
+    stage->photos = photos_new(&stage->node);
+    stage->routes = routes_new(&stage->node, stage->photos);
     assert_non_null(stage->routes);
     http_settings_init(&settings);
     settings.listen = stage_listen;
@@ -602,6 +605,7 @@ static void stage_open(struct stage *stage, char *token_file)
 
 static void stage_close(struct stage *stage)
 {
+    assert_true(photos_close(stage->photos));
     http_server_close(stage->server);
     routes_free(stage->routes);
     loop_free(stage->base);

@@ -400,7 +400,7 @@ TEST(an_unreadable_token_file_stops_the_start)
     struct stage *stage = *state;
     char path[] = "/nonexistent/token";
     stage->node.config.http.admin_token_file = path;
-    assert_null(routes_new(&stage->node));
+    assert_null(routes_new(&stage->node, stage->photos));
 }
 
 /* Returns true if routes_new(), with this descriptor limit, fails and logs a message containing
@@ -414,7 +414,7 @@ static bool refusal_says(struct stage *stage, rlim_t descriptors, const char *pa
     assert_int_equal(getrlimit(RLIMIT_NOFILE, &before), 0);
     const struct rlimit fewer = {.rlim_cur = descriptors, .rlim_max = before.rlim_max};
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &fewer), 0);
-    struct routes *routes = routes_new(&stage->node);
+    struct routes *routes = routes_new(&stage->node, stage->photos);
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &before), 0);
     capture_end(&capture, said, sizeof said);
     assert_null(routes);

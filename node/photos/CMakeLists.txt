@@ -1,0 +1,9 @@
+cairn_sources(cairn_node
+    directory_store.c
+    job_pool.c
+    markers.c
+    photo_store.c
+    photos.c
+    photos_requests.c
+    s3_store.c
+    s3_xml.c)
