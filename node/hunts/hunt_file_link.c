@@ -21,7 +21,7 @@ static bool is_host(const char *at, const char *end)
             return false;
         at += label;
     } while (*at == '.' && ++at != end);
-    if (*at == ':' && strtoul(at + 1, NULL, 10) <= UINT16_MAX)
+    if (*at == ':' && isdigit((unsigned char)at[1]) && strtoul(at + 1, NULL, 10) <= UINT16_MAX)
         at += 1 + strspn(at + 1, DIGITS);
     return at == end;
 }

@@ -118,6 +118,12 @@ const FAULTY = [
     join: { code: "K7QXM2PLRA44", max: 5 },
     treasures: [station("b", { points: 2, decay: { per_ms: 1, points: 1 } })],
   },
+  {
+    treasures: ["http://a", "https://a b", "https://a@b", "https://ä"].map((link, i) =>
+      station(`${i}`, { link, photo: true }),
+    ),
+  },
+  { join: { code: "A" }, treasures: [station("a", { supply: 1, requires: ["q"] }), station("q", { photo: true })] },
 ].map((more) => ({ hunt: "faulty", plane: "geo", treasures: [station("z")], ...more }));
 
 /** All who have joined until now. The list is an epoch behind. */
@@ -226,7 +232,7 @@ export const tests = {
     await sees(page, "Message d’accueil");
     const limited = { ...FAULTY[0], hunt: "faulty-quota" };
     await put(stage, limited);
-    await inviteOrganiser(stage, limited.hunt, 5);
+    await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${limited.hunt}/organiser`, { players_max: 5, photos_mib: 0 });
     const long = Array.from({ length: 300 }, (_, i) => station(`${i}`, { hint: "x".repeat(500) }));
     const ended = huntOf("faulty-ended");
     await stage.cluster.play(ended);
@@ -238,6 +244,7 @@ export const tests = {
     await put(stage, carded);
     const asked = { id: "a", points: 1, question: "How many?", answers: ["8 legs"], match: "auto" };
     const edited = [asked, { ...asked, scan: carded.join.code }].map((one) => ({ ...carded, treasures: [one] }));
+    edited.push({ ...limited, treasures: [station("z", { photo: true })] });
     const files = [...FAULTY.slice(1), ...edited, ended, { ...limited, join: { code: "A", max: 6 }, treasures: long }];
     const { unknown, unused } = await page.evaluate(async (hunts) => {
       const { check } = await import("/pages/admin-publish.js");
@@ -255,8 +262,8 @@ export const tests = {
       };
     }, files);
     assert.deepEqual(unknown, []);
-    // It takes thousands of stations, over several versions.
-    assert.deepEqual(unused, ["too_many_ids"]);
+    // These take thousands of stations, a hunt from below level 8, and nodes that stop sharing their photo store.
+    assert.deepEqual(unused, ["too_many_ids", "photo_needs_rerun", "photo_store"]);
 
     // Only the leader publishes, so the other nodes forward this.
     const withCode = /"code":"too_many_items","args":{"count":1025,"max":1024}/;

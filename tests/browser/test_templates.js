@@ -25,18 +25,24 @@ async function checkTemplates(stage, page) {
   const made = await page.evaluate(async () => {
     const { fromTemplate, TEMPLATES } = await import("/pages/admin-templates.js");
     const { chooseLanguage } = await import("/pages/words.js");
+    const { supports } = await import("/pages/admin-support.js");
+    const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
     const all = [];
     for (const language of ["de", "fr", "es", "en"]) {
       await chooseLanguage(language);
-      all.push(...TEMPLATES.map((one) => ({ name: one.name, language, hunt: fromTemplate(one, "") })));
+      all.push(...offered.map((one) => ({ name: one.name, language, hunt: fromTemplate(one, "") })));
     }
     return all;
   });
-  assert.equal(new Set(made.map(({ hunt }) => hunt.join.code)).size, 20);
+  assert.equal(
+    new Set(made.map(({ hunt }) => hunt.join.code)).size,
+    4 * (await page.locator(".start-templates li").count()),
+  );
   for (const { name, language, hunt } of made) {
     assert.deepEqual([hunt.listed, hunt.language, hunt.rate], [false, language, { claims: 10, per_ms: 60000 }]);
     assert.equal(hunt.treasures.length, 3);
     if (name === "walk") for (const station of hunt.treasures) station.at = { lat: 52.5, lon: 13.4 };
+    if (name === "safari") hunt.look.privacy = "https://example.org/privacy";
     const { notes } = await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt.hunt}?dry_run=true`, hunt);
     assert.deepEqual(notes, [], hunt.title);
   }
@@ -50,7 +56,8 @@ export const tests = {
     await page.getByRole("button", { name: /City walk.*This server has no street map/ }).waitFor();
     await stage.accessible(page);
     await stage.picture(page, "start", { fullPage: true });
-    const { rally, home, prizes } = hunts;
+    const { rally, home, safari, prizes } = hunts;
+    assert.ok(safari.treasures.every(({ photo }) => photo));
     assert.ok(Object.values(hunts).every((hunt) => hunt.keep_answers));
     assert.deepEqual([rally.lobby, rally.route.ahead, rally.route.stations.length], [true, 64, 3]);
     assert.deepEqual(
@@ -133,6 +140,42 @@ export const tests = {
     assert.deepEqual([hunt, Boolean(join.closed), new Set(treasures.map(({ at }) => at.lon)).size], ["walk", false, 3]);
   },
 
+  async "a photo safari gets links, tries and a privacy notice, and is published"(stage) {
+    const page = await visitAdmin(stage, "/new", LAPTOP);
+    const way = (name) => page.getByRole("radio", { name }).check();
+    await choose(page, "Photo safari");
+    await card(page, 0).click();
+    await field(page, "Tries").fill("2");
+    await way("Answer a question");
+    assert.equal(await field(page, "Tries").inputValue(), "");
+    await way("Take a photo");
+    await page.getByText("Help and story").click();
+    await field(page, "Link").fill("http://example.org");
+    await page.getByText("Enter an address that begins with https://.").waitFor();
+    await field(page, "Link").fill("");
+    await field(page, "Link").pressSequentially(" köln.example/Dom");
+    await page.getByText("Prize, order and alternatives").click();
+    assert.ok(await field(page, "This station has a prize").isDisabled());
+    assert.equal(await page.getByText("only the YAML").count(), 0);
+    await page.getByText("Enter an address that").waitFor({ state: "detached" });
+    await stage.accessible(page);
+    await stage.picture(page, "templates-safari", { fullPage: true });
+
+    await section(page, "Times and rules");
+    await field(page, "Days to keep photos").fill("7");
+    await section(page, "Look");
+    await page.getByText("Photos can show people.").waitFor();
+    await stage.accessible(page);
+    await stage.picture(page, "templates-privacy", { fullPage: true });
+    await field(page, "Link to your privacy notice").fill("example.org/privacy");
+    await page.getByText("Photos can show people.").waitFor({ state: "detached" });
+    const { treasures, look, photo_days } = await publishNew(stage, page);
+    assert.deepEqual(
+      [treasures[0].photo, treasures[0].tries, treasures[0].link, look.privacy, photo_days],
+      [true, 2, "https://xn--kln-sna.example/Dom", "https://example.org/privacy", 7],
+    );
+  },
+
   async "a hunt code that was public is replaced when open joining ends, and no other"(stage) {
     const page = await visitAdmin(stage, "/new", LAPTOP);
     await choose(page, "Prize rush");
@@ -165,11 +208,13 @@ export const longTests = {
       await waitUntil("level 11", async () => (await cluster.nodes[0].ask("GET", "/v1/cluster/level")).level === 11);
       const page = await visitAdmin(older, "/new", LAPTOP);
       assert.doesNotMatch(JSON.stringify(await checkTemplates(older, page)), LEVEL_12_KEYS);
+      assert.equal(await page.getByText("Photo safari").count(), 0);
       await choose(page, "School rally");
       await press(page, "Add a station");
+      assert.equal(await page.getByRole("radio", { name: "Take a photo" }).count(), 0);
       await field(page, "Answer 1").fill("50");
       const offered = page.getByText(
-        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card/,
+        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card|Days to keep/,
       );
       assert.equal(await offered.count(), 0);
       for (const [name, label] of [

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import * as edits from "../../../node/pages/admin/editor/stations/edits.js";
 import * as places from "../../../node/pages/admin/editor/stations/places.js";
 import * as questions from "../../../node/pages/admin/editor/stations/questions.js";
+import { parseLink } from "../../../node/pages/admin/editor/typed.js";
 import { isAnimated } from "../../../node/pages/shared/picture-format.js";
 import { withoutMetadata } from "../../../node/pages/shared/picture-encode.js";
 import { sha256 } from "../../../node/pages/admin/picture-hash.js";
@@ -210,6 +211,27 @@ test("a station keeps no key that its new way, comparison or prize forbids", () 
   assert.deepEqual([match, tolerance, choices], [undefined, undefined, ["5"]]);
   assert.deepEqual(places.withPrize({ tries: 2, skip: true }, true), { supply: 1 });
   assert.deepEqual(places.withPrize({ supply: 1, voucher: true }, false), {});
+});
+
+test("a photo station has neither a code nor answers, and its tries are its own", () => {
+  const asked = { question: "?", answers: ["5"], tries: 2, points: 1 };
+  assert.deepEqual(places.withWay(asked, "photo", asked), { points: 1, photo: true });
+  const photo = { photo: true, tries: 1, points: 1 };
+  assert.equal(places.needsPlace(photo), false);
+  assert.deepEqual(places.stationLike(photo, { id: "b", code: "C" }), { id: "b", ...photo });
+  assert.deepEqual(places.withWay(photo, "place", {}), { points: 1, radius: places.RADIUS });
+});
+
+test("a link is completed as a browser would, and anything else is left to the dry run", () => {
+  const links = {
+    " HTTPS://Example.org/A\n": "https://example.org/A",
+    "youtu.be/x?t=1": "https://youtu.be/x?t=1",
+    "example.org:8443": "https://example.org:8443/",
+    "www.köln.example/Straße": "https://www.xn--kln-sna.example/Stra%C3%9Fe",
+  };
+  for (const [typed, link] of Object.entries(links)) assert.equal(parseLink(typed), link);
+  for (const kept of ["", "http://a.example", "mailto:a@b.example", "a@b.example", "see a.example", "https://", "word"])
+    assert.equal(parseLink(kept), kept);
 });
 
 test("animations are told from still pictures, and a cut file ends the search", async () => {

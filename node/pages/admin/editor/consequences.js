@@ -19,7 +19,8 @@ import { stationTitle } from "../../shared/names.js";
 
 const FINDERS_PAGE = 1000;
 
-const isUnanswerable = (/** @type {Tree | undefined} */ station) => Boolean(station?.question && !station.answers);
+const isUnanswerable = (/** @type {Tree | undefined} */ station) =>
+  Boolean(station?.question && !station.answers && !station.photo);
 
 const startsLater = (/** @type {Tree} */ { opens_at }) => Date.parse(opens_at) > Date.now();
 

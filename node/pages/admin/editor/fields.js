@@ -9,7 +9,7 @@
 import { html, useState } from "../../vendor/preact.js";
 import { explain, f } from "./faults.js";
 import { fieldOf, getAt, isWithin, setAt } from "../tree.js";
-import { fromLocal, parseNumber, toLocal } from "./typed.js";
+import { fromLocal, parseLink, parseNumber, toLocal } from "./typed.js";
 import { locale } from "../../shared/words.js";
 
 export { fieldOf, getAt, randomCode, randomId, setAt } from "../tree.js";
@@ -98,6 +98,27 @@ export function TextField(props) {
     rows
       ? html`<textarea rows=${rows} ...${attributes} ...${own}></textarea>`
       : html`<input ...${attributes} ...${own} />`;
+  return html`<${Field} ...${props} control=${control} />`;
+}
+
+/** @param {Bound} props */
+export function LinkField(props) {
+  const value = getAt(props.hunt, props.path) ?? "";
+  const [typed, setTyped] = useState("");
+  const onInput = (/** @type {any} */ { target: { value: text } }) => {
+    setTyped(text);
+    store(props, parseLink(text) || undefined);
+  };
+  const control = (/** @type {object} */ attributes) =>
+    html`<input
+      ...${{ ...attributes, onInput, spellcheck: false }}
+      value=${parseLink(typed) === value ? typed : value}
+      inputmode="url"
+      placeholder="https://"
+      autocapitalize="off"
+      autocomplete="off"
+      onBlur=${() => setTyped("")}
+    />`;
   return html`<${Field} ...${props} control=${control} />`;
 }
 

@@ -2,7 +2,17 @@
 import { html, useState } from "../../vendor/preact.js";
 import { e, MINUTE_MS, rateLabel } from "./words.js";
 import { Choice } from "./choice.js";
-import { CheckField, Field, Group, Messages, NumberField, SelectField, TextField, TimeField } from "./fields.js";
+import {
+  CheckField,
+  Field,
+  Group,
+  LinkField,
+  Messages,
+  NumberField,
+  SelectField,
+  TextField,
+  TimeField,
+} from "./fields.js";
 import { PositionNeedsHttps } from "../links.js";
 import { PictureField } from "./picture-field.js";
 import { merged, stationsOf } from "./stations/edits.js";
@@ -72,7 +82,8 @@ function StartFields({ form }) {
 
 /** @param {{ form: Form }} props */
 export function TimesForm({ form }) {
-  const { closes_at, late_ms, rate } = form.hunt;
+  const { closes_at, late_ms, rate, photo_days } = form.hunt;
+  const hasPhotos = photo_days !== undefined || stationsOf(form.hunt).some(({ photo }) => photo);
   // Clearing the field to type another number must not turn "per hour" into "per minute".
   const [period] = useState(rate?.per_ms ?? MINUTE_MS);
   /** @type {Write} */
@@ -110,6 +121,7 @@ export function TimesForm({ form }) {
         options=${Object.entries(e.ties)}
       />
       ${supports.questions && html`<${CheckField} ...${form} path=${["keep_answers"]} label=${e.labels.keepAnswers} help=${e.help.keepAnswers} />`}
+      ${hasPhotos && html`<${NumberField} ...${form} path=${["photo_days"]} label=${e.labels.photoDays} help=${e.help.photoDays} placeholder="30" />`}
     <//>
   </div>`;
 }
@@ -150,6 +162,7 @@ export const LookForm = ({ id, form }) =>
         label=${e.labels.farewell}
         help=${e.help.farewell}
       />
+      ${supports.photos && html`<${LinkField} ...${form} path=${["look", "privacy"]} label=${e.labels.privacy} help=${e.help.privacy} />`}
     <//>
     <${Group} title=${e.colourAndLogo}>
       <${Colour} form=${form} />

@@ -73,8 +73,8 @@ function Whereabouts({ game, hunt, choice, choose }) {
     });
     return options.length > 0 && html`<optgroup label=${label}>${options}</optgroup>`;
   };
-  const { code, scan, answers, at } = stations.find(({ id }) => id === choice) ?? {};
-  const place = flat ? at : undefined;
+  const { code, scan, answers, photo, at } = stations.find(({ id }) => id === choice) ?? {};
+  const place = flat && !photo ? at : undefined;
   const answer = answers?.[0];
   const facts = [(code ?? scan) && words.code(code ?? scan), answer !== undefined && words.answer(answer)];
   const onChange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);

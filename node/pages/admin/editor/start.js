@@ -4,6 +4,7 @@ import { Help } from "../help.js";
 import { ChooseFile, ImportDialog } from "./import/import.js";
 import { addStations } from "./stations/edits.js";
 import { useTileSource } from "./stations/map.js";
+import { supports } from "./support.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES, templateWords } from "./templates.js";
 import { wordsOf } from "../../shared/words.js";
 
@@ -21,6 +22,8 @@ const DRAWINGS = {
   home: "M5 23L24 6l19 17M10 19v23h28V19M19 24c0-6 10-6 10 0 0 3-5 3-5 7M24 36h.01",
   codes:
     "M7 7h14v14H7zM27 7h14v14H27zM7 27h14v14H7zM14 14h.01M34 14h.01M14 34h.01M27 34v-7h7v7h7M41 27h.01M27 41h5M38 41h3",
+  safari:
+    "M9 14h6l4-6h10l4 6h6a4 4 0 0 1 4 4v18a4 4 0 0 1-4 4H9a4 4 0 0 1-4-4V18a4 4 0 0 1 4-4zM24 18a8 8 0 1 0 0 16 8 8 0 0 0 0-16zM37 20h.01",
   prizes: "M15 7h18v12a9 9 0 0 1-18 0zM15 11H7c0 7 3 10 8 11M33 11h8c0 7-3 10-8 11M24 28v7M17 35h14l2 6H15z",
   file: "M12 5h16l9 9v29H12zM28 5v9h9M24 36V23M18 28l6-6 6 6",
 };
@@ -76,6 +79,7 @@ export function Start({ id, base, done }) {
   const source = useTileSource(id);
   const noteOn = (/** @type {{ kind: string }} */ { kind }) =>
     kind === "place" && source && !source.tiles ? templateWords.noStreetMap : undefined;
+  const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
   const importable = base?.plane !== "flat";
 
   const fromFile = (/** @type {Tree[]} */ stations) => {
@@ -104,7 +108,7 @@ export function Start({ id, base, done }) {
     <p id="start-name-help" class="quiet">${w.nameHelp}</p>
     <h2>${w.chooseTemplate}</h2>
     <ul class="start-templates">
-      ${TEMPLATES.map((one) => html`<${TemplateCard} key=${one.name} name=${one.name} note=${noteOn(one)} choose=${() => choose(one)} />`)}
+      ${offered.map((one) => html`<${TemplateCard} key=${one.name} name=${one.name} note=${noteOn(one)} choose=${() => choose(one)} />`)}
     </ul>
     ${
       importable &&

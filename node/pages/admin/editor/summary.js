@@ -33,9 +33,11 @@ const PLACES = [
   ["rate", "times", "rate"],
   ["timing", "yaml", "timing"],
   ["keep_answers", "times", "keepAnswers"],
+  ["photo_days", "times", "photoDays"],
   ["language", "look", "language"],
   ["look.welcome", "look", "welcome"],
   ["look.farewell", "look", "farewell"],
+  ["look.privacy", "look", "privacy"],
   ["look.colour", "look", "colour"],
   ["look.logo", "look", "logo"],
 ];

@@ -5,13 +5,14 @@ import { readLevel } from "../api.js";
 const LEVEL_QUESTIONS = 12;
 const LEVEL_OPEN_JOIN = 12;
 const LEVEL_STATION_CARDS = 13;
+const LEVEL_PHOTOS = 13;
 
 /**
  * `questions`: kinds of question, tips, skipping, `after`, `keep_answers` and `retired`. `openJoin`: `join.open`,
  * `lobby`, `voucher`, and creating teams while joining is closed. `scan`: `scan`, `alt`, and a route that keeps its
- * order on the phone although all its stations are open.
+ * order on the phone although all its stations are open. `photos`: `photo`, `photo_days`, `link` and `look.privacy`.
  */
-export const supports = { questions: false, openJoin: false, scan: false };
+export const supports = { questions: false, openJoin: false, scan: false, photos: false };
 
 /** A level never falls, so it is read only while something is missing. */
 export async function readSupport() {
@@ -20,6 +21,7 @@ export async function readSupport() {
   supports.questions = level >= LEVEL_QUESTIONS;
   supports.openJoin = level >= LEVEL_OPEN_JOIN;
   supports.scan = level >= LEVEL_STATION_CARDS;
+  supports.photos = level >= LEVEL_PHOTOS;
 }
 
 /** The comparison of a new question's answers. */

@@ -35,9 +35,10 @@ function question({ choices, tip, after, ...texts }, { tipCost, skip }) {
 
 /**
  * `kind` is the kind of station that the editor adds to an empty list. `station` completes the texts of an example.
+ * Without support for `needs`, the template is not offered.
  *
  * @type {{ name: keyof typeof templateWords.templates, kind: string, order?: import("./stations/edits.js").Order,
- *          settings: () => Tree, station: (texts: Tree, index: number) => Tree }[]}
+ *          needs?: keyof typeof supports, settings: () => Tree, station: (texts: Tree, index: number) => Tree }[]}
  */
 export const TEMPLATES = [
   {
@@ -65,6 +66,13 @@ export const TEMPLATES = [
     kind: "code",
     settings: () => ({ ...OFFLINE_FINDS }),
     station: (texts) => ({ ...texts, code: randomCode() }),
+  },
+  {
+    name: "safari",
+    kind: "photo",
+    needs: "photos",
+    settings: () => ({ ...OFFLINE_FINDS, look: { teams: true } }),
+    station: (texts) => ({ ...texts, photo: true }),
   },
   {
     name: "prizes",

@@ -1,4 +1,4 @@
-/** Numbers and local times as people type them. */
+/** Numbers, links and local times as people type them. */
 
 /** Longer than any value in a hunt, and far from Infinity. */
 const DIGITS_MAX = 40;
@@ -22,6 +22,22 @@ export function parseNumber(text, fractions = false) {
   if (grouped && (!fractions || grouped[3] || grouped[4]))
     return Number(`${grouped[1].replace(/[.,]/g, "")}.${grouped[4] ?? 0}`);
   return /^[+-]?(\d+[.,]?\d*|[.,]\d+)$/.test(plain) ? Number(plain.replace(",", ".")) : undefined;
+}
+
+/**
+ * The address that a browser would open, with https:// if it has no scheme. Other text is only trimmed, so that the dry
+ * run names its fault.
+ *
+ * @param {string} text
+ */
+export function parseLink(text) {
+  const typed = text.trim();
+  const link = /^[^/:@.]+\.[^/:@]+(:\d+)?([/?#]|$)/.test(typed) ? `https://${typed}` : typed;
+  try {
+    return /^https:\/\/\S+$/i.test(link) ? new URL(link).href : typed;
+  } catch {
+    return typed;
+  }
 }
 
 const two = (/** @type {number} */ number) => String(number).padStart(2, "0");

@@ -134,6 +134,73 @@ TEST(a_scan_is_a_code_that_needs_a_question_and_differs_from_every_other)
                "8 treasures[1].scan: is the same as treasures[0].scan");
 }
 
+TEST(a_link_is_stored_as_printable_ascii)
+{
+    static const char *const links[][2] = {
+        {"\" HTTPS://Example.ORG:8443/A?b=C#D\\u00a0\\n\"", "https://example.org:8443/A?b=C#D"},
+        {"https://de.example./Köln?q=\"<%20>", "https://de.example./K%C3%B6ln?q=%22%3C%20%3E"},
+        {"https://xn--kln-sna.example/@a", "https://xn--kln-sna.example/@a"},
+        {"https://192.0.2.1?a", "https://192.0.2.1?a"},
+    };
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++) {
+        char display[100];
+        (void)snprintf(display, sizeof display, "{\"link\":\"%s\"}", links[i][1]);
+        assert_display(repeated(CARD "  link: ", "", 0, links[i][0]), display);
+    }
+    assert_display(CARD "  link: ' '", "");
+    assert_display(GEO "look: {privacy: 'HTTPS://a.example'}",
+                   "{\"look\":{\"privacy\":\"https://a.example\"}}");
+}
+
+TEST(a_bad_link_is_reported_with_its_cause)
+{
+    static const char *const links[][2] = {
+        {"www.example.org", "must begin with https://"},
+        {"http://example.org", "must begin with https://"},
+        {"javascript:alert(1)", "must begin with https://"},
+        {"https:/", "must begin with https://"},
+        {"https://a.example/b c", "must be one address"},
+        {"\"https://a.example\\nhttps://b.example\"", "must be one address"},
+        {"\"https://a.ex\\u200bample\"", "contains "},
+        {"https://a:b@c.example", "must not have a user name"},
+        {"https://a.example\\@b.example", "must not have a user name"},
+        {"https://", "needs a host"},
+        {"https:///a", "needs a host"},
+        {"https://köln.example", "needs a host"},
+        {"https://a..example", "needs a host"},
+        {"https://a.example\\b", "needs a host"},
+        {"https://a.example:65536", "needs a host"},
+        {"https://https://a.example", "needs a host"},
+        {"[https]", "must be a string"},
+    };
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++) {
+        char error[80];
+        (void)snprintf(error, sizeof error, "7 treasures[0].link: %s", links[i][1]);
+        assert_bad(repeated(CARD "  link: ", "", 0, links[i][0]), error);
+    }
+    assert_bad(GEO "look: {privacy: a.example}", "5 look.privacy: must begin with https://");
+}
+
+TEST(a_link_is_limited_after_its_encoding)
+{
+    const char *start = CARD "  link: https://a.example/";
+    const unsigned rest = WEB_LINK_BYTES_MAX - sizeof "https://a.example/" + 1;
+    definition_free(read_good(repeated(start, "a", rest - 6, "é")));
+    assert_bad(repeated(start, "a", rest - 5, "é"),
+               "7 treasures[0].link: has 501 bytes; at most 500");
+    assert_bad(repeated(start, "é", 1000, ""), "7 treasures[0].link: has 6018 bytes");
+}
+
+TEST(a_photo_needs_no_place_but_a_way_to_join)
+{
+    struct definition *hunt = read_good(TREASURE "  photo: true\n  tries: 2\njoin: {code: A}");
+    assert_true(hunt->treasures[0].photo && hunt->treasures[0].placeless);
+    definition_free(hunt);
+    assert_bad(TREASURE "  photo: true", "6 treasures[0].photo: needs `join`");
+    assert_bad(CARD "  photo: true\njoin: {code: B}",
+               "7 treasures[0].photo: cannot be combined with `code`");
+}
+
 TEST(solutions_are_released_only_by_the_instance_of_the_run)
 {
     struct definition *hunt = read_good(

@@ -533,3 +533,30 @@ TEST(a_changed_group_is_noted)
     assert_change(three, two, "0 treasures;");
     assert_change(two, HEAD THREE, "");
 }
+
+#define PRIVACY         "look: {privacy: 'https://example.org'}\n"
+#define PHOTO(id, more) "- {id: " id ", photo: true, points: 1" more "}\n"
+
+TEST(photos_need_a_privacy_notice)
+{
+    assert_notes(HEAD JOIN("") "look: {teams: true}\n" LIST PHOTO("a", ""), "4 look.privacy;");
+    assert_notes(HEAD JOIN("") PRIVACY LIST PHOTO("a", ""), "");
+}
+
+TEST(a_photo_without_a_place_hides_nothing_and_needs_no_answer)
+{
+    assert_notes(HEAD JOIN("") PRIVACY RATE LIST PHOTO("fountain", ", question: Why"), "");
+    assert_notes(HEAD JOIN("") PRIVACY RATE LIST AT("fountain", ", photo: true"),
+                 "5 rate;9 treasures[0].id;");
+}
+
+TEST(a_prize_behind_a_photo_is_noted_once_however_far_behind)
+{
+    assert_notes(HEAD JOIN("") PRIVACY LIST PRIZE("") PHOTO("a", ""), "");
+    assert_notes(HEAD JOIN("") PRIVACY LIST PRIZE(", requires: [a]") PHOTO("a", ", tries: 2"),
+                 "6 treasures[0].supply;");
+    assert_non_null(strstr(last_detail, "depends on `a`, where any picture scores"));
+    assert_notes(HEAD JOIN("") PRIVACY LIST PRIZE(", requires: [c]") PHOTO("a", "") AT("b", "")
+                     AT("c", "") "route: {order: rotate, stations: [b, a], last: c}\n",
+                 "6 treasures[0].supply;");
+}

@@ -256,6 +256,22 @@ TEST(a_reaction_reaches_the_player_before_their_first_claim)
     assert_plays(*state, "\"reactions_missing\":1");
 }
 
+TEST(a_photo_needs_no_upload_and_a_link_comes_with_its_hint)
+{
+    begin(HEAD "join: { code: A }\ntreasures:\n- { id: a, photo: true, tries: 2, points: 7 }\n"
+               "- { id: b, photo: true, requires: [a], link: 'https://example.org', points: 1 }\n");
+    assert_plays(*state, "\"open\":[{\"id\":\"a\",\"points\":7,\"placeless\":true,"
+                         "\"photo\":{\"tries_left\":2,\"rejected\":false}}]");
+    assert_says("\"photo_days\":30");
+    assert_false(body_has("example.org"));
+    add("claims", PLAYER, "{\"treasure\":\"a\",\"photo\":\"any\"}", 0);
+    assert_plays(*state, "\"score\":\"7\"");
+    assert_says("\"id\":\"b\",\"display\":{\"link\":\"https://example.org\"}");
+    begin(HEAD CARD);
+    json_decref(play(*state));
+    assert_false(body_has("photo"));
+}
+
 static void assert_rejects(struct stage *stage, int status, const char *code, const char *field)
 {
     post_json(stage, PATH, game);

@@ -321,6 +321,10 @@ TEST(level_12_has_no_newer_display_key_late_answer_last_contact_or_solution)
     assert_body_has("`scan` requires cluster level 13");
     put_hunt(stage, PATH, SCANNED("alt: A"));
     assert_problem(501, "not_supported", "treasures");
+    put_hunt(stage, PATH, SCANNED("link: 'https://example.org'"));
+    assert_problem(501, "not_supported", "treasures");
+    put_hunt(stage, PATH, "look: { privacy: 'https://example.org' }\n" SCANNED("title: A"));
+    assert_problem(501, "not_supported", "look.privacy");
     put_hunt(stage, PATH, "solutions: 0123456789abcdef\n" SCANNED("title: A"));
     assert_problem(501, "not_supported", "solutions");
     assert_get_refused(stage, PATH "/wrong-answers?late=true", 501, "not_supported", "late");

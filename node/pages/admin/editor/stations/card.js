@@ -33,6 +33,8 @@ function hasField(station, key) {
   if (key === "area") return places.needsPlace(station);
   if (key === "voucher") return supports.openJoin && "supply" in station;
   if (key === "alt") return supports.scan && "picture" in station;
+  if (key === "link") return supports.photos;
+  if (station.photo && (key === "photo" || key === "tries")) return true;
   const asks = "answers" in station && ANSWER_KEYS.includes(key);
   return FORM_KEYS.split(" ").includes(key) || (supports.questions && (asks || STORY_KEYS.includes(key)));
 }
@@ -99,6 +101,7 @@ function useWay({ station, edit }) {
       earlier,
       station,
       way === "question" && places.membersOf(station, ANSWER_KEYS),
+      way === "photo" && { tries: earlier.tries, photoTries: station.tries },
       places.needsPlace(station) && places.membersOf(station, ["at", "shown", "area"]),
     );
   const choose = (/** @type {places.Way} */ next) => {
@@ -147,7 +150,7 @@ function Fold({ card: { form, path }, title, keys, used, children }) {
 
 /** @param {Card} card */
 function Main(card) {
-  const { station, bind } = card;
+  const { form, station, path, bind } = card;
   const { way, choose, needPlace } = useWay(card);
   const needsPlace = places.needsPlace(station);
   const hint = html`<${TextField} ...${bind("hint")} label=${sw.hint} help=${sw.hintHelp} rows=${2} />`;
@@ -177,8 +180,20 @@ function Main(card) {
   const seeking = () =>
     html`${hint}${way === "code" && html`<${Code} ...${card} />`}${station.question && question}${place}
       <${Picture} ...${card} />${points}`;
-  return html`<${Choice} legend=${sw.way} value=${way} options=${sw.ways} choose=${choose} />
-    ${way === "question" && asking()}${way !== "question" && seeking()}`;
+  const photographing = () =>
+    html`<${Messages} faults=${form.faults} path=${[...path, "photo"]} />
+      <${TextField} ...${bind("hint")} label=${qw.photoTask} help=${qw.photoTaskHelp} rows=${2} />
+      ${station.question && question}${place}<${Picture} ...${card} />${points}
+      <${NumberField} ...${bind("tries")} label=${qw.tries} help=${qw.photoTriesHelp} placeholder="3" />`;
+  return html`<${Choice}
+      legend=${sw.way}
+      value=${way}
+      options=${merged(sw.ways, supports.photos || way === "photo" ? {} : { photo: undefined })}
+      disabled=${"supply" in station && way !== "photo" ? ["photo"] : []}
+      choose=${choose}
+    />
+    ${way === "question" && asking()}${way === "photo" && photographing()}
+    ${(way === "place" || way === "code") && seeking()}`;
 }
 
 /** @param {Card} card */
@@ -188,7 +203,9 @@ function Prize({ form, station, edit, bind }) {
     ? sw.prizeInGroup
     : station.choices
       ? qw.prizeWithChoices
-      : station.scan && qw.prizeWithScan;
+      : station.photo
+        ? qw.prizeWithPhoto
+        : station.scan && qw.prizeWithScan;
   return html`<${Toggle}
       label=${sw.prize}
       help=${obstacle || (form.hunt.route ? sw.prizeOffRoute : sw.prizeHelp)}

@@ -57,7 +57,7 @@ function Answer({ id, station }) {
 /** @param {{ id: string, hunt: Tree, index: number }} props */
 export function PhoneCard({ id, hunt, index }) {
   const station = hunt.treasures[index];
-  const { hint, question, points, tips, skip, after } = station;
+  const { hint, question, link, points, tips, skip, after } = station;
   const picture = useDraftPicture(id, station.picture).url;
   const way = wayOf(station);
   const scheme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
@@ -73,6 +73,8 @@ export function PhoneCard({ id, hunt, index }) {
         <p class="phone-title" dir="auto">${nameOf(station, index)}</p>
         ${hint && html`<p dir="auto">${hint}</p>`} ${picture && html`<img src=${picture} alt="" />`}
         ${question && html`<p dir="auto"><b>${question}</b></p>`}
+        ${link && html`<p class="phone-links">${String(link).split(/[/?#]+/)[1]}</p>`}
+        ${way === "photo" && html`<p class="phone-button">${qw.phone.photo}</p>`}
         ${way === "question" && html`<${Answer} id=${id} station=${station} />`}
         ${
           (tips || skip) &&

@@ -6,7 +6,7 @@ import { distance } from "../../../shared/position.js";
 
 /**
  * @typedef {import("../../../shared/map-places.js").Place} Place
- * @typedef {"place" | "code" | "question"} Way
+ * @typedef {"place" | "code" | "question" | "photo"} Way
  * @typedef {"shown" | "area" | "hidden"} Visibility
  */
 
@@ -16,7 +16,8 @@ const RADIUS_MAX = 1_000_000;
 const METRES_PER_DEGREE = 111_195;
 
 /** @param {Tree} station @returns {Way} */
-export const wayOf = (station) => ("answers" in station ? "question" : "code" in station ? "code" : "place");
+export const wayOf = (station) =>
+  station.photo ? "photo" : "answers" in station ? "question" : "code" in station ? "code" : "place";
 
 /**
  * Whether players must be at its place, which a draft may still lack.
@@ -105,18 +106,22 @@ export const withoutPlace = (station) =>
 /**
  * @param {Tree} station
  * @param {Way} way
- * @param {Tree} earlier members to use if the way needs them; at least `code`
+ * @param {Tree} earlier members to use if the way needs them; at least `code`. `photoTries` is a photo's `tries`.
  */
 export function withWay(station, way, earlier) {
   const { code, question, answers = [], radius = RADIUS, shown, area } = earlier;
   const bare = merged(station, {
     code: undefined,
+    photo: undefined,
     ...membersOf({}, ANSWER_KEYS),
     ...(wayOf(station) === "question" && { question: undefined }),
   });
   if (way === "place") return "radius" in bare ? bare : merged(bare, { radius, shown, area: bare.area ?? area });
   const asked = { question: station.question ?? question, ...membersOf(earlier, ANSWER_KEYS), answers };
-  const next = merged(bare, way === "code" ? { code } : asked);
+  const next = merged(
+    bare,
+    { code: { code }, question: asked, photo: { photo: true, tries: earlier.photoTries } }[way],
+  );
   return wayOf(station) === "place" && !station.at ? withoutPlace(next) : next;
 }
 
@@ -155,6 +160,7 @@ export function stationLike(model, { id, code, scan, match }) {
     {
       code: way === "code" ? code : undefined,
       ...(way === "question" && { answers: [], ...(choices ? { choices: [] } : { match }), tries, wrong_cost }),
+      ...(way === "photo" && { photo: true, tries }),
       scan: model.scan && scan,
       ...(needsPlace(model) && {
         radius: model.radius ?? RADIUS,

@@ -19,6 +19,7 @@ const MODELS = {
   place: { radius: RADIUS, shown: true },
   question: { answers: [] },
   code: { code: "" },
+  photo: { photo: true },
   prize: { code: "", supply: 1 },
 };
 

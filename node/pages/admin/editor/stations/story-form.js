@@ -1,6 +1,7 @@
-/** The part of a station's form for tips on request, skipping, and the text after a find. */
+/** The part of a station's form for a link, tips on request, skipping, and the text after a find. */
 import { html, useRef, useState } from "../../../vendor/preact.js";
-import { CheckField, Messages, NumberField, TextField } from "../fields.js";
+import { CheckField, LinkField, Messages, NumberField, TextField } from "../fields.js";
+import { supports } from "../support.js";
 import { merged } from "./edits.js";
 import { qw } from "./words.js";
 
@@ -8,7 +9,7 @@ import { qw } from "./words.js";
 
 const TIPS_MAX = 3;
 
-export const STORY_KEYS = ["tips", "skip", "after"];
+export const STORY_KEYS = ["link", "tips", "skip", "after"];
 
 /** @param {Tree} station @param {Tree[]} tips */
 const withTips = (station, tips) => merged(station, { tips: tips.length > 0 ? tips : undefined });
@@ -55,6 +56,7 @@ export function StoryForm(card) {
   return html`<details open=${open} ref=${root} onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
     <summary>${qw.story}</summary>
     <div class="fields">
+      ${supports.photos && html`<${LinkField} ...${bind("link")} label=${qw.link} help=${qw.linkHelp} />`}
       ${tips.map((_, at) => html`<${Tip} key=${at} ...${card} at=${at} remove=${() => remove(at)} />`)}
       <div class="field">
         ${tips.length < TIPS_MAX && html`<button type="button" class="add-tip" onClick=${add}>${qw.addTip}</button>`}

@@ -165,6 +165,8 @@ export default {
     farewell: "Abschiedstext",
     colour: "Farbe",
     logo: "Logo",
+    photoDays: "Fotos aufbewahren (Tage)",
+    privacy: "Link zu deiner Datenschutzerklärung",
   },
   help: {
     hunt: "Teil des Links zum Mitspielen. Nach dem Veröffentlichen steht sie fest.",
@@ -187,5 +189,7 @@ export default {
     language: "Für Knöpfe und Meldungen. Spieler können eine andere wählen.",
     welcome: "Erscheint vor dem Start.",
     farewell: "Erscheint am Ende. Er ist nicht geheim, also verrate darin keine Lösungen.",
+    photoDays: "Bis zu 365. Danach werden sie gelöscht. Eine Änderung gilt nur für spätere Fotos.",
+    privacy: "Erscheint bei der Anmeldung und bei jeder Fotoaufgabe.",
   },
 };

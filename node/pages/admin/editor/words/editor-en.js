@@ -168,6 +168,8 @@ export default {
     farewell: "Farewell message",
     colour: "Colour",
     logo: "Logo",
+    photoDays: "Days to keep photos",
+    privacy: "Link to your privacy notice",
   },
   help: {
     hunt: "Part of the players' link. It cannot change once the hunt is published.",
@@ -189,5 +191,7 @@ export default {
     language: "For buttons and messages. Players can choose another.",
     welcome: "Shown before players start.",
     farewell: "Shown at the end. It is not secret, so keep solutions out of it.",
+    photoDays: "Up to 365. Then they are deleted. A change applies only to later photos.",
+    privacy: "Shown when players join, and beside each photo task.",
   },
 };

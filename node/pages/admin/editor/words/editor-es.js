@@ -168,6 +168,8 @@ export default {
     farewell: "Mensaje de despedida",
     colour: "Color",
     logo: "Logotipo",
+    photoDays: "Días que se guardan las fotos",
+    privacy: "Enlace a tu aviso de privacidad",
   },
   help: {
     hunt: "Forma parte del enlace de juego. No cambia una vez publicada.",
@@ -191,5 +193,7 @@ export default {
     language: "Para botones y mensajes. Los jugadores pueden elegir otro.",
     welcome: "Se muestra antes de empezar.",
     farewell: "Se muestra al final. No es secreto, así que no incluyas soluciones.",
+    photoDays: "Hasta 365. Después se borran. Un cambio solo afecta a las fotos posteriores.",
+    privacy: "Se muestra al inscribirse y junto a cada reto de foto.",
   },
 };

@@ -175,6 +175,8 @@ export default {
     farewell: "Message de fin",
     colour: "Couleur",
     logo: "Logo",
+    photoDays: "Jours de conservation des photos",
+    privacy: "Lien vers votre politique de confidentialité",
   },
   help: {
     hunt: "Il fait partie du lien des joueurs, et ne change plus après la publication.",
@@ -199,5 +201,7 @@ export default {
     language: "Pour les boutons et les messages. Les joueurs peuvent en choisir une autre.",
     welcome: "Affiché avant le départ.",
     farewell: "Affiché à la fin. Il n’est pas secret\u00a0: n’y mettez pas de solution.",
+    photoDays: "Jusqu’à 365. Elles sont ensuite supprimées. Un changement ne vaut que pour les photos suivantes.",
+    privacy: "Affiché à l’inscription et avec chaque défi photo.",
   },
 };

@@ -67,6 +67,20 @@ export default {
     group_member:
       "Eine Station in einer Gruppe kann kein Preis und keine Voraussetzung sein und nicht einzeln auf der Route stehen.",
     over_quota: "Gib eine Höchstzahl bis {max} ein. Die Administration kann diese Grenze erhöhen.",
+    "needs_key .photo": "Fotos brauchen eine Suche mit Anmeldung. Gib ihr einen Code.",
+    link_not_https: "Gib eine Adresse ein, die mit https:// beginnt.",
+    link_has_space: "Gib nur die Adresse ein, ohne Leerzeichen oder weiteren Text.",
+    link_has_login: "Entferne Benutzername und Passwort vor dem @.",
+    invalid_host: "Der Name der Website ist ungültig. Kopiere die Adresse aus deinem Browser.",
+    no_photo_quota:
+      "Dein Link hat keinen Platz für Fotos. Bitte die Administration um einen neuen oder entferne die Fotostationen.",
+    photo_needs_rerun:
+      "Diese Suche ist zu alt für Fotostationen. Starte sie neu oder kopiere sie und füge sie dann hinzu.",
+    photo_store:
+      "Fotos kommen vielleicht nicht an, weil die Server keinen gemeinsamen Fotospeicher haben. Sag es der Administration.",
+    no_privacy_notice: "Fotos können Menschen zeigen. Verlinke eine Erklärung, wer sie sieht und wozu.",
+    prize_behind_photo:
+      "Dieser Preis hängt von einer Fotostation ab, bei der jedes Bild zählt. Prüfe vor der Ausgabe die Fotos.",
     swapped: "Breite und Länge scheinen vertauscht zu sein.",
     far_away: "Das liegt weit von den anderen Stationen entfernt. Prüfe den Ort.",
     short_code: "Dieser Code ist so kurz, dass man ihn erraten kann. Verwende mindestens 8 Buchstaben und Ziffern.",

@@ -64,6 +64,19 @@ export default {
     group_size: "A group needs {low} to {high} stations.",
     group_member: "A station in a group cannot be a prize, be waited for, or be on the route by itself.",
     over_quota: "Enter a maximum of up to {max}. The administrator can raise this limit.",
+    "needs_key .photo": "Photos need a hunt that players join. Give it a hunt code.",
+    link_not_https: "Enter an address that begins with https://.",
+    link_has_space: "Enter only the address, without spaces or other text.",
+    link_has_login: "Remove the user name and password before the @.",
+    invalid_host: "The website's name is not valid. Copy the address from your browser.",
+    no_photo_quota:
+      "Your link has no space for photos. Ask the administrator for a new one, or remove the photo stations.",
+    photo_needs_rerun: "This hunt is too old for photo stations. Run it again or copy it, and add them there.",
+    photo_store:
+      "Players may be unable to send photos, because the servers do not share a photo store. Tell your administrator.",
+    no_privacy_notice: "Photos can show people. Add a link to a notice that says who sees them, and why.",
+    prize_behind_photo:
+      "This prize depends on a photo station, where any picture scores. Check the winners' photos first.",
     swapped: "Latitude and longitude seem to be swapped.",
     far_away: "This is far from the other stations. Check the place.",
     short_code: "This code is short enough to be guessed. Use 8 or more letters and digits.",

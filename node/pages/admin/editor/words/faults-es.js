@@ -64,6 +64,21 @@ export default {
     group_size: "Un grupo necesita de {low} a {high} estaciones.",
     group_member: "Una estación de un grupo no puede ser un premio, un requisito ni estar sola en la ruta.",
     over_quota: "Escribe un máximo de hasta {max}. La administración puede subir este límite.",
+    "needs_key .photo": "Las fotos necesitan una búsqueda con inscripción. Ponle un código.",
+    link_not_https: "Escribe una dirección que empiece por https://.",
+    link_has_space: "Escribe solo la dirección, sin espacios ni más texto.",
+    link_has_login: "Quita el usuario y la contraseña que van antes de la @.",
+    invalid_host: "El nombre del sitio no es válido. Copia la dirección desde tu navegador.",
+    no_photo_quota:
+      "Tu enlace no tiene espacio para fotos. Pide otro a la administración o quita las estaciones de foto.",
+    photo_needs_rerun:
+      "Esta búsqueda es demasiado antigua para estaciones de foto. Repítela o cópiala, y añádelas entonces.",
+    photo_store:
+      "Puede que las fotos no lleguen, porque los servidores no comparten su almacén. Avisa a la administración.",
+    no_privacy_notice:
+      "En las fotos pueden salir personas. Añade un enlace a un aviso que diga quién las ve y para qué.",
+    prize_behind_photo:
+      "Este premio depende de una estación de foto, donde cualquier imagen puntúa. Revisa antes las fotos.",
     swapped: "La latitud y la longitud parecen intercambiadas.",
     far_away: "Está lejos de las demás estaciones. Comprueba el lugar.",
     short_code: "Este código es tan corto que se puede adivinar. Usa 8 o más letras y cifras.",

@@ -65,6 +65,21 @@ export default {
     group_size: "Un groupe doit compter de {low} à {high} étapes.",
     group_member: "Une étape d’un groupe ne peut être ni un lot, ni un prérequis, ni figurer seule dans le parcours.",
     over_quota: "Saisissez un maximum de {max} au plus. L’administrateur peut relever cette limite.",
+    "needs_key .photo": "Les photos demandent une chasse avec inscription. Donnez-lui un code.",
+    link_not_https: "Saisissez une adresse qui commence par https://.",
+    link_has_space: "Saisissez seulement l’adresse, sans espace ni autre texte.",
+    link_has_login: "Retirez l’identifiant et le mot de passe placés avant le @.",
+    invalid_host: "Le nom du site n’est pas valide. Copiez l’adresse depuis votre navigateur.",
+    no_photo_quota:
+      "Votre lien n’a pas d’espace pour les photos. Demandez-en un autre à l’administrateur, ou retirez les étapes photo.",
+    photo_needs_rerun:
+      "Cette chasse est trop ancienne pour des étapes photo. Relancez-la ou copiez-la, puis ajoutez-les.",
+    photo_store:
+      "L’envoi des photos peut échouer, car les serveurs ne partagent pas leur stockage. Prévenez l’administrateur.",
+    no_privacy_notice:
+      "Les photos peuvent montrer des personnes. Ajoutez un lien vers une page qui dit qui les voit, et pourquoi.",
+    prize_behind_photo:
+      "Ce lot dépend d’une étape photo, où toute image compte. Vérifiez d’abord les photos des gagnants.",
     swapped: "La latitude et la longitude semblent inversées.",
     far_away: "Ce lieu est loin des autres étapes. Vérifiez-le.",
     short_code: "Ce code est assez court pour être deviné. Utilisez au moins 8 lettres et chiffres.",

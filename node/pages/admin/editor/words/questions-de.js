@@ -43,7 +43,14 @@ export default {
   voucher: "Wer gewinnt, bekommt einen Gutschein",
   voucherHelp: "Das Handy zeigt einen Code, den ihr an der Ausgabe scannt. Er gilt einmal.",
 
+  prizeWithPhoto: "Eine Fotostation kann keinen Preis haben, weil jedes Bild zählt.",
+  photoTask: "Was soll aufs Foto?",
+  photoTaskHelp: "Jedes Foto bekommt sofort die Punkte. Danach kannst du einen Bonus geben oder es ablehnen.",
+  photoTriesHelp: "Bis zu 8 Fotos. Ein weiteres geht nur, wenn du eines ablehnst.",
+
   story: "Hilfe und Geschichte",
+  link: "Link",
+  linkHelp: "Eine Webseite oder ein Video, passend zum Hinweis.",
   addTip: "Tipp hinzufügen",
   tipsHelp: (most) => `Bis zu ${most} Tipps, die man nacheinander anfordern kann.`,
   tip: (number) => `Tipp ${number}`,
@@ -61,6 +68,7 @@ export default {
     answer: "Deine Antwort",
     number: "Gib eine Zahl ein",
     check: "Prüfen",
+    photo: "Foto machen",
     tip: (cost) => `Tipp zeigen${cost > 0 ? ` (−${counted(cost, "Punkt", "Punkte")})` : ""}`,
     skip: "Auslassen",
   },

@@ -43,7 +43,14 @@ export default {
   voucher: "Winners get a voucher",
   voucherHelp: "Their phone shows a code that your desk scans. It works once.",
 
+  prizeWithPhoto: "A photo station cannot have a prize, because any picture scores.",
+  photoTask: "What to photograph",
+  photoTaskHelp: "Every photo gets the points at once. Afterwards you can add a bonus, or reject it.",
+  photoTriesHelp: "Up to 8 photos. Players can send another only if you reject one.",
+
   story: "Help and story",
+  link: "Link",
+  linkHelp: "A web page or a video, offered with the hint.",
   addTip: "Add a tip",
   tipsHelp: (/** @type {number} */ most) => `Up to ${most} tips that players can ask for, one after another.`,
   tip: (/** @type {number} */ number) => `Tip ${number}`,
@@ -60,6 +67,7 @@ export default {
     answer: "Your answer",
     number: "Enter a number",
     check: "Check",
+    photo: "Take a photo",
     tip: (/** @type {number} */ cost) => `Show a tip${cost > 0 ? ` (−${counted(cost, "point", "points")})` : ""}`,
     skip: "Skip",
   },

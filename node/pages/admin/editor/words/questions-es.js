@@ -43,7 +43,14 @@ export default {
   voucher: "Quien gana recibe un vale",
   voucherHelp: "Su móvil muestra un código que escaneas en el mostrador. Sirve una sola vez.",
 
+  prizeWithPhoto: "Una estación de foto no puede tener premio, porque cualquier imagen puntúa.",
+  photoTask: "Qué hay que fotografiar",
+  photoTaskHelp: "Cada foto recibe los puntos al instante. Después puedes darle puntos extra o rechazarla.",
+  photoTriesHelp: "Hasta 8 fotos. Solo se puede enviar otra si rechazas la anterior.",
+
   story: "Ayuda e historia",
+  link: "Enlace",
+  linkHelp: "Una página web o un vídeo, que acompaña a la pista.",
   addTip: "Añadir una ayuda",
   tipsHelp: (most) => `Hasta ${most} ayudas, que se piden una tras otra.`,
   tip: (number) => `Ayuda ${number}`,
@@ -60,6 +67,7 @@ export default {
     answer: "Tu respuesta",
     number: "Escribe un número",
     check: "Probar",
+    photo: "Hacer una foto",
     tip: (cost) => `Ver una ayuda${cost > 0 ? ` (−${counted(cost, "punto", "puntos")})` : ""}`,
     skip: "Saltar",
   },

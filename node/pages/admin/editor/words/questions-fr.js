@@ -50,7 +50,14 @@ export default {
   voucher: "Les gagnants reçoivent un bon",
   voucherHelp: "Leur téléphone affiche un code que vous scannez au stand. Il ne sert qu’une fois.",
 
+  prizeWithPhoto: "Une étape photo ne peut pas avoir de lot, car toute image compte.",
+  photoTask: "Sujet de la photo",
+  photoTaskHelp: "Chaque photo rapporte aussitôt les points. Vous pouvez ensuite ajouter un bonus, ou la refuser.",
+  photoTriesHelp: "Jusqu’à 8 photos. Les joueurs n’en renvoient une que si vous refusez la précédente.",
+
   story: "Aide et récit",
+  link: "Lien",
+  linkHelp: "Une page web ou une vidéo, proposée avec l’indice.",
   addTip: "Ajouter un coup de pouce",
   tipsHelp: (most) => `Jusqu’à ${most} coups de pouce, que les joueurs demandent l’un après l’autre.`,
   tip: (number) => `Coup de pouce ${number}`,
@@ -67,6 +74,7 @@ export default {
     answer: "Votre réponse",
     number: "Saisissez un nombre",
     check: "Valider",
+    photo: "Prendre une photo",
     tip: (cost) => `Coup de pouce${cost > 0 ? ` (−${counted(cost, "point", "points")})` : ""}`,
     skip: "Passer",
   },

@@ -28,6 +28,7 @@ export default {
     place: "Lieu",
     code: "QR code",
     question: "Question",
+    photo: "Photo",
     picture: "Image",
     prize: "Lot",
     alternative: "Variante",
@@ -44,6 +45,7 @@ export default {
     place: "Atteindre un lieu",
     code: "Scanner un QR code",
     question: "Répondre à une question",
+    photo: "Prendre une photo",
   },
   code: "Code de la carte",
   codeHelp:

@@ -80,6 +80,17 @@ export default {
         { title: "Der Sitzplatz", hint: "Setz dich und schau darunter." },
       ],
     },
+    safari: {
+      name: "Fotosafari",
+      help: "Teams antworten mit Fotos. Du vergibst Bonuspunkte und zeigst am Ende die besten.",
+      next: "Du ergänzt: Motive für die Fotos",
+      welcome: "Willkommen! Löst jede Aufgabe mit der Kamera. Fragt, bevor ihr jemanden fotografiert.",
+      stations: [
+        { title: "Das versteckte Gesicht", hint: "Findet ein Ding, das ein Gesicht zu haben scheint." },
+        { title: "Das Schattentier", hint: "Formt mit allen Händen den Schatten eines großen Tieres." },
+        { title: "Der Regenbogen", hint: "Bringt fünf Dinge in fünf Farben auf ein Bild." },
+      ],
+    },
     prizes: {
       name: "Preisjagd",
       help: "Die Preise sind begrenzt. Wer sie zuerst findet, gewinnt.",

@@ -79,6 +79,17 @@ export default {
         { title: "The seat", hint: "Sit down, and look underneath." },
       ],
     },
+    safari: {
+      name: "Photo safari",
+      help: "Teams answer with photos. You give bonuses, and show the best at the end.",
+      next: "You add: things to photograph",
+      welcome: "Welcome! Catch each task with your camera. Ask before you photograph anyone.",
+      stations: [
+        { title: "The hidden face", hint: "Find a thing that seems to have a face." },
+        { title: "The shadow beast", hint: "Make the shadow of one big animal, with all your hands." },
+        { title: "The rainbow", hint: "Get five things in five colours into one picture." },
+      ],
+    },
     prizes: {
       name: "Prize rush",
       help: "Prizes are limited, and the first players to find them win.",

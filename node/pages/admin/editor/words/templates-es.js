@@ -80,6 +80,17 @@ export default {
         { title: "El asiento", hint: "Siéntate y mira debajo." },
       ],
     },
+    safari: {
+      name: "Safari fotográfico",
+      help: "Los equipos responden con fotos. Tú das puntos extra y enseñas las mejores al final.",
+      next: "Tú añades: cosas que fotografiar",
+      welcome: "¡Hola! Resolved cada reto con la cámara. Pedid permiso antes de fotografiar a alguien.",
+      stations: [
+        { title: "La cara escondida", hint: "Buscad un objeto que parezca tener cara." },
+        { title: "La bestia de sombra", hint: "Formad con todas las manos la sombra de un gran animal." },
+        { title: "El arcoíris", hint: "Reunid cinco cosas de cinco colores en una foto." },
+      ],
+    },
     prizes: {
       name: "Carrera de premios",
       help: "Los premios son limitados: gana quien los encuentra primero.",

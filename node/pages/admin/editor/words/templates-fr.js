@@ -80,6 +80,17 @@ export default {
         { title: "Le siège", hint: "Asseyez-vous, et regardez dessous." },
       ],
     },
+    safari: {
+      name: "Safari photo",
+      help: "Les équipes répondent en photos. Vous donnez des bonus, et montrez les meilleures à la fin.",
+      next: "À ajouter\u00a0: des sujets à photographier",
+      welcome: "Bienvenue\u00a0! Relevez chaque défi en photo. Demandez avant de photographier quelqu’un.",
+      stations: [
+        { title: "Le visage caché", hint: "Trouvez un objet qui semble avoir un visage." },
+        { title: "La bête d’ombre", hint: "Avec toutes vos mains, formez l’ombre d’un grand animal." },
+        { title: "L’arc-en-ciel", hint: "Réunissez cinq objets de cinq couleurs sur une photo." },
+      ],
+    },
     prizes: {
       name: "Course aux lots",
       help: "Les lots sont limités\u00a0: les premiers à les trouver les gagnent.",
