@@ -1,7 +1,7 @@
 /** Nodes of one cluster, behind names and a certificate of their own, for browsers on this machine. */
 import { execFileSync, spawn } from "node:child_process";
 import { createSocket } from "node:dgram";
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -104,6 +104,8 @@ class Node {
           ...(!this.withoutToken && { admin_token_file: join(folder, "token") }),
         },
         peer: { listen: peer },
+        // Earlier releases do not know the key.
+        ...(this.program === programOf("cairnd") && { photos: { store: join(folder, "photos") } }),
         cluster: {
           ...(join_at ? { join: [join_at] } : { found: true }),
           ranges: this.ranges,
@@ -189,6 +191,7 @@ export class Cluster {
     cluster.folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
     cluster.certificate = certificate ?? makeCertificate(cluster.folder);
     writeFileSync(join(cluster.folder, "token"), TOKEN + "\n", { mode: 0o600 });
+    mkdirSync(join(cluster.folder, "photos"));
     cluster.token = TOKEN;
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
