@@ -286,6 +286,18 @@ install_dotnet() {
         'dotnet-sdk=8.0'
 }
 
+# The S3 service of the photo store's tests. Debian packages none.
+get_seaweedfs() {
+    if [[ -x build/tools/seaweedfs/bin/weed ]] || command -v weed >/dev/null; then return; fi
+    if ! command -v micromamba >/dev/null; then
+        say "SeaweedFS comes from conda-forge: without micromamba, the tests of S3 will be skipped"
+        return
+    fi
+    say "installing SeaweedFS from conda-forge"
+    micromamba create --yes --quiet --prefix "$PWD/build/tools/seaweedfs" --override-channels --channel conda-forge \
+        'seaweedfs=4.18' || say "micromamba failed: the tests of S3 will be skipped"
+}
+
 # The upgrade tests build earlier releases from the history, which a shallow clone lacks.
 get_history() {
     [[ $(git rev-parse --is-shallow-repository 2>/dev/null) == true ]] || return 0
@@ -301,6 +313,7 @@ install_lint_tools() {
 install_test_tools() {
     install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${CHAOS_PACKAGES[@]}"
     get_browser_tools
+    get_seaweedfs
     if command -v dpkg-query >/dev/null; then
         get_promtool
         extract_program nats-server /usr/sbin nats-server

@@ -35,6 +35,9 @@ jobs:
       - uses: ./.github/actions/prepare
         with:
           cache: ${{ matrix.debian }}-${{ matrix.part }}
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: ./dev test full "$PART" --no-skips
         env:
           PART: ${{ matrix.part }}
