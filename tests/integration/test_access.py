@@ -186,6 +186,24 @@ def test_a_desk_changes_and_sees_only_handovers(event: Event) -> None:
     assert zoo.admin("GET", "/players/" + team.player)["score"] == "9"
 
 
+def test_a_desk_cannot_withdraw_points_under_a_handover_key(event: Event) -> None:
+    hunt = Hunt(event.nodes, "fete").publish()
+    token, page = hunt.desk(), "/players/" + hunt.add("Wolves").player
+    handover = page + "/adjustments/handed-cup"
+    hunt.admin("PUT", handover, {"points": 2})
+    for node in event.nodes:
+        assert ask(node, token, "DELETE", hunt.path + handover, None, 403).value["field"] == "key"
+    hunt.admin("DELETE", handover)
+    for method, body in (("DELETE", None), ("PUT", {"points": 0}), ("DELETE", None)):
+        ask(event.nodes[0], token, method, hunt.path + handover, body)
+    hunt.admin("PUT", handover, {"points": 3})
+    # The audit trail lists only the last 200 corrections.
+    for method in 100 * ("PUT", "DELETE"):
+        hunt.admin(method, page + "/ban")
+    ask(event.nodes[0], token, "DELETE", hunt.path + handover, None, 403)
+    assert hunt.admin("GET", page + "?consistent=true")["score"] == "3"
+
+
 def test_a_desk_has_its_own_rate(event: Event) -> None:
     """A large body costs as much as many writes."""
     hunt = Hunt(event.nodes, "fair").publish()

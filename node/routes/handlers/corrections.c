@@ -210,6 +210,37 @@ static bool admit_desk(const struct call *call, const struct hunt *hunt,
     return false;
 }
 
+static void submit(const struct call *call, void *state)
+{
+    const struct pending_correction *pending = state;
+    struct waiting *waiting = routes_await_answer(call, decided, pending, sizeof *pending);
+    if (waiting != NULL)
+        node_correct(call->routes->node, &pending->correction, routes_on_answer, waiting);
+}
+
+/* Returns true if the key has points, or may have some that are too old to be listed. */
+static bool may_have_points(const struct audit_answer *audit, const struct name *key)
+{
+    for (uint32_t i = audit->count; i-- > 0;) {
+        const struct engine_audit *done = &audit->list[i];
+        if (done->kind == CORRECTION_ADJUST && name_equal(&done->key, key))
+            return !done->undone && done->points != 0;
+    }
+    return audit->all > audit->count;
+}
+
+/* An organiser may have given points under a handover's key, which a desk must not withdraw. */
+static void on_desk_audit(const struct call *call, void *state, const struct query_reply *answer)
+{
+    const struct pending_correction *pending = state;
+    if (answer->status != STATUS_OK)
+        routes_refuse_leaderless(call->request);
+    else if (may_have_points(&answer->by_hand, &pending->correction.key))
+        desk_refuse(call->request, "key");
+    else
+        routes_await_turn(call, submit, pending, sizeof *pending);
+}
+
 static void command(const struct call *call, struct correction *correction)
 {
     if (!routes_path_player(call, 4, &correction->player) ||
@@ -220,11 +251,16 @@ static void command(const struct call *call, struct correction *correction)
         routes_forward_to_owner(call) || !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
-    const struct pending_correction pending = {
+    struct pending_correction pending = {
         correction->as_of != 0 ? "a grant with `as_of`" : call->method->level.feature, *correction};
-    struct waiting *waiting = routes_await_answer(call, decided, &pending, sizeof pending);
-    if (waiting != NULL)
-        node_correct(call->routes->node, correction, routes_on_answer, waiting);
+    const struct query audit = {.kind = QUERY_AUDIT,
+                                .hunt = hunt->number,
+                                .player = correction->player,
+                                .consistent = true};
+    if (correction->kind == CORRECTION_WITHDRAW && routes_has_desk_token(call))
+        routes_query(call, &audit, on_desk_audit, &pending, sizeof pending);
+    else
+        submit(call, &pending);
 }
 
 void routes_ban_player(const struct call *call)
