@@ -304,6 +304,7 @@ soak_seeds() {
     tally_command "$BIN/cairn-sim" --nodes 3 --seed "$(new_seed)" --seeds 1500
     tally_command "$BIN/cairn-sim" --nodes 3 --seed "$(new_seed)" --seeds 250 --routes
     tally_command "$BIN/cairn-sim" --nodes 3 --seed "$(new_seed)" --seeds 250 --questions
+    tally_command "$BIN/cairn-sim" --nodes 5 --seed "$(new_seed)" --seeds 150 --photos
     tally_command "$BIN/cairn-sim" --nodes 5 --seed "$(new_seed)" --seeds 300
     tally_command "$BIN/cairn-sim" --nodes 24 --seed "$(new_seed)" --seeds 30
     tally_command "$BIN/cairn-sim" --nodes 4 --seed "$(new_seed)" --seeds 100 --noisy

@@ -280,7 +280,14 @@ static uint64_t digest_attempts(const struct engine *engine, uint64_t seed)
         put_u16(&chunk.writer, attempt->treasure);
         put_u8(&chunk.writer, attempt->kind);
         put_u8(&chunk.writer, engine->players.records[attempt->player].attempted);
-        answer_text_encode(&attempt->answer, &chunk.writer);
+        if (attempt->kind == ATTEMPT_PHOTO) {
+            photo_encode(&attempt->taken.photo, &chunk.writer);
+            put_u32(&chunk.writer, attempt->taken.seq);
+            put_u16(&chunk.writer, attempt->taken.days);
+            put_u8(&chunk.writer, attempt->taken.rejected);
+        } else {
+            answer_text_encode(&attempt->answer, &chunk.writer);
+        }
         digest = chunk_digest(digest, &chunk);
     }
     return digest;

@@ -26,6 +26,7 @@ struct options {
     bool json, trace, plain, routes, questions, noisy, promises;
     uint32_t level;
     enum world_outage outage;
+    enum world_photo_choice photos;
     uint32_t members;                 /* 0: simulate whole clusters */
     struct exchange_options exchange; /* unused if its `nodes` is 0 */
 };
@@ -51,6 +52,11 @@ static const struct argp_option choices[] = {
      "Also generate codes, answers, routes, groups and late claims, once the level allows them", 0},
     {"questions", 'q', NULL, 0,
      "Like --routes, with kinds of question, tips, skips, lobbies and grants as well", 0},
+    {"photos", 'f', NULL, 0,
+     "Like --questions, with photo treasures and the listings of their collector as well (default: "
+     "photos alone, in a quarter of the seeds)",
+     0},
+    {"no-photos", 'F', NULL, 0, "Generate no photo treasures", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
@@ -148,6 +154,13 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 'q':
         options->routes = options->questions = true;
         return 0;
+    case 'f':
+        options->routes = options->questions = true;
+        options->photos = PHOTOS_ALWAYS;
+        return 0;
+    case 'F':
+        options->photos = PHOTOS_NEVER;
+        return 0;
     case 'l':
         options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
         return 0;
@@ -225,6 +238,8 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->corrected += report->corrected;
     total->returned += report->returned;
     total->frozen += report->frozen;
+    total->photos += report->photos;
+    total->photo_listings += report->photo_listings;
     total->forgotten += report->forgotten;
     total->restored += report->restored;
     total->adopted += report->adopted;
@@ -270,6 +285,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .promises = options->promises,
         .level = options->level,
         .outage = options->outage,
+        .photos = options->photos,
     };
     world_run(&world, ret_report);
     if (ret_report->failed) {
@@ -358,6 +374,8 @@ static void print_outcomes(const struct world_report *total)
         "  graceful stops %llu, backups %llu, limited joins %llu, organisers changed %llu\n",
         (unsigned long long)total->stops, (unsigned long long)total->backups,
         (unsigned long long)total->admitted, (unsigned long long)total->organisers);
+    (void)printf("  photos %llu, listings of several pages %llu\n",
+                 (unsigned long long)total->photos, (unsigned long long)total->photo_listings);
     (void)printf("  versions logged late %llu, results by an outdated version %llu\n",
                  (unsigned long long)total->late_versions,
                  (unsigned long long)total->outdated_results);
@@ -503,6 +521,7 @@ int main(int argc, char **argv)
         .nodes = 1,
         .seconds = 30,
         .outage = OUTAGE_ANY,
+        .photos = PHOTOS_ANY,
         .exchange = {.players = 1000000, .latency_us = 500, .megabits = 1000},
     };
     const struct argp argp = {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 
 /* A geo hunt is generated as a flat one, in metres, and then projected around this position. */
@@ -29,13 +30,15 @@ struct player {
     uint32_t taken_seq;            /* of the latest accepted claim; 0: none */
     uint32_t limited_seq;          /* the same on a limited treasure */
     uint32_t failed_seq;           /* of their last failed question; 0: none */
+    uint32_t photo_seq;            /* of their last find of a photo treasure; 0: none */
     bool has[TREASURE_NUMBERS_MAX];
 };
 
 struct generate_players {
     uint32_t count;
     uint16_t hunt;
-    bool named; /* generate_named_claims */
+    bool named;     /* generate_named_claims */
+    int64_t now_ms; /* of the action that is being generated */
     const struct definition *definition;
     struct player *list;
 };
@@ -343,13 +346,18 @@ static void draw_click(const struct generate_players *players, const struct play
     const struct definition *definition = players->definition;
     const uint64_t dice = rng_below(rng, 100);
     /* The players do not know their routes or the answers, so they need many more tries. */
-    const bool routed = definition->route.order != ROUTE_ORDER_NONE || players->named;
-    const struct treasure *target =
-        dice < (routed ? 10 : 60) ? NULL
-                                  : draw_target(players, player, rng, dice < (routed ? 25 : 90));
+    const bool photos = definition_has_photos(definition);
+    const bool routed = definition->route.order != ROUTE_ORDER_NONE || players->named || photos;
+    const struct treasure *target = dice < (routed ? 10 : 60) ? NULL
+                                                              : draw_target(players, player, rng,
+                                                                            dice < (photos   ? 55
+                                                                                    : routed ? 25
+                                                                                             : 90));
     if (target != NULL) {
         aim_at(definition, target, rng, action);
         bring_code(definition, target, rng, action);
+        if (photos && generate_photo_request(target, rng, players->now_ms, action))
+            return;
         if (players->named)
             generate_request(definition, target, rng, action);
         return;
@@ -467,8 +475,11 @@ void generate_action(struct generate_players *players, struct rng *rng, int64_t 
 {
     struct player *player = &players->list[rng_below(rng, players->count)];
     const uint64_t dice = rng_below(rng, 1000);
+    players->now_ms = now_ms;
     if (player->sent_count > 0 && dice < 100) {
         *ret_action = *draw_sent(player, rng);
+        if (ret_action->request == REQUEST_PHOTO && dice % 2 == 0)
+            generate_upload(rng, now_ms, &ret_action->photo);
         if (dice < 30)
             spoil(players, player, rng, ret_action);
         return;
@@ -492,6 +503,15 @@ static struct player *find_player(const struct generate_players *players,
     return NULL;
 }
 
+static bool takes_photos(const struct definition *definition, uint16_t number)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        if (definition->treasures[i].number == number)
+            return definition->treasures[i].photo;
+    }
+    return false;
+}
+
 void generate_learn(struct generate_players *players, const struct result *result)
 {
     struct player *player = find_player(players, &result->player);
@@ -500,6 +520,8 @@ void generate_learn(struct generate_players *players, const struct result *resul
     if (outcome_accepted(result->outcome) && result->treasure < TREASURE_NUMBERS_MAX) {
         player->has[result->treasure] = result->outcome != OUTCOME_LOST;
         player->taken_seq = result->seq;
+        if (takes_photos(players->definition, result->treasure))
+            player->photo_seq = result->seq;
         if (result->how == HOW_FAILED)
             player->failed_seq = result->seq;
         if (result->outcome != OUTCOME_FOUND && result->outcome != OUTCOME_LOST)
@@ -554,6 +576,13 @@ static void draw_grant(const struct definition *definition, struct rng *rng,
         correction->key = (struct name){"unknown"};
 }
 
+static struct correction void_of(const struct generate_players *players,
+                                 const struct player *player, uint32_t seq)
+{
+    return (struct correction){
+        .kind = CORRECTION_VOID, .hunt = players->hunt, .player = player->id, .seq = seq};
+}
+
 void generate_correction(const struct generate_players *players, struct rng *rng,
                          struct correction *ret_correction)
 {
@@ -583,10 +612,9 @@ void generate_correction(const struct generate_players *players, struct rng *rng
     }
     /* Reopens the question, which then has only its spare try. */
     if (player->failed_seq != 0 && rng_chance(rng, 1, 2))
-        correction = (struct correction){.kind = CORRECTION_VOID,
-                                         .hunt = players->hunt,
-                                         .player = player->id,
-                                         .seq = player->failed_seq};
+        correction = void_of(players, player, player->failed_seq);
+    if (player->photo_seq != 0 && rng_chance(rng, 1, 2))
+        correction = void_of(players, player, player->photo_seq);
     CHECK(reason_set(&correction.reason, rng_chance(rng, 1, 2) ? "seen there" : "", "desk") ==
           STATUS_OK);
     *ret_correction = correction;

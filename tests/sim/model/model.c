@@ -78,6 +78,7 @@ void model_free(struct model *model)
     free(model->awarded);
     free(model->dates);
     free(model->pauses);
+    free(model->photos);
     free(model->records);
     free(model->versions);
     free(model->logs);

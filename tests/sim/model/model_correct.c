@@ -33,7 +33,8 @@ static void withdraw(struct record *record, const struct correction *correction)
         record->adjustments[at] = record->adjustments[--record->adjustment_count];
 }
 
-static enum status void_claim(struct record *record, uint32_t seq, uint16_t *ret_returned)
+static enum status void_claim(struct model *model, struct record *record, uint32_t seq,
+                              uint64_t hlc, uint16_t *ret_returned)
 {
     const struct judged *found = model_judged_find(record, seq);
     if (found == NULL)
@@ -44,6 +45,7 @@ static enum status void_claim(struct record *record, uint32_t seq, uint16_t *ret
     if (!judged->voided && judged->outcome == OUTCOME_WON)
         *ret_returned = judged->treasure;
     judged->voided = true;
+    model_reject_photo(model, record, judged, hlc);
     return STATUS_OK;
 }
 
@@ -112,7 +114,8 @@ static bool names_attempt(const struct record *record, const struct treasure *tr
     }
     for (uint32_t i = 0; i < record->tried_count && treasure->supply == 0; i++) {
         const struct tried *row = &record->tried[i];
-        named |= !row->is_tip && row->treasure == treasure->number && row->hlc == hlc;
+        named |=
+            !row->is_tip && !row->is_photo && row->treasure == treasure->number && row->hlc == hlc;
     }
     return named;
 }
@@ -200,8 +203,10 @@ static enum status grant(struct model *model, struct record *record,
     if (treasure->supply > 0 && (model_score_current(record)->banned || record->erased_in > 0 ||
                                  model_sold_out(model, record->range, record->hunt, treasure)))
         return STATUS_INVALID;
-    if (held != NULL)
+    if (held != NULL) {
         held->voided = true;
+        model_reject_photo(model, record, held, place->hlc);
+    }
     model_record_add(record, &find);
     corrected->seq = find.action.seq;
     corrected->granted = true;
@@ -253,7 +258,8 @@ struct model_corrected model_correct(struct model *model, const struct correctio
     else if (correction->kind == CORRECTION_GRANT)
         corrected.status = grant(model, record, correction, place, &corrected);
     else
-        corrected.status = void_claim(record, correction->seq, &corrected.returned);
+        corrected.status =
+            void_claim(model, record, correction->seq, place->hlc, &corrected.returned);
     if (corrected.status == STATUS_OK)
         model_score_append(record, model_epoch_of(place->hlc, model->epoch_ms), banned);
     count_paths(&model->paths, record, correction, &corrected);

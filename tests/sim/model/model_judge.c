@@ -48,6 +48,7 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
         .outcome = trial->outcome,
         .why = trial->banned                          ? WHY_BANNED
                : trial->paused                        ? WHY_PAUSED
+               : trial->upload                        ? WHY_UPLOAD
                : trial->asked == MODEL_PATH_NO_NUMBER ? WHY_NOT_A_NUMBER
                                                       : WHY_NONE,
         .treasure = has_treasure ? trial->treasure->number : TREASURE_NONE,
@@ -160,11 +161,14 @@ static void write_down(struct model *model, const struct trial *trial)
         record->tried = model_list_grow(record->tried, record->tried_count, sizeof *record->tried);
         record->tried[record->tried_count++] = trial->row;
     }
+    if (trial->row.is_photo)
+        model_add_photo(model, trial);
+    const bool is_photo = trial->action->request == REQUEST_PHOTO;
     if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].rules >= 7 &&
-        trial->action->request <= REQUEST_ANSWER)
+        (trial->action->request <= REQUEST_ANSWER || is_photo))
         ++*(trial->action->code.text[0] != '\0' ? &record->wrong_codes : &record->misses);
     const bool passed_speed = trial->line > 7;
-    const bool moves = !trial->action->placeless &&
+    const bool moves = !trial->action->placeless && !is_photo &&
                        (outcome_accepted(trial->outcome) ||
                         (passed_speed && trial->version->definition.max_speed_misses));
     if (moves)

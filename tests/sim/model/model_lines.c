@@ -20,7 +20,8 @@ static bool same_content(const struct action *a, const struct action *b)
     if (a->kind != b->kind || a->time_ms != b->time_ms)
         return false;
     if (a->request > REQUEST_ANSWER || b->request > REQUEST_ANSWER)
-        return a->request == b->request && a->treasure == b->treasure && a->tip == b->tip;
+        return a->request == b->request && a->treasure == b->treasure && a->tip == b->tip &&
+               (a->request != REQUEST_PHOTO || model_same_photo_claim(a, b));
     if (a->kind == ACTION_CLAIM)
         return a->x == b->x && a->y == b->y && a->placeless == b->placeless &&
                strcmp(a->code.text, b->code.text) == 0;
@@ -70,13 +71,15 @@ static enum outcome line_window(struct trial *trial)
     return OUTCOME_NONE;
 }
 
-/* Between rules 1 and 2: paused hunts. */
+/* Between rules 1 and 2: paused hunts, and then the time of an upload. */
 
 static enum outcome line_pause(struct trial *trial)
 {
     const struct model_place *place = trial->place;
     trial->paused = model_paused(trial->model, place->range, trial->action->hunt, trial->epoch);
-    return trial->paused ? OUTCOME_NOT_OPEN : OUTCOME_NONE;
+    if (trial->paused)
+        return OUTCOME_NOT_OPEN;
+    return trial->action->request == REQUEST_PHOTO ? model_judge_upload(trial) : OUTCOME_NONE;
 }
 
 /* 2. Opening times. */
@@ -208,7 +211,8 @@ static enum outcome line_reaction(struct trial *trial)
     return OUTCOME_INVALID;
 }
 
-/* 6. Speed. A claim without a position has no speed, and leaves the last position unchanged. */
+/* 6. Speed. A photo, or a claim without a position, has no speed, and leaves the last position
+ * unchanged. */
 
 static const struct judged *last_move(const struct record *record)
 {
@@ -222,7 +226,8 @@ static enum outcome line_speed(struct trial *trial)
 {
     const struct definition *hunt = &trial->version->definition;
     const struct judged *last = last_move(trial->record);
-    if (hunt->max_speed == 0 || last == NULL || trial->action->placeless)
+    if (hunt->max_speed == 0 || last == NULL || trial->action->placeless ||
+        trial->action->request == REQUEST_PHOTO)
         return OUTCOME_NONE;
     const struct distance way = model_distance_between(hunt->plane, last->action.x, last->action.y,
                                                        trial->action->x, trial->action->y);
@@ -389,6 +394,11 @@ static bool comes_to(struct trial *trial, const struct treasure *treasure,
 {
     if (!accepts_code(treasure, &trial->action->code))
         return false;
+    if (treasure->photo) {
+        if (!treasure->placeless && is_at(trial, treasure, distance))
+            trial->asked = MODEL_PATH_PHOTO_MISSING;
+        return false;
+    }
     if (!model_needs_name(treasure))
         return is_at(trial, treasure, distance);
     trial->asked = MODEL_PATH_BARE_CODE;
@@ -403,12 +413,12 @@ static const struct treasure *find_named(struct trial *trial)
     const struct treasure *treasure = hunt->treasures, *end = treasure + hunt->treasure_count;
     while (treasure < end && action_name_hash(&treasure->id) != action->treasure)
         treasure++;
-    if (treasure == end || !model_offers(treasure, action))
+    if (treasure == end || !model_offers(trial, treasure))
         return NULL;
-    const bool answers = action->request == REQUEST_ANSWER;
+    const bool anywhere = action->request == REQUEST_TIP || action->request == REQUEST_SKIP;
     const struct distance distance =
         model_distance_between(hunt->plane, treasure->x, treasure->y, action->x, action->y);
-    return (!answers || is_at(trial, treasure, &distance)) && is_open(trial, treasure) ? treasure
+    return (anywhere || is_at(trial, treasure, &distance)) && is_open(trial, treasure) ? treasure
                                                                                        : NULL;
 }
 

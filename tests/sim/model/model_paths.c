@@ -50,6 +50,18 @@ static const char *missed(const struct model_paths *paths, int from, int before,
         [MODEL_PATH_GRANT_REFUSED] = "a refused grant",
         [MODEL_PATH_GRANT_VOIDED] = "a voided grant",
         [MODEL_PATH_GRANT_SEQ_MET] = "an action with the seq of a grant",
+        [MODEL_PATH_PHOTO] = "a photo without a place",
+        [MODEL_PATH_PHOTO_AT_PLACE] = "a photo at a place",
+        [MODEL_PATH_PHOTO_STATION] = "a photo on a route",
+        [MODEL_PATH_PHOTO_MISSING] = "a position without the photo",
+        [MODEL_PATH_UPLOAD_OLD] = "a claim long after its upload",
+        [MODEL_PATH_UPLOAD_EARLY] = "a claim before its upload",
+        [MODEL_PATH_UPLOAD_AGAIN] = "a retry with another upload",
+        [MODEL_PATH_PHOTO_REJECTED] = "a rejected photo",
+        [MODEL_PATH_PHOTO_RETAKEN] = "a photo after a rejection",
+        [MODEL_PATH_PHOTO_NO_TRIES] = "a photo without a try left",
+        [MODEL_PATH_PHOTO_SKIPPED] = "a skip after a rejection",
+        [MODEL_PATH_PHOTO_ERASED] = "an erased photo",
     };
     for (int i = from; i < before; i++) {
         if (paths->counts[i] < least)
@@ -65,7 +77,12 @@ const char *model_paths_missed(const struct model_paths *paths, uint64_t least)
 
 const char *model_question_paths_missed(const struct model_paths *paths, uint64_t least)
 {
-    return missed(paths, MODEL_PATH_MATCHED, MODEL_PATHS, least);
+    return missed(paths, MODEL_PATH_MATCHED, MODEL_PATH_PHOTO, least);
+}
+
+const char *model_photo_paths_missed(const struct model_paths *paths, uint64_t least)
+{
+    return missed(paths, MODEL_PATH_PHOTO, MODEL_PATH_PHOTO_EXPIRED, least);
 }
 
 const struct model_paths *model_paths_taken(const struct model *model)
@@ -92,6 +109,10 @@ void model_paths_count(struct model_paths *paths, const struct trial *trial)
     if (trial->stored != NULL)
         paths->counts[MODEL_PATH_NAMED_RETRY] +=
             trial->stored->action.request == REQUEST_NONE && trial->action->request != REQUEST_NONE;
+    if (trial->stored != NULL && trial->action->request == REQUEST_PHOTO)
+        paths->counts[MODEL_PATH_UPLOAD_AGAIN] +=
+            photo_stored_ms(&trial->stored->action.photo.id) !=
+            photo_stored_ms(&trial->action->photo.id);
     if (trial->version == NULL || trial->stored != NULL)
         return;
     count_questions(paths->counts, trial);
@@ -106,6 +127,7 @@ void model_paths_count(struct model_paths *paths, const struct trial *trial)
         return;
     const bool station = model_is_station(hunt, treasure);
     counts[MODEL_PATH_STATION] += station;
+    counts[MODEL_PATH_PHOTO_STATION] += station && trial->row.is_photo;
     counts[MODEL_PATH_STARTS] +=
         station && model_route_start(&hunt->route, &trial->action->player) != NULL;
     counts[MODEL_PATH_LAST] += strcmp(hunt->route.last.text, treasure->id.text) == 0;

@@ -1,6 +1,6 @@
 /* tests/sim/model/model_paths.h -- Counters of the paths that the model took through the rules for
- * answers, routes, late claims, questions and grants. Their outcomes look like any others, so tests
- * assert on these counters that a random run was not vacuous. */
+ * answers, routes, late claims, questions, grants and photos. Their outcomes look like any others,
+ * so tests assert on these counters that a random run was not vacuous. */
 #ifndef CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 #define CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 
@@ -56,6 +56,21 @@ enum model_path {
     MODEL_PATH_GRANT_VOIDED,
     MODEL_PATH_GRANT_SEQ_MET, /* by an action */
 
+    /* From here on, the paths are those of photos. */
+    MODEL_PATH_PHOTO, /* a find of a treasure without a place */
+    MODEL_PATH_PHOTO_AT_PLACE,
+    MODEL_PATH_PHOTO_STATION,
+    MODEL_PATH_PHOTO_MISSING, /* a position alone, at a photo treasure */
+    MODEL_PATH_UPLOAD_OLD,
+    MODEL_PATH_UPLOAD_EARLY,
+    MODEL_PATH_UPLOAD_AGAIN, /* a retry that names another upload */
+    MODEL_PATH_PHOTO_REJECTED,
+    MODEL_PATH_PHOTO_RETAKEN,
+    MODEL_PATH_PHOTO_NO_TRIES,
+    MODEL_PATH_PHOTO_SKIPPED, /* without `skip` */
+    MODEL_PATH_PHOTO_ERASED,
+    MODEL_PATH_PHOTO_EXPIRED,
+
     MODEL_PATHS,
 };
 
@@ -66,8 +81,10 @@ struct model_paths {
 void model_paths_add(struct model_paths *sum, const struct model_paths *paths);
 
 /* Return the name of a path that was taken fewer than `least` times, or NULL if there is none. The
- * second checks the paths that need level 12, and the first all others. */
+ * second checks the paths that need level 12, the third those of photos but for expiry, and the
+ * first all others. */
 const char *model_paths_missed(const struct model_paths *paths, uint64_t least);
 const char *model_question_paths_missed(const struct model_paths *paths, uint64_t least);
+const char *model_photo_paths_missed(const struct model_paths *paths, uint64_t least);
 
 #endif

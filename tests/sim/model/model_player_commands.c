@@ -169,6 +169,7 @@ void model_erase(struct model *model, const struct model_player_command *command
     call(record, command, "", 0);
     for (uint32_t i = 0; i < record->tried_count; i++)
         record->tried[i].answer = (struct answer_text){0};
+    model_erase_photos(model, record, command->hlc);
     record->key_revoked = has_rules_7(model, command);
     record->former = command->player;
     record->erased_in = command->epoch;

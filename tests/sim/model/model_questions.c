@@ -1,5 +1,5 @@
-/* Rule 7 for claims that name their treasure: answers, tips and skips, and the attempts that they
- * leave behind. */
+/* Rule 7 for claims that name their treasure: answers, tips, skips and photos, and the attempts
+ * that they leave behind. */
 #include "tests/sim/model/model_questions.h"
 
 #include <stdio.h>
@@ -20,7 +20,7 @@ struct spent model_spent(const struct record *record, uint16_t treasure)
     struct spent spent = {0};
     for (uint32_t i = 0; i < record->tried_count; i++) {
         const struct tried *row = &record->tried[i];
-        if (row->treasure != treasure || row->is_late)
+        if (row->treasure != treasure || row->is_late || row->is_photo)
             continue;
         ++*(row->is_tip ? &spent.tips : &spent.wrong);
         *(row->is_tip ? &spent.on_tips : &spent.on_wrong) += row->cost;
@@ -68,9 +68,11 @@ static void add_row(struct trial *trial, const struct treasure *treasure, uint32
     trial->adds_row = true;
     trial->row = (struct tried){.treasure = treasure->number,
                                 .is_tip = trial->action->request == REQUEST_TIP,
+                                .is_photo = trial->action->request == REQUEST_PHOTO,
+                                .photo = trial->model->photo_count,
                                 .cost = cost,
                                 .hlc = trial->place->hlc};
-    if (!trial->row.is_tip)
+    if (trial->action->request == REQUEST_ANSWER)
         trial->row.answer = trial->action->answer;
 }
 
@@ -113,7 +115,7 @@ static bool is_repeated(const struct trial *trial, const struct treasure *treasu
         return false;
     for (uint32_t i = 0; i < trial->record->tried_count; i++) {
         const struct tried *row = &trial->record->tried[i];
-        if (row->treasure == treasure->number && !row->is_tip && !row->is_late &&
+        if (row->treasure == treasure->number && !row->is_tip && !row->is_late && !row->is_photo &&
             row->answer.cut == answer->cut &&
             (by_form ? strcmp(model_form(&row->answer), model_form(answer))
                      : strcmp(row->answer.text, answer->text)) == 0)
@@ -187,11 +189,31 @@ void model_keep_late(struct trial *trial, const struct treasure *treasure)
     trial->asked = MODEL_PATH_KEPT_LATE;
 }
 
-bool model_offers(const struct treasure *treasure, const struct action *action)
+static enum outcome judge_photo(struct trial *trial, const struct treasure *treasure)
 {
+    const struct photo_tries tries = model_photo_tries(trial->model, trial->record, treasure);
+    if (tries.left > 0 && !has_space(trial, 1))
+        return OUTCOME_FULL;
+    trial->treasure = treasure;
+    if (tries.left == 0)
+        return decide(trial, OUTCOME_CLOSED, MODEL_PATH_PHOTO_NO_TRIES);
+    add_row(trial, treasure, 0);
+    return decide(trial, OUTCOME_NONE,
+                  tries.rejected        ? MODEL_PATH_PHOTO_RETAKEN
+                  : treasure->placeless ? MODEL_PATH_PHOTO
+                                        : MODEL_PATH_PHOTO_AT_PLACE);
+}
+
+bool model_offers(const struct trial *trial, const struct treasure *treasure)
+{
+    const struct action *action = trial->action;
+    if (action->request == REQUEST_PHOTO)
+        return treasure->photo;
     if (action->request == REQUEST_ANSWER)
         return treasure->answer_count > 0;
-    return action->request == REQUEST_SKIP ? treasure->skip : treasure->tip_count > 0;
+    if (action->request == REQUEST_TIP)
+        return treasure->tip_count > 0;
+    return treasure->skip || model_photo_tries(trial->model, trial->record, treasure).rejected;
 }
 
 enum outcome model_judge_named(struct trial *trial, const struct treasure *treasure)
@@ -200,7 +222,10 @@ enum outcome model_judge_named(struct trial *trial, const struct treasure *treas
         return judge_answer(trial, treasure);
     if (trial->action->request == REQUEST_TIP)
         return judge_tip(trial, treasure);
-    return give_up(trial, treasure, HOW_SKIPPED, MODEL_PATH_SKIPPED);
+    if (trial->action->request == REQUEST_PHOTO)
+        return judge_photo(trial, treasure);
+    return give_up(trial, treasure, HOW_SKIPPED,
+                   treasure->skip ? MODEL_PATH_SKIPPED : MODEL_PATH_PHOTO_SKIPPED);
 }
 
 /* --- Comparing with an engine ----------------------------------------------------------------- */
@@ -247,11 +272,15 @@ static struct engine_offer expected_offer(const struct model *model,
     const struct treasure *treasure = &version->definition.treasures[place];
     const struct spent spent = model_spent(record, treasure->number);
     const uint32_t tries = tries_of(treasure);
+    const struct photo_tries photos = model_photo_tries(model, record, treasure);
     return (struct engine_offer){
         .points =
             model_value(model, version, treasure, reading->t_us, spent.on_tips + spent.on_wrong),
         .tips = spent.tips,
-        .tries_left = tries == 0 ? 0 : (spent.wrong < tries ? tries - spent.wrong : 1),
+        .tries_left = treasure->photo ? photos.left
+                      : tries == 0    ? 0
+                                      : (spent.wrong < tries ? tries - spent.wrong : 1),
+        .rejected = photos.rejected,
     };
 }
 
@@ -268,7 +297,7 @@ static bool same_answers(const struct record *record, const struct engine *engin
     for (uint32_t i = 0; i < record->tried_count && !hidden; i++) {
         const struct tried *row = &record->tried[i];
         struct engine_wrong_answer shown;
-        if (row->is_tip || row->is_late != late)
+        if (row->is_tip || row->is_photo || row->is_late != late)
             continue;
         if (count == scan.count)
             return false;
@@ -292,21 +321,24 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
         const struct engine_offer shown = engine_offer(engine, reading->hunt, &reading->player,
                                                        page->open[i], hlc_from_us(reading->t_us));
         if (shown.points == right.points && shown.tips == right.tips &&
-            shown.tries_left == right.tries_left)
+            shown.tries_left == right.tries_left && shown.rejected == right.rejected)
             continue;
-        (void)snprintf(
-            why, size,
-            "treasure %u has %u points, %u tips taken and %u tries; expected %u, %u and %u",
-            page->open[i], shown.points, shown.tips, shown.tries_left, right.points, right.tips,
-            right.tries_left);
+        (void)snprintf(why, size,
+                       "treasure %u has %u points, %u tips taken, %u tries and rejected=%d; "
+                       "expected %u, %u, %u and %d",
+                       page->open[i], shown.points, shown.tips, shown.tries_left, shown.rejected,
+                       right.points, right.tips, right.tries_left, right.rejected);
         return false;
     }
-    const char *fault = !same_hows(record, page) ? "a find has another `how`"
-                        : !same_places(model, reading, record, page)
-                            ? "a step or the tips of a find differ"
-                        : !same_answers(record, engine, false) ? "the wrong answers differ"
-                        : !same_answers(record, engine, true)  ? "the late answers differ"
-                                                               : "";
+    const char *fault =
+        !same_hows(record, page)                     ? "a find has another `how`"
+        : !same_places(model, reading, record, page) ? "a step or the tips of a find differ"
+        : !same_answers(record, engine, false)       ? "the wrong answers differ"
+        : !same_answers(record, engine, true)        ? "the late answers differ"
+        : !model_same_photos(model, reading->hunt, &reading->player, engine) ? "the photos differ"
+        : !model_same_photo_usage(model, reading->range, reading->hunt, engine)
+            ? "the usage of photos differs"
+            : "";
     (void)snprintf(why, size, "%s", fault);
     return fault[0] == '\0';
 }

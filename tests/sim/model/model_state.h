@@ -3,6 +3,7 @@
 #define CAIRN_TESTS_SIM_MODEL_MODEL_STATE_H
 
 #include "tests/sim/model/model.h"
+#include "tests/sim/model/model_photos.h"
 #include "tests/sim/model/model_wide.h"
 
 /* An action that took a slot in its player's window, with its result. */
@@ -22,10 +23,11 @@ struct judged {
     enum how how;
 };
 
-/* A tip that was taken, or a wrong or late answer that was stored. */
+/* A tip that was taken, a wrong or late answer that was stored, or a photo. */
 struct tried {
     uint16_t treasure;
-    bool is_tip, is_late;
+    bool is_tip, is_late, is_photo;
+    uint32_t photo; /* an index into the model's photos */
     uint32_t cost;
     uint64_t hlc;
     struct answer_text answer;
@@ -151,6 +153,8 @@ struct model {
     uint32_t awarded_count;
     struct model_version *pauses; /* `version` is the pause's number */
     uint32_t pause_count;
+    struct model_photo *photos;
+    uint32_t photo_count;
     struct model_paths paths;
 };
 
@@ -244,6 +248,21 @@ struct spent model_spent(const struct record *record, uint16_t treasure);
 /* Returns the points after decay and costs, and at least 0. */
 uint32_t model_value(const struct model *model, const struct version *version,
                      const struct treasure *treasure, uint64_t t_us, uint32_t costs);
+
+/* ---- Photos (model_photos.c). */
+
+/* All zeros unless the treasure takes photos. */
+struct photo_tries {
+    uint32_t left;
+    bool rejected; /* one of the player's photos was */
+};
+struct photo_tries model_photo_tries(const struct model *model, const struct record *record,
+                                     const struct treasure *treasure);
+
+/* Remove the photo of a voided find, if it has one, and all photos of an erased player. */
+void model_reject_photo(struct model *model, const struct record *record, const struct judged *find,
+                        uint64_t hlc);
+void model_erase_photos(struct model *model, const struct record *record, uint64_t hlc);
 
 /* ---- A player's seqs (model_seq.c).
  *

@@ -33,6 +33,7 @@ struct trial {
     const struct judged *stored; /* its receipt is the result */
     bool wraps;                  /* the player's seqs wrap around here */
     bool banned;                 /* rejected because of a ban */
+    bool upload;                 /* rejected because of the time of its photo's upload */
     bool stranger;               /* an unknown player after the end, who stays unknown */
     bool late;                   /* it arrived during the grace period of `late_ms` */
     bool made_in_time;           /* set by rule 2: it says that it precedes the closing time */
@@ -63,14 +64,23 @@ struct model_wide model_bucket_units(const struct trial *trial);
 /* Returns true if no code matches the treasure, but only an answer that names it. */
 bool model_needs_name(const struct treasure *treasure);
 
-/* Returns true if the treasure has the question, the tips or the skip that the claim is for. */
-bool model_offers(const struct treasure *treasure, const struct action *action);
+/* Returns true if the treasure has the question, tips, skip or photo that the claim is for. */
+bool model_offers(const struct trial *trial, const struct treasure *treasure);
 
 /* Judges a claim on a treasure in class 1 that offers it. NONE: it continues with rule 8. */
 enum outcome model_judge_named(struct trial *trial, const struct treasure *treasure);
 
 /* Keeps an answer that was made in time and is `ended`, unless the question has such a row. */
 void model_keep_late(struct trial *trial, const struct treasure *treasure);
+
+/* Judges the time of a photo's upload. NONE: the claim continues with rule 2. */
+enum outcome model_judge_upload(struct trial *trial);
+
+/* Returns true if two claims have the same position and picture, whenever it was uploaded. */
+bool model_same_photo_claim(const struct action *a, const struct action *b);
+
+/* Appends the photo of a find to the model's. */
+void model_add_photo(struct model *model, const struct trial *trial);
 
 enum model_verdict { MODEL_RIGHT, MODEL_WRONG, MODEL_NO_CHOICE, MODEL_NO_NUMBER };
 enum model_verdict model_verdict(enum matcher_edition edition, const struct treasure *treasure,

@@ -81,6 +81,22 @@ TEST(a_request_that_contradicts_its_answer_is_noticed)
     assert_noticed(1, WORLD_REFUSE_JUDGED);
 }
 
+TEST(a_photo_that_a_listing_lacks_is_noticed)
+{
+    struct world_report report = {0};
+    for (uint64_t seed = 1; !report.mutated; seed++) {
+        assert_in_range(seed, 1, SEEDS);
+        world_run(&(struct world_options){.seed = seed,
+                                          .nodes = 1,
+                                          .seconds = 8,
+                                          .photos = PHOTOS_ALWAYS,
+                                          .mutation = WORLD_OMIT_PHOTO},
+                  &report);
+    }
+    if (strstr(report.failure, "lacks a photo") == NULL)
+        fail_msg("the mutation was not detected: '%s'", report.failure);
+}
+
 TEST(a_wrong_score_is_noticed)
 {
     assert_noticed(1, WORLD_ALTER_SCORE);

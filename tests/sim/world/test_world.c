@@ -165,6 +165,35 @@ TEST(questions_and_grants_match_the_model_under_faults)
     }
 }
 
+TEST(photos_and_their_listings_match_the_model_under_faults)
+{
+    struct world_report sum = {0};
+    const char *missed = "anything";
+    for (uint64_t seed = 1; missed != NULL; seed++) {
+        if (seed > 100)
+            fail_msg("never played: %s", missed);
+        const struct world_options options = {.seed = seed,
+                                              .nodes = seed % 2 == 0 ? 1 : 3,
+                                              .seconds = 15,
+                                              .routes = seed % 3 == 0,
+                                              .photos = PHOTOS_ALWAYS};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&sum.paths, &report.paths);
+        if (report.photos > 0 && report.photo_listings > 0) {
+            sum.restored += report.restored;
+            sum.forgotten += report.forgotten;
+            sum.reruns += report.reruns;
+        }
+        missed = sum.restored == 0    ? "a snapshot with photos"
+                 : sum.forgotten == 0 ? "a deletion"
+                 : sum.reruns == 0    ? "a rerun"
+                                      : model_photo_paths_missed(&sum.paths, 1);
+    }
+}
+
 /* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. The
  * rarest, a rise during a publication, needs about a hundred seeds, so they begin near one. */
 TEST(worlds_age_their_clusters)

@@ -155,6 +155,7 @@ static void start(struct world *world)
     corrections_draw(world);
     once_draw(world);
     follower_draw(world);
+    photos_draw(world);
     hunts_draw(world);
     files_draw(world);
     frozen_draw(world);
@@ -208,6 +209,7 @@ static uint64_t next_moment(const struct world *world)
     next = earliest(next, earliest(frozen_next_us(world), once_next_us(world)));
     next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
     next = earliest(next, earliest(world->system_reads.next_us, contest_next_us(world)));
+    next = earliest(next, world->photos.next_us);
     if (!world->draining) {
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
@@ -260,6 +262,7 @@ static void advance(struct world *world)
     quotas_wake(world);
     backups_wake(world);
     follower_wake(world);
+    photos_wake(world);
     frozen_wake(world);
     system_reads_wake(world);
     if (!world->draining && !world->report->failed)
@@ -467,11 +470,11 @@ static void converge(struct world *world, uint64_t epoch)
     const uint64_t until_us = world->now_us + world_healing_us(world);
     while (!world->report->failed &&
            !(why_unhealed(world, epoch) == NULL && play_can_read_all(world) &&
-             follower_caught_up(world, epoch))) {
+             follower_caught_up(world, epoch) && photos_listed(world, epoch))) {
         /* With few looks per query, rereading a long history can outlast the healing. */
-        if (world->now_us > until_us &&
-            (why_unhealed(world, epoch) != NULL || !follower_advancing(world)))
-            fail_unhealed(world, epoch, "not all events were delivered");
+        if (world->now_us > until_us && (why_unhealed(world, epoch) != NULL ||
+                                         !(follower_advancing(world) || photos_advancing(world))))
+            fail_unhealed(world, epoch, "not all events or photos were delivered");
         world_wait(world, POLL_US);
     }
 }
@@ -487,6 +490,7 @@ static void finish(struct world *world)
     corrections_free(world);
     once_free(world);
     follower_free(world);
+    photos_free(world);
     frozen_end(world);
     contest_free(world);
     observer_free(world->observer);

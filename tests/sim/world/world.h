@@ -45,6 +45,7 @@ enum world_mutation {
     WORLD_THAW,              /* a frozen answer depends on the present */
     WORLD_REPEAT_NAME,       /* a name takes effect twice */
     WORLD_REFUSE_JUDGED,     /* a claim that was judged is refused */
+    WORLD_OMIT_PHOTO,        /* a listing lacks the photos of its later pages */
 };
 
 /* The lasting outage of a world (world_lasting.c). */
@@ -60,6 +61,9 @@ enum world_outage {
     OUTAGE_KINDS,
     OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
 };
+
+/* Whether a world has photo treasures (world_photos.c). */
+enum world_photo_choice { PHOTOS_NEVER, PHOTOS_ALWAYS, PHOTOS_ANY /* drawn from the seed */ };
 
 struct world_options {
     uint64_t seed;
@@ -79,6 +83,7 @@ struct world_options {
     bool promises;    /* check P1 to P4 at a level that does not keep them */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
+    enum world_photo_choice photos;
     enum world_mutation mutation;
 };
 
@@ -144,9 +149,11 @@ struct world_report {
     uint64_t frozen;                    /* frozen boards read and checked */
     uint64_t forgotten;                 /* purged hunts, per range and node */
     uint64_t files;                     /* acknowledged ones at the end, per node */
+    uint64_t photos;                    /* found */
+    uint64_t photo_listings;            /* of more than one page */
     uint64_t changed_answers;           /* in the what-if replay */
-    struct model_paths paths;           /* through the rules of `routes` and `questions` */
-    struct model_paths changed_paths;   /* the same in the what-if replay */
+    struct model_paths paths;         /* through the rules of `routes`, `questions` and `photos` */
+    struct model_paths changed_paths; /* the same in the what-if replay */
     /* The longest waits with a healthy quorum (delays.h): of a range for a leader, and of an action
      * for a reply. */
     uint64_t leaderless_us, waited_us;

@@ -168,6 +168,7 @@ void check_step(struct world *world, struct node *node)
         if (cluster_range_state(node->core, range) == NULL)
             continue;
         archive_add(world, node, range);
+        photos_look(world, range, cluster_range_state(node->core, range));
         check_digest(world, node, range);
         check_state_bytes(world, node, range);
         check_leader(world, node, range, range);
@@ -519,6 +520,8 @@ void check_end(struct world *world)
         check_awards(&verdict);
     if (!world->report->failed)
         follower_check(world, verdict.play);
+    if (!world->report->failed)
+        photos_check(world, verdict.model);
     world->report->paths = *model_paths_taken(verdict.model);
     world->report->seqs_wrapped = model_wrapped_count(verdict.model);
     if (world->options.what_if && !world->report->failed)

@@ -59,6 +59,7 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
         generate_routes(&world->rng, &spec, hunt->players, definition);
     if (world->options.questions && has_level(world, LEVEL_QUESTIONS))
         generate_questions(&world->rng, definition);
+    photos_choose(world, definition);
     return definition;
 }
 
@@ -337,6 +338,10 @@ static void take_result(struct world *world, struct request *request, uint32_t a
     }
     /* The seq is not consumed, so some players retry until the hunt resumes. */
     if (result->why == WHY_PAUSED && hunt_commands_insist(world)) {
+        clients_remember(world, action, result);
+        return;
+    }
+    if (result->why == WHY_UPLOAD && photos_upload_again(world, &request->actions[at])) {
         clients_remember(world, action, result);
         return;
     }

@@ -39,6 +39,7 @@
  *   world_once.c             requests that are sent once, over slow links
  *   world_corrections.c      bans, adjustments, voids and grants
  *   world_events.c           an event feed consumer
+ *   world_photos.c           photo treasures, and the listings of their collector
  *   world_system_reads.c     confirmed reads of the system state, and delays that test them
  *   world_check.c            the invariants
  *   world_snapshot.c         the invariants of snapshots
@@ -346,6 +347,19 @@ struct world_events {
     bool mutated;
 };
 
+struct world_photos {
+    struct rng rng;
+    bool happen;
+    uint64_t next_us, asked;
+    uint64_t applied[WORLD_RANGES_MAX]; /* the newest stamp that any node has */
+    struct photo_listing *listings;     /* `count` complete ones, and perhaps an open one */
+    uint32_t count, capacity;
+    bool open;
+    struct list_place beyond; /* of the open one's next page */
+    uint64_t wanted;          /* the bound that the last listing must reach */
+    uint64_t advanced_us;     /* when a listing with such a bound last got further */
+};
+
 /* The state of the organiser's operations on whole hunts. */
 struct world_hunts {
     struct rng rng;
@@ -540,6 +554,7 @@ struct world {
     struct world_hunt_commands hunt_commands;
     struct world_corrections corrections;
     struct world_events events;
+    struct world_photos photos;
     struct world_hunts whole;
     struct world_files files;
     struct world_frozen frozen;
@@ -910,6 +925,25 @@ bool follower_caught_up(struct world *world, uint64_t epoch);
 bool follower_advancing(const struct world *world);
 struct play;
 void follower_check(struct world *world, const struct play *play);
+
+/* world_photos.c */
+void photos_draw(struct world *world);
+void photos_free(struct world *world);
+/* May add photo treasures to a new version. */
+void photos_choose(struct world *world, struct definition *definition);
+/* Decides whether a player retries a claim after `why: upload`, and if so renews its upload. */
+bool photos_upload_again(struct world *world, struct action *action);
+/* Call after each step of a replica. */
+void photos_look(struct world *world, uint32_t range, const struct range_state *state);
+void photos_wake(struct world *world);
+/* Returns false if the reply is to another request. */
+bool photos_answered(struct world *world, const struct effect *effect);
+/* Returns true once a listing has reached this epoch, or if the world has no photos. Abandons an
+ * open listing that cannot. */
+bool photos_listed(struct world *world, uint64_t epoch);
+/* Returns true if such a listing has recently got further. */
+bool photos_advancing(const struct world *world);
+void photos_check(struct world *world, const struct model *model);
 
 /* world_hunts.c */
 void hunts_draw(struct world *world);

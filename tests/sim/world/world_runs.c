@@ -107,6 +107,8 @@ static void change_organiser(struct world *world, struct node *leader)
     if (!revokes) {
         runs->organiser.players_max = PLACES_MOST + 20 - (uint32_t)rng_below(&runs->rng, 30);
         memcpy(runs->organiser.token_hash, &world->next_token, sizeof world->next_token);
+        if (world->photos.happen && cluster_level(leader->core) >= LEVEL_PHOTOS)
+            runs->organiser.photos_mib = (uint32_t)rng_below(&world->photos.rng, 8);
     }
     send(world, leader,
          (struct hunt_command){.kind = revokes ? HUNT_REVOKE_ORGANISER : HUNT_SET_ORGANISER,

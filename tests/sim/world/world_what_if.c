@@ -11,6 +11,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/ranges/range_recover.h"
 #include "cluster/replay/what_if.h"
+#include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 #include "tests/sim/model/model.h"
@@ -482,6 +483,8 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
     }
     if (world->options.questions && rules >= LEVEL_QUESTIONS)
         generate_questions(rng, text);
+    if (world->photos.happen && rules >= LEVEL_PHOTOS)
+        generate_photos(rng, text);
     CHECK(definition_number(text, names) == STATUS_OK);
     free(names);
     return text;

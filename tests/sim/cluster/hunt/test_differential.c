@@ -13,6 +13,7 @@
 #include "cluster/epochs/merge.h"
 #include "cluster/hunt/engine.h"
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/engine_photos.h"
 #include "cluster/hunt/route_starts.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/hunt/engine_scan.h"
@@ -20,8 +21,10 @@
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/test.h"
+#include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
+#include "tests/sim/model/model_photos.h"
 #include "tests/sim/model/model_questions.h"
 
 #define START_US        UINT64_C(1790000000000000)
@@ -33,6 +36,7 @@
 #define CORRECTED_GAMES 300
 #define ROUTED_GAMES    150
 #define QUESTION_GAMES  120
+#define PHOTO_GAMES     80
 
 /* Nothing settles here: pending stays pending, and no reaction is delivered. */
 #define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES | GENERATE_MISSES)
@@ -51,6 +55,7 @@ struct game {
     bool high;                      /* players' seqs reach the end and wrap around */
     bool routed;                    /* the hunt has the keys of generate_routes.h */
     bool questions;                 /* from level 12, also those of generate_questions.h */
+    bool photos;                    /* from level 13, also photo treasures */
     uint32_t rules;                 /* of the log so far */
     const struct player_id *absent; /* a player who does not act, because they have yet to join */
     struct rng rng;
@@ -84,6 +89,8 @@ static struct definition *draw_version(struct game *game)
         generate_questions(&game->rng, definition);
         definition->matcher = game->seed % 2 == 0 ? MATCHER_SECOND : MATCHER_FIRST;
     }
+    if (game->photos && game->rules >= LEVEL_PHOTOS)
+        generate_photos(&game->rng, definition);
     return definition;
 }
 
@@ -107,8 +114,8 @@ static void activate(struct game *game, struct definition *definition, uint64_t 
         generate_change(game->players, definition);
 }
 
-/* The caller sets `seed`, `high`, `routed`, `questions` and perhaps `players_max`, and zeroes the
- * rest. */
+/* The caller sets `seed`, `high`, `routed`, `questions`, `photos` and perhaps `players_max`, and
+ * zeroes the rest. */
 static void game_init(struct game *game)
 {
     game->rules = 1;
@@ -608,14 +615,25 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
     game_fini(&game);
 }
 
-/* Plays a hunt that gets questions once the level has risen, with corrections and erasures. */
-static void play_question_game(uint64_t seed, struct model_paths *paths,
+/* Expires photos as if about one, two or three days had passed. */
+static void play_expiry(struct game *game)
+{
+    const uint64_t days = rng_between(&game->rng, 1, 3);
+    const uint64_t now_ms = hlc_us(game->last_hlc) / 1000 + days * 86400000 - 3000;
+    engine_expire_photos(game->engine, now_ms);
+    model_expire_photos(game->model, now_ms);
+}
+
+/* Plays a hunt that gets questions, and perhaps photo treasures, once the level has risen, with
+ * corrections and erasures. */
+static void play_question_game(uint64_t seed, bool photos, struct model_paths *paths,
                                struct backdating *backdating)
 {
     struct game game = {.seed = seed,
                         .high = seed % 8 == 0,
                         .routed = true,
                         .questions = true,
+                        .photos = photos,
                         .backdating = backdating};
     game_init(&game);
     raise_rules(&game, LEVEL_QUESTIONS - 1);
@@ -634,6 +652,8 @@ static void play_question_game(uint64_t seed, struct model_paths *paths,
             const struct player_id erased = play_erasure(&game);
             compare_player(&game, &erased);
         }
+        if (photos && rng_chance(&game.rng, 1, 50))
+            play_expiry(&game);
         read_any_page(&game);
     }
     compare_everything(&game);
@@ -704,11 +724,24 @@ TEST(the_engine_matches_the_model_with_questions_and_grants)
     struct model_paths paths = {0};
     struct backdating backdating = {0};
     for (uint64_t seed = first; seed < first + QUESTION_GAMES; seed++)
-        play_question_game(seed, &paths, &backdating);
+        play_question_game(seed, false, &paths, &backdating);
     assert_in_range(backdating.added, 10, UINT32_MAX);
     assert_in_range(backdating.replaced, 10, UINT32_MAX);
     assert_in_range(backdating.kept, 10, UINT32_MAX);
     const char *missed = model_question_paths_missed(&paths, 10);
+    if (missed != NULL)
+        fail_msg("too rare: %s", missed);
+}
+
+TEST(the_engine_matches_the_model_with_photos)
+{
+    const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
+    struct model_paths paths = {0};
+    struct backdating backdating = {0};
+    for (uint64_t seed = first; seed < first + PHOTO_GAMES; seed++)
+        play_question_game(seed, true, &paths, &backdating);
+    assert_in_range(paths.counts[MODEL_PATH_PHOTO_EXPIRED], 10, UINT32_MAX);
+    const char *missed = model_photo_paths_missed(&paths, 10);
     if (missed != NULL)
         fail_msg("too rare: %s", missed);
 }

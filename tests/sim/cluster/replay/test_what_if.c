@@ -117,3 +117,27 @@ TEST(changed_questions_and_repeated_grants_match_the_model)
     }
     assert_true(taken > 0);
 }
+
+TEST(changed_photo_treasures_match_the_model)
+{
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS / 3);
+    struct model_paths changed = {0};
+    for (uint64_t seed = first;
+         seed < first + seeds || changed.counts[MODEL_PATH_PHOTO_RETAKEN] == 0; seed++) {
+        assert_in_range(seed, first, first + seeds + 100);
+        const struct world_options options = {
+            .seed = seed,
+            .nodes = seed % 3 == 0 ? 3 : 1,
+            .seconds = 10,
+            .single = seed % 4 < 2,
+            .what_if = true,
+            .photos = PHOTOS_ALWAYS,
+        };
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&changed, &report.changed_paths);
+    }
+}
