@@ -1,5 +1,6 @@
 /* Applies one entry of a range's log to both states. */
 #include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
 #include "cluster/replay/what_if_internal.h"
 
 static bool fail(struct what_if *what_if, enum status status)
@@ -43,12 +44,44 @@ bool lane_skip(struct what_if *what_if, struct what_if_lane *lane, bool changed)
     return lane_apply_record(what_if, lane, changed, &record, &applied);
 }
 
+/* Applies the actions that the played state has just judged to the changed one, whose stamps are a
+ * little off. That must not decide whether a photo is claimed in time, so each upload is moved far
+ * from its limits. */
+static bool apply_restamped(struct what_if *what_if, struct what_if_lane *lane,
+                            struct range_applied *ret_applied)
+{
+    struct record record = lane->record;
+    const size_t capacity = (size_t)record.count * ACTION_BYTES_MAX;
+    struct reader reader;
+    struct writer writer;
+    reader_init(&reader, record.body, record.body_bytes);
+    writer_init(&writer, arena_take(&what_if->arena, capacity), capacity);
+    for (uint32_t left = record.count; left-- > 0;) {
+        const uint64_t hlc = range_state_last_hlc(lane->played) - left;
+        struct action action;
+        const bool read = action_decode(&action, &reader);
+        CHECK(read);
+        struct photo_id *id = &action.photo.id;
+        if (action.request == REQUEST_PHOTO)
+            *id = photo_id_make(photo_claimable(id, hlc) ? hlc_us(hlc) / 1000 : 0, photo_hash(id));
+        action_encode(&action, &writer);
+    }
+    record.body = writer.data;
+    record.body_bytes = writer.used;
+    return lane_apply_record(what_if, lane, true, &record, ret_applied);
+}
+
 static bool apply_both(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied played, changed;
-    return apply_entry(what_if, lane, false, &lane->entry, &played) &&
-           apply_entry(what_if, lane, true, &lane->entry, &changed) &&
-           (played.kind != RECORD_ACTIONS || answers_note(what_if, lane, &played, &changed));
+    const bool aligned = range_state_last_hlc(lane->played) == range_state_last_hlc(lane->changed);
+    if (!apply_entry(what_if, lane, false, &lane->entry, &played))
+        return false;
+    if (played.kind != RECORD_ACTIONS)
+        return apply_entry(what_if, lane, true, &lane->entry, &changed);
+    return (aligned || played.ignored ? apply_entry(what_if, lane, true, &lane->entry, &changed)
+                                      : apply_restamped(what_if, lane, &changed)) &&
+           answers_note(what_if, lane, &played, &changed);
 }
 
 /* A record that decides claims opens the epoch of its stamp. If the changed state has no claims to

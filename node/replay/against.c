@@ -57,7 +57,7 @@ static void write_place(char *text, size_t capacity, enum plane plane, int32_t p
         (void)snprintf(text, capacity, "%" PRId32, place);
 }
 
-/* Formats the two fields that only a tip or a skip has. */
+/* Formats the two fields that only a tip, a skip or a photo has. */
 static void write_request(char *text, size_t capacity, const struct against_claim *claim)
 {
     const struct action *action = claim->action;
@@ -69,17 +69,19 @@ static void write_request(char *text, size_t capacity, const struct against_clai
     if (action->request == REQUEST_TIP)
         (void)snprintf(text, capacity, "\t%s\t%u", id, (unsigned)action->tip);
     else
-        (void)snprintf(text, capacity, "\t%s\tskip", id);
+        (void)snprintf(text, capacity, "\t%s\t%s", id,
+                       action->request == REQUEST_SKIP ? "skip" : "photo");
 }
 
-/* The text of an answer is personal data, so the program gets only its code. */
+/* The text of an answer is personal data, so the program gets only its code, and nothing of a
+ * photo. */
 static size_t write_claim(char line[LINE_BYTES], const struct against_claim *claim)
 {
     const struct action *action = claim->action;
     char player[PLAYER_TEXT_LENGTH + 1], x[24] = "-", y[24] = "-";
     char request[sizeof(struct name) + 8] = "";
     player_id_format(player, &action->player);
-    if (action_asks_for_help(action))
+    if (action->request > REQUEST_ANSWER)
         write_request(request, sizeof request, claim);
     if (!action->placeless) {
         write_place(x, sizeof x, claim->hunt->plane, action->x);

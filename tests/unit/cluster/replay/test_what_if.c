@@ -8,6 +8,7 @@
 #include "cluster/epochs/settle.h"
 #include "cluster/replay/what_if.h"
 #include "cluster/values/levels.h"
+#include "tests/lib/sample_photos.h"
 #include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 
@@ -476,4 +477,44 @@ TEST(what_cannot_be_judged_is_refused)
     played.log.count = all;
     definition_free(text);
     memory_log_fini(&played.log);
+}
+
+/* Three claims on the cup are pending under only one of the radii, so the settlement takes two
+ * stamps more in that state. The claim after it is at the end of the upload's last millisecond in
+ * the other. Returns the number of its finds, which must be the same in both states. */
+static uint64_t count_photos_at_the_limit(uint32_t played_radius, uint32_t changed_radius)
+{
+    struct played_log played = {.rules = LEVEL_PHOTOS};
+    struct definition *texts[] = {make_hunt(played_radius), make_hunt(changed_radius)};
+    sample_photo_treasure(texts[0], 0);
+    sample_photo_treasure(texts[1], 0);
+    write_version(&played, 1, texts[0], 0);
+    for (uint8_t player = 1; player <= 3; player++)
+        write_claim(&played, player, 1, 1025, 1100);
+    write_claim(&played, 4, 1, 5000, 2100);
+    const struct record barrier = {.kind = RECORD_BARRIER,
+                                   .rules = LEVEL_PHOTOS,
+                                   .stamp = hlc_from_us(START_US + 2201000) - 3};
+    memory_log_add(&played.log, &barrier);
+    write_settle(&played, 0, 1000, 2200);
+    const struct action claim = sample_photo_claim(
+        (struct action){.kind = ACTION_CLAIM, .hunt = HUNT, .seq = 2, .player = {{4}}},
+        &texts[0]->treasures[0].id, sample_photo(1, START_US / 1000 + 2200 - PHOTO_CLAIM_MS));
+    write_record(&played, sample_actions(&claim, 1), 2200);
+    struct what_if *what_if = judge(&played, 0, texts[1], WHAT_IF_DONE);
+    assert_int_not_equal(hlc_us(range_state_last_hlc(what_if_state(what_if, 0, false))) / 1000,
+                         hlc_us(range_state_last_hlc(what_if_state(what_if, 0, true))) / 1000);
+    const uint64_t finds = what_if_counts(what_if)->finds[HOW_CLAIMED].played;
+    assert_int_equal(what_if_counts(what_if)->finds[HOW_CLAIMED].changed, finds);
+    what_if_free(what_if);
+    definition_free(texts[0]);
+    definition_free(texts[1]);
+    memory_log_fini(&played.log);
+    return finds;
+}
+
+TEST(a_shifted_stamp_does_not_decide_whether_a_photo_is_in_time)
+{
+    assert_int_equal(count_photos_at_the_limit(20, 30), 1);
+    assert_int_equal(count_photos_at_the_limit(30, 20), 0);
 }

@@ -16,6 +16,7 @@
 #include "node/replay/against.h"
 #include "tests/lib/folder.h"
 #include "tests/lib/range_fixture.h"
+#include "tests/lib/sample_photos.h"
 #include "tests/lib/test.h"
 
 #define HUNT       2
@@ -326,6 +327,27 @@ TEST(tips_and_skips_name_their_treasure_and_no_text_of_an_answer_is_sent)
     assert_contains(output->table, "\"revealed\"\t\"HASH\"\t0");
     assert_contains(output->table, "-/t3/skip\"\t0");
     assert_contains(output->table, "-/t3/2\"\t0");
+    free(output);
+    lab_fini(&lab);
+}
+
+TEST(a_photo_names_its_treasure_and_one_that_must_be_uploaded_again_is_not_sent)
+{
+    struct lab lab;
+    lab_init(&lab);
+    const struct name id = {"t3"};
+    struct action actions[] = {
+        sample_photo_claim(click(1, 1, 100), &id, sample_photo(1, 0)),
+        sample_photo_claim(click(1, 1, 300), &id, sample_photo(1, START_US / 1000)),
+        sample_photo_claim(click(1, 2, 0), &id, sample_photo(2, START_US / 1000)),
+    };
+    actions[2].placeless = true;
+    play(&lab, 0, 10, actions, 3);
+    struct output *output = run(&lab, "cut -f 5,9- | tr '\\t' / | sed 's/.*/found\\t&\\t0/'");
+    assert_int_equal(output->status, STATUS_OK);
+    assert_int_equal(output->differing, 2);
+    assert_contains(output->table, "\"300/-/t3/photo\"\t0");
+    assert_contains(output->table, "-/-/t3/photo\"\t0");
     free(output);
     lab_fini(&lab);
 }
