@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/engine_photos.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_backup.h"
 #include "cluster/ranges/range_capacity.h"
@@ -303,6 +304,16 @@ uint64_t recovery_players(const struct recovery *recovery)
             players += engine_players(range_state_engine(recovery->ranges[range]));
     }
     return players;
+}
+
+uint64_t recovery_photos(const struct recovery *recovery)
+{
+    uint64_t photos = 0;
+    for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
+        for (uint16_t hunt = 0; recovery->ranges[range] != NULL && hunt < HUNTS_MAX; hunt++)
+            photos += engine_photo_usage(range_state_engine(recovery->ranges[range]), hunt).count;
+    }
+    return photos;
 }
 
 /* --- The new cluster -------------------------------------------------------------------------- */

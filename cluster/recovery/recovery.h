@@ -126,6 +126,9 @@ uint64_t recovery_stamp(const struct recovery *recovery, uint32_t range);
 /* Counts the players of all ranges, once per hunt. */
 uint64_t recovery_players(const struct recovery *recovery);
 
+/* Counts the photos that rows name. Their bytes are in the photo store. */
+uint64_t recovery_photos(const struct recovery *recovery);
+
 /* Builds the new cluster's states and verifies that each one's snapshot can be restored. `above`
  * comes from recovery_choose(). Returns STATUS_NOT_FOUND if the settings are unknown,
  * STATUS_CORRUPT or STATUS_NO_MEMORY. */
