@@ -39,7 +39,7 @@ else()
         fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|tls|tools_ctl|transport)"
         fast "integration_(codes|import|late|organiser|proof|results|teams|up_island)"
         full "(integration|chaos)_.*|lint_(tidy|javascript|pages_format|.*_types)"
-        full "sim_(more_three_nodes|five_nodes|six_nodes|noisy.*|routes|differential|what_if|world)"
+        full "sim_(more_three_nodes|five_nodes|six_nodes|noisy.*|photos|routes|differential|what_if|world)"
         full "sim_(backlog|chaos_.*|churn|organiser_limits|regions|replace|rollout|tokens|zones)"
         fast ".*")
 endif()

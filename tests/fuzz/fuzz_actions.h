@@ -24,6 +24,8 @@ static inline void check_same_action(const struct action *a, const struct action
     CHECK(a->tip == b->tip);
     if (a->kind == ACTION_REACTION)
         CHECK(player_id_equal(&a->to, &b->to) && emoji_equal(&a->emoji, &b->emoji));
+    else if (a->request == REQUEST_PHOTO)
+        CHECK(a->treasure == b->treasure && memcmp(&a->photo, &b->photo, sizeof a->photo) == 0);
     else if (a->request != REQUEST_NONE)
         CHECK(a->treasure == b->treasure && answer_text_equal(&a->answer, &b->answer));
 }

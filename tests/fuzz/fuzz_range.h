@@ -9,6 +9,7 @@
 #include "cluster/hunt/engine.h"
 #include "cluster/values/settings.h"
 #include "tests/fuzz/fuzz.h"
+#include "tests/lib/sample_photos.h"
 
 #define FUZZ_EPOCH_MS    1000
 #define FUZZ_FIRST_EPOCH UINT64_C(1790000000)
@@ -173,6 +174,35 @@ static inline void fuzz_add_routes(struct definition *definition, uint8_t how)
     struct definition_faults faults = {0};
     definition_check(definition, &faults);
     CHECK(faults.count == 0);
+}
+
+/* Makes photo treasures of the unlimited ones, which are those with an odd number. */
+static inline void fuzz_add_photos(struct definition *definition, uint8_t how)
+{
+    definition->photo_days = how % 4;
+    for (uint16_t i = 1; i < definition->treasure_count; i += 2) {
+        sample_photo_treasure(definition, i);
+        definition->treasures[i].taps_count = definition->treasures[i].taps_within_ms = 0;
+        definition->treasures[i].tries = how / 4 % 4;
+    }
+}
+
+/* A photo or a skip, for the treasure at the claim's position. The upload is up to 204 s old, or
+ * 51 s ahead. */
+static inline struct action fuzz_photo_action(struct fuzz_input *input, uint64_t stamp)
+{
+    struct action action = fuzz_action(input, stamp);
+    const uint8_t age_s = fuzz_u8(input);
+    struct name id;
+    if (action.kind != ACTION_CLAIM || code_given(&action.code))
+        return action;
+    (void)snprintf(id.text, sizeof id.text, "t%d", (int)(action.x / 100));
+    action = sample_photo_claim(
+        action, &id,
+        sample_photo(age_s % 4, hlc_us(stamp) / 1000 + 51000 - UINT64_C(1000) * age_s));
+    if (age_s == 0)
+        action.request = REQUEST_SKIP;
+    return action;
 }
 
 /* Returns true if the awards so far fit a settlement's lists. Raw input records may have added

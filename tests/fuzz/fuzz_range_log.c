@@ -4,6 +4,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/ledgers.h"
 #include "cluster/epochs/settle.h"
+#include "cluster/hunt/engine_photos.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/ranges/version_record.h"
@@ -131,7 +133,7 @@ static void step_body(struct lab *lab, struct fuzz_input *input)
     free(body);
 }
 
-static void step_actions(struct lab *lab, struct fuzz_input *input)
+static void step_actions(struct lab *lab, struct fuzz_input *input, bool photos)
 {
     uint8_t body[8 * ACTION_BYTES_MAX];
     struct writer writer;
@@ -139,10 +141,11 @@ static void step_actions(struct lab *lab, struct fuzz_input *input)
     const uint64_t stamp = stamp_after(lab, fuzz_u16(input));
     writer_init(&writer, body, sizeof body);
     for (uint32_t i = 0; i < count; i++) {
-        const struct action action = fuzz_action(input, stamp);
+        const struct action action = (photos ? fuzz_photo_action : fuzz_action)(input, stamp);
         action_encode(&action, &writer);
     }
     apply_record(lab, &(struct record){.kind = RECORD_ACTIONS,
+                                       .rules = photos ? LEVEL_PHOTOS : 0,
                                        .stamp = stamp,
                                        .uncertainty_us = 100,
                                        .count = count,
@@ -159,12 +162,13 @@ static void step_close(struct lab *lab, struct fuzz_input *input)
         lab, &(struct record){.kind = RECORD_CLOSE, .stamp = stamp_after(lab, 0), .epoch = epoch});
 }
 
-static void step_learn(struct lab *lab, struct fuzz_input *input, bool routes)
+/* `rules` selects the keys: those of routes, those of photos, or with 0 neither. */
+static void step_learn(struct lab *lab, struct fuzz_input *input, uint32_t rules)
 {
     const uint16_t hunt = fuzz_u8(input) % FUZZ_HUNTS;
     struct definition *definition = fuzz_definition(input);
-    if (routes)
-        fuzz_add_routes(definition, fuzz_u8(input));
+    if (rules != 0)
+        (rules == LEVEL_PHOTOS ? fuzz_add_photos : fuzz_add_routes)(definition, fuzz_u8(input));
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
     struct writer writer;
@@ -172,7 +176,7 @@ static void step_learn(struct lab *lab, struct fuzz_input *input, bool routes)
     writer_init(&writer, body, bytes);
     definition_encode(definition, &writer);
     apply_record(lab, &(struct record){.kind = RECORD_LEARN,
-                                       .rules = routes ? LEVEL_ROUTES : 0,
+                                       .rules = rules,
                                        .stamp = stamp_after(lab, 1),
                                        .hunt = hunt,
                                        .version = ++lab->versions[hunt],
@@ -458,7 +462,7 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
         step_close(lab, input);
         return;
     case 3:
-        step_learn(lab, input, step >= 0x80);
+        step_learn(lab, input, step >= 0xc0 ? LEVEL_PHOTOS : step >= 0x80 ? LEVEL_ROUTES : 0);
         return;
     case 4:
         step_resolve(lab, input);
@@ -467,7 +471,7 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
         step_settle(lab);
         return;
     default:
-        step_actions(lab, input);
+        step_actions(lab, input, step >= 0xc0);
         return;
     }
 }
@@ -490,12 +494,33 @@ static void read_player(const struct engine *engine, uint16_t hunt, uint8_t who)
     }
 }
 
+/* The usage must add up the rows that are listed. */
+static void read_photos(const struct engine *engine, uint16_t hunt)
+{
+    struct engine_scan_entry entries[256];
+    struct engine_scan scan = {
+        .before = UINT64_MAX, .looks = UINT32_MAX, .capacity = 256, .entries = entries};
+    uint32_t version;
+    uint64_t bytes = 0;
+    engine_scan_photos(engine, hunt, NULL, &scan);
+    for (uint32_t i = 0; i < scan.count; i++) {
+        struct engine_photo row;
+        engine_read_photo(engine, entries[i].at, &row);
+        CHECK(photo_claimable(&row.photo.id, entries[i].hlc));
+        bytes += row.photo.bytes;
+    }
+    const struct photo_usage usage = engine_photo_usage(engine, hunt);
+    if (engine_definition(engine, hunt, &version) != NULL && scan.count < scan.capacity)
+        CHECK(usage.count == scan.count && usage.bytes == bytes);
+}
+
 static void read_all(const struct lab *lab)
 {
     const struct engine *engine = range_state_engine(lab->states[0]);
     for (uint16_t hunt = 0; hunt < FUZZ_HUNTS; hunt++) {
         for (uint8_t who = 0; who < 4; who++)
             read_player(engine, hunt, who);
+        read_photos(engine, hunt);
     }
     CHECK(engine_digest(engine) == engine_digest(range_state_engine(lab->states[1])));
 }

@@ -1,7 +1,8 @@
 /* Fuzzes snapshot restore. The input mutates the items of a small range's snapshot, bypassing the
  * digests. An accepted state must survive a round trip and keep applying records. The rest of the
- * input is read as raw chunks. */
+ * input is read as raw chunks. An input of odd length gets a range of level 13, with photos. */
 #include "cluster/epochs/settle.h"
+#include "cluster/hunt/engine_photos.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/snapshot/snapshot_head.h"
@@ -41,18 +42,24 @@ static void apply(struct range_state *state, uint64_t index, struct record *reco
     arena_fini(&arena);
 }
 
-static void learn(struct range_state *state, uint64_t index, uint16_t hunt)
+static void learn(struct range_state *state, uint64_t index, uint16_t hunt, bool photos)
 {
-    struct fuzz_input none = {0};
-    struct definition *definition = fuzz_definition(&none);
+    struct fuzz_input treasures = {(const uint8_t[]){photos}, 1};
+    struct definition *definition = fuzz_definition(&treasures);
+    if (photos)
+        fuzz_add_photos(definition, 0);
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
     CHECK(body != NULL);
     struct writer writer;
     writer_init(&writer, body, bytes);
     definition_encode(definition, &writer);
-    struct record record = {
-        .kind = RECORD_LEARN, .hunt = hunt, .version = 1, .body = body, .body_bytes = bytes};
+    struct record record = {.kind = RECORD_LEARN,
+                            .rules = photos ? LEVEL_PHOTOS : 0,
+                            .hunt = hunt,
+                            .version = 1,
+                            .body = body,
+                            .body_bytes = bytes};
     apply(state, index, &record);
     free(body);
     definition_free(definition);
@@ -81,20 +88,55 @@ static void close_one(struct range_state *state, uint64_t index)
     apply(state, index, &record);
 }
 
+/* Leaves a photo that is rejected, one that is erased and one that is kept. */
+static void send_photos(struct range_state *state, uint64_t index)
+{
+    uint8_t body[3 * ACTION_BYTES_MAX + CORRECTION_BODY_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    for (uint8_t who = 0; who < 3; who++) {
+        struct fuzz_input input = {(const uint8_t[]){0, who, 0, 1, 51}, 5};
+        const struct action action = fuzz_photo_action(&input, range_state_last_hlc(state));
+        action_encode(&action, &writer);
+    }
+    struct record record = {.kind = RECORD_ACTIONS,
+                            .rules = LEVEL_PHOTOS,
+                            .count = 3,
+                            .body = body,
+                            .body_bytes = writer.used};
+    apply(state, index, &record);
+    correction_write(
+        &(struct correction){.kind = CORRECTION_VOID, .player = fuzz_player(0), .seq = 1}, body,
+        &record);
+    record.rules = LEVEL_PHOTOS;
+    apply(state, index + 1, &record);
+    const struct player_id other = fuzz_player(15);
+    record = (struct record){.kind = RECORD_ERASE,
+                             .rules = LEVEL_PHOTOS,
+                             .player = fuzz_player(1),
+                             .body = other.bytes,
+                             .body_bytes = sizeof other.bytes};
+    apply(state, index + 2, &record);
+    const struct photo_usage usage = engine_photo_usage(range_state_engine(state), 0);
+    CHECK(usage.count == 1 && usage.removed == 2);
+}
+
 /* Hunt 0 has been played; hunt 1 is only learned. */
-static struct range_state *played(const struct settings *settings)
+static struct range_state *played(const struct settings *settings, bool photos)
 {
     struct range_state *state = range_state_new(settings, 0, 1);
     CHECK(state != NULL);
-    learn(state, 1, 0);
+    learn(state, 1, 0, photos);
     struct record resolve = {
         .kind = RECORD_RESOLVE, .version = 1, .epoch = range_state_promise(state) + 1};
     apply(state, 2, &resolve);
     close_one(state, 3);
     close_one(state, 4);
+    if (photos)
+        send_photos(state, 5);
     for (uint8_t i = 0; i < 6; i++)
-        act(state, 5U + i, i);
-    learn(state, 20, 1);
+        act(state, 8U + i, i);
+    learn(state, 20, 1, photos);
     return state;
 }
 
@@ -205,7 +247,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
     const struct settings settings = fuzz_settings();
-    struct range_state *state = played(&settings);
+    struct range_state *state = played(&settings, size % 2 == 1);
     struct items items = {0};
     write_items(state, &settings, &items);
     change_items(&items, &input);

@@ -89,19 +89,20 @@ static void step_file(struct system_state *const states[2], struct fuzz_input *i
     apply(states, data, record_bytes(&record));
 }
 
-/* ORGANISER, which may revoke, and may have the wrong length. */
+/* ORGANISER, which may revoke, and may have the wrong length or a quota for photos. */
 static void step_organiser(struct system_state *const states[2], struct fuzz_input *input)
 {
-    static const size_t sizes[] = {ORGANISER_BYTES, 0, ORGANISER_BYTES - 1, ORGANISER_BYTES + 1};
-    uint8_t body[ORGANISER_BYTES + 1] = {0}, data[RECORD_HEADER_BYTES + sizeof body + 16];
+    uint8_t body[ORGANISER_BYTES_MAX + 1] = {0}, data[RECORD_HEADER_BYTES + sizeof body + 16];
     const uint8_t how = fuzz_u8(input), quota = fuzz_u8(input);
-    const struct organiser organiser =
+    struct organiser organiser =
         sample_organiser(how, quota >= 0xfe ? PLAYERS_MAX_LIMIT + quota % 2U : quota);
+    organiser.photos_mib = how / 128;
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     organiser_encode(&organiser, &writer);
+    const size_t sizes[] = {writer.used, 0, writer.used - 1, writer.used + 1};
     const struct record record = {.kind = RECORD_ORGANISER,
-                                  .rules = LEVEL_ORGANISERS,
+                                  .rules = (how & 64) != 0 ? LEVEL_PHOTOS : LEVEL_ORGANISERS,
                                   .stamp = 1,
                                   .hunt = how / 4 % 4,
                                   .body = body,

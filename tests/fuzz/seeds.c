@@ -246,6 +246,25 @@ static void write_route_script(uint8_t keys)
     end("range_log", name);
 }
 
+/* The same with photos: three players send them in time, too early and too late, and skip. Then one
+ * is erased, and two days pass. */
+static void write_photo_script(void)
+{
+    static const uint8_t ages_s[] = {51, 40, 52, 231, 232, 53, 0, 54};
+    begin();
+    put_bytes(&out, (const uint8_t[]){0xc3, 0, 7, 0, 0, 0, 0, 0, 0, 0, 0, 1, 4, 0, 1, 2, 0}, 17);
+    for (uint8_t player = 0; player < 3; player++) {
+        put_bytes(&out, (const uint8_t[]){0xc6, 7, 16, 0}, 4);
+        for (uint8_t i = 0; i < 8; i++)
+            put_bytes(&out, (const uint8_t[]){0, player, i, i | 1, ages_s[i]}, 5);
+    }
+    put_bytes(&out, (const uint8_t[]){0xf1, 1, 9, 0}, 4);
+    end("range_log", "photos");
+    put_bytes(&out, (const uint8_t[]){2, 255}, 2);
+    put_u64(&out, FUZZ_FIRST_EPOCH + 2 * 86400);
+    end("range_log", "photos_expired");
+}
+
 struct sample {
     struct range_state *state;
     struct arena arena;
@@ -569,11 +588,13 @@ static void write_peer_queries(void)
         .above = neighbours,
         .below_count = 2,
         .below = neighbours,
+        .has_photos = true,
         .usage_count = 1,
         .usage = &(struct hunt_usage){.players = 1},
     };
+    const struct list_line photo = {.seq = 1, .photo = sample_photo(1, 2), .photo_days = 30};
     begin();
-    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_WRONG_ANSWERS; kind++) {
+    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_PHOTOS; kind++) {
         const struct query_message ask = {.number = 1,
                                           .kind = kind,
                                           .ranges = {{1}},
@@ -584,6 +605,8 @@ static void write_peer_queries(void)
                                           .cursor = &positions};
         struct query_reply_message answer = told;
         answer.kind = kind;
+        answer.lines = kind == ASK_PHOTOS ? &photo : lines;
+        answer.line_count -= kind == ASK_PHOTOS;
         peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .query = &ask}, &out);
         peer_message_write(&(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = &answer},
                            &out);
@@ -766,6 +789,19 @@ static void write_organiser(void)
     put_bytes(&out, (const uint8_t[]){1, 0x74, 0, 2, 1}, 5);
     put_part((const uint8_t[]){0}, 1);
     end("system_log", "organiser_rerun");
+    /* Or it gets a quota for photos and a photo treasure, after which the quota must stay. */
+    out.used = published;
+    input = (struct fuzz_input){(const uint8_t[]){1}, 1};
+    definition = fuzz_definition(&input);
+    fuzz_add_photos(definition, 1);
+    definition->join.max = 8;
+    writer_init(&writer, text, sizeof text);
+    definition_encode(definition, &writer);
+    definition_free(definition);
+    put_bytes(&out, (const uint8_t[]){1, 0x7b, 0xc0, 8, 1, 1, 0, 0, 0}, 9);
+    put_part(text, writer.used);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 3, 0, 1, 0x7b, 0x40, 8}, 9);
+    end("system_log", "organiser_photos");
 }
 
 int main(int argc, char **argv)
@@ -794,6 +830,7 @@ int main(int argc, char **argv)
     write_peer_groups();
     write_peer_rest();
     write_peer_queries();
+    write_photo_script();
     write_rpc();
     return 0;
 }

@@ -4,9 +4,9 @@
  *     sim_transcript FIRST_SEED SEEDS
  *
  * A line has a `seed`, which starts a game; a `hunt`, as the API prints it; an `action` with its
- * result; a `join`; a `void`; or a `grant` with its result. Only actions that consume their seq are
- * printed. Nothing is settled. Games with even seeds have questions and grants, and every other
- * one of those has the second matcher. */
+ * result; a `join`; a `void`; or a `grant` with its result. Retries, and actions with a stale or
+ * conflicting seq, are not printed. Nothing is settled. Games with even seeds have questions and
+ * grants, and every other one of those has the second matcher. Every fifth game has photos. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -16,6 +16,7 @@
 #include "cluster/values/levels.h"
 #include "node/base/json_text.h"
 #include "node/hunts/hunt_json.h"
+#include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 
@@ -37,7 +38,7 @@ struct transcript {
     struct definition *versions[VERSIONS];
     struct definition_names names;
     uint32_t version_count, next_id;
-    bool questions;
+    bool questions, photos;
     enum matcher_edition matcher;
     struct moment moment;
     struct json_text text;
@@ -72,6 +73,8 @@ static void activate(struct transcript *game)
         generate_questions(&game->rng, hunt);
         generate_named_claims(game->players);
     }
+    if (game->photos)
+        generate_photos(&game->rng, hunt);
     CHECK(definition_number(hunt, &game->names) == STATUS_OK);
     CHECK(engine_activate(game->engine, 0, at + 1, hunt, game->moment.epoch) == STATUS_OK);
     generate_change(game->players, hunt);
@@ -80,6 +83,13 @@ static void activate(struct transcript *game)
     CHECK(line != NULL && json_dumpf(line, stdout, JSON_COMPACT) == 0);
     (void)putchar('\n');
     json_decref(line);
+}
+
+static void write_photo(struct json_text *text, const struct photo *photo)
+{
+    char id[PHOTO_ID_LENGTH + 1];
+    photo_id_format(id, &photo->id);
+    json_text_add_string(text, "photo", id);
 }
 
 static void write_request(struct json_text *text, const struct definition_names *names,
@@ -93,6 +103,8 @@ static void write_request(struct json_text *text, const struct definition_names 
         json_text_add_string(text, "answer", generate_typed_text(id, action));
     else if (action->request == REQUEST_TIP)
         json_text_add_number(text, "tip", action->tip);
+    else if (action->request == REQUEST_PHOTO)
+        write_photo(text, &action->photo);
     else
         json_text_add_bool(text, "skip", true);
 }
@@ -240,6 +252,7 @@ static void play(uint64_t seed)
     game->spec.features = FEATURES & (uint32_t)rng_next(&game->rng);
     game->spec.treasures = (uint16_t)rng_between(&game->rng, 4, 16);
     game->questions = seed % 2 == 0;
+    game->photos = seed % 5 == 0;
     game->next_id = game->spec.treasures;
     game->moment.rules = RULES_NEWEST;
     (void)engine_raise(game->engine, RULES_NEWEST, 0, 0);

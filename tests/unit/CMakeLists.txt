@@ -10,13 +10,13 @@ cairn_library(cairn_import_checks SYSTEM LINKS cairn_test cairn_node PkgConfig::
     SOURCES node/import/import_checks.c)
 
 cairn_unit_tests(cluster/base arena base cut hlc table LINKS cairn_cluster)
-cairn_unit_tests(cluster/values action effects record timeouts LINKS cairn_cluster)
+cairn_unit_tests(cluster/values action effects photo record timeouts LINKS cairn_cluster)
 cairn_unit_tests(cluster/members members skew LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt board definition definition_game fault names nearest phase places players rules
     tap_pool LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt corrections definition_share engine engine_delete_hunt engine_events engine_fair_play
     engine_game engine_rank engine_scan settling LINKS cairn_engine_checks)
-cairn_unit_tests(cluster/hunt backdated_grants grants questions work LINKS cairn_engine_checks cairn_proto)
+cairn_unit_tests(cluster/hunt backdated_grants grants photos questions work LINKS cairn_engine_checks cairn_proto)
 cairn_unit_tests(cluster/hunt answer_match LINKS cairn_cluster)
 cairn_unit_tests(cluster/hunt geo LINKS cairn_cluster m)
 cairn_unit_tests(cluster/hunt fold LINKS cairn_proto PkgConfig::UTF8PROC)
@@ -25,8 +25,8 @@ cairn_unit_tests(cluster/epochs ledger ledgers merge settle summary summary_code
 cairn_unit_tests(cluster/raft flow replica_set tail terms LINKS cairn_cluster)
 cairn_unit_tests(cluster/system hunt_files hunt_organiser hunt_quota hunt_versions placement plan reshape system_state
     LINKS cairn_engine_checks)
-cairn_unit_tests(cluster/ranges range_ended range_ledger range_runs range_settle range_state settling_parts
-    LINKS cairn_engine_checks)
+cairn_unit_tests(cluster/ranges range_ended range_ledger range_photos range_runs range_settle range_state
+    settling_parts LINKS cairn_engine_checks)
 cairn_unit_tests(cluster/ranges range_capacity LINKS cairn_engine_checks cairn_node m)
 cairn_unit_tests(cluster/step query_merge router snapshot_policy start LINKS cairn_cluster)
 cairn_unit_tests(cluster/recovery recovery_choose LINKS cairn_cluster)

@@ -499,16 +499,16 @@ TEST(nothing_of_a_result_is_left_out)
     free(body.data);
 }
 
-TEST(only_a_stranger_and_a_missing_number_mark_an_outcome)
+TEST(only_a_stranger_a_missing_number_and_an_upload_mark_an_outcome)
 {
     for (enum outcome outcome = OUTCOME_NONE + 1; outcome < OUTCOME_COUNT; outcome++) {
-        const bool nothing = outcome == OUTCOME_NOTHING,
-                   valid = nothing || outcome == OUTCOME_ENDED;
+        const enum why why = outcome == OUTCOME_NOTHING   ? WHY_NOT_A_NUMBER
+                             : outcome == OUTCOME_EXPIRED ? WHY_UPLOAD
+                                                          : WHY_NONE;
+        const bool valid = why != WHY_NONE || outcome == OUTCOME_ENDED;
         const struct forwarded_result sent = {
             .judged = true,
-            .result = {.outcome = outcome,
-                       .stranger = !nothing,
-                       .why = nothing ? WHY_NOT_A_NUMBER : WHY_NONE}};
+            .result = {.outcome = outcome, .stranger = why == WHY_NONE, .why = why}};
         const struct message message = {.kind = MESSAGE_RESULTS,
                                         .results = {.list = &sent, .count = 1}};
         struct body body = written(&message);

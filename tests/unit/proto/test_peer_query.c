@@ -5,6 +5,7 @@
 
 #include "cluster/values/effects.h"
 #include "proto/peer_query.h"
+#include "tests/lib/sample_photos.h"
 #include "tests/lib/test.h"
 
 static struct treasure_report treasures[TREASURE_NUMBERS_MAX];
@@ -326,4 +327,84 @@ TEST(usage_has_attempts_and_wrong_answers_say_that_they_are_full)
     assert_true(reply.full && !reply.final);
     arena_fini(&arena);
     free(written.data);
+}
+
+TEST(a_query_for_photos_may_name_a_player_or_every_hunt)
+{
+    for (unsigned flags = 0; flags < 4; flags++) {
+        const struct player_id player = {{flags >= 2}};
+        struct query_message ask = {.kind = ASK_PHOTOS,
+                                    .limit = 1,
+                                    .every_hunt = flags % 2 == 1,
+                                    .one_player = flags >= 2,
+                                    .player = player};
+        assert_int_not_equal(pass_query(&ask, NULL), 0);
+        assert_int_equal(ask.every_hunt, flags % 2 == 1);
+        assert_int_equal(ask.one_player, flags >= 2);
+        assert_memory_equal(&ask.player, &player, sizeof player);
+    }
+}
+
+TEST(the_longest_list_of_photos_keeps_its_rows_and_its_bound)
+{
+    static struct list_line photos[ASK_LIMIT_MAX];
+    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
+        photos[i].place.hlc = i;
+        photos[i].name = lines[i].name;
+        photos[i].banned = i % 2 == 1;
+        photos[i].seq = UINT32_MAX - i;
+        photos[i].treasure = TREASURE_NUMBERS_MAX - 1;
+        photos[i].photo = sample_photo((uint8_t)i, i);
+        photos[i].photo_days = 365;
+        photos[i].instance = UINT64_MAX - i;
+    }
+    const struct query_reply_message sent = {.kind = ASK_PHOTOS,
+                                             .lines = photos,
+                                             .line_count = ASK_LIMIT_MAX,
+                                             .applied = UINT64_MAX - 1};
+    struct writer written = write_answer(&sent);
+    struct query_reply_message read;
+    struct arena arena;
+    arena_init(&arena);
+    assert_in_range(written.used, 0, SNAPSHOT_CHUNK_BYTES_MAX - 1);
+    assert_true(read_answer(&written, &read, &arena));
+    assert_int_equal(read.applied, sent.applied);
+    assert_int_equal(read.line_count, ASK_LIMIT_MAX);
+    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
+        const struct list_line *line = &read.lines[i];
+        assert_string_equal(line->name.text, photos[i].name.text);
+        assert_int_equal(line->banned, photos[i].banned);
+        assert_int_equal(line->seq, photos[i].seq);
+        assert_int_equal(line->treasure, photos[i].treasure);
+        assert_int_equal(line->photo_days, photos[i].photo_days);
+        assert_int_equal(line->instance, photos[i].instance);
+        assert_memory_equal(&line->photo, &photos[i].photo, sizeof line->photo);
+    }
+    /* An emptied row is never sent. The size ends the message. */
+    memset(written.data + written.used - 4, 0, 4);
+    assert_false(read_answer(&written, &read, &arena));
+    arena_fini(&arena);
+    free(written.data);
+}
+
+TEST(usage_has_photos_only_with_their_flag)
+{
+    const struct hunt_usage usage[HUNTS_MAX] = {
+        [HUNTS_MAX - 1] = {.attempts = 5, .photos = {6, UINT64_MAX, 8}}};
+    for (unsigned has_photos = 0; has_photos < 2; has_photos++) {
+        struct query_reply_message reply = {.kind = ASK_USAGE,
+                                            .usage = usage,
+                                            .usage_count = HUNTS_MAX,
+                                            .has_attempts = true,
+                                            .has_photos = has_photos == 1};
+        struct writer written = write_answer(&reply);
+        struct arena arena;
+        arena_init(&arena);
+        assert_true(read_answer(&written, &reply, &arena));
+        assert_int_equal(reply.usage[HUNTS_MAX - 1].attempts, 5);
+        assert_memory_equal(&reply.usage[HUNTS_MAX - 1].photos,
+                            &usage[has_photos * (HUNTS_MAX - 1)].photos, sizeof usage->photos);
+        arena_fini(&arena);
+        free(written.data);
+    }
 }

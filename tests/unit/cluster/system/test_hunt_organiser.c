@@ -16,12 +16,13 @@ static struct system_state *replica;
 static uint8_t body[2 * ORGANISER_HUNT_BYTES_MAX];
 static struct treasure treasures[TREASURES_MAX];
 static struct hunt_fault listed[4];
+static uint32_t level; /* of the next records */
 
 static enum status apply(struct record record)
 {
     static uint8_t data[sizeof body + 64];
     struct system_change change;
-    record.rules = LEVEL_ORGANISERS;
+    record.rules = level;
     if (record.body == NULL)
         record.body = body;
     assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
@@ -34,14 +35,18 @@ static const struct hunt *hunt_at(uint16_t number)
     return system_state_hunt(replica, number);
 }
 
-static enum status set(uint16_t hunt, uint8_t number, uint32_t players_max)
+static enum status appoint(uint16_t hunt, struct organiser organiser)
 {
-    const struct organiser organiser = sample_organiser(number, players_max);
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     organiser_encode(&organiser, &writer);
     return apply(
         (struct record){.kind = RECORD_ORGANISER, .hunt = hunt, .body_bytes = writer.used});
+}
+
+static enum status set(uint16_t hunt, uint8_t number, uint32_t players_max)
+{
+    return appoint(hunt, sample_organiser(number, players_max));
 }
 
 static void command(enum record_kind kind, uint16_t hunt)
@@ -110,6 +115,7 @@ static uint16_t publish_named(const char *name, uint32_t max)
 static int set_up(void **state)
 {
     (void)state;
+    level = LEVEL_ORGANISERS;
     replica = system_state_new();
     assert_int_equal(apply(sample_found()), STATUS_OK);
     (void)publish_named("a", QUOTA);
@@ -321,4 +327,63 @@ TEST(a_snapshot_has_the_organiser_and_is_otherwise_as_at_level_10)
     assert_int_equal(restore_at(LEVEL_ORGANISERS - 1), 0);
     command(RECORD_ORGANISER, 0);
     assert_int_equal(restore_at(LEVEL_ORGANISERS - 1), bytes - ORGANISER_BYTES);
+}
+
+/* --- Photos ----------------------------------------------------------------------------------- */
+
+static void raise_to(uint32_t rules)
+{
+    level = rules;
+    (void)apply((struct record){.kind = RECORD_BARRIER});
+    assert_int_equal(system_state_level(replica), rules);
+}
+
+static enum status set_photos(uint16_t hunt, uint32_t photos_mib)
+{
+    return appoint(hunt, (struct organiser){.players_max = QUOTA, .photos_mib = photos_mib});
+}
+
+static struct definition photo_hunt(const char *name)
+{
+    const struct definition definition = hunt_named(name, QUOTA);
+    treasures[0].photo = true;
+    return definition;
+}
+
+TEST(level_12_has_neither_photo_treasures_nor_their_quota)
+{
+    raise_to(LEVEL_PHOTOS - 1);
+    const struct definition definition = photo_hunt("b");
+    assert_int_equal(define(&definition), 1);
+    assert_string_equal(listed[0].row, "needs_level");
+    assert_int_equal(set_photos(0, 1), STATUS_INVALID);
+}
+
+TEST(a_photo_treasure_needs_a_quota_which_a_snapshot_keeps)
+{
+    raise_to(LEVEL_PHOTOS);
+    const struct definition definition = photo_hunt("a");
+    assert_int_equal(define(&definition), 1);
+    assert_string_equal(listed[0].row, "no_photo_quota");
+    assert_int_equal(set_photos(0, 1024), STATUS_OK);
+    (void)publish(&definition);
+    assert_int_equal(set_photos(0, 0), STATUS_CONFLICT);
+    assert_int_not_equal(restore_at(LEVEL_PHOTOS), 0);
+    assert_int_equal(hunt_at(0)->organiser.photos_mib, 1024);
+}
+
+TEST(a_hunt_without_an_instance_gets_no_photo_treasure)
+{
+    system_state_free(replica);
+    replica = system_state_new();
+    level = LEVEL_HUNT_INSTANCE - 1;
+    assert_int_equal(apply(sample_found()), STATUS_OK);
+    (void)publish_named("a", QUOTA);
+    raise_to(LEVEL_PHOTOS);
+    struct definition definition = photo_hunt("a");
+    assert_int_equal(define(&definition), 1);
+    assert_string_equal(listed[0].row, "photo_needs_rerun");
+    definition = photo_hunt("b");
+    assert_int_not_equal(hunt_newest_active(hunt_at(publish(&definition)))->definition->instance,
+                         0);
 }
