@@ -6,7 +6,7 @@
  * A line has a `seed`, which starts a game; a `hunt`, as the API prints it; an `action` with its
  * result; a `join`; a `void`; or a `grant` with its result. Retries, and actions with a stale or
  * conflicting seq, are not printed. Nothing is settled. Games with even seeds have questions and
- * grants, and every other one of those has the second matcher. Every fifth game has photos. */
+ * grants, and every other one of those has the second matcher. Three in 16 have photos. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -252,7 +252,7 @@ static void play(uint64_t seed)
     game->spec.features = FEATURES & (uint32_t)rng_next(&game->rng);
     game->spec.treasures = (uint16_t)rng_between(&game->rng, 4, 16);
     game->questions = seed % 2 == 0;
-    game->photos = seed % 5 == 0;
+    game->photos = seed % 16 >= 13;
     game->next_id = game->spec.treasures;
     game->moment.rules = RULES_NEWEST;
     (void)engine_raise(game->engine, RULES_NEWEST, 0, 0);
