@@ -41,6 +41,7 @@ cairn_library(cairn_proto
         peer_snapshot.c
         peer_summary.c
         peer_system.c
+        photo_ticket.c
         player_token.c
         proof_check.c
         proof_line.c

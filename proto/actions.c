@@ -79,7 +79,7 @@ static bool has_position(const Cairn__V1__Claim *claim)
 
 static bool is_named(const Cairn__V1__Claim *claim)
 {
-    return claim->treasure[0] != '\0' || claim->answer[0] != '\0' || claim->tip != 0 || claim->skip;
+    return claim->treasure[0] != '\0' || claim->answer[0] != '\0' || claim->tip != 0 || claim->skip || claim->photo[0] != '\0';
 }
 
 static bool read_named(const struct request_reading *reading, const Cairn__V1__Claim *claim,
@@ -89,6 +89,7 @@ static bool read_named(const struct request_reading *reading, const Cairn__V1__C
     const struct request_named named = {
         .treasure = claim->treasure[0] != '\0' ? claim->treasure : NULL,
         .answer = claim->answer[0] != '\0' ? claim->answer : NULL,
+        .photo = claim->photo[0] != '\0' ? claim->photo : NULL,
         .has_tip = claim->tip != 0,
         .tip = claim->tip,
         .skip = claim->skip != 0,

@@ -54,7 +54,7 @@ struct actions_bytes actions_reply_write(struct arena *arena, const struct resul
 
 /* Encodes a request in the arena. List the claims first. `hunt` may be "" if the path names it.
  * An action has only the hash of its treasure, so an answer is written as its code, and there must
- * be no tip or skip. */
+ * be no tip, skip or photo. */
 struct actions_bytes actions_request_write(struct arena *arena, const char *hunt,
                                            const struct request_actions *actions);
 

@@ -16,7 +16,7 @@
  * guess all 16.
  *
  * Keys are derived from the cluster secret (crypto_kdf, "CairnPly": 1 for ids, 2 for tokens, 3 for
- * masks, 4 for vouchers, 6 for team codes, 7 for desk tokens). */
+ * masks, 4 for vouchers, 5 for photo tickets, 6 for team codes, 7 for desk tokens). */
 #ifndef CAIRN_PROTO_PLAYER_TOKEN_H
 #define CAIRN_PROTO_PLAYER_TOKEN_H
 
@@ -36,10 +36,10 @@
 #define PLAYER_KEY_MAX 64
 
 struct player_keys {
-    uint8_t ids[32], tokens[32], masks[32], vouchers[32], codes[32], desks[32];
+    uint8_t ids[32], tokens[32], masks[32], vouchers[32], tickets[32], codes[32], desks[32];
 };
 void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRET_BYTES]);
-/* Computes the MAC of a hunt's name and at most 64 bytes of data, with one of those keys. */
+/* Computes the MAC of a hunt's name and at most 87 bytes of data, with one of those keys. */
 void player_keys_mac(uint8_t mac[16], const uint8_t key[32], const struct name *hunt,
                      const void *data, size_t bytes);
 

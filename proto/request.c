@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "proto/answer_code.h"
+#include "proto/photo_ticket.h"
 #include "proto/typed_code.h"
 
 /* Truncates at the first invalid UTF-8: client input may be binary, or cut within a character. */
@@ -135,25 +136,44 @@ static bool check_help(const struct request_reading *reading, const struct reque
     return true;
 }
 
+static bool check_photo(const struct request_reading *reading, const char *ticket,
+                        struct action *claim)
+{
+    if (!reading->any_ticket && !photo_ticket_read(claim, ticket))
+        return request_refuse(reading, 422, "invalid_ticket", "photo",
+                              "must be the ticket that the photo's upload returned");
+    claim->request = REQUEST_PHOTO;
+    return true;
+}
+
+static bool check_request(const struct request_reading *reading, const struct request_named *named,
+                          const struct name *treasure, struct action *claim)
+{
+    if (named->answer != NULL)
+        return check_answer(reading, treasure, named->answer, claim);
+    return named->photo != NULL ? check_photo(reading, named->photo, claim)
+                                : check_help(reading, named, claim);
+}
+
 bool request_check_named(const struct request_reading *reading, const struct request_named *named,
                          struct action *claim)
 {
-    const int requests = (named->answer != NULL) + named->has_tip + named->skip;
-    const char *member = named->skip ? "skip" : named->has_tip ? "tip" : "answer";
+    const int requests = (named->answer != NULL) + (named->photo != NULL) + named->has_tip + named->skip;
+    const char *other = named->skip ? "skip" : named->has_tip ? "tip" : "answer";
+    const char *member = named->photo != NULL ? "photo" : other;
     struct name treasure;
     if (requests == 0)
         return named->treasure == NULL ||
                request_refuse(reading, 400, "missing_field", "answer",
-                              "answer is missing; `treasure` needs an answer, a tip or a skip");
+                              "answer is missing; `treasure` needs an answer, a photo, a tip or a skip");
     if (requests > 1 || code_given(&claim->code))
         return request_refuse(reading, 400, "malformed", member,
-                              "a claim has at most one of code, answer, tip and skip");
+                              "a claim has at most one of code, answer, photo, tip and skip");
     if (named->treasure == NULL)
         return request_refuse(reading, 400, "missing_field", "treasure",
                               "treasure is missing; `%s` needs the id of its treasure", member);
     if (!check_name(reading, "treasure", named->treasure, strlen(named->treasure), &treasure) ||
-        !(named->answer != NULL ? check_answer(reading, &treasure, named->answer, claim)
-                                : check_help(reading, named, claim)))
+        !check_request(reading, named, &treasure, claim))
         return false;
     claim->treasure = action_name_hash(&treasure);
     return true;

@@ -32,7 +32,7 @@ struct request_actions {
 
 /* The members by which a claim names a treasure, and asks something of it. */
 struct request_named {
-    const char *treasure, *answer; /* UTF-8; NULL: absent */
+    const char *treasure, *answer, *photo; /* UTF-8; NULL: absent */
     bool has_tip, skip;
     int64_t tip;
     const char *position; /* a member of the claim's position; NULL: it has none */
@@ -44,6 +44,7 @@ struct request_reading {
     size_t at;
     enum plane plane;
     uint16_t hunt;
+    bool any_ticket; /* a preview's: any text is a ticket, and the claim's `photo` stays zero */
     struct request_fault *fault;
 };
 
@@ -70,7 +71,7 @@ bool request_check_coordinate(const struct request_reading *reading, const char 
 bool request_check_code(const struct request_reading *reading, const char *text, size_t bytes,
                         struct code *ret_code);
 /* Sets the request of a claim whose own code has been read. An answer also gets its code
- * (answer_code.h). If `named` has no member, the claim stays as it is. */
+ * (answer_code.h). The caller must verify a photo's ticket (photo_ticket.h). If `named` has no member, the claim stays as it is. */
 bool request_check_named(const struct request_reading *reading, const struct request_named *named,
                          struct action *claim);
 /* The text must already be valid UTF-8. */

@@ -7,6 +7,7 @@ cairn_sources(cairn_node
     cpus.c
     directory.c
     escape.c
+    exif.c
     file_write.c
     histogram.c
     ip.c

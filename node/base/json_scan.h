@@ -19,7 +19,7 @@ extern "C" {
 #endif
 
 #define JSON_SCAN_BYTES_MAX  ((size_t)256 << 10)
-#define JSON_SCAN_VALUES_MAX 13312
+#define JSON_SCAN_VALUES_MAX 14336
 #define JSON_SCAN_DEPTH_MAX  3 /* nested objects and arrays */
 
 enum json_kind {

@@ -16,7 +16,6 @@ cairn_library(cairn_ctl SYSTEM
         csv_file.c
         defaults.c
         events_command.c
-        exif.c
         export_command.c
         file_commands.c
         first_command.c

@@ -37,6 +37,7 @@ const struct argp_option ctl_options[] = {
     LONG(URL, "url", "URL",
          "The players' address of the cluster, such as https://play.example.org, for links. With "
          "it, codes and teams print QR code cards as HTML"),
+    LONG(PHOTOS, "photos", "MIB", "Space for photos, in MiB (default: 1024; 0: no photo tasks)"),
     LONG(COLUMN, "column", "COLUMN",
          "The table's column of names: its letter, A to Z, or its heading"),
     LONG(EXTEND, "extend", NULL, "Give back the time that the pause has taken"),
@@ -162,11 +163,11 @@ const struct ctl_command_info ctl_commands[] = {
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
     {"organiser issue", "HUNT PLAYERS", ctl_issue_organiser, 2, 2,
-     "Print a new link for a hunt's organiser", TAKES(URL),
+     "Print a new link for a hunt's organiser", TAKES(URL) | TAKES(PHOTOS),
      .details = "The link controls this hunt only, whose join.max must then be at most PLAYERS. It "
                 "replaces any earlier link. Without --url, it leads to the address in --node."},
     {"organiser show", "HUNT", ctl_show_organiser, 1, 1,
-     .summary = "Show the organiser's player quota"},
+     .summary = "Show the organiser's quotas"},
     {"organiser revoke", "HUNT", ctl_revoke_organiser, 1, 1,
      .summary = "Revoke the organiser's link"},
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,

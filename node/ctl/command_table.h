@@ -30,6 +30,7 @@ enum ctl_option {
     CTL_SHEET,
     CTL_NEW,
     CTL_URL,
+    CTL_PHOTOS,
     CTL_COLUMN,
     CTL_EXTEND,
     CTL_LIMIT,

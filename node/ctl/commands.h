@@ -41,6 +41,7 @@ struct ctl_arguments {
 
     bool new_codes;  /* codes: generate */
     const char *url; /* codes, teams, organiser: the base URL for links, or NULL */
+    const char *photos; /* organiser issue: MiB, or NULL */
 
     /* Manual changes to hunts and players. */
     bool yes;                /* skip the confirmation */

@@ -10,7 +10,7 @@
 #include "cluster/values/file.h"
 #include "node/base/unfinished.h"
 #include "node/ctl/commands.h"
-#include "node/ctl/exif.h"
+#include "node/base/exif.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
 

@@ -23,15 +23,22 @@ static struct ctl_answer ask(struct ctl *ctl, const char *method, const char *hu
                                           .body_bytes = body != NULL ? strlen(body) : 0});
 }
 
+/* Older releases have no quota for photos. */
+static void print_quotas(FILE *file, const json_t *answer)
+{
+    (void)fprintf(file, "%lld player%s", COUNTED(print_integer(answer, "players_max")));
+    if (json_object_get(answer, "photos_mib") != NULL)
+        (void)fprintf(file, " and %lld MiB of photos", print_integer(answer, "photos_mib"));
+}
+
 static void show_link(const json_t *answer)
 {
     print_clean(stdout, print_text(answer, "link"));
     (void)fputc('\n', stdout);
     (void)fflush(stdout);
-    (void)fprintf(stderr,
-                  "Send this link to the organiser; it cannot be shown again. It allows %lld "
-                  "player%s, and replaces any earlier link.\n",
-                  COUNTED(print_integer(answer, "players_max")));
+    (void)fputs("Send this link to the organiser; it cannot be shown again. It allows ", stderr);
+    print_quotas(stderr, answer);
+    (void)fputs(", and replaces any earlier link.\n", stderr);
     if (json_object_get(answer, "warning") == NULL)
         return;
     (void)fputs("cairnctl: warning: ", stderr);
@@ -40,11 +47,13 @@ static void show_link(const json_t *answer)
 }
 
 /* The token goes in the fragment, which stays in the browser and out of server logs. */
-static struct ctl_answer issue(struct ctl *ctl, const char *hunt, const char *players,
-                               const char *base)
+static struct ctl_answer issue(struct ctl *ctl, const struct ctl_arguments *arguments, const char *base)
 {
-    char body[64];
-    (void)snprintf(body, sizeof body, "{\"players_max\":%lld}", strtoll(players, NULL, 10));
+    const char *hunt = arguments->words[0];
+    char photos[40] = "", body[96];
+    if (arguments->photos != NULL)
+        (void)snprintf(photos, sizeof photos, ",\"photos_mib\":%lld", strtoll(arguments->photos, NULL, 10));
+    (void)snprintf(body, sizeof body, "{\"players_max\":%lld%s}", strtoll(arguments->words[1], NULL, 10), photos);
     const struct ctl_answer answer = ask(ctl, "PUT", hunt, body);
     if (answer.ok)
         (void)json_object_set_new(
@@ -53,25 +62,32 @@ static struct ctl_answer issue(struct ctl *ctl, const char *hunt, const char *pl
     return answer;
 }
 
+static bool is_number(const char *text)
+{
+    return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
+}
+
 int ctl_issue_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    const char *players = arguments->words[1];
     char base[CODE_BASE_BYTES];
     struct ctl_answer answer;
-    if (players[0] == '\0' || players[strspn(players, "0123456789")] != '\0')
+    if (!is_number(arguments->words[1]))
         answer = ctl_problem("PLAYERS must be a whole number, such as 500");
+    else if (arguments->photos != NULL && !is_number(arguments->photos))
+        answer = ctl_problem("--photos must be a whole number of MiB, such as 1024");
     else if (arguments->url != NULL && !code_read_base(base, arguments->url))
         answer = ctl_problem(CODE_BASE_REFUSAL);
     else
         answer =
-            issue(ctl, arguments->words[0], players, arguments->url != NULL ? base : ctl->url.text);
+            issue(ctl, arguments, arguments->url != NULL ? base : ctl->url.text);
     return ctl_finish(ctl, &answer, show_link);
 }
 
 static void show_quota(const json_t *answer)
 {
-    (void)printf("the organiser's link allows %lld player%s\n",
-                 COUNTED(print_integer(answer, "players_max")));
+    (void)fputs("the organiser's link allows ", stdout);
+    print_quotas(stdout, answer);
+    (void)putchar('\n');
 }
 
 int ctl_show_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)

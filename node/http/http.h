@@ -102,6 +102,7 @@ struct http_terms {
     size_t body_bytes_max; /* 413 beyond; preset to that of the settings, and may only be lowered */
     bool privileged;       /* its connection is evicted last and gets more turns; preset to false */
     bool essential;        /* it is served in the reserve too, instead of a 503; preset to false */
+    bool upload;           /* see http_request_read_body; preset to false */
 };
 
 /* Called once for each valid head from a socket, before the body is read or 100 Continue is sent.
@@ -278,6 +279,19 @@ uint64_t http_request_arrived_us(const struct http_request *request);
 
 /* Returns what the prepare callback returned for it, or NULL. */
 struct http_prepared *http_request_prepared(const struct http_request *request);
+
+/* The handler is called twice for an upload (http_terms). At first the request has an empty body,
+ * and the handler either replies, which closes the connection, or calls http_request_read_body. It
+ * is called again once the body has arrived.
+ *
+ * That may take longer than request_ms, as long as the client sends HTTP_UPLOAD_BYTES_PER_S on
+ * average and is never silent for request_ms. The body of a rejected upload is discarded on the
+ * same terms, because browsers read no response while they send. */
+#define HTTP_UPLOAD_BYTES_PER_S 4096
+/* Returns true during the first call. */
+bool http_request_awaits_body(const struct http_request *request);
+/* Ends the first call as a reply would: the request is released, and invalid until the second. */
+void http_request_read_body(struct http_request *request);
 
 /* Dispatches the request to the handler again, as if it were new. It must not be held. */
 void http_request_handle_again(struct http_request *request);

@@ -5,7 +5,7 @@
 const char *http_amendment_query(const struct http_amendment *amendment,
                                  const struct http_request *request)
 {
-    return amendment->reply != NULL ? amendment->query : http_request_query(request);
+    return amendment->query != NULL ? amendment->query : http_request_query(request);
 }
 
 const char *http_amendment_header(const struct http_amendment *amendment,

@@ -1,7 +1,7 @@
-/* node/http/http_amendment.h -- Amendment of a forwarded GET: the forwarding node takes the
+/* node/http/http_amendment.h -- Amendment of a forwarded request: the forwarding node takes the
  * upstream node's response, for instance to cache it, and replies itself.
  *
- * The request is forwarded with another query, and without its conditions and accepted codings, so
+ * The request may be forwarded with another query. It loses its conditions and accepted codings, so
  * that a successful response is a 200 with a plain body. */
 #ifndef CAIRN_NODE_HTTP_HTTP_AMENDMENT_H
 #define CAIRN_NODE_HTTP_HTTP_AMENDMENT_H
@@ -10,7 +10,7 @@
 
 /* Copied by value. A zeroed struct changes nothing. */
 struct http_amendment {
-    const char *query; /* a string literal */
+    const char *query; /* a string literal, or NULL for the request's own */
     /* Replies in place of the upstream node's 200. Other responses are passed on. */
     void (*reply)(struct http_request *request, const struct http_answer *answer,
                   const struct http_amendment *amendment);

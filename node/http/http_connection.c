@@ -25,6 +25,8 @@
 static const struct http_fault cut_short = {400, "incomplete_request",
                                             "the request ended before it was complete"};
 static const struct http_fault late = {408, "request_timeout", "timed out reading the request"};
+static const struct http_fault slow = {408, "request_timeout",
+ "the upload has stalled, or is slower than 4 KiB a second"};
 
 #define BIT(state) (1u << (state))
 
@@ -36,7 +38,7 @@ void http_connection_move(struct http_connection *connection, enum http_state ne
                             BIT(HTTP_CLOSED_STATE),
         [HTTP_BODY_STATE] = BIT(HTTP_HANDLING_STATE) | BIT(HTTP_CLOSED_STATE),
         [HTTP_CHUNKS_STATE] = BIT(HTTP_HANDLING_STATE) | BIT(HTTP_CLOSED_STATE),
-        [HTTP_HANDLING_STATE] = BIT(HTTP_HEAD_STATE) | BIT(HTTP_FLUSHING_STATE) |
+        [HTTP_HANDLING_STATE] = BIT(HTTP_HEAD_STATE) | BIT(HTTP_BODY_STATE) | BIT(HTTP_CHUNKS_STATE) | BIT(HTTP_FLUSHING_STATE) |
                                 BIT(HTTP_LINGERING_STATE) | BIT(HTTP_CLOSED_STATE),
         [HTTP_FLUSHING_STATE] =
             BIT(HTTP_HEAD_STATE) | BIT(HTTP_LINGERING_STATE) | BIT(HTTP_CLOSED_STATE),
@@ -152,6 +154,13 @@ void http_connection_abandon(struct http_connection *connection)
 void http_connection_close(struct http_connection *connection)
 {
     http_connection_abandon(connection);
+    reap(connection);
+}
+
+void http_connection_reap_broken(struct http_connection *connection)
+{
+    if (connection->state != HTTP_CLOSED_STATE)
+        close_now(connection);
     reap(connection);
 }
 
@@ -285,6 +294,7 @@ static void request_end(struct http_connection *connection)
     http_head_init(&connection->request.head);
     connection->request.received_us = 0;
     connection->request.again_us = 0;
+    connection->request.awaits_body = false;
     connection->request.terms = (struct http_terms){0};
     connection->scan = (struct http_scan){0};
     connection->chunks = (struct http_chunks){0};
@@ -582,6 +592,16 @@ static bool made_progress(struct http_connection *connection)
     return connection->acked_bytes >= before + PROGRESS_BYTES;
 }
 
+static bool upload_goes_on(const struct http_connection *connection)
+{
+    const struct http_server *server = connection->server;
+    const uint64_t bytes = connection->body_bytes + connection->dropped_bytes;
+    const uint64_t earned_us = bytes * 1000000 / HTTP_UPLOAD_BYTES_PER_S;
+    return connection->upload_us != 0 && bytes <= server->settings.body_bytes_max &&
+           connection->upload_us + earned_us >= server->now_us &&
+           connection->arrived_us + server->waits[HTTP_WAIT_REQUEST].after_us > server->now_us;
+}
+
 void http_connection_expire(struct http_connection *connection)
 {
     /* Input has arrived and is waiting to be parsed. */
@@ -593,8 +613,12 @@ void http_connection_expire(struct http_connection *connection)
         http_server_await(connection, HTTP_WAIT_WRITE);
         return;
     }
+    if (upload_goes_on(connection)) {
+        http_server_await(connection, HTTP_WAIT_REQUEST);
+        return;
+    }
     if (connection->begun && http_connection_is_receiving(connection)) {
-        (void)http_input_refuse(connection, &late);
+        (void)http_input_refuse(connection, connection->upload_us != 0 ? &slow : &late);
         return;
     }
     http_connection_close(connection);

@@ -66,7 +66,7 @@ enum http_wait {
  *             ^------ response sent ----------+--- sent, to be closed ---+
  *
  * During a TLS handshake a connection is in HEAD, without a socket. A rejected request passes
- * briefly through HANDLING. CLOSED can follow any state. A connection that breaks while HANDLING is
+ * briefly through HANDLING, and an upload before its body too. CLOSED can follow any state. A connection that breaks while HANDLING is
  * not freed until the reply. */
 enum http_state {
     HTTP_HEAD_STATE,
@@ -82,6 +82,7 @@ struct http_request {
     struct http_connection *connection;
     struct http_terms terms;
     struct http_prepared *prepared; /* or NULL */
+    bool awaits_body;
     uint64_t received_us;           /* 0: not dispatched yet */
     uint64_t again_us;              /* when it was redispatched, or 0 */
     void *state;
@@ -121,6 +122,7 @@ struct http_connection {
     bool misplaced;          /* plain HTTP on a TLS port: gets a 400 */
     uint32_t served;         /* requests */
     uint64_t arrived_us;     /* when input was last read */
+    uint64_t upload_us;      /* when the head of an upload was parsed; 0: there is none */
     uint64_t dropped_bytes;  /* input discarded while LINGERING */
 
     /* For the handler's thread (http_workers.h), which also reads the atomic members above. */
@@ -256,6 +258,8 @@ void http_limits_count(struct http_connection *connection);
 /* Returns true if the complete request of a running connection may go to the handler. Otherwise it
  * has been rejected. */
 bool http_limits_admit_body(struct http_connection *connection);
+/* The same for the head of an upload. */
+bool http_limits_admit_upload(struct http_connection *connection);
 /* Evicts connections while the buffers exceed the budget. May free any connection that is neither
  * running nor being handled, including the caller's. If the next victim belongs to another worker,
  * that one continues. */
@@ -285,6 +289,9 @@ void http_connection_end(struct http_connection *connection);
 void http_connection_break(struct http_connection *connection);
 /* Closes it without a response. Frees it unless it is running or the handler has its request. */
 void http_connection_close(struct http_connection *connection);
+/* Ends the request of a connection that has broken, without a reply. Frees it unless it is running.
+ */
+void http_connection_reap_broken(struct http_connection *connection);
 /* Handles a timeout. May free the connection. */
 void http_connection_expire(struct http_connection *connection);
 /* Returns true if no request has begun, so that a stop may close it. */
@@ -318,6 +325,9 @@ void http_request_count_answer(const struct http_request *request);
 enum http_step http_input_head(struct http_connection *connection);
 enum http_step http_input_body(struct http_connection *connection);
 enum http_step http_input_chunks(struct http_connection *connection);
+/* Goes on with an upload that the handler has accepted. May free the connection, unless it is
+ * running. */
+void http_input_read_upload(struct http_connection *connection);
 /* Discards all unconsumed input. */
 void http_input_discard(struct http_connection *connection);
 /* Discards a bounded amount of input after the last response. */

@@ -257,6 +257,18 @@ void http_handoff_reply_prepared(struct http_request *request)
     send_back(request->connection, on_prepared_answer);
 }
 
+static void on_read_body(struct mail *mail)
+{
+    struct http_connection *connection = connection_of_mail(mail);
+    (void)take_back(connection);
+    http_input_read_upload(connection);
+}
+
+void http_handoff_read_body(struct http_request *request)
+{
+    send_back(request->connection, on_read_body);
+}
+
 /* --- Streams ---------------------------------------------------------------------------------- */
 
 /* On the front. */

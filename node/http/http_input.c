@@ -161,6 +161,7 @@ static enum http_step hand_over(struct http_connection *connection)
         return HTTP_STEP_MORE;
     connection->message[message_bytes(connection)] = '\0';
     connection->request.received_us = connection->arrived_us;
+    connection->upload_us = 0;
     connection->served++;
     server->counters.requests++;
     http_connection_move(connection, HTTP_HANDLING_STATE);
@@ -188,27 +189,68 @@ static bool screen(struct http_connection *connection)
     return true;
 }
 
-/* Called after a valid head. Sends 100 Continue if the client expects it. */
-static enum http_step start_body(struct http_connection *connection)
+/* Sends 100 Continue if the client expects it. */
+static enum http_step expect_body(struct http_connection *connection)
 {
     static const char go_on[] = "HTTP/1.1 100 Continue\r\n\r\n";
     const struct http_head *head = &connection->request.head;
-    if (!screen(connection))
-        return HTTP_STEP_MORE;
-    if (connection->seat.reserve && !connection->request.terms.essential)
-        return http_input_refuse(connection, &too_many_connections);
-    connection->closing = connection->seat.reserve;
-    if (!head->chunked && head->content_length == 0)
-        return hand_over(connection);
-    if (head->content_length > connection->request.terms.body_bytes_max)
-        return refuse_long_body(connection);
+    http_connection_move(connection, head->chunked ? HTTP_CHUNKS_STATE : HTTP_BODY_STATE);
     if (head->expects_continue && http_input_bytes(connection) == 0) {
         struct iovec part = {(char *)(uintptr_t)go_on, sizeof go_on - 1};
         if (!http_connection_send(connection, &part, 1))
             return run_out_of_memory(connection);
     }
-    http_connection_move(connection, head->chunked ? HTTP_CHUNKS_STATE : HTTP_BODY_STATE);
     return HTTP_STEP_MORE;
+}
+
+/* Calls the handler with the head of an upload. */
+static enum http_step offer_upload(struct http_connection *connection)
+{
+    struct http_server *server = connection->server;
+    if (!http_limits_admit_upload(connection))
+        return HTTP_STEP_MORE;
+    connection->message[connection->head_bytes] = '\0';
+    connection->request.received_us = connection->arrived_us;
+    connection->request.awaits_body = true;
+    http_input_give_up(connection);
+    server->handle(&connection->request, server->context);
+    return HTTP_STEP_MORE;
+}
+
+void http_input_read_upload(struct http_connection *connection)
+{
+    struct http_server *server = connection->server;
+    http_server_update_time(server);
+    connection->closing = connection->seat.reserve;
+    connection->upload_us = server->now_us;
+    if (connection->stream != NULL) {
+        http_server_await(connection, HTTP_WAIT_REQUEST);
+        (void)expect_body(connection);
+    }
+    if (connection->stream == NULL)
+        http_connection_reap_broken(connection);
+    else if (!connection->running)
+        http_server_resume(connection);
+}
+
+/* Called after a valid head. */
+static enum http_step start_body(struct http_connection *connection)
+{
+    const struct http_head *head = &connection->request.head;
+    const struct http_terms *terms = &connection->request.terms;
+    if (!screen(connection))
+        return HTTP_STEP_MORE;
+    if (terms->upload)
+        connection->upload_us = connection->server->now_us;
+    if (connection->seat.reserve && !terms->essential)
+        return http_input_refuse(connection, &too_many_connections);
+    connection->closing = connection->seat.reserve;
+    if (head->content_length > terms->body_bytes_max)
+        return refuse_long_body(connection);
+    if (terms->upload)
+        return offer_upload(connection);
+    return head->chunked || head->content_length > 0 ? expect_body(connection)
+                                                     : hand_over(connection);
 }
 
 /* The first bytes of a request start its timeout. */

@@ -229,6 +229,19 @@ bool http_limits_admit_body(struct http_connection *connection)
     return false;
 }
 
+/* Eviction takes the oldest body, so a stream of new uploads could keep all from finishing. Once
+ * half of the budget is in use, only a client that holds little may begin another. */
+bool http_limits_admit_upload(struct http_connection *connection)
+{
+    const struct http_server *server = connection->server;
+    const struct http_usage *usage = server->slots.usage;
+    if (usage->bytes <= budget_of(server) / 2 ||
+        usage->bytes_of[connection->seat.slot] < connection->request.terms.body_bytes_max)
+        return true;
+    (void)http_input_refuse(connection, &overloaded);
+    return false;
+}
+
 /* Leaves the rest of the bodies' three quarters to requests, so that none is rejected for it. */
 bool http_limits_allow_preparing(const struct http_server *server)
 {

@@ -9,7 +9,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/address.h"
-#include "node/http/http_connection.h"
+#include "node/http/http_workers.h"
 
 const struct http_server *http_request_server(const struct http_request *request)
 {
@@ -285,6 +285,24 @@ uint64_t http_request_arrived_us(const struct http_request *request)
 struct http_prepared *http_request_prepared(const struct http_request *request)
 {
     return request->prepared;
+}
+
+bool http_request_awaits_body(const struct http_request *request)
+{
+    return request->awaits_body;
+}
+
+void http_request_read_body(struct http_request *request)
+{
+    CHECK(request->awaits_body);
+    request->awaits_body = false;
+    request->received_us = request->again_us = 0; /* there is no answer to count yet */
+    if (request->connection->away) {
+        http_handoff_read_body(request);
+        return;
+    }
+    http_request_release(request);
+    http_input_read_upload(request->connection);
 }
 
 void http_request_handle_again(struct http_request *request)

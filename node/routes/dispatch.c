@@ -248,6 +248,15 @@ static void limit_body(struct http_terms *terms, const struct route_method *meth
         terms->body_bytes_max = bytes_max;
 }
 
+/* Claims have no query, and are spared the search for their route. */
+static bool is_upload(const struct http_request *request)
+{
+    struct http_path path;
+    const struct route_method *method =
+        http_request_verb(request) == HTTP_VERB_POST && http_request_query(request)[0] != '\0' ? peek_method(request, &path) : NULL;
+    return method != NULL && method->upload;
+}
+
 void routes_screen_head(struct http_request *request, struct http_terms *terms, void *context)
 {
     struct http_path path;
@@ -258,6 +267,7 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
         !routes_admit_wrong_token(&call, peek_access(request)))
         return;
     terms->essential = http_request_is_in_reserve(request) && is_essential(&call);
+    terms->upload = is_upload(request);
     /* Every route takes a small body. */
     if (bytes <= ROUTE_BODY_BYTES)
         return;

@@ -20,8 +20,8 @@ info:
     A required field cannot be `null`. Integers may be written as `30.0`. Empty values count as absent too, unless they
     could mean something else:
 
-    - A claim ignores an empty `code`, `treasure` or `answer`, `tip: 0` and `skip: false`. A `treasure` with only those
-      is rejected.
+    - A claim ignores an empty `code`, `treasure`, `answer` or `photo`, `tip: 0` and `skip: false`. A `treasure` with
+      only those is rejected.
     - Zero coordinates are ignored in a tip or a skip, and for the other plane if the claim has a position on the
       hunt's. Otherwise 0, 0 is a real place, to which `max_speed` applies: omit an unknown position, or send `null`.
     - `""` removes a player's `name` or the `preferred_zone`, and is a wrong join `code`. Any other `0` is a number.
@@ -1424,6 +1424,166 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/RangesSilent" }
+  /v1/hunts/{hunt}/photos:
+    get:
+      operationId: getPhotos
+      tags: [players]
+      summary: List the photos that players have sent, earliest first
+      description: |
+        It includes those of banned players, but none that was rejected, erased or has expired. A page may hold fewer
+        than `limit` photos, or none: continue while there is a `next_cursor`. Requires level 13.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/limit" }
+        - { $ref: "#/components/parameters/cursor" }
+        - { name: player, in: query, description: Only this player's photos. It needs no range but theirs., schema: { $ref: "#/components/schemas/PlayerId" } }
+        - { $ref: "#/components/parameters/accept_encoding" }
+        - { $ref: "#/components/parameters/if_none_match" }
+      responses:
+        "200":
+          description: A page of photos.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/cache_control" }
+            Vary: { $ref: "#/components/headers/vary" }
+            Content-Encoding: { $ref: "#/components/headers/gzip" }
+            ETag: { $ref: "#/components/headers/etag" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Photos" } }
+        "304": { $ref: "#/components/responses/NotModified" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: |
+            The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/RangesSilent" }
+    post:
+      operationId: postPhoto
+      tags: [actions]
+      summary: Upload a photo, and get the ticket for its claim
+      description: |
+        Send the ticket as `photo` in a claim within three minutes. A photo that no claim names is deleted, so a retry
+        is always safe. Requires level 13.
+
+        Everything but the body is checked before the body is read, so `Expect: 100-continue` saves sending one that
+        would be rejected. The body must arrive at 4 KiB a second on average, with no pause of `limits.request_ms`.
+      security: [{ player: [] }]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { name: treasure, in: query, required: true, description: "A treasure with `photo: true`.", schema: { $ref: "#/components/schemas/Id" } }
+      requestBody:
+        required: true
+        description: |
+          At most 512 KiB: the photo, its thumbnail, and the thumbnail's length in two bytes, big-endian. Both are JPEG
+          files of at most 2048 pixels on each side, without EXIF data.
+        content:
+          application/octet-stream: { schema: { $ref: "#/components/schemas/PhotoContent" } }
+      responses:
+        "200":
+          description: The photo is stored durably.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/PhotoUploaded" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/PlayerNeeded" }
+        "403":
+          description: |
+            The player is banned (`banned`), or the token is an organiser's or a desk's (`admin_only`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "404":
+          description: |
+            The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "409":
+          description: |
+            The hunt is over (`hunt_ended`), or has no such treasure with `photo: true` (`no_photo_task`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: |
+            The body is not as described (`invalid_photo`), or the hunt's quota or the photo store has no space
+            (`full`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429":
+          description: |
+            The player or the hunt has uploaded too much to this node (`too_many_photos`). A player gets 50 uploads,
+            and then one every 10 seconds. A hunt gets a quarter of its quota, and then one quota an hour.
+          headers:
+            Retry-After: { $ref: "#/components/headers/retry_after" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/photos/{photo}:
+    get:
+      operationId: getPhoto
+      tags: [players]
+      summary: Download a photo or its thumbnail
+      description: The player's device makes the thumbnail, so it can show something else. Requires level 13.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { name: photo, in: path, required: true, schema: { $ref: "#/components/schemas/PhotoId" } }
+        - { name: thumbnail, in: query, description: Return the thumbnail instead., schema: { type: boolean, default: false } }
+      responses:
+        "200":
+          description: The picture, as it was uploaded.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+            X-Content-Type-Options: { $ref: "#/components/headers/nosniff" }
+            Content-Security-Policy: { $ref: "#/components/headers/sandbox" }
+          content:
+            image/jpeg: { schema: { $ref: "#/components/schemas/FileContent" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: |
+            The hunt does not exist (`unknown_hunt`), or the photo store has no intact copy (`unknown_photo`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/events:
     get:
       operationId: getEvents
@@ -1696,7 +1856,9 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: Another version of the hunt is still being committed, or has already replaced this one (`conflict`).
+          description: |
+            Another version of the hunt is still being committed, or has already replaced this one (`conflict`). Or this
+            is its first with a photo treasure, and the nodes do not share a working photo store (`photo_store`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -2355,7 +2517,7 @@ paths:
     get:
       operationId: getOrganiser
       tags: [hunts]
-      summary: Get the player quota of the hunt's organiser
+      summary: Get the quotas of the hunt's organiser
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -3255,9 +3417,9 @@ components:
     TooLarge:
       description: |
         The body exceeds its limit, as sent or after decompression (`body_too_large`): `limits.body_bytes` for actions,
-        hunts, previews and imports (which may decompress to 16 MiB), 512 KiB for a picture, otherwise 8 KiB. A request
-        with a body above 8 KiB that is rejected for its path, method or token gets that response before the body is
-        read, and the connection is closed.
+        hunts, previews and imports (which may decompress to 16 MiB), 512 KiB for a picture or a photo, otherwise 8 KiB. A
+        request with a body above 8 KiB that is rejected for its path, method or token gets that response before the body
+        is read, and the connection is closed.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -3272,7 +3434,7 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unprocessable:
-      description: The request is well-formed but invalid (`out_of_range`, `no_actions`, `too_many_actions`, `wrong_plane`).
+      description: The request is well-formed but invalid (`out_of_range`, `no_actions`, `too_many_actions`, `wrong_plane`, `invalid_ticket`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -3302,7 +3464,7 @@ components:
         second), `too_many_connections`, `unavailable` (the write may or may not have taken effect), `no_leader`,
         `no_board` (no leaderboard is published yet), `not_settled` (the winners of the requested epoch are not decided
         in all ranges yet), `not_ready`, `no_memory`, `disk_full` (writes are rejected until space is freed),
-        `too_many_readers` (events only).
+        `too_many_readers` (events only), `photos_unavailable` (the photo store is down, busy or not shared).
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
@@ -3387,11 +3549,14 @@ components:
         - full
         - hash_mismatch
         - headers_too_large
+        - hunt_ended
         - incomplete_request
         - invalid_hunt
         - invalid_import
         - invalid_key
         - invalid_name
+        - invalid_photo
+        - invalid_ticket
         - invalid_token
         - join_closed
         - length_required
@@ -3413,6 +3578,7 @@ components:
         - no_leader
         - no_memory
         - no_organiser
+        - no_photo_task
         - node_alive
         - not_assigned
         - not_judged
@@ -3426,6 +3592,8 @@ components:
         - other_player
         - out_of_range
         - overloaded
+        - photo_store
+        - photos_unavailable
         - precondition_required
         - ranges_unavailable
         - receipt_gone
@@ -3438,6 +3606,7 @@ components:
         - too_many_changes
         - too_many_connections
         - too_many_joins
+        - too_many_photos
         - too_many_readers
         - too_many_wrong_tokens
         - unauthorized
@@ -3452,6 +3621,7 @@ components:
         - unknown_method
         - unknown_node
         - unknown_path
+        - unknown_photo
         - unknown_player
         - unknown_treasure
         - unknown_version
@@ -3576,7 +3746,7 @@ components:
         lat: { anyOf: [{ $ref: "#/components/schemas/Latitude" }, { type: "null" }] }
         lon: { anyOf: [{ $ref: "#/components/schemas/Longitude" }, { type: "null" }] }
         code: { anyOf: [{ $ref: "#/components/schemas/TreasureCode" }, { enum: [null, ""] }], description: Restricts the claim to the treasure with this code. A claim with a code may omit the position. }
-        treasure: { anyOf: [{ $ref: "#/components/schemas/Id" }, { enum: [null, ""] }], description: "With exactly one of `answer`, `tip` and `skip`: the treasure that it is for." }
+        treasure: { anyOf: [{ $ref: "#/components/schemas/Id" }, { enum: [null, ""] }], description: "With exactly one of `answer`, `photo`, `tip` and `skip`: the treasure that it is for." }
         answer:
           type: [string, integer, "null"]
           maxLength: 200
@@ -3584,19 +3754,21 @@ components:
             The answer as the player typed it, of at most 200 bytes, instead of `code`. It is compared as the
             treasure's `match` says. For a treasure with `choices`, send one of them unchanged. A claim with an answer
             may omit the position. Needs level 10.
+        photo: { type: [string, "null"], description: "The ticket from the upload of a photo. The claim may omit the position. A preview takes any text. Needs level 13." }
         tip: { type: [integer, "null"], minimum: 0, maximum: 3, description: "Asks for this tip, from 1, whose text then appears on the player's page. The claim has no position. Needs level 12." }
         skip: { type: [boolean, "null"], description: "Gives the treasure up, for no points. The claim has no position. Needs level 12." }
         time_ms: { $ref: "#/components/schemas/ClientTime" }
-      # A treasure has exactly one of answer, tip and skip. Any other claim has none of them.
+      # A treasure has exactly one of answer, photo, tip and skip. Any other claim has none of them.
       if: { required: [treasure], properties: { treasure: { type: string, minLength: 1 } } }
       then:
         properties: { code: { enum: [null, ""] } }
         oneOf:
           - { required: [answer], properties: { answer: { not: { enum: [null, ""] } } } }
+          - { required: [photo], properties: { photo: { not: { enum: [null, ""] } } } }
           - { required: [tip], properties: { tip: { not: { enum: [null, 0] } } } }
           - { required: [skip], properties: { skip: { const: true } } }
-      else: { properties: { answer: { enum: [null, ""] }, tip: { enum: [null, 0] }, skip: { enum: [null, false] } } }
-      # A position on either plane; a code or an answer without one; a tip; a skip.
+      else: { properties: { answer: { enum: [null, ""] }, photo: { enum: [null, ""] }, tip: { enum: [null, 0] }, skip: { enum: [null, false] } } }
+      # A position on either plane; a code, an answer or a photo without one; a tip; a skip.
       anyOf:
         - required: [x, y]
           properties: { x: { type: integer }, y: { type: integer }, skip: { enum: [null, false] } }
@@ -3609,6 +3781,9 @@ components:
           patternProperties: { "^(x|y|lat|lon)$": { type: "null" } }
         - required: [answer]
           properties: { answer: { not: { enum: [null, ""] } } }
+          patternProperties: { "^(x|y|lat|lon)$": { type: "null" } }
+        - required: [photo]
+          properties: { photo: { not: { enum: [null, ""] } } }
           patternProperties: { "^(x|y|lat|lon)$": { type: "null" } }
         - required: [tip]
           properties: { tip: { not: { enum: [null, 0] } } }
@@ -3697,17 +3872,17 @@ components:
         - `revealed`: the player has taken the tip.
         - `already`: the player already has the treasure, a pending claim on it, or the tip.
         - `sold_out`: the treasure's supply is exhausted.
-        - `closed`: outside the treasure's time window, or a late claim on a limited treasure.
+        - `closed`: outside the treasure's time window, a late claim on a limited treasure, or a photo with no tries left.
         - `not_open`, `ended`: the hunt has not started or is paused; it is over or the player is banned.
         - `too_fast`, `rate_limited`: the hunt's `max_speed` or `rate` is exceeded.
-        - `clock_skew`, `expired`: the client's time is too far ahead, or too old.
+        - `clock_skew`, `expired`: the client's time is too far ahead; it or the photo's upload is too old.
         - `reacted`: the reaction was accepted.
         - `invalid`: a reaction to oneself, or with an unknown emoji.
         - `stale`: the `seq` is too old to check for a duplicate: it is below the player's 16 highest and has no
           receipt. Or it jumps more than 65536 ahead into the last 2^20 possible numbers, which are reserved so that a
           faulty client cannot use up the player's numbers. Resume from `last_seq` + 1.
         - `conflict`: the `seq` was already used with different content.
-        - `full`: the player's range has no room for another player, accepted claim, tip or counted answer.
+        - `full`: the player's range has no room for another player, accepted claim, tip, photo or counted answer.
         - `unavailable`: the action may or may not have been judged. Retry it.
       enum: [found, pending, won, lost, tap, nothing, already, sold_out, closed, not_open, ended, too_fast, rate_limited,
              clock_skew, expired, reacted, invalid, stale, conflict, full, unavailable, revealed]
@@ -3727,10 +3902,11 @@ components:
         seq: { $ref: "#/components/schemas/Quoted" }
         outcome: { $ref: "#/components/schemas/Outcome" }
         why:
-          enum: [paused, banned, not_a_number]
+          enum: [paused, banned, not_a_number, upload]
           description: |
             `paused` (with `not_open`): the hunt is paused, or a version that extends it is not active yet. The same
-            `seq` can be retried later. `banned` (with `ended`): the player is banned. `not_a_number` (with `nothing`):
+            `seq` can be retried later. `banned` (with `ended`): the player is banned. `upload` (with `expired`): upload
+            the photo again, and retry the same `seq` with the new ticket. `not_a_number` (with `nothing`):
             the question asks for a number, and the answer is none. It uses its `seq`, but no try and no points. A
             replayed result lacks it.
         how: { $ref: "#/components/schemas/How" }
@@ -3786,6 +3962,8 @@ components:
           then: { properties: { outcome: { const: not_open } } }
         - if: { required: [why], properties: { why: { const: banned } } }
           then: { properties: { outcome: { const: ended } } }
+        - if: { required: [why], properties: { why: { const: upload } } }
+          then: { properties: { outcome: { const: expired } } }
         - if: { required: [why], properties: { why: { const: not_a_number } } }
           then: { properties: { outcome: { const: nothing }, treasure: false } }
         - if: { properties: { outcome: { not: { const: conflict } } } }
@@ -4444,6 +4622,42 @@ components:
               time_ms: { $ref: "#/components/schemas/Count", description: "When it was judged." }
               hlc: { $ref: "#/components/schemas/Quoted", description: "Its timestamp, for a grant's `as_of`." }
         next_cursor: { type: string, minLength: 1 }
+    PhotoContent:
+      description: Two JPEG files and a length.
+      type: string
+    PhotoTicket: { type: string, pattern: "^[A-Za-z0-9_-]{80}$", description: "Proof of an upload. It is valid only for that player and treasure, in that run of the hunt." }
+    PhotoUploaded:
+      type: object
+      additionalProperties: false
+      required: [photo]
+      properties:
+        photo: { $ref: "#/components/schemas/PhotoTicket" }
+    PhotoId: { type: string, pattern: "^[0-9]{13}-[0-9a-f]{64}$", description: "The time of the upload, and the SHA-256 of its body." }
+    Photos:
+      type: object
+      additionalProperties: false
+      required: [quota_bytes, photos]
+      properties:
+        quota_bytes: { $ref: "#/components/schemas/Count", description: "The space for the hunt's photos. They count as at least 16 KiB each, on average." }
+        behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+        photos:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, player, treasure, seq, time_ms, bytes, expires_ms]
+            properties:
+              id: { $ref: "#/components/schemas/PhotoId" }
+              player: { $ref: "#/components/schemas/Player16" }
+              name: { $ref: "#/components/schemas/PlayerName" }
+              banned: { const: true }
+              treasure: { $ref: "#/components/schemas/Id" }
+              seq: { $ref: "#/components/schemas/Quoted", description: Of the claim. Void it to reject the photo. }
+              time_ms: { $ref: "#/components/schemas/Count", description: When the claim was judged. }
+              bytes: { $ref: "#/components/schemas/Count", description: With its thumbnail. }
+              expires_ms: { $ref: "#/components/schemas/Count", description: From then on it may be deleted. }
+        next_cursor: { type: string, minLength: 1 }
     EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$", maxLength: 6143, description: A position in a hunt's event feed. }
     Events:
       type: object
@@ -4745,28 +4959,29 @@ components:
         far_away, file_too_large, floor_above_points, formula_cell, group_changed, group_member, group_size,
         guessable_prize, hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped, hunt_reopened, hunt_too_large,
         id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code, invalid_colour,
-        invalid_cost, invalid_decimal, invalid_degrees, invalid_id, invalid_instance, invalid_language, invalid_last,
-        invalid_link, invalid_mark, invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points,
-        invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time,
-        invalid_tolerance, join_code_known, join_removed, join_reopened, link_without_position, listed_twice, map_empty,
-        mark_count, match_recommended, missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped,
-        needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_places, no_position,
-        no_rate, no_treasures, not_a_choice, not_boolean, not_for_organisers, not_for_prizes, not_georeferenced,
-        not_list, not_mapping, not_string, number_with_words, only_lines, only_network_link, open_needs_max,
-        open_prize_without_code, out_of_range, outlier, outside_map, over_quota, password_protected, picture_cell,
-        picture_ignored, picture_missing, plane_changed, points_changed, position_column, position_from_link,
-        position_ignored, precise_answer, prize_behind_skip, projected, public_without_join, punctuation_ignored,
-        question_without_answers, raised_text, rate_delays_finds, rate_per_player, repeated_choice, repeated_code,
-        reveals_answer, route_changed, route_too_short, row_of_totals, same_position, scan_is_join_code,
-        several_answers, several_files, several_positions, several_right, several_scores, several_sheets, short_code,
-        short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate,
-        station_blocks_route, stays_unlisted, struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo,
-        time_zone_missing, timing_needs_ttl, title_is_answer, tolerance_needs_match, tolerance_needs_number,
-        too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids, too_many_items, too_many_places,
-        too_many_tips, unclear_choice, unclear_columns, unclear_heading, unclear_hemisphere, unclear_key, unclear_marks,
-        unclear_order, unclear_radius, unknown_format, unknown_key, unknown_number_format, unknown_treasure,
-        unlock_impossible, unreachable, view_centre, voucher_id_too_long, voucher_needs_join, voucher_needs_prize,
-        whole_degrees, workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
+        invalid_cost, invalid_decimal, invalid_degrees, invalid_host, invalid_id, invalid_instance, invalid_language,
+        invalid_last, invalid_link, invalid_mark, invalid_picture, invalid_player, invalid_plus_code, invalid_point,
+        invalid_points, invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time,
+        invalid_tolerance, join_code_known, join_removed, join_reopened, link_has_login, link_has_space, link_not_https,
+        link_without_position, listed_twice, map_empty, mark_count, match_recommended, missing, missing_value,
+        must_stay_limited, must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position, needs_unpacking,
+        no_answers, no_join_max, no_photo_quota, no_places, no_position, no_privacy_notice, no_rate, no_treasures,
+        not_a_choice, not_boolean, not_for_organisers, not_for_prizes, not_georeferenced, not_list, not_mapping,
+        not_string, number_with_words, only_lines, only_network_link, open_needs_max, open_prize_without_code,
+        out_of_range, outlier, outside_map, over_quota, password_protected, photo_needs_rerun, photo_store,
+        picture_cell, picture_ignored, picture_missing, plane_changed, points_changed, position_column,
+        position_from_link, position_ignored, precise_answer, prize_behind_photo, prize_behind_skip, projected,
+        public_without_join, punctuation_ignored, question_without_answers, raised_text, rate_delays_finds,
+        rate_per_player, repeated_choice, repeated_code, reveals_answer, route_changed, route_too_short, row_of_totals,
+        same_position, scan_is_join_code, several_answers, several_files, several_positions, several_right,
+        several_scores, several_sheets, short_code, short_join_code, short_plus_code, short_ttl, speed_delays_finds,
+        spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted, struck_text, swapped, syntax, team_speed,
+        text_too_long, tiles_need_geo, time_zone_missing, timing_needs_ttl, title_is_answer, tolerance_needs_match,
+        tolerance_needs_number, too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids,
+        too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns, unclear_heading,
+        unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format, unknown_key,
+        unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre, voucher_id_too_long,
+        voucher_needs_join, voucher_needs_prize, whole_degrees, workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
@@ -4800,17 +5015,18 @@ components:
         `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `mark_count(max, count)`,
         `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`, `needs_key(key)`,
         `needs_level(feature, needed, level)`, `no_position(axis?)`, `not_a_choice(got?, key?)`,
-        `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`, `picture_cell(column)`,
-        `picture_missing(more?)`, `points_changed(before, after)`, `position_column(column)`, `precise_answer(got)`,
-        `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`, `raised_text(column)`,
-        `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`, `repeated_code(first_line, line, got)`,
-        `route_too_short(min)`, `same_position(first_line)`, `several_answers(got)`, `several_files(count)`,
-        `several_positions(first?, second?)`, `several_right(count)`, `several_scores(first, second)`,
-        `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`, `short_ttl(ttl_ms)`,
-        `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
-        `too_few_choices(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
-        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`,
-        `unclear_choice(got)`, `unclear_columns(first, second, column)`, `unclear_heading(column)`,
+        `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`, `photo_store(reason)`,
+        `picture_cell(column)`, `picture_missing(more?)`, `points_changed(before, after)`, `position_column(column)`,
+        `precise_answer(got)`, `prize_behind_photo(id)`, `prize_behind_skip(id)`, `projected(got?, column?)`,
+        `public_without_join(more?)`, `raised_text(column)`, `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`,
+        `repeated_code(first_line, line, got)`, `route_too_short(min)`, `same_position(first_line)`,
+        `several_answers(got)`, `several_files(count)`, `several_positions(first?, second?)`, `several_right(count)`,
+        `several_scores(first, second)`, `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`,
+        `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`,
+        `text_too_long(key?, max, got?)`, `too_few_choices(min)`, `too_long(bytes, max)`, `too_many_answers(max)`,
+        `too_many_hunts(max, epochs)`, `too_many_ids(count, max)`, `too_many_items(count, max)`,
+        `too_many_places(count, max)`, `too_many_tips(max)`, `unclear_choice(got)`,
+        `unclear_columns(first, second, column)`, `unclear_heading(column)`,
         `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_key(got)`, `unclear_marks(column)`,
         `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_number_format(column)`,
         `unknown_treasure(id?)`, `unreachable(more?)`, `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`,
@@ -4982,6 +5198,7 @@ components:
       required: [players_max]
       properties:
         players_max: { type: integer, minimum: 1, maximum: 100000000, description: The highest `join.max` that the hunt may have. }
+        photos_mib: { type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The space for the hunt's photos; 1024 by default. With 0, it cannot have photo treasures. Requires level 13." }
     OrganiserToken:
       type: object
       additionalProperties: false
@@ -4989,6 +5206,7 @@ components:
       properties:
         token: { type: string, pattern: "^o1\\.[A-Za-z0-9_-]{43}$" }
         players_max: { type: integer, minimum: 1, maximum: 100000000 }
+        photos_mib: { type: integer, minimum: 0, maximum: 1048576, description: From level 13 on. }
         warning: { type: string, description: Present if the hunts of all organisers together may outgrow the cluster. }
         players_max_needed: { type: integer, minimum: 1, description: "With `warning`: the cluster's `players_max` that would be enough, which is 16 times the sum of all quotas." }
     OrganiserRevoked:
@@ -5217,15 +5435,19 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         players_max: { type: integer, minimum: 1, description: "The organiser's quota. Absent if the hunt has no organiser." }
+        photos_mib: { type: integer, minimum: 1, description: "The organiser's space for photos, if they have any." }
         players: { $ref: "#/components/schemas/Count", description: Includes banned and erased players. }
         finds: { $ref: "#/components/schemas/Count", description: "Includes pending, lost and voided claims." }
         corrections: { $ref: "#/components/schemas/Count", description: Each 64 bytes of their texts count as one more. }
         attempts: { $ref: "#/components/schemas/Count", description: Tips taken and wrong answers stored. Requires level 13. }
         attempts_max: { $ref: "#/components/schemas/Count", description: "The sum of the ranges' limits on `attempts`: 4096 in each, and 128 for each of the hunt's players there." }
+        photos: { $ref: "#/components/schemas/Count", description: The photos that are kept. Requires level 13. }
+        photo_bytes: { $ref: "#/components/schemas/Count" }
+        photos_removed: { $ref: "#/components/schemas/Count", description: "Those that were rejected, erased or have expired." }
         pictures: { $ref: "#/components/schemas/Count" }
         picture_bytes: { $ref: "#/components/schemas/Count" }
         throttled_changes: { $ref: "#/components/schemas/Count", description: "The changes with the present organiser link that the system group's present leader has rejected with 429. Absent if that leader did not respond." }
-      dependentRequired: { players: [finds, corrections], finds: [players], corrections: [players], attempts: [attempts_max], attempts_max: [attempts] }
+      dependentRequired: { players: [finds, corrections], finds: [players], corrections: [players], attempts: [attempts_max], attempts_max: [attempts], photos: [photo_bytes, photos_removed], photo_bytes: [photos], photos_removed: [photos] }
     HuntInfo:
       allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
       required: [placed_codes]
@@ -5642,11 +5864,12 @@ x-protobuf: |
     sint32 y = 4;          // flat hunts: the hunt's units; geo hunts: latitude in 1e-7 degrees
     int64 time_ms = 5;     // the client's clock, ms since 1970 UTC
     string code = 6;       // the code posted at the treasure; "" if the claim has none
-    bool placed = 7;       // with a code or an answer: x = y = 0 is a real position, not an omitted one
-    string treasure = 8;   // with one of the next three: the id of the treasure
+    bool placed = 7;       // with a code, an answer or a photo: x = y = 0 is a real position, not an omitted one
+    string treasure = 8;   // with one of the next four: the id of the treasure
     string answer = 9;     // instead of a code: the answer as the player typed it
     uint32 tip = 10;       // asks for this tip, from 1; without a position
     bool skip = 11;        // gives the treasure up, for no points; without a position
+    string photo = 12;     // the ticket that the upload of a photo for this treasure returned
   }
 
   // An emoji that one player sends in reaction to another player's score.
@@ -5702,6 +5925,7 @@ x-protobuf: |
     PAUSED = 1;      // NOT_OPEN: the same seq can be retried once the hunt resumes
     BANNED = 2;      // ENDED
     NOT_A_NUMBER = 4; // NOTHING: the question asks for a number; no try or points were spent
+    UPLOAD = 5;      // EXPIRED: upload the photo again, and retry the same seq with the new ticket
   }
 
   // The stored result of the action that already has this seq.

@@ -20,6 +20,7 @@
 #include "node/routes/request/forward.h"
 #include "node/routes/request/hunt_queue.h"
 #include "node/routes/request/join_budget.h"
+#include "node/routes/request/photo_limits.h"
 #include "node/routes/request/prepared_actions.h"
 #include "node/routes/request/reading.h"
 #include "node/routes/request/team_codes.h"
@@ -68,6 +69,7 @@ static bool make_parts(struct routes *routes, struct node *node, struct photos *
     routes->token_budget = token_budget_new();
     routes->team_codes = team_codes_new();
     routes->player_writes = calloc(1, sizeof *routes->player_writes);
+    routes->photo_rates = photo_rates_new();
     routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
     routes->feeds = routes_feeds_new(routes);
@@ -83,7 +85,8 @@ static bool make_parts(struct routes *routes, struct node *node, struct photos *
         routes->player_writes == NULL || routes->feeds == NULL || routes->proofs == NULL ||
         routes->shares == NULL || routes->origins == NULL || routes->files == NULL ||
         routes->file_uploads == NULL || routes->imports == NULL || routes->drafts == NULL ||
-        routes->usage == NULL || routes->token_budget == NULL || routes->team_codes == NULL)
+        routes->usage == NULL || routes->token_budget == NULL || routes->team_codes == NULL ||
+        routes->photo_rates == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -203,6 +206,7 @@ void routes_free(struct routes *routes)
     free(routes->team_codes);
     token_budget_free(routes->token_budget);
     free(routes->player_writes);
+    free(routes->photo_rates);
     shares_free(routes->shares);
     free(routes);
 }

@@ -13,6 +13,7 @@
 #define NEEDS_LISTS         {LEVEL_LISTS, "listing players or finders", .deferred = true}
 #define NEEDS_MOVES         {LEVEL_MOVES, "moving replicas", .deferred = true}
 #define NEEDS_ORGANISERS    {LEVEL_ORGANISERS, "an organiser token", .deferred = false}
+#define NEEDS_PHOTOS        {LEVEL_PHOTOS, "storing photos", .deferred = false}
 #define NEEDS_PROOFS        {LEVEL_PROOFS, "a signed proof", .deferred = true}
 
 /* Searched in order, so the busiest routes come first. */
@@ -127,6 +128,16 @@ static const struct http_route table[] = {
      .get = {routes_get_wrong_answers, .access = ACCESS_ORGANISER, .owner = OWNER_ALL_RANGES,
              .level = {LEVEL_QUESTIONS, "listing wrong answers", .deferred = true}, .sheds = true,
              .parameters = {"limit", "cursor", "player", "late"}, .share = SHARE_QUERIES}},
+    /* An upload is shed by its handler, and only before its body is read. */
+    {"/v1/hunts/{hunt}/photos",
+     .get = {routes_get_photos, .access = ACCESS_ORGANISER, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_PHOTOS, .sheds = true, .parameters = {"limit", "cursor", "player"},
+             .share = SHARE_QUERIES},
+     .post = {routes_post_photo, .access = ACCESS_PLAYER, .level = NEEDS_PHOTOS, .upload = true,
+              .parameters = {"treasure"}, .body_bytes_max = PHOTO_BYTES_MAX, .retry_ms = 1000}},
+    {"/v1/hunts/{hunt}/photos/{photo}",
+     .get = {routes_get_photo, .access = ACCESS_ORGANISER, .level = NEEDS_PHOTOS,
+             .parameters = {"thumbnail"}}},
     {"/v1/hunts/{hunt}",
      .get = {routes_get_hunt, .access = ACCESS_ORGANISER, .parameters = {"version"}},
      .put = {routes_put_hunt, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,

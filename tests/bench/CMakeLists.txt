@@ -10,7 +10,7 @@ endfunction()
 cairn_bench_test(bench smoke)
 cairn_bench_test(bench_cluster cluster-smoke)
 
-foreach(name IN ITEMS archive batching events greedy moves replay scale)
+foreach(name IN ITEMS archive batching events greedy moves photos replay scale)
     cairn_python_test(integration_bench_${name} integration 240 bench/${name}.py --short
         --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_${name}" NEEDS programs)
 endforeach()

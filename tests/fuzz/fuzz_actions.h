@@ -44,6 +44,8 @@ static inline void check_limits(const struct action *action, enum plane plane)
     CHECK(action->kind == ACTION_CLAIM);
     if (action_asks_for_help(action))
         CHECK(action->placeless && !code_given(&action->code));
+    else if (action->request == REQUEST_PHOTO)
+        CHECK(!code_given(&action->code));
     else
         CHECK(code_given(&action->code) || (!action->placeless && action->request == REQUEST_NONE));
     const int32_t x_max = plane == PLANE_GEO ? LONGITUDE_MAX : COORDINATE_MAX;
@@ -103,17 +105,17 @@ static inline void check_actions(const struct request_actions *actions, enum pla
 {
     CHECK(actions->count >= 1);
     CHECK(actions->count <= ACTIONS_PER_REQUEST_MAX);
-    bool asks_for_help = false;
+    bool writable = true;
     for (uint32_t i = 0; i < actions->count; i++) {
         uint32_t same = 0;
         check_limits(&actions->list[i], plane);
         check_log_form(&actions->list[i]);
-        asks_for_help |= action_asks_for_help(&actions->list[i]);
+        writable &= actions->list[i].request <= REQUEST_ANSWER;
         for (uint32_t k = 0; k <= i; k++)
             same += player_id_equal(&actions->list[i].player, &actions->list[k].player) ? 1 : 0;
         CHECK(same <= ACTIONS_PER_PLAYER_MAX);
     }
-    if (!asks_for_help)
+    if (writable)
         check_protobuf_form(actions, plane);
 }
 

@@ -2,7 +2,7 @@
 #include <strings.h>
 
 #include "cluster/values/file.h"
-#include "node/ctl/exif.h"
+#include "node/base/exif.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -113,6 +113,7 @@ cairn_python_test(integration_stalled_log integration 240 integration/test_stall
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_rescue integration 240 integration/test_rescue.py NEEDS cairnd)
 cairn_python_test(integration_event_end integration 240 integration/test_event_end.py NEEDS cairnd)
+cairn_python_test(integration_photo_routes integration 240 integration/test_photo_routes.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_import_route integration 240 integration/test_import_route.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)

@@ -31,8 +31,8 @@ cairn_unit_tests(cluster/ranges range_capacity LINKS cairn_engine_checks cairn_n
 cairn_unit_tests(cluster/step query_merge router snapshot_policy start LINKS cairn_cluster)
 cairn_unit_tests(cluster/recovery recovery_choose LINKS cairn_cluster)
 cairn_unit_tests(cluster/replay what_if LINKS cairn_engine_checks)
-cairn_unit_tests(proto answer_code envelope frame_lz4 gossip peer_message peer_query player_token proof
-    LINKS cairn_proto)
+cairn_unit_tests(proto answer_code envelope frame_lz4 gossip peer_message peer_query photo_ticket player_token
+    proof LINKS cairn_proto)
 cairn_unit_tests(proto actions LINKS cairn_node)
 cairn_unit_tests(node/base clock cpus histogram log loop peak suggest unfinished worker LINKS cairn_node)
 cairn_unit_tests(node/base certificate LINKS cairn_certificates cairn_node)
@@ -43,7 +43,7 @@ cairn_unit_tests(node/import import import_maps import_notations import_plan imp
     import_tables import_cells import_workbooks LINKS cairn_import_checks)
 cairn_unit_tests(node/import import_words LINKS cairn_node)
 cairn_unit_tests(node/http http_client http_last http_received http_target LINKS cairn_node)
-cairn_unit_tests(node/http http http_limits http_workers LINKS cairn_certificates cairn_node)
+cairn_unit_tests(node/http http http_limits http_upload http_workers LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/store archive fsyncs LINKS cairn_fsync_fault cairn_scratch)
 cairn_unit_tests(node/store disk_space store_fill store_marks store_recovery LINKS cairn_scratch)
 cairn_unit_tests(node/store archive_file snapshots store store_pace write_budget write_rate LINKS cairn_node)
@@ -76,6 +76,8 @@ cairn_test(unit_http_secure unit 40 COMMAND unit_http secure NEEDS unit_http)
 # With one worker, the choice among a client's connections is as exact as without any.
 cairn_test(unit_http_limits_worker unit 40 COMMAND unit_http_limits worker NEEDS unit_http_limits)
 set_property(TEST unit_http_limits_worker APPEND PROPERTY LABELS threads)
+cairn_test(unit_http_upload_threads unit 40 COMMAND unit_http_upload secure threads NEEDS unit_http_upload)
+set_property(TEST unit_http_upload_threads APPEND PROPERTY LABELS threads)
 foreach(name IN ITEMS unit_http unit_http_limits)
     cairn_test(${name}_threads unit 40 COMMAND ${name} threads NEEDS ${name})
     cairn_test(${name}_secure_threads unit 40 COMMAND ${name} secure threads NEEDS ${name})

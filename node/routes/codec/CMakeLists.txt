@@ -5,4 +5,5 @@ cairn_sources(cairn_node
     json_correction.c
     json_fast.c
     json_members.c
-    json_results.c)
+    json_results.c
+    photo_body.c)

@@ -49,6 +49,7 @@ struct list_cursor {
 
 #define LIST_CURSOR_PLAYERS       UINT16_MAX
 #define LIST_CURSOR_WRONG_ANSWERS (UINT16_MAX - 1)
+#define LIST_CURSOR_PHOTOS        (UINT16_MAX - 2)
 
 /* The encoded struct and a NUL. */
 #define LIST_CURSOR_BYTES 33

@@ -92,7 +92,7 @@ static enum status take_lists(struct request_reading *reading, const json_t *roo
 enum status json_actions_read_history(struct request_actions *ret_actions, const json_t *root,
                                       enum plane plane, struct request_fault *ret_fault)
 {
-    struct request_reading reading = {.plane = plane, .fault = ret_fault};
+    struct request_reading reading = {.plane = plane, .any_ticket = true, .fault = ret_fault};
     return take_lists(&reading, root, ret_actions);
 }
 

@@ -62,7 +62,7 @@ MUST_USE enum status json_object_read(json_t **ret_root, const void *body, size_
                                       const char *const *known, size_t count,
                                       struct request_fault *ret_fault);
 /* Decodes its `claims` and `reactions` as the whole game of hunt number 0: there may be none, and
- * all may be one player's. */
+ * all may be one player's. Any text is a photo's ticket. */
 MUST_USE enum status json_actions_read_history(struct request_actions *ret_actions,
                                                const json_t *root, enum plane plane,
                                                struct request_fault *ret_fault);

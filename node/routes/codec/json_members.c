@@ -8,7 +8,8 @@
 /* Indexes into the schemas' names. The first three are common to both. */
 enum { MEMBER_PLAYER, MEMBER_SEQ, MEMBER_TIME };
 enum { CLAIM_X = MEMBER_TIME + 1, CLAIM_Y, CLAIM_LAT, CLAIM_LON, CLAIM_CODE };
-enum { CLAIM_TREASURE = CLAIM_CODE + 1, CLAIM_ANSWER, CLAIM_TIP, CLAIM_SKIP, CLAIM_MEMBERS };
+enum { CLAIM_TREASURE = CLAIM_CODE + 1, CLAIM_ANSWER, CLAIM_TIP, CLAIM_SKIP };
+enum { CLAIM_PHOTO = CLAIM_SKIP + 1, CLAIM_MEMBERS };
 enum { REACTION_TO = MEMBER_TIME + 1, REACTION_EMOJI, REACTION_MEMBERS };
 
 /* Parses an optional minus sign and digits without leading zeros. Saturates at the limits of int64,
@@ -167,7 +168,7 @@ void json_members_drop_empty(struct json_members *claim)
         if (value == NULL)
             continue;
         if (value->kind == JSON_KIND_NULL ||
-            ((member == CLAIM_CODE || member == CLAIM_TREASURE) && json_value_is_empty(value)) ||
+            ((member == CLAIM_CODE || member == CLAIM_TREASURE || member == CLAIM_PHOTO) && json_value_is_empty(value)) ||
             (member == CLAIM_SKIP && value->kind == JSON_KIND_BOOL && !value->flag))
             values[member] = NULL;
     }
@@ -175,7 +176,7 @@ void json_members_drop_empty(struct json_members *claim)
     const bool has_tip = !is_absent_or_zero(values[CLAIM_TIP]);
     const bool asks_for_help = has_tip || values[CLAIM_SKIP] != NULL;
     /* If a treasure has nothing else, its empty answer or tip 0 is the mistake to report. */
-    if (values[CLAIM_TREASURE] != NULL && values[CLAIM_CODE] == NULL && !has_answer &&
+    if (values[CLAIM_TREASURE] != NULL && values[CLAIM_CODE] == NULL && values[CLAIM_PHOTO] == NULL && !has_answer &&
         !asks_for_help) {
         if (values[CLAIM_ANSWER] != NULL)
             values[CLAIM_TIP] = NULL;
@@ -256,7 +257,7 @@ static bool take_answer(const struct request_reading *reading, const struct json
 static bool is_named(const struct json_value *const *values)
 {
     return values[CLAIM_TREASURE] != NULL || values[CLAIM_ANSWER] != NULL ||
-           values[CLAIM_TIP] != NULL || values[CLAIM_SKIP] != NULL;
+           values[CLAIM_TIP] != NULL || values[CLAIM_SKIP] != NULL || values[CLAIM_PHOTO] != NULL;
 }
 
 static bool take_named(const struct request_reading *reading,
@@ -264,13 +265,17 @@ static bool take_named(const struct request_reading *reading,
 {
     const struct json_value *treasure = values[CLAIM_TREASURE], *answer = values[CLAIM_ANSWER];
     const struct json_value *tip = values[CLAIM_TIP], *skip = values[CLAIM_SKIP];
+    const struct json_value *photo = values[CLAIM_PHOTO];
     if (treasure != NULL && treasure->kind != JSON_KIND_STRING)
         return request_refuse_type(reading, "treasure", "a string");
     if (skip != NULL && skip->kind != JSON_KIND_BOOL)
         return request_refuse_type(reading, "skip", "true or false");
+    if (photo != NULL && photo->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "photo", "a string");
     char digits[DIGITS_BYTES];
     struct request_named named = {.treasure = treasure != NULL ? treasure->text : NULL,
-                                  .has_tip = tip != NULL,
+                                  .photo = photo != NULL ? photo->text : NULL,
+.has_tip = tip != NULL,
                                   .skip = skip != NULL};
     for (size_t member = CLAIM_X; member <= CLAIM_LON && named.position == NULL; member++)
         named.position = values[member] != NULL ? json_claim_schema.names[member] : NULL;
@@ -312,7 +317,7 @@ static bool take_reaction(const struct request_reading *reading, const struct js
 const struct json_schema json_claim_schema = {
     .list = "claims",
     .names = {"player", "seq", "time_ms", "x", "y", "lat", "lon", "code", "treasure", "answer",
-              "tip", "skip"},
+              "tip", "skip", "photo"},
     .count = CLAIM_MEMBERS,
     .read = take_claim,
 };

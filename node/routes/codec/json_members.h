@@ -10,7 +10,7 @@
 #include "node/base/json_scan.h"
 #include "proto/request.h"
 
-#define JSON_MEMBERS_MAX 12
+#define JSON_MEMBERS_MAX 13
 
 /* An object's members, in the order of its schema's `names`. NULL: absent. */
 struct json_members {
@@ -34,7 +34,7 @@ extern const struct json_schema json_reaction_schema;
 bool json_value_is_empty(const struct json_value *value);
 
 /* Removes what serialisers write for the unused members of a claim: null, an empty `code`,
- * `treasure` or `answer`, `tip: 0`, `skip: false`, and the zero coordinates of a tip or a skip. For
+ * `treasure`, `answer` or `photo`, `tip: 0`, `skip: false`, and the zero coordinates of a tip or a skip. For
  * other claims, zero is a real place. Call it before the claim is read. */
 void json_members_drop_empty(struct json_members *claim);
 

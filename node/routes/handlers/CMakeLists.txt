@@ -24,6 +24,7 @@ cairn_sources(cairn_node
     names.c
     nodes.c
     organiser.c
+    photos.c
     players.c
     preview.c
     proof.c

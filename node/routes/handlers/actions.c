@@ -102,6 +102,8 @@ struct claim_feature {
 
 static struct claim_feature feature_of(const struct action *action)
 {
+    if (action->request == REQUEST_PHOTO)
+        return (struct claim_feature){LEVEL_PHOTOS, "photo"};
     if (action_asks_for_help(action))
         return (struct claim_feature){LEVEL_QUESTIONS,
                                       action->request == REQUEST_TIP ? "tip" : "skip"};
@@ -115,7 +117,7 @@ static bool admit_features(const struct call *call, const struct request_actions
 {
     struct claim_feature newest = {.level = cluster_level(node_cluster(call->routes->node))};
     uint32_t at = 0;
-    for (uint32_t i = 0; i < actions->count && newest.level < LEVEL_QUESTIONS; i++) {
+    for (uint32_t i = 0; i < actions->count && newest.level < LEVEL_PHOTOS; i++) {
         const struct claim_feature feature = feature_of(&actions->list[i]);
         if (feature.level <= newest.level)
             continue;
@@ -166,7 +168,7 @@ static bool admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions)
 {
     return admit_features(call, actions) && routes_admit_actions(call, hunt, actions) &&
-           admit_writes(call, actions);
+           admit_writes(call, actions) && routes_admit_tickets(call, hunt, actions);
 }
 
 /* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from

@@ -28,6 +28,7 @@ route_fn routes_pause_hunt, routes_resume_hunt, routes_post_run;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
 route_fn routes_get_organiser, routes_put_organiser, routes_delete_organiser, routes_post_desk;
 route_fn routes_get_files, routes_get_file, routes_put_file, routes_delete_file;
+route_fn routes_post_photo, routes_get_photo, routes_get_photos;
 route_fn routes_post_import;
 route_fn routes_get_cluster, routes_get_health, routes_get_ready;
 route_fn routes_get_metrics;

@@ -11,6 +11,7 @@
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
+#include "node/photos/photos.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_changes.h"
 #include "node/routes/request/hunt_queue.h"
@@ -99,14 +100,23 @@ static void note_reopening(const struct node *node, const struct definition *bef
         hunt_fault(notes, 0, "closes_at", fault_hunt_reopened());
 }
 
+static void note_photo_store(const struct routes *routes, const struct definition *definition,
+                             struct hunt_faults *notes)
+{
+    char why[PHOTOS_TEXT_BYTES];
+    if (definition_has_photos(definition) && !photos_shared(routes->photos, why))
+        hunt_fault(notes, 0, "treasures", fault_photo_store(why));
+}
+
 /* A risky change is reported even to those who skip the dry run. */
-static void write_change(struct json_text *text, const struct node *node,
+static void write_change(struct json_text *text, const struct routes *routes,
                          const struct outcome_of_put *put)
 {
     struct hunt_faults notes = {0};
     hunt_summary_write_change(text, put->before, put->after);
     hunt_note_change(put->before, put->after, &notes);
-    note_reopening(node, put->before, put->after, &notes);
+    note_reopening(routes->node, put->before, put->after, &notes);
+    note_photo_store(routes, put->after, &notes);
     if (put->kept_unlisted)
         hunt_fault(&notes, 0, "listed", fault_stays_unlisted());
     if (notes.listed > 0)
@@ -114,18 +124,17 @@ static void write_change(struct json_text *text, const struct node *node,
     hunt_faults_fini(&notes);
 }
 
-static void reply_defined(struct http_request *request, const struct node *node,
-                          const struct outcome_of_put *put)
+static void reply_defined(const struct call *call, const struct outcome_of_put *put)
 {
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", put->hunt);
     json_text_add_number(&text, "version", put->version);
-    routes_write_start(&text, node, put->active_from_epoch);
+    routes_write_start(&text, call->routes->node, put->active_from_epoch);
     routes_write_numbers(&text, "missing_ranges", put->missing, put->missing_count);
-    write_change(&text, node, put);
+    write_change(&text, call->routes, put);
     json_text_object_end(&text);
-    routes_reply(request, &text);
+    routes_reply(call->request, &text);
 }
 
 struct publication {
@@ -156,7 +165,7 @@ static void reply_new_version(const struct call *call, const struct publication 
         .after = version->definition,
         .kept_unlisted = publication->kept_unlisted,
     };
-    reply_defined(call->request, call->routes->node, &put);
+    reply_defined(call, &put);
 }
 
 static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)
@@ -240,7 +249,7 @@ static bool answer_same(const struct call *call, const struct hunt *hunt,
     if (same && !hunt_version_confirmed(version))
         define(call, reading, hunt);
     else if (same)
-        reply_defined(call->request, call->routes->node,
+        reply_defined(call,
                       &(struct outcome_of_put){.hunt = hunt->name.text,
                                                .version = version->version,
                                                .active_from_epoch = version->active_from_epoch,
@@ -311,6 +320,7 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
         hunt_note_matching(reading->tree, definition, &reading->notes);
     hunt_note_change(before, definition, &reading->notes);
     note_reopening(call->routes->node, before, definition, &reading->notes);
+    note_photo_store(call->routes, definition, &reading->notes);
     if (reading->kept_unlisted)
         hunt_fault(&reading->notes, 0, "listed", fault_stays_unlisted());
     hunt_note_pictures(definition, has_file, hunt, &reading->notes);
@@ -333,8 +343,33 @@ static bool admit_display(const struct call *call, const struct definition *defi
         hunt_display_above(definition, cluster_level(node_cluster(call->routes->node)));
     if (key == NULL)
         return true;
-    routes_refuse_level(call, strcmp(key->path, "solutions") == 0 ? key->path : "treasures",
+    const bool of_hunt =
+        strcmp(key->path, "solutions") == 0 || strcmp(key->path, "look.privacy") == 0;
+    routes_refuse_level(call, of_hunt ? key->path : "treasures",
                         fault_field("`%s`", key->path).text, key->level);
+    return false;
+}
+
+static void on_photos_refreshed(const struct call *call, void *state)
+{
+    char why[PHOTOS_TEXT_BYTES];
+    (void)state;
+    if (photos_shared(call->routes->photos, why))
+        routes_retry_at_once(call);
+    else
+        routes_refuse(call->request, 409, "photo_store", "treasures", why);
+}
+
+/* Later versions only get a warning, so that a hunt can always be changed or ended. */
+static bool admit_photos(const struct call *call, const struct hunt *hunt,
+                         const struct definition *definition)
+{
+    char why[PHOTOS_TEXT_BYTES];
+    const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
+    if (!definition_has_photos(definition) || (before != NULL && definition_has_photos(before)) ||
+        photos_shared(call->routes->photos, why))
+        return true;
+    routes_refresh_photos(call, on_photos_refreshed);
     return false;
 }
 
@@ -343,7 +378,8 @@ static void take_definition(const struct call *call, struct hunt_reading *readin
 {
     const struct hunt *hunt =
         system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
-    if (!admit_display(call, reading->definition) || !routes_admit_preconditions(call, hunt))
+    if (!admit_display(call, reading->definition) || !routes_admit_preconditions(call, hunt) ||
+        !admit_photos(call, hunt, reading->definition))
         return;
     if (reading->dry_run)
         reply_checked(call, reading);

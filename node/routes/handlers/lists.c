@@ -1,5 +1,5 @@
-/* Paginated lists for organisers and back ends: a hunt's players, a treasure's finders, and the
- * wrong answers. */
+/* Paginated lists for organisers and back ends: a hunt's players, a treasure's finders, the
+ * wrong answers and the photos. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +8,7 @@
 #include "node/routes/codec/cursor.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_queue.h"
+#include "node/routes/request/photo_limits.h"
 #include "node/routes/views/wrong_answers.h"
 
 struct list_read {
@@ -99,6 +100,38 @@ static void write_finders(struct json_text *text, const struct hunt *hunt, uint1
     json_text_array_end(text);
 }
 
+static void write_photo(struct json_text *text, const struct hunt *hunt,
+                        const struct list_line *line)
+{
+    char id[PHOTO_ID_LENGTH + 1];
+    photo_id_format(id, &line->photo.id);
+    json_text_object(text);
+    json_text_add_string(text, "id", id);
+    json_text_add_player(text, "player", &line->player);
+    routes_write_text(text, "name", line->name.text);
+    routes_write_flag(text, "banned", line->banned);
+    json_text_add_string(text, "treasure", hunt->names.names[line->treasure].text);
+    json_text_add_quoted(text, "seq", line->seq);
+    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
+    json_text_add_number(text, "bytes", line->photo.bytes);
+    json_text_add_number(text, "expires_ms", photo_expires_ms(&line->photo.id, line->photo_days));
+    json_text_object_end(text);
+}
+
+static void write_photos(struct json_text *text, const struct call *call, const struct hunt *hunt,
+                         const struct query_reply *reply)
+{
+    json_text_add_number(text, "quota_bytes", photo_quota_bytes(call->routes, hunt));
+    routes_write_behind(text, reply->behind_since_ms);
+    json_text_add_array(text, "photos");
+    for (uint32_t i = 0; i < reply->list.count; i++) {
+        /* The ranges can be ahead of this node's view of the system group. */
+        if (reply->list.lines[i].treasure < hunt->names.count)
+            write_photo(text, hunt, &reply->list.lines[i]);
+    }
+    json_text_array_end(text);
+}
+
 struct wrong_answers_job {
     struct reading reading; /* must be first */
     struct wrong_answers *page;
@@ -152,6 +185,8 @@ static void reply_list(const struct call *call, const struct list_read *read,
     json_text_object(&text);
     if (read->treasure == LIST_CURSOR_PLAYERS)
         write_players(&text, hunt, reply);
+    else if (read->treasure == LIST_CURSOR_PHOTOS)
+        write_photos(&text, call, hunt, reply);
     else
         write_finders(&text, hunt, read->treasure, reply);
     write_next(&text, read, &reply->list);
@@ -294,4 +329,14 @@ void routes_get_wrong_answers(const struct call *call)
         return;
     query.hunt = hunt->number;
     ask(call, &query, LIST_CURSOR_WRONG_ANSWERS);
+}
+
+void routes_get_photos(const struct call *call)
+{
+    struct query query = {.kind = QUERY_PHOTOS};
+    const struct hunt *hunt = take_request(call, &query);
+    if (hunt == NULL || !take_player(call, &query))
+        return;
+    query.hunt = hunt->number;
+    ask(call, &query, LIST_CURSOR_PHOTOS);
 }

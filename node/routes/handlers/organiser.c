@@ -11,13 +11,25 @@
 #include "proto/organiser_token.h"
 
 #define QUOTA "players_max"
+#define PHOTOS "photos_mib"
+
+#define PHOTOS_MIB_DEFAULT 1024
+#define PHOTOS_MIB_MAX (UINT32_C(1) << 20)
 
 struct organiser_change {
     uint16_t hunt;
     struct name name;
-    uint32_t players_max; /* of a new token */
+    struct organiser quotas; /* of a new token, without its hash */
     char token[ORGANISER_TOKEN_BYTES];
 };
+
+static void write_quotas(struct json_text *text, const struct call *call,
+                         const struct organiser *quotas)
+{
+    json_text_add_number(text, QUOTA, quotas->players_max);
+    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_PHOTOS)
+        json_text_add_number(text, PHOTOS, quotas->photos_mib);
+}
 
 void routes_get_organiser(const struct call *call)
 {
@@ -30,7 +42,7 @@ void routes_get_organiser(const struct call *call)
     }
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_add_number(&text, QUOTA, hunt->organiser.players_max);
+    write_quotas(&text, call, &hunt->organiser);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
@@ -45,8 +57,10 @@ static void refuse_hunt(const struct call *call, const struct organiser_change *
     char detail[sizeof fault.field + sizeof fault.detail + 128] =
         "the hunt was being changed; retry";
     hunt_organiser_check(routes_hunt(call, issue->hunt),
-                         &(struct organiser){.players_max = issue->players_max}, &faults);
-    if (faults.count > 0) {
+                         &issue->quotas, &faults);
+    if (faults.count > 0 && strcmp(fault.row, "no_photo_quota") == 0) {
+        (void)snprintf(detail, sizeof detail, "the hunt has photo tasks, so " PHOTOS " cannot be 0");
+    } else if (faults.count > 0) {
         /* No quota admits a hunt without `join.max`, which is another row. */
         const bool too_high = strcmp(fault.row, "over_quota") == 0;
         (void)snprintf(detail, sizeof detail,
@@ -78,11 +92,11 @@ static void reply_issued(const struct call *call, const struct organiser_change 
 {
     log_write(
         LOG_LEVEL_INFO, "organiser token issued",
-        LOG_FIELDS(log_text("hunt", issue->name.text), log_number(QUOTA, issue->players_max)));
+        LOG_FIELDS(log_text("hunt", issue->name.text), log_number(QUOTA, issue->quotas.players_max), log_number(PHOTOS, issue->quotas.photos_mib)));
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "token", issue->token);
-    json_text_add_number(&text, QUOTA, issue->players_max);
+    write_quotas(&text, call, &issue->quotas);
     warn_of_overbooking(&text, node_cluster(call->routes->node));
     json_text_object_end(&text);
     routes_reply(call->request, &text);
@@ -100,11 +114,11 @@ static void issued(const struct call *call, void *state, const struct effect *de
     sodium_memzero(issue->token, sizeof issue->token);
 }
 
-static void issue_token(const struct call *call, const struct hunt *hunt, uint32_t players_max)
+static void issue_token(const struct call *call, const struct hunt *hunt, struct organiser quotas)
 {
-    struct organiser_change issue = {hunt->number, hunt->name, .players_max = players_max};
+    struct organiser_change issue = {hunt->number, hunt->name, .quotas = quotas};
     struct hunt_command command = {.kind = HUNT_SET_ORGANISER,
-                                   .organiser.players_max = players_max};
+                                   .organiser = quotas};
     uint8_t random[ORGANISER_TOKEN_RANDOM_BYTES];
     randombytes_buf(random, sizeof random);
     organiser_token_write(issue.token, random);
@@ -114,15 +128,29 @@ static void issue_token(const struct call *call, const struct hunt *hunt, uint32
     sodium_memzero(issue.token, sizeof issue.token);
 }
 
+static void take_quotas(const struct call *call, const struct hunt *hunt, const json_t *body)
+{
+    const bool has_photos = cluster_level(node_cluster(call->routes->node)) >= LEVEL_PHOTOS;
+    struct organiser quotas = {.players_max = routes_member_integer(body, QUOTA),
+                               .photos_mib = routes_member_integer(body, PHOTOS)};
+    if (has_photos && json_object_get(body, PHOTOS) == NULL)
+        quotas.photos_mib = PHOTOS_MIB_DEFAULT;
+    if (has_photos || quotas.photos_mib == 0)
+        issue_token(call, hunt, quotas);
+    else
+        routes_refuse_level(call, PHOTOS, "a quota for photos", LEVEL_PHOTOS);
+}
+
 void routes_put_organiser(const struct call *call)
 {
     static const struct body_schema schema = {
-        "only: " QUOTA, .members = {{QUOTA, body_check_integer, .required = true, .min = 1,
-                                     .max = PLAYERS_MAX_LIMIT}}};
+        "one of: " QUOTA ", " PHOTOS,
+        .members = {{QUOTA, body_check_integer, .required = true, .min = 1, .max = PLAYERS_MAX_LIMIT},
+                    {PHOTOS, body_check_integer, .max = PHOTOS_MIB_MAX}}};
     json_t *body = routes_take_object(call, &schema);
     const struct hunt *hunt = body != NULL ? routes_hunt_to_command(call) : NULL;
     if (hunt != NULL)
-        issue_token(call, hunt, routes_member_integer(body, QUOTA));
+        take_quotas(call, hunt, body);
     json_decref(body);
 }
 

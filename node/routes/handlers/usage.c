@@ -13,6 +13,8 @@ static void write_hunt(struct json_text *text, const struct cluster *cluster,
     json_text_add_string(text, "hunt", hunt->name.text);
     if (hunt->organiser.players_max != 0)
         json_text_add_number(text, "players_max", hunt->organiser.players_max);
+    if (hunt->organiser.photos_mib != 0)
+        json_text_add_number(text, "photos_mib", hunt->organiser.photos_mib);
     if (report->has_ranges) {
         json_text_add_number(text, "players", usage->players);
         json_text_add_number(text, "finds", usage->finds);
@@ -22,6 +24,11 @@ static void write_hunt(struct json_text *text, const struct cluster *cluster,
         json_text_add_number(text, "attempts", usage->attempts);
         json_text_add_number(text, "attempts_max",
                              attempts_limit(cluster_settings(cluster)->ranges, usage->players));
+    }
+    if (report->has_ranges && cluster_level(cluster) >= LEVEL_PHOTOS) {
+        json_text_add_number(text, "photos", usage->photos.count);
+        json_text_add_number(text, "photo_bytes", usage->photos.bytes);
+        json_text_add_number(text, "photos_removed", usage->photos.removed);
     }
     json_text_add_number(text, "pictures", hunt->files.count);
     json_text_add_number(text, "picture_bytes", hunt->files.bytes);

@@ -14,6 +14,7 @@ cairn_sources(cairn_node
     hunt_queue.c
     join_budget.c
     params.c
+    photo_limits.c
     player_tokens.c
     prepared_actions.c
     reading.c

@@ -68,6 +68,14 @@ static bool admit_submitter(const struct call *call)
     return false;
 }
 
+static bool admit_player(const struct call *call)
+{
+    if (routes_is_player(call))
+        return true;
+    routes_challenge(call->request, "a player token is required");
+    return false;
+}
+
 static bool admit_backend(const struct call *call)
 {
     const struct routes *routes = call->routes;
@@ -93,6 +101,7 @@ static enum organiser_rule organiser_rule(enum route_access access)
     switch (access) {
     case ACCESS_ADMIN:
     case ACCESS_ACTIONS:
+    case ACCESS_PLAYER:
         return ORGANISER_FORBIDDEN;
     case ACCESS_ORGANISER:
     case ACCESS_BACKEND:
@@ -207,6 +216,8 @@ bool routes_authorize(const struct call *call, enum route_access access)
         return admit_backend(call);
     case ACCESS_ACTIONS:
         return admit_submitter(call);
+    case ACCESS_PLAYER:
+        return admit_player(call);
     case ACCESS_SELF_OR_BACKEND:
         return routes_is_player(call) || admit_backend(call);
     case ACCESS_PUBLIC:

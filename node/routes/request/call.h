@@ -36,6 +36,7 @@ struct routes {
     struct file_cache *files; /* fetched from other nodes */
     struct file_uploads *file_uploads;
     struct player_write_rates *player_writes;
+    struct photo_rates *photo_rates;
     struct hunt_queue *imports;
     struct hunt_queue *drafts; /* hunt files, previews and pictures */
     struct usage_cache *usage;

@@ -481,6 +481,12 @@ bool routes_forward_to_owner(const struct call *call)
     UNREACHABLE();
 }
 
+bool routes_forward_to_player(const struct call *call, const struct player_id *player)
+{
+    const uint32_t range = hash_range(hash_player(player), cluster_settings(core_of(call))->ranges);
+    return routes_forward(call, unless_own(call, cluster_range_holder(core_of(call), range)));
+}
+
 bool routes_require_system_leader(const struct call *call)
 {
     const uint64_t node = routes_system_node(call);

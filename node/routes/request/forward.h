@@ -14,6 +14,8 @@ bool routes_forward(const struct call *call, uint64_t node);
 bool routes_forward_unknown_token(const struct call *call, uint64_t node);
 /* Forwards to the owner that the call's method names. Returns false if it is this node. */
 bool routes_forward_to_owner(const struct call *call);
+/* Likewise to the leader of a player whom the path does not name. */
+bool routes_forward_to_player(const struct call *call, const struct player_id *player);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */
 uint64_t routes_system_node(const struct call *call);
 /* Returns true if the system state is recent enough for a final answer that is not logged, such as

@@ -49,6 +49,8 @@ enum route_access {
     /* Any token but an organiser's, or none if no back-end token is configured.
      * routes_admit_actions() then verifies a player token and matches it against each action. */
     ACCESS_ACTIONS,
+    /* A player token, which routes_take_token() must verify. */
+    ACCESS_PLAYER,
     /* ACCESS_BACKEND, or a player token, which routes_verify_player_token() must match to the path.
      */
     ACCESS_SELF_OR_BACKEND,
@@ -98,6 +100,7 @@ struct route_method {
     uint32_t retry_ms;     /* of an idempotent write: how long it waits for a leader */
     bool sheds;            /* rejected under overload; for requests that load the core */
     bool desk;             /* a desk token opens it, as far as the handler allows (desk.h) */
+    bool upload;           /* with a query, it is handled before its body too (http.h) */
     bool needs_cluster;    /* rejected until this node knows the cluster's settings */
     const char *parameters[ROUTE_PARAMETERS_MAX]; /* the accepted query parameters */
     const char *early_flag; /* a boolean parameter that is validated before access, or NULL */

@@ -67,8 +67,7 @@ static bool was_issued(const struct call *call, const struct hunt *hunt,
     return true;
 }
 
-/* Verifies that the request has a player token that this cluster issued for this hunt. */
-static bool take_token(const struct call *call, const struct hunt *hunt,
+bool routes_take_token(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)
 {
     const bool issued = was_issued(call, hunt, ret_token);
@@ -91,7 +90,7 @@ bool routes_verify_player_token(const struct call *call, const struct hunt *hunt
     *ret_generation = 0;
     if (!routes_is_player(call))
         return true;
-    if (!take_token(call, hunt, &token))
+    if (!routes_take_token(call, hunt, &token))
         return false;
     if (player_id_equal(&token.player, player))
         *ret_generation = token.generation;
@@ -121,7 +120,7 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
     if (!routes_is_player(call) && (open || routes_sees_all(call)))
         return true;
     struct player_token token;
-    if (!take_token(call, hunt, &token))
+    if (!routes_take_token(call, hunt, &token))
         return false;
     for (uint32_t i = 0; i < actions->count; i++) {
         if (!player_id_equal(&actions->list[i].player, &token.player)) {
@@ -129,6 +128,39 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
             return false;
         }
         actions->list[i].generation = token.generation;
+    }
+    return true;
+}
+
+struct ticket_scope routes_ticket_scope(const struct call *call, const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    const struct definition *definition = version != NULL ? version->definition : NULL;
+    return (struct ticket_scope){cluster_settings(node_cluster(call->routes->node))->cluster_id,
+                                 hunt->name, definition != NULL ? definition->instance : 0};
+}
+
+static bool admit_ticket(const struct call *call, const struct hunt *hunt,
+                         const struct action *claim, uint32_t at)
+{
+    const struct player_keys *keys = routes_player_keys(call);
+    const struct ticket_scope scope = routes_ticket_scope(call, hunt);
+    if (keys != NULL && photo_ticket_verify(keys, &scope, claim))
+        return true;
+    char field[32];
+    (void)snprintf(field, sizeof field, "claims[%u].photo", (unsigned)at);
+    routes_refuse(call->request, 422, "invalid_ticket", field,
+                  "the ticket is not for this player, treasure and hunt; upload the photo again");
+    return false;
+}
+
+bool routes_admit_tickets(const struct call *call, const struct hunt *hunt,
+                          const struct request_actions *actions)
+{
+    for (uint32_t i = 0; i < actions->count; i++) {
+        const struct action *action = &actions->list[i];
+        if (action->request == REQUEST_PHOTO && !admit_ticket(call, hunt, action, i))
+            return false;
     }
     return true;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/base/loop.h"
+#include "node/photos/photos.h"
 #include "node/routes/request/reply.h"
 
 struct waiting {
@@ -13,6 +14,7 @@ struct waiting {
         routes_defined_fn *defined;
         routes_results_fn *results;
         routes_turn_fn *turn;
+        routes_photo_fn *photo;
     } fn;
     struct loop_event *timer; /* only for a turn */
     max_align_t state[];
@@ -132,4 +134,25 @@ void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *
     }
     routes_refuse_memory(call->request);
     free(waiting);
+}
+
+struct waiting *routes_await_photo(const struct call *call, routes_photo_fn *fn, const void *state,
+                                   size_t bytes)
+{
+    return hold(call, (union waiting_fn){.photo = fn}, state, bytes);
+}
+
+void routes_on_photo(void *context, const struct photos_result *result)
+{
+    struct waiting *waiting = context;
+    if (resume(waiting))
+        waiting->fn.photo(&waiting->call, waiting->state, result);
+    free(waiting);
+}
+
+void routes_refresh_photos(const struct call *call, routes_turn_fn *fn)
+{
+    struct waiting *waiting = hold(call, (union waiting_fn){.turn = fn}, NULL, 0);
+    if (waiting != NULL)
+        photos_refresh(call->routes->photos, on_turn, waiting);
 }

@@ -11,6 +11,8 @@
 
 #include "node/routes/request/call.h"
 
+struct photos_result;
+
 typedef void routes_answer_fn(const struct call *call, void *state,
                               const struct query_reply *reply);
 typedef void routes_defined_fn(const struct call *call, void *state, const struct effect *defined);
@@ -40,5 +42,13 @@ node_results_fn routes_on_results;
 typedef void routes_turn_fn(const struct call *call, void *state);
 void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *state,
                        size_t bytes);
+
+/* Likewise for the photo store (node/photos/photos.h): a put or a get, and a refresh. */
+typedef void routes_photo_fn(const struct call *call, void *state,
+                             const struct photos_result *result);
+struct waiting *routes_await_photo(const struct call *call, routes_photo_fn *fn, const void *state,
+                                   size_t bytes);
+void routes_on_photo(void *context, const struct photos_result *result);
+void routes_refresh_photos(const struct call *call, routes_turn_fn *fn);
 
 #endif

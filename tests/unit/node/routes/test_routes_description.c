@@ -199,6 +199,7 @@ static const struct expected_access {
     [ACCESS_ORGANISER] = {"organiser admin ", 401, 403},
     [ACCESS_BACKEND] = {"backend organiser admin ", 401, 0},
     [ACCESS_ACTIONS] = {"player backend admin ", 401, 0},
+    [ACCESS_PLAYER] = {"player ", 401, 401},
     [ACCESS_SELF_OR_BACKEND] = {"player backend organiser admin ", 401, 0},
     [ACCESS_PLAYER_PAGE] = {"player backend organiser admin ", 0, 0},
     [ACCESS_RECEIPT] = {"player backend organiser admin ", 0, 0},
@@ -312,7 +313,7 @@ static void check_enforced_access(struct stage *stage, const struct table_row *r
     assert_denial(row, "back end", expected->backend);
     /* An unknown hunt, so that the real one is not paused or deleted. */
     call_row(stage, row, "unknown", "Authorization: Bearer " ADMIN_TOKEN "\r\n");
-    assert_denial(row, "admin", 0);
+    assert_denial(row, "admin", row->method->access == ACCESS_PLAYER ? 401 : 0);
 }
 
 TEST_WITH(every_row_enforces_its_access, open_stage, close_stage)

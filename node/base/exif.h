@@ -1,7 +1,7 @@
-/* node/ctl/exif.h -- Detection of EXIF data in a picture. Cameras and phones record there where a
+/* node/base/exif.h -- Detection of EXIF data in a picture. Cameras and phones record there where a
  * photo was taken, which is often the hiding place. Thread-safe. */
-#ifndef CAIRN_NODE_CTL_EXIF_H
-#define CAIRN_NODE_CTL_EXIF_H
+#ifndef CAIRN_NODE_BASE_EXIF_H
+#define CAIRN_NODE_BASE_EXIF_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-#include "node/ctl/exif.h"
+#include "node/base/exif.h"
 
 #include <string.h>
 
