@@ -177,6 +177,7 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
     if (status == STATUS_OK)
         status = make_states(&reading, config, now_us);
     if (status == STATUS_OK) {
+        ret_info->photos = recovery_photos(reading.recovery);
         *ret_recovery = reading.recovery;
         return STATUS_OK;
     }

@@ -12,6 +12,7 @@
 struct backup_info {
     struct backup_head head; /* set as soon as it has been read */
     uint32_t compared;       /* ranges whose boards match the original cluster's */
+    uint64_t photos;         /* that its rows name; their bytes are not in the file */
     char why[320];           /* after a failure: the problem with the file */
 };
 

@@ -152,6 +152,8 @@ static int write_cluster(struct backup_restore *restoring, uint64_t cluster)
                  " as of %s. Start this node as usual; it serves as a single-node cluster. Then "
                  "start the other nodes with empty data directories and cluster.join.\n",
                  cluster, restoring->info.head.cluster, time);
+    rebuild_advise_photos(restoring->recovery, restoring->config, restoring->info.head.cluster,
+                          "OLD_DATA_DIRECTORY");
     return EXIT_SUCCESS;
 }
 

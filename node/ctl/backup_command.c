@@ -37,6 +37,20 @@ static json_t *describe(const char *file, const struct backup_head *head)
                      time, "epoch", epoch, "ranges", (int)head->ranges);
 }
 
+static void note_photos(json_t *report, json_int_t photos)
+{
+    if (photos > 0)
+        (void)json_object_set_new(report, "photos_omitted", json_integer(photos));
+}
+
+static void show_photos(const json_t *report)
+{
+    const long long photos = json_integer_value(json_object_get(report, "photos_omitted"));
+    if (photos > 0)
+        (void)printf("The backup omits %lld photo%s: mirror the folder %s of the photo store.\n",
+                     COUNTED(photos), print_text(report, "cluster_id"));
+}
+
 /* --- Verifying -------------------------------------------------------------------------------- */
 
 static void show_verified(const json_t *read)
@@ -45,6 +59,7 @@ static void show_verified(const json_t *read)
                  print_text(read, "file"), print_text(read, "cluster_id"),
                  print_text(read, "as_of"), COUNTED(print_integer(read, "players")),
                  COUNTED(print_integer(read, "ranges")));
+    show_photos(read);
 }
 
 /* `consequence` precedes the reason for a failure. */
@@ -58,6 +73,7 @@ static struct ctl_answer verify_descriptor(int fd, const char *name, const char 
     struct ctl_answer answer = {.ok = true, .json = describe(name, &info.head)};
     (void)json_object_set_new(answer.json, "players", json_integer((json_int_t)players));
     (void)json_object_set_new(answer.json, "boards_compared", json_integer(info.compared));
+    note_photos(answer.json, (json_int_t)info.photos);
     return answer;
 }
 
@@ -81,6 +97,19 @@ static void show_made(const json_t *made)
                  (double)json_integer_value(json_object_get(made, "bytes")) / 1e6);
     for (size_t i = 0; i < json_array_size(deleted); i++)
         (void)printf("deleted %s\n", json_string_value(json_array_get(deleted, i)));
+    show_photos(made);
+}
+
+/* Only verifying reads the backup's own rows, so this asks the cluster. Returns 0 on failure. */
+static json_int_t count_photos(struct ctl *ctl)
+{
+    const struct ctl_answer usage = ctl_get(ctl, "/v1/usage");
+    const json_t *hunts = json_object_get(usage.json, "hunts");
+    json_int_t photos = 0;
+    for (size_t i = 0; i < json_array_size(hunts); i++)
+        photos += json_integer_value(json_object_get(json_array_get(hunts, i), "photos"));
+    json_decref(usage.json);
+    return photos;
 }
 
 /* With --keep, also verifies the output. */
@@ -89,11 +118,13 @@ static struct ctl_answer download(struct ctl *ctl, const struct ctl_arguments *a
 {
     uint64_t bytes = 0;
     struct ctl_answer answer = backup_download_run(ctl, arguments, target, ret_head, &bytes);
-    if (answer.ok && arguments->keep > 0)
+    if (answer.ok && arguments->keep > 0) {
         answer = verify_descriptor(target->fd, target->name,
                                    "it failed verification and was discarded: ");
-    else if (answer.ok)
+    } else if (answer.ok) {
         answer.json = describe(target->name, ret_head);
+        note_photos(answer.json, count_photos(ctl));
+    }
     if (answer.ok)
         (void)json_object_set_new(answer.json, "bytes", json_integer((json_int_t)bytes));
     return answer;

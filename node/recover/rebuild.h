@@ -24,6 +24,12 @@ snapshot_report_fn rebuild_report;
 MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
                              struct recovery *recovery, uint64_t cluster);
 
+/* Prints the photos.copy_from that the new cluster needs, if it has photos. `old_data` stands for
+ * the old cluster's data directory, which holds its photos unless photos.store is set. */
+struct config;
+void rebuild_advise_photos(const struct recovery *recovery, const struct config *config,
+                           uint64_t old_cluster, const char *old_data);
+
 /* Sleeps until the new cluster's first epoch, or other nodes would reject its future stamps. */
 void rebuild_await_epoch(const struct settings *settings);
 

@@ -335,6 +335,8 @@ static int write_cluster(struct recover_work *work)
                  ". Start this node as usual; it serves as a single-node cluster. Then start the "
                  "other nodes with empty data directories and cluster.join.\n",
                  work->cluster);
+    rebuild_advise_photos(work->recovery, work->settings->config, work->list[0].identity.cluster,
+                          work->list[0].data);
     return EXIT_SUCCESS;
 }
 
