@@ -23,6 +23,7 @@
 #include "node/config/reload.h"
 #include "node/config_warnings.h"
 #include "node/http/http.h"
+#include "node/photos/collector.h"
 #include "node/photos/photos.h"
 #include "node/routes/routes.h"
 #include "node/turn/contacts.h"
@@ -47,6 +48,7 @@ struct program {
     struct reload *reload;
     struct node *node;
     struct photos *photos;
+    struct collector *collector;
     struct loop_event *terminate, *interrupt, *hangup, *delay_timer, *stop_timer;
     uint64_t stop_deadline_us;
     bool delaying; /* the stop is announced, and waits for http.shutdown_delay_ms */
@@ -296,7 +298,10 @@ static bool start_photos(struct program *program)
                                              .budget = node_write_budget(program->node),
                                              .timeout_ms = PHOTO_STORE_TIMEOUT_MS};
     program->photos = photos_new(program->node);
-    return program->photos != NULL && photos_start(program->photos, &settings);
+    if (program->photos == NULL || !photos_start(program->photos, &settings))
+        return false;
+    program->collector = collector_start(program->node, program->photos);
+    return program->collector != NULL;
 }
 
 static bool start_node(struct program *program)
@@ -354,8 +359,9 @@ static void run(struct program *program)
     reload_stop(program->reload);
     photos_stop(program->photos);
     http_server_close(program->http);
-    (void)photos_close(program->photos);
+    const bool jobs_ended = photos_close(program->photos);
     node_close(program->node);
+    collector_close(program->collector, jobs_ended);
     routes_free(program->routes);
     loop_event_free(program->terminate);
     loop_event_free(program->interrupt);
@@ -366,6 +372,7 @@ static void run(struct program *program)
     program->reload = NULL;
     program->http = NULL;
     program->photos = NULL;
+    program->collector = NULL;
     program->node = NULL;
     program->routes = NULL;
     program->terminate = program->interrupt = program->hangup = NULL;

@@ -274,6 +274,35 @@ groups:
           description: Its data directory may still hold an erased player or a deleted hunt.
           runbook: docs/maintain.md#purging
 
+      # --- Photos ---
+      - alert: CairnPhotoStoreDown
+        expr: cairn_warning{cause="photo_store_down"} == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the photo store"
+          description: Phones keep their photos and retry, and removed photos are not deleted. Other claims are not affected.
+          runbook: docs/troubleshoot.md#the-photo-store-is-down
+
+      - alert: CairnPhotoStoreSplit
+        expr: max by (job) (cairn_warning{cause="photo_store_split"}) == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The members do not share one photo store, or a copy of the cluster uses it
+          description: Uploads may be refused, and removed photos may not be deleted. cairnctl status names the nodes.
+          runbook: docs/troubleshoot.md#the-photo-store-is-split
+
+      # Only the node that collects or copies reports it.
+      - alert: CairnPhotosMissing
+        expr: max by (job) (cairn_warning{cause="photos_missing"}) == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: Photos are missing from the photo store
+          description: Organisers cannot see them. Copy them from a mirror, or from the previous store, with photos.copy_from.
+          runbook: docs/troubleshoot.md#photos-are-missing
+
       # --- Backups ---
       # The maximum over all nodes, because a lagging node may not know of the latest backup. 26 hours allows for a
       # nightly backup and the time that it takes.

@@ -18,7 +18,7 @@
 
 #include "node/base/histogram.h"
 
-#define METRICS_TEXT_BYTES   131072
+#define METRICS_TEXT_BYTES   163840
 #define METRICS_CONTENT_TYPE "text/plain; version=0.0.4"
 
 enum metrics_type {

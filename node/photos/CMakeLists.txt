@@ -1,4 +1,6 @@
 cairn_sources(cairn_node
+    collector.c
+    collector_pass.c
     directory_store.c
     job_pool.c
     markers.c

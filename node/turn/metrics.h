@@ -35,6 +35,10 @@ struct metrics {
     uint64_t completed_us;     /* monotonic time of the latest; 0: none */
     uint64_t completing_us;    /* interval between the last two; 0: fewer than two */
 
+    /* The photo collector's. */
+    uint64_t photo_passes, photos_deleted, photos_copied;
+    uint64_t photos_missing; /* at its last pass */
+
     uint64_t loop_cpu_us; /* the event-loop thread's CPU time at the latest tick */
     struct peak tick_cpu; /* its growth from one tick to the next, which bounds any stall */
 

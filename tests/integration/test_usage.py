@@ -88,7 +88,8 @@ def used(nodes):
 def test_every_node_reports_the_whole_cluster(nodes, used):
     """The metrics come first, so only the timer can have fetched their figures."""
     for node in nodes:
-        wait_until("the metrics", lambda: series(node) == {"park": used} and metric(node, MISSING) == 0)
+        wait_until("the metrics", lambda: series(node) == {"park": used | {"photos": 0, "photo_bytes": 0}}
+                   and metric(node, MISSING) == 0)
     hunts = [used | {"attempts": 2, "attempts_max": 4 * 4096 + 128 * PLAYERS}]
     for node in nodes:
         wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": hunts, "missing_ranges": []})

@@ -288,6 +288,26 @@ tests:
           - { labels: '{alertname="CairnTokenGuessed", instance="n1"}', value: 1 }
           - { labels: '{alertname="CairnTokenShort", instance="n3"}', value: 1 }
 
+  - name: the photo store's warnings fire unless they are transient, and once for the cluster if they concern it
+    interval: 1m
+    input_series:
+      - *up
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="photo_store_down"}', values: "1+0x6 0+0x3" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="photo_store_down"}', values: "0+0x4 1 1 0+0x3" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="photo_store_split"}', values: "1+0x6 0+0x3" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="photo_store_split"}', values: "1+0x6 0+0x3" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="photos_missing"}', values: "1+0x2 0+0x7" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="photos_missing"}', values: "0+0x2 1+0x3 0+0x3" }
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 1m }
+      - expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - { labels: '{alertname="CairnPhotoStoreDown", instance="n1", severity="critical"}', value: 1 }
+          - { labels: '{alertname="CairnPhotoStoreSplit", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnPhotosMissing", severity="critical"}', value: 1 }
+      - { expr: 'ALERTS', eval_time: 8m }
+
   - name: a pending purge fires unless purges keep completing
     interval: 1m
     input_series:

@@ -36,6 +36,7 @@ SECTIONS = {
     "cairn_log_sync_duration_seconds": "Log store",
     "cairn_disk_reserve_bytes": "Disk and snapshots",
     "cairn_archive_files_total": "Archive",
+    "cairn_photo_requests": "Photo store",
     "cairn_resident_bytes": "Process",
 }
 
@@ -91,11 +92,11 @@ def page_blocks(root: Path) -> Iterator[str]:
     yield from prose("The metrics under Epochs, Ranges and Hunts appear once the node has joined a cluster, and "
                      "`cairn_last_backup_seconds` from [level](releases.md#levels) 3 on. `cairn_broken_link` has "
                      "series only while a link is broken. All others are always present. Those of an unused feature "
-                     "(peers, TLS, the archive) are 0.")
+                     "(peers, TLS, the archive, photos) are 0.")
     yield from prose("Those under Hunts are cluster-wide and refreshed every five seconds, so aggregate them with "
                      "`max by (hunt)`. Each has one series for each of up to 64 hunts, which ends when the hunt is "
                      "deleted. Unlisted and frozen hunts appear only if the scrape has the admin or back-end token. "
-                     "Players, finds, corrections and throttled changes need level 12.")
+                     "Players, finds, corrections and throttled changes need level 12, and photos level 13.")
     yield from prose("This page is generated. Do not edit it: change "
                      f"[node.c](../node/routes/metrics/node.c), rebuild, and run `{UPDATE}`.")
     sections: dict[str, list[list[str]]] = {}

@@ -53,6 +53,7 @@ cairn_unit_tests(node/config config_environment LINKS cairn_certificates cairn_n
 cairn_unit_tests(node/turn admission memory_limit node_peers node_purge node_requests pace verdict LINKS cairn_node)
 cairn_unit_tests(node/turn contacts identity LINKS cairn_scratch)
 cairn_unit_tests(node/turn metrics LINKS cairn_node m)
+cairn_unit_tests(node/photos collector_pass LINKS cairn_scratch)
 cairn_unit_tests(node/backup backup_file LINKS cairn_node)
 cairn_unit_tests(node/feed feeds LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/routes body_reader claim_answers file_cache json_actions json_empty json_fast routes routes_codes

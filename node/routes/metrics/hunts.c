@@ -12,6 +12,8 @@ enum hunt_metric {
     HUNT_CORRECTIONS,
     HUNT_PICTURES,
     HUNT_PICTURE_BYTES,
+    HUNT_PHOTOS,
+    HUNT_PHOTO_BYTES,
     HUNT_THROTTLED,
     HUNT_METRICS,
 };
@@ -28,6 +30,8 @@ static const struct {
                           "Stored corrections. Each 64 bytes of their texts count as one more."},
     [HUNT_PICTURES] = {"cairn_hunt_pictures", "Pictures of the hunt."},
     [HUNT_PICTURE_BYTES] = {"cairn_hunt_picture_bytes", "Total size of the hunt's pictures."},
+    [HUNT_PHOTOS] = {"cairn_hunt_photos", "Players' photos, except removed ones."},
+    [HUNT_PHOTO_BYTES] = {"cairn_hunt_photo_bytes", "Total size of those photos."},
     [HUNT_THROTTLED] = {"cairn_hunt_throttled_changes",
                         "Changes with the present organiser link that the system group's present "
                         "leader has rejected with 429."},
@@ -61,6 +65,8 @@ static bool find_value(enum hunt_metric metric, const struct hunt *hunt,
         [HUNT_CORRECTIONS] = {usage->corrections, report->has_ranges},
         [HUNT_PICTURES] = {hunt->files.count, true},
         [HUNT_PICTURE_BYTES] = {hunt->files.bytes, true},
+        [HUNT_PHOTOS] = {usage->photos.count, report->has_ranges},
+        [HUNT_PHOTO_BYTES] = {usage->photos.bytes, report->has_ranges},
         [HUNT_THROTTLED] = {usage->throttled, report->has_throttled},
     };
     *ret_value = values[metric].value;

@@ -11,6 +11,7 @@
 #include "node/base/log_writer.h"
 #include "node/base/metrics_text.h"
 #include "node/base/vitals.h"
+#include "node/photos/photos.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/metrics/page.h"
 #include "node/routes/request/hunt_queue.h"
@@ -205,6 +206,25 @@ static void write_process(const struct metrics_page *page)
     metrics_text_seconds(page->text, NULL, vitals.cpu_us);
 }
 
+static void write_photos(const struct metrics_page *page)
+{
+    struct photos_status status;
+    photos_status(page->call->routes->photos, &status);
+    gauge(page, "cairn_photo_requests", status.requests,
+          "Reads and writes of photos that are running or queued.");
+    counter(page, "cairn_photo_failures_total", status.failures,
+            "Reads and writes of photos that failed.");
+    counter(page, "cairn_photo_passes_total", page->metrics->photo_passes,
+            "Completed comparisons of the store with the cluster's list of photos. One node makes "
+            "them, and each that has photos.copy_from.");
+    counter(page, "cairn_photos_deleted_total", page->metrics->photos_deleted,
+            "Removed photos, unclaimed uploads and temporary files deleted from the store.");
+    counter(page, "cairn_photos_copied_total", page->metrics->photos_copied,
+            "Photos copied from photos.copy_from.");
+    gauge(page, "cairn_photos_missing", page->metrics->photos_missing,
+          "Photos that the store lacked at this node's last comparison.");
+}
+
 static void write_page(const struct metrics_page *page)
 {
     write_node(page);
@@ -217,6 +237,7 @@ static void write_page(const struct metrics_page *page)
     write_budget(page);
     write_disk(page);
     write_archive(page);
+    write_photos(page);
     write_process(page);
 }
 

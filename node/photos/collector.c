@@ -1,0 +1,394 @@
+#include "node/photos/collector.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cluster/base/hlc.h"
+#include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/base/loop.h"
+#include "node/base/plural.h"
+#include "node/photos/collector_pass.h"
+#include "node/photos/photos.h"
+#include "node/turn/metrics.h"
+#include "node/turn/node.h"
+
+#define SECOND_US UINT64_C(1000000)
+#define MINUTE_US (60 * SECOND_US)
+
+#define PERIOD_US     (15 * MINUTE_US)
+#define USAGE_US      (10 * SECOND_US)
+#define REMINDER_US   (60 * MINUTE_US)
+#define STEP_PAUSE_US 2000
+
+/* Markers lag for a moment after a member has joined or restarted. */
+#define ALARM_DELAY_US (5 * SECOND_US)
+
+enum collector_phase {
+    PHASE_IDLE,
+    PHASE_READ,
+    PHASE_SWEEP,
+    PHASE_CHECK,
+    PHASE_COPY,
+    PHASE_DONE,
+    PHASE_FAILED,
+};
+
+/* Times in microseconds are monotonic, and those in milliseconds are the core's. */
+struct collector {
+    struct node *node;
+    struct photos *photos;
+    struct loop_event *tick, *step;
+
+    /* Observations. */
+    uint64_t doubted_us;  /* the markers were last unknown, or showed a copy */
+    uint64_t unshared_ms; /* a member may last have used another store */
+    uint64_t removed_ms;  /* a photo may last have been removed */
+    uint64_t hunts;       /* a digest of those with photo treasures; 0: there are none */
+    bool in_use;          /* there are such hunts, or their photos may remain */
+    uint64_t usage_due_us;
+    struct photo_usage usage[HUNTS_MAX];
+    uint64_t up_us, whole_us; /* the store was last up, and last not split */
+
+    /* The current pass. While the job runs, it owns `pass` and the two members about the source. */
+    enum collector_phase phase;
+    uint64_t began_us;
+    struct collector_pass pass;
+    struct list_place cursor;
+    bool more, deletes;
+    struct photo_job job;
+    struct photo_store *store, *source;
+    char own_marker[PHOTO_KEY_BYTES];
+    struct photo_error source_error;
+    bool source_is_store;
+
+    /* Results. */
+    bool failed;
+    struct photo_error error;
+    uint64_t applied, swept; /* of the last complete pass, and of the last that could delete */
+    uint64_t reminder_due_us;
+};
+
+static uint64_t now_ms(const struct collector *collector)
+{
+    return node_now(collector->node).physical_us / 1000;
+}
+
+/* Returns true if no photo that was stored by that time can be claimed after this stamp. */
+static bool is_past(uint64_t applied, uint64_t time_ms)
+{
+    return hlc_us(applied) / 1000 > time_ms + PHOTO_EARLY_MS + PHOTO_CLAIM_MS;
+}
+
+static bool is_listed(const struct photos_status *status)
+{
+    return status->state != PHOTOS_STARTING && status->state != PHOTOS_DOWN;
+}
+
+static bool may_delete(const struct collector *collector, const struct photos_status *status)
+{
+    const uint64_t calm_us =
+        status->marked_us > collector->doubted_us ? status->marked_us : collector->doubted_us;
+    return status->markers.collects && status->listed_us >= calm_us + MINUTE_US &&
+           clock_monotonic_us() < status->listed_us + MINUTE_US;
+}
+
+/* --- A pass ----------------------------------------------------------------------------------- */
+
+static void continue_with(struct collector *collector, enum collector_phase phase)
+{
+    collector->phase = phase;
+    loop_timer_after(collector->step, STEP_PAUSE_US);
+}
+
+static void on_page(void *context, const struct query_reply *reply)
+{
+    struct collector *collector = context;
+    struct collector_pass *pass = &collector->pass;
+    const bool reads = collector->phase == PHASE_READ;
+    if (reply->status != STATUS_OK ||
+        !(reads ? collector_pass_add(pass, &reply->list)
+                : collector_pass_check(pass, &reply->list, collector->source != NULL))) {
+        continue_with(collector, PHASE_FAILED);
+        return;
+    }
+    collector->more = reply->list.more;
+    collector->cursor = collector->more ? reply->list.next : (struct list_place){0};
+    if (pass->wanted_count > 0)
+        continue_with(collector, PHASE_COPY);
+    else if (collector->more)
+        continue_with(collector, collector->phase);
+    else
+        continue_with(collector, reads ? PHASE_SWEEP : PHASE_DONE);
+}
+
+static bool note_own_marker(void *context, const char *key)
+{
+    (void)key;
+    *(bool *)context = true;
+    return false;
+}
+
+static void run_job(void *context)
+{
+    struct collector *collector = context;
+    struct photo_error error;
+    if (collector->phase == PHASE_COPY) {
+        collector_pass_copy(&collector->pass, collector->source, collector->store,
+                            &collector->source_error);
+        return;
+    }
+    collector_pass_sweep(&collector->pass, collector->store, collector->deletes);
+    if (collector->source != NULL &&
+        photo_store_list(collector->source, collector->own_marker, "", note_own_marker,
+                         &collector->source_is_store, &error) != STATUS_OK)
+        collector->source_error = error;
+}
+
+static void on_job_done(void *context, bool ran)
+{
+    struct collector *collector = context;
+    const struct collector_pass *pass = &collector->pass;
+    const bool copies = collector->phase == PHASE_COPY;
+    /* A long copy is split into several passes, so that it does not hold up deletions. */
+    const bool yields = copies && collector->more && pass->copied > 0 &&
+                        clock_monotonic_us() > collector->began_us + MINUTE_US;
+    if (!ran || pass->error.text[0] != '\0' || yields)
+        continue_with(collector, PHASE_FAILED);
+    else if (copies ? collector->more : pass->unlisted > 0)
+        continue_with(collector, PHASE_CHECK);
+    else
+        continue_with(collector, PHASE_DONE);
+}
+
+/* The operator deletes the source on reading `photos copied`, so nothing may be left only there:
+ * not even an upload whose claim is still to come. */
+static void report_source(struct collector *collector)
+{
+    const uint64_t now_us = clock_monotonic_us();
+    if (now_us < collector->reminder_due_us)
+        return;
+    if (collector->source_is_store)
+        log_write(LOG_LEVEL_WARNING,
+                  "photos.copy_from is the photo store itself: do not delete it; set photos.store "
+                  "to the new location, or unset photos.copy_from",
+                  NULL);
+    else if (collector->source_error.text[0] != '\0')
+        log_write(LOG_LEVEL_WARNING, "cannot read photos.copy_from",
+                  LOG_FIELDS(log_text("why", collector->source_error.text)));
+    else if (collector->pass.missing == 0 && is_past(collector->applied, collector->unshared_ms))
+        log_write(LOG_LEVEL_INFO,
+                  "photos copied: unset photos.copy_from, and delete that folder unless its "
+                  "cluster still uses it",
+                  LOG_FIELDS(log_number("photos", collector->pass.count)));
+    else
+        return;
+    collector->reminder_due_us = now_us + REMINDER_US;
+}
+
+static void end_pass(struct collector *collector)
+{
+    struct collector_pass *pass = &collector->pass;
+    struct metrics *metrics = node_metrics(collector->node);
+    metrics->photos_deleted += pass->deleted;
+    metrics->photos_copied += pass->copied;
+    collector->error = pass->error;
+    collector->failed = collector->phase == PHASE_FAILED ||
+                        (pass->missing > 0 && collector->source_error.text[0] != '\0');
+    if (collector->phase == PHASE_DONE) {
+        metrics->photo_passes++;
+        metrics->photos_missing = pass->missing;
+        collector->in_use = pass->count > 0 ||
+                            (collector->in_use && !is_past(pass->applied, collector->removed_ms));
+        collector->applied = pass->applied;
+        collector->swept = collector->deletes ? pass->applied : collector->swept;
+        if (collector->source != NULL)
+            report_source(collector);
+    }
+    collector_pass_fini(pass);
+    collector->phase = PHASE_IDLE;
+}
+
+static void on_step(void *context)
+{
+    struct collector *collector = context;
+    struct photos_status status;
+    photos_status(collector->photos, &status);
+    if (status.state == PHOTOS_STARTING) { /* the node is stopping */
+        collector->pass.error = (struct photo_error){""};
+        collector->phase = PHASE_FAILED;
+    }
+    if (collector->phase == PHASE_SWEEP)
+        collector->deletes = may_delete(collector, &status);
+    if (collector->phase == PHASE_READ || collector->phase == PHASE_CHECK)
+        node_query(collector->node,
+                   &(struct query){.kind = QUERY_PHOTOS,
+                                   .hunt = HUNTS_MAX,
+                                   .limit = QUERY_LIMIT_MAX,
+                                   .beyond = collector->cursor},
+                   on_page, collector);
+    else if (collector->phase == PHASE_SWEEP || collector->phase == PHASE_COPY)
+        photos_run(collector->photos, &collector->job);
+    else
+        end_pass(collector);
+}
+
+static void begin_if_due(struct collector *collector, const struct photos_status *status)
+{
+    const uint64_t now_us = clock_monotonic_us();
+    const bool deletes = may_delete(collector, status);
+    const bool copies = is_listed(status) && photos_source(collector->photos) != NULL;
+    const bool urgent = collector->failed ||
+                        (deletes && !is_past(collector->swept, collector->removed_ms)) ||
+                        (copies && !is_past(collector->applied, collector->unshared_ms));
+    if (collector->phase != PHASE_IDLE || !(deletes || copies) ||
+        (collector->began_us != 0 &&
+         now_us < collector->began_us + (urgent ? MINUTE_US : PERIOD_US)))
+        return;
+    collector->began_us = now_us;
+    collector->store = photos_store(collector->photos);
+    collector->source = photos_source(collector->photos);
+    collector->cursor = (struct list_place){0};
+    collector->source_error = (struct photo_error){""};
+    collector->source_is_store = false;
+    continue_with(collector, PHASE_READ);
+}
+
+/* --- Observations ----------------------------------------------------------------------------- */
+
+static void on_usage(void *context, const struct query_reply *reply)
+{
+    struct collector *collector = context;
+    if (reply->status != STATUS_OK || !range_set_empty(&reply->usage.missing))
+        return;
+    for (uint32_t i = 0; i < HUNTS_MAX; i++) {
+        const struct photo_usage *usage = &reply->usage.hunts[i].photos;
+        if (usage->removed != collector->usage[i].removed ||
+            usage->count < collector->usage[i].count)
+            collector->removed_ms = now_ms(collector);
+        collector->usage[i] = *usage;
+    }
+}
+
+static uint64_t digest_photo_hunts(const struct system_state *system)
+{
+    uint64_t digest = 0;
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        const struct hunt_version *version = hunt_newest_active(system_state_hunt(system, i));
+        if (version != NULL && version->definition != NULL &&
+            definition_has_photos(version->definition))
+            digest += version->definition->instance;
+    }
+    return digest;
+}
+
+static void observe(struct collector *collector, const struct photos_status *status)
+{
+    const uint64_t now_us = clock_monotonic_us();
+    const uint64_t hunts = digest_photo_hunts(cluster_system(node_cluster(collector->node)));
+    if (!is_listed(status) || status->markers.copy[0] != '\0')
+        collector->doubted_us = now_us;
+    if (!status->markers.majority || status->markers.split[0] != '\0')
+        collector->unshared_ms = now_ms(collector);
+    /* Usage misses a hunt that got its first photo and was deleted between two queries. */
+    if (!status->markers.collects || hunts != collector->hunts)
+        collector->removed_ms = now_ms(collector);
+    collector->hunts = hunts;
+    collector->in_use |= hunts != 0;
+    if (status->markers.collects && collector->in_use && now_us >= collector->usage_due_us) {
+        collector->usage_due_us = now_us + USAGE_US;
+        node_query(collector->node,
+                   &(struct query){.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1}, on_usage,
+                   collector);
+    }
+    /* Another node reports from now on. */
+    if (is_listed(status) && !status->markers.collects &&
+        photos_source(collector->photos) == NULL) {
+        node_metrics(collector->node)->photos_missing = 0;
+        collector->in_use = hunts != 0;
+        collector->error = (struct photo_error){""};
+    }
+}
+
+/* --- Alarms ----------------------------------------------------------------------------------- */
+
+static void raise_if_lasting(const struct collector *collector, enum alarm_kind kind,
+                             const char *text, uint64_t *clear_us)
+{
+    const uint64_t now_us = clock_monotonic_us();
+    if (text[0] == '\0')
+        *clear_us = now_us;
+    node_set_photo_alarm(collector->node, kind, now_us >= *clear_us + ALARM_DELAY_US ? text : "");
+}
+
+static void raise_alarms(struct collector *collector, const struct photos_status *status)
+{
+    const uint64_t missing = node_metrics(collector->node)->photos_missing;
+    const char *why = status->state == PHOTOS_DOWN        ? status->why
+                      : status->put_error.text[0] != '\0' ? status->put_error.text
+                                                          : collector->error.text;
+    char down[PHOTOS_TEXT_BYTES + 64] = "", lost[PHOTOS_TEXT_BYTES] = "";
+    if (why[0] != '\0' && collector->in_use)
+        (void)snprintf(down, sizeof down, "photos cannot be stored or deleted: %s", why);
+    if (missing > 0)
+        (void)snprintf(lost, sizeof lost, "the photo store lacks %" PRIu64 " photo%s: %s",
+                       COUNTED(missing),
+                       collector->source != NULL
+                           ? "check photos.copy_from, from which they could not be copied"
+                           : "set photos.copy_from to a mirror, or to the previous store");
+    raise_if_lasting(collector, ALARM_PHOTO_STORE_DOWN, down, &collector->up_us);
+    raise_if_lasting(collector, ALARM_PHOTO_STORE_SPLIT,
+                     status->markers.copy[0] != '\0' || !collector->in_use ? status->markers.copy
+                                                                           : status->markers.split,
+                     &collector->whole_us);
+    node_set_photo_alarm(collector->node, ALARM_PHOTOS_MISSING, lost);
+}
+
+/* --- Lifecycle -------------------------------------------------------------------------------- */
+
+static void on_tick(void *context)
+{
+    struct collector *collector = context;
+    const struct cluster *cluster = node_cluster(collector->node);
+    struct photos_status status;
+    loop_timer_aligned(collector->tick, SECOND_US);
+    photos_status(collector->photos, &status);
+    observe(collector, &status);
+    raise_alarms(collector, &status);
+    if (system_state_level(cluster_system(cluster)) >= LEVEL_PHOTOS)
+        begin_if_due(collector, &status);
+}
+
+struct collector *collector_start(struct node *node, struct photos *photos)
+{
+    struct collector *collector = calloc(1, sizeof *collector);
+    if (collector == NULL)
+        return NULL;
+    collector->node = node;
+    collector->photos = photos;
+    collector->job = (struct photo_job){.run = run_job, .done = on_job_done, .context = collector};
+    collector_pass_init(&collector->pass);
+    (void)snprintf(collector->own_marker, sizeof collector->own_marker,
+                   "nodes/%016" PRIx64 "-%016" PRIx64, node_id(node), node_boot(node));
+    collector->tick = loop_timer_new(node_base(node), LOOP_REQUESTS, on_tick, collector);
+    collector->step = loop_timer_new(node_base(node), LOOP_REQUESTS, on_step, collector);
+    if (collector->tick == NULL || collector->step == NULL) {
+        collector_close(collector, true);
+        return NULL;
+    }
+    on_tick(collector); /* before the first listing, so that every time begins now */
+    return collector;
+}
+
+void collector_close(struct collector *collector, bool jobs_ended)
+{
+    if (collector == NULL)
+        return;
+    loop_event_free(collector->tick);
+    loop_event_free(collector->step);
+    if (!jobs_ended)
+        return;
+    collector_pass_fini(&collector->pass);
+    free(collector);
+}
