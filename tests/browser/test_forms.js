@@ -1,9 +1,10 @@
 /** The editor's forms for the whole hunt: faults at their fields, drafts, YAML, and the steps of publishing. */
 import assert from "node:assert/strict";
+import { renameSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
 import { gpsPhoto } from "./harness/photos.js";
-import { huntOf, idOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { goTo, huntOf, idOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const open = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
@@ -262,13 +263,37 @@ export const tests = {
       };
     }, files);
     assert.deepEqual(unknown, []);
-    // These take thousands of stations, a hunt from below level 8, and nodes that stop sharing their photo store.
+    // These take thousands of stations, a hunt from below level 8, and the next test's broken store.
     assert.deepEqual(unused, ["too_many_ids", "photo_needs_rerun", "photo_store"]);
 
     // Only the leader publishes, so the other nodes forward this.
     const withCode = /"code":"too_many_items","args":{"count":1025,"max":1024}/;
     for (const node of stage.cluster.nodes)
       await assert.rejects(node.ask("PUT", "/v1/hunts/faulty", FAULTY[6]), withCode);
+  },
+
+  async "without a photo store, the first photo station is an error, and later versions get a warning"(stage) {
+    const join = { code: "K7QXM2PLRA44", max: 5 };
+    const pictured = { hunt: "pictured", plane: "geo", join, treasures: [{ id: "a", photo: true, points: 1 }] };
+    await put(stage, pictured);
+    await put(stage, { ...pictured, hunt: "plain", treasures: [coded("a")] });
+    const store = `${stage.cluster.folder}/photos`;
+    renameSync(store, `${store}.away`);
+    try {
+      await waitUntil("the warning", async () => {
+        const { notes } = await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/pictured?dry_run=true", pictured);
+        return notes.some(({ code }) => code === "photo_store");
+      });
+      const page = await visitAdmin(stage, "/edit/pictured");
+      const text = /^The server is not ready to store photos\. Tell your administrator: .*photo store/;
+      await sees(page.locator(".messages .note"), text);
+      await goTo(page, "/edit/plain");
+      await page.locator(".station-summary").getByText("QR code").click();
+      await page.getByRole("radio", { name: "Take a photo" }).check();
+      await sees(page.locator(".messages .error"), text);
+    } finally {
+      renameSync(`${store}.away`, store);
+    }
   },
 };
 

@@ -132,8 +132,13 @@ async function relevantNotes({ notes, understood }, { placeholder, draft }) {
  */
 export function useVerdict(file, huntFile) {
   const [verdict, setVerdict] = useState(/** @type {Verdict} */ ({ file: "", faults: [] }));
+  /** @type {() => Promise<Verdict>} */
   const judge = async () => {
     const found = await check(file, organiserOf() || huntOf(file));
+    // The first version with photos is refused for what later ones are warned of.
+    const { code, message: reason = "" } = /** @type {Partial<Refusal>} */ (found.trouble ?? {});
+    if (code === "photo_store")
+      return { file, faults: [{ code, field: "treasures", detail: reason, args: { reason } }] };
     const checked = found.checked && { ...found.checked, notes: await relevantNotes(found.checked, huntFile) };
     return { ...found, checked, file };
   };

@@ -76,8 +76,7 @@ export default {
       "Dein Link hat keinen Platz für Fotos. Bitte die Administration um einen neuen oder entferne die Fotostationen.",
     photo_needs_rerun:
       "Diese Suche ist zu alt für Fotostationen. Starte sie neu oder kopiere sie und füge sie dann hinzu.",
-    photo_store:
-      "Fotos kommen vielleicht nicht an, weil die Server keinen gemeinsamen Fotospeicher haben. Sag es der Administration.",
+    photo_store: "Der Server kann noch keine Fotos speichern. Sag der Administration: {reason}",
     no_privacy_notice: "Fotos können Menschen zeigen. Verlinke eine Erklärung, wer sie sieht und wozu.",
     prize_behind_photo:
       "Dieser Preis hängt von einer Fotostation ab, bei der jedes Bild zählt. Prüfe vor der Ausgabe die Fotos.",

@@ -72,8 +72,7 @@ export default {
     no_photo_quota:
       "Your link has no space for photos. Ask the administrator for a new one, or remove the photo stations.",
     photo_needs_rerun: "This hunt is too old for photo stations. Run it again or copy it, and add them there.",
-    photo_store:
-      "Players may be unable to send photos, because the servers do not share a photo store. Tell your administrator.",
+    photo_store: "The server is not ready to store photos. Tell your administrator: {reason}",
     no_privacy_notice: "Photos can show people. Add a link to a notice that says who sees them, and why.",
     prize_behind_photo:
       "This prize depends on a photo station, where any picture scores. Check the winners' photos first.",

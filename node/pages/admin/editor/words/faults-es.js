@@ -73,8 +73,7 @@ export default {
       "Tu enlace no tiene espacio para fotos. Pide otro a la administración o quita las estaciones de foto.",
     photo_needs_rerun:
       "Esta búsqueda es demasiado antigua para estaciones de foto. Repítela o cópiala, y añádelas entonces.",
-    photo_store:
-      "Puede que las fotos no lleguen, porque los servidores no comparten su almacén. Avisa a la administración.",
+    photo_store: "El servidor no está listo para guardar fotos. Avisa a la administración: {reason}",
     no_privacy_notice:
       "En las fotos pueden salir personas. Añade un enlace a un aviso que diga quién las ve y para qué.",
     prize_behind_photo:

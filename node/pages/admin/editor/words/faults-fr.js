@@ -74,8 +74,7 @@ export default {
       "Votre lien n’a pas d’espace pour les photos. Demandez-en un autre à l’administrateur, ou retirez les étapes photo.",
     photo_needs_rerun:
       "Cette chasse est trop ancienne pour des étapes photo. Relancez-la ou copiez-la, puis ajoutez-les.",
-    photo_store:
-      "L’envoi des photos peut échouer, car les serveurs ne partagent pas leur stockage. Prévenez l’administrateur.",
+    photo_store: "Le serveur n’est pas prêt à stocker des photos. Signalez-le à l’administrateur\u00a0: {reason}",
     no_privacy_notice:
       "Les photos peuvent montrer des personnes. Ajoutez un lien vers une page qui dit qui les voit, et pourquoi.",
     prize_behind_photo:
