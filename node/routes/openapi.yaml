@@ -4857,6 +4857,7 @@ components:
         - { required: [at] }
         - { required: [code], properties: { shown: { const: false } } }
         - { required: [answers], properties: { shown: { const: false } } }
+        - { required: [photo], properties: { photo: { const: true }, shown: { const: false } } }
       dependentSchemas: { answers: { properties: { code: false } } }
       # Generated from hunt_key_table.c: treasure.
       required: [id, points]

@@ -123,7 +123,7 @@ def test_a_desk_token_opens_no_other_route(event: Event) -> None:
     zoo.win([event.lions.player])
     zoo.win([event.lions.player], "CHEST", 2)
     words = {"hunt": "zoo", "player": event.lions.player, "seq": 1, "key": "handed-cup", "file": 64 * "0",
-             "treasure": "cup", "epoch": "latest", "name": "n4", "group": "system"}
+             "treasure": "cup", "epoch": "latest", "name": "n4", "group": "system", "photo": "1"}
     described = yaml.load(send(event.nodes[0], "GET", "/v1/openapi.yaml").body, yaml.CSafeLoader)
     operations = [(method.upper(), path.format(**words), about) for path, item in described["paths"].items()
                   for method, about in item.items()]

@@ -24,7 +24,8 @@ TRAIL: dict[str, Any] = {
     "hunt": "trail", "plane": "flat", "route": {"order": "rotate", "stations": ["b", "quiz"], "last": "c"},
     "treasures": [{"id": "quiz", "answers": ["7"]}] + [
         {"id": name, "title": f"<Café {name}>", "code": f"K7QXM2PLR{name.upper()}", **more}
-        for name, more in (("a", {}), ("b", {}), ("c", {}), ("d", {"requires": ["a"]}), ("e", {"one_of": "g"}))]}
+        for name, more in (("a", {}), ("b", {}), ("c", {}), ("d", {"requires": ["a"]}), ("e", {"one_of": "g"}))
+    ] + [{"id": "selfie", "photo": True}]}
 
 
 @contextlib.contextmanager
@@ -79,6 +80,7 @@ def test_a_named_treasure_gets_a_code_or_is_reported(node: str) -> None:
     assert ["code" in one for one in json.loads(out)["treasures"]][:3] == [False, True, True]
     assert err.startswith("card-1 gets no new code, because it has one already.\n1 new code."), err
     assert "because it has answers" in run(node, "trail", "quiz", "--new")[1]
+    assert "because it asks for a photo" in run(node, "trail", "selfie", "--new")[1]
     for names, unknown in (("frog,gat", "`gat`"), ("frogs,gate", "`frogs`"), ("é" * 200, "`éé")):
         out, err = run(node, "park", names, "--new", code=1)
         assert out == "" and "has no treasure " + unknown in err, err

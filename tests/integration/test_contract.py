@@ -17,9 +17,9 @@ from harness import SOURCE, Cluster, Node
 from harness.cases import fixture, main, needs
 from integration.contract import (steps_access, steps_actions, steps_answers, steps_codes, steps_corrections,
                                   steps_events, steps_fair_play, steps_files, steps_hunts, steps_import, steps_join,
-                                  steps_names, steps_orders, steps_organisers, steps_pages, steps_paths, steps_preview,
-                                  steps_proof, steps_questions, steps_rest, steps_runs, steps_serialisers, steps_teams,
-                                  steps_throttling)
+                                  steps_names, steps_orders, steps_organisers, steps_pages, steps_paths, steps_photos,
+                                  steps_preview, steps_proof, steps_questions, steps_rest, steps_runs,
+                                  steps_serialisers, steps_teams, steps_throttling)
 from integration.contract.asking import BACKEND, TOKEN, Contract
 
 STEPS = [
@@ -129,6 +129,10 @@ STEPS = [
     steps_questions.a_voided_prize_and_its_voucher_are_passed_on,
     steps_questions.a_lobby_is_described,
     steps_questions.late_answers_and_solutions_are_described,
+    steps_photos.photos_are_uploaded_claimed_listed_and_read,
+    steps_photos.bad_requests_for_photos_are_rejected,
+    steps_photos.photos_need_a_store,
+    steps_photos.photos_need_level_13,
     steps_access.a_team_enters_wins_and_collects,
     steps_access.bad_requests_get_no_desk_token,
     steps_access.level_12_has_only_the_codes_of_hunts,
@@ -156,8 +160,8 @@ if "CAIRN_HTTP_THREADS" not in os.environ:
 
 # A step of these modules needs only `hunts_are_put` and the earlier steps of its module. Others need all earlier steps.
 SELF_CONTAINED = {steps_access, steps_codes, steps_corrections, steps_fair_play, steps_import, steps_orders,
-                  steps_organisers, steps_preview, steps_questions, steps_runs, steps_serialisers, steps_teams,
-                  steps_throttling}
+                  steps_organisers, steps_photos, steps_preview, steps_questions, steps_runs, steps_serialisers,
+                  steps_teams, steps_throttling}
 
 
 def compile_messages(folder):

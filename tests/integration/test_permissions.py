@@ -103,7 +103,7 @@ class Hunts:
         method, path, about = operation
         words = {"hunt": name, "player": STRANGER if about["operationId"] == "erasePlayer" else self.players[name],
                  "seq": 1 if method == "PUT" else 2, "key": "dog", "file": SHA, "treasure": "gate", "epoch": "latest",
-                 "name": "n4", "group": "system"}
+                 "name": "n4", "group": "system", "photo": "1" * 13 + "-" + SHA}
         claims = {"claims": [self.claim(name, 3, "WRONG")]}
         bodies = {"/hunt": {"hunt": name, **claims}, "claims": claims, "name": {"name": "Foxes"},
                   "join": {"key": 22 * "k"}, "{key}": {"points": 2}, "{hunt}": self.files[name], "{file}": PNG,
@@ -173,7 +173,7 @@ def test_a_token_acts_as_the_administrators_in_its_hunt(cluster):
     inside = [operation for operation in cluster.operations if "{hunt}" in operation[1]]
     forbidden = [operation for operation in inside if schemes(operation) and "organiser" not in schemes(operation)]
     assert {operation[2]["operationId"] for operation in forbidden} == {"postClaims", "deleteHunt", "putOrganiser",
-                                                                        "deleteOrganiser"}
+                                                                        "deleteOrganiser", "postPhoto"}
     for node in cluster.nodes:
         cluster.admin("PUT", "/v1/hunts/park/files/" + SHA, PNG)
         for operation in inside:
@@ -182,6 +182,8 @@ def test_a_token_acts_as_the_administrators_in_its_hunt(cluster):
                 assert ask(node, token, *request, 403).value["code"] == "admin_only"
             elif operation[2]["operationId"] == "getSolutions":  # test_access.py lets it succeed
                 assert ask(node, token, *request, 403).value["code"] == "not_released"
+            elif operation[2]["operationId"] == "getPhoto":  # test_photo_routes.py lets it succeed
+                assert ask(node, token, *request, 404).value["code"] == "unknown_photo"
             elif operation[0] == "GET":
                 wait_until(request[1], lambda: ask(node, token, *request).status == 200)
                 assert_same_view(node, operation, request, token, ADMIN)

@@ -286,7 +286,7 @@ def test_only_the_first_version_with_photos_needs_a_shared_store(stack: ExitStac
         assert_refused(insist(node, "PUT", "/v1/hunts/late" + query, definition("late"), ADMIN), 409, "photo_store", named)
     for query in ("?dry_run=true", ""):
         changed = admin(first, "PUT", "/hunts/early" + query, definition("early", title="Changed"))
-        assert "photo_store" in [one["code"] for one in changed["warnings"]], changed
+        assert "photo_store" in [one["code"] for one in changed["notes"]], changed
 
 
 if __name__ == "__main__":

@@ -27,6 +27,7 @@ from bench.node import HUNT, BenchNode, hunt, load_command, make_certificate, ru
 from bench.running import BenchCluster
 from harness import BIN, SOURCE, wait_until
 from harness.cases import main, skip
+from harness.photos import OCTETS, join, new_body, photo_id
 from integration.proxy.proxies import PATIENCE_S, Caddy, Nginx, Proxy, find_program
 from integration.relay.servers import SECRET, Receiver, secret_file
 
@@ -46,6 +47,7 @@ folder = Path(tempfile.gettempdir())  # setUpModule() makes one of its own
 def new_node(*arguments: Any, **options: Any) -> BenchNode:
     node = BenchNode(*arguments, **options)
     node.token = TOKEN
+    node.config["photos.store"] = str(folder)
     node.settings.update({**SETTINGS, "http.admin_token_file": str(folder / "token")})
     return node
 
@@ -174,6 +176,18 @@ class Requests(unittest.TestCase):
         status, text = ask(proxy, "POST", "/hunt", body, JSON)
         self.assertEqual((status, json.loads(text)["results"][0]["outcome"]), (200, "found"))
         self.assertEqual(ask(proxy, "POST", "/hunt", body + b" ", JSON)[0], 413)
+
+    @behind_each_proxy
+    def test_the_largest_photo_passes_and_so_does_an_early_refusal(self, proxy: Proxy) -> None:
+        name = new_hunt(join={"code": "SAFARI2345678901"}, treasures=[{"id": "a", "photo": True, "points": 1}])
+        phone, body = join(nodes[0], name, "SAFARI2345678901"), new_body(512 << 10)
+        headers = dict([OCTETS, ("Authorization", "Bearer " + phone.token)])
+        status, text = ask(proxy, "POST", phone.target("a"), body, headers)
+        self.assertEqual(status, 200, text)
+        status, photo = ask(proxy, "GET", f"/v1/hunts/{name}/photos/{photo_id(json.loads(text)['photo'])}", None, ADMIN)
+        self.assertEqual((status, photo[:500000] == body[:500000]), (200, True))
+        status, text = ask(proxy, "POST", phone.target("b"), body, headers)
+        self.assertEqual((status, json.loads(text)["code"]), (409, "no_photo_task"))
 
     def test_a_node_throttles_the_visitor_and_not_the_proxy_or_a_forged_address(self) -> None:
         name = new_hunt(join={"code": "TENT"})

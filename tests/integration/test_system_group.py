@@ -51,7 +51,7 @@ def test_every_node_reads_its_own_writes(nodes: dict[str, Node]) -> None:
 def test_every_node_gets_a_confirmed_answer(nodes: dict[str, Node]) -> None:
     put(nodes["n1"], PARK + "/organiser", {"players_max": 50})
     for node in nodes.values():
-        wait_until("the quota", lambda: get(node, PARK + "/organiser") == {"players_max": 50})
+        wait_until("the quota", lambda: get(node, PARK + "/organiser").get("players_max") == 50)
         wait_until("a rejection", lambda: send(node, "GET", PARK, WRONG_TOKEN).status == 401)
 
 

@@ -15,7 +15,8 @@ ADMIN, BACKEND = "sesame", "poppy"
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(992)
 PLAYERS, QUOTA = 24, 30
 MISSING = "cairn_hunt_missing_ranges"
-HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "PICTURES", "PICTURE", "BYTES", "THROTTLED", "ATTEMPTS"]
+HEADS = ["HUNT", "PLAYERS", "QUOTA", "FINDS", "CORRECTIONS", "PICTURES", "PICTURE", "BYTES", "THROTTLED", "ATTEMPTS",
+         "PHOTOS", "PHOTO", "BYTES"]
 
 
 def call(node, method, target, body=None):
@@ -90,7 +91,8 @@ def test_every_node_reports_the_whole_cluster(nodes, used):
     for node in nodes:
         wait_until("the metrics", lambda: series(node) == {"park": used | {"photos": 0, "photo_bytes": 0}}
                    and metric(node, MISSING) == 0)
-    hunts = [used | {"attempts": 2, "attempts_max": 4 * 4096 + 128 * PLAYERS}]
+    hunts = [used | {"attempts": 2, "attempts_max": 4 * 4096 + 128 * PLAYERS, "photos_mib": 1024,
+                     "photos": 0, "photo_bytes": 0, "photos_removed": 0}]
     for node in nodes:
         wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": hunts, "missing_ranges": []})
 
@@ -99,7 +101,7 @@ def test_every_node_reports_the_whole_cluster(nodes, used):
 def test_the_list_of_hunts_adds_the_usage_where_no_script_reads_it(nodes, used):
     node = nodes[1]
     table = wait_until("a whole table", lambda: "-" not in (done := ctl(node, "hunts", "usage")).stdout and done)
-    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2 2".split()], \
+    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2 2 0 0".split()], \
         table
     assert table.stderr == ""
     plain = ctl(node, "hunts", "list").stdout

@@ -23,6 +23,7 @@ OPTIONAL = {
     "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
     "title_hidden",
     "step", "codeless", "preloaded", "alt", "scan", "seen_ms",            # from release 0.5.0
+    "photos_mib",                                                          # from level 13
     "role",                                                                # from level 12
     "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
     "colour", "logo", "welcome", "farewell", "teams", "route", "last", "starts", "one_of", "rename",

@@ -7,6 +7,7 @@ from integration.contract.asking import BACKEND, JSON, SIMPLE, TOKEN, expect
 from integration.contract.steps_teams import PUBLIC, bearer
 
 SCHOOL = "/v1/hunts/school/organiser"
+QUOTAS = {"players_max": 30, "photos_mib": 1024}
 METHODS = (("GET", None), ("PUT", b'{"players_max":30}'), ("DELETE", None))
 
 
@@ -24,7 +25,7 @@ def tokens_are_issued_and_revoked(contract):
         expect(contract.ask("DELETE", SCHOOL, 200).value, {"hunt": "school", "revoked": True})
     first, second = issue(contract, 200, 100000000), issue(contract, 200, 30)
     contract.refused("GET", SCHOOL, 401, "unauthorized", [bearer(first["token"])])
-    expect(contract.get(SCHOOL, headers=[bearer(second["token"])]).value, {"players_max": 30})
+    expect(contract.get(SCHOOL, headers=[bearer(second["token"])]).value, QUOTAS)
     for method, body in METHODS[1:]:
         contract.refused(method, SCHOOL, 403, "admin_only", [JSON, bearer(second["token"])], body)
 
@@ -36,6 +37,7 @@ def bad_quotas_change_nothing(contract):
         (b'{"players_max":40,"token":"mine"}', 400, "unknown_field"),
         (b'{"players_max":0}', 422, "out_of_range"), (b'{"players_max":-1}', 422, "out_of_range"),
         (b'{"players_max":100000001}', 422, "out_of_range"), (b'{"players_max":4294967336}', 422, "out_of_range"),
+        (b'{"players_max":30,"photos_mib":1048577}', 422, "out_of_range"),
     ]:
         contract.refused("PUT", SCHOOL, status, code, [JSON], body)
     contract.refused("PUT", SCHOOL, 415, "unsupported_type", body=b"players_max=40")
@@ -46,7 +48,7 @@ def bad_quotas_change_nothing(contract):
         contract.refused(method, "/v1/hunts/none/organiser", 404, "unknown_hunt", [JSON], body)
         contract.refused(method, SCHOOL, 401, "unauthorized", [JSON, PUBLIC], body, contract.small)
         contract.refused(method, SCHOOL, 403, "admin_only", [JSON, bearer(BACKEND)], body, contract.small)
-    expect(contract.get(SCHOOL).value, {"players_max": 30})
+    expect(contract.get(SCHOOL).value, QUOTAS)
 
 
 def the_usage_shows_the_quota(contract):

@@ -5,13 +5,16 @@ import socket
 from harness import Node, receive, send, wait_until
 from integration.contract.asking import GZIP, HUNT, ORIGIN, TOKEN, YAML, expect, player
 from integration.contract.steps_files import PNG, sha
+from integration.contract.steps_photos import KEPT
 
 
 def target_of(operation):
-    hunt = {"organiser": "school", "solutions": "solved"}.get(operation.path.rpartition("/")[2], "quay")
+    hunt = {"organiser": "school", "solutions": "solved", "{photo}": "safari"}.get(operation.path.rpartition("/")[2],
+                                                                                    "quay")
     return (operation.path.replace("{hunt}", hunt).replace("{player}", player(1))
             .replace("{seq}", "1").replace("{epoch}", "latest").replace("{name}", "n1").replace("{key}", "dog")
-            .replace("{group}", "0").replace("{treasure}", "gate").replace("{file}", sha(PNG)))
+            .replace("{group}", "0").replace("{treasure}", "gate").replace("{file}", sha(PNG))
+            .replace("{photo}", KEPT[0]))
 
 
 def has_body(operation):
