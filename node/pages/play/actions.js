@@ -149,6 +149,9 @@ export async function claim(draft, trouble) {
   if (id !== undefined) sayReply(await game.follow(id), trouble);
 }
 
+/** @param {import("./game.js").Open} open */
+export const isByPlace = (open) => !open.by_code && !open.by_answer && !open.photo;
+
 /**
  * How far a claim is from a treasure that is found by its place alone. NaN for any other, or if either place is unknown.
  *
@@ -156,7 +159,7 @@ export async function claim(draft, trouble) {
  * @param {import("./game.js").Open} open
  */
 export function distanceTo({ x = NaN, y = NaN, lat, lon = NaN }, open) {
-  if (open.by_code || open.by_answer) return NaN;
+  if (!isByPlace(open)) return NaN;
   if (lat === undefined) return Math.hypot(x - Number(open.x), y - Number(open.y));
   return distance({ lat, lon }, { lat: Number(open.lat), lon: Number(open.lon) });
 }
@@ -168,7 +171,7 @@ export function distanceTo({ x = NaN, y = NaN, lat, lon = NaN }, open) {
  */
 function describeDistance(fix) {
   const gaps = (game.page?.open ?? [])
-    .filter((open) => !open.by_code && !open.by_answer)
+    .filter(isByPlace)
     .map((open) => ({ open, metres: distanceTo(fix, open) }))
     .sort((a, b) => a.metres - b.metres);
   if (gaps.length === 0 || !gaps.every(({ open, metres }) => metres > Number(open.radius))) return undefined;
@@ -245,19 +248,19 @@ export async function claimCode(code) {
 }
 
 /**
- * The place to send with an answer. An answer at the wrong place is a miss, so none is sent from far away.
+ * The place to send with an answer or a photo. One at the wrong place is a miss, so none is sent from far away.
  *
  * @param {import("./game.js").Open} open
- * @returns {Promise<{ place?: import("./rules.js").Place, accuracy?: number, trouble?: string }>}
+ * @returns {Promise<{ place?: import("./rules.js").Place, accuracy?: number, trouble?: string, metres?: number }>}
  */
-async function placeOfAnswer(open) {
+export async function placeOfAnswer(open) {
   const { lat, lon, radius = 0 } = open;
   if (open.placeless) return {};
   if (game.info?.plane === "flat") return { place: await placeOnMap([open]) };
   const { fix, trouble } = await findPosition();
   if (fix === undefined) return { trouble };
   const metres = lat === undefined || lon === undefined ? 0 : distance(fix, { lat, lon });
-  if (metres > radius + fix.accuracy) return { trouble: words.tooFar(count(Math.round(metres))) };
+  if (metres > radius + fix.accuracy) return { trouble: words.tooFar(count(Math.round(metres))), metres };
   return { place: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy };
 }
 

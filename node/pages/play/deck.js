@@ -1,5 +1,5 @@
 /** The bottom bar of /play: the last message, and the buttons for a code and for the player's position. */
-import { claimCode, claimHere } from "./actions.js";
+import { claimCode, claimHere, isByPlace } from "./actions.js";
 import { CodeInput } from "./question.js";
 import { scan, stationOfScan } from "./scan.js";
 import { draw, game, needsPosition, phase, view, words } from "./session.js";
@@ -41,11 +41,11 @@ function CodeForm() {
 function buttons() {
   if (phase() === "over" || (game.online && game.awaitsStart())) return { code: false, here: false, spare: false };
   const open = findable();
-  const styled = game.info?.display !== undefined || open.some((one) => one.by_answer);
+  const styled = game.info?.display !== undefined || open.some((one) => one.by_answer || one.photo);
   const all = !styled || (open.length === 0 && !isComplete());
   const hasCodes = !game.info?.codeless;
   const code = (all && hasCodes) || open.some((one) => one.by_code);
-  const here = needsPosition() && (all || open.some((one) => !one.by_code && !one.by_answer));
+  const here = needsPosition() && (all || open.some(isByPlace));
   const unseen = !game.online && (game.page?.remaining ?? Infinity) > open.length;
   if (!unseen) return { code, here, spare: false };
   return { code: hasCodes, here: needsPosition(), spare: !code && !here && (hasCodes || needsPosition()) };

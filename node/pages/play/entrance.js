@@ -5,7 +5,7 @@ import { heldCode } from "./actions.js";
 import { Greeting } from "./greetings.js";
 import { isBusy } from "./identity.js";
 import { Dropped, Notices } from "./notices.js";
-import { CodeInput } from "./question.js";
+import { CodeInput, Link } from "./question.js";
 import { game, isTeam, look, phase, say, view, wording, words } from "./session.js";
 import { html, useState } from "../vendor/preact.js";
 
@@ -70,6 +70,7 @@ function JoinForm() {
       }
       <p role="alert">${trouble}</p>
       <button class="main" disabled=${asking}>${asking ? words.joining : words.start}</button>
+      <${Link} url=${look().privacy} label=${() => words.privacy} />
     </form>
   </section>`;
 }

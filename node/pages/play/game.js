@@ -269,9 +269,10 @@ export class Game {
    */
   async forget(me = {}) {
     const unsent = (/** @type {Entry} */ entry) =>
-      isClaim(entry) && (isWaiting(entry) || (entry.untold && entry.rejection?.code === "other_hunt"));
+      isClaim(entry) && (isWaiting(entry) ? !entry.photo_id : entry.untold && entry.rejection?.code === "other_hunt");
     const { token } = this.me;
-    const dropped = ((await this.outbox?.queue.list()) ?? []).filter(unsent).length;
+    const entries = (await this.outbox?.queue.list()) ?? [];
+    const dropped = [...entries, ...(this.outbox?.photos() ?? [])].filter(unsent).length;
     if (token !== this.me.token) return 0; // a card was scanned meanwhile
     this.clearMemory();
     this.identity.replace(me.gone ? { ...me, dropped } : me);
@@ -302,6 +303,11 @@ export class Game {
 
   // --- Actions
 
+  /** What an action records of the hunt in which it is made. */
+  origin() {
+    return { instance: this.info?.instance, run: runOf(this.me.token), ahead_ms: this.aheadMs };
+  }
+
   /**
    * Queues an action.
    *
@@ -309,9 +315,8 @@ export class Game {
    * @returns {Promise<number | undefined>} its entry's id; undefined if the queue is full
    */
   async submit(draft) {
-    const origin = { instance: this.info?.instance, run: runOf(this.me.token) };
     const title = draft.action.treasure && this.titleOf(draft.action.treasure);
-    return this.outbox?.queue.add({ ...draft, ...origin, title, ahead_ms: this.aheadMs });
+    return this.outbox?.queue.add({ ...draft, ...this.origin(), title });
   }
 
   /**

@@ -4,7 +4,7 @@ import { loadPicture } from "../shared/picture-store.js";
 import { useEffect, useState } from "../vendor/preact.js";
 import { language } from "../shared/words.js";
 import { hasMap } from "./map.js";
-import { game, hunt, textOf } from "./session.js";
+import { game, hasPhotos, hunt, textOf, view } from "./session.js";
 
 /** What the service worker was last asked to keep. */
 let asked = "";
@@ -18,7 +18,7 @@ export async function keepOffline() {
   );
   // A first visit has enough to load, so the result's screen waits for the first find.
   const finale = Boolean(game.me.ending || page?.found.length || page?.won.length);
-  const parts = { language, map: hasMap(), qr, guest: game.me.guest, finale };
+  const parts = { language, map: hasMap(), qr, guest: game.me.guest, finale, photos: hasPhotos() };
   if (JSON.stringify(parts) === asked) return;
   asked = JSON.stringify(parts);
   try {
@@ -53,7 +53,7 @@ export function useReadyOffline(open) {
     })();
     return () => void (isCurrent = false);
   }, [game.page]);
-  return hasPage && missing.length === 0;
+  return hasPage && missing.length === 0 && !(hasPhotos() && !view.photos);
 }
 
 /** Each hunt has a manifest of its own, which the page's HTML cannot name. */

@@ -8,7 +8,8 @@ import { heldPlaces, tapped } from "./map.js";
 import { askForPosition, usePosition } from "./place.js";
 import { isAccepted } from "./rules.js";
 import { draw, game, hunt, onNews, say, titleOfTreasure, view } from "./session.js";
-// An open page of release 0.4.0 loads this file on demand, and has no savedFor().
+// An open page of release 0.4.0 loads this file on demand, and has neither showCard() nor savedFor().
+import * as question from "./question.js";
 import * as treasures from "./treasures.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
@@ -88,8 +89,8 @@ function missesOf() {
   return entries
     .slice(entries.map(isAccepted).lastIndexOf(true) + 1)
     .flatMap(
-      /** @returns {Mark[]} */ ({ id, action: { x, y, code, answer }, result }) =>
-        result?.outcome === "nothing" && x !== undefined && y !== undefined && (code ?? answer) === undefined
+      /** @returns {Mark[]} */ ({ id, action: { x, y, code, treasure }, result }) =>
+        result?.outcome === "nothing" && x !== undefined && y !== undefined && (code ?? treasure) === undefined
           ? [{ id: `:${id}`, kind: "miss", at: { x, y }, radius: 0, label: "" }]
           : [],
     )
@@ -133,7 +134,7 @@ function FlatMap({ map, open, over }) {
     section.current?.scrollIntoView();
   }, [isAsking]);
   // A miss counts against the hunt's rate limit. Offline or during a pause, the list does not tell what can be found.
-  const byTap = open.some((one) => !one.by_code && !one.by_answer);
+  const byTap = open.some((one) => !one.by_code && !one.by_answer && !one.photo);
   const claims = !over && (byTap || open.length === 0 || !game.online);
   /** @type {import("../shared/map.js").Props["onPick"]} */
   const onPick = (place, mark) => {
@@ -141,6 +142,7 @@ function FlatMap({ map, open, over }) {
     const action = /** @type {Flat} */ (pin?.at ?? place);
     const treasure = open.find(({ id }) => id === pin?.id);
     if (waiting !== undefined) supplyPlace(action);
+    else if (treasure?.photo) question.showCard?.(treasure.id);
     else if (treasure?.by_answer) say(mapWords.needsAnswer);
     else if (treasure?.by_code) {
       tapped.id = treasure.id;

@@ -34,11 +34,17 @@ export class Outbox {
     /** Entries whose result went to their submitter, which may not have marked them as told yet. */
     this.replied = new Set();
     this.persisted = false;
+    /** @type {Map<number, ArrayBuffer>} the bodies of photos that storage did not take */
+    this.unstored = new Map();
   }
 
-  /** Claims that have not been judged. */
+  photos() {
+    return this.queue.store.state.photos ?? [];
+  }
+
+  /** Claims that have not been judged. A photo stands for its claim. */
   waiting() {
-    return this.entries.filter((entry) => isClaim(entry) && isWaiting(entry));
+    return [...this.entries, ...this.photos()].filter((entry) => isClaim(entry) && isWaiting(entry) && !entry.photo_id);
   }
 
   /** Waiting claims whose submitter knows that they have to wait. */
@@ -53,7 +59,7 @@ export class Outbox {
 
   /** Whether closing the page would lose claims. */
   isVolatile() {
-    return this.queue.store.volatile && this.waiting().length > 0;
+    return (this.queue.store.volatile || this.unstored.size > 0) && this.waiting().length > 0;
   }
 
   /** @returns {number | undefined} when the next action is due; undefined if there is none */

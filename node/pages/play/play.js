@@ -18,7 +18,20 @@ import { hasMap, MapSection } from "./map.js";
 import { hasEnded, Neighbours, Score } from "./neighbours.js";
 import { Announcement, Dropped, Freeze, LateResults, Notices, Sanction, Waiting } from "./notices.js";
 import { scan } from "./scan.js";
-import { draw, game, hunt, huntLanguage, isMiss, look, phase, say, sayBriefly, view, words } from "./session.js";
+import {
+  draw,
+  game,
+  hasPhotos,
+  hunt,
+  huntLanguage,
+  isMiss,
+  look,
+  phase,
+  say,
+  sayBriefly,
+  view,
+  words,
+} from "./session.js";
 import { Transfer } from "./transfer.js";
 import { findable, Finds, isComplete, Treasures } from "./treasures.js";
 import { Vouchers } from "./voucher.js";
@@ -66,6 +79,27 @@ async function loadFinale() {
   draw();
 }
 
+let wantsPhotos = false;
+
+/** Only a hunt with photo stations loads their code. */
+async function loadPhotos() {
+  wantsPhotos = true;
+  try {
+    const module = await import("./photo.js");
+    await module.loadPhotos();
+    view.photos = module;
+  } catch {
+    view.photos = null;
+  }
+  draw();
+}
+
+function Photos() {
+  if (view.photos) return html`<${view.photos.Leftovers} />`;
+  const reload = html`<p class="next"><button onClick=${() => location.reload()}>${words.reloadForPhotos}</button></p>`;
+  return view.photos === null && reload;
+}
+
 function Ending() {
   useEffect(() => void (finale ?? loadFinale()), []);
   if (typeof finale === "object") return html`<${finale.Finale} />`;
@@ -81,7 +115,7 @@ const isFinishEnough = () =>
 function Playing() {
   if (game.page?.banned)
     return html`<main><${Notices} /><${Sanction} /><${LateResults} /><${Score} /><${Finds} /></main>`;
-  const notices = html`<${Notices} /><${Sanction} /><${Dropped} /><${Waiting} />`;
+  const notices = html`<${Notices} /><${Sanction} /><${Dropped} /><${Waiting} /><${Photos} />`;
   const lobby = html`<main>
     <${Vouchers} />${notices}<${Lobby}><${ChangeName} /><//><${LateResults} /><${Transfer} />
   </main>`;
@@ -237,6 +271,8 @@ async function main() {
     renderPage();
     followHuntLanguage();
     keepOffline();
+    if (hasPhotos() && !wantsPhotos) loadPhotos();
+    view.photos?.review();
   };
   game.start();
   takeLink();

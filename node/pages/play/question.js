@@ -130,6 +130,16 @@ export function CodeInput({ text, inputRef }) {
   />`;
 }
 
+/** @param {{ url: unknown, label: (host: string) => string }} props The organiser's link; replicas do not validate it. */
+export function Link({ url, label }) {
+  try {
+    const { href, host, protocol } = new URL(String(url));
+    return protocol === "https:" && html`<a href=${href} target="_blank" rel="noopener noreferrer">${label(host)}</a>`;
+  } catch {
+    return null;
+  }
+}
+
 /** @param {FieldProps} props */
 function Choices({ open, typed, isWrong, describedBy, disabled }) {
   const chosen = disabled ? typed : (view.drafts.get(open.id) ?? typed);

@@ -8,7 +8,7 @@
  */
 
 /** @typedef {{ x?: number, y?: number, lat?: number, lon?: number }} Place */
-/** @typedef {{ treasure?: string, answer?: string, tip?: number, skip?: true }} Request `treasure` and one other */
+/** @typedef {{ treasure?: string, answer?: string, tip?: number, skip?: true, photo?: string }} Request `treasure` and one other */
 /** @typedef {Place & Request & { code?: string }} Claim with `code`, or a request, or neither */
 /** @typedef {Claim & { to?: string, emoji?: string }} Action a claim, or a reaction if it has `to` */
 /** @typedef {"skipped" | "failed" | "granted"} How */
@@ -24,6 +24,7 @@
  * @property {number} [accuracy] of the position, in metres
  * @property {number} [ahead_ms] how far the cluster's clock was ahead of the phone's, if that was known
  * @property {true} [unplaced] a code that may need a position, which the phone has not supplied
+ * @property {number} [photo_id] of the photo that it claims
  */
 
 /**
@@ -44,7 +45,8 @@
  */
 
 /** @typedef {Draft & Progress} Entry */
-/** @typedef {{ last_id: number, last_seq: number, entries: Entry[] }} State */
+/** @typedef {Entry & { claim?: number }} Photo See photo-rules.js. `claim` is the id of the entry with its ticket. */
+/** @typedef {{ last_id: number, last_seq: number, entries: Entry[], photos?: Photo[] }} State */
 
 /**
  * @typedef {object} Limits of the hunt
@@ -105,9 +107,14 @@ export function isUnsolved(how) {
   return how === "skipped" || how === "failed";
 }
 
-/** @param {Entry} entry */
+/** @param {Entry} entry A photo has no part in the speed limit. */
 function hasPlace({ action }) {
-  return action.x !== undefined || action.lat !== undefined;
+  return !action.photo && (action.x ?? action.lat) !== undefined;
+}
+
+/** @param {Entry} entry that has ended. If so, its photo is uploaded again. */
+export function lostTicket({ result, rejection }) {
+  return result?.why === "upload" || rejection?.code === "invalid_ticket";
 }
 
 /**
@@ -172,7 +179,7 @@ export function heldMs({ hold }, nowMs) {
 }
 
 /** @type {(a?: string, b?: string) => boolean} An unknown value differs from none. */
-const differ = (a, b) => a !== undefined && b !== undefined && a !== b;
+export const differ = (a, b) => a !== undefined && b !== undefined && a !== b;
 
 /**
  * Whether a later claim may close the station of this waiting tip, which would then be charged in vain. If an earlier
@@ -220,7 +227,7 @@ export function prepare(state, hunt, nowMs, random) {
  */
 function finish(entry, end) {
   delete entry.hold;
-  Object.assign(entry, end, { untold: true });
+  if (!lostTicket(Object.assign(entry, end))) entry.untold = true;
 }
 
 /** @param {Entry} entry */

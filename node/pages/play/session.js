@@ -41,6 +41,8 @@ export const view = {
   joining: false,
   /** Why that has failed. */
   joinFailure: "",
+  /** @type {typeof import("./photo.js") | null | undefined} once it has loaded; null if that has failed */
+  photos: undefined,
   render: () => {},
 };
 
@@ -86,6 +88,8 @@ export function phase() {
 }
 
 export const hasClosed = () => game.info !== undefined && isClosed(game.info, game.now());
+
+export const hasPhotos = () => Boolean(game.info?.photo_days || game.outbox?.photos().length);
 
 /** Whether any treasure of the hunt may need the phone's position. */
 export const needsPosition = () => game.info?.plane !== "flat" && !game.info?.placeless;
@@ -168,6 +172,8 @@ function describeAlready(id) {
  * @param {Entry} entry
  */
 export function describe(entry) {
+  const ofPhoto = view.photos?.describe(entry);
+  if (ofPhoto) return ofPhoto;
   if (entry.rejection !== undefined) return describeRejection(entry.rejection);
   const { outcome = "", why, how, treasure = "", points = 0 } = entry.result ?? {};
   if (isTip(entry)) return words.saidTip(titleOfTreasure(treasure));

@@ -91,9 +91,9 @@ export async function transact(name, stores, work) {
 
 /**
  * @template T
- * @param {(queues: IDBObjectStore) => Promise<T>} work a queue's key is its hunt and its player
+ * @param {(queues: IDBObjectStore) => Promise<T>} work a queue's key is its hunt and its player; a photo's has its id too
  */
-function withQueues(work) {
+export function withQueues(work) {
   return transact("cairn-queue", ["queues"], (transaction) => work(transaction.objectStore("queues")));
 }
 
@@ -207,7 +207,8 @@ export class QueueStore {
   changeInMemory(work) {
     this.state = JSON.parse(JSON.stringify(this.state)); // callers keep the entries that they were given
     const value = work(this.state);
-    this.volatile = this.state.entries.some((entry) => isWaiting(entry) || entry.untold);
+    const { entries, photos = [] } = this.state;
+    this.volatile = [...entries, ...photos].some((entry) => isWaiting(entry) || entry.untold);
     return value;
   }
 }

@@ -5,7 +5,7 @@ import { Help, isSkipping, PaidTips, Tips } from "./help.js";
 import { useReadyOffline } from "./install.js";
 import { usePosition } from "./place.js";
 import { distance } from "../shared/position.js";
-import { AnswerForm, cardId, isCounted, showCard, wasWrong } from "./question.js";
+import { AnswerForm, cardId, isCounted, Link, showCard, wasWrong } from "./question.js";
 import { isUnsolved } from "./rules.js";
 import { isScanned, needsScan, ScanForm } from "./scan.js";
 import {
@@ -77,7 +77,8 @@ function Texts(open) {
       alt=${textOf(display?.alt) ?? words.picture}
       labels=${{ enlarge: words.enlarge, close: words.close }}
     />
-    ${question !== undefined && html`<p class="question" id="question-${id}" ...${authored()}>${question}</p>`}`;
+    ${question !== undefined && html`<p class="question" id="question-${id}" ...${authored()}>${question}</p>`}
+    <${Link} url=${display?.link} label=${words.openLink} />`;
 }
 
 /** @param {{ open: Open }} props A card as one line: it is saved, or its turn on the route has not come. */
@@ -110,9 +111,10 @@ function Treasure({ open, fix }) {
     locked && words.emojiMissing(open.reactions_missing ?? 0),
     metres !== false && words.away(count(Math.round(metres))),
   ].filter(Boolean);
-  const kind = open.by_answer ? "answer" : open.by_code ? "code" : "place";
+  const kind = open.photo ? "photo" : open.by_answer ? "answer" : open.by_code ? "code" : "place";
   const question = textOf(open.display?.question) && `question-${id}`;
   const [isHidden, saved] = [needsScan(open), savedFor(open)];
+  const Form = open.photo ? view.photos?.PhotoForm : open.by_answer && AnswerForm;
   const state = saved ? "is-saved" : wasWrong(open) ? "wrong" : "";
   return html`<li id=${cardId(id)} class="treasure card ${state}" tabindex="-1">
     <p class="kind">
@@ -123,7 +125,7 @@ function Treasure({ open, fix }) {
     <${Texts} ...${open} />
     ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
     ${!isHidden && html`<${Tips} open=${open} />`}
-    ${open.by_answer && !locked && !isSkipping(open) && html`<${isHidden ? ScanForm : AnswerForm} open=${open} describedBy=${question} />`}
+    ${Form && !locked && !isSkipping(open) && html`<${isHidden ? ScanForm : Form} open=${open} describedBy=${question} />`}
     ${
       kind === "place" &&
       x !== undefined &&
@@ -132,7 +134,7 @@ function Treasure({ open, fix }) {
         ${words.claim}
       </button>`
     }
-    ${!locked && html`<${Help} open=${isHidden ? { ...open, tips: undefined } : open} />`}
+    ${!locked && !(open.photo && saved && !saved.action.skip) && html`<${Help} open=${isHidden ? { ...open, tips: undefined } : open} />`}
   </li>`;
 }
 
@@ -155,7 +157,8 @@ function Cards({ open, fix }) {
   const isFolded = (/** @type {Open} */ one) => {
     if (view.unfolded.has(one.id)) return false;
     const saved = savedFor(one);
-    if (saved?.action.treasure) return true;
+    // The card of a photo shows how its upload goes.
+    if (saved?.action.treasure) return !one.photo || saved.action.skip;
     const isBegun = !saved && (view.drafts.has(one.id) || wasWrong(one) || isScanned(one));
     return game.info?.preloaded && one.step && one !== current && !isBegun;
   };

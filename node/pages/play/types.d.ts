@@ -8,6 +8,7 @@ export interface Look {
   welcome?: string;
   farewell?: string;
   teams?: boolean;
+  privacy?: string;
 }
 
 export interface Display {
@@ -30,6 +31,8 @@ export type Hunt = Listed &
     codeless?: true;
     /** All stations of the route are open from the start. */
     preloaded?: true;
+    /** For how long photos are kept; only if a treasure takes one. */
+    photo_days?: number;
     display?: Display;
     tiles?: { url: string; attribution: string };
   };
@@ -40,13 +43,21 @@ export interface Open extends Place {
   points: number;
   title?: string;
   hint?: string;
-  display?: { question?: string; picture?: string; alt?: string; scan?: string; area?: { at: Place; radius: number } };
+  display?: {
+    question?: string;
+    picture?: string;
+    alt?: string;
+    scan?: string;
+    link?: string;
+    area?: { at: Place; radius: number };
+  };
   /** Its position in the player's route, from 1. */
   step?: number;
   supply_left?: number;
   reactions_missing?: number;
   by_code?: true;
   by_answer?: true;
+  photo?: { tries_left: number; rejected: boolean };
   placeless?: true;
   radius?: number;
   choices?: string[];

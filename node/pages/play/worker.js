@@ -83,13 +83,23 @@ const FINALE_FILES = ["/pages/play-finale.css", "/pages/play-finale.js", "/pages
   (file) => BASE_PATH + file,
 );
 
+/** Kept only for a hunt with photos. */
+const PHOTO_FILES = [
+  "/pages/admin-picture-format.js",
+  "/pages/picture-encode.js",
+  "/pages/play-photo-lane.js",
+  "/pages/play-photo-rules.js",
+  "/pages/play-photo.css",
+  "/pages/play-photo.js",
+].map((file) => BASE_PATH + file);
+
 /** Kept only for a guest. */
 const GUEST_FILE = `${BASE_PATH}/pages/play-guest.js`;
 
 /** Texts are kept only in the languages that a page has used. */
 const WORDS = `${BASE_PATH}/pages/words/`;
 
-/** @typedef {{ language?: string, map?: boolean, qr?: boolean, guest?: boolean, finale?: boolean }} Parts */
+/** @typedef {{ language?: string, map?: boolean, qr?: boolean, guest?: boolean, finale?: boolean, photos?: boolean }} Parts */
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -129,7 +139,7 @@ async function fetchOfRelease(file, name) {
  *
  * @param {Parts} parts to keep from now on
  */
-async function renew({ language, map, qr, guest, finale }) {
+async function renew({ language, map, qr, guest, finale, photos }) {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
@@ -139,11 +149,17 @@ async function renew({ language, map, qr, guest, finale }) {
   if (paths.includes("/pages/play-words.js")) languages.add("en").add("de");
   const withMap = map || paths.includes(MAP_FILES[0]);
   const withFinale = finale || paths.includes(FINALE_FILES[0]);
-  const tables = ["play", withMap && "map", withFinale && "result"].filter(Boolean);
+  const withPhotos = photos || paths.includes(PHOTO_FILES[0]);
+  const tables = ["play", withMap && "map", withFinale && "result", withPhotos && "photo"].filter(Boolean);
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
   const withQr = qr || paths.includes(QR_FILES[0]);
   const forGuest = guest || paths.includes(GUEST_FILE) ? [GUEST_FILE] : [];
-  const parts = [withMap ? MAP_FILES : [], withQr ? QR_FILES : [], withFinale ? FINALE_FILES : []].flat();
+  const parts = [
+    withMap ? MAP_FILES : [],
+    withQr ? QR_FILES : [],
+    withFinale ? FINALE_FILES : [],
+    withPhotos ? PHOTO_FILES : [],
+  ].flat();
   const missing = [...FILES, ...parts, ...forGuest, ...texts].filter(
     (file) => before[0] !== name || !paths.includes(file),
   );
@@ -179,7 +195,8 @@ const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
 /** @param {string} path */
 const isPart = (path) =>
-  [...FILES, ...MAP_FILES, ...QR_FILES, ...FINALE_FILES, GUEST_FILE].includes(path) || path.startsWith(WORDS);
+  [...FILES, ...MAP_FILES, ...QR_FILES, ...FINALE_FILES, ...PHOTO_FILES, GUEST_FILE].includes(path) ||
+  path.startsWith(WORDS);
 
 /*
  * The page names its language during the first renewal, and the installation waits for that one too. The worker then

@@ -1,10 +1,15 @@
 /**
- * Re-encoding of a picture that the organiser has chosen: upright, small enough, and without metadata. A photo's EXIF
- * data often contains the position of the hiding place, so the original file never leaves the browser.
+ * Re-encoding of an organiser's picture or a player's photo: upright, small enough, and without metadata. EXIF data
+ * often contains a position, so the original file never leaves the browser.
  */
 import { formatOf, isAnimated, viewBoxOf } from "./picture-format.js";
 
-/** @typedef {{ pixels: number, bytes: number }} Limits `pixels` is for the longer side. */
+/**
+ * @typedef {object} Limits
+ * @property {number} pixels of the longer side
+ * @property {number} bytes
+ * @property {boolean} [opaque] transparent parts become white, so that the result is a JPEG
+ */
 /** @typedef {{ width: number, height: number }} Size */
 /** @typedef {"heic" | "tiff" | "svg" | "unreadable" | "huge"} Failure */
 
@@ -62,6 +67,12 @@ function draw(image, size, scale) {
 }
 
 /** @param {CanvasRenderingContext2D} context */
+function flatten(context) {
+  Object.assign(context, { globalCompositeOperation: "destination-over", fillStyle: "#fff" });
+  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
+}
+
+/** @param {CanvasRenderingContext2D} context */
 function hasTransparency(context) {
   const { data } = context.getImageData(0, 0, context.canvas.width, context.canvas.height);
   for (let at = 3; at < data.length; at += 4) if (data[at] < 255) return true;
@@ -101,12 +112,13 @@ export async function withoutMetadata(picture) {
  * @param {Limits} limits
  * @param {boolean} isVector It has no resolution of its own, so it is drawn as large as the limits allow.
  */
-async function compress(image, size, { pixels, bytes }, isVector) {
+async function compress(image, size, { pixels, bytes, opaque }, isVector) {
   const fitting = pixels / Math.max(size.width, size.height, 1);
   for (let scale = isVector ? fitting : Math.min(1, fitting); ; scale *= SHRINK) {
     const context = draw(image, size, scale);
+    if (opaque) flatten(context);
     // A browser that cannot write WebP writes PNG, which has no quality to lower.
-    const type = hasTransparency(context) ? "image/webp" : "image/jpeg";
+    const type = !opaque && hasTransparency(context) ? "image/webp" : "image/jpeg";
     for (const quality of QUALITIES) {
       /** @type {Blob} */
       const picture = await new Promise((resolve, reject) =>

@@ -3,8 +3,9 @@
  *
  *     tests/browser/journey/isolate node tests/browser/journey/journey.js firefox|webkit
  *
- * CAIRN_SHOTS names a folder for screenshots, and CAIRN_ONLY selects `walk` or `rally`. Nothing in the page is stubbed:
- * the position comes through the browser's own Geolocation API, and the network is lost by cutting the browser's proxy.
+ * CAIRN_SHOTS names a folder for screenshots, and CAIRN_ONLY selects `walk`, `photo` or `rally`. Nothing in the page is
+ * stubbed: the position comes through the browser's own Geolocation API, and the network is lost by cutting the
+ * browser's proxy.
  */
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -16,6 +17,8 @@ import { NodeProxy } from "./proxy.js";
 import { rallySteps } from "./rally.js";
 import * as webkit from "./webkit.js";
 import { Cluster, waitUntil } from "../harness/nodes.js";
+import { inspectJpeg, storedPhotos } from "../harness/photo_steps.js";
+import { gpsPhoto, hasMetadata } from "../harness/photos.js";
 import { huntOf, join, said, scoreIs, sendCode } from "../harness/steps.js";
 
 /** @typedef {{ lat: number, lon: number }} Place */
@@ -208,6 +211,32 @@ async function previewInEditor({ driver, page }, node, token) {
 }
 
 /**
+ * Each browser has its own JPEG encoder, and its own way with the EXIF orientation.
+ *
+ * @param {Phone} phone
+ * @param {Cluster} cluster
+ */
+async function sendPhoto({ driver, page }, cluster) {
+  await cluster.play(huntOf("safari", { plane: "geo", treasures: [{ id: "face", photo: true, points: 7 }] }));
+  await driver.goto(`${cluster.nodes[0].url}/play/safari`);
+  await join(page, "Anna", "TENT");
+  const { buffer } = await gpsPhoto(page, { width: 2000, height: 1500, orientation: 6 });
+  await page.getByLabel("Take a photo").waitFor();
+  await page.evaluate((base64) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([Uint8Array.from(atob(base64), (one) => one.charCodeAt(0))], "IMG.jpg"));
+    const input = /** @type {HTMLInputElement} */ (document.querySelector("input[capture]"));
+    Object.assign(input, { files: transfer.files }).dispatchEvent(new Event("change"));
+  }, buffer.toString("base64"));
+  await page.getByRole("button", { name: "Send photo" }).tap();
+  await scoreIs(page, "7");
+  const [{ body, photo }] = await storedPhotos(cluster, "safari");
+  const { width, height, red } = await page.evaluate(inspectJpeg, photo.toString("base64"));
+  assert.deepEqual([hasMetadata(body), red, (width / height).toFixed(2)], [false, ["topRight"], "0.75"]);
+  assert.ok(height <= 1600 && photo.length <= 400 << 10, `${height} pixels, ${photo.length} bytes`);
+}
+
+/**
  * @param {Phone} phone
  * @param {Record<string, () => Promise<void>>} steps
  */
@@ -257,8 +286,9 @@ async function main(name) {
       "preview the hunt in the editor": () => previewInEditor(phone, cluster.nodes[0], cluster.token),
     };
     const rally = await rallySteps(phone.page, cluster, proxy);
-    const only = process.env.CAIRN_ONLY;
-    await runSteps(phone, { ...(only !== "rally" && walk), ...(only !== "walk" && rally) });
+    const photo = { "send a photo": () => sendPhoto(phone, cluster) };
+    const parts = Object.entries({ walk, photo, rally }).filter(([part]) => part === (process.env.CAIRN_ONLY ?? part));
+    await runSteps(phone, Object.assign({}, ...parts.map(([, steps]) => steps)));
     return 0;
   } catch (error) {
     for (const { path, output } of Program.all) console.log(`Output of ${path}:\n${output}`);

@@ -28,6 +28,8 @@ async function fetch(url, { body }) {
     const picture = await host.picture(file);
     return new Response(picture, { status: picture ? 200 : 404 });
   }
+  // The preview takes any ticket, so the photo never leaves the browser.
+  if (path.endsWith("/photos")) return new Response(JSON.stringify({ photo: "preview" }));
   const { status, value } = await host.respond(path, body && JSON.parse(body));
   return new Response(JSON.stringify(value), { status });
 }

@@ -180,7 +180,9 @@ export default {
   lateClosed: "Das kam nach dem Ende an. Preise und zeitlich begrenzte Stationen waren da schon entschieden.",
   keptForNewLink: "Wartende Funde werden gesendet, sobald du den neuen Link auf diesem Telefon öffnest.",
 
-  kinds: { answer: "Frage", code: "Code", place: "Ort" },
+  kinds: { answer: "Frage", code: "Code", place: "Ort", photo: "Foto" },
+  openLink: (host) => `${host} öffnen ↗`,
+  privacy: "Datenschutzhinweis",
   progress: (done, all) => `${number(done)} von ${number(all)} gefunden`,
   later: (count) => `${counted(count, "weitere Station erscheint", "weitere Stationen erscheinen")} später.`,
   toClues: (count) => `${counted(count, "Hinweis", "Hinweise")} ansehen ↓`,
@@ -260,6 +262,7 @@ export default {
   serverProblem:
     "Der Server hat ein Problem. Deine Antworten und Funde bleiben auf diesem Telefon und werden später gesendet.",
   serverBusy: "Der Server ist ausgelastet oder hat ein Problem. Versuch es gleich noch einmal.",
+  reloadForPhotos: "Für Fotos die Seite neu laden",
   reloadForResult: "Seite für das Ergebnis neu laden",
 
   scanFirst: "Scanne die Karte der Station, um die Frage zu sehen.",

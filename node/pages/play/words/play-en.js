@@ -177,7 +177,9 @@ export default {
   lateClosed: "This arrived after the end, when prizes and timed stations had already been decided.",
   keptForNewLink: "Waiting finds are sent once you open the new link on this phone.",
 
-  kinds: { answer: "Question", code: "Code", place: "Place" },
+  kinds: { answer: "Question", code: "Code", place: "Place", photo: "Photo" },
+  openLink: (/** @type {string} */ host) => `Open ${host} ↗`,
+  privacy: "Privacy notice",
   progress: (/** @type {number} */ done, /** @type {number} */ all) => `${number(done)} of ${number(all)} found`,
   later: (/** @type {number} */ count) => `${counted(count, "more station appears", "more stations appear")} later.`,
   toClues: (/** @type {number} */ count) => `See ${counted(count, "clue", "clues")} ↓`,
@@ -261,6 +263,7 @@ export default {
   readyOffline: "Ready to play offline",
   serverProblem: "The server has a problem. Your answers and finds are saved on this phone, and sent later.",
   serverBusy: "The server is busy or has a problem. Please try again shortly.",
+  reloadForPhotos: "Reload the page for photos",
   reloadForResult: "Reload the page for the result",
 
   scanFirst: "Scan the station's card to see the question.",

@@ -178,7 +178,9 @@ export default {
   lateClosed: "Ha llegado después del final, cuando los premios y las estaciones con horario ya estaban decididos.",
   keptForNewLink: "Los hallazgos pendientes se enviarán cuando abras el enlace nuevo en este teléfono.",
 
-  kinds: { answer: "Pregunta", code: "Código", place: "Lugar" },
+  kinds: { answer: "Pregunta", code: "Código", place: "Lugar", photo: "Foto" },
+  openLink: (host) => `Abrir ${host} ↗`,
+  privacy: "Aviso de privacidad",
   progress: (done, all) => `${counted(done, "encontrado", "encontrados")} de ${number(all)}`,
   later: (count) =>
     `Más adelante ${plural(count, "aparecerá", "aparecerán")} ${counted(count, "estación", "estaciones")} más.`,
@@ -259,6 +261,7 @@ export default {
   serverProblem:
     "El servidor tiene un problema. Tus respuestas y hallazgos se guardan en este teléfono y se enviarán más tarde.",
   serverBusy: "El servidor está ocupado o tiene un problema. Vuelve a intentarlo en un momento.",
+  reloadForPhotos: "Recargar la página para las fotos",
   reloadForResult: "Recargar la página para ver el resultado",
 
   scanFirst: "Escanea la tarjeta de la estación para ver la pregunta.",

@@ -184,7 +184,9 @@ export default {
   lateClosed: "Cet essai est arrivé après la fin, quand les lots et les étapes à durée limitée étaient déjà attribués.",
   keptForNewLink: "Les trouvailles en attente seront envoyées quand vous ouvrirez le nouveau lien sur ce téléphone.",
 
-  kinds: { answer: "Question", code: "Code", place: "Lieu" },
+  kinds: { answer: "Question", code: "Code", place: "Lieu", photo: "Photo" },
+  openLink: (host) => `Ouvrir ${host} ↗`,
+  privacy: "Confidentialité",
   progress: (done, all) => `${counted(done, "trouvé", "trouvés")} sur ${number(all)}`,
   later: (count) => `${counted(count, "autre étape apparaîtra", "autres étapes apparaîtront")} plus tard.`,
   toClues: (count) => `Voir ${counted(count, "indice", "indices")} ↓`,
@@ -266,6 +268,7 @@ export default {
   serverProblem:
     "Le serveur a un problème. Vos réponses et trouvailles sont enregistrées sur ce téléphone et seront envoyées plus tard.",
   serverBusy: "Le serveur est occupé ou a un problème. Réessayez dans un instant.",
+  reloadForPhotos: "Recharger la page pour les photos",
   reloadForResult: "Recharger la page pour le résultat",
 
   scanFirst: "Scannez la carte de l’étape pour voir la question.",
