@@ -7,6 +7,7 @@ cairn_library(cairn_load SYSTEM
         load_itinerary.c
         load_leaders.c
         load_pace.c
+        load_photo.c
         load_players.c
         load_print.c
         load_requests.c

@@ -245,7 +245,9 @@ static enum status take_treasures(struct load_hunt *hunt, const json_t *list)
         treasure->skip = json_is_true(json_object_get(item, "skip"));
         hunt->has_questions |= treasure->answer_count > 0 || tips > 0 || treasure->skip;
         hunt->needs_names |= needs_name(item);
-        treasure->placeless = treasure_needs_code(treasure) && json_object_get(item, "at") == NULL;
+        treasure->photo = json_is_true(json_object_get(item, "photo"));
+        treasure->placeless =
+            !treasure_found_by_place(treasure) && json_object_get(item, "at") == NULL;
         if (!treasure->placeless) {
             take_place(treasure, json_object_get(item, "at"), definition->plane);
             treasure->radius = (uint32_t)whole_member(item, "radius", RADIUS_MIN, RADIUS_MAX);
@@ -293,11 +295,11 @@ enum status load_hunt_from_definition(struct load_hunt *ret_hunt, const json_t *
     return hunt_end(ret_hunt, status);
 }
 
-/* Returns true if an open treasure has a visible position and needs no code or answer. */
+/* Returns true if an open treasure has a visible position and needs no code, answer or photo. */
 static bool is_shown(const json_t *item)
 {
     return json_object_get(item, "radius") != NULL && json_object_get(item, "by_code") == NULL &&
-           json_object_get(item, "by_answer") == NULL;
+           json_object_get(item, "by_answer") == NULL && json_object_get(item, "photo") == NULL;
 }
 
 enum status load_hunt_from_player(struct load_hunt *ret_hunt, const json_t *page)

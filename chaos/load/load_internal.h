@@ -14,6 +14,7 @@
 
 #include "chaos/load/load.h"
 #include "chaos/load/load_hunt.h"
+#include "chaos/load/load_photo.h"
 #include "chaos/load/load_players.h"
 #include "chaos/load/load_route.h"
 #include "chaos/load/load_wire.h"
@@ -35,8 +36,9 @@ struct load_request {
     const char *node;   /* target of the last attempt */
     uint64_t failed_at; /* bit i: an attempt at target i brought no result */
     bool in_use;
-    struct event *pause;       /* backoff timer before a retry */
-    struct load_request *next; /* in the ready list or the unused list */
+    char ticket[LOAD_TICKET_BYTES]; /* of its only claim */
+    struct event *pause;            /* backoff timer before a retry */
+    struct load_request *next;      /* in the ready list or the unused list */
 };
 
 struct load_lane {

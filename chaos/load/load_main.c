@@ -76,7 +76,9 @@ static const struct argp_option choices[] = {
      "How far the cluster's clock is ahead of this machine's; negative if it is behind (default 0)",
      0},
     {"roster", KEY_ROSTER, "FILE", 0,
-     "Play as the players in this JSON array of join responses, with their tokens", 0},
+     "Play as the players in this JSON array of join responses, with their tokens. Only they "
+     "upload photos, and only with the JSON format",
+     0},
     {"finish", KEY_FINISH, NULL, 0,
      "Players try to find every treasure within the run, instead of the standard mix", 0},
     {"once", KEY_ONCE, NULL, 0,

@@ -378,14 +378,20 @@ static void aim(struct load_players *players, struct load_claim *claim)
     claim->tip = 0;
     claim->skip = false;
     claim->verbatim = careful;
+    claim->ticket = NULL;
+    claim->needs_photo = claim->treasure != LOAD_NO_TREASURE &&
+                         players->hunt->definition->treasures[claim->treasure].photo &&
+                         !holds(players, claim->player, (uint16_t)claim->treasure);
     if (claim->treasure == LOAD_NO_TREASURE && !careful)
         stray(players, claim);
     if (claim->treasure == LOAD_NO_TREASURE) {
         claim->place = load_hunt_miss(players->hunt, &players->rng);
         return;
     }
-    claim->place = load_hunt_aim(players->hunt, (uint16_t)claim->treasure, &players->rng);
     const struct treasure *treasure = &players->hunt->definition->treasures[claim->treasure];
+    claim->place = treasure->photo && treasure->placeless
+                       ? load_hunt_miss(players->hunt, &players->rng)
+                       : load_hunt_aim(players->hunt, (uint16_t)claim->treasure, &players->rng);
     if (claim->answer == NULL && treasure->answer_count > 0)
         claim->answer = treasure->answers[rng_below(&players->rng, treasure->answer_count)].text;
 }

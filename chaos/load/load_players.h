@@ -46,6 +46,8 @@ struct load_claim {
     const char *answer;        /* to that treasure's question; NULL: it has none */
     uint8_t tip;               /* the one that it asks for instead; 0: none */
     bool skip;                 /* it gives the treasure up instead */
+    bool needs_photo;          /* its upload is still to be sent */
+    const char *ticket;        /* from that upload; NULL: the claim is a miss */
     bool verbatim;             /* the answer's spelling is not varied */
     uint32_t to;               /* recipient of the reaction */
     const struct emoji *emoji; /* of the hunt */

@@ -270,7 +270,39 @@ static void on_answer(void *context, const struct http_response *response)
     load_pump(load);
 }
 
+/* After a failed upload the claim is sent as a miss, and the player tries again later. */
+static void on_uploaded(void *context, const struct http_response *response)
+{
+    struct load_lane *lane = context;
+    struct load *load = lane->load;
+    struct load_request *request = lane->request;
+    lane->request = NULL;
+    request->claims[0].needs_photo = false;
+    if (load_photo_ticket(request->ticket, response))
+        request->claims[0].ticket = request->ticket;
+    else
+        load_problem_answer(load->report, lane->url->text, "/v1/hunts/{hunt}/photos", response);
+    load_lane_idle(lane);
+    load_upstreams_push(load, request, true);
+    load_pump(load);
+}
+
 /* Sending. */
+
+/* Returns false if the request has nothing to upload. Only a player of the roster can upload. */
+static bool send_upload(struct load_lane *lane, struct load_request *request)
+{
+    const struct load *load = lane->load;
+    const struct load_claim *claim = &request->claims[0];
+    const char *token = claim->needs_photo ? load_roster_token(load->roster, claim->player) : NULL;
+    if (token == NULL || load->options->format != LOAD_FORMAT_JSON)
+        return false;
+    lane->request = request;
+    load_photo_upload(lane->client, load->options->hunt,
+                      load->hunt.definition->treasures[claim->treasure].id.text, token, on_uploaded,
+                      lane);
+    return true;
+}
 
 static void send_request(struct load_lane *lane, struct load_request *request, uint64_t now)
 {
@@ -305,8 +337,10 @@ static void send_ready(struct load *load, struct load_upstream *upstream, uint64
 {
     struct load_lane *lane;
     struct load_request *request;
-    while (!load->over && (request = load_upstream_pop(load, upstream, &lane)) != NULL)
-        send_request(lane, request, now);
+    while (!load->over && (request = load_upstream_pop(load, upstream, &lane)) != NULL) {
+        if (!send_upload(lane, request))
+            send_request(lane, request, now);
+    }
 }
 
 void load_pump(struct load *load)

@@ -103,6 +103,12 @@ static void write_claim(struct json_text *text, const struct load_players *playe
             json_text_add_bool(text, "skip", true);
         else
             json_text_add_number(text, "tip", claim->tip);
+    } else if (claim->ticket != NULL) {
+        const struct treasure *treasure = &players->hunt->definition->treasures[claim->treasure];
+        json_text_add_string(text, "treasure", treasure->id.text);
+        json_text_add_string(text, "photo", claim->ticket);
+        if (!treasure->placeless)
+            write_place(text, players->hunt->definition->plane, claim->place);
     } else {
         const struct treasure *treasure = coded(players, claim);
         if (treasure != NULL)
