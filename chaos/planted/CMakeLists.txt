@@ -7,6 +7,7 @@ set_target_properties(cairnd-planted PROPERTIES
 foreach(name
         store_append rocksdb_write group_persisted group_next_committed range_state_new
         range_restore_take range_state_begin_apply requests_result requests_deliver snapshots_commit
-        group_compact engine_close_epoch engine_settle engine_correct group_transfer purge_need)
+        group_compact engine_close_epoch engine_settle engine_correct group_transfer purge_need
+        query_list_read photo_past_claiming)
     target_link_options(cairnd-planted PRIVATE "LINKER:--wrap=${name}")
 endforeach()

@@ -1,23 +1,14 @@
 #include "chaos/planted/pardon.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
+#include "chaos/planted/chance.h"
 #include "cluster/base/hash.h"
 
 /* Depends only on the seed and the stamp, so that all replicas agree. */
 static bool chosen(uint64_t hlc)
 {
-    static uint64_t one_in, seed;
-    static bool known;
-    if (!known) {
-        const char *wanted = getenv("CAIRN_PARDON");
-        char *end = NULL;
-        one_in = wanted != NULL ? strtoull(wanted, &end, 10) : 0;
-        seed = end != NULL && *end == ':' ? strtoull(end + 1, NULL, 10) : 0;
-        known = true;
-    }
-    return one_in > 0 && hash_chain(seed, &hlc, sizeof hlc) % one_in == 0;
+    return chance_hits("CAIRN_PARDON", hash_chain(0, &hlc, sizeof hlc));
 }
 
 void pardon_correct(correct_fn *correct, struct engine *engine, const struct correction *asked,

@@ -4,12 +4,15 @@
 
 #include <rocksdb/c.h>
 
+#include "chaos/planted/chance.h"
 #include "chaos/planted/forget.h"
 #include "chaos/planted/pardon.h"
 #include "chaos/planted/points.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_snapshot.h"
+#include "cluster/step/reads/query_list.h"
 #include "cluster/step/snapshots/purge.h"
+#include "cluster/values/photo.h"
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
 #include "node/turn/node_requests.h"
@@ -150,6 +153,30 @@ WRAP(enum status, group_transfer, struct group *group, const struct group_turn *
     const enum status status = __real_group_transfer(group, turn, replica);
     point_reached(AFTER_HAND_OVER);
     return status;
+}
+
+/* CAIRN_OVERLOOK=N:SEED: the collector of photos misses the rows of one range in N. */
+WRAP(void, query_list_read, struct cluster *cluster, const struct query_message *ask,
+     struct query_reply_message *response)
+{
+    const struct range_set all = response->ranges;
+    struct range_set left = all;
+    if (ask->kind == ASK_PHOTOS && ask->every_hunt) {
+        response->ranges = (struct range_set){0};
+        for (uint32_t range = 0; range_set_take(&left, &range);) {
+            if (!chance_hits("CAIRN_OVERLOOK", range))
+                range_set_add(&response->ranges, range);
+        }
+    }
+    __real_query_list_read(cluster, ask, response);
+    response->ranges = all;
+}
+
+/* CAIRN_HURRY=N:SEED: it does not wait for the claim of one upload in N. The engine's own call is
+ * within photo.c, so it is not wrapped. */
+WRAP(bool, photo_past_claiming, const struct photo_id *id, uint64_t hlc)
+{
+    return chance_hits("CAIRN_HURRY", photo_hash(id)[0]) || __real_photo_past_claiming(id, hlc);
 }
 
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */

@@ -14,7 +14,7 @@ from scenario import SETTINGS
 
 CHANGEABLE = {"players": "simulated players", "rate": "actions per second", "seconds": "duration of play",
               "aged": "whether the cluster first gets a history", "threads": "HTTP worker threads of each node"}
-BUGS = ("forget", "pardon")  # that the judge must find
+BUGS = ("forget", "pardon", "overlook", "hurry")  # that the judge must find
 OUT = "chaos-runs, or build/chaos for the rig of a checkout"
 ENDS = ("Exit code: 0 if every check passed, 1 if one failed or the run was inconclusive, 2 on a usage error, "
         "3 if the run could not be carried out, 77 if it was inconclusive because this machine was "
@@ -46,6 +46,11 @@ def add_run(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--forget", type=int, metavar="N",
                         help="plant a bug that the judge must find: one leader change in N loses "
                              "acknowledged claims (needs a checkout)")
+    parser.add_argument("--overlook", type=int, metavar="N",
+                        help="plant a bug that the judge must find: the collector of photos skips one range in N")
+    parser.add_argument("--hurry", type=int, metavar="N",
+                        help="plant a bug that the judge must find: the collector of photos does not wait for the "
+                             "claim of one upload in N")
 
 
 def add_common(parser: argparse.ArgumentParser) -> None:

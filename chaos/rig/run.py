@@ -17,7 +17,9 @@ from faults.distances import Distances
 from faults.injector import Injector
 from faults.scarcity import remove_leftovers
 from host import Failure
+from judge.photos import PHOTOS_LEVEL
 from live.view import LiveView
+from play import safari
 from play.ageing import FULL_LEVEL, Ageing, Facts, differences, level_of
 from play.game import NOISE, Game, Rules
 from play.hunt import make_plain
@@ -29,6 +31,7 @@ from stage.disk import thaw_leftovers
 from stage.node import Node
 from stage.programs import EARLIER_NAME, Programs
 from stage.server import Server
+from stage.store import Store
 
 HUNT = "chaos"
 CAIRN = "Cairn"
@@ -115,17 +118,31 @@ class Run:
             cluster.wait_even()
         ageing.later_hunts()
 
-    def _break(self, cluster: Cluster, game: Game, steps: list[Step]) -> dict[str, Any]:
+    def _break(self, cluster: Cluster, game: Game, steps: list[Step],
+               photos: safari.Safari | None = None) -> dict[str, Any]:
         """While they play. Returns what the judge needs to know of it."""
         injector = Injector(cluster, steps, game.rules.settings["seconds"], self.say)
         self.options.live.hunt = game.rules.hunt
         game.play(injector.run, injector.mend)
+        ended_us = now_us()
+        if photos and not game.stuck:
+            self.say("reading the photos back" + photos.waits * ", and waiting some minutes for deletions")
+            game.attempt(partial(photos.finish, game.healed_us))
         injector.look_for_fallen()
         lost = [] if game.stuck else [
             sentence for node in cluster.members_now for sentence in differences(node, self.facts)]
         return {"faults": [fault.told() for fault in injector.faults], "fallen": injector.fallen, "aged_lost": lost,
                 "dropped": injector.dropped, "omitted": self.scenario.omitted(steps),
-                "required": self.scenario.required(self.options.seed)}
+                "required": self.scenario.required(self.options.seed), "ended_us": ended_us,
+                **({"safari": photos.recorded()} if photos else {})}
+
+    def _prepare_photos(self, cluster: Cluster, store: Store) -> safari.Safari:
+        """Publishes their hunt."""
+        if (level := level_of(cluster.members_now[0])) < PHOTOS_LEVEL:
+            raise Failure(f"'photos 1' needs level {PHOTOS_LEVEL}, but the cluster is at level {level}")
+        published = self._game(list(cluster.nodes), HUNT, self.scenario.settings).publish(safari.HUNT)
+        return safari.Safari(lambda: [node for node in cluster.nodes if node.runs], store, published,
+                             self.options.seed, bool(self.scenario.settings["deletions"]))
 
     def _end(self, cluster: Cluster, game: Game, broken: dict[str, Any], system: str) -> None:
         """Stops the cluster and records the run."""
@@ -171,6 +188,8 @@ class Run:
         players = max(settings["players"], prelude.settings["players"] if prelude else 0)
         limits = greedy.limits(players) if greedy.Greedy in kinds else {}
         limits["http.threads"] = settings["threads"]
+        weed = self.options.programs.weed if any(kind.needs_store for kind in kinds) else None
+        store = Store(folder / "store", weed) if settings["photos"] or self.options.hunt_file else None
         remove_leftovers()
         thaw_leftovers()
         self._begin(f"{settings['nodes']} nodes")
@@ -178,7 +197,7 @@ class Run:
                      {key: settings[key] for key in ("ranges", "epoch_ms")},
                      own_disks=any(kind.needs_disk for kind in kinds),
                      upgrades=any(kind.needs_earlier for kind in kinds),
-                     joiners=settings["joiners"], limits=limits, zoned=bool(settings["zones"]),
+                     joiners=settings["joiners"], limits=limits, zoned=bool(settings["zones"]), store=store,
                      archives=folder / "archive" if self.options.archive else None) as cluster, ExitStack() as undo:
             undo.enter_context(self.options.live.serving(cluster, folder))
             self._parse_hunt_file(cluster.nodes[0], prelude)
@@ -192,8 +211,12 @@ class Run:
                 self.layout = {"layout": {"preferred": cluster.preferred, "skipped": distances.skipped}}
             if prelude is not None:
                 self._play_prelude(cluster, prelude, first_steps)
+            photos = self._prepare_photos(cluster, store) if store and settings["photos"] else None
             game = self._prepare(cluster, settings)
-            broken = {**self._break(cluster, game, steps), "ended_us": now_us()}  # without the wait
+            if photos:
+                undo.callback(photos.close)
+                photos.start()
+            broken = self._break(cluster, game, steps, photos)
             self.options.live.wait("stop the nodes and see the verdict")
             self._end(cluster, game, broken, CAIRN)
         for node in cluster.nodes:

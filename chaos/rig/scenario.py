@@ -15,6 +15,7 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `threads 3`: each node has so many HTTP worker threads.
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
 `contests 1`: so are short hunts whose supplies and closing times change (play/contest.py).
+`photos 1`: a photo hunt is played meanwhile (play/safari.py). `deletions 1`: the run then waits for its deletions.
 `release 3` is accepted, and has no effect: upgrades begin with release 0.4.0.
 `after NAME`: the scenario NAME of the same folder is played first, as a prelude on the same cluster.
 
@@ -34,7 +35,8 @@ from stage.zones import ZONES
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (1, 10000), "rate": (10, 5000),
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
             "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1),
-            "editor": (0, 1), "questions": (0, 1), "contests": (0, 1), "release": (1, 4)}
+            "editor": (0, 1), "questions": (0, 1), "contests": (0, 1), "photos": (0, 1), "deletions": (0, 1),
+            "release": (1, 4)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 REQUIRED = "required"
@@ -79,7 +81,7 @@ class Scenario:
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
         "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0,
-        "editor": 0, "questions": 0, "contests": 0})
+        "editor": 0, "questions": 0, "contests": 0, "photos": 0, "deletions": 0})
     lines: list[Line] = field(default_factory=list)
     after: str = ""
     prelude: "Scenario | None" = None
@@ -192,6 +194,10 @@ def read(path: Path, kinds: list[str], is_prelude: bool = False) -> Scenario:
     for one in scenario.lines:
         if one.whom[1:].isdigit() and int(one.whom[1:]) > nodes:
             raise Failure(f"{path}:{one.number}: there is no node {one.whom}")
+        if any(kind.endswith("-store") for kind in one.kinds) and not scenario.settings["photos"]:
+            raise Failure(f"{path}:{one.number}: {one.kind} needs the setting 'photos 1'")
+        if "region-down" in one.kinds and scenario.settings["photos"]:
+            raise Failure(f"{path}:{one.number}: region-down cannot be combined with 'photos 1'")
         if one.whom.startswith("zone-") and not scenario.settings["zones"]:
             raise Failure(f"{path}:{one.number}: the target {one.whom} needs the setting 'zones 1'")
     if scenario.after and is_prelude:

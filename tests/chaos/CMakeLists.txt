@@ -1,5 +1,5 @@
 foreach(name IN ITEMS availability checks containment fairness injector judge judge_everything judge_hand judge_routes
-        organiser promises report rules scenario script shortage versions volumes zones)
+        organiser photos promises report rules scenario script shortage versions volumes zones)
     cairn_python_test(unit_chaos_${name} unit 120 chaos/test_${name}.py)
 endforeach()
 cairn_python_test(unit_chaos_output unit 120 chaos/test_output.py)
@@ -9,6 +9,7 @@ cairn_python_test(chaos_installed chaos 240 chaos/test_installed.py "${CMAKE_COM
 cairn_python_test(chaos_broken_link chaos 240 chaos/test_broken_link.py NEEDS cairnd cairnctl)
 cairn_python_test(chaos_leftovers chaos 60 chaos/test_disk.py)
 cairn_python_test(chaos_planted chaos 60 chaos/test_planted.py $<TARGET_FILE:cairnd-planted> NEEDS cairnd-planted)
+cairn_python_test(chaos_collector_bugs_long chaos 1800 chaos/test_collector_bugs.py NEEDS programs cairnd-planted)
 cairn_python_test(chaos_short chaos 240 chaos/test_short.py "${PROJECT_SOURCE_DIR}/chaos/scenarios/short"
     --seed 1 --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/chaos" NEEDS programs)
 cairn_python_test(unit_chaos_gateway unit 120 chaos/test_gateway.py)

@@ -29,6 +29,8 @@ treasures:
   - { id: elm, one_of: trees, code: WT4C-93HN-KX, at: { lat: 45.7578, lon: 4.8320 }, radius: 60, points: 10 }
   - { id: cup, code: K7QX M2PL RA, points: 200, supply: 3, voucher: true }
   - { id: stage, at: { lat: 45.7676, lon: 4.8336 }, radius: 50, points: 30, unlock: { reactions: 1 } }
+  - { id: view, photo: true, at: { lat: 45.7626, lon: 4.8225 }, radius: 40, points: 25 }
+  - { id: group, photo: true, requires: [view], points: 5 }
   - { id: lunch, at: { lat: 45.7640, lon: 4.8357 }, radius: 30, points: 15,
       window: { from: 2031-06-01T12:00:00+02:00, to: 2031-06-01T15:30:00+02:00 } }
   - { id: supper, at: { lat: 45.7600, lon: 4.8400 }, radius: 30, points: 15,

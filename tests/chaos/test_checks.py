@@ -1,6 +1,7 @@
 """A check passes only if the run exercised it, and the headline claims no more than the checks show."""
 
 import unittest
+from dataclasses import replace
 
 import scenario
 from faults import KINDS, MIX
@@ -13,6 +14,7 @@ from judge.findings import EXAMPLES, OPERATIONS, Findings
 from judge.headline import headline
 from judge.operations import event
 from judge.verdict import LATE_MS, judge, with_prelude
+from photo_record import good_record, with_photos
 from recordings import SECOND, SKIPPED, at, of_target, recording, with_fault, with_lost_claim, with_skipped
 from test_promises import ENDED_NOW, board, claim, evidence as hand_made, publish
 
@@ -150,6 +152,12 @@ CASES = {
     "contained": (lambda: with_outage(0), "during 1 lasting outage", recording, lambda: with_outage(1)),
     "progress": (with_throttle, "actions on throttled volumes", recording, lambda: with_throttle(effect=""),
                  lambda: with_throttle(until_s=3), lambda: with_fault(with_throttle(), "pause")),
+    "photos": (with_photos, "1 photo read back after 1 kill", recording,
+               lambda: with_photos(replace(good_record(), gallery=None))),
+    "deleted": (with_photos, "1 removed photo and 1 unclaimed upload", recording,
+                lambda: with_photos(replace(good_record(), listed_us=0))),
+    "store": (lambda: with_photos(fault="slow-store"), "1 refused upload and", with_photos,
+              lambda: with_fault(with_photos(fault="stopped-store"), "pause")),
     "zone": (with_zones, "16 ranges, with 1 kill in the preferred zone", lambda: recording(zones=1),
              lambda: with_zones(SKIPPED)),
     "alive": (recording, "3 nodes", lambda: of_target(observes=True), lambda: recording(faults=[], exits={})),
@@ -268,7 +276,7 @@ class Statuses(unittest.TestCase):
 class Headlines(unittest.TestCase):
     def test_it_counts_the_checks_that_were_not_exercised(self):
         self.assertEqual((PLAIN["sentence"], PLAIN["incomplete"]), (
-            "12 checks passed and 10 were not exercised: 930 actions, 1 fault, nothing lost or duplicated.", False))
+            "12 checks passed and 13 were not exercised: 930 actions, 1 fault, nothing lost or duplicated.", False))
 
     def test_it_promises_no_durability_without_a_failure(self):
         self.assertRegex(judge(of_target())["sentence"], r"not exercised: 930 actions, no failure\.$")
@@ -277,7 +285,7 @@ class Headlines(unittest.TestCase):
         verdict = {**PLAIN, "promises": [row(one, "passed", "") for one in CHECKS]}
         self.assertRegex(headline(verdict), "^All checks passed")
         verdict["skipped"] = [{"kind": "loss", "reason": SKIPPED, "drawn": True}]
-        self.assertRegex(headline(verdict), r"^22 checks passed: .* Skipped: 1 random fault\.$")
+        self.assertRegex(headline(verdict), r"^25 checks passed: .* Skipped: 1 random fault\.$")
 
     def test_a_named_fault_that_was_skipped_makes_the_run_incomplete(self):
         dropped = [{"kind": "partition", "skipped": "no node can take it now", "drawn": False}]

@@ -98,7 +98,7 @@ class Command(unittest.TestCase):
         recorded = subprocess.run([*COMMAND, self.folder, "--json"], capture_output=True, text=True, check=True)
         with patch.object(subprocess, "run", return_value=recorded):
             row = several.run_one(several.Job(Path("short"), 1), []).row(8)
-        self.assertRegex(row, r"^short-1 +incomplete .* 10 were not exercised")
+        self.assertRegex(row, r"^short-1 +incomplete .* 13 were not exercised")
 
     def test_observed_failures_are_drawn_and_labelled_as_observed(self):
         evidence = of_target(observes=True)

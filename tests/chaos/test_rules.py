@@ -43,6 +43,19 @@ class Speed(unittest.TestCase):
         self.assertEqual(outcomes(STRICT, 20, "XX", 0), ["nothing", "nothing", "found"])
 
 
+class Photos(unittest.TestCase):
+    def test_a_photo_neither_meets_the_speed_limit_nor_moves_the_player(self) -> None:
+        hunt = replace(STRICT, treasures=(*STRICT.treasures, Treasure("view", 900, 0, 5, 10, photos=3)))
+        player, told = Player("anna", 0, 0), []
+        photo = {"x": 900, "treasure": "view", "photo": f"{0:013}-{0:064}"}
+        for seq, more in enumerate(({"x": 0}, photo, {"x": 9}), 1):
+            action = {"seq": seq, "time_ms": 0, "y": 0, **more}
+            [ruling] = judge(hunt, player, action, seq * 1000000, View(0, lambda _: 0, 0))
+            write_down(hunt, player, action, seq * 1000000 << 12, 0, ruling)
+            told.append(ruling.outcome)
+        self.assertEqual(told, ["found", "found", "nothing"])
+
+
 class Geo(unittest.TestCase):
     """A degree of latitude is 111 195 m on the sphere."""
 

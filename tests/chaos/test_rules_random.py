@@ -11,7 +11,7 @@ from typing import Any
 
 from harness.cases import ARGUMENTS, main
 from judge.questions import QUESTION_PATHS
-from judge.rules import PATHS, Hunt, Player, View, grant, judge, write_down
+from judge.rules import PATHS, PHOTO_PATHS, UPLOAD, Hunt, Player, View, grant, judge, write_down
 
 PROGRAM, FIRST, SEEDS = [*ARGUMENTS, *["1", "140"][len(ARGUMENTS) - 1:]]
 UNSETTLED = View(-1, lambda _: 0, 0)
@@ -57,10 +57,10 @@ class RandomHunts(unittest.TestCase):
                 self.assertEqual((ruling.outcome, ruling.why, ruling.how, treasure, ruling.points, player.score(-1)),
                                  tuple(line[key] for key in ("outcome", "why", "how", "treasure", "points", "score")),
                                  f"seed={seed}: {line}")
-                paths.update(ruling.paths)
+                paths.update((*ruling.paths, ruling.why))
         for path in (*PATHS, *QUESTION_PATHS, "group_held", "joined_late", "repeated", "tip_again", "lobby",
                      "granted", "grant_held", "grant_given_up", "grant_refused", "geo", "player_timing",
-                     "same_form", "no_number"):
+                     "same_form", "no_number", *PHOTO_PATHS, UPLOAD):
             self.assertGreaterEqual(paths[path], 5, path)
         self.assertLess(paths["borderline"], paths["geo"] / 50)
 

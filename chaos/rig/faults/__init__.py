@@ -19,6 +19,7 @@ from faults.regions import RegionDown
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
 from faults.sizes import Drain, Join, Replace
+from faults.store import SlowStore, StoppedStore
 from faults.volumes import ThrottledVolume
 
 KINDS: dict[str, type[Fault]] = {
@@ -96,7 +97,10 @@ KINDS: dict[str, type[Fault]] = {
     "drain": Drain,
     "join": Join,
     "replace": Replace,
+    # the photo store
+    "slow-store": SlowStore,
+    "stopped-store": StoppedStore,
 }
 
 # What `random` may be: any accident that the cluster survives without an operator.
-MIX = sorted(name for name, kind in KINDS.items() if not kind.planned and not kind.recovers)
+MIX = sorted(name for name, kind in KINDS.items() if not (kind.planned or kind.recovers or kind.needs_store))

@@ -52,6 +52,7 @@ class Fault:
     needs: tuple[Need, ...] = ()  # checked before the run, as are the next two
     needs_disk = False  # each node has a disk of its own from the beginning
     needs_earlier = False  # all nodes begin with an earlier release
+    needs_store = False  # the nodes keep photos in an S3 server of the rig's
     planned = False  # an operator's step, which waits until it can begin
     resizes = False  # nodes come or go on purpose
     exclusive = True  # no other fault may hit its nodes

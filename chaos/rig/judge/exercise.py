@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import cached_property
 
-from judge import containment, progress, zones
+from judge import containment, photos, progress, zones
 from judge.evidence import Action, Evidence, Json
 from judge.operations import RETRIES
 from judge.promises import Coverage
@@ -13,7 +13,7 @@ from judge.replay import Replay
 CLOCKS = ("clock", "clock-jump", "drift")
 # These leave every node's process, disk and peers alone, so they put no acknowledged claim at risk.
 HARMLESS = ("flood", "garbage", "greedy", "greedy-organiser", "half-open", "noisy-neighbour", "peer-garbage",
-            "raise-level", "slow-clients", "unreachable")
+            "raise-level", "slow-clients", "unreachable", photos.STOPPED, photos.SLOW)
 # The kinds of fault whose names are countable nouns.
 NOUNS = ("kill", "stop", "pause", "partition", "half-partition", "power-cut", "clock-jump", "upgrade", "downgrade")
 KINDS_NAMED = 3
@@ -82,8 +82,8 @@ class Exercise:
     """One method for each check. It returns what exercised the check, or "" if nothing did."""
 
     def __init__(self, evidence: Evidence, actions: Iterable[Action], replay: Replay, outages: list[Json],
-                 coverage: Coverage) -> None:
-        self.coverage = coverage
+                 coverage: Coverage, safari: photos.Coverage) -> None:
+        self.coverage, self.safari = coverage, safari
         self.evidence, self.run, self.replay, self.outages = evidence, evidence.run, replay, outages
         self.answered = [action for action in actions if action.answers]
         self.accepted = [action for action in self.answered if action.is_accepted]
@@ -224,6 +224,16 @@ class Exercise:
     def progress(self) -> str:
         actions = sum(progress.watched(self.evidence, fault) for fault in self.faults if fault["kind"] == progress.KIND)
         return f"{counted(actions, 'action')} on throttled volumes" if actions else ""
+
+    def photos(self) -> str:
+        after = f" after {failures_text(self.faults)}" if self.faults else ""
+        return f"{counted(self.safari.read_back, 'photo')} read back{after}" if self.safari.read_back else ""
+
+    def deleted(self) -> str:
+        return listed(some(self.safari.removed, "removed photo"), some(self.safari.orphans, "unclaimed upload"))
+
+    def store(self) -> str:
+        return listed(some(self.safari.refused, "refused upload"), some(self.safari.watched, "prompt action"))
 
     def zone(self) -> str:
         if "layout" not in self.run or zones.proves_little(self.run):

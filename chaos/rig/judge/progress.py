@@ -10,16 +10,20 @@ KIND = "throttled-volume"
 WAIT_US = 5000000  # including retries
 
 
-def deadlines(evidence: Evidence, throttle: Json) -> Iterator[tuple[Json, int]]:
-    """The actions that were in flight under the throttle, each with the time by which it must be answered. An action
-    has none if the throttle ends before then, or if another fault can explain a delay."""
-    others = [fault for fault in evidence.run["faults"] if fault["kind"] != KIND and not fault["skipped"]]
+def is_disturbed(evidence: Evidence, fault: Json, from_us: int, until_us: int) -> bool:
+    """Whether a fault of another kind can explain a failure or a delay in that time."""
+    return any(other["begun_us"] <= until_us and from_us <= undone_us(other) + RECOVERY_US
+               for other in evidence.run["faults"] if other["kind"] != fault["kind"] and not other["skipped"])
+
+
+def deadlines(evidence: Evidence, fault: Json, wait_us: int = WAIT_US) -> Iterator[tuple[Json, int]]:
+    """The actions that were in flight during the fault, each with the time by which it must be answered. An action
+    has none if the fault ends before then, or if another one can explain a delay."""
     for line in evidence.history:
-        from_us = max(line["invoked_us"], throttle["begun_us"])
-        due_us = from_us + WAIT_US
+        from_us = max(line["invoked_us"], fault["begun_us"])
+        due_us = from_us + wait_us
         if (line.get("phase", "play") == "play" and from_us <= line.get("returned_us", from_us)
-                and due_us < throttle["ended_us"] and not any(
-                    other["begun_us"] <= due_us and from_us <= undone_us(other) + RECOVERY_US for other in others)):
+                and due_us < fault["ended_us"] and not is_disturbed(evidence, fault, from_us, due_us)):
             yield line, due_us
 
 

@@ -4,7 +4,9 @@ said. All numbers are whole, so everything here is exact, except for distances o
 In Python, and with nothing in common with the engine, its codecs or its simulator: what both would
 get wrong together nobody would notice. Pure: the caller knows what has been settled."""
 
+import base64
 import datetime
+import re
 from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Callable
@@ -17,6 +19,7 @@ from judge.typed import answer_code
 PATTERNS = 4  # unfinished click patterns of a player
 OPEN, LATE, ENDED = range(3)  # how rule 2 rates an action, from the least strict
 ACCEPTED = frozenset(("found", "pending", "won", "lost"))
+PHOTO_ID = re.compile(r"\d{13}-[0-9a-f]{64}")
 PHOTO_TRIES = 3
 PHOTO_CLAIM_MS, PHOTO_EARLY_MS = 180000, 10000  # a claim's stamp may be this long after and before the upload
 UPLOAD = "upload"  # the `why` of a claim outside that time
@@ -34,9 +37,15 @@ def time_us(text: str) -> int:
     return since // datetime.timedelta(microseconds=1)
 
 
+def photo_id(ticket: str) -> str:
+    """A ticket begins with the time of the upload and the SHA-256 of its body."""
+    content = base64.urlsafe_b64decode(ticket)
+    return f"{int.from_bytes(content[:8]):013}-{content[8:40].hex()}"
+
+
 def stored_ms(photo: str) -> int:
-    """Of a photo's id, or of its ticket, which begins with the id."""
-    return int(photo.partition("-")[0])
+    """Of a photo's id or ticket."""
+    return int((photo if PHOTO_ID.fullmatch(photo) else photo_id(photo)).partition("-")[0])
 
 
 def is_upload_expired(action: dict[str, Any], t_us: int) -> bool:

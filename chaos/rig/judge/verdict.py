@@ -3,8 +3,8 @@
 from collections import Counter
 from typing import Any
 
-from judge import (answers, availability, containment, erasures, fairness, frozen, hand as by_hand, progress, promises,
-                   rallies, views, zones)
+from judge import (answers, availability, containment, erasures, fairness, frozen, hand as by_hand, photos, progress,
+                   promises, rallies, views, zones)
 from judge.checks import CHECKS, assess, merged
 from judge.evidence import Action, Evidence, Json, gather
 from judge.exercise import Exercise, incidents
@@ -168,6 +168,8 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     unexercised = progress.check(evidence, timed)
     outages = availability.check(evidence, ranges, findings, timed)
     unexercised += containment.check(evidence, findings, timed)
+    safari = photos.check(evidence, findings, timed)
+    unexercised += safari.gaps
     # A target has clocks of its own, and faults of which the rig knows too little to set a deadline.
     is_local = not evidence.run.get("target")
     if is_local:
@@ -198,7 +200,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     for operation in (one for finding in findings.examples for one in finding["operations"]):
         operation["node"] = evidence.name_of(operation["node"])
     forgotten = [action for action in actions.values() if was_forgotten(action)]
-    exercise = Exercise(evidence, actions.values(), replay, outages, coverage)
+    exercise = Exercise(evidence, actions.values(), replay, outages, coverage, safari)
     unknown = undecided(evidence, replay, overdue)
     word = "broken" if findings.total else "proves little" if little else "held"
     return concluded({

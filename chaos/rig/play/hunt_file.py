@@ -2,6 +2,7 @@
 
 import argparse
 import re
+import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -17,6 +18,7 @@ Json = dict[str, Any]
 
 BYTES_MAX = 1 << 20
 PARSE_S = 30.0
+MARKERS_S = 30.0  # nodes that have just started need time to see that they share a photo store
 CONFLICTS = {
     "routes": "adds a route to the rig's built-in hunt",
     "questions": "adds questions to the rig's built-in hunt",
@@ -73,11 +75,14 @@ class HuntFile:
 
     def _dry_run(self, server: Server, hunt: str) -> Answer:
         media_type = "application/json" if self.path.suffix.lower() == ".json" else "application/yaml"
+        shared_by = time.monotonic() + MARKERS_S
 
         def attempt() -> Answer | None:
             answer = server.request("PUT", f"/v1/hunts/{hunt}?dry_run=true&understood=true", self.content,
                                     wait_s=PARSE_S, more={"Content-Type": media_type})
-            return answer if answer is not None and answer.status not in RETRIED else None
+            if answer is None or answer.status in RETRIED:
+                return None
+            return None if answer.value.get("code") == "photo_store" and time.monotonic() < shared_by else answer
 
         answer = wait_until(f"{server.name} to read the hunt file", attempt, pause_s=0.2)
         assert answer is not None

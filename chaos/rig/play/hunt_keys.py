@@ -18,10 +18,10 @@ JUDGED = frozenset("""
 
 # These affect no result.
 DISPLAYED = frozenset("""
-    title language look look.colour look.logo look.welcome look.farewell look.teams map map.picture map.bounds map.tiles
-    solutions retired retired.id retired.title""".split()) | frozenset(
+    title language look look.colour look.logo look.welcome look.farewell look.teams look.privacy
+    map map.picture map.bounds map.tiles solutions retired retired.id retired.title""".split()) | frozenset(
     f"treasures.{key}" for key in """
-    title question picture alt scan area area.at area.radius hint tips.text after shown""".split())
+    title question picture alt scan area area.at area.radius hint link tips.text after shown""".split())
 
 # With what the rig does instead.
 UNJUDGED = {

@@ -18,6 +18,7 @@ from stage.disk import Disk
 from stage.network import Network
 from stage.node import Node
 from stage.programs import Programs
+from stage.store import Store
 
 PLAYERS_MAX = 20000
 BACKUP_S = 120
@@ -33,12 +34,12 @@ class Cluster:
     def __init__(self, folder: Path, programs: Programs, nodes: int, settings: dict[str, int],
                  own_disks: bool = False, upgrades: bool = False, joiners: int = 0,
                  archives: Path | None = None, limits: dict[str, int] | None = None,
-                 zoned: bool = False) -> None:
+                 zoned: bool = False, store: Store | None = None) -> None:
         """upgrades: the founders begin with the earlier release, if it is there. joiners: so many more
         are there, and come in later. archives: a directory that is made for theirs. limits: settings of
-        every node. zoned: the nodes are laid out as in stage/zones.py."""
+        every node. zoned: the nodes are laid out as in stage/zones.py. store: is opened and closed here."""
         self.network = Network(nodes + joiners)
-        self.programs = programs
+        self.programs, self.store = programs, store
         first = (programs.earlier if upgrades else None) or programs.node
         self.settings = settings
         self.troubled: set[str] = set()  # nodes that have a fault now
@@ -103,6 +104,10 @@ class Cluster:
 
     def __enter__(self) -> "Cluster":
         try:
+            if self.store:
+                settings = self.store.open(self.network.store)
+                for node in self.nodes:
+                    node.store_settings = settings
             self._found()
         except BaseException:
             self._end()
@@ -119,6 +124,8 @@ class Cluster:
                 node.kill()
             if node.disk is not None:
                 node.disk.close()
+        if self.store:
+            self.store.close()
 
     def _found(self) -> None:
         founders = self.members_now

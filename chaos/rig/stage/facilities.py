@@ -54,9 +54,14 @@ def _earlier(programs: Programs) -> str:
                                         "let ./dev chaos build it in a checkout")
 
 
+def _seaweedfs(programs: Programs) -> str:
+    return "" if programs.weed else "needs SeaweedFS; put its program `weed` on the PATH"
+
+
 NAMESPACES = Facility("root", _namespaces, tools.FOR_NAMESPACES)
 DISKS = Facility("root", _disks, (*tools.FOR_NAMESPACES, *tools.FOR_DISKS))
 CGROUPS = Facility("root", _cgroups)
 TRACING = Facility("root", _tracing, (tools.STRACE,))
 PLANTED = Facility("checkout", _planted)
 EARLIER = Facility("checkout", _earlier)
+SEAWEEDFS = Facility("SeaweedFS", _seaweedfs)

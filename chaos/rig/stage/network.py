@@ -21,6 +21,7 @@ BEGIN = ("unshare", "--net", "--mount", "--propagation", "private", "--pid", "--
 SUBNET = "10.78.0"
 CLIENTS = f"{SUBNET}.254"  # the rig and the players
 GREEDY, HONEST, WATCHER = 253, 252, 251  # the last bytes of three more clients' addresses
+STORE = 250  # and of the photo store's
 NAMES = Path("/run/netns")
 
 
@@ -79,6 +80,7 @@ class Network:
             self.places = [Place(f"{part}.{number}", ()) for number in range(1, nodes + 1)]
         self.greedy, self.honest = f"{part}.{GREEDY}", f"{part}.{HONEST}"
         self.watcher = f"{part}.{WATCHER}"  # for --watch: neither the players' limits nor their faults apply to it
+        self.store = f"{part}.{STORE}"
 
     @staticmethod
     def _lay_cables(nodes: int) -> list[Place]:
@@ -87,7 +89,7 @@ class Network:
         run("ip", "link", "set", "lo", "up")
         run("ip", "link", "add", "bridge", "type", "bridge")
         # The first is the default source.
-        for address in (CLIENTS, *(f"{SUBNET}.{last}" for last in (GREEDY, HONEST, WATCHER))):
+        for address in (CLIENTS, *(f"{SUBNET}.{last}" for last in (GREEDY, HONEST, WATCHER, STORE))):
             run("ip", "addr", "add", f"{address}/24", "dev", "bridge")
         run("ip", "link", "set", "bridge", "up")
         places = []
