@@ -22,3 +22,11 @@ cairn_python_test(unit_chaos_target unit 120 chaos/test_target_logic.py)
 cairn_python_test(chaos_target chaos 300 chaos/test_target.py NEEDS cairnd cairnctl cairn-load)
 cairn_python_test(sim_chaos_rules sim 120 chaos/test_rules_random.py $<TARGET_FILE:sim_transcript> NEEDS sim_transcript)
 cairn_python_test(sim_chaos_matcher sim 120 chaos/test_matcher.py $<TARGET_FILE:sim_verdicts> NEEDS sim_verdicts)
+
+# With this planted bug, the collector's own test must find that a photo was deleted.
+cairn_test_program(planted_stale_page ../../chaos/planted/stale_page.c cairn_scratch cairn_test)
+target_sources(planted_stale_page PRIVATE $<TARGET_OBJECTS:unit_collector_pass>)
+target_link_options(planted_stale_page PRIVATE "LINKER:--wrap=collector_pass_add")
+cairn_test(chaos_stale_page chaos 40 COMMAND planted_stale_page NEEDS planted_stale_page)
+set_property(TEST chaos_stale_page APPEND PROPERTY ENVIRONMENT CAIRN_ONLY=a_stale_page)
+set_property(TEST chaos_stale_page PROPERTY PASS_REGULAR_EXPRESSION "exists\\(START_MS, \"\"\\).*FAILED")
