@@ -154,15 +154,6 @@ static int by_name(const struct dirent **a, const struct dirent **b)
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-/* As in keys, a slash follows each name. */
-static int by_folder(const struct dirent **a, const struct dirent **b)
-{
-    char first[sizeof(*a)->d_name + 1], second[sizeof first];
-    (void)snprintf(first, sizeof first, "%s/", (*a)->d_name);
-    (void)snprintf(second, sizeof second, "%s/", (*b)->d_name);
-    return strcmp(first, second);
-}
-
 static void free_entries(struct dirent **entries, int count)
 {
     for (int i = 0; i < count; i++)
@@ -198,7 +189,7 @@ static enum status list(struct photo_store *store, struct photo_listing *listing
 {
     const struct directory_store *self = self_of(store);
     struct dirent **entries = NULL;
-    const int count = scandir(self->folder, &entries, NULL, by_folder);
+    const int count = scandir(self->folder, &entries, NULL, by_name);
     enum status status = count < 0 ? fail(self, error) : STATUS_OK;
     for (int i = 0; i < count && status == STATUS_OK && !listing->ended; i++) {
         if (!list_folder(self, entries[i]->d_name, listing))

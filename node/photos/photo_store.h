@@ -5,7 +5,7 @@
  * FOLDER/NAME, of letters, digits and `. _ -`, and neither part begins with a dot:
  *
  *    INSTANCE/ID.jpg               a photo; ids of clusters, instances and nodes have 16 hex digits
- *    INSTANCE/ID.jpg.RANDOM.tmp    a photo that is being written to a directory, or a crash's rest
+ *    INSTANCE/ID.jpg.RANDOM.tmp    in a directory, a photo whose write has not finished
  *    nodes/NODE-BOOT               a marker (markers.h)
  *
  * The operations block, and are thread-safe. Each may fail with STATUS_IO: the store is down, slow,
@@ -75,8 +75,9 @@ MUST_USE enum status photo_store_delete(struct photo_store *store, const char *k
 /* Returns false to end the listing. It may call the other operations. */
 typedef bool photo_key_fn(void *context, const char *key);
 
-/* Calls `fn` for each key that begins with `prefix` and sorts after `after`, in strcmp() order.
- * Either may be "". Names that are no keys are skipped. A failure may follow some calls. */
+/* Calls `fn` for each key that begins with `prefix` and sorts after `after`. Either may be "".
+ * The order is that of strcmp(), as long as no folder's name begins with another's. Names that are
+ * no keys are skipped. A failure may follow some calls. */
 MUST_USE enum status photo_store_list(struct photo_store *store, const char *prefix,
                                       const char *after, photo_key_fn *fn, void *context,
                                       struct photo_error *error);

@@ -143,8 +143,8 @@ static enum status refuse(const struct s3_request *request, long answer, struct 
                    document.code[0] != '\0' ? " " : "", document.code, advice);
     if (answer == 404 && strcmp(document.code, "NoSuchKey") == 0)
         return STATUS_NOT_FOUND;
-    return answer == 507 || strstr(document.code, "QuotaExceeded") != NULL ? STATUS_FULL
-                                                                           : STATUS_IO;
+    const bool full = answer == 507 || strstr(document.code, "QuotaExceeded") != NULL;
+    return full && request->body != NULL ? STATUS_FULL : STATUS_IO;
 }
 
 static enum status perform(struct s3_store *self, struct s3_request *request,

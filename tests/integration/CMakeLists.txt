@@ -98,6 +98,8 @@ cairn_python_test(integration_stored_data_long integration 240 integration/test_
 foreach(name IN ITEMS access team_codes)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS cairnd)
 endforeach()
+cairn_python_test(integration_photo_store integration 240 integration/test_photo_store.py
+    $<TARGET_FILE:unit_photo_store> NEEDS cairnd cairnctl unit_photo_store)
 cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NEEDS ${all_programs})
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_replay_questions integration 240 integration/test_replay_questions.py

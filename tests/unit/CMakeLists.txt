@@ -54,6 +54,8 @@ cairn_unit_tests(node/turn admission memory_limit node_peers node_purge node_req
 cairn_unit_tests(node/turn contacts identity LINKS cairn_scratch)
 cairn_unit_tests(node/turn metrics LINKS cairn_node m)
 cairn_unit_tests(node/photos collector_pass LINKS cairn_scratch)
+cairn_unit_tests(node/photos photo_store LINKS cairn_fsync_fault cairn_node)
+cairn_unit_tests(node/photos photo_service LINKS cairn_node)
 cairn_unit_tests(node/backup backup_file LINKS cairn_node)
 cairn_unit_tests(node/feed feeds LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/routes body_reader claim_answers file_cache json_actions json_empty json_fast routes routes_codes

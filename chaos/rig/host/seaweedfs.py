@@ -15,12 +15,15 @@ PARTS = ("master", "volume", "filer", "s3")
 class SeaweedFS(Process):
     """It has one bucket, at `url`, and one access key, `key`, which is also in `key_file`.
 
-    Only the S3 API listens on `host`; its other parts stay on loopback. A restart keeps the ports and the data."""
+    Only the S3 API listens on `host`; its other parts stay on loopback. A restart keeps the ports and the data.
+    Uploads may wait until about 16 seconds after its start."""
 
     ready_pause_s = 0.1
 
     def __init__(self, program: str, folder: Path, host: str = LOOPBACK) -> None:
-        super().__init__("SeaweedFS", folder / "log", cwd=folder, env={"HOME": str(folder)})
+        # By default, the first upload would create seven volumes.
+        environment = {"HOME": str(folder), "WEED_MASTER_VOLUME_GROWTH_COPY_1": "1"}
+        super().__init__("SeaweedFS", folder / "log", cwd=folder, env=environment)
         (folder / "data").mkdir(parents=True, exist_ok=True)
         self.key = "cairn:" + secrets.token_hex(20)
         self.key_file = folder / "key"

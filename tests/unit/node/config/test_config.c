@@ -385,6 +385,7 @@ TEST(numbers_are_refused_just_outside_their_range)
         {"disk.reserve_bytes", 0, UINT32_MAX},
         {"disk.background_bytes_per_s", 1 << 20, 1 << 30},
         {"archive.keep_days", 1, 3650},
+        {"photos.total_bytes", 1, 1000000000000000},
     };
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const unsigned long values[] = {keys[i].low - 1, keys[i].low, keys[i].high,

@@ -256,11 +256,51 @@ TEST(errors_do_not_show_a_secret)
         {"CAIRN_HTTP_ADMIN_TOKEN_FILE=sesame", "", "contents instead, use CAIRN_ADMIN_TOKEN"},
         {"CAIRN_PEER_KEYS=/sesame=", "", "contents instead, use CAIRN_CLUSTER_KEY"},
         {"CAIRN_HTTP_ADMIN_TOKEN_FILE=/no/token", "", "'/no/token': No such file or directory"},
+        {"CAIRN_PHOTOS_KEY=sesame", "", "CAIRN_PHOTOS_KEY: must hold an access key as ID:SECRET"},
+        {"CAIRN_PHOTOS_KEY=:sesame", "", "CAIRN_PHOTOS_KEY: must hold an access key"},
+        {"CAIRN_PHOTOS_KEY_FILE=/id:sesame", "", "contents instead, use CAIRN_PHOTOS_KEY"},
+        {"CAIRN_PHOTOS_STORE=https://id:sesame@s3.example/b", "CAIRN_PHOTOS_KEY=id:sesame",
+         "without a user"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_fault(ENVIRONMENT(cases[i][0], cases[i][1]), cases[i][2]);
         assert_null(strstr(faults.list[0].text, "sesame"));
     }
+}
+
+TEST(the_photo_stores_key_is_neither_printed_nor_quoted)
+{
+    static const char *const mistakes[] = {"photos.key_file=id:sesame",
+                                           "photos.store=https://id:sesame@s3.example/b"};
+    assert_loads(ENVIRONMENT("CAIRN_PHOTOS_STORE=https://s3.example:9000/b/a.b/",
+                             "CAIRN_PHOTOS_KEY=id:sesame"));
+    assert_string_equal(config.photos.store, "https://s3.example:9000/b/a.b");
+    assert_non_null(strstr(printed(), "  total_bytes: 21474836480\n"));
+    assert_null(strstr(printed(), "sesame"));
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(load(NULL, ENVIRONMENT(""), mistakes[i]), STATUS_INVALID);
+        assert_non_null(strstr(faults.list[0].text, "--set photos."));
+        assert_null(strstr(faults.list[0].text, "sesame"));
+    }
+}
+
+TEST(a_photo_store_is_a_path_or_a_plain_url_with_a_bucket)
+{
+    static const char key[] = "CAIRN_PHOTOS_KEY=id:secret";
+    static const char *const urls[] = {"s3://b/p",        "https://h",        "https://h/",
+                                       "https:///b",      "https://h/b//p",   "https://h/b/../c",
+                                       "https://h/b?a=1", "https://h/b/a%20b"};
+    for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++)
+        assert_fault(ENVIRONMENT(text("CAIRN_PHOTOS_STORE=%s", urls[i]), key), "or a URL such as");
+    assert_fault(ENVIRONMENT(text("CAIRN_PHOTOS_STORE=http://h/%0492d", 0), key), "up to 500");
+    assert_fault(ENVIRONMENT(text("CAIRN_PHOTOS_STORE=/%04000d", 0)), "at most 4000 bytes");
+    assert_fault(ENVIRONMENT("CAIRN_PHOTOS_STORE=http://h/b"), "photos.key_file must name");
+    assert_fault(ENVIRONMENT("CAIRN_PHOTOS_REGION=a:b"), "must be a region");
+    assert_fault(ENVIRONMENT("CAIRN_PHOTOS_COPY_FROM=/old/photos"), "folder of a cluster");
+    assert_fault(ENVIRONMENT("CAIRN_PHOTOS_COPY_FROM=http://h/0123456789abcdef", key),
+                 "folder of a cluster");
+    assert_loads(ENVIRONMENT("CAIRN_PHOTOS_STORE=/not/mounted yet",
+                             "CAIRN_PHOTOS_COPY_FROM=http://h/b/0123456789abcdef/", key));
 }
 
 TEST(a_secret_by_value_ranks_like_any_variable)
