@@ -141,7 +141,13 @@ if(NOT CAIRN_SANITIZE)
         $<TARGET_FILE:kernel_clock> --long NEEDS cairnd kernel_clock)
     cairn_python_test(integration_scale_scheme integration 240 integration/test_scale_scheme.py NEEDS cairnd cairnctl)
     cairn_python_test(integration_memory_limit integration 240 integration/test_memory_limit.py NEEDS cairnd cairnctl)
+    cairn_python_test(integration_photo_collector integration 400 integration/test_photo_collector.py
+        NEEDS cairnd cairnctl)
+    cairn_python_test(integration_photo_collector_long integration 1600 integration/test_photo_collector.py --long
+        NEEDS cairnd)
 else()
+    cairn_python_test(integration_photo_collector integration 240 integration/test_photo_collector.py --only unshared
+        NEEDS cairnd cairnctl)
     cairn_listed(kernel_clock.c)
 endif()
 
