@@ -161,7 +161,7 @@ def overbooked_quotas_get_a_warning(contract):
 
         for hunt in ("club", "school"):
             contract.put(SIMPLE % (hunt, JOIN), node)
-        expect(set(issue("club", 60)) | set(issue("school", 40)), {"token", "players_max"})
+        expect(set(issue("club", 60)) | set(issue("school", 40)), {"token", "players_max", "photos_mib"})
         expect(issue("school", 41)["players_max_needed"], 1616)
         code, told = ctl(node, "organiser", "issue", "club", "61")
         assert code == 0 and "warning: the organisers' quotas add up to 102 players" in told, told
