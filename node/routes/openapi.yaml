@@ -3711,7 +3711,7 @@ components:
             Why a player token that this cluster issued is rejected. `replaced`: the player has another token.
             `unknown_player`: the player was erased, or the hunt does not know them, as after a restore; confirm it
             with `consistent=true` before you discard anything. `other_hunt`: it is for an earlier hunt with this id.
-            Writes report only `other_hunt`; get the player to learn the other reasons.
+            Claims and names report only `other_hunt`; get the player to learn the other reasons.
             For a desk token: `expired`, or `revoked` if it is invalid for any other reason.
       unevaluatedProperties: false
     CursorProblem:

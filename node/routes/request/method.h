@@ -11,7 +11,7 @@
  * Before it reads a chunked body or one above ROUTE_BODY_BYTES, it applies the steps that need only
  * the head: path, method, parameters, early_flag and access, and then body_bytes_max (413). An
  * organiser or desk token is verified only afterwards, because HTTP worker threads cannot do that.
- */
+ * For an `upload`, the whole row is applied twice: to the head, and again with the body. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_METHOD_H
 #define CAIRN_NODE_ROUTES_REQUEST_METHOD_H
 
