@@ -11,3 +11,6 @@ foreach(name
         query_list_read photo_past_claiming)
     target_link_options(cairnd-planted PRIVATE "LINKER:--wrap=${name}")
 endforeach()
+
+# tests/chaos links this into the unit test of the collector.
+cairn_listed(stale_page.c)
