@@ -1,4 +1,4 @@
-"""cairn-replay, its what-if analysis and cairn-load on a real node, in a hunt with questions, tips and grants."""
+"""cairn-replay, its what-if analysis and cairn-load on a real node, with questions, tips, grants and photos."""
 
 import json
 import os
@@ -7,6 +7,7 @@ from typing import Any
 
 from harness import Node, run, send, wait_until
 from harness.cases import main, needs
+from harness.photos import join, new_body
 from integration.backups import replay
 from integration.what_if import backup_of, judge, write
 
@@ -75,7 +76,32 @@ def test_the_load_generator_takes_tips_and_gives_up(node: Node) -> None:
     assert "--format json" in run(*command, "--format", "protobuf", code=1).stderr
 
 
-@needs(test_a_what_if_changes_questions_and_repeats_grants, test_the_load_generator_takes_tips_and_gives_up)
+def safari(**heron: Any) -> Json:
+    hunt = quiz("safari")
+    hunt["treasures"].append({"id": "heron", "photo": True, "points": 10, **heron})
+    return hunt
+
+
+def test_photo_claims_are_replayed_without_their_store(node: Node) -> None:
+    publish(node, safari())
+    phone = join(node, "safari", "K7QXM2PLRA9T")
+    assert phone.claim(node, "heron", phone.upload(node, "heron", new_body()), 1)["outcome"] == "found"
+    call(node, "PUT", f"/v1/hunts/safari/players/{phone.player}/actions/1/void", {})
+    assert phone.claim(node, "heron", phone.upload(node, "heron", new_body()), 2)["outcome"] == "found"
+    backup = backup_of(node, "safari.cairn")
+    assert judge(backup, write(node, "same.json", json.dumps(safari())))["changed"] == 0
+    report = judge(backup, write(node, "one_try.json", json.dumps(safari(tries=1))))
+    moved = [(one["player"], int(one["would_be"]["score"])) for one in report["players"]]
+    assert report["changed"] == 1 and (phone.player, 0) in moved, report
+    lines = os.path.join(node.folder, "claims.tsv")
+    run("cairn-replay", backup, "--against", f"tee {lines} | sed 's/.*/-/'", code=0)
+    with open(lines, encoding="utf-8") as file:
+        claims = [line.split()[7:] for line in file if phone.player in line]
+    assert claims == [["safari", "-", "heron", "photo"]] * 2, claims
+
+
+@needs(test_a_what_if_changes_questions_and_repeats_grants, test_the_load_generator_takes_tips_and_gives_up,
+       test_photo_claims_are_replayed_without_their_store)
 def test_the_archive_replays_to_the_backup(node: Node, archive: str) -> None:
     report = replay(backup_of(node, "all.cairn"), archive)
     assert report["equal"] and report["whole"], report

@@ -293,7 +293,7 @@ TEST(events_keep_their_options_marks_and_hashes)
 
 TEST(usage_is_bounded_by_the_number_of_hunts)
 {
-    const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX, 0}};
+    const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX, 0, {0}}};
     struct query_reply_message reply = {
         .kind = ASK_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
     struct writer written = write_answer(&reply);

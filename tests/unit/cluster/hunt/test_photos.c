@@ -35,7 +35,7 @@ static int set_up(void **state)
     (void)engine_raise(stage->engine, stage->rules, 0, 0);
     stage->definition.hunt = (struct name){"safari"};
     stage->definition.instance = INSTANCE;
-    for (uint16_t i = ANYWHERE; i <= GATE; i++) {
+    for (int i = ANYWHERE; i <= GATE; i++) {
         treasures[i].answers = NULL;
         treasures[i].answer_count = 0;
         treasures[i].photo = i != GATE;
