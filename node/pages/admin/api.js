@@ -110,19 +110,22 @@ export const correct = (method, path, body = {}) => {
 export const readInfo = async (id) => (await send("GET", `/v1/hunts/${id}/info`)).value;
 
 /**
- * The most players that the hunt may admit while it has an organiser's link; undefined if it has none.
+ * The quotas of the hunt's organiser link; undefined if it has none.
  * @param {string} id
- * @returns {Promise<number | undefined>}
+ * @returns {Promise<{ players_max: number, photos_mib?: number } | undefined>}
  */
-export async function readQuota(id) {
+export async function readQuotas(id) {
   try {
-    return (await send("GET", `/v1/hunts/${id}/organiser`)).value.players_max;
+    return (await send("GET", `/v1/hunts/${id}/organiser`)).value;
   } catch (refusal) {
     const { status } = /** @type {Refusal} */ (refusal);
     if (status === 404 || status === 501) return undefined;
     throw refusal;
   }
 }
+
+/** The most players that the hunt may admit while it has an organiser's link. */
+export const readQuota = async (/** @type {string} */ id) => (await readQuotas(id))?.players_max;
 
 /** Tries the desk's token, on a player who cannot exist. */
 export const checkDesk = () =>

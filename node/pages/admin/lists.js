@@ -34,13 +34,15 @@ export const getWithRetries = async (path) => (await withRetries(() => send("GET
  *
  * @param {string} path
  * @param {AbortSignal} [signal] Ends the reading, with an error, before the next request.
+ * @param {number} [limit] For each page.
+ * @param {string} [cursor] Where to begin.
  * @returns {AsyncGenerator<any>}
  */
-export async function* pagesOf(path, signal) {
-  const first = `${path}${path.includes("?") ? "&" : "?"}limit=1000`;
-  let cursor = "";
+export async function* pagesOf(path, signal, limit = 1000, cursor = "") {
+  const first = `${path}${path.includes("?") ? "&" : "?"}limit=${limit}`;
   do {
     signal?.throwIfAborted();
+    /** @type {any} */
     const page = await getWithRetries(`${first}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
     yield page;
     cursor = page.next_cursor ?? "";

@@ -1,6 +1,8 @@
 /** The administrator's dialogs for organiser links: invite somebody to a new hunt, or manage a hunt's link. */
 import { html, useEffect, useState } from "../vendor/preact.js";
-import { PLACEHOLDER, readQuota, send } from "./api.js";
+import { PLACEHOLDER, readQuotas, send } from "./api.js";
+import { LEVEL_EVENT_DAY, useLevel } from "./day/level.js";
+import { photoWords } from "./day/photo-words.js";
 import { OnlyThisMachine, SharedLink } from "./links.js";
 import { Dialog, Trouble } from "./parts.js";
 import { read } from "./publish.js";
@@ -12,12 +14,15 @@ import { sleep } from "../shared/cluster.js";
 import { wordsOf } from "../shared/words.js";
 
 /** @typedef {{ url: string, needed?: number }} Link `needed` is the `players_max` that all quotas need, if it is lacking. */
+/** @typedef {{ players_max: number, photos_mib?: number }} Quotas */
 
 /** @type {typeof import("./words/organiser-en.js").default} */
 const w = wordsOf("organiser");
 
 const DEFAULT_QUOTA = 200;
 const QUOTA_MAX = 100_000_000;
+const DEFAULT_PHOTOS_MIB = 1024;
+const PHOTOS_MIB_MAX = 1 << 20;
 
 /** A new hunt takes a link once every range has received it. */
 const ROLLOUT_TRIES = 120;
@@ -25,11 +30,11 @@ const ROLLOUT_MS = 250;
 
 /**
  * @param {string} id
- * @param {number} quota
+ * @param {Quotas} quotas
  * @returns {Promise<Link>}
  */
-async function issue(id, quota) {
-  const { value } = await send("PUT", `/v1/hunts/${id}/organiser`, { players_max: quota });
+async function issue(id, quotas) {
+  const { value } = await send("PUT", `/v1/hunts/${id}/organiser`, quotas);
   return { url: `${publicUrl()}/admin#hunt=${id}&o=${value.token}`, needed: value.players_max_needed };
 }
 
@@ -38,9 +43,9 @@ async function issue(id, quota) {
  *
  * @param {string} id
  * @param {string} title
- * @param {number} quota
+ * @param {Quotas} quotas
  */
-async function invite(id, title, quota) {
+async function invite(id, title, quotas) {
   // Below the level of organiser links, this fails before a hunt has been created.
   await send("GET", `/v1/hunts/${id}/organiser`).catch((/** @type {Refusal} */ refusal) => {
     if (refusal.status !== 404) throw refusal;
@@ -50,12 +55,12 @@ async function invite(id, title, quota) {
     title,
     plane: "geo",
     listed: false,
-    join: { code: randomCode(), max: quota, closed: true },
+    join: { code: randomCode(), max: quotas.players_max, closed: true },
     treasures: [{ id: PLACEHOLDER, code: randomCode(), points: 1 }],
   });
   for (let tries = 1; ; tries++) {
     try {
-      return await issue(id, quota);
+      return await issue(id, quotas);
     } catch (refusal) {
       if (/** @type {Refusal} */ (refusal).status !== 404 || tries === ROLLOUT_TRIES) throw refusal;
     }
@@ -76,6 +81,27 @@ const QuotaField = ({ value, min = 1 }) =>
         aria-describedby="quota-help"
     /></label>
     <p id="quota-help" class="quiet">${w.quotaHelp}</p>`;
+
+/** @param {{ value?: number }} props */
+const PhotosField = ({ value = DEFAULT_PHOTOS_MIB }) =>
+  useLevel() >= LEVEL_EVENT_DAY &&
+  html`<label
+      >${photoWords.quota}<input
+        name="photos"
+        type="number"
+        min="0"
+        max=${PHOTOS_MIB_MAX}
+        required
+        defaultValue=${value}
+        aria-describedby="photos-help"
+    /></label>
+    <p id="photos-help" class="quiet">${photoWords.quotaHelp}</p>`;
+
+/** @type {(fields: FormData) => Quotas} */
+const quotasIn = (fields) => ({
+  players_max: Number(fields.get("quota")),
+  photos_mib: fields.has("photos") ? Number(fields.get("photos")) : undefined,
+});
 
 /** @param {{ link: Link, close: () => void }} props */
 function IssuedLink({ link, close }) {
@@ -100,7 +126,7 @@ export function InviteOrganiser({ close }) {
   const act = async (/** @type {FormData} */ fields) => {
     const title = String(fields.get("title")).trim();
     made.id ||= huntId(title);
-    setLink(await invite(made.id, title, Number(fields.get("quota"))));
+    setLink(await invite(made.id, title, quotasIn(fields)));
     return true;
   };
   if (link) return html`<${IssuedLink} ...${{ link, close }} />`;
@@ -108,22 +134,23 @@ export function InviteOrganiser({ close }) {
     <p>${w.inviteHelp}</p>
     <label>${w.title}<input name="title" required maxlength="60" pattern=".*\\S.*" autocomplete="off" /></label>
     <${QuotaField} value=${DEFAULT_QUOTA} />
+    <${PhotosField} />
   <//>`;
 }
 
 /** @param {{ id: string, title: string, close: () => void, doer: Doer }} props */
 export function OrganiserLink({ id, title, close, doer }) {
   const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
-  const [state, setState] = useState(/** @type {{ quota?: number, max?: number } | undefined} */ (undefined));
+  const [state, setState] = useState(/** @type {{ quotas?: Quotas, max?: number } | undefined} */ (undefined));
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
   useEffect(() => {
-    Promise.all([readQuota(id), read(id)]).then(
-      ([quota, { hunt }]) => setState({ quota, max: hunt?.join?.max }),
+    Promise.all([readQuotas(id), read(id)]).then(
+      ([quotas, { hunt }]) => setState({ quotas, max: hunt?.join?.max }),
       setTrouble,
     );
   }, [id]);
   const act = async (/** @type {FormData} */ fields) => {
-    setLink(await issue(id, Number(fields.get("quota"))));
+    setLink(await issue(id, quotasIn(fields)));
     return true;
   };
   const revoke = () =>
@@ -132,11 +159,12 @@ export function OrganiserLink({ id, title, close, doer }) {
       close();
     }, setTrouble);
   if (link) return html`<${IssuedLink} ...${{ link, close }} />`;
-  const exists = state?.quota !== undefined;
+  const exists = state?.quotas !== undefined;
   const label = exists ? w.replace : w.create;
   return html`<${Dialog} title=${w.linkOf(title)} ready=${Boolean(state?.max)} ...${{ label, close, act }}>
     ${state && html`<p>${!state.max ? w.needsLimit : exists ? w.existsHelp : w.noneHelp}</p>`}
-    ${state?.max && html`<${QuotaField} value=${state.quota ?? state.max} min=${state.max} />`}
+    ${state?.max && html`<${QuotaField} value=${state.quotas?.players_max ?? state.max} min=${state.max} />`}
+    ${state?.max && html`<${PhotosField} value=${state.quotas && (state.quotas.photos_mib ?? 0)} />`}
     ${exists && html`<p><button type="button" class="danger" onClick=${revoke}>${w.revoke}</button></p>`}
     <${Trouble} trouble=${trouble} />
   <//>`;

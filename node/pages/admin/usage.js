@@ -1,17 +1,18 @@
 /** For the administrator: which hunt a title belongs to, whether it has an organiser, and what it uses. */
 import { html } from "../vendor/preact.js";
 import { organiserOf, send } from "./api.js";
+import { mebibytes, photoWords } from "./day/photo-words.js";
 import { Badge, usePolled } from "./parts.js";
 import { number, w } from "./words.js";
 
 /**
  * @typedef {{ hunt: string, players_max?: number, players?: number, finds?: number, corrections?: number,
- *             pictures: number, picture_bytes: number, throttled_changes?: number }} HuntUsage
+ *             pictures: number, picture_bytes: number, photos?: number, photo_bytes?: number,
+ *             throttled_changes?: number }} HuntUsage
  * @typedef {{ hunts: HuntUsage[], missing_ranges: number[], behind_since_ms?: number }} Usage
  */
 
 const USAGE_MS = 5000;
-const MIB = 1 << 20;
 
 /** @returns {Promise<Usage>} */
 const readUsage = async () => (await send("GET", "/v1/usage")).value;
@@ -46,7 +47,7 @@ export function UsageNotice({ usage }) {
 /** @param {{ used?: HuntUsage }} props */
 export function UsageFigures({ used }) {
   if (!used) return null;
-  const { players, players_max: quota, finds, corrections, pictures, throttled_changes: throttled } = used;
+  const { players, players_max: quota, finds, corrections, pictures, photos = 0, throttled_changes: throttled } = used;
   /** @type {(label: string, value?: number, text?: string, warns?: boolean) => unknown} */
   const figure = (label, value, text = number(value ?? 0), warns = false) =>
     value !== undefined &&
@@ -54,11 +55,11 @@ export function UsageFigures({ used }) {
       <dt>${label}</dt>
       <dd>${text}</dd>
     </div>`;
-  const size = number(Math.ceil((10 * used.picture_bytes) / MIB) / 10);
   return html`<dl class="usage">
     ${quota ? figure(w.players, players, w.usage.of(players ?? 0, quota), (players ?? 0) >= quota) : figure(w.players, players)}
     ${figure(w.usage.finds, finds)} ${figure(w.corrections, corrections)}
-    ${figure(w.usage.pictures, pictures, pictures > 0 ? w.usage.sized(pictures, size) : undefined)}
+    ${figure(w.usage.pictures, pictures, pictures > 0 ? w.usage.sized(pictures, mebibytes(used.picture_bytes)) : undefined)}
+    ${photos > 0 && figure(photoWords.photos, photos, w.usage.sized(photos, mebibytes(used.photo_bytes ?? 0)))}
     ${quota && figure(w.usage.throttled, throttled, undefined, Boolean(throttled))}
   </dl>`;
 }

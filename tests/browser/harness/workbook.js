@@ -1,5 +1,6 @@
 /** Zip archives and Excel workbooks, written and read by another program than the pages. */
 import { execFileSync } from "node:child_process";
+import { statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const MAIN = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
@@ -47,4 +48,12 @@ export function xlsx(rows, others = []) {
 export function readWorkbook(input) {
   const reader = fileURLToPath(new URL("read_workbook.py", import.meta.url));
   return JSON.parse(execFileSync("python3", [reader], { input, maxBuffer: 1 << 26 }));
+}
+
+/** An archive's size, and the name and SHA-256 of each of its files. Reading them checks their CRCs. */
+export function readZip(path) {
+  const script = `import hashlib, json, sys, zipfile
+with zipfile.ZipFile(sys.argv[1]) as archive:
+    print(json.dumps([[one.filename, hashlib.sha256(archive.read(one)).hexdigest()] for one in archive.infolist()]))`;
+  return { bytes: statSync(path).size, files: JSON.parse(execFileSync("python3", ["-c", script, path])) };
 }

@@ -1,5 +1,6 @@
 /** The answer sheet: each station with all that solves it. It is for the organiser, so it is in the page's language. */
 import { html } from "../../vendor/preact.js";
+import { photoWords } from "./photo-words.js";
 import { Sheet, codedOf, groupedCode } from "./sheets.js";
 import { t } from "../team-rules.js";
 import { stationTitle } from "../../shared/names.js";
@@ -33,7 +34,7 @@ const Answers = ({ station: { answers, tolerance } }) =>
  * @returns {[string, unknown][]}
  */
 function factsOf(station, card) {
-  const { hint, question, choices, answers, scan, code = scan, at, tips = [], after } = station;
+  const { hint, link, photo, question, choices, answers, scan, code = scan, at, tips = [], after } = station;
   const { labels } = t.answerSheet;
   const tipFacts = tips.map((/** @type {Tree} */ tip, /** @type {number} */ i) => [
     labels.tip(i + 1, tip.cost),
@@ -41,9 +42,11 @@ function factsOf(station, card) {
   ]);
   return [
     [labels.hint, hint],
+    [photoWords.sheet.link, link],
     [labels.place, at?.lat !== undefined && `${at.lat}, ${at.lon}`],
     [labels.question, question],
     [labels.answer, answers && html`<${choices ? Choices : Answers} station=${station} />`],
+    [labels.answer, photo && photoWords.sheet.photo],
     [labels.card(card), code && html`<code>${groupedCode(code)}</code>`],
     ...tipFacts,
     [labels.after, after],

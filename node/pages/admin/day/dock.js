@@ -4,6 +4,8 @@ import { changeHunt, send } from "../api.js";
 import { waitForPhonesIfOver } from "./ending.js";
 import { State } from "../hunts.js";
 import { Dialog } from "../parts.js";
+import { useHasPhotos } from "./photo-warning.js";
+import { photoWords } from "./photo-words.js";
 import { rescueWords } from "./rescue-words.js";
 import { StartNow, Waiting, isImminent, useNow } from "./start-now.js";
 import { t } from "../team-rules.js";
@@ -12,7 +14,7 @@ import { phaseOf } from "../../shared/hunt-model.js";
 
 /** @typedef {Pick<Day, "hunt" | "again" | "doer">} Props */
 
-const SECTIONS = /** @type {const} */ (["invite", "progress", "reveal", "winners", "export"]);
+const SECTIONS = /** @type {const} */ (["invite", "progress", "photos", "reveal", "winners", "export"]);
 
 /**
  * @param {Props} props
@@ -89,6 +91,7 @@ export function Dock({ section, frozen, ...props }) {
   const now = useNow(hunt);
   const phase = phaseOf(hunt, now);
   const canStart = phase === "early" && !isImminent(hunt, now);
+  const hasPhotos = useHasPhotos(props.file);
   return html`<div class="dock">
       <section class="controls" aria-label=${w.state}>
         ${
@@ -110,10 +113,10 @@ export function Dock({ section, frozen, ...props }) {
         ${canStart && html`<button class="main" onClick=${() => ask("start")}>${rescueWords.start}</button>`}
       </section>
       <nav aria-label=${t.sections}>
-        ${SECTIONS.map(
+        ${SECTIONS.filter((name) => name !== "photos" || hasPhotos).map(
           (name) =>
             html`<a href=${`#/hunt/${hunt.hunt}/${name}`} aria-current=${name === section ? "page" : undefined}
-              >${t[name]}</a
+              >${name === "photos" ? photoWords.photos : t[name]}</a
             >`,
         )}
       </nav>

@@ -4,6 +4,8 @@ import { csvFile, readResults } from "./csv.js";
 import { readWrongAnswers } from "./grants.js";
 import { Handovers } from "./handovers.js";
 import { Trouble } from "../parts.js";
+import { useHasPhotos } from "./photo-warning.js";
+import { photoWords } from "./photo-words.js";
 import { clock } from "../words.js";
 import { WORKBOOK_ROWS_MAX, sheetsOf } from "./workbook.js";
 import { xlsxFile } from "./xlsx.js";
@@ -74,6 +76,7 @@ export function Export(day) {
   const id = day.hunt.hunt;
   const [state, set] = useState(/** @type {{ share?: number, results?: Results, trouble?: Error }} */ ({}));
   const { share, results, trouble } = state;
+  const hasPhotos = useHasPhotos(day.file);
   const busy = share !== undefined;
   const reading = useRef(new AbortController());
   useEffect(() => () => reading.current.abort(), []);
@@ -88,7 +91,7 @@ export function Export(day) {
   };
   return html`<section class="card export" aria-labelledby="export-title">
     <h2 id="export-title">${w.export}</h2>
-    <p>${w.exportHelp}</p>
+    <p>${w.exportHelp} ${hasPhotos && html`<a href=${`#/hunt/${id}/photos`}>${photoWords.notExported}</a>`}</p>
     <p class="buttons">
       ${results?.workbook && html`<${Workbook} id=${id} workbook=${results.workbook} />`}
       <button key="prepare" class=${results ? "" : "main"} aria-disabled=${busy} onClick=${prepare}>

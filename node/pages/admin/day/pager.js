@@ -11,7 +11,7 @@ export const ROWS = 20;
  * @param {Row[]} rows
  * @param {string} [selection] A new one starts at the top.
  */
-export function usePager(rows, selection = "") {
+export function usePager(rows, selection = "", size = ROWS) {
   const [wanted, setWanted] = useState({ selection, first: 0 });
   const first = wanted.selection === selection && wanted.first < rows.length ? wanted.first : 0;
   const list = useRef(/** @type {HTMLElement | null} */ (null));
@@ -25,11 +25,11 @@ export function usePager(rows, selection = "") {
     return html`<button aria-disabled=${!valid} onClick=${() => valid && go(to)}>${label}</button>`;
   };
   const pager =
-    rows.length > ROWS &&
+    rows.length > size &&
     html`<p class="pager">
-      ${button(t.previous, first - ROWS)}
-      <span role="status">${t.rows(first + 1, Math.min(first + ROWS, rows.length), rows.length)}</span>
-      ${button(t.next, first + ROWS)}
+      ${button(t.previous, first - size)}
+      <span role="status">${t.rows(first + 1, Math.min(first + size, rows.length), rows.length)}</span>
+      ${button(t.next, first + size)}
     </p>`;
-  return { first, inView: rows.slice(first, first + ROWS), list, pager };
+  return { first, inView: rows.slice(first, first + size), list, pager };
 }

@@ -1,9 +1,14 @@
 /** A player's page: what they have found and are looking for, and the organiser's corrections. */
 import { html, useEffect, useState } from "../../vendor/preact.js";
-import { correct, send } from "../api.js";
+import { correct, readLevel, send } from "../api.js";
 import { Frame } from "./day.js";
+import { voidFind } from "./grants.js";
+import { LEVEL_EVENT_DAY } from "./level.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
 import { PassOn, useCanPassOn } from "./pass-on.js";
+import { readPhotos, rejectPhoto } from "./photo-requests.js";
+import { PhotoWarning } from "./photo-warning.js";
+import { photoWords } from "./photo-words.js";
 import { mergeCredits, tallyOf } from "./progress-rules.js";
 import { titlesOf } from "../publish.js";
 import { RemoveTeam } from "./remove-team.js";
@@ -21,7 +26,8 @@ import { wordsOf } from "../../shared/words.js";
  *             how?: Record<string, string>, titles?: Map<string, string | undefined>, file?: Tree }} Player
  * @typedef {import("./rescue.js").Rescue} Rescue
  * @typedef {Pick<Player, "player" | "name" | "score" | "titles" | "file"> & { won?: string[], pending?: string[] }} Subject
- * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
+ * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number,
+ *             photo?: import("./photo-requests.js").Photo }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
  *             treasure?: string, reason?: string, by?: string, role?: "administrator" | "organiser" }} Correction
  * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
@@ -101,7 +107,7 @@ export function Ban({ hunt, player, close, again, doer }) {
 }
 
 /**
- * The player's valid claim on a treasure, from the list of everyone's.
+ * The player's valid claim on a treasure, from the list of everyone's, with its photo if it has one.
  * @param {string} hunt
  * @param {string} treasure
  * @param {string} player
@@ -116,7 +122,10 @@ async function findClaim(hunt, treasure, player) {
       (/** @type {Claim} */ one) =>
         one.player === player && !one.voided && (one.outcome === "found" || one.outcome === "won"),
     );
-    if (claim) return claim;
+    if (claim) {
+      const photos = (await readLevel()) >= LEVEL_EVENT_DAY ? (await readPhotos(hunt, { player })).photos : [];
+      return { ...claim, photo: photos.find((one) => one.seq === claim.seq) };
+    }
     cursor = value.next_cursor ?? "";
   } while (cursor);
   return undefined;
@@ -133,9 +142,8 @@ function Void({ hunt, player, treasure, close, again, doer }) {
     );
   }, [hunt, treasure, player.player]);
   const act = async (/** @type {FormData} */ fields) => {
-    await correct("PUT", `/v1/hunts/${hunt}/players/${player.player}/actions/${claim?.seq}/void`, {
-      reason: fields.get("reason"),
-    });
+    if (claim?.photo) await rejectPhoto(hunt, claim.photo, fields.get("reason"));
+    else if (claim) await voidFind(hunt, player.player, claim.seq, fields.get("reason"));
     await again();
     doer.tell(w.isVoided(nameFor(player, treasure), nameOf(player)));
   };
@@ -149,7 +157,8 @@ function Void({ hunt, player, treasure, close, again, doer }) {
     <${Whom} player=${player} />
     <${Trouble} trouble=${trouble} />
     ${claim && html`<p>${w.claimedAt(clock(claim.time_ms), claim.points)}</p>`}
-    <p><strong>${w.noWayBack}</strong> ${w.voidHelp}</p>
+    <p><strong>${w.noWayBack}</strong> ${claim?.photo ? photoWords.rejectHelp : w.voidHelp}</p>
+    ${claim?.photo && html`<p class="caution">${photoWords.deletes.photo}</p>`}
     <${Reason} />
   <//>`;
 }
@@ -164,6 +173,7 @@ function Erase({ hunt, player, close, doer }) {
   return html`<${Dialog} title=${w.erase} label=${w.erase} danger ...${{ close, act }}>
     <${Whom} player=${player} />
     <p><strong>${w.noWayBack}</strong> ${w.eraseHelp}</p>
+    <${PhotoWarning} file=${player.file} of="player" />
   <//>`;
 }
 
@@ -409,7 +419,7 @@ function Details({ day, page, again }) {
     </div>
     ${asked === "card" && html`<${Card} hunt=${day.hunt} team=${player} close=${close} />`}
     ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "erase" && html`<${Erase} ...${all} />`}
-    ${asked === "remove" && html`<${RemoveTeam} ...${{ hunt, noun, doer, close }} team=${player} again=${leave} />`}
+    ${asked === "remove" && html`<${RemoveTeam} ...${{ hunt, file, noun, doer, close }} team=${player} again=${leave} />`}
     ${asked.startsWith("pass ") && html`<${PassOn} ...${all} player=${player.player} treasure=${asked.slice(5)} />`}
     ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
 }

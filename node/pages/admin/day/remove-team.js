@@ -3,6 +3,7 @@ import { html } from "../../vendor/preact.js";
 import { correct, send } from "../api.js";
 import { amend } from "./ending.js";
 import { Dialog } from "../parts.js";
+import { PhotoWarning } from "./photo-warning.js";
 import { read } from "../publish.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { startOf } from "../team-rules.js";
@@ -40,10 +41,10 @@ export async function removeTeam(hunt, player) {
 }
 
 /**
- * @param {{ hunt: string, team: { player: string, name?: string, won?: string[] }, noun?: "team" | "player",
+ * @param {{ hunt: string, file?: Tree, team: { player: string, name?: string, won?: string[] }, noun?: "team" | "player",
  *   again: () => unknown, doer: Doer, close: () => void }} props `again` is called once the team is removed.
  */
-export function RemoveTeam({ hunt, team, noun = "team", again, doer, close }) {
+export function RemoveTeam({ hunt, file, team, noun = "team", again, doer, close }) {
   const act = async () => {
     doer.tell(w.isRemoved[noun], undefined, await removeTeam(hunt, team.player));
     await again();
@@ -53,6 +54,7 @@ export function RemoveTeam({ hunt, team, noun = "team", again, doer, close }) {
       <b><bdi>${team.name ?? team.player.slice(0, 8)}</bdi></b>
     </p>
     <p><strong>${admin.noWayBack}</strong> ${w.removeHelp}</p>
+    <${PhotoWarning} file=${file} of="player" />
     ${Boolean(team.won?.length) && html`<p class="caution">${w.keepsPrizes}</p>`}
   <//>`;
 }

@@ -5,6 +5,7 @@ import { discardKeptTeams, pendingTeams, restoreTeams, saveTeams, setUpRun } fro
 import { LEVEL_EVENT_DAY } from "./level.js";
 import { versionsOf } from "../lists.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
+import { PhotoWarning } from "./photo-warning.js";
 import { read } from "../publish.js";
 import { rescueWords } from "./rescue-words.js";
 import { reuseWords as w } from "../reuse-words.js";
@@ -107,6 +108,7 @@ function Confirm({ hunt, file, board, again, doer, close }) {
     ${!over && html`<p class="caution">${w.notOver}</p>`}
     ${isLate(hunt, now) && html`<p class="caution">${w.stillLate}</p>`}
     <p><strong>${admin.noWayBack}</strong> ${asksTeams ? w.confirmTeamsHelp : w.confirmHelp}</p>
+    <${PhotoWarning} file=${file} of="hunt" />
     ${asksTeams && html`<${TeamsChoice} />`}
     <label class="tick"><input type="checkbox" required /> ${w.exported}</label>
     ${

@@ -5,6 +5,7 @@ import { Frame } from "./day.js";
 import { Export } from "./export.js";
 import { Invite } from "./invite.js";
 import { KeptTeams } from "./kept-teams.js";
+import { Photos } from "./photos.js";
 import { Progress } from "./progress.js";
 import { ProjectedLobby } from "./ready.js";
 import { reuseWords } from "../reuse-words.js";
@@ -28,6 +29,7 @@ const SECTIONS = new Map(
     ["team-cards", [TeamCards, "invite"]],
     ["code-cards", [CodeCards, "invite"]],
     ["answer-sheet", [AnswerSheet, "invite"]],
+    ["photos", [Photos, "photos"]],
     ["reveal", [Reveal, "reveal"]],
     ["winners", [Winners, "winners"]],
     ["export", [ExportAndRunAgain, "export"]],

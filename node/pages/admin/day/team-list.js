@@ -196,7 +196,7 @@ function List({ hunt, file, again, doer, teams, usable }) {
   return html`<ul class="teams" role="list">
       ${(all ? teams : teams.slice(0, SHOWN)).map(row)}
     </ul>
-    ${unwanted && html`<${RemoveTeam} hunt=${hunt.hunt} team=${unwanted} ...${{ noun, again, doer }} close=${() => askToRemove(undefined)} />`}
+    ${unwanted && html`<${RemoveTeam} hunt=${hunt.hunt} team=${unwanted} ...${{ file, noun, again, doer }} close=${() => askToRemove(undefined)} />`}
     ${teams.length > SHOWN && html`<button class="plain" aria-expanded=${all} onClick=${() => setAll(!all)}>${all ? t.showFewer : t.showAll(teams.length)}</button>`}
     ${shown && html`<${Card} hunt=${hunt} team=${shown} close=${() => show(undefined)} />`}`;
 }

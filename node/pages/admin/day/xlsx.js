@@ -1,4 +1,5 @@
-/** A writer of Excel workbooks (ECMA-376, SpreadsheetML), as uncompressed zip archives. No I/O. */
+/** A writer of Excel workbooks (ECMA-376, SpreadsheetML), which are zip archives. No I/O. */
+import { zipEntry, zipFile } from "./zip.js";
 
 /**
  * @typedef {string | number | Date | undefined} Cell A text is never a number or a formula, and a date is in local time.
@@ -9,6 +10,7 @@ const MAIN = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 const PACKAGE = "http://schemas.openxmlformats.org/package/2006";
 const RELATIONSHIPS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 const MEDIA = "application/vnd.openxmlformats-officedocument.spreadsheetml";
+const DECLARATION = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n';
 
 /** Indexes into the `cellXfs` below. The text format keeps a cell text when someone edits it. */
 const STYLE = { text: 1, head: 2, date: 3 };
@@ -31,49 +33,6 @@ const FROZEN_HEAD = `<sheetViews><sheetView workbookViewId="0">
 const UNIX_DAY = 25569;
 /** Column widths, in characters. */
 const WIDTH = { date: 19, padding: 2, max: 50 };
-
-// --- The archive (PKWARE's APPNOTE, 4.3)
-
-const CRC_TABLE = Int32Array.from({ length: 256 }, (_, crc) => {
-  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0xedb88320 ^ (crc >>> 1) : crc >>> 1;
-  return crc;
-});
-
-/** @param {Uint8Array} bytes */
-function crc32(bytes) {
-  let crc = -1;
-  for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]) & 0xff] ^ (crc >>> 8);
-  return ~crc;
-}
-
-const u16 = (/** @type {number} */ value) => [value & 0xff, (value >>> 8) & 0xff];
-const u32 = (/** @type {number} */ value) => [...u16(value), ...u16(value >>> 16)];
-
-/** Zip 2.0, without flags or compression, at midnight on 1 January 1980. */
-const STORED = [20, 0, 0, 0, 0x21].flatMap(u16);
-
-/** @param {[path: string, xml: string][]} files */
-function zip(files) {
-  const encoder = new TextEncoder();
-  const parts = [];
-  const directory = [];
-  let offset = 0;
-  for (const [path, xml] of files) {
-    const name = encoder.encode(path);
-    const data = encoder.encode(`<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n${xml}`);
-    const fields = [...STORED, ...[crc32(data), data.length, data.length].flatMap(u32), ...u16(name.length), 0, 0];
-    const header = Uint8Array.of(...u32(0x04034b50), ...fields, ...name);
-    // The zeros are the comment's length, the disk and the attributes.
-    directory.push(...u32(0x02014b50), ...u16(20), ...fields, ...Array(10).fill(0), ...u32(offset), ...name);
-    parts.push(header, data);
-    offset += header.length + data.length;
-  }
-  const counts = [0, 0, files.length, files.length].flatMap(u16);
-  const end = [...u32(0x06054b50), ...counts, ...u32(directory.length), ...u32(offset), 0, 0];
-  return new Blob([...parts, Uint8Array.from(directory), Uint8Array.from(end)], { type: `${MEDIA}.sheet` });
-}
-
-// --- The workbook
 
 const hex = (/** @type {string} */ one) => one.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
 
@@ -156,11 +115,13 @@ export function xlsxFile(sheets) {
   );
   const list = sheets.map(({ name }, at) => `<sheet name="${escape(name)}" sheetId="${at + 1}" r:id="rId${at + 1}"/>`);
   const body = `<bookViews><workbookView/></bookViews><sheets>${list.join("")}</sheets>`;
-  return zip([
+  const files = [
     ["[Content_Types].xml", contentTypesXml([{ type: "sheet.main", path: "workbook.xml" }, ...parts])],
     ["_rels/.rels", relationshipsXml([{ type: "officeDocument", path: "xl/workbook.xml" }])],
     ["xl/workbook.xml", `<workbook xmlns="${MAIN}" xmlns:r="${RELATIONSHIPS}">${body}</workbook>`],
     ["xl/_rels/workbook.xml.rels", relationshipsXml(parts)],
-    ...parts.map(({ path, xml }) => /** @type {[string, string]} */ ([`xl/${path}`, xml])),
-  ]);
+    ...parts.map(({ path, xml }) => [`xl/${path}`, xml]),
+  ];
+  const entries = files.map(([path, xml]) => zipEntry(path, DECLARATION + xml));
+  return zipFile(entries, `${MEDIA}.sheet`);
 }

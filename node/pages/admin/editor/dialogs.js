@@ -1,6 +1,7 @@
 /** The editor's confirmations, and its notices about the draft. */
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { changeHunt, organiserOf } from "../api.js";
+import { PhotoWarning } from "../day/photo-warning.js";
 import { discardDraft, isEdited } from "./draft.js";
 import { e } from "./words.js";
 import { Dialog } from "../parts.js";
@@ -9,8 +10,8 @@ import { endsWithTab } from "../session.js";
 import { Changes } from "./verdict.js";
 import { w } from "../words.js";
 
-/** @param {{ id: string, close: () => void, doer: Doer }} props */
-function Delete({ id, close, doer }) {
+/** @param {{ id: string, file?: Tree, close: () => void, doer: Doer }} props */
+function Delete({ id, file, close, doer }) {
   const [typed, type] = useState("");
   const act = async () => {
     const response = await changeHunt("DELETE", `/v1/hunts/${id}`);
@@ -26,6 +27,7 @@ function Delete({ id, close, doer }) {
     ...${{ close, act }}
   >
     <p><strong>${w.noWayBack}</strong> ${e.deleteHelp}</p>
+    <${PhotoWarning} file=${file} of="hunt" />
     <label
       >${e.deleteLabel(id)}<input
         value=${typed}
@@ -116,7 +118,7 @@ export function DraftActions({ huntFile: { id, draft, stored, saved, stale, disc
     </p>
     ${edited && html`<button type="button" onClick=${() => ask("discard")}>${e.discard}…</button>`}
     ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.deleteHunt}…</button>`}
-    ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
+    ${asked === "delete" && html`<${Delete} file=${stored.hunt} ...${{ id, close, doer }} />`}
     ${
       asked === "discard" &&
       html`<${Dialog} title=${e.discardTitle} label=${e.discard} danger close=${close} act=${discard}>
