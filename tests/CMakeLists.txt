@@ -13,7 +13,7 @@ find_program(nodejs node NO_CACHE)
 # tier and a regular expression for the whole name, and the first that matches decides.
 if(CAIRN_SANITIZE STREQUAL "thread")
     set(tier_rules
-        full "unit_(http_limits_threads|http_workers|routes_workers)"
+        full "unit_(http_limits_threads|http_upload_threads|http_workers|routes_workers)"
         full "integration_(cluster_rpc_threads|overload_threads|peers_messages|snapshot_kill|transport)"
         soak ".*")
 elseif(CAIRN_SANITIZE)

@@ -8,12 +8,13 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from typing import Any
 
-from harness import Answer, Cluster, Node, cairnctl, head_of, insist, receive, request, wait_until
+from harness import Answer, Cluster, Node, cairnctl, head_of, insist, receive, request, stopped, wait_until
 from harness.cases import fixture, main, skip
 from harness.photos import OCTETS, Phone, body_of, join, jpeg, new_body, photo_id, segment
 
 ADMIN, BACKEND = "admin-0123456789abcdef", "backend-0123456789abcdef"
 CODE = "SAFARI2345678901"
+PROTOBUF = ("Content-Type", "application/x-protobuf")
 BYTES_MAX = 512 << 10
 STATIONS = [f"s{number}" for number in range(40)]
 
@@ -68,7 +69,7 @@ def usage(node: Node, hunt: str) -> Any:
 @fixture
 def nodes(stack: ExitStack, folder: str) -> list[Node]:
     """Only n2 has HTTP workers."""
-    options = {"token": ADMIN, "backend": BACKEND, "config": {"photos.store": folder}, "threads": 0}
+    options: dict[str, Any] = {"token": ADMIN, "backend": BACKEND, "config": {"photos.store": folder}, "threads": 0}
     cluster = stack.enter_context(Cluster(1, {"players_max": 100000}, **options))
     cluster.add(threads=2)
     cluster.add()
@@ -116,7 +117,7 @@ def test_no_encoding_and_no_caller_gets_an_unverified_ticket_through(nodes: list
     def post(node: Node, token: str, form: str, claim: dict[str, Any]) -> Answer:
         target, text = "/v1/hunts/tickets/claims", json.dumps({"claims": [claim]})
         if form == "protobuf":
-            return insist(node, "POST", target, protobuf_claim(claim), token, [("Content-Type", "application/x-protobuf")])
+            return insist(node, "POST", target, protobuf_claim(claim), token, [PROTOBUF])
         if form == "hunt":
             return insist(node, "POST", "/hunt", {"hunt": "tickets", "claims": [claim]}, token)
         return insist(node, "POST", target, text.ljust(300000 if form == "large" else 0).encode(), token)
@@ -146,7 +147,8 @@ def test_a_bad_body_is_rejected_with_the_reason(nodes: list[Node]) -> None:
             (jpeg(width=2049), "must have 1 to 2048"), (jpeg(height=2049), "must have 1 to 2048"),
             (jpeg(height=0), "must have 1 to 2048"), (jpeg(metadata=huge_frame), "must have 1 to 2048"),
             (jpeg(metadata=exif), "has EXIF"), (jpeg(metadata=xmp), "has EXIF data or a location"),
-            (jpeg(metadata=segment(0xfe, bytes(32 << 10))), "has a malformed"), (b"\xff\xd8\xff\xd9", "has a malformed"),
+            (jpeg(metadata=segment(0xfe, bytes(32 << 10))), "has a malformed"),
+            (b"\xff\xd8\xff\xd9", "has a malformed"),
             (b"\xff\xd8" + good[good.index(b"\xff\xda"):], "has a malformed"),
             (jpeg(metadata=segment(0xd0, huge_frame)), "has a malformed")):
         assert_refused(phone.send(nodes[1], "s0", body_of(picture, good)), 422, "invalid_photo", "the photo " + detail)
@@ -217,7 +219,7 @@ def test_a_link_has_a_quota_and_its_hunt_a_rate(nodes: list[Node]) -> None:
     assert "photos_mib cannot be 0" in refused["detail"], refused
     cairnctl(nodes[0], "organiser", "issue", "school", "300", "--photos", "1", token=ADMIN)
     for node in nodes:
-        wait_until("the quota", lambda: admin(node, "GET", "/hunts/school/photos")["quota_bytes"] == 1 << 20)
+        wait_until("the quota", lambda: int(admin(node, "GET", "/hunts/school/photos")["quota_bytes"]) == 1 << 20)
     assert "300 players and 1 MiB of photos" in cairnctl(nodes[0], "organiser", "show", "school", token=ADMIN).stdout
 
     # A quarter of the quota is 16 of the least charge.
@@ -249,8 +251,15 @@ def test_200_phones_succeed_at_one_node_with_the_retries_that_it_asks_for(nodes:
         list(pool.map(upload, list(pool.map(lambda _: join(nodes[0], "crowd", CODE), range(200)))))
 
 
+def test_a_node_that_may_have_missed_a_version_gives_no_final_refusal(nodes: list[Node]) -> None:
+    phone = new_phone(nodes, "stale")
+    assert_refused(send_head(nodes[2], phone, "new"), 409, "no_photo_task")
+    with stopped(nodes[0]), stopped(nodes[1]):
+        wait_until("a 503", lambda: send_head(nodes[2], phone, "new").status == 503)
+
+
 def test_tiny_photos_fill_the_quotas_of_the_hunt_and_of_the_store(stack: ExitStack) -> None:
-    """Each counts as 16 KiB. A restart renews the rates, which would be reached first."""
+    """Each counts as 16 KiB, and one hunt gets eight ninths of the store."""
     node = stack.enter_context(Node(token=ADMIN, config={"photos.total_bytes": 17 * (16 << 10) // 2}))
     phone, second = new_phone([node], "first"), new_phone([node], "second")
     for number in range(8):
@@ -260,7 +269,7 @@ def test_tiny_photos_fill_the_quotas_of_the_hunt_and_of_the_store(stack: ExitSta
     keep(node, second, 0, new_body())
     node.config |= {"photos.total_bytes": 1 << 30, "photos.hunt_bytes": 8 * (16 << 10)}
     node.restart()
-    wait_until("the usage", lambda: usage(node, "first").get("photos") == 8)
+    wait_until("the usage", lambda: int(usage(node, "first").get("photos", 0)) == 8)
     assert_refused(insist(node, "POST", phone.target("s9"), new_body(), phone.token, [OCTETS]), 422, "full",
                    "photos.hunt_bytes")
     second.upload(node, "s1", new_body())
@@ -283,7 +292,8 @@ def test_only_the_first_version_with_photos_needs_a_shared_store(stack: ExitStac
     wait_until("n1 to miss n2's marker", lambda: phone.send(first, "s0", new_body()).status == 503)
     assert_refused(send_head(first, phone), 503, "photos_unavailable", "majority")
     for node, query, named in ((second, "", "n2 does not share n1's"), (first, "?dry_run=true", "n2 does not share")):
-        assert_refused(insist(node, "PUT", "/v1/hunts/late" + query, definition("late"), ADMIN), 409, "photo_store", named)
+        answer = insist(node, "PUT", "/v1/hunts/late" + query, definition("late"), ADMIN)
+        assert_refused(answer, 409, "photo_store", named)
     for query in ("?dry_run=true", ""):
         changed = admin(first, "PUT", "/hunts/early" + query, definition("early", title="Changed"))
         assert "photo_store" in [one["code"] for one in changed["notes"]], changed

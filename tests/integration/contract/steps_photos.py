@@ -38,8 +38,10 @@ def photos_are_uploaded_claimed_listed_and_read(contract: Contract) -> None:
 
 def bad_requests_for_photos_are_rejected(contract: Contract) -> None:
     phone, body = join(contract.node, "safari", CODE), new_body()
-    for target, status, code in ((PHOTOS + "?limit=0", 422, "out_of_range"), (f"{PHOTOS}/{UNKNOWN}", 404, "unknown_photo"),
-                                 (PHOTOS + "/logo.jpg", 400, "malformed"), ("/v1/hunts/none/photos", 404, "unknown_hunt")):
+    for target, status, code in ((PHOTOS + "?limit=0", 422, "out_of_range"),
+                                 (f"{PHOTOS}/{UNKNOWN}", 404, "unknown_photo"),
+                                 (PHOTOS + "/logo.jpg", 400, "malformed"),
+                                 ("/v1/hunts/none/photos", 404, "unknown_hunt")):
         contract.refused("GET", target, status, code)
     for target in (PHOTOS, f"{PHOTOS}/{UNKNOWN}"):
         contract.refused("GET", target, 401, "unauthorized", node=contract.small)

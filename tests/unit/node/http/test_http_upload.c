@@ -49,8 +49,9 @@ static void send_letters(struct client *client, size_t bytes)
 /* Sends `each` bytes every 50 ms, for three times REQUEST_MS. */
 static void send_slowly(struct client *client, size_t each)
 {
+    uint64_t due_ms = now_ms();
     for (unsigned i = 0; i < 30; i++) {
-        const uint64_t due_ms = now_ms() + 50;
+        due_ms += 50;
         send_letters(client, each);
         WAIT_UNTIL(client->world, now_ms() >= due_ms);
     }
@@ -61,7 +62,7 @@ TEST(an_accepted_upload_keeps_its_connection)
     struct world *world = *state;
     struct client *client = connect_to_new(world);
     client_send(client, HEAD("/", LENGTH(2)) "ab" HEAD("/", LENGTH(0))
-                HEAD("/", "Transfer-Encoding: chunked\r\n") "3\r\nabc\r\n0\r\n\r\n");
+                            HEAD("/", "Transfer-Encoding: chunked\r\n") "3\r\nabc\r\n0\r\n\r\n");
     expect_body(client, "2");
     expect_body(client, "0");
     expect_body(client, "3");
@@ -109,14 +110,14 @@ TEST(a_client_may_leave_while_the_handler_decides)
     assert_int_equal(world->handled, 1);
 }
 
-TEST(a_slow_upload_outlasts_the_request_timeout)
+TEST(an_upload_at_80_kbit_a_second_outlasts_the_request_timeout)
 {
     struct world *world = *state;
     world->settings.request_ms = REQUEST_MS;
     struct client *client = connect_to_new(world);
-    client_send(client, HEAD("/", LENGTH(30000)));
-    send_slowly(client, 1000);
-    expect_body(client, "30000");
+    client_send(client, HEAD("/", LENGTH(15000)));
+    send_slowly(client, 500);
+    expect_body(client, "15000");
 }
 
 TEST(a_trickling_upload_times_out)
