@@ -41,7 +41,7 @@ void print_hunt_file(const json_t *hunt);
 /* A table that buffers its cells, so that each column can be as wide as it needs. An allocation
  * failure is remembered, and reported by sheet_print. */
 
-#define SHEET_COLUMNS_MAX 10
+#define SHEET_COLUMNS_MAX 12
 
 struct sheet {
     size_t columns;
