@@ -183,6 +183,8 @@ def test_removed_photos_go_and_the_others_stay(stack: ExitStack, folder: str) ->
     assert stored(folder) == left, (stored(folder), left)
     reject(node, rejected)
     cairnctl(node, "erase", "park", erased.phone.player, "--yes")
+    newer = [take(node, phone, number) for number in (2, 3)]  # so that the hunt's count does not fall
+    left |= ids(*newer)
     assert_gone(rejected, erased)
 
     pass_after(clock, nodes, PERIOD_S)
@@ -192,10 +194,11 @@ def test_removed_photos_go_and_the_others_stay(stack: ExitStack, folder: str) ->
 
     pass_after(clock, nodes, 25 * 3600)
     assert_gone(expiring)
-    assert_readable(nodes[1], [kept])
+    assert_readable(nodes[1], [kept, *newer])
     assert sorted(metric(one, "cairn_photos_deleted_total") for one in nodes) == [0, 0, 5]
-    wait_until("the usage", lambda: metric(node, 'cairn_hunt_photos{hunt="park"}') == 1, pause_s=0.2)
-    assert metric(node, 'cairn_hunt_photo_bytes{hunt="park"}') == next(Path(folder).rglob("*.jpg")).stat().st_size
+    wait_until("the usage", lambda: metric(node, 'cairn_hunt_photos{hunt="park"}') == 3, pause_s=0.2)
+    sizes = [path.stat().st_size for path in Path(folder).rglob("*.jpg")]
+    assert metric(node, 'cairn_hunt_photo_bytes{hunt="park"}') == sum(sizes), sizes
     assert [warnings(one) for one in nodes] == [{}] * 3
 
 
