@@ -83,6 +83,8 @@ class FakeCluster:
         if path == "/v1/cluster":
             return 200, {"node": "n1", "health": {"warnings": self.warnings}, "members": [
                 {"name": name, "state": "alive"} for name in self.groups]}
+        if path == "/v1/usage":  # as before level 12
+            return 404, {"status": 404, "code": "not_found", "detail": "no such route"}
         if path != "/v1/backup":
             self.copying.set()
             self.goes_on.wait()
