@@ -335,7 +335,7 @@ export const tests = {
     const [ana, ben] = [await safari.visit(link), await safari.visit(link)];
     const viewers = [ana, ben].map((page) => page.locator(".viewer"));
     for (const page of [ana, ben]) await thumbnail(page, "Otters").click();
-    /** Ben presses Give bonus, and his request arrives only after `meanwhile`. */
+    /** Ben presses Give bonus, and the request arrives only after `meanwhile`. */
     const lateBonus = async (meanwhile) => {
       await viewers[1].getByLabel("Bonus points").fill("9");
       await viewers[1].locator(".bonus [aria-disabled=false]").waitFor();

@@ -17,7 +17,7 @@ import { Silence, send } from "../../shared/cluster.js";
 const PAGE_PHOTOS = 200;
 /** A node gives up on its store after 20 seconds. */
 const PATIENCE_MS = 60_000;
-/** Photos that are fetched at a time. A node lets only 32 requests wait for its store, the players' uploads included. */
+/** Photos that are fetched at a time. A node lets only 32 requests wait for its store, uploads included. */
 const LANES = 4;
 
 /**

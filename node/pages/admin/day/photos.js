@@ -87,7 +87,10 @@ const Thumbnail = ({ hunt, photo, order, picked, open }) =>
     </button>
   </li>`;
 
-/** @param {{ hunt: string, photos: NamedPhoto[], order: Order, picks: Set<string>, open: (photo: NamedPhoto) => void }} props */
+/**
+ * @param {{ hunt: string, photos: NamedPhoto[], order: Order, picks: Set<string>,
+ *   open: (photo: NamedPhoto) => void }} props
+ */
 function Grid({ hunt, photos, order, picks, open }) {
   const { inView, list, pager } = usePager(photos, order, PAGE_PHOTOS);
   const groupOf = (/** @type {NamedPhoto} */ one) => ({ station: one.treasure, team: one.player, newest: "" })[order];

@@ -28,7 +28,7 @@ export default {
   reject: "Ablehnen",
   rejectTitle: "Dieses Foto ablehnen?",
   rejectHelp:
-    "Seine Punkte und sein Bonus entfallen. Die Station lässt sich dann überspringen oder, wenn noch ein Versuch übrig ist, mit einem neuen Foto lösen.",
+    "Die Punkte entfallen samt Bonus. Die Station lässt sich dann überspringen oder, wenn noch ein Versuch übrig ist, mit einem neuen Foto lösen.",
   rejectedReason: "Foto abgelehnt",
   deletes: {
     photo: "Das Foto wird endgültig gelöscht.",

@@ -27,7 +27,7 @@ export default {
   reject: "Reject",
   rejectTitle: "Reject this photo?",
   rejectHelp:
-    "Its points and bonus are removed. They can skip the station, or take another photo if they have a try left.",
+    "The points and any bonus are removed. The player can skip the station, or take another photo if they have a try left.",
   rejectedReason: "photo rejected",
   deletes: {
     photo: "The photo is deleted for good.",

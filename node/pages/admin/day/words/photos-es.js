@@ -28,7 +28,7 @@ export default {
   reject: "Rechazar",
   rejectTitle: "¿Rechazar esta foto?",
   rejectHelp:
-    "Se quitan sus puntos, también los extra. Se podrá saltar la estación, o hacer otra foto si queda algún intento.",
+    "Se quitan los puntos, también los extra. Se podrá saltar la estación, o hacer otra foto si queda algún intento.",
   rejectedReason: "foto rechazada",
   deletes: {
     photo: "La foto se borra para siempre.",

@@ -28,7 +28,7 @@ export default {
   reject: "Refuser",
   rejectTitle: "Refuser cette photo\u00a0?",
   rejectHelp:
-    "Ses points et son bonus sont retirés. Il sera possible de passer l’étape, ou de reprendre une photo s’il reste un essai.",
+    "Les points sont retirés, bonus compris. Il sera possible de passer l’étape, ou de reprendre une photo s’il reste un essai.",
   rejectedReason: "photo refusée",
   deletes: {
     photo: "La photo est supprimée définitivement.",
