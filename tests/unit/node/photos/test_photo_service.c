@@ -104,8 +104,12 @@ static unsigned count_opened(void)
     struct stat wanted, about;
     unsigned count = 0;
     assert_int_equal(stat(photo_path(first, &stuck), &wanted), 0);
-    for (int fd = 0; fd < 256; fd++)
-        count += fstat(fd, &about) == 0 && S_ISFIFO(about.st_mode) && about.st_ino == wanted.st_ino;
+    for (int fd = 0; fd < 256; fd++) {
+        char path[32]; /* to ThreadSanitizer, fstat() on another thread's descriptor is a race */
+        (void)snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+        count +=
+            stat(path, &about) == 0 && S_ISFIFO(about.st_mode) && about.st_ino == wanted.st_ino;
+    }
     return count;
 }
 
