@@ -79,7 +79,8 @@ static bool has_position(const Cairn__V1__Claim *claim)
 
 static bool is_named(const Cairn__V1__Claim *claim)
 {
-    return claim->treasure[0] != '\0' || claim->answer[0] != '\0' || claim->tip != 0 || claim->skip || claim->photo[0] != '\0';
+    return claim->treasure[0] != '\0' || claim->answer[0] != '\0' || claim->tip != 0 ||
+           claim->skip || claim->photo[0] != '\0';
 }
 
 static bool read_named(const struct request_reading *reading, const Cairn__V1__Claim *claim,

@@ -26,7 +26,7 @@ static const struct actions_field claim_fields[] = {
     {"player", FORM_BYTES}, {"seq", FORM_WHOLE},     {"x", FORM_WHOLE_32},
     {"y", FORM_WHOLE_32},   {"time_ms", FORM_WHOLE}, {"code", FORM_TEXT},
     {"placed", FORM_WHOLE}, {"treasure", FORM_TEXT}, {"answer", FORM_TEXT},
-    {"tip", FORM_WHOLE_32}, {"skip", FORM_WHOLE}, {"photo", FORM_TEXT}};
+    {"tip", FORM_WHOLE_32}, {"skip", FORM_WHOLE},    {"photo", FORM_TEXT}};
 static const struct actions_field reaction_fields[] = {{"player", FORM_BYTES},
                                                        {"seq", FORM_WHOLE},
                                                        {"to", FORM_BYTES},

@@ -29,7 +29,8 @@ void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRE
     (void)crypto_kdf_derive_from_key(ret_keys->masks, sizeof ret_keys->masks, 3, CONTEXT, secret);
     (void)crypto_kdf_derive_from_key(ret_keys->vouchers, sizeof ret_keys->vouchers, 4, CONTEXT,
                                      secret);
-    (void)crypto_kdf_derive_from_key(ret_keys->tickets, sizeof ret_keys->tickets, 5, CONTEXT, secret);
+    (void)crypto_kdf_derive_from_key(ret_keys->tickets, sizeof ret_keys->tickets, 5, CONTEXT,
+                                     secret);
     (void)crypto_kdf_derive_from_key(ret_keys->codes, sizeof ret_keys->codes, 6, CONTEXT, secret);
     (void)crypto_kdf_derive_from_key(ret_keys->desks, sizeof ret_keys->desks, 7, CONTEXT, secret);
 }

@@ -158,14 +158,16 @@ static bool check_request(const struct request_reading *reading, const struct re
 bool request_check_named(const struct request_reading *reading, const struct request_named *named,
                          struct action *claim)
 {
-    const int requests = (named->answer != NULL) + (named->photo != NULL) + named->has_tip + named->skip;
+    const int requests =
+        (named->answer != NULL) + (named->photo != NULL) + named->has_tip + named->skip;
     const char *other = named->skip ? "skip" : named->has_tip ? "tip" : "answer";
     const char *member = named->photo != NULL ? "photo" : other;
     struct name treasure;
     if (requests == 0)
         return named->treasure == NULL ||
-               request_refuse(reading, 400, "missing_field", "answer",
-                              "answer is missing; `treasure` needs an answer, a photo, a tip or a skip");
+               request_refuse(
+                   reading, 400, "missing_field", "answer",
+                   "answer is missing; `treasure` needs an answer, a photo, a tip or a skip");
     if (requests > 1 || code_given(&claim->code))
         return request_refuse(reading, 400, "malformed", member,
                               "a claim has at most one of code, answer, photo, tip and skip");

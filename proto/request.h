@@ -71,7 +71,8 @@ bool request_check_coordinate(const struct request_reading *reading, const char 
 bool request_check_code(const struct request_reading *reading, const char *text, size_t bytes,
                         struct code *ret_code);
 /* Sets the request of a claim whose own code has been read. An answer also gets its code
- * (answer_code.h). The caller must verify a photo's ticket (photo_ticket.h). If `named` has no member, the claim stays as it is. */
+ * (answer_code.h). The caller must verify a photo's ticket (photo_ticket.h). If `named` has no
+ * member, the claim stays as it is. */
 bool request_check_named(const struct request_reading *reading, const struct request_named *named,
                          struct action *claim);
 /* The text must already be valid UTF-8. */

@@ -69,8 +69,8 @@ static int fail_unknown(const struct ctl *ctl, const char *name)
     return code;
 }
 
-/* Generates codes for the named treasures that have no code, answers or photo task. Returns false if
- * out of memory. */
+/* Generates codes for the named treasures that have no code, answers or photo task. Returns false
+ * if out of memory. */
 static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
 {
     json_t *treasures = json_object_get(hunt, "treasures");
@@ -80,9 +80,10 @@ static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
         const char *id = print_text(treasure, "id");
         if (!is_named(names, id))
             continue;
-        const char *why = json_object_get(treasure, "code") != NULL ? "has one already"
-            : json_object_get(treasure, "answers") != NULL ? "has answers already"
-            : json_is_true(json_object_get(treasure, "photo")) ? "asks for a photo" : NULL;
+        const char *why = json_object_get(treasure, "code") != NULL          ? "has one already"
+                          : json_object_get(treasure, "answers") != NULL     ? "has answers already"
+                          : json_is_true(json_object_get(treasure, "photo")) ? "asks for a photo"
+                                                                             : NULL;
         if (why != NULL) {
             if (names != NULL) {
                 print_clean(stderr, id);

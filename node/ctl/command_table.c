@@ -166,8 +166,7 @@ const struct ctl_command_info ctl_commands[] = {
      "Print a new link for a hunt's organiser", TAKES(URL) | TAKES(PHOTOS),
      .details = "The link controls this hunt only, whose join.max must then be at most PLAYERS. It "
                 "replaces any earlier link. Without --url, it leads to the address in --node."},
-    {"organiser show", "HUNT", ctl_show_organiser, 1, 1,
-     .summary = "Show the organiser's quotas"},
+    {"organiser show", "HUNT", ctl_show_organiser, 1, 1, .summary = "Show the organiser's quotas"},
     {"organiser revoke", "HUNT", ctl_revoke_organiser, 1, 1,
      .summary = "Revoke the organiser's link"},
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,

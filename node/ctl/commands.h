@@ -39,8 +39,8 @@ struct ctl_arguments {
 
     const char *column; /* teams add: see roster_read() */
 
-    bool new_codes;  /* codes: generate */
-    const char *url; /* codes, teams, organiser: the base URL for links, or NULL */
+    bool new_codes;     /* codes: generate */
+    const char *url;    /* codes, teams, organiser: the base URL for links, or NULL */
     const char *photos; /* organiser issue: MiB, or NULL */
 
     /* Manual changes to hunts and players. */

@@ -128,12 +128,19 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_WRONG_CODES] = &arguments->wrong_codes,
     };
     const char **const texts[CTL_OPTIONS] = {
-        [CTL_NODE] = &options->node,         [CTL_TOKEN_FILE] = &options->token_file,
-        [CTL_PHOTOS] = &arguments->photos, [CTL_CA] = &options->ca_file,        [CTL_URL] = &arguments->url,
-        [CTL_OUT] = &arguments->out,         [CTL_KEY] = &arguments->key,
-        [CTL_REASON] = &arguments->reason,   [CTL_BY] = &arguments->by,
-        [CTL_WITHOUT] = &arguments->without, [CTL_CONNECT_TO] = &options->connect_to,
-        [CTL_COLUMN] = &arguments->column,   [CTL_COLUMNS] = &arguments->plan.columns,
+        [CTL_NODE] = &options->node,
+        [CTL_TOKEN_FILE] = &options->token_file,
+        [CTL_PHOTOS] = &arguments->photos,
+        [CTL_CA] = &options->ca_file,
+        [CTL_URL] = &arguments->url,
+        [CTL_OUT] = &arguments->out,
+        [CTL_KEY] = &arguments->key,
+        [CTL_REASON] = &arguments->reason,
+        [CTL_BY] = &arguments->by,
+        [CTL_WITHOUT] = &arguments->without,
+        [CTL_CONNECT_TO] = &options->connect_to,
+        [CTL_COLUMN] = &arguments->column,
+        [CTL_COLUMNS] = &arguments->plan.columns,
     };
     const struct {
         uint32_t *value, low, high;

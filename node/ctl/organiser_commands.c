@@ -47,13 +47,16 @@ static void show_link(const json_t *answer)
 }
 
 /* The token goes in the fragment, which stays in the browser and out of server logs. */
-static struct ctl_answer issue(struct ctl *ctl, const struct ctl_arguments *arguments, const char *base)
+static struct ctl_answer issue(struct ctl *ctl, const struct ctl_arguments *arguments,
+                               const char *base)
 {
     const char *hunt = arguments->words[0];
     char photos[40] = "", body[96];
     if (arguments->photos != NULL)
-        (void)snprintf(photos, sizeof photos, ",\"photos_mib\":%lld", strtoll(arguments->photos, NULL, 10));
-    (void)snprintf(body, sizeof body, "{\"players_max\":%lld%s}", strtoll(arguments->words[1], NULL, 10), photos);
+        (void)snprintf(photos, sizeof photos, ",\"photos_mib\":%lld",
+                       strtoll(arguments->photos, NULL, 10));
+    (void)snprintf(body, sizeof body, "{\"players_max\":%lld%s}",
+                   strtoll(arguments->words[1], NULL, 10), photos);
     const struct ctl_answer answer = ask(ctl, "PUT", hunt, body);
     if (answer.ok)
         (void)json_object_set_new(
@@ -78,8 +81,7 @@ int ctl_issue_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
     else if (arguments->url != NULL && !code_read_base(base, arguments->url))
         answer = ctl_problem(CODE_BASE_REFUSAL);
     else
-        answer =
-            issue(ctl, arguments, arguments->url != NULL ? base : ctl->url.text);
+        answer = issue(ctl, arguments, arguments->url != NULL ? base : ctl->url.text);
     return ctl_finish(ctl, &answer, show_link);
 }
 

@@ -29,10 +29,10 @@ static void show_usage(const json_t *object)
 {
     static const char *const heads[] = {"HUNT",         ">PLAYERS",  ">QUOTA",         ">FINDS",
                                         ">CORRECTIONS", ">PICTURES", ">PICTURE BYTES", ">THROTTLED",
-                                        ">ATTEMPTS", ">PHOTOS", ">PHOTO BYTES", NULL};
-    static const char *const keys[] = {"hunt",          "players",           "players_max",
-                                       "finds",         "corrections",       "pictures",
-                                       "picture_bytes", "throttled_changes", "attempts", "photos", "photo_bytes"};
+                                        ">ATTEMPTS",    ">PHOTOS",   ">PHOTO BYTES",   NULL};
+    static const char *const keys[] = {
+        "hunt",          "players",           "players_max", "finds",  "corrections", "pictures",
+        "picture_bytes", "throttled_changes", "attempts",    "photos", "photo_bytes"};
     const json_t *hunts = json_object_get(object, "hunts");
     print_table(hunts, heads, keys);
     if (json_array_size(hunts) > 0)

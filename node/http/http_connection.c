@@ -26,7 +26,7 @@ static const struct http_fault cut_short = {400, "incomplete_request",
                                             "the request ended before it was complete"};
 static const struct http_fault late = {408, "request_timeout", "timed out reading the request"};
 static const struct http_fault slow = {408, "request_timeout",
- "the upload has stalled, or is slower than 4 KiB a second"};
+                                       "the upload has stalled, or is slower than 4 KiB a second"};
 
 #define BIT(state) (1u << (state))
 
@@ -38,7 +38,8 @@ void http_connection_move(struct http_connection *connection, enum http_state ne
                             BIT(HTTP_CLOSED_STATE),
         [HTTP_BODY_STATE] = BIT(HTTP_HANDLING_STATE) | BIT(HTTP_CLOSED_STATE),
         [HTTP_CHUNKS_STATE] = BIT(HTTP_HANDLING_STATE) | BIT(HTTP_CLOSED_STATE),
-        [HTTP_HANDLING_STATE] = BIT(HTTP_HEAD_STATE) | BIT(HTTP_BODY_STATE) | BIT(HTTP_CHUNKS_STATE) | BIT(HTTP_FLUSHING_STATE) |
+        [HTTP_HANDLING_STATE] = BIT(HTTP_HEAD_STATE) | BIT(HTTP_BODY_STATE) |
+                                BIT(HTTP_CHUNKS_STATE) | BIT(HTTP_FLUSHING_STATE) |
                                 BIT(HTTP_LINGERING_STATE) | BIT(HTTP_CLOSED_STATE),
         [HTTP_FLUSHING_STATE] =
             BIT(HTTP_HEAD_STATE) | BIT(HTTP_LINGERING_STATE) | BIT(HTTP_CLOSED_STATE),

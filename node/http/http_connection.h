@@ -66,8 +66,8 @@ enum http_wait {
  *             ^------ response sent ----------+--- sent, to be closed ---+
  *
  * During a TLS handshake a connection is in HEAD, without a socket. A rejected request passes
- * briefly through HANDLING, and an upload before its body too. CLOSED can follow any state. A connection that breaks while HANDLING is
- * not freed until the reply. */
+ * briefly through HANDLING, and an upload before its body too. CLOSED can follow any state. A
+ * connection that breaks while HANDLING is not freed until the reply. */
 enum http_state {
     HTTP_HEAD_STATE,
     HTTP_BODY_STATE,
@@ -83,8 +83,8 @@ struct http_request {
     struct http_terms terms;
     struct http_prepared *prepared; /* or NULL */
     bool awaits_body;
-    uint64_t received_us;           /* 0: not dispatched yet */
-    uint64_t again_us;              /* when it was redispatched, or 0 */
+    uint64_t received_us; /* 0: not dispatched yet */
+    uint64_t again_us;    /* when it was redispatched, or 0 */
     void *state;
     void (*release)(void *state);
     void *watcher;

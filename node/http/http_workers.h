@@ -98,8 +98,8 @@ void http_sockets_admit(void *context);
 http_handler http_handoff_request;
 /* The callback of the front's `serve` event. */
 void http_handoff_serve(void *context);
-/* The front's part of http_reply, http_reply_prepared, http_reply_stream and http_request_read_body, for a request that is
- * away. */
+/* The front's part of http_reply, http_reply_prepared, http_reply_stream and
+ * http_request_read_body, for a request that is away. */
 void http_handoff_read_body(struct http_request *request);
 void http_handoff_reply(struct http_request *request, const struct http_answer *answer);
 void http_handoff_reply_prepared(struct http_request *request);

@@ -253,7 +253,9 @@ static bool is_upload(const struct http_request *request)
 {
     struct http_path path;
     const struct route_method *method =
-        http_request_verb(request) == HTTP_VERB_POST && http_request_query(request)[0] != '\0' ? peek_method(request, &path) : NULL;
+        http_request_verb(request) == HTTP_VERB_POST && http_request_query(request)[0] != '\0'
+            ? peek_method(request, &path)
+            : NULL;
     return method != NULL && method->upload;
 }
 

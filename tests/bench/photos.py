@@ -91,7 +91,8 @@ def is_kept(node: BenchNode, phone: Phone, number: int, ticket: str | None, body
 
 
 def terms(node: BenchNode) -> int:
-    return sum(int(one["term"]) for one in node.view()["ranges"])
+    view = node.view()
+    return sum(int(group["term"]) for group in [*view["ranges"], view["system"]])
 
 
 def measure(cluster: BenchCluster, out: str, extent: Extent) -> None:

@@ -168,7 +168,8 @@ void json_members_drop_empty(struct json_members *claim)
         if (value == NULL)
             continue;
         if (value->kind == JSON_KIND_NULL ||
-            ((member == CLAIM_CODE || member == CLAIM_TREASURE || member == CLAIM_PHOTO) && json_value_is_empty(value)) ||
+            ((member == CLAIM_CODE || member == CLAIM_TREASURE || member == CLAIM_PHOTO) &&
+             json_value_is_empty(value)) ||
             (member == CLAIM_SKIP && value->kind == JSON_KIND_BOOL && !value->flag))
             values[member] = NULL;
     }
@@ -176,8 +177,8 @@ void json_members_drop_empty(struct json_members *claim)
     const bool has_tip = !is_absent_or_zero(values[CLAIM_TIP]);
     const bool asks_for_help = has_tip || values[CLAIM_SKIP] != NULL;
     /* If a treasure has nothing else, its empty answer or tip 0 is the mistake to report. */
-    if (values[CLAIM_TREASURE] != NULL && values[CLAIM_CODE] == NULL && values[CLAIM_PHOTO] == NULL && !has_answer &&
-        !asks_for_help) {
+    if (values[CLAIM_TREASURE] != NULL && values[CLAIM_CODE] == NULL &&
+        values[CLAIM_PHOTO] == NULL && !has_answer && !asks_for_help) {
         if (values[CLAIM_ANSWER] != NULL)
             values[CLAIM_TIP] = NULL;
         return;
@@ -275,7 +276,7 @@ static bool take_named(const struct request_reading *reading,
     char digits[DIGITS_BYTES];
     struct request_named named = {.treasure = treasure != NULL ? treasure->text : NULL,
                                   .photo = photo != NULL ? photo->text : NULL,
-.has_tip = tip != NULL,
+                                  .has_tip = tip != NULL,
                                   .skip = skip != NULL};
     for (size_t member = CLAIM_X; member <= CLAIM_LON && named.position == NULL; member++)
         named.position = values[member] != NULL ? json_claim_schema.names[member] : NULL;

@@ -34,8 +34,8 @@ extern const struct json_schema json_reaction_schema;
 bool json_value_is_empty(const struct json_value *value);
 
 /* Removes what serialisers write for the unused members of a claim: null, an empty `code`,
- * `treasure`, `answer` or `photo`, `tip: 0`, `skip: false`, and the zero coordinates of a tip or a skip. For
- * other claims, zero is a real place. Call it before the claim is read. */
+ * `treasure`, `answer` or `photo`, `tip: 0`, `skip: false`, and the zero coordinates of a tip or a
+ * skip. For other claims, zero is a real place. Call it before the claim is read. */
 void json_members_drop_empty(struct json_members *claim);
 
 /* Returns true if the claim has no coordinate of the other plane, or only zeros beside a whole

@@ -64,7 +64,8 @@ const char *photo_body_check(const struct jpeg *jpeg)
         return "is not a JPEG";
     if (jpeg->data[jpeg->bytes - 2] != 0xff || jpeg->data[jpeg->bytes - 1] != END_OF_IMAGE)
         return "is truncated, or has data after its end";
-    const size_t bytes = jpeg->bytes < PHOTO_HEADER_BYTES_MAX ? jpeg->bytes : PHOTO_HEADER_BYTES_MAX;
+    const size_t bytes =
+        jpeg->bytes < PHOTO_HEADER_BYTES_MAX ? jpeg->bytes : PHOTO_HEADER_BYTES_MAX;
     struct reader reader;
     reader_init(&reader, jpeg->data, bytes);
     const char *fault = check_segments(&reader);

@@ -10,11 +10,11 @@
 #include "node/routes/request/hunt_changes.h"
 #include "proto/organiser_token.h"
 
-#define QUOTA "players_max"
+#define QUOTA  "players_max"
 #define PHOTOS "photos_mib"
 
 #define PHOTOS_MIB_DEFAULT 1024
-#define PHOTOS_MIB_MAX (UINT32_C(1) << 20)
+#define PHOTOS_MIB_MAX     (UINT32_C(1) << 20)
 
 struct organiser_change {
     uint16_t hunt;
@@ -56,10 +56,10 @@ static void refuse_hunt(const struct call *call, const struct organiser_change *
     struct definition_faults faults = {.list = &fault, .capacity = 1};
     char detail[sizeof fault.field + sizeof fault.detail + 128] =
         "the hunt was being changed; retry";
-    hunt_organiser_check(routes_hunt(call, issue->hunt),
-                         &issue->quotas, &faults);
+    hunt_organiser_check(routes_hunt(call, issue->hunt), &issue->quotas, &faults);
     if (faults.count > 0 && strcmp(fault.row, "no_photo_quota") == 0) {
-        (void)snprintf(detail, sizeof detail, "the hunt has photo tasks, so " PHOTOS " cannot be 0");
+        (void)snprintf(detail, sizeof detail,
+                       "the hunt has photo tasks, so " PHOTOS " cannot be 0");
     } else if (faults.count > 0) {
         /* No quota admits a hunt without `join.max`, which is another row. */
         const bool too_high = strcmp(fault.row, "over_quota") == 0;
@@ -90,9 +90,10 @@ static void warn_of_overbooking(struct json_text *text, const struct cluster *cl
 
 static void reply_issued(const struct call *call, const struct organiser_change *issue)
 {
-    log_write(
-        LOG_LEVEL_INFO, "organiser token issued",
-        LOG_FIELDS(log_text("hunt", issue->name.text), log_number(QUOTA, issue->quotas.players_max), log_number(PHOTOS, issue->quotas.photos_mib)));
+    log_write(LOG_LEVEL_INFO, "organiser token issued",
+              LOG_FIELDS(log_text("hunt", issue->name.text),
+                         log_number(QUOTA, issue->quotas.players_max),
+                         log_number(PHOTOS, issue->quotas.photos_mib)));
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "token", issue->token);
@@ -117,8 +118,7 @@ static void issued(const struct call *call, void *state, const struct effect *de
 static void issue_token(const struct call *call, const struct hunt *hunt, struct organiser quotas)
 {
     struct organiser_change issue = {hunt->number, hunt->name, .quotas = quotas};
-    struct hunt_command command = {.kind = HUNT_SET_ORGANISER,
-                                   .organiser = quotas};
+    struct hunt_command command = {.kind = HUNT_SET_ORGANISER, .organiser = quotas};
     uint8_t random[ORGANISER_TOKEN_RANDOM_BYTES];
     randombytes_buf(random, sizeof random);
     organiser_token_write(issue.token, random);
@@ -145,8 +145,9 @@ void routes_put_organiser(const struct call *call)
 {
     static const struct body_schema schema = {
         "one of: " QUOTA ", " PHOTOS,
-        .members = {{QUOTA, body_check_integer, .required = true, .min = 1, .max = PLAYERS_MAX_LIMIT},
-                    {PHOTOS, body_check_integer, .max = PHOTOS_MIB_MAX}}};
+        .members = {
+            {QUOTA, body_check_integer, .required = true, .min = 1, .max = PLAYERS_MAX_LIMIT},
+            {PHOTOS, body_check_integer, .max = PHOTOS_MIB_MAX}}};
     json_t *body = routes_take_object(call, &schema);
     const struct hunt *hunt = body != NULL ? routes_hunt_to_command(call) : NULL;
     if (hunt != NULL)
