@@ -291,7 +291,10 @@ export const longTests = {
       await sendPhoto(cardOf(page, title), await drawing(page, { width: 900, height: 800 }));
     await scoreIs(page, "31");
     await setQuota(1);
-    await waitUntil("the usage", async () => Number((await node.ask("GET", "/v1/hunts/refused/usage")).photos) === 4);
+    await waitUntil("the usage", async () => {
+      const { hunts } = await node.ask("GET", "/v1/usage");
+      return Number(hunts.find(({ hunt }) => hunt === "refused").photos) === 4;
+    });
     await waits("Elm", "The server has no room for more photos.");
     await setQuota(1024);
     await reconnect(page);

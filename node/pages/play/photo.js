@@ -231,7 +231,7 @@ export function PhotoForm({ open }) {
   };
   if (photo !== undefined) return html`<${Waiting} photo=${photo} />`;
   const verdict =
-    rejected && !taken ? `${w.rejected} ${tries_left > 0 ? words.triesLeft(tries_left) : words.noTries}` : "";
+    rejected && !taken ? `${w.rejected} ${tries_left > 0 ? words.triesLeft(tries_left) + "." : words.noTries}` : "";
   if (tries_left === 0) return html`<p class="feedback">${verdict || words.noTries}</p>`;
   const picker = {
     disabled: busy !== "",

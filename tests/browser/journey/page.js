@@ -118,8 +118,11 @@ class Locator extends Scope {
     return waitUntil(query, () => evaluateJson(this.driver, expression));
   }
 
-  async waitFor() {
-    await this.#until(() => true);
+  /** @param {{ state?: "detached" }} [options] */
+  async waitFor({ state } = {}) {
+    const query = JSON.stringify(this.query);
+    if (state === undefined) await this.#until(() => true);
+    else await waitUntil(`the removal of ${query}`, () => evaluateJson(this.driver, `!(${find})(${query})`));
   }
 
   /** With the mouse, because WebKitGTK's WebDriver has no touch input. */
