@@ -25,7 +25,10 @@ export const tests = {
     await stage.picture(admin, "organiser-link");
     const link = await takeLink(admin);
     const id = /hunt=([^&]+)/.exec(link)[1];
-    assert.deepEqual(await stage.cluster.nodes[2].ask("GET", `/v1/hunts/${id}/organiser`), { players_max: 40 });
+    assert.deepEqual(await stage.cluster.nodes[2].ask("GET", `/v1/hunts/${id}/organiser`), {
+      players_max: 40,
+      photos_mib: 1024,
+    });
     assert.equal(await admin.getByText("Last backup").count(), 0);
 
     // The link as a messenger may pass it on.
