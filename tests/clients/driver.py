@@ -23,6 +23,7 @@ It keeps one client object for each distinct `client`. Values are spelt as in th
     create_team     hunt, key, name
     player_token    hunt, player, renew?
     set_name        hunt, player, name
+    upload_photo    hunt, treasure, photo, thumbnail: the last two in Base64
     request         method, path, body?
     player_id       namespace, name
     events          hunt, cursor?, types?, count: reads at least `count`, and returns {events, next_cursor}

@@ -1,5 +1,6 @@
 """The fixtures of the conformance cases, and their shared checks."""
 
+import tempfile
 from pathlib import Path
 from typing import Any
 
@@ -28,7 +29,8 @@ def driver(project, stack):
 
 @fixture
 def nodes(stack):
-    cluster = Cluster(3, token=ADMIN, backend=BACKEND, players_max=100_000, config={"http.cors": ["*"]})
+    config = {"http.cors": ["*"], "photos.store": stack.enter_context(tempfile.TemporaryDirectory())}
+    cluster = Cluster(3, token=ADMIN, backend=BACKEND, players_max=100_000, config=config)
     nodes = stack.enter_context(cluster).wait_replicated()
     publish(nodes, {hunt["hunt"]: hunt for hunt in HUNTS})
     return nodes

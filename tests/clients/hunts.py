@@ -35,6 +35,7 @@ HUNTS = [{"hunt": name, "plane": "flat", **keys} for name, keys in {
     "board": {"treasures": CHAIN},
     "feed": {"treasures": [GATE]},
     "club": {**JOIN, "treasures": [GATE, *CHAIN]},
+    "safari": {**JOIN, "treasures": [GATE, {"id": "shadow", "photo": True, "points": 20}]},
     "slow": {**JOIN, "rate": {"claims": 1, "per_ms": 100}, "treasures": CHAIN},
     # Each claim at the origin finds one more, so a player's score counts their claims.
     "pile": {"treasures": [{"id": f"coin-{at}", "at": {"x": 0, "y": 0}, "radius": 5, "points": 1}

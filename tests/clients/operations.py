@@ -1,5 +1,6 @@
 """Conformance cases: every operation returns the right values."""
 
+import base64
 import contextlib
 import re
 import secrets
@@ -8,11 +9,12 @@ from urllib.parse import parse_qs, urlsplit
 
 from clients.driver import value_of
 from clients.fixtures import VARIANT, expect, problem
-from clients.hunts import ADMIN, BACKEND, Player, administer, link, new_players, now_ms, page_of, publish
+from clients.hunts import ADMIN, BACKEND, GATE, Player, administer, link, new_players, now_ms, page_of, publish
 from clients.project import run_step
 from clients.proxy import json_response
-from harness import SOURCE, Failure, request, wait_until
+from harness import SOURCE, Failure, insist, request, wait_until
 from harness.cases import only_if
+from harness.photos import jpeg, photo_id
 
 NAME = "Zoë \"🦊\" O'Neil \\ <b>"
 
@@ -242,6 +244,47 @@ def test_an_offline_device_catches_up_with_its_team(driver, proxy):
 def test_a_device_waits_for_the_rate_limit(driver, proxy):
     client, team = new_team(driver, proxy, "slow")
     assert outcomes(client.call("device", attempts=attempts(*map(link, range(3))), **team)["results"]) == ["found"] * 3
+
+
+def upload_of(photo, thumbnail):
+    return {"hunt": "safari", "treasure": "shadow", "photo": base64.b64encode(photo).decode(),
+            "thumbnail": base64.b64encode(thumbnail).decode()}
+
+
+def test_an_upload_fails_over_and_its_ticket_finds_the_treasure(driver, proxy, nodes):
+    own, team = new_team(driver, proxy, "safari")
+    expect(read(own, proxy, "player", consistent=True, **team)["open"][1],
+           {"id": "shadow", "photo": {"tries_left": 3, "rejected": False}})
+    photo, thumbnail = jpeg(400 << 10), jpeg(0xffff)
+    expect(own.error("upload_photo", **upload_of(photo, jpeg(0x10000))), {"kind": "argument"})
+    expect(own.error("upload_photo", **upload_of(b"GIF89a", jpeg(0x1234))), problem(422, "invalid_photo"))
+    assert proxy.exchanges[-1].body[-2:] == b"\x12\x34", proxy.exchanges[-1].body[-2:]
+
+    proxy.handler = proxy.lose
+    client = driver.client([proxy.url, nodes[1].url], own.settings["token"])
+    ticket = client.call("upload_photo", **upload_of(photo, thumbnail))
+    claim = Player(team["player"]).action(treasure="shadow", photo=ticket)
+    expect(client.call("claim", hunt="safari", claim=claim), {"outcome": "found", "points": 20})
+    for query, sent in (("", photo), ("?thumbnail=true", thumbnail)):
+        target = f"/v1/hunts/safari/photos/{photo_id(ticket)}{query}"
+        assert insist(nodes[2], "GET", target, token=ADMIN, status=200).body == sent, target
+
+
+def test_a_device_says_which_photo_to_upload_again(driver, proxy):
+    def three_minutes_later(exchange):
+        return json_response({"results": [{"player": team["player"], "seq": str(exchange.actions[0]["seq"]),
+                                           "outcome": "expired", "why": "upload"}]})
+
+    def photo_attempt():
+        return {"treasure": "shadow", "photo": client.call("upload_photo", **upload)}
+
+    (client, team), upload = new_team(driver, proxy, "safari"), upload_of(jpeg(), jpeg())
+    waiting = attempts(photo_attempt(), GATE["at"])
+    proxy.script = [three_minutes_later]
+    first = client.call("device", attempts=waiting, **team)
+    expect(first["results"], [{"outcome": "expired", "why": "upload", "treasure": "shadow"}, {"treasure": "gate"}])
+    again = client.call("device", queue=first["queue"], attempts=attempts(photo_attempt()), **team)
+    expect(again, {"results": [{"outcome": "found", "score": "30"}], "queue": {"waiting": []}})
 
 
 def test_events_continue_from_a_cursor(driver, proxy):

@@ -31,6 +31,9 @@ namespace Cairn.Client
         /// <summary>Answers a treasure's question, with the text as the player typed it or with a choice.</summary>
         public static Attempt Answer(string treasure, string answer) => For(treasure).With("answer", answer);
 
+        /// <summary>Claims a photo treasure, with the ticket from <see cref="CairnClient.UploadPhotoAsync"/>.</summary>
+        public static Attempt Photo(string treasure, string ticket) => For(treasure).With("photo", ticket);
+
         /// <summary>Takes a treasure's tip, counting from 1. Its text is then on the player's page.</summary>
         public static Attempt Tip(string treasure, int tip) => For(treasure).With("tip", tip);
 
@@ -45,10 +48,10 @@ namespace Cairn.Client
             return new Attempt(json);
         }
 
-        /// <summary>Adds a position in a flat hunt, for a code or an answer that needs one.</summary>
+        /// <summary>Adds a position in a flat hunt, for a code, an answer or a photo that needs one.</summary>
         public Attempt WithPosition(long x, long y) => With("x", x).With("y", y);
 
-        /// <summary>Adds a location in a geographic hunt, for a code or an answer that needs one.</summary>
+        /// <summary>Adds a location in a geographic hunt, for a code, an answer or a photo that needs one.</summary>
         public Attempt WithLocation(double lat, double lon)
         {
             return With("lat", Require.Finite(lat, nameof(lat))).With("lon", Require.Finite(lon, nameof(lon)));

@@ -195,6 +195,24 @@ namespace Cairn.Client
             return SendAsync(request.Send(body), json => new Named(json), cancellationToken);
         }
 
+        /// <summary>Uploads two JPEGs without EXIF. Needs the player's token.</summary>
+        /// <remarks>
+        /// Keep both until the claim is judged: after three minutes it is <c>expired</c>, and its
+        /// <see cref="Result.Why"/> is <c>upload</c>.
+        /// </remarks>
+        /// <returns>The ticket for <see cref="Attempt.Photo"/>.</returns>
+        public Task<string> UploadPhotoAsync(string hunt, string treasure, byte[] photo, byte[] thumbnail,
+                                             CancellationToken cancellationToken = default)
+        {
+            int length = Require.NotNull(thumbnail, nameof(thumbnail)).Length;
+            if (length > ushort.MaxValue)
+                throw new ArgumentException("the thumbnail must be smaller than 64 KiB", nameof(thumbnail));
+            byte[] trailer = { (byte)(length >> 8), (byte)(length & 0xff) };
+            byte[] body = Require.NotNull(photo, nameof(photo)).Concat(thumbnail).Concat(trailer).ToArray();
+            Request request = Request.ForHunt(HttpMethod.Post, hunt, "photos").Query("treasure", treasure);
+            return SendAsync(request.SendBytes(body).Expect("photo"), json => json["photo"].Text, cancellationToken);
+        }
+
         /// <summary>Follows a hunt until it is cancelled, and yields each page that has events.</summary>
         /// <remarks>
         /// Store <see cref="EventPage.NextCursor"/> atomically with whatever you derive from the page.

@@ -8,7 +8,7 @@ namespace Cairn.Client
         /// <summary>Creates a claim.</summary>
         /// <param name="player">The player's UUID.</param>
         /// <param name="seq">The player's own number for this action, from 1 to 4294967295.</param>
-        /// <param name="attempt">The position, code, answer, tip or skip.</param>
+        /// <param name="attempt">The position, code, answer, photo, tip or skip.</param>
         public Claim(string player, long seq, Attempt attempt)
         {
             JsonValue members = Require.NotNull(attempt, nameof(attempt)).Json;

@@ -69,6 +69,10 @@ namespace Cairn.Client
         /// <summary>
         /// Sends the oldest claim until it is judged, waiting for the hunt's rate limit if necessary.
         /// </summary>
+        /// <remarks>
+        /// If <see cref="Result.Why"/> is <c>upload</c>, upload the photo for <see cref="Result.Treasure"/> again, and
+        /// add a claim with the new ticket.
+        /// </remarks>
         /// <returns>Null if no claim is waiting, no node responds or the hunt is paused: call it again later.</returns>
         /// <exception cref="ProblemException">The queue is unchanged, unless the claim itself is invalid.</exception>
         /// <exception cref="InvalidOperationException">An earlier call has not finished.</exception>
@@ -107,6 +111,8 @@ namespace Cairn.Client
                     !await AwaitRateAsync(claim, limited++, cancellationToken).ConfigureAwait(false))
                 {
                     Change(() => waiting.RemoveAt(0));
+                    if (result.Why == "upload")
+                        return new Result(result.Json.With("treasure", claim.Json["treasure"]));
                     return result;
                 }
             }

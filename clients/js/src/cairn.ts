@@ -15,13 +15,14 @@
 export type Attempt = {
   time_ms: number; // by the player's clock; a retry must not change it
   code?: string; // as the player typed it
-  treasure?: string; // the treasure's id, with `answer`, `tip` or `skip`
+  treasure?: string; // the treasure's id, with `answer`, `photo`, `tip` or `skip`
   answer?: string; // as the player typed it, or one of the treasure's `choices`
 } & (
   | { x: number; y: number }
   | { lat: number; lon: number }
   | { code: string }
   | { treasure: string; answer: string }
+  | { treasure: string; photo: string } // the ticket from uploadPhoto()
   | { treasure: string; tip: number } // from 1; after `revealed`, its text is on the player's page
   | { treasure: string; skip: true }
 );
@@ -50,8 +51,11 @@ export interface Result<O extends ActionOutcome = Outcome> {
   outcome: O;
   /** With `unavailable`: what each node last did. The client adds this member. */
   cause?: string;
-  /** After `paused`, send the action again with the same `seq` when the hunt resumes. `not_a_number` cost no try. */
-  why?: "paused" | "banned" | "not_a_number";
+  /**
+   * After `paused`, send the action again with the same `seq` when the hunt resumes. After `upload`, do so with the
+   * ticket of a new upload. `not_a_number` cost no try.
+   */
+  why?: "paused" | "banned" | "not_a_number" | "upload";
   how?: How;
   treasure?: string;
   points?: number;
@@ -112,7 +116,14 @@ export interface OpenTreasure extends Point {
   points: number;
   title?: string;
   hint?: string;
-  display?: { question?: string; picture?: string; alt?: string; scan?: string; area?: { at: Point; radius: number } };
+  display?: {
+    question?: string;
+    picture?: string;
+    alt?: string;
+    scan?: string;
+    link?: string;
+    area?: { at: Point; radius: number };
+  };
   /** Its position in the player's route, from 1. */
   step?: number;
   radius?: number;
@@ -121,6 +132,8 @@ export interface OpenTreasure extends Point {
   by_code?: true;
   /** Claim it with `treasure` and `answer`, and with a position unless it is `placeless`. */
   by_answer?: true;
+  /** Claim it likewise, with `treasure` and `photo`. */
+  photo?: { tries_left: number; rejected: boolean };
   placeless?: true;
   choices?: string[];
   /** The question asks for a number; any other answer gets `why: "not_a_number"`. */
@@ -175,9 +188,10 @@ export interface Info {
   timing?: "server" | "player";
   max_speed?: number;
   keep_answers?: true;
+  photo_days?: number;
   display?: {
     language?: string;
-    look?: { colour?: string; logo?: string; welcome?: string; farewell?: string; teams?: boolean };
+    look?: { colour?: string; logo?: string; welcome?: string; farewell?: string; teams?: boolean; privacy?: string };
     map?: { picture?: string; bounds?: Point[]; tiles?: boolean };
     solutions?: string;
   };
@@ -311,7 +325,7 @@ const TIMER_MAX_MS = 2 ** 31 - 1;
 /** Errors that concern a range or the whole cluster, and so are no reason for other requests to avoid the node. */
 const CLUSTER_CODES = ["unavailable", "no_leader", "no_board", "not_settled"];
 /** Errors that concern the caller, who must therefore not turn to another node. */
-const CALLER_CODES = ["too_many_changes", "too_many_joins"];
+const CALLER_CODES = ["too_many_changes", "too_many_joins", "too_many_photos"];
 
 const now = () => performance.now();
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -838,6 +852,8 @@ export type EventOptions = Optional<{
 /** `attemptMs` is how long to wait for one node. The default is the client's. */
 export type RequestOptions = Optional<{ headers: Record<string, string>; attemptMs: number }>;
 
+export type Bytes = Blob | ArrayBuffer | Uint8Array;
+
 /** Builds the path of a hunt's route, with the segments escaped, and without the parameters that are unset. */
 function route(hunt: string, segments: readonly (string | number | bigint)[], query: Members = {}): string {
   const escaped = [hunt, ...segments].map((segment) => {
@@ -959,6 +975,18 @@ export class Cairn {
   /** Sets a player's name, or removes it with "". Show the name in the response, which is normalised. */
   async setName(hunt: string, player: string, name: string): Promise<{ player: string; name: string }> {
     return this.call("name", route(hunt, ["players", player, "name"]), { method: "PUT" }, { name });
+  }
+
+  /**
+   * Uploads two JPEGs without EXIF, and resolves to the ticket for a claim's `photo`. Needs the player's token. Keep
+   * both until the claim is judged: after three minutes it is `expired` with `why: "upload"`.
+   */
+  async uploadPhoto(hunt: string, treasure: string, photo: Bytes, thumbnail: Bytes): Promise<string> {
+    const small = new Blob([thumbnail as Blob]);
+    if (small.size > 0xffff) throw new TypeError("the thumbnail must be smaller than 64 KiB");
+    const blob = new Blob([photo as Blob, small, Uint8Array.of(small.size >> 8, small.size & 0xff)]);
+    const options = { method: "POST", headers: { "Content-Type": "application/octet-stream" }, body: () => blob };
+    return (await this.call<{ photo: string }>("photo", route(hunt, ["photos"], { treasure }), options)).photo;
   }
 
   /**
@@ -1110,7 +1138,8 @@ export class Device {
   /**
    * Sends the oldest claim until it is judged, waiting for the hunt's `rate` if necessary. Do not call it concurrently.
    * Resolves to undefined if no claim is waiting, no node responds or the hunt is paused: call it again later.
-   * A Problem leaves the queue as it is, unless the claim itself is invalid.
+   * A Problem leaves the queue as it is, unless the claim itself is invalid. After `why: "upload"`, upload the photo
+   * for the result's `treasure` again, and add a claim with the new ticket.
    */
   async sendNext(): Promise<Result | undefined> {
     const { queue } = this;
@@ -1129,6 +1158,7 @@ export class Device {
       } else {
         const again = result.outcome === "rate_limited" && (await this.awaitRate(claim, limited++));
         if (again === undefined) return undefined;
+        if (result.why === "upload") result.treasure = claim.treasure as string;
         if (!again) return this.remove().then(() => result);
       }
     }

@@ -73,7 +73,7 @@ class CodeClaim(_Action):
 
 
 class FlatCodeClaim(CodeClaim, _Flat):
-    """For a treasure that is not `placeless`, like the other three combinations."""
+    """For a treasure that is not `placeless`, like the other combinations."""
 
 
 class GeoCodeClaim(CodeClaim, _Geo):
@@ -103,13 +103,26 @@ class SkipClaim(_Action):
     skip: bool  # True; the result is `found` for no points, with `how`: "skipped"
 
 
+class PhotoClaim(_Action):
+    treasure: str
+    photo: str  # the ticket from upload_photo()
+
+
+class FlatPhotoClaim(PhotoClaim, _Flat):
+    pass
+
+
+class GeoPhotoClaim(PhotoClaim, _Geo):
+    pass
+
+
 class Reaction(_Action):
     to: str
     emoji: str
 
 
 Claim = Union[FlatClaim, GeoClaim, CodeClaim, AnswerClaim, FlatAnswerClaim, GeoAnswerClaim, TipClaim, SkipClaim,
-              FlatCodeClaim, GeoCodeClaim]
+              FlatCodeClaim, GeoCodeClaim, PhotoClaim, FlatPhotoClaim, GeoPhotoClaim]
 
 # --- Responses, which /v1/openapi.yaml explains. Later versions may add members and outcomes. -------------------------
 
@@ -127,7 +140,8 @@ Joined = TypedDict("Joined", {
 Named = TypedDict("Named", {"player": str, "name": str})
 
 Point = TypedDict("Point", {"x": int, "y": int, "lat": float, "lon": float}, total=False)
-Look = TypedDict("Look", {"colour": str, "logo": str, "welcome": str, "farewell": str, "teams": bool}, total=False)
+Look = TypedDict("Look", {
+    "colour": str, "logo": str, "welcome": str, "farewell": str, "teams": bool, "privacy": str}, total=False)
 Map = TypedDict("Map", {"picture": str, "bounds": List[Point], "tiles": bool}, total=False)
 HuntDisplay = TypedDict("HuntDisplay", {"language": str, "look": Look, "map": Map, "solutions": str}, total=False)
 Rate = TypedDict("Rate", {"claims": int, "per_ms": int})
@@ -139,7 +153,7 @@ HuntInfo = TypedDict("HuntInfo", {
     "frozen_epoch": str, "paused_since_ms": int, "message": str, "listed": bool, "join": bool, "join_closed": bool,
     "join_code": str, "join_rename": bool, "reactions": List[str], "rate": Rate, "timing": str, "max_speed": int,
     "keep_answers": bool, "display": HuntDisplay, "tiles": Tiles, "first_epoch": str, "instance": str,
-    "codeless": bool, "preloaded": bool, "join_full": bool}, total=False)
+    "codeless": bool, "preloaded": bool, "join_full": bool, "photo_days": int}, total=False)
 
 Entry = TypedDict("Entry", {
     "player": Required[str], "score": Required[str], "rank": int, "name": str, "hlc": str}, total=False)
@@ -164,13 +178,14 @@ Awards = TypedDict("Awards", {
 
 Area = TypedDict("Area", {"at": Point, "radius": int})
 TreasureDisplay = TypedDict("TreasureDisplay", {
-    "area": Area, "picture": str, "alt": str, "question": str, "scan": str}, total=False)
+    "area": Area, "picture": str, "alt": str, "question": str, "scan": str, "link": str}, total=False)
+PhotoTask = TypedDict("PhotoTask", {"tries_left": int, "rejected": bool})
 Tip = TypedDict("Tip", {"cost": Required[int], "text": str}, total=False)
 OpenTreasure = TypedDict("OpenTreasure", {
     "id": Required[str], "points": Required[int], "title": str, "hint": str, "display": TreasureDisplay,
     "supply_left": int, "reactions_missing": int, "by_code": bool, "by_answer": bool, "placeless": bool,
     "choices": List[str], "tries_left": int, "wrong_cost": int, "tips": List[Tip], "skip": bool, "x": int, "y": int,
-    "lat": float, "lon": float, "radius": int, "input": str, "step": int}, total=False)
+    "lat": float, "lon": float, "radius": int, "input": str, "step": int, "photo": PhotoTask}, total=False)
 Voucher = TypedDict("Voucher", {"treasure": Required[str], "code": Required[str], "collected_ms": int}, total=False)
 Player = TypedDict("Player", {
     "player": Required[str], "score": Required[str], "epoch": Required[str], "name": str, "banned": bool, "rank": int,
@@ -256,7 +271,7 @@ def _work(tasks: SimpleQueue[Callable[[], None]], idle: list[SimpleQueue[Callabl
 _LONG_POLL_S = 3
 _BACKOFF_S = 0.4
 _CONNECTION_IDLE_S = 30.0  # a firewall may silently forget an older connection
-_CALLER_LIMITS = ("too_many_changes", "too_many_joins")  # another node is no remedy for these
+_CALLER_LIMITS = ("too_many_changes", "too_many_joins", "too_many_photos")  # another node is no remedy for these
 _encode = json.JSONEncoder(separators=(",", ":")).encode
 
 
@@ -316,6 +331,7 @@ class _Request(NamedTuple):
     body: Optional[bytes]
     is_expected: Callable[[Any], bool]  # checks the shape of a successful response
     affinity: Optional[_Affinity] = None
+    content_type: str = "application/json"
 
 
 class _Attempts:
@@ -420,7 +436,8 @@ class _Transport:
                 client.connect()
             cast(socket.socket, client.sock).settimeout(timeout_s)
             with suppress(ConnectionError, ssl.SSLEOFError):  # a node may respond and close before it reads the body
-                client.request(request.method, connection.prefix + request.path, request.body, connection.headers)
+                client.request(request.method, connection.prefix + request.path, request.body,
+                               {**connection.headers, "Content-Type": request.content_type})
             with client.getresponse() as response:
                 body = response.read()
         except BaseException:
@@ -870,7 +887,7 @@ class _Client:
         if not 0 < attempt_s < math.inf:
             raise ValueError("attempt_s must be a positive number of seconds")
         self._attempt_s = attempt_s
-        self._headers = {"Content-Type": "application/json", "User-Agent": "cairn-client (Python)"}
+        self._headers = {"User-Agent": "cairn-client (Python)"}
         if token := _strip(token or ""):
             if not (token.isascii() and token.isprintable()):
                 raise ValueError("the token contains a line break, or another character that a header cannot hold")
@@ -904,10 +921,12 @@ class _Client:
                    feed: _Affinity | None = None, is_stopped: Callable[[], bool] = lambda: False) -> Any:
         """Retries a request until it gets a JSON object with the member `expected`, or any JSON if that is empty.
 
-        With `feed`, it is a long poll that starts at that node.
+        A body of bytes is sent as it is. With `feed`, it is a long poll that starts at that node.
         """
-        request = _Request(method, path, None if body is None else _encode(body).encode(),
-                           lambda value: not expected or (isinstance(value, dict) and expected in value), feed)
+        data = body if body is None or isinstance(body, bytes) else _encode(body).encode()
+        request = _Request(method, path, data,
+                           lambda value: not expected or (isinstance(value, dict) and expected in value), feed,
+                           "application/octet-stream" if isinstance(body, bytes) else "application/json")
         until = time.monotonic() + min(self._patience_s, limit_s)
         transport, attempts = self._batcher().transport, _Attempts(self._nodes)
 
@@ -1026,6 +1045,16 @@ class _Routes(_Client):
         """Sets a player's name, or removes it if it is empty. Returns it as it was stored."""
         return cast(Named, await self._ask("PUT", _path(hunt, "players", player, "name"), "name", {"name": name}))
 
+    async def upload_photo(self, hunt: str, treasure: str, photo: bytes, thumbnail: bytes) -> str:
+        """Uploads two JPEGs without EXIF, and returns the ticket for a claim's `photo`. Needs the player's token.
+
+        Keep both until the claim is judged: after three minutes it is `expired` with `why`: "upload".
+        """
+        if len(thumbnail) > 0xffff:
+            raise ValueError("the thumbnail must be smaller than 64 KiB")
+        body = b"".join([photo, thumbnail, len(thumbnail).to_bytes(2, "big")])
+        return str((await self._ask("POST", _path(hunt, "photos", treasure=treasure), "photo", body))["photo"])
+
     async def request(self, method: str, path: str, body: Optional[Mapping[str, Any]] = None) -> Any:
         """Calls any other route, and returns its JSON. It is retried, so it may take effect twice."""
         if not path.startswith("/"):
@@ -1087,6 +1116,7 @@ class Cairn(_Client):
     create_team = _blocking(_Routes.create_team)
     player_token = _blocking(_Routes.player_token)
     set_name = _blocking(_Routes.set_name)
+    upload_photo = _blocking(_Routes.upload_photo)
     request = _blocking(_Routes.request)
 
     def events(self, hunt: str, cursor: str = "", *, types: Sequence[str] = (),
@@ -1175,6 +1205,8 @@ class _Device:
                     limited += 1
                 else:
                     await self._remove()
+                    if result.get("why") == "upload":
+                        result["treasure"] = claim["treasure"]
                     return result
             except TimeoutError:
                 return None
@@ -1237,6 +1269,7 @@ class Device(_Device):
         """Sends the oldest claim until it is judged, waiting for the hunt's `rate` if necessary.
 
         Returns None if no claim is waiting, no node responds or the hunt is paused: call it again later. A Problem
-        leaves the queue as it is, unless the claim itself is invalid.
+        leaves the queue as it is, unless the claim itself is invalid. After `why`: "upload", upload the photo for the
+        result's `treasure` again, and add a claim with the new ticket.
         """
         return _run(self._send_next())

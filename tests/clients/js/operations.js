@@ -52,6 +52,8 @@ async function load(cairn, { hunt, players, first_seq, claim, seconds }) {
   return { outcomes, last_seqs: await Promise.all(players.map(play)) };
 }
 
+const bytesOf = (base64) => Uint8Array.from(atob(base64), (one) => one.charCodeAt(0));
+
 const OPERATIONS = {
   claim: (cairn, { hunt, claim, claims }) => (claims ? cairn.claim(hunt, claims) : cairn.claimOne(hunt, claim)),
   react: (cairn, { hunt, reaction }) => cairn.react(hunt, reaction),
@@ -66,6 +68,8 @@ const OPERATIONS = {
   create_team: (cairn, { hunt, key, name }) => cairn.createTeam(hunt, key, name),
   player_token: (cairn, { hunt, player, renew }) => cairn.playerToken(hunt, player, { renew }),
   set_name: (cairn, { hunt, player, name }) => cairn.setName(hunt, player, name),
+  upload_photo: (cairn, { hunt, treasure, photo, thumbnail }) =>
+    cairn.uploadPhoto(hunt, treasure, new Blob([bytesOf(photo)]), bytesOf(thumbnail)),
   request: (cairn, { method, path, body }) => cairn.request(method, path, body),
   player_id: (_, { namespace, name }) => playerId(namespace, name),
   together: (cairn, { calls }) => Promise.all(calls.map(({ op, args }) => settle(() => OPERATIONS[op](cairn, args)))),

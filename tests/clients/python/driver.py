@@ -11,6 +11,7 @@ import json
 import sys
 import threading
 import time
+from base64 import b64decode
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from queue import SimpleQueue
@@ -110,6 +111,8 @@ async def load(client, hunt, players, first_seq, claim, seconds):
 OPERATIONS = {
     "claim": lambda client, **args: (client.claim if "claims" in args else client.claim_one)(**args),
     "wait_for_prize": lambda client, timeout_ms, **args: client.wait_for_prize(**args, timeout_s=timeout_ms / 1000),
+    "upload_photo": lambda client, photo, thumbnail, **args: client.upload_photo(
+        **args, photo=b64decode(photo), thumbnail=b64decode(thumbnail)),
     "player_id": lambda client, **args: player_id(**args),
     "events": events, "device": device, "together": together, "load": load,
 }

@@ -53,7 +53,8 @@ namespace Cairn.Client
             (Status / 100 == 4 && Status != 408 && Status != 429) || (Status == 501 && Code.Length > 0);
 
         /// <summary>The caller has used up an allowance, so the pause applies to all nodes.</summary>
-        public bool IsAboutCaller => Code == "too_many_changes" || Code == "too_many_joins";
+        public bool IsAboutCaller =>
+            Code == "too_many_changes" || Code == "too_many_joins" || Code == "too_many_photos";
 
         /// <summary>The data may be unavailable on every node, while this one serves other requests well.</summary>
         public bool IsAboutData =>

@@ -27,6 +27,8 @@ namespace Cairn.Client
 
         public byte[]? Body { get; private set; }
 
+        public string ContentType { get; private set; } = "application/json";
+
         /// <summary>How long a healthy node may hold the request.</summary>
         public int WaitMs { get; private set; }
 
@@ -75,6 +77,13 @@ namespace Cairn.Client
         public Request Send(string body)
         {
             Body = Encoding.UTF8.GetBytes(body);
+            return this;
+        }
+
+        public Request SendBytes(byte[] body)
+        {
+            Body = body;
+            ContentType = "application/octet-stream";
             return this;
         }
 

@@ -160,7 +160,7 @@ namespace Cairn.Client
                 if (request.Body != null)
                 {
                     message.Content = new ByteArrayContent(request.Body);
-                    message.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
+                    message.Content.Headers.ContentType = new MediaTypeHeaderValue(request.ContentType);
                 }
                 using HttpResponseMessage response =
                     await http.SendAsync(message, cancellationToken).ConfigureAwait(false);

@@ -46,6 +46,9 @@ namespace Cairn.Client
         /// <summary>The text for the end.</summary>
         public string? Farewell => Json["farewell"].AsString();
 
+        /// <summary>The address of the organiser's privacy notice.</summary>
+        public string? Privacy => Json["privacy"].AsString();
+
         /// <summary>Whether to say "team" instead of "player".</summary>
         public bool Teams => Json["teams"].AsBoolean() ?? false;
     }

@@ -99,6 +99,9 @@ namespace Cairn.Client
         /// <summary>Whether the organiser can see all wrong answers.</summary>
         public bool KeepAnswers => Json["keep_answers"].AsBoolean() ?? false;
 
+        /// <summary>The days for which a photo is kept, if the hunt has a photo treasure.</summary>
+        public int? PhotoDays => Json["photo_days"].AsInt32();
+
         /// <summary>The emoji that players may send.</summary>
         public IReadOnlyList<string> Reactions { get; }
 

@@ -10,6 +10,7 @@ namespace Cairn.Client
         internal OpenTreasure(JsonValue json) : base(json)
         {
             Display = ReadObject("display", item => new TreasureDisplay(item));
+            Photo = ReadObject("photo", item => new PhotoTask(item));
             Choices = ReadList("choices", ReadString);
             Tips = ReadList("tips", item => new Tip(item));
         }
@@ -44,7 +45,10 @@ namespace Cairn.Client
         /// <summary>Whether it is claimed with <see cref="Attempt.Answer"/>.</summary>
         public bool ByAnswer => Json["by_answer"].AsBoolean() ?? false;
 
-        /// <summary>Whether the code or answer suffices, without a position.</summary>
+        /// <summary>Present if it is claimed with <see cref="Attempt.Photo"/>.</summary>
+        public PhotoTask? Photo { get; }
+
+        /// <summary>Whether the code, answer or photo suffices, without a position.</summary>
         public bool Placeless => Json["placeless"].AsBoolean() ?? false;
 
         /// <summary>The texts of which one is sent as the answer.</summary>
@@ -81,6 +85,20 @@ namespace Cairn.Client
         public long? Radius => Json["radius"].AsInt64();
     }
 
+    /// <summary>A player's progress at a photo treasure.</summary>
+    public sealed class PhotoTask : ApiObject
+    {
+        internal PhotoTask(JsonValue json) : base(json)
+        {
+        }
+
+        /// <summary>The number of photos that the player may still send.</summary>
+        public int TriesLeft => Json["tries_left"].AsInt32() ?? 0;
+
+        /// <summary>Whether the organiser has rejected one of their photos for it.</summary>
+        public bool Rejected => Json["rejected"].AsBoolean() ?? false;
+    }
+
     /// <summary>A hint that costs points.</summary>
     public sealed class Tip : ApiObject
     {
@@ -114,6 +132,9 @@ namespace Cairn.Client
 
         /// <summary>The code to scan before the picture and the question are shown.</summary>
         public string? Scan => Json["scan"].AsString();
+
+        /// <summary>A web page to offer with the hint.</summary>
+        public string? Link => Json["link"].AsString();
 
         /// <summary>The question to answer.</summary>
         public string? Question => Json["question"].AsString();

@@ -26,8 +26,8 @@ namespace Cairn.Client
         public string? Cause => Json["cause"].AsString();
 
         /// <summary>
-        /// <c>paused</c>, after which the same claim can be sent again; <c>banned</c>; or <c>not_a_number</c>, which
-        /// cost no try.
+        /// <c>paused</c>, after which the same claim can be sent again; <c>upload</c>, after which it needs the ticket
+        /// of a new upload; <c>banned</c>; or <c>not_a_number</c>, which cost no try.
         /// </summary>
         public string? Why => Json["why"].AsString();
 

@@ -42,6 +42,9 @@ internal static class Operations
             return await cairn.GetPlayerTokenAsync(hunt, player, args.Flag("renew"));
         case "set_name":
             return await cairn.SetNameAsync(hunt, player, name);
+        case "upload_photo":
+            return await cairn.UploadPhotoAsync(hunt, args.Text("treasure"), args.Bytes("photo"),
+                                                args.Bytes("thumbnail"));
         case "request":
             JsonValue? body = args.Has("body") ? args["body"] : null;
             return await cairn.RequestAsync(new HttpMethod(args.Text("method")), args.Text("path"), body);
@@ -134,6 +137,8 @@ internal static class Operations
             return Attempt.Code(json.Text("code"));
         if (json.Has("answer"))
             return Attempt.Answer(json.Text("treasure"), json.Text("answer"));
+        if (json.Has("photo"))
+            return Attempt.Photo(json.Text("treasure"), json.Text("photo"));
         if (json.Has("tip"))
             return Attempt.Tip(json.Text("treasure"), (int)json.Integer("tip"));
         return json.Flag("skip") ? Attempt.Skip(json.Text("treasure")) : null;
@@ -147,6 +152,8 @@ internal static class Operations
     private static bool Has(this JsonValue json, string name) => json[name].Kind != JsonKind.Null;
 
     private static string Text(this JsonValue json, string name) => json[name].AsString() ?? "";
+
+    private static byte[] Bytes(this JsonValue json, string name) => Convert.FromBase64String(json.Text(name));
 
     private static long Integer(this JsonValue json, string name) => json[name].AsInt64() ?? 0;
 
