@@ -18,6 +18,7 @@ CONFIGURED = 3  # the nodes that have a file in configs/local
 RESPONSE_S = 15
 RECONNECT_S = 3  # for a restarted node to find the cluster, without which it has no view
 JOIN = "--set=cluster.join="
+PHOTOS = RUN / "photos"  # the store that all nodes share
 
 
 class Node(Daemon, Endpoint):
@@ -36,7 +37,7 @@ class Node(Daemon, Endpoint):
 
     def wanted_command(self, lan: str | None) -> list[str]:
         """The command line, except for the peers to join through."""
-        settings = {"cluster.rejoin": "true"}
+        settings = {"cluster.rejoin": "true", "photos.store": str(PHOTOS)}
         if self.number > CONFIGURED:
             settings |= {"node.name": self.name, "node.data": str(self.data), "peer.listen": self.peer}
         if self.number > CONFIGURED or lan:
@@ -125,6 +126,7 @@ def start(nodes: Sequence[Node], lan: str | None) -> None:
     """Starts all or, if a port is taken, none. Returns when they are ready, or cannot be for lack of a quorum."""
     for node in nodes:
         node.check_ports(lan)
+    PHOTOS.mkdir(mode=0o700, exist_ok=True)
     # With all others as its peers, a node can join while any are down, and n1 never founds a second cluster.
     peers = [node for node in NODES if node in nodes or node in existing()]
     for node in nodes:

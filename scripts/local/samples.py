@@ -47,6 +47,14 @@ def publish_island(node: Endpoint) -> Json | None:
     return island
 
 
+def publish_safari(node: Endpoint) -> bool:
+    """Returns False if the cluster's level is too low for photos."""
+    if read_hunt(node, "safari") is None:
+        call(node, "PUT", "safari", (FOLDER / "safari.yaml").read_bytes(), headers=[*YAML, ("If-None-Match", "*")],
+             allow=501)
+    return read_hunt(node, "safari") is not None
+
+
 def publish_load_hunt(node: Endpoint) -> str:
     """Publishes Harbour Night for the simulated load, and returns its id: `harbour`, unless someone has changed it."""
     sample = call(node, "PUT", "harbour?dry_run=true&understood=true", (FOLDER / "harbour.yaml").read_bytes(),

@@ -25,7 +25,7 @@ async function scoreMore(phone) {
 async function journey(stage) {
   const { cluster } = stage;
   const phone = await visit(stage, await stage.profile({ permissions: [], reducedMotion: "reduce" }), "/");
-  await phone.getByRole("link", { name: /^Play: / }).tap();
+  await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();
   await phone.locator(".treasure").first().waitFor();
   const guest = await phone.locator(".player").textContent();
   assert.match(guest, /^Guest \d{4}$/);
@@ -98,7 +98,7 @@ async function atHome(stage) {
   const phone = await open(await stage.profile({ permissions: [], reducedMotion: "reduce" }), `${site}/admin`);
   await phone.getByRole("link", { name: "http://127.0.0.1:7801/admin" }).waitFor();
   await phone.goto(site);
-  await phone.getByRole("link", { name: /^Play: / }).tap();
+  await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();
   await phone.locator(".map img[src^='blob:']").waitFor();
 
   await cluster.dev("kill", "n1");

@@ -14,7 +14,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from harness import BIN, SOURCE, Failure, insist, is_replicated, request, wait_until
+from harness import BIN, SOURCE, Failure, insist, is_replicated, photos, request, wait_until
 from harness.cases import ARGUMENTS, fixture, main, needs, only_if
 from local import daemon, failover, nodes, samples, simulation
 from local.nodes import NODES
@@ -83,6 +83,14 @@ def wait_for_load(node):
     assert RIVALS.pid() and LOAD.pid()
 
 
+def check_photo(uploading, reading):
+    phone = photos.join(uploading, "safari", uploading.get("/v1/hunts/safari/info")[1]["join_code"])
+    picture = photos.jpeg()
+    ticket = phone.upload(uploading, "face", photos.body_of(picture, photos.jpeg()))
+    assert (result := phone.claim(uploading, "face", ticket, 1))["outcome"] == "found", result
+    assert insist(reading, "GET", f"/v1/hunts/safari/photos/{photos.photo_id(ticket)}", status=200).body == picture
+
+
 def simulated_processes():
     """Returns the rivals and the load, with their supervisors. The pid namespace hides those of other tests."""
     def is_simulated(process):
@@ -129,6 +137,8 @@ def test_up_prints_the_address_checks_failover_and_ends_with_half_a_screen(dev):
     assert "none of those was lost" in output and "the same leaderboard" in output, output
     assert summary_of(output).startswith("Play        http://127.0.0.1:7801/\n") and len(output.splitlines()) <= 20
     assert public_urls() == [node.url for node in NODES[:3]]
+    assert "Photo hunt  http://127.0.0.1:7801/play/safari\n" in output, output
+    check_photo(N2, N3)
     board = N1.get("/v1/hunts/island/leaderboard")[1]["entries"]
     assert len(board) == 8 and all(entry["name"].endswith(" (bot)") for entry in board), board
     assert all("3600" in one.command() for one in (RIVALS, LOAD))
@@ -167,6 +177,7 @@ def test_kill_names_a_surviving_node_and_add_works_without_n1(dev):
     assert "n1 is ready" in (output := dev("start n1 n2")) and "n2 is already running" in output, output
     wait_until("the rebalance", lambda: is_replicated(N1, 4))
     assert public_urls() == [node.url for node in NODES[:4]]
+    check_photo(N4, N1)
 
 
 @needs(STARTED)
@@ -174,7 +185,7 @@ def test_without_a_quorum_the_commands_say_what_to_start_and_up_starts_it(dev):
     others, pid = nodes.names(nodes.running()[1:], " "), N1.pid()
     assert "no quorum. To restore it: ./dev start n2" in dev(f"kill {others}")
     assert "cannot add a node. The cluster has no quorum" in dev("add", code=1)
-    players = {"island": 8, "harbour": 600}
+    players = {"island": 8, "harbour": 600, "safari": 2}
     assert "Failover check" not in dev("up")
     assert nodes.running() == nodes.existing() and N1.pid() == pid
     wait_for_load(N1)
