@@ -24,7 +24,7 @@ COPY packaging/image/ /usr/share/cairn/image/
 RUN cp /etc/cairn/local/n1.yaml /usr/share/cairn/image/ \
     && chmod -R u=rwX,go=rX /etc/cairn /usr/share/cairn/image \
     && install -m 0755 /usr/share/cairn/image/entrypoint /usr/local/bin/cairn-entrypoint \
-    && install -d -o 999 -g 999 -m 0700 /etc/cairn/keys
+    && install -d -o 999 -g 999 -m 0700 /etc/cairn/keys /var/lib/cairn-photos
 # Numeric, so that Kubernetes can verify runAsNonRoot.
 USER 999:999
 WORKDIR /var/lib/cairn

@@ -18,6 +18,8 @@ x-environment: &environment
   CAIRN_TOKEN_FILE: /etc/cairn/keys/admin.token  # for cairnctl
   # Pages fail over to each node's CAIRN_HTTP_PUBLIC. This lets them do so from localhost too.
   CAIRN_HTTP_CORS: http://localhost:7801,http://localhost:7802,http://localhost:7803
+  # A new volume gets its owner from this folder of the image.
+  CAIRN_PHOTOS_STORE: /var/lib/cairn-photos
 
 services:
   # Generates the key for peer encryption and the admin token, unless they exist. It alone builds the image, because
@@ -37,22 +39,23 @@ services:
     command: [--config, /etc/cairn/compose/node.yaml, --set, node.name=n1, --set, "peer.advertise=tcp://n1:7901"]
     environment: { <<: *environment, CAIRN_HTTP_PUBLIC: "http://127.0.0.1:7801" }
     ports: ["127.0.0.1:7801:7801"]
-    volumes: ["keys:/etc/cairn/keys:ro", "n1:/var/lib/cairn"]
+    volumes: ["keys:/etc/cairn/keys:ro", "n1:/var/lib/cairn", "photos:/var/lib/cairn-photos"]
   n2:
     <<: *node
     command: [--config, /etc/cairn/compose/node.yaml, --set, node.name=n2, --set, "peer.advertise=tcp://n2:7901"]
     environment: { <<: *environment, CAIRN_HTTP_PUBLIC: "http://127.0.0.1:7802" }
     ports: ["127.0.0.1:7802:7801"]
-    volumes: ["keys:/etc/cairn/keys:ro", "n2:/var/lib/cairn"]
+    volumes: ["keys:/etc/cairn/keys:ro", "n2:/var/lib/cairn", "photos:/var/lib/cairn-photos"]
   n3:
     <<: *node
     command: [--config, /etc/cairn/compose/node.yaml, --set, node.name=n3, --set, "peer.advertise=tcp://n3:7901"]
     environment: { <<: *environment, CAIRN_HTTP_PUBLIC: "http://127.0.0.1:7803" }
     ports: ["127.0.0.1:7803:7801"]
-    volumes: ["keys:/etc/cairn/keys:ro", "n3:/var/lib/cairn"]
+    volumes: ["keys:/etc/cairn/keys:ro", "n3:/var/lib/cairn", "photos:/var/lib/cairn-photos"]
 
 volumes:
   keys:
+  photos:
   n1:
   n2:
   n3:

@@ -19,6 +19,7 @@ EVERYTHING = {
     "image": {"repository": "registry.example.org/cairn", "tag": "1.0", "pullSecrets": [{"name": "pull"}]},
     "config": {"cluster": {"players_max": 50000000, "replicas": 5}, "http": {"cors": ["*"]}},
     "storage": {"className": "fast"},
+    "photos": {"url": "https://s3.example.org/bucket/a", "region": "eu-west-1", "secretName": "bucket"},
     "secrets": {"clusterKeys": ["new.key", "cluster.key"]},
     "tls": {"secretName": "tls"},
     "service": {"type": "LoadBalancer", "port": 443, "annotations": {"example.org/a": "b"},
@@ -48,6 +49,7 @@ EVERYTHING = {
 EXISTING = {
     "secrets": {"existingSecret": "mine"}, "tls": {"secretName": "tls", "caKey": ""}, "maintenance": True,
     "backup": {"enabled": True, "existingClaim": "mine"}, "monitoring": {"enabled": True},
+    "photos": {"existingClaim": "shared"},
     "podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None},
 }
 
@@ -90,6 +92,11 @@ def test_mistakes_are_rejected(api):
                             ("replicaCount=5", "replicaCount"),
                             ("config.cluster.replicas=5", "at least config.cluster.replicas"),
                             ("config.cluster.found=true", "remove config.cluster.found"),
+                            ("photos.url=s3://bucket,photos.secretName=a", "pattern"),
+                            ("photos.url=https://s3.example.org/a", "needs photos.secretName"),
+                            ("photos.url=https://s3.example.org/a,photos.existingClaim=a", "one photo store"),
+                            ("photos.secretName=a", "need photos.url"),
+                            ("photos.existingClaim=a,config.photos.store=/a", "remove config.photos.store"),
                             ("ingress.enabled=true", "ingress.host is required"), ("relays.a.hunt=x", "secretName"),
                             ("relays.{0}.hunt=x,relays.{0}.secretName=x".format("a" * 41), "too long")):
         done = subprocess.run(["helm", "template", CHART, "--set", setting], capture_output=True, text=True)
@@ -100,6 +107,22 @@ def test_only_a_change_of_the_nodes_restarts_them(api):
     template = only("StatefulSet", {})["spec"]["template"]
     assert only("StatefulSet", {"replicas": 9, "maintenance": True})["spec"]["template"] == template
     assert only("StatefulSet", {"config": {"log": {"format": "json"}}})["spec"]["template"] != template
+
+
+def test_the_photo_store_and_its_key_are_mounted_where_the_node_looks(api):
+    def volume_at(values, variable):
+        pod = only("StatefulSet", values)["spec"]["template"]["spec"]
+        env = {one["name"]: one.get("value") for one in pod["containers"][0]["env"]}
+        name, = (one["name"] for one in pod["containers"][0]["volumeMounts"]
+                 if (env[variable] + "/").startswith(one["mountPath"] + "/"))
+        return env, next(one for one in pod["volumes"] if one["name"] == name)
+
+    env, key = volume_at(EVERYTHING, "CAIRN_PHOTOS_KEY_FILE")
+    assert key["secret"] == {"secretName": "bucket", "defaultMode": 0o440}, key
+    assert (env["CAIRN_PHOTOS_STORE"], env["CAIRN_PHOTOS_REGION"]) == (EVERYTHING["photos"]["url"], "eu-west-1"), env
+    _, store = volume_at(EXISTING, "CAIRN_PHOTOS_STORE")
+    assert store["persistentVolumeClaim"] == {"claimName": "shared"}, store
+    assert only("StatefulSet", {"photos": None}) == only("StatefulSet", {})
 
 
 def test_rendering_twice_gives_the_same_bytes(api):

@@ -146,6 +146,7 @@ def test_the_manuals_commands_operate_an_app():
         replace(app, manual, cluster_id)
         restore(app, manual, cluster_id)
         players.check_counted_once(players.acknowledged)
+        manual.find("CAIRN_PHOTOS_STORE")  # there is no bucket here
         assert not manual.unused, manual.unused
         assert sorted(path.name for path in manual.folder.iterdir()) == ["configs", "packaging"]
 

@@ -11,6 +11,7 @@ from image import Image
 from machine import Machine
 
 NETWORK = "10.78.0.%d"
+SHARED_VOLUMES = {"keys": "etc/cairn/keys", "photos": "var/lib/cairn-photos"}
 
 
 class Containers:
@@ -20,7 +21,6 @@ class Containers:
         self.image = image
         self.folder = folder
         self.services: dict[str, Any] = yaml.safe_load((source / "compose.yaml").read_text())["services"]
-        self.keys = folder / "keys"
         self.processes: list["subprocess.Popen[bytes]"] = []
         self.machines = {name: Machine("container-" + name, folder, image.layers) for name in self.services}
         # Named networks are files in /run/netns, which shall not outlive this.
@@ -32,9 +32,10 @@ class Containers:
             self.connect(name, NETWORK % number)
             (machine.root / "etc/hosts").write_text("127.0.0.1 localhost\n" + "".join(
                 "%s %s\n" % (NETWORK % at, one) for at, one in enumerate(self.services, 1)))
-            if not self.keys.exists():  # a new volume begins as the folder in the image
-                subprocess.run(["cp", "-a", machine.root / "etc/cairn/keys", self.keys], check=True)
-            subprocess.run(["mount", "--bind", self.keys, machine.root / "etc/cairn/keys"], check=True)
+            for volume, path in SHARED_VOLUMES.items():
+                if not (folder / volume).exists():  # a new volume begins as the folder in the image
+                    subprocess.run(["cp", "-a", machine.root / path, folder / volume], check=True)
+                subprocess.run(["mount", "--bind", folder / volume, machine.root / path], check=True)
 
     def ip(self, *arguments: str) -> None:
         subprocess.run(["ip", *arguments], check=True)

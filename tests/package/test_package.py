@@ -291,6 +291,8 @@ def check_containers(folder: Path, image: Image) -> None:
     assert all('"%s"' % name in members for name in ("n1", "n2", "n3")), members
     subprocess.run(containers.inside("n1", "cairnctl", "hunts", "put", "/etc/cairn/hunts/harbour.yaml"), check=True,
                    stdout=subprocess.DEVNULL)
+    put_safari = containers.inside("n1", "cairnctl", "hunts", "put", "/etc/cairn/hunts/safari.yaml")
+    wait_until("a shared photo store", lambda: subprocess.call(put_safari, stdout=subprocess.DEVNULL) == 0, PATIENCE_S)
     container_admin.check_compose(containers)
     containers.stop()
     container_admin.check_bare_image(containers)

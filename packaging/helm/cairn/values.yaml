@@ -29,6 +29,17 @@ storage:
   # Default: the cluster's default class.
   className: ""
 
+# The store that the nodes share for photo tasks: a bucket or a volume. Without one, hunts cannot have such tasks.
+photos:
+  # An S3 bucket with an optional prefix, such as https://s3.eu-west-1.amazonaws.com/bucket/prefix.
+  url: ""
+  # Default: us-east-1.
+  region: ""
+  # A Secret whose key photos.key holds the bucket's access key, as ID:SECRET.
+  secretName: ""
+  # Instead of a bucket: a ReadWriteMany PersistentVolumeClaim that the pods' user can write.
+  existingClaim: ""
+
 secrets:
   # A Secret with the keys admin.token, backend.token and cluster.key. Default: generate one at installation.
   existingSecret: ""

@@ -9,11 +9,26 @@
 {{- fail (printf "remove config.cluster.%s: the chart decides which pods found the cluster" $key) }}
 {{- end }}
 {{- end }}
+{{- /* `helm upgrade --reuse-values` from an earlier chart has no `photos`. */}}
+{{- $photos := .Values.photos | default dict }}
+{{- if and $photos.url $photos.existingClaim }}
+{{- fail "set either photos.url or photos.existingClaim: a cluster has one photo store" }}
+{{- end }}
+{{- if and $photos.url (not $photos.secretName) }}
+{{- fail "photos.url needs photos.secretName, a Secret whose key photos.key holds ID:SECRET" }}
+{{- end }}
+{{- if and (or $photos.secretName $photos.region) (not $photos.url) }}
+{{- fail "photos.secretName and photos.region need photos.url" }}
+{{- end }}
+{{- if and (or $photos.url $photos.existingClaim) (dig "photos" "store" "" .Values.config) }}
+{{- fail "remove config.photos.store: photos.url or photos.existingClaim sets it" }}
+{{- end }}
 
 {{- /* The environment and mounts of a node, which the maintenance container needs too. */}}
 {{- define "cairn.node" }}
 {{- $name := include "cairn.name" . }}
 {{- $domain := include "cairn.domain" . }}
+{{- $photos := .Values.photos | default dict }}
 {{- include "cairn.container" . }}
 resources: {{- toYaml .Values.resources | nindent 2 }}
 env:
@@ -44,6 +59,15 @@ env:
   - name: CAIRN_CLUSTER_JOIN
     value: {{ range $i := until 3 }}{{ if $i }},{{ end }}tcp://{{ $name }}-{{ $i }}.{{ $domain }}:7901{{ end }}
   - { name: CAIRN_CLUSTER_REJOIN, value: "true" }
+  {{- if $photos.url }}
+  - { name: CAIRN_PHOTOS_STORE, value: {{ quote $photos.url }} }
+  - { name: CAIRN_PHOTOS_KEY_FILE, value: /etc/cairn/photos/photos.key }
+  {{- else if $photos.existingClaim }}
+  - { name: CAIRN_PHOTOS_STORE, value: /var/lib/cairn-photos }
+  {{- end }}
+  {{- with $photos.region }}
+  - { name: CAIRN_PHOTOS_REGION, value: {{ quote . }} }
+  {{- end }}
   # For cairnctl in `kubectl exec`.
   - name: CAIRN_NODE
     value: {{ empty .Values.tls.secretName | ternary "http://localhost:7801" (printf "https://$(CAIRN_NODE_NAME).%s:7801" $domain) }}
@@ -60,6 +84,11 @@ volumeMounts:
   - { name: secrets, mountPath: /etc/cairn/secrets, readOnly: true }
   {{- if .Values.tls.secretName }}
   - { name: tls, mountPath: /etc/cairn/tls, readOnly: true }
+  {{- end }}
+  {{- if $photos.url }}
+  - { name: photo-key, mountPath: /etc/cairn/photos, readOnly: true }
+  {{- else if $photos.existingClaim }}
+  - { name: photos, mountPath: /var/lib/cairn-photos }
   {{- end }}
   {{- with .Values.extraVolumeMounts }}
   {{- toYaml . | nindent 2 }}
@@ -162,6 +191,14 @@ spec:
         {{- with .Values.tls.secretName }}
         - name: tls
           secret: { secretName: {{ . }}, defaultMode: 288 } # 0440
+        {{- end }}
+        {{- with $photos.secretName }}
+        - name: photo-key
+          secret: { secretName: {{ quote . }}, defaultMode: 288 } # 0440
+        {{- end }}
+        {{- with $photos.existingClaim }}
+        - name: photos
+          persistentVolumeClaim: { claimName: {{ quote . }} }
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
