@@ -156,6 +156,11 @@ def wait_for_score(server: Server) -> None:
         "cairnctl board rally || true")), PATIENCE_S, pause_s=0.5)
 
 
+def wait_for_photo_store(server: Server, store: str) -> None:
+    """The node writes its marker from inside the unit's sandbox."""
+    wait_until("the marker", lambda: "/nodes/" in server.type(f"find {store} || true"), PATIENCE_S, pause_s=0.5)
+
+
 @dataclass
 class Response:
     status: int
@@ -235,7 +240,9 @@ def restore(servers: list[Server]) -> None:
 def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitStack) -> None:
     server = site.boot("refusing", "10.0.0.9", stack)
     for words in ("", "a.example b.example", "localhost", "10.0.0.9", "a.example:443", "a.example/admin", "'a.b|c'",
-                  "schüler.example", "-- -a.example", "a" * 64 + ".example", "--join n1 a.example"):
+                  "schüler.example", "-- -a.example", "a" * 64 + ".example", "--join n1 a.example",
+                  "--photos photos a.example", "--photos '/a|b' a.example", "--photos https://s3.example a.example",
+                  "--photos /srv --region eu a.example"):
         refuses(server, "cairn-setup " + words, "--help", code=2)
     refuses(server, "runuser -u nobody " + SET_UP, "needs root")
     refuses(server, "flock /run/cairn-setup.lock " + SET_UP, "another cairn-setup")
@@ -251,6 +258,9 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
     refuses(server, f"cairn-setup --skip-clock-check {HOST}", f"leads to: {ADDRESS}", "This machine has: 10.0.0.9")
     set_clock(server, synchronised=True)
 
+    for store, message in (("/srv", "chown cairn /srv"), ("/home/photos", "sandbox hides"),
+                           ("https://s3.example.org/bucket", "photos.key is missing")):
+        refuses(server, f"cairn-setup --photos {store} {HOST}", message)
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", "admin.token is missing")
     server.type(blocks("deploy.md", "By hand")[0])
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", f"no node answers at {ADDRESS}:7901")
@@ -271,9 +281,11 @@ def test_a_node_that_was_configured_by_hand_is_kept_until_it_is_moved_aside(site
     server.type("test -d /var/lib/cairn.old/log && test -s /etc/cairn.old/cluster.key")
 
     site.internet.point("new.example.org", server.address)
-    advice = refuses(server, "cairn-setup new.example.org", "already set up as old.example.org")
+    server.type("install -d -o cairn -m 700 /srv/photos")
+    advice = refuses(server, "cairn-setup --photos /srv/photos new.example.org", "already set up as old.example.org")
     server.type("\n".join(re.findall(r"(?m)^    (.*)", advice)))
     assert visit(site, "new.example.org", "/readyz").status == 200
+    wait_for_photo_store(server, "/srv/photos")
 
 
 def test_the_keys_for_a_proxy_reject_claims_without_a_token(site: Site, stack: ExitStack) -> None:
@@ -307,6 +319,7 @@ def test_one_server_behind_nat(site: Site) -> None:
     assert f"Sign in at https://{HOST}/admin" in output, output
     assert server.type("ls /etc/letsencrypt/archive/cairn/cert*").count("\n") == 1
     wait_healthy(server, 1)
+    wait_for_photo_store(server, "/var/lib/cairn/photos")
     assert "backup   as of" in server.type("cairnctl status")
     server.type("for unit in cairnd cairn-backup.timer certbot.timer chrony-wait; do systemctl is-enabled $unit; done")
     exposed = server.type("find /etc/cairn /var/backups/cairn -type f -perm /007")
@@ -323,6 +336,7 @@ def test_a_second_run_changes_nothing(site: Site) -> None:
     for command in (SET_UP, "CAIRN_NODE=http://127.0.0.1:1 cairn-setup HTTPS://Hunt.Example.org./"):
         refuses(server, command, "already set up.", f"https://{HOST}/admin", code=0)
     refuses(server, f"cairn-setup --join 10.0.0.2 {HOST}", "a cluster of its own")
+    refuses(server, f"cairn-setup --photos /srv {HOST}", "another photo store")
 
 
 @needs(test_one_server_behind_nat)
