@@ -236,17 +236,6 @@ export const tests = {
     await eventually(page, page.getByText("50 finds that had not been sent were deleted too."));
     await waitUntil("no stored bodies", async () => (await bodiesOf(page)) === 0);
   },
-
-  async "the editor's preview plays a photo station, and uploads nothing"(stage) {
-    await play(stage, "draft", [OAK, ELM]);
-    const page = await steps.visitAdmin(stage, "/edit/draft/times", { reducedMotion: "reduce" });
-    const uploads = uploadsOf(page.context());
-    await press(page, "Preview");
-    const phone = page.frameLocator("iframe");
-    await sendPhoto(cardOf(phone, "Elm"), await small(page));
-    await scoreIs(phone, "2");
-    assert.deepEqual(uploads, []);
-  },
 };
 
 export const longTests = {
@@ -348,6 +337,17 @@ export const longTests = {
     await context.setOffline(false);
     const again = await visit(stage, context, "/play/memory");
     await shows(again.locator(".late"), "Elm: This browser could not keep your photo.");
+  },
+
+  async "the editor's preview plays a photo station, and uploads nothing"(stage) {
+    await play(stage, "draft", [OAK, ELM]);
+    const page = await steps.visitAdmin(stage, "/edit/draft/times", { reducedMotion: "reduce" });
+    const uploads = uploadsOf(page.context());
+    await press(page, "Preview");
+    const phone = page.frameLocator("iframe");
+    await sendPhoto(cardOf(phone, "Elm"), await small(page));
+    await scoreIs(phone, "2");
+    assert.deepEqual(uploads, []);
   },
 };
 
