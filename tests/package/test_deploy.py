@@ -258,7 +258,7 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
     refuses(server, f"cairn-setup --skip-clock-check {HOST}", f"leads to: {ADDRESS}", "This machine has: 10.0.0.9")
     set_clock(server, synchronised=True)
 
-    for store, message in (("/srv", "chown cairn /srv"), ("/home/photos", "sandbox hides"),
+    for store, message in (("/srv", "chown cairn /srv"), ("/var/tmp", "sandbox hides"),
                            ("https://s3.example.org/bucket", "photos.key is missing")):
         refuses(server, f"cairn-setup --photos {store} {HOST}", message)
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", "admin.token is missing")
