@@ -248,7 +248,8 @@ static bool address_page(char url[URL_BYTES], const struct s3_store *self,
     const bool first = token[0] == '\0';
     (void)snprintf(url, URL_BYTES, "%s?", self->bucket);
     return (first || add_parameter(url, "continuation-token=", "", token)) &&
-           add_parameter(url, &"&list-type=2&prefix="[first], self -> folder, listing -> prefix) &&
+           add_parameter(url, first ? "list-type=2&prefix=" : "&list-type=2&prefix=", self->folder,
+                         listing->prefix) &&
            (!first || listing->after[0] == '\0' ||
             add_parameter(url, "&start-after=", self->folder, listing->after));
 }
