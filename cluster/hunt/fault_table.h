@@ -148,6 +148,7 @@ FAULT_0(cut_by_comment, "ends at the #, which starts a comment: quote the text i
 FAULT_0(swapped, "is far from the other places: are latitude and longitude swapped?")
 FAULT_0(far_away, "is far from the other places: check its digits and signs")
 FAULT_0(unlock_impossible, "cannot be met, because the hunt lists no `reactions` that players could send")
+FAULT_0(window_outside_hours, "is outside the hunt's opening times, so nobody can find the treasure: check its dates and time zone against `opens_at` and `closes_at`")
 FAULT_0(short_code, "is short enough to be guessed: `cairnctl codes` generates safe codes")
 FAULT_1(short_join_code, number, "can be guessed, and one guesser can block joining for their whole network: use {min} or more letters and digits")
 FAULT_0(no_join_max, "is missing, so anyone with the code can fill this hunt until the cluster has little or no room for other players")

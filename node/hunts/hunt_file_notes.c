@@ -46,6 +46,19 @@ static void note_locked(const struct tree *tree, const struct definition *defini
     }
 }
 
+static void note_windows(const struct tree *tree, const struct definition *definition,
+                         struct hunt_faults *notes)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        if (!treasure->has_window)
+            continue;
+        if ((definition->has_opens_at && treasure->window_to_ms <= definition->opens_at_ms) ||
+            (definition->has_closes_at && treasure->window_from_ms >= definition->closes_at_ms))
+            hunt_fault_in(notes, tree, TREASURE_FIELD(i, "window"), fault_window_outside_hours());
+    }
+}
+
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes)
 {
@@ -60,6 +73,7 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
                           swapped[i] ? fault_swapped() : fault_far_away());
     }
     note_locked(tree, definition, notes);
+    note_windows(tree, definition, notes);
 }
 
 /* --- Codes ------------------------------------------------------------------------------------ */

@@ -19,8 +19,9 @@ void noted_findings_add(struct noted_findings *findings, const char *field);
 /* Warns about an unquoted text that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 
-/* Warns about treasures that nobody will reach: those that are swapped or far from the others, and
- * those with `unlock` in a hunt without `reactions`. */
+/* Warns about treasures that nobody will reach: those that are swapped or far from the others,
+ * those with `unlock` in a hunt without `reactions`, and those whose `window` is outside the hunt's
+ * opening times. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes);
 

@@ -4982,7 +4982,8 @@ components:
         too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns, unclear_heading,
         unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format, unknown_key,
         unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre, voucher_id_too_long,
-        voucher_needs_join, voucher_needs_prize, whole_degrees, workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
+        voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours, workbook_too_large,
+        wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false

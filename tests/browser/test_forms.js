@@ -125,6 +125,10 @@ const FAULTY = [
     ),
   },
   { join: { code: "A" }, treasures: [station("a", { supply: 1, requires: ["q"] }), station("q", { photo: true })] },
+  {
+    closes_at: "2030-01-01T00:00:00Z",
+    treasures: [station("z", { window: { from: "2030-01-02T00:00:00Z", to: "2030-01-03T00:00:00Z" } })],
+  },
 ].map((more) => ({ hunt: "faulty", plane: "geo", treasures: [station("z")], ...more }));
 
 /** All who have joined until now. The list is an epoch behind. */

@@ -164,6 +164,22 @@ TEST(unlock_without_reactions_is_noted)
     assert_notes(HEAD "reactions: [x]\n" ONE AT("b", ", unlock: {reactions: 1}"), "");
 }
 
+#define OPENS            "opens_at: 2030-06-01T10:00:00Z\n"
+#define CLOSES           "closes_at: 2030-06-01T16:00:00Z\n"
+#define WINDOW(from, to) AT("b", ", window: {from: 2030-06-01T" from ", to: 2030-06-01T" to "}")
+
+TEST(a_window_wholly_outside_the_opening_times_is_noted)
+{
+    assert_notes(HEAD OPENS ONE WINDOW("09:00:00Z", "10:00:00Z"), "6 treasures[1].window;");
+    assert_notes(HEAD CLOSES ONE WINDOW("16:00:00Z", "17:00:00Z"), "6 treasures[1].window;");
+    assert_detail("is outside the hunt's opening times");
+    assert_notes(HEAD OPENS CLOSES ONE WINDOW("09:00:00Z", "10:00:00.001Z"), "");
+    assert_notes(HEAD OPENS CLOSES ONE WINDOW("15:59:59.999Z", "17:00:00Z"), "");
+    assert_notes(HEAD OPENS CLOSES ONE WINDOW("09:00:00Z", "17:00:00Z"), "");
+    assert_notes(HEAD OPENS ONE WINDOW("16:00:00Z", "17:00:00Z"), "");
+    assert_notes(HEAD CLOSES ONE WINDOW("09:00:00Z", "10:00:00Z"), "");
+}
+
 /* The treasures begin on line 5. */
 #define FLAT "hunt: h\nplane: flat\n" JOIN("") LIST
 #define XY(id, x, y, more)                                                                         \

@@ -82,6 +82,8 @@ export default {
       "Dieser Preis hängt von einer Fotostation ab, bei der jedes Bild zählt. Prüfe vor der Ausgabe die Fotos.",
     swapped: "Breite und Länge scheinen vertauscht zu sein.",
     far_away: "Das liegt weit von den anderen Stationen entfernt. Prüfe den Ort.",
+    window_outside_hours:
+      "Niemand kann diese Station finden: Ihre Öffnungszeit liegt vor dem Beginn oder nach dem Ende der Suche.",
     short_code: "Dieser Code ist so kurz, dass man ihn erraten kann. Verwende mindestens 8 Buchstaben und Ziffern.",
     short_join_code: "Dieser Code lässt sich erraten. Verwende mindestens {min} Buchstaben und Ziffern.",
     no_join_max: "Ohne Höchstzahl kann jeder mit dem Code den Server mit Spielern füllen.",

@@ -78,6 +78,7 @@ export default {
       "This prize depends on a photo station, where any picture scores. Check the winners' photos first.",
     swapped: "Latitude and longitude seem to be swapped.",
     far_away: "This is far from the other stations. Check the place.",
+    window_outside_hours: "Nobody can find this station: its opening hours are outside the hunt's times.",
     short_code: "This code is short enough to be guessed. Use 8 or more letters and digits.",
     short_join_code: "This code can be guessed. Use {min} or more letters and digits.",
     no_join_max: "Without a maximum, anyone with the code can fill the server with players.",

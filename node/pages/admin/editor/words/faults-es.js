@@ -80,6 +80,7 @@ export default {
       "Este premio depende de una estación de foto, donde cualquier imagen puntúa. Revisa antes las fotos.",
     swapped: "La latitud y la longitud parecen intercambiadas.",
     far_away: "Está lejos de las demás estaciones. Comprueba el lugar.",
+    window_outside_hours: "Nadie puede encontrar esta estación: su horario queda fuera del de la búsqueda.",
     short_code: "Este código es tan corto que se puede adivinar. Usa 8 o más letras y cifras.",
     short_join_code: "Este código se puede adivinar. Usa {min} o más letras y cifras.",
     no_join_max: "Sin un máximo, cualquiera con el código puede llenar el servidor de jugadores.",

@@ -81,6 +81,8 @@ export default {
       "Ce lot dépend d’une étape photo, où toute image compte. Vérifiez d’abord les photos des gagnants.",
     swapped: "La latitude et la longitude semblent inversées.",
     far_away: "Ce lieu est loin des autres étapes. Vérifiez-le.",
+    window_outside_hours:
+      "Personne ne peut trouver cette étape\u00a0: ses horaires d’ouverture sont en dehors de ceux de la chasse.",
     short_code: "Ce code est assez court pour être deviné. Utilisez au moins 8 lettres et chiffres.",
     short_join_code: "Ce code peut être deviné. Utilisez au moins {min} lettres et chiffres.",
     no_join_max: "Sans maximum, quiconque a le code peut remplir le serveur de joueurs.",
