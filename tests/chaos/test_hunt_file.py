@@ -7,8 +7,10 @@ from typing import Any
 from harness import Failure
 from harness.cases import main
 from judge.rules import time_us
+from judge.unfound import why_unfound
 from play import hunt_keys
 from play.hunt_copy import SPEED_MAX, fit
+from play.hunt_file import warnings_in
 from play.rehearsal import fitted_rate
 
 Json = dict[str, Any]
@@ -62,6 +64,10 @@ class Times(unittest.TestCase):
                                 opens_at="2031-06-01T09:00:00Z", closes_at="2031-06-01T17:00:00Z"))
         self.assertEqual([window_ms(one) for one in hunt["treasures"]], [[-17000, 0], [17000, 34000]])
 
+    def test_the_interval_between_the_times_is_explained(self) -> None:
+        _, changes = fit(hunt_with(window("01T12:00", "01T12:01")), [], 0, 30)
+        self.assertIn("keep their order, but each comes 8.5 s after the one before", changes[-1])
+
     def test_a_lobby_opens_when_the_run_begins(self) -> None:
         self.assertEqual(fitted(hunt_with(lobby=True)), hunt_with(opens_at="1970-01-01T00:00:00.000Z"))
 
@@ -69,6 +75,22 @@ class Times(unittest.TestCase):
         decay = {"per_ms": 60000, "points": 10, "floor": 10, "delay_ms": 60000}
         self.assertEqual(fitted(hunt_with({"decay": decay}))["treasures"][0]["decay"],
                          {**decay, "per_ms": 2000, "delay_ms": 2000})
+
+
+class Mistakes(unittest.TestCase):
+    def test_a_treasure_that_nobody_found_has_its_likely_reason(self) -> None:
+        for keys, reason in ((window("01T07:00", "01T09:00"), "ends before the hunt opens"),
+                             (window("01T17:00", "01T18:00"), "begins after the hunt closes"),
+                             (window("01T08:00", "01T18:00"), "try a longer one"),
+                             ({"requires": ["well", "mill"]}, "it requires mill, which nobody found"),
+                             ({"requires": ["well"], "unlock": {"reactions": 500}}, "has received 500 reactions"),
+                             ({"one_of": "trees"}, "only one treasure of the group trees")):
+            hunt = fitted(hunt_with(keys, opens_at="2031-06-01T09:00:00Z", closes_at="2031-06-01T17:00:00Z"))
+            self.assertIn(reason, why_unfound(hunt, hunt["treasures"][0], {"well"}))
+
+    def test_missing_pictures_are_left_out_of_warnings_without_codes_too(self) -> None:
+        notes = [{"field": "look.logo", "detail": "is not uploaded"}, {"field": "rate", "detail": "is missing"}]
+        self.assertEqual(warnings_in({"notes": notes}), notes[1:])
 
 
 class Limits(unittest.TestCase):

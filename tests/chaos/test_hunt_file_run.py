@@ -25,6 +25,7 @@ from stage.server import Server
 
 LONG = ARGUMENTS == ["long"]
 EVENT = Path(__file__).with_name("event.yaml")
+MISTAKES = Path(__file__).with_name("mistakes.yaml")
 SCENARIO = "nodes 3\naged 0\nranges 4\nseconds 10\nplayers 24\nkill busiest from 3 every 10 for 1\n"
 
 
@@ -142,6 +143,27 @@ def test_keys_that_are_not_judged_are_named_before_the_players_join(rehearsal):
     keys = [one["key"] for one in record.run["hunt_file"]["unjudged"]]
     assert sorted(keys) == ["join.max", "join.rename", "keep_answers", "lobby", "treasures.voucher"]
     assert all(f"not judged: `{key}`" in output.partition("joining with 24 players")[0] for key in keys), output
+
+
+@only_if(not LONG)
+def test_the_warnings_of_the_file_as_written_come_before_the_run_and_before_the_checks(node, folder):
+    output, _ = play(folder, MISTAKES, "--seconds", "8", "--players", "8")
+    verdict = json.loads(Path(folder, "kill-1/verdict.json").read_text(encoding="utf-8"))
+    page = Path(folder, "kill-1/report.html").read_text(encoding="utf-8")
+    warnings = verdict["hunt_file"]["warnings"]
+    notes = json.loads(cairnctl(node, "--json", "hunts", "put", "--dry-run", str(MISTAKES)).stdout)["notes"]
+    assert [one["code"] for one in notes if one not in warnings] == ["picture_missing"], (notes, warnings)
+    assert {("swapped", 12), ("short_code", 14), ("window_outside_hours", 16)} <= {
+        (one["code"], one["line"]) for one in warnings}, warnings
+    before, _, after = output.partition("joining with 8 players")
+    assert before.count(f"warning: {MISTAKES}:") == len(warnings) == len(notes) - 1, output
+    assert "mistakes.yaml:12: treasures[1].at: is far from the other places" in before, output
+    assert "not found: fireworks: its window begins after the hunt closes" in after, output
+    assert verdict["sentence"].startswith(f"Your hunt file has {len(warnings)} warnings. "), verdict["sentence"]
+    places = [page.index(part) for part in ('<body class="warnings">', "Line 12: <code>treasures[1].at</code> is far",
+                                            "not found</b> (its window begins after", "<h2>Checks")]
+    assert places == sorted(places), places
+    assert "`" not in page, [line for line in page.splitlines() if "`" in line]
 
 
 def findings_after(record, tamper):

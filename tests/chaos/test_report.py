@@ -130,15 +130,25 @@ class Command(unittest.TestCase):
 
     def test_a_hunt_file_has_its_stations_and_unjudged_keys_listed(self):
         evidence = recording(hunt_file={"name": "park.yaml", "unjudged": [{"key": "timing", "why": "it is unknown"}],
-                                        "changes": ["The hunt opens now."]})
+                                        "changes": ["`late_ms` is 5."]})
         evidence.run["hunt"]["treasures"].append({"id": "moon", "code": "FAR", "points": 1})
         terminal, page = self.report(evidence, 0)
         self.assertRegex(terminal, r"park.yaml: players found \d+ of \d+ stations; nobody found .*moon\n"
+                                   r"(.*\n)*  not found: moon: the run may have been too short.*\n"
                                    r"  not judged: timing: it is unknown")
-        for words in ("moon: not found", "timing: it is unknown", "The hunt opens now."):
+        for words in ("moon: not found (the run may have been too short", "timing: it is unknown", "late_ms is 5."):
             self.assertIn(words, page.text)
+        self.assertEqual(page.class_of(tag="body"), "passed")
+        self.assertNotIn("warning", (terminal + page.text).lower())
         finders = sum("gate" in one["body"]["found"] for one in evidence.shown("player"))
         self.assertIn(f"gate: {finders} players", page.text)
+
+    def test_a_run_whose_hunt_file_has_a_warning_passes_but_is_not_green(self):
+        warning = {"line": 3, "field": "rate", "detail": "is missing: add `rate`"}
+        terminal, page = self.report(recording(hunt_file={"name": "park.yaml", "warnings": [warning]}), 0)
+        self.assertEqual(page.class_of(tag="body"), "warnings")
+        self.assertRegex(page.text, r"(?s)Your hunt file has 1 warning\. .*Line 3: rate is missing: add rate.*Checks")
+        self.assertIn("warning: park.yaml:3: rate: is missing", terminal)
 
     def test_the_text_of_users_and_nodes_stays_text(self):
         evidence = with_fault(recording(), HOSTILE, effect=HOSTILE, nodes=[HOSTILE])
@@ -147,14 +157,18 @@ class Command(unittest.TestCase):
             fallen=[{"node": HOSTILE, "code": 1, "says": HOSTILE * RAW_MAX}],
             dropped=[{"kind": HOSTILE, "skipped": HOSTILE}], addresses={HOSTILE: evidence.history[0]["node"]},
             observed=[{"kind": HOSTILE, "nodes": [HOSTILE], "begun_us": at(evidence, 5), "detail": HOSTILE}],
-            hunt_file={"name": HOSTILE, "unjudged": [{"key": HOSTILE, "why": HOSTILE}], "changes": [HOSTILE]})
+            hunt_file={"name": HOSTILE, "unjudged": [{"key": HOSTILE, "why": HOSTILE}], "changes": [f"`{HOSTILE}`"],
+                       "warnings": [{"line": HOSTILE, "field": HOSTILE, "detail": f"{HOSTILE} `{HOSTILE}`"}]})
         evidence.run["hunt"]["title"] = HOSTILE
-        evidence.run["hunt"]["treasures"].append({"id": HOSTILE, "title": HOSTILE, "code": "FAR", "points": 1})
+        evidence.run["hunt"]["treasures"].append({"id": HOSTILE, "title": HOSTILE, "code": "FAR", "points": 1,
+                                                  "requires": [HOSTILE]})
         with_lost_claim(evidence)[1]["result"]["treasure"] = HOSTILE
         for one in evidence.shown("cluster")[-1]["body"]["ranges"]:
             one.update(leader=HOSTILE, term=99)
         terminal, page = self.report(evidence, 1)
         self.assertNotIn("<img", page.source)
+        self.assertEqual(page.class_of(tag="body"), "failed")
+        self.assertIn("Your hunt file has 1 warning.", page.text)
         self.assertIn(f"{HOSTILE} {HOSTILE}", page.values("title"))
         self.assertIn("verdict.json has the rest", page.text)
         self.assertNotIn("\x1b", terminal)

@@ -127,7 +127,10 @@ def test_it_passes_while_the_first_node_dies_for_good_and_leaves_no_trace(cluste
         first.kill()
         rig.wait_logged("cairn-0 has failed")
         rig.wait_for_finds()
-        assert rig.finish(code=0)["verdict"] == "held"
+        verdict = rig.finish(code=0)
+    assert verdict["verdict"] == "held", verdict["sentence"]
+    assert "short_join_code" in [one["code"] for one in verdict["hunt_file"]["warnings"]], verdict["hunt_file"]
+    assert "park.json:1: join.code: can be guessed" in rig.whole_log().partition("created the hunt")[0], rig.whole_log()
     assert {("unreachable", "cairn-0"), ("failed", "cairn-0")} <= observed(rig), observed(rig)
     assert "faults are not injected" in rig.whole_log() and "reading back 20 players" in rig.whole_log()
     for data in (command_line, rig.log.read_bytes(), *(path.read_bytes() for path in rig.folder.iterdir())):

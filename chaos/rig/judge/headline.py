@@ -30,6 +30,11 @@ def shortfall(verdict: Json) -> str:
                                    lines and f"the run was too short for {lines}")))
 
 
+def hunt_warnings(verdict: Json) -> str:
+    count = len(verdict.get("hunt_file", {}).get("warnings", ()))
+    return f"Your hunt file has {counted(count, 'warning')}." if count else ""
+
+
 def of_pass(verdict: Json) -> str:
     figures, skipped = verdict["figures"], verdict["skipped"]
     passed = {one["id"] for one in verdict["promises"] if one["status"] == PASSED}
@@ -37,6 +42,7 @@ def of_pass(verdict: Json) -> str:
     failures = listed(some(figures["faults"], "fault"), some(figures["observed"], "observed failure"))
     intact = ", nothing lost or duplicated" if passed >= {"kept", "once"} else ""
     text = f"{checks}: {counted(figures['actions'], 'action')}, {failures or 'no failure'}{intact}."
+    text = f"{hunt_warnings(verdict)} {text}".lstrip()
     if lacking := shortfall(verdict):
         return f"Incomplete: {lacking}. {text}"
     return f"{text} Skipped: {counted(len(skipped), 'random fault')}." if skipped else text

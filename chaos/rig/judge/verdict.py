@@ -13,6 +13,7 @@ from judge.headline import headline
 from judge.questions import QUESTION_PATHS
 from judge.replay import Replay
 from judge.rules import PATHS
+from judge.unfound import why_unfound
 
 # What a run has to have seen at least; else nobody should take comfort in it.
 ANSWERED_SHARE = 0.5  # of what was sent while somebody could answer
@@ -129,13 +130,15 @@ def undecided(evidence: Evidence, replay: Replay, overdue: Findings) -> dict[str
 
 
 def hunt_file_of(run: Json, accepted: list[Action]) -> Json:
-    """The keys of a user's hunt that were not judged, and the number of players who found each treasure."""
+    """The warnings of a user's hunt, its keys that were not judged, and how many players found each treasure."""
     reached = {(one.sent["player"], one.first.get("treasure"), one.first.get("how") in UNSOLVED) for one in accepted}
     finds = Counter((treasure, is_unsolved) for _, treasure, is_unsolved in reached)
+    ids = {str(treasure) for treasure, _ in finds}
     stations = [{"id": one["id"], "title": one.get("title", ""), "players": finds[one["id"], False],
-                 "unsolved": finds[one["id"], True]} for one in run["hunt"]["treasures"]]
+                 "unsolved": finds[one["id"], True], "why": "" if one["id"] in ids else why_unfound(run["hunt"], one, ids)}
+                for one in run["hunt"]["treasures"]]
     return {"name": run["hunt_file"]["name"], "stations": stations,
-            **{key: run["hunt_file"].get(key, []) for key in ("unjudged", "changes")}}
+            **{key: run["hunt_file"].get(key, []) for key in ("warnings", "unjudged", "changes")}}
 
 
 def concluded(verdict: Json) -> Json:

@@ -8,6 +8,7 @@ from typing import Any
 from judge.distance import between, place_of
 from judge.rules import time_us
 from play.hunt import moment
+from report.layout import duration
 
 Json = dict[str, Any]
 
@@ -39,8 +40,11 @@ def map_times(hunt: Json, begins_ms: int, run_ms: int) -> list[str]:
     events = ["opens when the run begins"] + [
         f"{verb} after {(time_us(hunt[key]) / 1000 - begins_ms) / 1000:.1f} s"
         for key, verb in (("frozen_at", "freezes"), ("closes_at", "closes")) if key in hunt]
-    windows = any("window" in one for one in hunt["treasures"])
-    return [f"The hunt {', '.join(events)}." + (f" Its times keep their order, {step_ms} ms apart." if windows else "")]
+    changes = [f"The hunt {', '.join(events)}."]
+    if any("window" in one for one in hunt["treasures"]):
+        changes.append("Each `window` is rescheduled. The file's times keep their order, but each comes "
+                       f"{duration(1000 * step_ms)} after the one before, so that short windows can be played too.")
+    return changes
 
 
 def change(owner: Json, key: str, value: int, name: str, purpose: str) -> list[str]:

@@ -10,7 +10,7 @@ from typing import Any
 from asking import RETRIED, Answer
 from host import Failure, wait_until
 from play.hunt_keys import review
-from report.terminal import printable
+from report.terminal import fault_line, printable
 from scenario import Scenario
 from stage.server import Server
 
@@ -41,11 +41,13 @@ def suits(scenario: Scenario) -> bool:
 
 def describe(problem: Json, path: str) -> str:
     """Returns the errors of a rejected hunt as compilers print them, one to a line."""
-    def line_of(error: Json) -> str:
-        place = f"{path}:{error['line']}" if "line" in error else path
-        return printable(": ".join(part for part in (place, error.get("field"), error.get("detail")) if part))
+    return "\n".join(fault_line(error, path) for error in problem.get("errors") or [problem])
 
-    return "\n".join(map(line_of, problem.get("errors") or [problem]))
+
+def warnings_in(checked: Json) -> list[Json]:
+    """Returns a dry run's warnings, except for missing pictures: they cannot be uploaded before the hunt exists."""
+    return [note for note in checked.get("notes", ())
+            if note.get("code") != "picture_missing" and not note["detail"].startswith("is not uploaded")]  # 0.3.0
 
 
 def id_in(problem: Json) -> str:
@@ -64,6 +66,7 @@ class HuntFile:
         self.path, self.keeps_rate = path, keeps_rate
         self.hunt: Json = {}  # once parsed, without unknown keys
         self.unjudged: dict[str, str] = {}
+        self.warnings: list[Json] = []
         try:
             if path.exists() and not path.is_file():
                 raise Failure(f"--hunt-file {path}: not a regular file")
@@ -89,7 +92,7 @@ class HuntFile:
         return answer
 
     def parse(self, server: Server, any_id: str, say: Callable[[str], None]) -> None:
-        """Reads the file, once, and names the keys that are not judged. A dry run changes nothing on the server."""
+        """Reads the file, once, in a dry run, and prints its warnings and the keys that are not judged."""
         if self.hunt:
             return
         answer = self._dry_run(server, any_id)
@@ -98,6 +101,9 @@ class HuntFile:
         if answer.status != 200:
             raise Failure(f"{server.name} rejects the hunt file:\n{describe(answer.value, str(self.path))}")
         self.hunt, self.unjudged = review(answer.value["understood"])
+        self.warnings = warnings_in(answer.value)
+        for warning in self.warnings:
+            say(f"warning: {fault_line(warning, str(self.path))}")
         for key, why in self.unjudged.items():
             say(f"not judged: `{printable(key)}`. {why}")
 

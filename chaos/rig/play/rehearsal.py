@@ -107,6 +107,6 @@ class Rehearsal:
 
     def record(self) -> Json:
         """Returns the member `hunt_file` of run.json."""
-        return {"name": self.file.path.name, "changes": self.changes,
+        return {"name": self.file.path.name, "warnings": self.file.warnings, "changes": self.changes,
                 "unjudged": [{"key": key, "why": why} for key, why in self.file.unjudged.items()],
                 "joined": {one["player"]: one["name"] for one in self.roster if "name" in one}}

@@ -1,5 +1,6 @@
 """Helpers that the parts of the report share."""
 
+import re
 from html import escape
 
 from judge.evidence import Json
@@ -16,7 +17,12 @@ def duration(us: float) -> str:
 
 def sentence(text: str) -> str:
     """As HTML, with a capital and a full stop."""
-    return escape(f"{text[:1].upper()}{text[1:].removesuffix('.')}.")
+    return escape(f"{text[:1].upper()}{text[1:].removesuffix('.')}.") if text else ""
+
+
+def with_code(text: str) -> str:
+    """As HTML, with what is between backticks as code."""
+    return re.sub("`([^`]+)`", r"<code>\1</code>", escape(text))
 
 
 def failure_name(failure: Json) -> str:

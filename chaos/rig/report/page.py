@@ -1,4 +1,4 @@
-"""report.html: one self-contained page. The verdict comes first, then the violations, the checks and the timeline."""
+"""report.html: one self-contained page. The verdict comes first, then violations, the user's hunt and checks."""
 
 from html import escape
 from pathlib import Path
@@ -7,14 +7,16 @@ from urllib.parse import quote
 from judge.checks import FAILED, NOT_CHECKED, NOT_EXERCISED, PASSED, by_status
 from judge.evidence import Evidence, Json
 from judge.exercise import counted
+from judge.headline import hunt_warnings
 from report import violations
-from report.layout import duration, ended_us, failure_name, run_time, sentence, table
+from report.layout import duration, ended_us, failure_name, run_time, sentence, table, with_code
 from report.timeline import Timeline, node_names
 
 STYLE = Path(__file__).with_name("style.css").read_text(encoding="utf-8")
 WORDS = {"held": "passed", "broken": "failed", "proves little": "inconclusive"}
 MEANINGS = {
     "passed": "No violation was found. The result covers only the checks that passed.",
+    "warnings": "No violation was found, but the checks are about the cluster. Read the warnings about your hunt.",
     "incomplete": "No violation was found, but the run did not test all that its scenario names.",
     "inconclusive": "No violation was found, but too little happened to rely on that. Run it again.",
     "failed": "The cluster broke a guarantee. Keep this folder: it has the whole history."}
@@ -22,7 +24,9 @@ SIGNS = {PASSED: "✓", FAILED: "✗", NOT_CHECKED: "?", NOT_EXERCISED: "–"}
 
 
 def outcome(verdict: Json) -> str:
-    return "incomplete" if verdict["incomplete"] else WORDS[verdict["verdict"]]
+    if verdict["incomplete"]:
+        return "incomplete"
+    return "warnings" if verdict["verdict"] == "held" and hunt_warnings(verdict) else WORDS[verdict["verdict"]]
 
 
 def bullets(items: list[str]) -> str:
@@ -34,6 +38,8 @@ def opening(evidence: Evidence, verdict: Json) -> str:
     notes = [f"Not injected: <b>{escape(one.get('line', one['kind']))}</b> ({escape(one['reason'])})."
              for one in verdict["skipped"]]
     notes += map(sentence, filter(None, (*verdict["proves_little"], verdict["figures"]["silence"])))
+    if (warnings := hunt_warnings(verdict)) not in verdict["sentence"]:
+        notes.append(f'<a href="#hunt">{warnings}</a>')
     if "prelude" in verdict:
         notes.append(f'The <a href="prelude/report.html">prelude</a>, on this cluster: {escape(verdict["prelude"])}')
     system = "" if run.get("system", "Cairn") == "Cairn" else f"{run['system']}, "
@@ -61,7 +67,13 @@ def station(one: Json) -> str:
     name = f"{one['title']} ({one['id']})" if one["title"] else one["id"]
     count = counted(one["players"], "player") if one["players"] else "<b class=little>not found</b>"
     unsolved = f", skipped or failed by {one['unsolved']}" if one["unsolved"] else ""
-    return f"<li>{escape(name)}: <span class=soft>{count}{unsolved}</span>"
+    why = f" ({escape(one['why'])})" if one["why"] else ""
+    return f"<li>{escape(name)}: <span class=soft>{count}{unsolved}{why}</span>"
+
+
+def warning(one: Json) -> str:
+    line = f"Line {one['line']}: " if "line" in one else ""
+    return f"{escape(line)}<code>{escape(one.get('field', ''))}</code> {with_code(one['detail'])}"
 
 
 def own_hunt(run: Json, verdict: Json) -> str:
@@ -70,9 +82,13 @@ def own_hunt(run: Json, verdict: Json) -> str:
     stations = sorted(hunt["stations"], key=lambda one: bool(one["players"]))
     title = f"“{run['hunt']['title']}”, " if run["hunt"].get("title") else ""
     unjudged = [f"<code>{escape(one['key'])}</code>: {escape(one['why'])}" for one in hunt["unjudged"]]
-    changes = [escape(one) for one in hunt["changes"]]
-    return (f"<h2>Your hunt</h2><p>{escape(title)}<code>{escape(hunt['name'])}</code>. Players found "
-            f"{sum(bool(one['players']) for one in stations)} of {counted(len(stations), 'station')}.</p>"
+    changes = [with_code(one) for one in hunt["changes"]]
+    warnings = [warning(one) for one in hunt["warnings"]]
+    return (f"<h2 id=hunt>Your hunt</h2><p>{escape(title)}<code>{escape(hunt['name'])}</code></p>"
+            + (f"<h3 class=little>Warnings</h3>{bullets(warnings)}" if warnings else "")
+            + f"<h3>Stations</h3><p>Players found {sum(bool(one['players']) for one in stations)} of "
+            f"{counted(len(stations), 'station')}. <span class=soft>They know every place, code and answer, so they "
+            "also find what real players could not.</span></p>"
             f"<ul class=stations>{''.join(map(station, stations))}</ul>"
             + (f"<h3>Keys that were not judged</h3>{bullets(unjudged)}" if unjudged else "")
             + (f"<h3>How the played copy differs from your file</h3>{bullets(changes)}" if changes else ""))
@@ -156,8 +172,8 @@ def make(evidence: Evidence, verdict: Json, folder: Path) -> str:
 <body class="{outcome(verdict)}">
 {opening(evidence, verdict)}
 {violations.section(evidence, verdict)}
-{checks(verdict)}
 {own_hunt(run, verdict)}
+{checks(verdict)}
 <h2>Timeline</h2>
 {Timeline(evidence, verdict).draw()}
 {faults(run, verdict)}

@@ -14,11 +14,19 @@ def printable(text: str) -> str:
     return "".join(one if one.isprintable() else ascii(one)[1:-1] for one in text)
 
 
+def fault_line(fault: Json, path: str) -> str:
+    """An error or a warning of a hunt file, as compilers print them."""
+    place = f"{path}:{fault['line']}" if "line" in fault else path
+    return printable(": ".join(part for part in (place, fault.get("field"), fault.get("detail")) if part))
+
+
 def hunt_lines(hunt: Json) -> Iterator[str]:
     missed = [one["id"] for one in hunt["stations"] if not one["players"]]
     total = len(hunt["stations"])
     yield (f"{hunt['name']}: players found {total - len(missed)} of {total} stations"
            + (f"; nobody found {', '.join(missed)}" if missed else ""))
+    yield from (f"  warning: {fault_line(one, hunt['name'])}" for one in hunt["warnings"])
+    yield from (f"  not found: {one['id']}: {one['why']}" for one in hunt["stations"] if one["why"])
     yield from (f"  not judged: {one['key']}: {one['why']}" for one in hunt["unjudged"])
 
 
