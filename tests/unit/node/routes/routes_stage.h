@@ -24,6 +24,7 @@
 #include "node/photos/photos.h"
 #include "node/routes/proof/proofs.h"
 #include "node/routes/request/call.h"
+#include "node/routes/request/hunt_queue.h"
 #include "node/routes/routes.h"
 #include "node/store/store.h"
 #include "node/turn/history.h"
@@ -683,7 +684,7 @@ static void stage_receive(struct stage *stage, int fd, struct reply_text *reply)
     size_t used = 0;
     for (unsigned i = 0; i < PATIENCE; i++) {
         stage_turn(stage);
-        if (stage_threads > 0)
+        if (stage_threads > 0 || stage->routes->imports->count > 0)
             (void)poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, i < 100 ? 1 : 10);
         const ssize_t got = recv(fd, data + used, sizeof data - 1 - used, MSG_DONTWAIT);
         if (got == 0)

@@ -215,7 +215,7 @@ static void announce(struct stage *stage, const char *method, const char *path, 
     exchange(stage, X, &(struct asking){.method = method, .path = path, .headers = headers});
 }
 
-TEST(only_claims_hunts_and_files_take_large_bodies)
+TEST(only_claims_hunts_files_and_photos_take_large_bodies)
 {
     static const char *const methods[] = {[HTTP_VERB_GET] = "GET",
                                           [HTTP_VERB_HEAD] = "HEAD",
@@ -237,13 +237,14 @@ TEST(only_claims_hunts_and_files_take_large_bodies)
             const bool file = strstr(route->pattern, "{file}") != NULL;
             announce(*state, methods[verb], route->pattern, ADMIN,
                      file ? FILE_BYTES_MAX : stage_body_bytes);
-            assert_status(100);
+            assert_status(routes_find_method(route, verb)->access == ACCESS_PLAYER ? 401 : 100);
             (void)snprintf(large + strlen(large), sizeof large - strlen(large), "%s %s;",
                            methods[verb], route->pattern);
         }
     }
     assert_string_equal(large, "POST /hunt;POST /v1/hunts/{hunt}/claims;"
                                "PUT /v1/hunts/{hunt}/files/{file};POST /v1/hunts/{hunt}/import;"
+                               "POST /v1/hunts/{hunt}/photos;"
                                "PUT /v1/hunts/{hunt};POST /v1/hunts/{hunt}/preview;");
 }
 
