@@ -25,6 +25,7 @@ namespace Cairn.Client
 
         private readonly Transport transport;
         private readonly Batcher batcher;
+        private readonly RecentSeqs recentSeqs = new RecentSeqs();
 
         /// <summary>Creates a client. It connects when it is first used.</summary>
         /// <param name="nodes">The addresses of any nodes, such as <c>http://127.0.0.1:7801</c>.</param>
@@ -35,6 +36,20 @@ namespace Cairn.Client
             transport =
                 new Transport(new Settings(Require.NotNull(nodes, nameof(nodes)), options ?? new CairnOptions()));
             batcher = new Batcher(transport);
+        }
+
+        /// <summary>
+        /// Submits a claim, and chooses its number. Any number of calls and processes may serve one player at once.
+        /// </summary>
+        /// <remarks>
+        /// The outcome is never <c>stale</c> or <c>conflict</c>. After <c>unavailable</c>, the claim may still count:
+        /// calling this again is safe for all but a tap, and gives <c>already</c> if it did.
+        /// </remarks>
+        public async Task<Result> ClaimNextAsync(string hunt, string player, Attempt attempt,
+                                                 CancellationToken cancellationToken = default)
+        {
+            var call = new Call(last => new Claim(player, recentSeqs.Next(hunt + " " + player, last), attempt).Json);
+            return (await batcher.SubmitAsync(hunt, call, cancellationToken).ConfigureAwait(false))[0];
         }
 
         /// <summary>Submits a claim, which may share a request with concurrent calls.</summary>
@@ -222,8 +237,20 @@ namespace Cairn.Client
         /// <param name="types">The types of event to read, such as <c>found</c>. The default is all.</param>
         /// <param name="onOutage">Called whenever the patience runs out. The feed goes on unless it throws.</param>
         /// <param name="cancellationToken">Ends the feed.</param>
+        public IAsyncEnumerable<EventPage> ReadEventsAsync(string hunt, string? cursor = null,
+                                                           IEnumerable<string>? types = null,
+                                                           Action<UnavailableException>? onOutage = null,
+                                                           CancellationToken cancellationToken = default)
+        {
+            return ReadEventsAsync(hunt, cursor, progress: false, types, onOutage, cancellationToken);
+        }
+
+        /// <summary>
+        /// Follows a hunt. With <c>progress</c>, it also yields pages without events, every few seconds, for their
+        /// <see cref="EventPage.ToldThroughEpoch"/>, state and cursor.
+        /// </summary>
         public async IAsyncEnumerable<EventPage> ReadEventsAsync(
-            string hunt, string? cursor = null, IEnumerable<string>? types = null,
+            string hunt, string? cursor, bool progress, IEnumerable<string>? types = null,
             Action<UnavailableException>? onOutage = null,
             [EnumeratorCancellation] CancellationToken cancellationToken = default)
         {
@@ -249,16 +276,16 @@ namespace Cairn.Client
                     continue;
                 }
                 cursor = page.NextCursor;
-                if (page.Events.Count > 0)
-                    yield return page;
-                else if (!page.More && page.State.Epoch <= epoch)
+                if (page.Events.Count == 0 && !page.More && page.State.Epoch <= epoch)
                     affinity.MoveOn(affinity.Node); // It may be cut off.
+                if (progress || page.Events.Count > 0)
+                    yield return page;
                 epoch = page.State.Epoch;
             }
         }
 
         /// <summary>
-        /// Calls any other route that returns JSON. It is retried, so it may take effect twice.
+        /// Calls any other route that returns JSON or text. It is retried, so it may take effect twice.
         /// </summary>
         /// <param name="method">The HTTP method.</param>
         /// <param name="path">The escaped path and query, such as <c>/v1/hunts</c>.</param>
@@ -269,6 +296,19 @@ namespace Cairn.Client
         {
             var request = new Request(Require.NotNull(method, nameof(method)), Require.NotNull(path, nameof(path)));
             return transport.SendAsync(body == null ? request : request.Send(body), cancellationToken);
+        }
+
+        /// <summary>
+        /// Like <see cref="RequestAsync"/>, but with headers, the status and the ETag. The body is sent as it is.
+        /// </summary>
+        public Task<RawResponse> ExchangeAsync(HttpMethod method, string path, string? body = null,
+                                               IReadOnlyDictionary<string, string>? headers = null,
+                                               CancellationToken cancellationToken = default)
+        {
+            var request = new Request(Require.NotNull(method, nameof(method)), Require.NotNull(path, nameof(path)));
+            request.Raw(headers ?? request.Headers);
+            return SendAsync(body == null ? request : request.Send(body), json => new RawResponse(json),
+                             cancellationToken);
         }
 
         /// <summary>Closes the connections. Unfinished calls throw an <see cref="ObjectDisposedException"/>.</summary>

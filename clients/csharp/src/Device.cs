@@ -15,7 +15,6 @@ namespace Cairn.Client
     /// </remarks>
     public sealed class Device
     {
-        private const int MaxSeqStep = 64;
         private const int MaxRatePauseMs = 60_000;
 
         private readonly object gate = new object();
@@ -102,7 +101,7 @@ namespace Cairn.Client
                 Result result = await SendAsync(claim, cancellationToken).ConfigureAwait(false);
                 if (result.Outcome == Outcome.Unavailable || result.Why == "paused")
                     return null;
-                if (result.Outcome == Outcome.Stale || result.Outcome == Outcome.Conflict)
+                if (result.NeedsNewSeq)
                 {
                     Renumber(result.LastSeq ?? await ReadLastSeqAsync(cancellationToken).ConfigureAwait(false));
                     continue;
@@ -125,8 +124,7 @@ namespace Cairn.Client
             {
                 if (waiting.Count == 0)
                     return null;
-                // A random step keeps the devices from choosing the same number again and again.
-                long seq = waiting[0].Json["seq"].AsInt64() ?? (lastSeq += Clock.Between(1, MaxSeqStep));
+                long seq = waiting[0].Json["seq"].AsInt64() ?? (lastSeq = RecentSeqs.Above(lastSeq));
                 Change(() => SetSeq(seq));
                 return new Claim(player, seq, waiting[0]);
             }
@@ -140,7 +138,8 @@ namespace Cairn.Client
             }
             catch (ProblemException problem)
             {
-                if ((problem.Status == 400 || problem.Status == 422) && problem.Code.Length > 0)
+                bool isInvalid = (problem.Status == 400 || problem.Status == 422) && problem.Code.Length > 0;
+                if (isInvalid && problem.Field != "hunt" && problem.Field != "claims[0].player")
                     Change(() => waiting.RemoveAt(0));
                 throw;
             }

@@ -3,7 +3,7 @@
  * concurrent claims. This file is the whole package `cairn-client`, and also works if you copy it.
  *
  *     const cairn = new Cairn(["http://127.0.0.1:7801", "http://127.0.0.1:7802"], { token });
- *     const result = await cairn.claimOne("harbour", { player, seq: 1, x: 0, y: 0, time_ms: Date.now() });
+ *     const result = await cairn.claimNext("harbour", player, { x: 0, y: 0, time_ms: Date.now() });
  *
  * Every node describes the members of requests and responses at /v1/openapi.yaml. Integers of 64 bits are decimal
  * strings. Names are untrusted text: escape them.
@@ -101,7 +101,7 @@ export interface Player {
   tips?: Record<string, { cost: number; text: string }[]>;
   vouchers?: { treasure: string; code: string; collected_ms?: number }[];
   reactions?: Record<string, number>;
-  /** The next `seq` is one more. */
+  /** The highest `seq` so far. A concurrent call may take the next one, so let claimNext() choose. */
   last_seq: string;
   epoch?: string;
   settled_through_epoch?: string;
@@ -330,6 +330,7 @@ const CALLER_CODES = ["too_many_changes", "too_many_joins", "too_many_photos"];
 const now = () => performance.now();
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const inBrowser = () => Boolean((globalThis as { location?: unknown }).location);
+const inCloudflareWorker = () => "WebSocketPair" in globalThis;
 const backoffMs = (failures: number) => Math.min(50 * 2 ** failures, 1000) * (0.5 + Math.random() / 2);
 
 /** Calls `action` after `ms`, or as soon as the signal aborts. Returns a function that cancels this. */
@@ -416,6 +417,7 @@ interface Exchange {
   round?: number;
 }
 
+type Success = { value: unknown; response: Response };
 type Failure = { cause: string; code?: string; retryAfterMs?: number; timedOut?: true };
 
 class Transport {
@@ -456,7 +458,7 @@ class Transport {
   }
 
   /** Tries the nodes in turn, each with its own backoff. Throws a Problem, or Unavailable. */
-  async send(exchange: Exchange): Promise<{ node: number; value: unknown }> {
+  async send(exchange: Exchange): Promise<Success & { node: number }> {
     const { deadline, signal, causes, round, attemptMs = this.attemptMs } = exchange;
     const { nodes, reads, writes } = this;
     const affinity = exchange.affinity ?? (exchange.method === "GET" ? reads : writes);
@@ -477,7 +479,7 @@ class Transport {
         if (affinity.node === preferred) affinity.node = node;
         if ((reply.value as Members)["behind_since_ms"]) this.moveOn(affinity, node); // it may be cut off
         this.causes[node] = undefined;
-        return { node, value: reply.value };
+        return { node, ...reply };
       }
       if (signal?.aborted) break;
       const { cause, code = "", retryAfterMs = 0, timedOut } = reply;
@@ -493,7 +495,7 @@ class Transport {
     throw new Unavailable(this.describe(causes));
   }
 
-  private async attempt(node: number, exchange: Exchange, timeoutMs: number): Promise<{ value: unknown } | Failure> {
+  private async attempt(node: number, exchange: Exchange, timeoutMs: number): Promise<Success | Failure> {
     const body = exchange.body() ?? null;
     const headers = new Headers(exchange.headers);
     if (body !== null && !headers.has("Content-Type")) headers.set("Content-Type", "application/json");
@@ -515,11 +517,11 @@ class Transport {
   }
 }
 
-function readResponse(exchange: Exchange, response: Response, text: string): { value: unknown } | Failure {
+function readResponse(exchange: Exchange, response: Response, text: string): Success | Failure {
   const { status, headers } = response;
-  if (response.ok) {
+  if (response.ok || status === 304) {
     const value = exchange.parse(text, headers.get("Content-Type") ?? "");
-    return value === undefined ? { cause: status + describeBody(text) } : { value };
+    return value === undefined ? { cause: status + describeBody(text) } : { value, response };
   }
   if (status < 400)
     return { cause: `redirect to ${headers.get("Location") ?? "another address"}, which is not followed` };
@@ -529,6 +531,32 @@ function readResponse(exchange: Exchange, response: Response, text: string): { v
   const retryAfter = headers.get("Retry-After") ?? ""; // a proxy may send a date
   const retryAfterMs = Math.max(0, 1000 * Number(retryAfter) || Date.parse(retryAfter) - Date.now() || 0);
   return { cause: code ? `${status} ${code} (${detail})` : status + describeBody(text), code, retryAfterMs };
+}
+
+// --- Sequence numbers ------------------------------------------------------------------------------------------------
+
+/** A node accepts only small steps above this, and may continue from it again. */
+const SEQ_FREE_MAX = 2 ** 32 - 1 - 2 ** 20;
+const GENERATION_PLAYERS = 5000;
+
+/** A random step keeps the senders that share a player from choosing the same number again and again. */
+const seqAbove = (last: number) => last + 1 + Math.floor(Math.random() * 64);
+
+/** The action was not accepted under this `seq`, and never will be. */
+const needsNewSeq = ({ outcome }: Result<ActionOutcome>) => outcome === "stale" || outcome === "conflict";
+
+/** The numbers that claimNext() last chose for recent players. One that is outdated or lost only costs a request. */
+class RecentSeqs {
+  private newer = new Map<string, number>();
+  private older = new Map<string, number>();
+
+  next(key: string, last: number): number {
+    const own = this.newer.get(key) ?? this.older.get(key) ?? 0;
+    const seq = seqAbove(own > SEQ_FREE_MAX ? last : Math.max(own, last));
+    if (this.newer.size >= GENERATION_PLAYERS) [this.older, this.newer] = [this.newer, new Map()];
+    this.newer.set(key, seq);
+    return seq;
+  }
 }
 
 // --- Batching --------------------------------------------------------------------------------------------------------
@@ -553,6 +581,7 @@ const RETRIED = Symbol("retried calls");
 
 type List = "claims" | "reactions";
 type Action = { call: Call; index: number; player: string; seq: string; json: string; bytes: number };
+type Renumber = (lastSeq: number) => Claim;
 type Place = { call: Call; player: string; actions: number; ahead: Place | undefined; behind: Place | undefined };
 
 interface Call {
@@ -567,8 +596,23 @@ interface Call {
   round: number;
   deadline: number;
   causes: string[];
+  /** For claimNext(). The call keeps its place and its deadline under a new number. */
+  renumber: Renumber | undefined;
   /** Settles the caller's promise. Only the first time counts. */
   end(error?: unknown): void;
+}
+
+/** JSON would turn NaN into null, which means that the claim has no position. */
+function requireFinite(members: Members): void {
+  for (const name in members)
+    if (typeof members[name] === "number" && !Number.isFinite(members[name]))
+      throw new TypeError(`${name} must be a finite number, not ${members[name]}`);
+}
+
+function serialise(call: Call, action: Claim | Reaction, index: number): Action {
+  requireFinite(action);
+  const json = JSON.stringify(action);
+  return { call, index, player: String(action.player), seq: String(action.seq), json, bytes: utf8(json).length };
 }
 
 /** Chooses the calls of one request. One that exceeds a limit by itself goes alone, and gets the node's error. */
@@ -616,7 +660,7 @@ class Batcher {
     this.onIdle = onIdle;
   }
 
-  submit(list: List, actions: readonly (Claim | Reaction)[]): Promise<Result<ActionOutcome>[]> {
+  submit(list: List, actions: readonly (Claim | Reaction)[], renumber?: Renumber): Promise<Result<ActionOutcome>[]> {
     this.schedule();
     return new Promise((resolve, reject) => {
       const { patienceMs } = this.transport;
@@ -627,11 +671,8 @@ class Batcher {
         else resolve(call.results);
       };
       const initial = { open: [], results: [], places: [], causes: [], pool: NEW, busy: false, round: 0 };
-      const call: Call = { ...initial, list, deadline: now() + patienceMs, end };
-      call.open = Array.from(actions, (action, index) => {
-        const json = JSON.stringify(action);
-        return { call, index, player: String(action.player), seq: String(action.seq), json, bytes: utf8(json).length };
-      });
+      const call: Call = { ...initial, list, deadline: now() + patienceMs, renumber, end };
+      call.open = Array.from(actions, (action, index) => serialise(call, action, index));
       const cancel = after(patienceMs, undefined, () => this.expire(call));
       for (const [player, actions] of countByPlayer(call.open)) {
         const place: Place = { call, player, actions, ahead: this.lastPlaces.get(player), behind: undefined };
@@ -758,7 +799,7 @@ class Batcher {
     try {
       const reply = await this.transport.send({ method: "POST", path: "/hunt", body, parse, deadline, causes, round });
       causes[reply.node] = "outcome unavailable (the player's range has no leader, or is overloaded)";
-      deliver([...sent.claims, ...sent.reactions], reply.value as Result<ActionOutcome>[]);
+      this.requeue(deliver([...sent.claims, ...sent.reactions], reply.value as Result<ActionOutcome>[]), NEW);
     } catch (error) {
       if (error instanceof Problem) this.isolate(calls, sent, error);
       else if (!(error instanceof Unavailable)) for (const call of calls) call.end(error);
@@ -803,19 +844,28 @@ function parseResults(text: string, count: number): unknown {
   return complete && results.every((result) => typeof result?.outcome === "string") ? results : undefined;
 }
 
-/** Stores the results that are known, and ends the calls that have all of theirs. */
-function deliver(sent: readonly Action[], results: readonly Result<ActionOutcome>[]): void {
+/** Stores the results that are known, and ends the calls that have all of theirs. Returns the renumbered calls. */
+function deliver(sent: readonly Action[], results: readonly Result<ActionOutcome>[]): Call[] {
   const answered = new Set<Call>();
+  const renumbered: Call[] = [];
   sent.forEach(({ call, index }, position) => {
     const result = results[position];
     if (!result || result.outcome === "unavailable" || call.open.length === 0) return;
-    call.results[index] = result;
-    answered.add(call);
+    if (!call.renumber || !needsNewSeq(result)) {
+      call.results[index] = result;
+      answered.add(call);
+    } else if (Number(result.last_seq) >= 0) {
+      // An overloaded node may omit `last_seq`. The call then asks again after a pause.
+      call.open = [serialise(call, call.renumber(Number(result.last_seq)), index)];
+      [call.round, call.causes] = [0, []];
+      renumbered.push(call);
+    }
   });
   for (const call of answered) {
     call.open = call.open.filter((action) => !call.results[action.index]);
     if (call.open.length === 0) call.end();
   }
+  return renumbered;
 }
 
 // --- The client ------------------------------------------------------------------------------------------------------
@@ -830,7 +880,7 @@ export type Options = Optional<{
   patienceMs: number;
   /** How long one node may take before the next is tried. The default is 5000. */
   attemptMs: number;
-  /** With `false`, each call is sent at once, in a request of its own and in no particular order. */
+  /** With `false`, and always in Cloudflare Workers, each call is sent at once, alone and in no particular order. */
   batch: boolean;
 }>;
 
@@ -843,6 +893,8 @@ export type EventOptions = Optional<{
   types: readonly HuntEvent["type"][];
   limit: number;
   long_cursors: boolean;
+  /** Also yields pages without events, every few seconds, for their `told_through_epoch`, `state` and cursor. */
+  progress: boolean;
   /** Ends the iteration, also while it waits. */
   signal: AbortSignal;
   /** Called whenever no node has answered for the patience. The iteration continues, unless this throws. */
@@ -851,6 +903,9 @@ export type EventOptions = Optional<{
 
 /** `attemptMs` is how long to wait for one node. The default is the client's. */
 export type RequestOptions = Optional<{ headers: Record<string, string>; attemptMs: number }>;
+
+/** `body` is the JSON, or plain text or YAML. With status 304, it is "". */
+export type Reply<T = unknown> = { status: number; etag: string | undefined; body: T };
 
 export type Bytes = Blob | ArrayBuffer | Uint8Array;
 
@@ -874,6 +929,7 @@ export class Cairn {
   private readonly transport: Transport;
   private readonly batching: boolean;
   private readonly batchers = new Map<string, Batcher>();
+  private readonly recentSeqs = new RecentSeqs();
 
   /** `nodes` is a list of addresses, or a string of them with commas. Any node serves any request. */
   constructor(nodes: string | readonly string[], options?: Options);
@@ -882,7 +938,19 @@ export class Cairn {
     const options: Options = typeof second === "object" ? second : { patienceMs: Number(second) };
     const { patienceMs = 30_000, attemptMs = 5000 } = options;
     this.transport = new Transport(nodes, patienceMs, attemptMs, options.token ?? token ?? "");
-    this.batching = options.batch ?? true;
+    // A worker discards the fetches and timers of a request that has ended, so requests cannot share a queue.
+    this.batching = (options.batch ?? true) && !inCloudflareWorker();
+  }
+
+  /**
+   * Submits a claim, and chooses its `seq`. Any number of calls and processes may serve one player at once. The outcome
+   * is never `stale` or `conflict`. After `unavailable`, the claim may still count: calling this again is safe for all
+   * but a tap, and gives `already` if it did.
+   */
+  async claimNext(hunt: string, player: string, attempt: Attempt): Promise<Result> {
+    const [claim, key] = [{ ...attempt, player }, `${hunt} ${player}`.toLowerCase()];
+    const numbered = (lastSeq: number) => ({ ...claim, seq: this.recentSeqs.next(key, lastSeq) });
+    return (await this.submit(hunt, "claims", [numbered(0)], numbered))[0] as Result;
   }
 
   /**
@@ -998,7 +1066,7 @@ export class Cairn {
    * `player` hashes to `was_hash`, replace `player` with that of the event, and delete `name`.
    */
   async *events(hunt: string, cursor = "", options: EventOptions = {}): AsyncGenerator<Page> {
-    const { signal, onUnavailable, ...query } = options;
+    const { signal, onUnavailable, progress, ...query } = options;
     const { transport } = this;
     const affinity = { ...transport.reads }; // its own, so that moving on disturbs no other call
     const attemptMs = transport.attemptMs + LONG_POLL_MS;
@@ -1014,8 +1082,9 @@ export class Cairn {
       cursor = page.next_cursor;
       const previous = epoch;
       epoch = Number(page.state?.epoch ?? 0);
-      if (page.events.length > 0) yield page;
-      else if (!page.more && epoch <= previous) transport.moveOn(affinity, affinity.node); // it may be cut off
+      const isQuiet = page.events.length === 0;
+      if (isQuiet && !page.more && epoch <= previous) transport.moveOn(affinity, affinity.node); // it may be cut off
+      if (progress || !isQuiet) yield page;
     }
   }
 
@@ -1025,6 +1094,16 @@ export class Cairn {
    * the response's JSON, or to plain text or YAML.
    */
   async request<T = unknown>(method: string, path: string, body?: unknown, options: RequestOptions = {}): Promise<T> {
+    return (await this.exchange<T>(method, path, body, options)).body;
+  }
+
+  /** Like request(), but with the status and the ETag, for the headers `If-None-Match` and `If-Match`. */
+  async exchange<T = unknown>(
+    method: string,
+    path: string,
+    body?: unknown,
+    options?: RequestOptions,
+  ): Promise<Reply<T>> {
     if (!/^\/\w/.test(path)) throw new TypeError(`the path "${path}" must start with one slash, as in /v1/cluster`);
     const asIs = typeof body === "string" || body instanceof Blob || ArrayBuffer.isView(body);
     const raw = asIs ? (body as string | Blob) : JSON.stringify(body ?? undefined);
@@ -1033,15 +1112,18 @@ export class Cairn {
     new Request("http://localhost", { method, body: raw ?? null });
     const parse = (text: string, type: string) =>
       parseObject(text) ?? (text === "" || /^text\/plain|yaml/.test(type) ? text : undefined);
-    return this.call("", path, { ...options, method, body: () => raw, parse });
+    const deadline = now() + this.transport.patienceMs;
+    const exchange = { deadline, ...options, method, path, body: () => raw, parse, causes: [] };
+    const { value, response } = await this.transport.send(exchange);
+    return { status: response.status, etag: response.headers.get("ETag") ?? undefined, body: value as T };
   }
 
-  private submit(hunt: string, list: List, actions: readonly (Claim | Reaction)[]): Promise<Result<ActionOutcome>[]> {
-    if (!this.batching) return new Batcher(this.transport, hunt).submit(list, actions);
+  private submit(hunt: string, ...call: Parameters<Batcher["submit"]>): Promise<Result<ActionOutcome>[]> {
+    if (!this.batching) return new Batcher(this.transport, hunt).submit(...call);
     const forget = () => this.batchers.get(hunt) === batcher && this.batchers.delete(hunt);
     const batcher: Batcher = this.batchers.get(hunt) ?? new Batcher(this.transport, hunt, forget);
     this.batchers.set(hunt, batcher);
-    return batcher.submit(list, actions);
+    return batcher.submit(...call);
   }
 
   /** A response without the member `required` is not Cairn's, and counts as a failed attempt. */
@@ -1131,6 +1213,7 @@ export class Device {
   }
 
   async add(attempt: Attempt): Promise<void> {
+    requireFinite(attempt);
     this.queue.waiting.push({ ...attempt });
     await this.save(this.queue);
   }
@@ -1146,12 +1229,11 @@ export class Device {
     const [claim] = queue.waiting;
     if (!claim) return undefined;
     for (let limited = 0; ; delete claim.seq) {
-      // A random step keeps the devices from choosing the same number again and again.
-      claim.seq ??= queue.last_seq += 1 + Math.floor(Math.random() * 64);
+      claim.seq ??= queue.last_seq = seqAbove(queue.last_seq);
       await this.save(queue);
       const result = await this.send({ ...claim, player: this.player, seq: claim.seq });
       if (result.outcome === "unavailable" || result.why === "paused") return undefined;
-      if (result.outcome === "stale" || result.outcome === "conflict") {
+      if (needsNewSeq(result)) {
         const last = await this.lastSeq(result);
         if (last === undefined) return undefined;
         queue.last_seq = last;
@@ -1168,7 +1250,8 @@ export class Device {
     try {
       return (await this.cairn.claim(this.hunt, [claim]))[0] as Result;
     } catch (error) {
-      if (error instanceof Problem && [400, 422].includes(error.status) && error.code !== "") await this.remove();
+      const isInvalid = error instanceof Problem && [400, 422].includes(error.status) && error.code !== "";
+      if (isInvalid && error.field !== "hunt" && error.field !== "claims[0].player") await this.remove();
       throw error;
     }
   }

@@ -1,7 +1,7 @@
 """The Python client for Cairn. It batches claims, retries idempotently and fails over between nodes.
 
     cairn = Cairn(["http://127.0.0.1:7801", "http://127.0.0.1:7802"])
-    result = cairn.claim_one("harbour", {"player": PLAYER, "seq": 1, "x": 0, "y": 0, "time_ms": now_ms()})
+    result = cairn.claim_next("harbour", PLAYER, {"x": 0, "y": 0, "time_ms": now_ms()})
     if result["outcome"] == "found": ...
 
 Share one client between all threads. This file needs only the standard library, and also works as a copy named
@@ -15,6 +15,8 @@ import base64
 import functools
 import heapq
 import http.client
+import inspect
+import io
 import itertools
 import json
 import logging
@@ -31,11 +33,11 @@ import time
 import urllib.request
 import uuid
 from collections import Counter, OrderedDict, deque
-from concurrent.futures import CancelledError, Future
+from concurrent.futures import CancelledError, Future, wait
 from contextlib import suppress
 from queue import Empty, SimpleQueue
-from typing import (TYPE_CHECKING, Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Mapping, NamedTuple,
-                    Optional, Sequence, TypedDict, TypeVar, Union, cast, overload)
+from typing import (TYPE_CHECKING, Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Literal, Mapping,
+                    NamedTuple, Optional, Sequence, TypedDict, TypeVar, Union, cast, overload)
 from urllib.parse import quote, unquote, urlencode, urlsplit
 
 if TYPE_CHECKING:
@@ -123,9 +125,17 @@ class Reaction(_Action):
 
 Claim = Union[FlatClaim, GeoClaim, CodeClaim, AnswerClaim, FlatAnswerClaim, GeoAnswerClaim, TipClaim, SkipClaim,
               FlatCodeClaim, GeoCodeClaim, PhotoClaim, FlatPhotoClaim, GeoPhotoClaim]
+Attempt = TypedDict("Attempt", {  # a claim without `player` and `seq`
+    "time_ms": Required[int], "x": int, "y": int, "lat": float, "lon": float, "code": str, "treasure": str,
+    "answer": str, "photo": str, "tip": int, "skip": bool}, total=False)
 
 # --- Responses, which /v1/openapi.yaml explains. Later versions may add members and outcomes. -------------------------
 
+Outcome = Literal[
+    "found", "pending", "won", "lost", "tap", "nothing", "already", "sold_out", "closed", "not_open", "ended",
+    "too_fast", "rate_limited", "clock_skew", "expired", "stale", "conflict", "full", "unavailable", "revealed",
+    "reacted", "invalid"]
+Reply = TypedDict("Reply", {"status": int, "etag": Optional[str], "body": Any})
 Stored = TypedDict("Stored", {
     "outcome": Required[str], "points": Required[int], "state": Required[str], "treasure": str}, total=False)
 Result = TypedDict("Result", {
@@ -206,6 +216,12 @@ Events = TypedDict("Events", {
     "hunt": Required[str], "state": Required[HuntState], "events": Required[List[Event]],
     "told_through_epoch": Required[str], "next_cursor": Required[str], "more": bool}, total=False)
 
+
+def outcome_of(result: Union[Result, Stored]) -> Outcome:
+    """The member `outcome`, typed so that a type checker finds a misspelt one. A later node may add outcomes."""
+    return cast(Outcome, result["outcome"])
+
+
 # --- Errors -----------------------------------------------------------------------------------------------------------
 
 
@@ -266,13 +282,36 @@ def _work(tasks: SimpleQueue[Callable[[], None]], idle: list[SimpleQueue[Callabl
             idle.append(tasks)
 
 
+def _in_thread(function: Callable[[], _T]) -> Future[_T]:
+    future: Future[_T] = Future()
+
+    def run() -> None:
+        if future.set_running_or_notify_cancel():
+            try:
+                future.set_result(function())
+            except Exception as error:
+                future.set_exception(error)
+
+    _spawn(run)
+    return future
+
+
 # --- Transport --------------------------------------------------------------------------------------------------------
 
 _LONG_POLL_S = 3
 _BACKOFF_S = 0.4
 _CONNECTION_IDLE_S = 30.0  # a firewall may silently forget an older connection
 _CALLER_LIMITS = ("too_many_changes", "too_many_joins", "too_many_photos")  # another node is no remedy for these
-_encode = json.JSONEncoder(separators=(",", ":")).encode
+_CHUNK_BYTES = 16384  # one TLS record
+_JSON = {"Content-Type": "application/json"}
+
+
+class _Encoder(json.JSONEncoder):
+    def default(self, value: object) -> Any:
+        return str(value) if isinstance(value, uuid.UUID) else super().default(value)
+
+
+_encode = _Encoder(separators=(",", ":")).encode
 
 
 def _strip(text: str) -> str:
@@ -318,6 +357,61 @@ def _describe_response(response: http.client.HTTPResponse, members: Mapping[str,
     return f"{response.status} with {content}, perhaps from a proxy"
 
 
+def _parse_body(response: http.client.HTTPResponse, body: bytes) -> Any:
+    try:
+        return None if response.status in (204, 304) else json.loads(body)
+    except ValueError:
+        if re.search("^text/plain|yaml", response.getheader("Content-Type", "")):
+            return body.decode()
+        raise
+
+
+def _time_left(until: float) -> float:
+    if (left_s := until - time.monotonic()) <= 0:
+        raise socket.timeout
+    return left_s
+
+
+def _connect(client: http.client.HTTPConnection, until: float) -> socket.socket:
+    """Uses another thread, because no timeout covers the resolver, or all of a host's addresses together."""
+    connecting = _in_thread(client.connect)
+    try:
+        if not wait([connecting], _time_left(until)).done:
+            raise socket.timeout
+        connecting.result()
+    except BaseException:
+        connecting.add_done_callback(lambda _: client.close())
+        raise
+    return cast(socket.socket, client.sock)
+
+
+def _chunks(body: bytes, sock: socket.socket, until: float) -> Iterator[bytes]:
+    for start in range(0, len(body), _CHUNK_BYTES):
+        sock.settimeout(_time_left(until))
+        yield body[start:start + _CHUNK_BYTES]
+
+
+class _TimedReader(io.RawIOBase):
+    """A socket as HTTPResponse reads it, with a deadline. A socket's own timeout restarts with every byte."""
+
+    def __init__(self, sock: socket.socket, until: float) -> None:
+        self._sock, self._until, self._file = sock, until, sock.makefile("rb", 0)
+
+    def makefile(self, _: str) -> io.BufferedReader:
+        return io.BufferedReader(self)
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int | None:
+        self._sock.settimeout(_time_left(self._until))
+        return self._file.readinto(buffer)
+
+    def close(self) -> None:
+        self._file.close()
+        super().close()
+
+
 class _Affinity:
     """The node that a kind of request tries first."""
 
@@ -331,7 +425,7 @@ class _Request(NamedTuple):
     body: Optional[bytes]
     is_expected: Callable[[Any], bool]  # checks the shape of a successful response
     affinity: Optional[_Affinity] = None
-    content_type: str = "application/json"
+    headers: Mapping[str, str] = _JSON
 
 
 class _Attempts:
@@ -384,19 +478,20 @@ class _Transport:
         if affinity.node == node:
             affinity.node = (node + 1) % len(self.nodes)
 
-    def attempt(self, request: _Request, attempts: _Attempts, timeout_s: float) -> Any:
-        """Sends the request to one node. Returns its JSON, or raises Problem or _AttemptFailed."""
+    def attempt(self, request: _Request, attempts: _Attempts, timeout_s: float, until: float = math.inf) -> Reply:
+        """Sends the request to one node. Raises Problem or _AttemptFailed."""
         affinity = request.affinity or (self.reads if request.method == "GET" else self._writes)
         first = affinity.node
         at = attempts.at = min([*range(first, len(self.nodes)), *range(first)], key=attempts.retry_at.__getitem__)
         attempts.causes[at] = attempts.causes[at] or "no response in time"
         try:
-            response, body = self._exchange(self.nodes[at], request, timeout_s)
+            response, body = self._exchange(self.nodes[at], request, min(time.monotonic() + timeout_s, until))
         except (OSError, http.client.HTTPException) as error:
             self._close_idle(self.nodes[at])
             for each in (affinity, self.reads, self._writes):
                 self.move_on(each, at)
-            attempts.record(_describe_error(error), _BACKOFF_S)
+            if time.monotonic() < until:  # if the deadline cut it short, an earlier cause says more
+                attempts.record(_describe_error(error), _BACKOFF_S)
             raise _AttemptFailed from None
         value = self._interpret(request, response, body, attempts)
         # An error status alone does not change the preferred node: all nodes give 503 for a range that is lost.
@@ -404,14 +499,14 @@ class _Transport:
             affinity.node = at
         if isinstance(value, dict) and "behind_since_ms" in value:  # the node may be cut off
             self.move_on(affinity, at)
-        return value
+        return {"status": response.status, "etag": response.getheader("ETag"), "body": value}
 
     @staticmethod
     def _interpret(request: _Request, response: http.client.HTTPResponse, body: bytes, attempts: _Attempts) -> Any:
         status, value = response.status, None
         with suppress(ValueError, RecursionError):
-            value = None if status == 204 else json.loads(body)
-            if status < 300 and request.is_expected(value):
+            value = _parse_body(response, body)
+            if (status < 300 or status == 304) and request.is_expected(value):
                 return value
         members = value if isinstance(value, dict) else {}
         if (400 <= status < 500 and status not in (408, 429)) or (status == 501 and "code" in members):
@@ -421,23 +516,25 @@ class _Transport:
                         everywhere=members.get("code") in _CALLER_LIMITS)
         raise _AttemptFailed
 
-    def _exchange(self, node: str, request: _Request, timeout_s: float) -> tuple[http.client.HTTPResponse, bytes]:
+    def _exchange(self, node: str, request: _Request, until: float) -> tuple[http.client.HTTPResponse, bytes]:
         self._close_idle(node, time.monotonic() - _CONNECTION_IDLE_S)
         # There may be no idle connection. A node may also close one at any time, which says nothing about its health.
         with suppress(IndexError, ConnectionError, ssl.SSLError):
-            return self._exchange_on(self._idle[node].pop()[1], node, request, timeout_s)
-        return self._exchange_on(self._new_connection(node, timeout_s), node, request, timeout_s)
+            return self._exchange_on(self._idle[node].pop()[1], node, request, until)
+        return self._exchange_on(self._new_connection(node, _time_left(until)), node, request, until)
 
     def _exchange_on(self, connection: _Connection, node: str, request: _Request,
-                     timeout_s: float) -> tuple[http.client.HTTPResponse, bytes]:
-        client = connection.client
+                     until: float) -> tuple[http.client.HTTPResponse, bytes]:
+        client, data = connection.client, request.body
+        client.response_class = cast(Any, lambda sock, *args, **kwargs: http.client.HTTPResponse(
+            cast(socket.socket, _TimedReader(sock, until)), *args, **kwargs))
+        sock = client.sock or _connect(client, until)
         try:
-            if client.sock is None:
-                client.connect()
-            cast(socket.socket, client.sock).settimeout(timeout_s)
+            sock.settimeout(_time_left(until))
+            headers = {**request.headers, **connection.headers, **({"Content-Length": str(len(data))} if data else {})}
             with suppress(ConnectionError, ssl.SSLEOFError):  # a node may respond and close before it reads the body
-                client.request(request.method, connection.prefix + request.path, request.body,
-                               {**connection.headers, "Content-Type": request.content_type})
+                client.request(request.method, connection.prefix + request.path,
+                               data and _chunks(data, sock, until), headers)
             with client.getresponse() as response:
                 body = response.read()
         except BaseException:
@@ -474,6 +571,33 @@ class _Transport:
                 self._idle[node].popleft()[1].client.close()
 
 
+# --- Sequence numbers -------------------------------------------------------------------------------------------------
+
+_SEQ_FREE_MAX = 2**32 - 1 - 2**20  # a node accepts only small steps above this, and may continue from it again
+_GENERATION_PLAYERS = 5000
+_NEEDS_NEW_SEQ = ("stale", "conflict")  # the action was not accepted under this seq, and never will be
+
+
+def _seq_above(last: int) -> int:
+    """A random step keeps the senders that share a player from choosing the same number again and again."""
+    return last + random.randint(1, 64)
+
+
+class _RecentSeqs:
+    """The numbers that claim_next() last chose for recent players. One that is outdated only costs a request."""
+
+    def __init__(self) -> None:
+        self._newer: dict[str, int] = {}
+        self._older: dict[str, int] = {}
+
+    def next(self, key: str, last: int) -> int:
+        own = self._newer.get(key, 0) or self._older.get(key, 0)
+        if len(self._newer) >= _GENERATION_PLAYERS:
+            self._older, self._newer = self._newer, {}
+        self._newer[key] = _seq_above(last if own > _SEQ_FREE_MAX else max(own, last))
+        return self._newer[key]
+
+
 # --- Batching ---------------------------------------------------------------------------------------------------------
 #
 # One thread at a time, the dispatcher, owns all queues. Callers post calls to its inbox, and the threads that send
@@ -498,15 +622,16 @@ _call_numbers = itertools.count()
 class _Call:
     """The actions of one call, serialised, and what is known of their results."""
 
-    def __init__(self, hunt: str, kind: str, actions: Any, patience_s: float, is_ordered: bool) -> None:
+    def __init__(self, hunt: str, kind: str, actions: Any, patience_s: float, is_ordered: bool, is_next: bool) -> None:
         self.is_single = isinstance(actions, Mapping)
         listed = [dict(action) for action in ([actions] if self.is_single else actions)]
         self.hunt, self.kind = _encode(hunt), kind  # the kind is "claims" or "reactions"
         self.texts = [_encode(action) for action in listed]
+        self.unnumbered = listed[0] if is_next else None  # the claim of claim_next()
         self.results: list[Result] = [
-            {"player": action.get("player", ""), "seq": str(action.get("seq")), "outcome": "unavailable"}
+            {"player": str(action.get("player", "")), "seq": str(action.get("seq")), "outcome": "unavailable"}
             for action in listed]
-        self._ids = [str(result["player"]).lower() for result in self.results] if is_ordered else []
+        self._ids = [result["player"].lower() for result in self.results] if is_ordered else []
         self.set_open(range(len(listed)))
         self.future: Future[Any] = Future()
         self._is_started: bool | None = None
@@ -523,6 +648,13 @@ class _Call:
         self.open = list(indices)
         self.players = Counter(self._ids[i] for i in self.open if self._ids)
         self.size = sum(len(self.texts[i]) + 1 for i in self.open)
+
+    def renumber(self, seqs: _RecentSeqs, last: int) -> None:
+        """The call keeps its place and its deadline, and is otherwise like a new one."""
+        if claim := self.unnumbered:
+            seq = seqs.next(f"{self.hunt} {claim['player']}".lower(), last)
+            self.texts, self.results[0]["seq"], self.attempts = [_encode({**claim, "seq": seq})], str(seq), None
+            self.set_open([0])
 
     def start(self) -> bool:
         """Returns False if the caller has cancelled it, which is no longer possible afterwards."""
@@ -590,8 +722,8 @@ class _Batch:
 class _HuntQueue:
     """The unfinished calls of one hunt. It does no I/O, and only the dispatcher uses it."""
 
-    def __init__(self, hunt: str, nodes: Sequence[str], is_batching: bool) -> None:
-        self._hunt, self._nodes, self._is_batching = hunt, nodes, is_batching
+    def __init__(self, hunt: str, nodes: Sequence[str], is_batching: bool, seqs: _RecentSeqs) -> None:
+        self._hunt, self._nodes, self._is_batching, self._seqs = hunt, nodes, is_batching, seqs
         self._calls: OrderedDict[_Call, None] = OrderedDict()  # in the order in which they expire
         self._lines: dict[str, deque[_Call]] = {}
         # The ready calls. One that is done stays here until its turn comes.
@@ -606,6 +738,7 @@ class _HuntQueue:
         return not self._calls and not self._in_flight
 
     def add(self, call: _Call) -> None:
+        call.renumber(self._seqs, 0)
         self._calls[call] = None
         for player in call.players:
             line = self._lines.setdefault(player, deque())
@@ -649,8 +782,12 @@ class _HuntQueue:
 
     def _on_results(self, batch: _Batch, results: list[Result]) -> None:
         for (call, i), result in zip(itertools.chain(*batch.actions.values()), results):
-            if not call.is_done:
+            if call.is_done:
+                continue
+            if not call.unnumbered or result["outcome"] not in _NEEDS_NEW_SEQ:
                 call.results[i] = result
+            elif str(result.get("last_seq")).isdecimal():  # an overloaded node may omit it; the call then asks again
+                call.renumber(self._seqs, int(result["last_seq"]))
         batch.attempts.record("the player's range is unavailable")
         due = time.monotonic() + _BACKOFF_S / 2
         for call in batch.calls:
@@ -772,6 +909,7 @@ class _Batcher:
         self._inbox: SimpleQueue[_Call | _Batch] = SimpleQueue()
         self._dispatching = threading.Lock()
         self._hunts: dict[str, _HuntQueue] = {}
+        self._seqs = _RecentSeqs()
 
     def submit(self, call: _Call) -> Future[Any]:
         if not call.open:
@@ -813,12 +951,12 @@ class _Batcher:
         if isinstance(item, _Batch):
             return self._hunts[item.hunt].complete(item)
         if item.hunt not in self._hunts:
-            self._hunts[item.hunt] = _HuntQueue(item.hunt, self.transport.nodes, self._is_batching)
+            self._hunts[item.hunt] = _HuntQueue(item.hunt, self.transport.nodes, self._is_batching, self._seqs)
         self._hunts[item.hunt].add(item)
 
     def _send(self, batch: _Batch) -> None:
         try:
-            batch.outcome = self.transport.attempt(batch.request(), batch.attempts, self._attempt_s)["results"]
+            batch.outcome = self.transport.attempt(batch.request(), batch.attempts, self._attempt_s)["body"]["results"]
         except Exception as error:
             batch.outcome = error
         self._inbox.put(batch)
@@ -847,6 +985,8 @@ def _blocking(method: Callable[Concatenate[Any, _P], Coroutine[Any, Any, _T]]) -
     @functools.wraps(method)
     def call(*args: Any, **kwargs: Any) -> _T:
         return _run(method(*args, **kwargs))
+    # Mock would follow __wrapped__ to the coroutine function, and make an AsyncMock.
+    call.__dict__["__signature__"] = inspect.signature(call.__dict__.pop("__wrapped__"))
     return call
 
 
@@ -859,6 +999,13 @@ def _path(hunt: str, *segments: object, **query: object) -> str:
     given = urlencode({name: _encode(value) if isinstance(value, bool) else value
                        for name, value in query.items() if value not in (None, "")})
     return "/v1/hunts/" + "/".join(quote(text, safe="") for text in texts) + (given and "?" + given)
+
+
+def _serialise(body: object) -> tuple[bytes | None, Mapping[str, str]]:
+    """Returns the bytes of a request's body, and its Content-Type header."""
+    if isinstance(body, bytes):
+        return body, {"Content-Type": "application/octet-stream"}
+    return None if body is None else (body if isinstance(body, str) else _encode(body)).encode(), _JSON
 
 
 def player_id(namespace: Union[str, uuid.UUID], name: str) -> str:
@@ -903,8 +1050,8 @@ class _Client:
             _Transport(self._nodes, self._headers, self._ssl_context, self._proxies), self._is_batching,
             self._attempt_s))
 
-    def _submit(self, hunt: str, kind: str, actions: object) -> Future[Any]:
-        return self._batcher().submit(_Call(hunt, kind, actions, self._patience_s, self._is_batching))
+    def _submit(self, hunt: str, kind: str, actions: object, is_next: bool = False) -> Future[Any]:
+        return self._batcher().submit(_Call(hunt, kind, actions, self._patience_s, self._is_batching, is_next))
 
     def _submit_list(self, hunt: str, claims: Sequence[Claim]) -> Future[List[Result]]:
         if isinstance(claims, Mapping):
@@ -914,33 +1061,35 @@ class _Client:
     async def _sleep(self, seconds: float) -> None:
         time.sleep(seconds)
 
-    async def _perform(self, attempt: Callable[[], _T], is_long_poll: bool) -> _T:
+    async def _perform(self, attempt: Callable[[], _T], until: float, is_long_poll: bool) -> _T:
         return attempt()
 
     async def _ask(self, method: str, path: str, expected: str, body: object = None, *, limit_s: float = math.inf,
                    feed: _Affinity | None = None, is_stopped: Callable[[], bool] = lambda: False) -> Any:
-        """Retries a request until it gets a JSON object with the member `expected`, or any JSON if that is empty.
+        """Retries a request until it gets a JSON object with the member `expected`.
 
-        A body of bytes is sent as it is. With `feed`, it is a long poll that starts at that node.
+        With `feed`, it is a long poll that starts at that node.
         """
-        data = body if body is None or isinstance(body, bytes) else _encode(body).encode()
-        request = _Request(method, path, data,
-                           lambda value: not expected or (isinstance(value, dict) and expected in value), feed,
-                           "application/octet-stream" if isinstance(body, bytes) else "application/json")
-        until = time.monotonic() + min(self._patience_s, limit_s)
+        data, headers = _serialise(body)
+        request = _Request(method, path, data, lambda value: isinstance(value, dict) and expected in value, feed,
+                           headers)
+        return (await self._retry(request, limit_s, is_stopped))["body"]
+
+    async def _retry(self, request: _Request, limit_s: float = math.inf,
+                     is_stopped: Callable[[], bool] = lambda: False) -> Reply:
+        until, is_long_poll = time.monotonic() + min(self._patience_s, limit_s), request.affinity is not None
         transport, attempts = self._batcher().transport, _Attempts(self._nodes)
 
-        def attempt() -> Any:
-            left_s = until - time.monotonic()
-            if left_s <= 0:  # it has waited for a thread
+        def attempt() -> Reply:
+            if time.monotonic() >= until:  # it has waited for a thread
                 raise _AttemptFailed
-            # Without a lower bound, the last attempt would always time out, and hide the real cause.
-            timeout_s = self._attempt_s + _LONG_POLL_S if feed else min(max(left_s, 1), self._attempt_s)
-            return transport.attempt(request, attempts, timeout_s)
+            if is_long_poll:
+                return transport.attempt(request, attempts, self._attempt_s + _LONG_POLL_S)
+            return transport.attempt(request, attempts, self._attempt_s, until)
 
         while time.monotonic() < until and not is_stopped():
             with suppress(_AttemptFailed):
-                return await self._perform(attempt, is_long_poll=feed is not None)
+                return await self._perform(attempt, until, is_long_poll)
             await self._sleep(max(min(attempts.due(), until) - time.monotonic(), 0))
         raise Unavailable(attempts.describe())
 
@@ -948,13 +1097,13 @@ class _Client:
 class _Feed:
     """A reader of a hunt's events. It has an affinity of its own, so that moving on disturbs no other call."""
 
-    def __init__(self, client: _Client, hunt: str, cursor: str, types: Sequence[str]) -> None:
-        self._client, self._hunt, self._cursor = client, hunt, cursor
+    def __init__(self, client: _Client, hunt: str, cursor: str, types: Sequence[str], progress: bool) -> None:
+        self._client, self._hunt, self._cursor, self._progress = client, hunt, cursor, progress
         self._types = types if isinstance(types, str) else ",".join(types)
         self._affinity, self._epoch = _Affinity(client._batcher().transport.reads.node), -1
 
     async def next_page(self, is_stopped: Callable[[], bool] = lambda: False) -> Events | None:
-        """Returns the next page that has events, however long that takes, or None once it is stopped."""
+        """Returns the next page for the consumer, however long that takes, or None once it is stopped."""
         client, affinity = self._client, self._affinity
         while not is_stopped():
             path = _path(self._hunt, "events", wait_ms=1000 * _LONG_POLL_S, cursor=self._cursor, types=self._types)
@@ -967,10 +1116,10 @@ class _Feed:
                 continue
             previous = self._epoch
             self._cursor, self._epoch = page["next_cursor"], int(page["state"]["epoch"]) if "state" in page else 0
-            if page.get("events"):
-                return page
-            if not page.get("more") and self._epoch <= previous:  # the node may be cut off
+            if not page.get("events") and not page.get("more") and self._epoch <= previous:  # the node may be cut off
                 client._batcher().transport.move_on(affinity, affinity.node)
+            if self._progress or page.get("events"):
+                return page
         return None
 
 
@@ -995,7 +1144,7 @@ class _Routes(_Client):
 
     async def player(self, hunt: str, player: str, *, consistent: bool = False, neighbours: Optional[int] = None,
                      info: bool = False) -> Player:
-        """A player's score, finds and open treasures. The next `seq` is `last_seq` + 1."""
+        """A player's score, finds and open treasures."""
         path = _path(hunt, "players", player, consistent=consistent or None, neighbours=neighbours, info=info or None)
         return cast(Player, await self._ask("GET", path, "score"))
 
@@ -1056,10 +1205,17 @@ class _Routes(_Client):
         return str((await self._ask("POST", _path(hunt, "photos", treasure=treasure), "photo", body))["photo"])
 
     async def request(self, method: str, path: str, body: Optional[Mapping[str, Any]] = None) -> Any:
-        """Calls any other route, and returns its JSON. It is retried, so it may take effect twice."""
+        """Calls any other route, and returns its JSON or text. It is retried, so it may take effect twice."""
+        return (await _Routes.exchange(self, method, path, body))["body"]
+
+    async def exchange(self, method: str, path: str, body: Union[Mapping[str, Any], str, bytes, None] = None,
+                       headers: Optional[Mapping[str, str]] = None) -> Reply:
+        """Like request(), but with headers, the status and the ETag. A string or bytes are sent as they are."""
         if not path.startswith("/"):
             raise ValueError(f"the path {path!r} must start with a slash")
-        return await self._ask(method, _quote_path(path), "", body)
+        data, default = _serialise(body)
+        named = {name.title(): value for name, value in (headers or {}).items()}
+        return await self._retry(_Request(method, _quote_path(path), data, lambda _: True, None, {**default, **named}))
 
 
 _submitted: dict[Future[Any], _Batcher] = {}  # the unfinished calls for which no caller has to be waiting
@@ -1075,6 +1231,14 @@ def _wait_for_submitted(batcher: _Batcher | None = None) -> None:
 
 class Cairn(_Client):
     """The blocking client. Concurrent claims and reactions share requests, and each player's keep their order."""
+
+    def claim_next(self, hunt: str, player: Union[str, uuid.UUID], attempt: Attempt) -> Result:
+        """Submits a claim, and chooses its `seq`. Any number of calls and processes may serve one player at once.
+
+        The outcome is never `stale` or `conflict`. After `unavailable`, the claim may still count: calling this again
+        is safe for all but a tap, and gives `already` if it did.
+        """
+        return cast(Result, self._wait(self._submit(hunt, "claims", dict(attempt, player=player), is_next=True)))
 
     def claim(self, hunt: str, claims: Sequence[Claim]) -> List[Result]:
         """Returns the results of the claims, in their order.
@@ -1118,16 +1282,19 @@ class Cairn(_Client):
     set_name = _blocking(_Routes.set_name)
     upload_photo = _blocking(_Routes.upload_photo)
     request = _blocking(_Routes.request)
+    exchange = _blocking(_Routes.exchange)
 
     def events(self, hunt: str, cursor: str = "", *, types: Sequence[str] = (),
-               stop: Optional[threading.Event] = None) -> Iterator[Events]:
+               stop: Optional[threading.Event] = None, progress: bool = False) -> Iterator[Events]:
         """Yields pages of the hunt's events, from its beginning or from `cursor`, until `stop` is set.
 
         Store `next_cursor` in one transaction with what you derive from the page. A redelivered event has the same
         `id`. An outage is logged and waited out. After a restore from a backup, an old cursor is a Problem with the
         code `cursor_gone`: discard the hunt's events, and continue from its `restart_cursor`.
+
+        `progress` adds the pages without events, every few seconds, for their `told_through_epoch`, `state` and cursor.
         """
-        feed = _Feed(self, hunt, cursor, types)
+        feed = _Feed(self, hunt, cursor, types, progress)
         while page := _run(feed.next_page((stop or threading.Event()).is_set)):
             yield page
 
@@ -1192,14 +1359,13 @@ class _Device:
         while self.queue["waiting"]:
             claim = self.queue["waiting"][0]
             if "seq" not in claim:
-                # A random step keeps the devices from choosing the same number again and again.
-                claim["seq"] = self.queue["last_seq"] = self.queue["last_seq"] + random.randint(1, 64)
-                await self._result(self._save(self.queue))
+                claim["seq"] = self.queue["last_seq"] = _seq_above(self.queue["last_seq"])
+            await self._result(self._save(self.queue))  # even if it had a number: the previous save may have failed
             result = await self._send({**claim, "player": self._player})
             if result["outcome"] == "unavailable" or result.get("why") == "paused":
                 return None
             try:
-                if result["outcome"] in ("stale", "conflict"):
+                if result["outcome"] in _NEEDS_NEW_SEQ:
                     self.queue["last_seq"] = await self._last_seq(result)
                 elif result["outcome"] == "rate_limited" and await self._await_rate(limited):
                     limited += 1
@@ -1217,7 +1383,7 @@ class _Device:
         try:
             return cast(Result, (await self._result(self._cairn.claim(self._hunt, [claim])))[0])
         except Problem as problem:
-            if problem.status in (400, 422) and problem.code:
+            if problem.status in (400, 422) and problem.code and problem.field not in ("hunt", "claims[0].player"):
                 await self._remove()
             raise
 

@@ -1,7 +1,7 @@
 """The asyncio client for Cairn. It has the methods of cairn.Cairn, as coroutines.
 
     async with AsyncCairn(["http://127.0.0.1:7801"]) as cairn:
-        result = await cairn.claim_one("harbour", {"player": PLAYER, "seq": 1, "x": 0, "y": 0, "time_ms": now_ms()})
+        result = await cairn.claim_next("harbour", PLAYER, {"x": 0, "y": 0, "time_ms": now_ms()})
 
 Requests run on the client's own threads, never on the event loop or its default executor. A coroutine that waits for
 a batch, a retry or its next poll holds no thread.
@@ -11,27 +11,15 @@ from __future__ import annotations
 
 import asyncio
 import inspect
-from concurrent.futures import Future
+import time
+import uuid
 from contextlib import suppress
-from typing import Any, AsyncIterator, Callable, Dict, List, Optional, Sequence
+from typing import Any, AsyncIterator, Callable, Dict, List, Optional, Sequence, Union
 
-from . import _T, Claim, Events, Queue, Reaction, Result, _Device, _Feed, _Routes, _Self, _spawn
+from . import (_T, Attempt, Claim, Events, Queue, Reaction, Result, _AttemptFailed, _Device, _Feed, _in_thread, _Routes,
+               _Self)
 
 _REQUESTS_MAX = 32  # apart from batches and long polls; further ones wait for their turn
-
-
-def _in_thread(function: Callable[[], _T]) -> Future[_T]:
-    future: Future[_T] = Future()
-
-    def run() -> None:
-        if future.set_running_or_notify_cancel():
-            try:
-                future.set_result(function())
-            except Exception as error:
-                future.set_exception(error)
-
-    _spawn(run)
-    return future
 
 
 class AsyncCairn(_Routes):
@@ -42,6 +30,10 @@ class AsyncCairn(_Routes):
 
     def __getstate__(self) -> dict[str, Any]:
         return {**super().__getstate__(), "_turns": None}
+
+    async def claim_next(self, hunt: str, player: Union[str, uuid.UUID], attempt: Attempt) -> Result:
+        """See Cairn.claim_next()."""
+        return await asyncio.wrap_future(self._submit(hunt, "claims", dict(attempt, player=player), is_next=True))
 
     async def claim(self, hunt: str, claims: Sequence[Claim]) -> List[Result]:
         """See Cairn.claim(). A player's calls keep the order in which their coroutines start to run."""
@@ -55,9 +47,10 @@ class AsyncCairn(_Routes):
         """See Cairn.react()."""
         return await asyncio.wrap_future(self._submit(hunt, "reactions", reaction))
 
-    async def events(self, hunt: str, cursor: str = "", *, types: Sequence[str] = ()) -> AsyncIterator[Events]:
+    async def events(self, hunt: str, cursor: str = "", *, types: Sequence[str] = (),
+                     progress: bool = False) -> AsyncIterator[Events]:
         """See Cairn.events(). To stop it, leave the loop or cancel the task."""
-        feed = _Feed(self, hunt, cursor, types)
+        feed = _Feed(self, hunt, cursor, types, progress)
         while page := await feed.next_page():
             yield page
 
@@ -74,9 +67,15 @@ class AsyncCairn(_Routes):
     async def _sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
 
-    async def _perform(self, attempt: Callable[[], _T], is_long_poll: bool) -> _T:
+    async def _perform(self, attempt: Callable[[], _T], until: float, is_long_poll: bool) -> _T:
         if is_long_poll:
             return await asyncio.wrap_future(_in_thread(attempt))
+        try:  # later calls may hold all turns for longer than this one has left
+            return await asyncio.wait_for(self._in_turn(attempt), until - time.monotonic())
+        except asyncio.TimeoutError:
+            raise _AttemptFailed from None
+
+    async def _in_turn(self, attempt: Callable[[], _T]) -> _T:
         loop, turns = asyncio.get_running_loop(), self._turns
         if turns is None or turns[0] is not loop:
             turns = self._turns = loop, asyncio.Semaphore(_REQUESTS_MAX)

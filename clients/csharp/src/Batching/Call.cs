@@ -18,6 +18,7 @@ namespace Cairn.Client
             new TaskCompletionSource<IReadOnlyList<Result>>(TaskCreationOptions.RunContinuationsAsynchronously);
         private readonly Result[] results;
         private readonly int size;
+        private readonly Func<long, JsonValue>? numberAbove;
 
         public Call(string list, JsonValue[] actions)
         {
@@ -25,6 +26,12 @@ namespace Cairn.Client
             size = actions.Length;
             results = new Result[size];
             SetOpen(actions.Select((json, index) => new Item(index, json)).ToList());
+        }
+
+        /// <summary>A claim that keeps its place and its deadline when it needs a new number.</summary>
+        public Call(Func<long, JsonValue> numberAbove) : this(Claims, new[] { numberAbove(0) })
+        {
+            this.numberAbove = numberAbove;
         }
 
         /// <summary>
@@ -45,7 +52,7 @@ namespace Cairn.Client
 
         public bool IsInFlight { get; set; }
 
-        /// <summary>The retry state of the last request that carried it.</summary>
+        /// <summary>The retry state of the last request that carried it. Null for a new number.</summary>
         public Failover? Failover { get; set; }
 
         /// <summary>Its place in the <see cref="Schedule"/>.</summary>
@@ -58,6 +65,16 @@ namespace Cairn.Client
                 return;
             foreach (Item item in Open)
                 results[item.Index] = new Result(response[offset++]);
+            if (numberAbove != null && results[0].NeedsNewSeq)
+            {
+                // An overloaded node may omit last_seq. The call then asks again after a pause.
+                if (results[0].LastSeq is long last)
+                {
+                    SetOpen(new List<Item> { new Item(0, numberAbove(last)) });
+                    Failover = null;
+                }
+                return;
+            }
             SetOpen(Open.Where(item => results[item.Index].Outcome == Outcome.Unavailable).ToList());
             if (Open.Count == 0)
                 completion.SetResult(results);

@@ -128,7 +128,9 @@ namespace Cairn.Client
         private void OnResponse(Batch batch, Failover failover, JsonValue response)
         {
             batch.Accept(response);
-            List<Call> unavailable = End(batch);
+            List<Call> unfinished = End(batch);
+            unfinished.FindAll(call => call.Failover == null).ForEach(schedule.Restart);
+            List<Call> unavailable = unfinished.FindAll(call => call.Failover != null);
             if (unavailable.Count > 0)
                 delayed = failover;
             else if (delayed == failover)

@@ -73,6 +73,9 @@ namespace Cairn.Client
         /// <summary>Lets a call that was sent before wait for another request.</summary>
         public void Retry(Call call) => Resume(call, call.Position.Group == fresh ? retries : call.Position.Group!);
 
+        /// <summary>Lets a call with a new number wait like a new call, but in its old place in the lane.</summary>
+        public void Restart(Call call) => Resume(call, fresh);
+
         /// <summary>Lets the rest of a rejected request wait for a request of its own, or for two.</summary>
         public void Isolate(IReadOnlyList<Call> calls, bool split)
         {

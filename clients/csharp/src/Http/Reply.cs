@@ -28,7 +28,11 @@ namespace Cairn.Client
         public Reply(HttpResponseMessage response, byte[] body)
         {
             Status = (int)response.StatusCode;
-            Json = Status == 204 ? JsonValue.Null : TryParse(body);
+            Json = Status == 204 || Status == 304 ? JsonValue.Null : TryParse(body);
+            string? type = response.Content?.Headers.ContentType?.MediaType;
+            if (IsSuccess && (type == "text/plain" || type == "application/yaml"))
+                Json ??= Encoding.UTF8.GetString(body);
+            Etag = response.Headers.ETag?.ToString();
             Code = Json?["code"].AsString() ?? "";
             var retryAfter = response.Headers.RetryAfter;
             TimeSpan? pause = retryAfter?.Delta ?? retryAfter?.Date - (response.Headers.Date ?? DateTimeOffset.UtcNow);
@@ -39,14 +43,16 @@ namespace Cairn.Client
         /// <summary>The HTTP status, or 0 without a response.</summary>
         public int Status { get; }
 
-        /// <summary>The body, if it is JSON.</summary>
+        /// <summary>The body, if it is JSON or the text of a successful response.</summary>
         public JsonValue? Json { get; }
 
         public string Code { get; } = "";
 
+        public string? Etag { get; }
+
         public int RetryAfterMs { get; }
 
-        public bool IsSuccess => Status / 100 == 2;
+        public bool IsSuccess => Status / 100 == 2 || Status == 304;
 
         /// <summary>A retry cannot help. With 501, a node says that the cluster's level is too low.</summary>
         public bool IsRejection =>
@@ -103,7 +109,7 @@ namespace Cairn.Client
                 return $"{Status} redirect to {response.Headers.Location}, which is not followed";
             if (!IsSuccess && Code.Length > 0)
                 return $"{Status} {Code}: " + Json!["detail"].AsString();
-            if (Json != null)
+            if (Json != null && Json.Kind != JsonKind.String)
                 return $"{Status} with unexpected JSON";
             string? type = response.Content?.Headers.ContentType?.MediaType;
             string content = type == "text/html" ? "HTML, probably from a proxy" : "a body that is not JSON";

@@ -1,6 +1,7 @@
 #nullable enable
 
 using System;
+using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
 using System.Net.Http;
@@ -27,7 +28,11 @@ namespace Cairn.Client
 
         public byte[]? Body { get; private set; }
 
-        public string ContentType { get; private set; } = "application/json";
+        public Dictionary<string, string> Headers { get; } =
+            new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+
+        /// <summary>The result is the JSON of a <see cref="RawResponse"/>.</summary>
+        public bool IsRaw { get; private set; }
 
         /// <summary>How long a healthy node may hold the request.</summary>
         public int WaitMs { get; private set; }
@@ -83,8 +88,19 @@ namespace Cairn.Client
         public Request SendBytes(byte[] body)
         {
             Body = body;
-            ContentType = "application/octet-stream";
+            Headers["Content-Type"] = "application/octet-stream";
             return this;
+        }
+
+        public void Raw(IEnumerable<KeyValuePair<string, string>> headers)
+        {
+            IsRaw = true;
+            foreach (var header in headers)
+            {
+                if ((header.Key + header.Value).Any(character => character < ' ' || character > '~'))
+                    throw new ArgumentException("a header has a character that is not printable ASCII");
+                Headers[header.Key] = header.Value;
+            }
         }
 
         public Request Expect(string member, JsonKind kind = JsonKind.String)

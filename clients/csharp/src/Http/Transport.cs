@@ -1,10 +1,10 @@
 #nullable enable
 
 using System;
+using System.Collections.Generic;
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Net.Http;
-using System.Net.Http.Headers;
 using System.Threading;
 using System.Threading.Tasks;
 
@@ -99,7 +99,9 @@ namespace Cairn.Client
                 affinity.Move(preferred, node);
                 if (reply.Json["behind_since_ms"].AsInt64() != null)
                     affinity.MoveOn(node); // It may be cut off.
-                return reply.Json;
+                if (!request.IsRaw)
+                    return reply.Json;
+                return JsonValue.FromMembers(("status", reply.Status), ("etag", reply.Etag), ("body", reply.Json));
             }
             failover.RecordFailure(node, reply);
             if (!reply.IsAboutCaller && !reply.IsAboutData)
@@ -155,12 +157,15 @@ namespace Cairn.Client
             try
             {
                 using var message = new HttpRequestMessage(request.Method, uri);
+                foreach (var header in request.Headers)
+                    message.Headers.TryAddWithoutValidation(header.Key, header.Value); // It skips Content-Type.
                 if (Settings.Token.Length > 0)
                     message.Headers.TryAddWithoutValidation("Authorization", "Bearer " + Settings.Token);
                 if (request.Body != null)
                 {
                     message.Content = new ByteArrayContent(request.Body);
-                    message.Content.Headers.ContentType = new MediaTypeHeaderValue(request.ContentType);
+                    string type = request.Headers.GetValueOrDefault("Content-Type", "application/json");
+                    message.Content.Headers.TryAddWithoutValidation("Content-Type", type);
                 }
                 using HttpResponseMessage response =
                     await http.SendAsync(message, cancellationToken).ConfigureAwait(false);

@@ -79,6 +79,9 @@ namespace Cairn.Client
         /// <summary>Marks a stale read, which may lack the writes since this time.</summary>
         public long? BehindSinceMs => Json["behind_since_ms"].AsInt64();
 
+        /// <summary>The action was not accepted under this number, and never will be.</summary>
+        internal bool NeedsNewSeq => Outcome == Client.Outcome.Stale || Outcome == Client.Outcome.Conflict;
+
         internal static Result Unavailable(string player, string seq, string cause)
         {
             return new Result(
