@@ -12,6 +12,7 @@ It keeps one client object for each distinct `client`. Values are spelt as in th
 `unavailable` or `argument`. The operations, with their arguments:
 
     claim           hunt, claim or claims
+    claim_next      hunt, player, attempt
     react           hunt, reaction
     receipt         hunt, player, seq
     wait_for_prize  hunt, player, seq, timeout_ms
@@ -25,9 +26,13 @@ It keeps one client object for each distinct `client`. Values are spelt as in th
     set_name        hunt, player, name
     upload_photo    hunt, treasure, photo, thumbnail: the last two in Base64
     request         method, path, body?
+    exchange        method, path, body?, headers: the body is text
     player_id       namespace, name
-    events          hunt, cursor?, types?, count: reads at least `count`, and returns {events, next_cursor}
+    events          hunt, cursor?, types?, count: reads a page, and on to `count`. Returns {events, next_cursor}
+    progress        hunt, cursor?, epoch: reads with `progress`, and returns the page that is told through the epoch
     device          hunt, player, queue?, attempts: adds them, sends what it can, and returns {results, queue}
+    failing_device  hunt, player, attempts, disk_full: adds them, and tries to send once for each. With `disk_full`,
+                    saving then fails. Returns {failures, queue}
     together        calls: makes each {op, args} in order without waiting, and returns a list of {value} or {error}
     load            hunt, players, first_seq, claim, seconds: one caller per player sends single claims with rising
                     seq, one after the other. Returns {outcomes, last_seqs}

@@ -2,16 +2,19 @@
 
 import dataclasses
 import re
+import secrets
 import time
 from urllib.parse import unquote
 
 from bench.node import make_certificate
 from clients.driver import value_of
 from clients.fixtures import IN_BROWSER, expect, problem
-from clients.hunts import BACKEND, GATE, PILE_SIZE, Player, new_players, page_of, publish
+from clients.hunts import BACKEND, GATE, PILE_SIZE, Player, link, new_players, page_of, publish
+from clients.operations import attempts, upload_of
 from clients.proxy import Proxy, Response, html_response, json_response
 from harness import WAIT_S, Node, metric, reserve_port, wait_until
 from harness.cases import only_if
+from harness.photos import jpeg
 
 REVOKED = {"status": 401, "code": "unauthorized", "detail": "the token was revoked"}
 
@@ -172,6 +175,32 @@ def test_the_timeout_of_an_attempt_is_an_option(driver, proxy, stack):
     # A long poll has its waiting time on top.
     proxy.handler = lambda _: time.sleep(0.2) or event_page(1, [{"id": "last"}])
     assert driver.client([proxy.url], attempt_ms=100).call("events", hunt="park", count=1)["events"]
+
+
+def trickling(part):
+    """A handler whose response never ends, although a byte arrives every 50 ms."""
+    head = b"HTTP/1.1 200 OK\r\nAccess-Control-Allow-Origin: *\r\nContent-Length: 1000000\r\n"
+    return lambda _: Response(200, head + {"head": b"Server: slow", "body": b"\r\n{"}[part], trickle=True)
+
+
+def test_a_trickling_node_is_left_and_no_call_outlasts_its_patience(driver, proxy, stack):
+    joined = driver.client([proxy.node.url]).call("join", hunt="safari", key=secrets.token_urlsafe(16), code="HAFEN")
+    found = {"hunt": "safari", "claim": Player(joined["player"]).hit()}
+    calls = {"claim": found, "info": {"hunt": "safari"}, "upload_photo": upload_of(jpeg(), jpeg()),
+             "claim_next": {"hunt": "safari", "player": joined["player"], "attempt": attempts(link(0))[0]}}
+    failing_over, giving_up = [], []
+    for part in ("head", "body"):
+        for op, args in [*calls.items(), ("events", {"hunt": "safari", "count": 1})]:
+            slow = stack.enter_context(Proxy(proxy.node))
+            slow.handler, token = trickling(part), BACKEND if op == "events" else joined["token"]
+            failing_over.append(driver.client([slow.url, proxy.node.url], token, attempt_ms=500).start(op, **args))
+            if op != "events":
+                client = driver.client([slow.url], token, attempt_ms=1000 * WAIT_S, patience_ms=300)
+                giving_up.append(client.start(op, **args))
+    for reply in (one.result(WAIT_S / 2) for one in giving_up):
+        expect(reply, {"value": {"outcome": "unavailable"}} if "value" in reply else {"error": {"kind": "unavailable"}})
+    for value in map(value_of, failing_over):
+        assert "unavailable" not in str(value), value
 
 
 def test_waiting_for_a_prize_outlasts_an_outage(driver, proxy, stack):

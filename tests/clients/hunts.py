@@ -37,6 +37,11 @@ HUNTS = [{"hunt": name, "plane": "flat", **keys} for name, keys in {
     "club": {**JOIN, "treasures": [GATE, *CHAIN]},
     "safari": {**JOIN, "treasures": [GATE, {"id": "shadow", "photo": True, "points": 20}]},
     "slow": {**JOIN, "rate": {"claims": 1, "per_ms": 100}, "treasures": CHAIN},
+    "quiz": {"treasures": [GATE, {**PUZZLES[1], "tries": 3, "wrong_cost": 5},
+                           {"id": "bell", "at": CHAIN[0]["at"], "radius": 5, "points": 1,
+                            "taps": {"count": 3, "within_ms": 3600000}}]},
+    "hourly": {"rate": {"claims": 1, "per_ms": 3600000}, "treasures": [GATE]},
+    "quiet": {"treasures": [GATE]},
     # Each claim at the origin finds one more, so a player's score counts their claims.
     "pile": {"treasures": [{"id": f"coin-{at}", "at": {"x": 0, "y": 0}, "radius": 5, "points": 1}
                            for at in range(PILE_SIZE)]},

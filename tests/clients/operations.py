@@ -2,6 +2,7 @@
 
 import base64
 import contextlib
+import dataclasses
 import re
 import secrets
 import uuid
@@ -53,7 +54,7 @@ def outcomes(results):
 
 @only_if(VARIANT in ("node", "sync", "dotnet"))
 def test_the_readme_examples_find_the_gate(project, nodes):
-    environment = {**project.env, "CAIRN_NODES": ",".join(node.url for node in nodes), "CAIRN_TOKEN": BACKEND}
+    environment = {**project.env, "CAIRN_NODE": nodes[1].url, "CAIRN_TOKEN": BACKEND}
     assert project.examples
     for example in project.examples:
         publish(nodes, {"harbour": (SOURCE / "configs/hunts/harbour.yaml").read_bytes()})
@@ -190,6 +191,30 @@ def test_any_other_route_can_be_requested(driver, proxy):
     expect(page_of(proxy.node, "park", player.id), {"score": "10"})
 
 
+def test_an_exchange_has_headers_and_an_etag(driver, proxy):
+    client, path = driver.client([proxy.url], ADMIN), "/v1/hunts/edited"
+
+    def put(title, headers):
+        text = f"{{hunt: edited, title: {title}, plane: flat, treasures: [{{id: gate, code: K7QX-M2PL, points: 1}}]}}"
+        return {"method": "PUT", "path": path, "body": text, "headers": {"content-type": "application/yaml", **headers}}
+
+    expect(client.call("exchange", **put("Été", {})), {"status": 200, "body": {"version": 1}})
+    assert proxy.exchanges[-1].headers.get_all("Content-Type") == ["application/yaml"], proxy.exchanges[-1].headers
+    wait_until("the hunt", lambda: request(proxy.node, "GET", path + "/info").value.get("title") == "Été")
+    hunt = client.call("exchange", method="GET", path=path, headers={})
+    expect(hunt, {"status": 200, "etag": proxy.exchanges[-1].response.headers["ETag"]})
+    expect(client.error("exchange", **put("Hiver", {"If-Match": '"0"'})), {"kind": "problem", "status": 412})
+    expect(client.error("exchange", **put("Hiver", {"If-Match": "a\r\nb"})), {"kind": "argument"})
+
+    def check_unchanged_page():
+        board = {"method": "GET", "path": "/v1/hunts/board/leaderboard"}
+        etag = client.call("exchange", headers={}, **board)["etag"]
+        expect(client.call("exchange", headers={"If-None-Match": etag}, **board), {"status": 304, "etag": etag})
+
+    eventually(check_unchanged_page)
+    assert "cairn_http_requests_total" in client.call("request", method="GET", path="/metrics")
+
+
 def test_a_player_joins_once_and_chooses_a_name(driver, proxy):
     anyone, key = driver.client([proxy.url]), secrets.token_urlsafe(16)
     expect(anyone.error("join", hunt="club", key=key, code="WRONG"), problem(403, "wrong_code"))
@@ -246,6 +271,23 @@ def test_a_device_waits_for_the_rate_limit(driver, proxy):
     assert outcomes(client.call("device", attempts=attempts(*map(link, range(3))), **team)["results"]) == ["found"] * 3
 
 
+def test_a_device_removes_only_an_invalid_claim(driver, proxy):
+    client, valid = driver.client([proxy.url], BACKEND), attempts(link(0), link(1))
+    for hunt, player in (("Park", Player().id), ("park", "nobody")):
+        expect(client.call("failing_device", hunt=hunt, player=player, attempts=valid, disk_full=False),
+               {"failures": 2, "queue": {"waiting": valid}})
+    waiting = attempts({"treasure": "zoo", "answer": "?!"}, link(0))
+    expect(client.call("failing_device", hunt="park", player=Player().id, attempts=waiting, disk_full=False),
+           {"failures": 1, "queue": {"waiting": []}})
+
+
+def test_a_device_sends_no_number_that_it_could_not_store(driver, proxy):
+    waiting = attempts(link(0), link(1))
+    expect(driver.client([proxy.url], BACKEND).call("failing_device", hunt="park", player=Player().id, attempts=waiting,
+                                                    disk_full=True), {"failures": 2, "queue": {"waiting": waiting}})
+    assert not proxy.exchanges, proxy.exchanges
+
+
 def upload_of(photo, thumbnail):
     return {"hunt": "safari", "treasure": "shadow", "photo": base64.b64encode(photo).decode(),
             "thumbnail": base64.b64encode(thumbnail).decode()}
@@ -299,6 +341,22 @@ def test_events_continue_from_a_cursor(driver, proxy):
     administer(proxy.node, "PUT", f"/v1/hunts/feed/players/{players[0].id}/adjustments/foul", {"points": -3})
     expect(client.call("events", hunt="feed", types=["banned", "adjusted"], count=1)["events"],
            [{"type": "adjusted", "key": "foul", "points": -3}])
+
+
+def test_a_quiet_feed_reports_progress_only_on_request(driver, proxy):
+    def without_the_long_wait(exchange):
+        return proxy.forward(dataclasses.replace(exchange, target=exchange.target.replace("_ms=3000", "_ms=50")))
+
+    client, proxy.handler = driver.client([proxy.url], BACKEND), without_the_long_wait
+    start = client.call("progress", hunt="quiet", cursor="latest", epoch=0)
+    expect(start, {"events": [], "state": {"play": "open"}})
+    epoch = int(client.call("claim", hunt="quiet", claim=Player().hit())["epoch"])
+    administer(proxy.node, "PUT", "/v1/hunts/quiet/pause", {})
+    wait_until("the pause", lambda: proxy.node.get("/v1/hunts/quiet/info")[1]["play"] == "paused")
+    last = client.call("progress", hunt="quiet", cursor=start["next_cursor"], epoch=epoch + 3)
+    expect(last, {"events": [], "state": {"play": "paused"}})
+    proxy.script = [lambda _: json_response(last), lambda _: json_response({**last, "events": [{"id": "a"}]})]
+    expect(client.call("events", hunt="quiet", count=0), {"events": [{"id": "a"}]})
 
 
 def test_a_cursor_of_another_cluster_is_gone(driver, proxy):

@@ -41,9 +41,9 @@ def run_step(command: Sequence[str | Path], folder: Path, env: Mapping[str, str]
 
 
 def readme_examples(readme: Path, language: str) -> list[str]:
-    """The code blocks in that language which read CAIRN_NODES. Other blocks are fragments."""
+    """The code blocks in that language which read CAIRN_NODE. Other blocks are fragments."""
     blocks = re.findall(rf"(?ms)^```{language}\n(.*?)^```$", readme.read_text(encoding="utf-8"))
-    examples = [block for block in blocks if "CAIRN_NODES" in block]
+    examples = [block for block in blocks if "CAIRN_NODE" in block]
     assert examples, f"{readme} has no example in {language}"
     for example in examples:
         assert len(example.splitlines()) <= EXAMPLE_LINES_MAX, f"{readme} has an example that is too long:\n{example}"

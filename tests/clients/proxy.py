@@ -1,4 +1,4 @@
-"""An HTTP proxy in front of a real node, which records requests and can lose, cut, change or hold responses."""
+"""An HTTP proxy in front of a real node. It records requests, and can lose, cut, change, hold or trickle responses."""
 
 import contextlib
 import http.server
@@ -16,8 +16,10 @@ from harness import Endpoint, insist, wait_until
 
 Json = dict[str, Any]
 
+FORWARDED = ("Content-Type", "Authorization", "If-None-Match", "If-Match")
 CORS = {"Access-Control-Allow-Origin": "*", "Access-Control-Allow-Methods": "*", "Access-Control-Max-Age": "600",
-        "Access-Control-Allow-Headers": "Authorization, *", "Access-Control-Expose-Headers": "*"}
+        "Access-Control-Allow-Headers": "Authorization, *", "Access-Control-Expose-Headers": "*",
+        "Cache-Control": "no-store"}
 
 
 @dataclass
@@ -27,6 +29,7 @@ class Response:
     headers: dict[str, str] = field(default_factory=dict)
     cut: bool = False  # the connection closes in the middle of the body
     close: bool = False  # it closes afterwards, without notice
+    trickle: bool = False  # the body is sent as it is, without a head, and continued slowly and without end
 
     @cached_property
     def value(self) -> Any:
@@ -99,11 +102,10 @@ class Proxy(Endpoint):
 
     def forward(self, exchange: Exchange, body: bytes | None = None) -> Response:
         """Retries a node's own 503, so that a client meets only the faults that its test has planned."""
-        headers = [(name, exchange.headers[name]) for name in ("Content-Type", "Authorization")
-                   if name in exchange.headers]
+        headers = [(name, exchange.headers[name]) for name in FORWARDED if name in exchange.headers]
         answer = insist(self.node, exchange.method, exchange.target, body or exchange.body or None, headers=headers)
-        return Response(answer.status, answer.body,
-                        {name: value for name in ("Content-Type", "Retry-After") if (value := answer.header(name))})
+        return Response(answer.status, answer.body, {name: value for name in ("Content-Type", "Retry-After", "ETag")
+                                                     if (value := answer.header(name))})
 
     def lose(self, exchange: Exchange) -> None:
         """The node handles the request, but its response is lost."""
@@ -183,6 +185,12 @@ class _Connection(http.server.BaseHTTPRequestHandler):
         if response is None or response.cut or response.close:
             self.close_connection = True
         if response is None:
+            return
+        if response.trickle:
+            self.close_connection = True
+            self.wfile.write(response.body)
+            while not self.server.proxy.released.wait(0.05):
+                self.wfile.write(b" ")
             return
         self.send_response(response.status)
         for name, value in {**CORS, **response.headers, "Content-Length": str(len(response.body))}.items():

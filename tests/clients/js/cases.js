@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { Cairn, Problem, Unavailable } from "cairn-client";
+import { Cairn, Device, Problem, Unavailable } from "cairn-client";
 
 /** `respond` gives [status, JSON, headers], or nothing to drop the connection. Resolves to the server's address. */
 async function serve(context, respond) {
@@ -35,6 +35,28 @@ test("a call is serialised when it is made, and fails alone if that is impossibl
   await assert.rejects(calls[1], TypeError);
   await assert.rejects(cairn.claim("park", reused), /^TypeError: .*claimOne/);
   assert.deepEqual([(await calls[0]).seq, (await calls[2]).seq], ["1", "2"]);
+});
+
+test("a position that is not a number is rejected, and not sent as none", async (context) => {
+  const cairn = new Cairn(await serve(context, judge));
+  const attempt = { treasure: "zoo", answer: "oak", lat: NaN, lon: 0, time_ms: 1 };
+  const device = new Device(cairn, "park", "a");
+  await assert.rejects(cairn.claimOne("park", claim("a", 1, { y: Infinity })), /^TypeError: y /);
+  await assert.rejects(cairn.claimNext("park", "a", attempt), /^TypeError: lat /);
+  await assert.rejects(device.add(attempt), /^TypeError: lat /);
+  assert.deepEqual(device.queue.waiting, []);
+});
+
+test("a client remembers the numbers of at most 10 000 players", async (context) => {
+  const replies = [[200, { results: [{ outcome: "stale", last_seq: "1000" }] }]];
+  const cairn = new Cairn(await serve(context, (body) => replies.pop() ?? judge(body)));
+  const seqOf = async (player) => Number((await cairn.claimNext("park", player, { code: "A", time_ms: 1 })).seq);
+  const seqs = [await seqOf("first")];
+  for (const others of [5000, 10_000]) {
+    await Promise.all(Array.from({ length: others }, (_, at) => seqOf(`${others}-${at}`)));
+    seqs.push(await seqOf("first"));
+  }
+  assert.ok(1000 < seqs[0] && seqs[0] < seqs[1] && seqs[2] <= 64, `${seqs}`);
 });
 
 test("a signal ends the events during a request and during a backoff", async (context) => {

@@ -10,6 +10,13 @@ export class Logged extends Cairn {
 }
 export const mock: Pick<Cairn, "claim"> = { claim: async (): Promise<Result[]> => [] };
 
+export async function serve(cairn: Cairn, player: string): Promise<[Outcome, string | undefined]> {
+  // @ts-expect-error The client chooses the number.
+  await cairn.claimNext("park", player, { seq: 1, code: "K7QX", time_ms: 1 });
+  const { etag } = await cairn.exchange("GET", "/v1/hunts/park");
+  return [(await cairn.claimNext("park", player, { code: "K7QX", time_ms: 1 })).outcome, etag];
+}
+
 export async function play(token: string | undefined, signal: AbortSignal): Promise<unknown[]> {
   const cairn = new Cairn(["http://127.0.0.1:7801"], { token, batch: true });
   const player = playerId("6f1d2c3e-8a47-4b9e-b5c1-0d7e3f9a2b64", "steam:1");

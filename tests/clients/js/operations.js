@@ -37,6 +37,20 @@ async function device(cairn, { hunt, player, queue, attempts }) {
   return { results, queue: device.queue };
 }
 
+async function failingDevice(cairn, { hunt, player, attempts, disk_full }) {
+  let [isFull, failures] = [false, 0];
+  const device = new Device(cairn, hunt, player, undefined, () => isFull && Promise.reject(new Error("disk full")));
+  for (const attempt of attempts) await device.add(attempt);
+  isFull = disk_full;
+  for (let sends = attempts.length; sends > 0; sends--) await device.sendNext().catch(() => failures++);
+  return { failures, queue: device.queue };
+}
+
+async function progress(cairn, { hunt, cursor, epoch }) {
+  for await (const page of cairn.events(hunt, cursor, { progress: true }))
+    if (Number(page.told_through_epoch) >= epoch) return page;
+}
+
 async function load(cairn, { hunt, players, first_seq, claim, seconds }) {
   const end = performance.now() + 1000 * seconds;
   const outcomes = {};
@@ -56,6 +70,7 @@ const bytesOf = (base64) => Uint8Array.from(atob(base64), (one) => one.charCodeA
 
 const OPERATIONS = {
   claim: (cairn, { hunt, claim, claims }) => (claims ? cairn.claim(hunt, claims) : cairn.claimOne(hunt, claim)),
+  claim_next: (cairn, { hunt, player, attempt }) => cairn.claimNext(hunt, player, attempt),
   react: (cairn, { hunt, reaction }) => cairn.react(hunt, reaction),
   receipt: (cairn, { hunt, player, seq }) => cairn.receipt(hunt, player, seq),
   wait_for_prize: (cairn, { hunt, player, seq, timeout_ms }) => cairn.waitForPrize(hunt, player, seq, timeout_ms),
@@ -71,10 +86,13 @@ const OPERATIONS = {
   upload_photo: (cairn, { hunt, treasure, photo, thumbnail }) =>
     cairn.uploadPhoto(hunt, treasure, new Blob([bytesOf(photo)]), bytesOf(thumbnail)),
   request: (cairn, { method, path, body }) => cairn.request(method, path, body),
+  exchange: (cairn, { method, path, body, headers }) => cairn.exchange(method, path, body, { headers }),
   player_id: (_, { namespace, name }) => playerId(namespace, name),
   together: (cairn, { calls }) => Promise.all(calls.map(({ op, args }) => settle(() => OPERATIONS[op](cairn, args)))),
   events,
+  progress,
   device,
+  failing_device: failingDevice,
   load,
 };
 

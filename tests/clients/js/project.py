@@ -14,11 +14,16 @@ TOOLS = SOURCE / "build/browser/node_modules"
 COMPILER = TOOLS / "typescript-7"
 
 
-def pack(checkout: Path, env: dict[str, str]) -> Path:
-    """Runs `npm pack` in a copy of the package. A link to the compiler replaces `npm install`, which would fetch it."""
+def copy_package(checkout: Path) -> Path:
     package = checkout / "clients/js"
     shutil.copytree(PACKAGE, package, ignore=shutil.ignore_patterns("node_modules", "dist", "LICENSE", "*.tgz"))
     shutil.copy(SOURCE / "LICENSE", checkout)
+    return package
+
+
+def pack(checkout: Path, env: dict[str, str]) -> Path:
+    """Runs `npm pack` in a copy of the package. A link to the compiler keeps the build from fetching it."""
+    package = copy_package(checkout)
     (package / "node_modules/.bin").mkdir(parents=True)
     (package / "node_modules/.bin/tsc").symlink_to(COMPILER / "bin/tsc")
     run_step(["npm", "pack"], package, env)
@@ -38,7 +43,8 @@ def install(folder: Path) -> Project:
     for name in ("driver.js", "operations.js"):
         shutil.copy(HERE / name, project)
     examples = []
-    for number, example in enumerate(readme_examples(PACKAGE / "README.md", "js")):
+    pages = PACKAGE / "README.md", SOURCE / "docs/back-ends.md"
+    for number, example in enumerate(example for page in pages for example in readme_examples(page, "js")):
         (project / f"example-{number}.mjs").write_text(example, encoding="utf-8")
         examples.append(["node", f"example-{number}.mjs"])
     drivers = {"node": ["node", "driver.js"], "browser": ["node", "driver.js", str(TOOLS)]}

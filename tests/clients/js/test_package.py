@@ -7,7 +7,7 @@ from pathlib import Path
 
 import yaml
 
-from clients.js.project import COMPILER, HERE, install
+from clients.js.project import COMPILER, HERE, copy_package, install
 from clients.project import run_step
 from harness import SOURCE
 from harness.cases import fixture, main
@@ -76,6 +76,33 @@ def test_the_types_have_the_members_of_the_api(project):
     run_step(["tsc", "--noEmit", "--strict", "--target", "es2022", "--lib", "es2022,dom", "--moduleResolution", "node",
               "--typeRoots", project.folder / "none", "--skipDefaultLibCheck", "members.ts", "consumer.ts"],
              project.folder, project.env)
+
+
+def test_commonjs_loads_the_package_and_the_examples_have_correct_types(project):
+    (project.folder / "process.d.ts").write_text("declare const process: { env: Record<string, string | undefined> };")
+    shutil.copy(HERE / "consumer.ts", project.folder / "consumer.cts")
+    run_step([*NEWEST_TSC, "--ignoreConfig", "--strict", "--target", "es2022", "--module", "node16", "--checkJs",
+              "--outDir", "out", "process.d.ts", "consumer.cts", *(example[-1] for example in project.examples)],
+             project.folder, project.env)
+    # Where Node.js can require an ES module, both ways give the same classes, so `instanceof` works across them.
+    program = """const { Logged } = require("./out/consumer.cjs");
+        import("cairn-client").then(({ Cairn }) => console.log(
+            new Logged("http://127.0.0.1") instanceof Cairn === Boolean(process.features.require_module)))"""
+    knows_the_flag = "require-module" in run_step(["node", "--help"], project.folder, project.env)
+    for flags in ([], ["--no-experimental-require-module"] * knows_the_flag):
+        output = run_step(["node", *flags, "--input-type=commonjs", "-e", program], project.folder, project.env)
+        assert output == "true\n", (flags, output)
+
+
+def test_the_folder_of_a_fresh_checkout_can_be_installed(project, folder):
+    """Its compiler comes from another folder, instead of the registry."""
+    package = copy_package(Path(folder, "checkout"))
+    manifest = json.loads((package / "package.json").read_bytes())
+    manifest["devDependencies"]["typescript"] = f"file:{COMPILER}"
+    (package / "package.json").write_text(json.dumps(manifest))
+    Path(folder, "package.json").write_text("{}")
+    run_step(["npm", "install", package], Path(folder), project.env)
+    run_step(["node", "-e", 'require("cairn-client").Cairn.name, import("cairn-client")'], Path(folder), project.env)
 
 
 def test_the_cases_in_javascript(project):

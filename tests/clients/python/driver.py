@@ -57,11 +57,11 @@ def actions_of(args):
 
 async def events(client, hunt, count, cursor="", types=()):
     pages, seen = client.events(hunt, cursor, types=types), []
-    while len(seen) < count:
+    while True:
         page = await anext(pages) if IS_ASYNC else next(pages)
         seen += page["events"]
-        cursor = page["next_cursor"]
-    return {"events": seen, "next_cursor": cursor}
+        if len(seen) >= count:
+            return {"events": seen, "next_cursor": page["next_cursor"]}
 
 
 async def device(client, hunt, player, attempts, queue=None):
@@ -71,6 +71,26 @@ async def device(client, hunt, player, attempts, queue=None):
     while result := await result_of(phone.send_next()):
         results.append(result)
     return {"results": results, "queue": phone.queue}
+
+
+async def failing_device(client, hunt, player, attempts, disk_full):
+    def save(_):
+        if is_full:
+            raise OSError("disk full")
+
+    phone, is_full = (AsyncDevice if IS_ASYNC else Device)(client, hunt, player, None, save), False
+    for attempt in attempts:
+        await result_of(phone.add(attempt))
+    is_full = disk_full
+    return {"failures": sum(["error" in await report(phone.send_next) for _ in attempts]), "queue": phone.queue}
+
+
+async def progress(client, hunt, epoch, cursor=""):
+    pages = client.events(hunt, cursor, progress=True)
+    while True:
+        page = await anext(pages) if IS_ASYNC else next(pages)
+        if int(page["told_through_epoch"]) >= epoch:
+            return page
 
 
 async def together(client, calls):
@@ -114,7 +134,8 @@ OPERATIONS = {
     "upload_photo": lambda client, photo, thumbnail, **args: client.upload_photo(
         **args, photo=b64decode(photo), thumbnail=b64decode(thumbnail)),
     "player_id": lambda client, **args: player_id(**args),
-    "events": events, "device": device, "together": together, "load": load,
+    "events": events, "progress": progress, "device": device, "failing_device": failing_device, "together": together,
+    "load": load,
 }
 
 

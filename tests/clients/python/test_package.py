@@ -1,5 +1,6 @@
 """The Python client's wheel and its types."""
 
+import inspect
 import re
 import subprocess
 import typing
@@ -17,7 +18,8 @@ from harness.cases import fixture, main
 # With --strict, mypy also reports an `ignore` comment on a line that has no error.
 CONSUMER = """
 from typing import Any, List, Mapping, Sequence
-from cairn import Cairn, Claim, Device, Queue, Result
+from uuid import uuid4
+from cairn import Cairn, Claim, Device, Queue, Result, outcome_of
 from cairn.aio import AsyncCairn, AsyncDevice
 
 class Logged(Cairn):
@@ -36,6 +38,15 @@ def blocking(cairn: Cairn, claim: Claim, queue: Queue) -> List[Result]:
     cairn.leaderboard("park", limit="ten")  # type: ignore
     cairn.claim_one("park", {"player": "id", "seq": 1, "x": 0, "y": 0})  # type: ignore
     return [cairn.claim_one("park", claim), cairn.submit("park", claim).result(), *cairn.claim("park", [claim])]
+
+def outcomes(cairn: Cairn, text: str) -> Result:
+    result = cairn.claim_next("park", uuid4(), {"x": 0, "y": 0, "time_ms": 1})
+    cairn.claim_next("park", "id", {"x": 0, "y": 0})  # type: ignore
+    flags = [outcome_of(result) == "found", result["outcome"] == "from_a_later_release"]
+    flags.append(outcome_of(result) == "fuond")  # type: ignore
+    label = result["outcome"]
+    label = label.upper()
+    return {"player": "id", "seq": "1", "outcome": text}
 
 async def with_asyncio(claim: Claim) -> str:
     async with AsyncCairn(["http://127.0.0.1"]) as cairn:
@@ -63,10 +74,11 @@ def test_the_wheel_has_the_version_the_licence_and_no_dependency(project):
         assert b"Requires-Dist" not in wheel.read(f"{name}.dist-info/METADATA")
 
 
-def test_a_consumer_passes_mypy(project):
+def test_a_consumer_and_the_examples_pass_mypy(project):
     (project.folder / "consumer.py").write_text(CONSUMER, encoding="utf-8")
     subprocess.run(["mypy", "--strict", "--cache-dir=/dev/null", "--python-executable", project.drivers["sync"][0],
-                    "consumer.py"], cwd=project.folder, env=project.env, check=True)
+                    "consumer.py", *(example[-1] for example in project.examples)],
+                   cwd=project.folder, env=project.env, check=True)
 
 
 def resolve(schema):
@@ -98,6 +110,17 @@ def check_type(hint, schema, path):
 def test_the_types_have_the_members_that_the_api_describes():
     for name in ("Result", "Player", "HuntInfo", "Leaderboard", "Around", "Awards", "Joined", "Named", "Events"):
         check_type(getattr(cairn, name), SCHEMAS[name], name)
+
+
+def test_the_outcomes_are_those_of_the_api():
+    assert set(typing.get_args(cairn.Outcome)) == set(resolve(SCHEMAS["Result"]["properties"]["outcome"])["enum"])
+
+
+def test_a_mock_of_the_blocking_client_returns_no_coroutine():
+    """From Python 3.13, Mock unwraps a method to decide whether it is a coroutine function."""
+    methods = [method for name, method in vars(cairn.Cairn).items() if name[0] != "_"]
+    assert not [method for method in methods if inspect.iscoroutinefunction(inspect.unwrap(method))]
+    assert list(inspect.signature(cairn.Cairn([], 0).info).parameters) == ["hunt"]
 
 
 def test_both_clients_have_the_same_methods():

@@ -10,9 +10,11 @@ import random
 import signal
 import socket
 import socketserver
+import ssl
 import subprocess
 import sys
 import threading
+import time
 import uuid
 from collections import defaultdict
 from contextlib import suppress
@@ -81,6 +83,30 @@ def test_a_call_is_serialised_when_it_is_made(proxy):
     assert "claim_one" in str(raises(TypeError, client.claim, "park", claim))
     proxy.released.set()
     assert [first.result()["outcome"], second.result()["outcome"]] == ["nothing", "found"]
+
+
+def test_a_player_may_be_a_uuid(proxy):
+    client, (sender, recipient) = connect(proxy), (Player(uuid.uuid4()) for _ in range(2))
+    assert client.claim_one("park", sender.hit())["outcome"] == "found"
+    assert client.claim_next("park", recipient.id, {**GATE["at"], "time_ms": now_ms()})["player"] == str(recipient.id)
+    assert Cairn([], 0).react("park", sender.reaction(recipient))["player"] == str(sender.id)
+
+
+def test_a_client_remembers_the_numbers_of_at_most_10000_players(proxy):
+    async def seq_of(player):
+        return int((await client.claim_next("park", player, {"code": "A", "time_ms": 1}))["seq"])
+
+    async def play():
+        seqs = [await seq_of("first")]
+        for others in (5000, 10_000):
+            await asyncio.gather(*(seq_of(f"{others}-{at}") for at in range(others)))
+            seqs.append(await seq_of("first"))
+        assert 1000 < seqs[0] < seqs[1] and seqs[2] <= 64, seqs
+
+    client = connect(proxy, AsyncCairn)
+    proxy.script = [lambda _: json_response({"results": [{"outcome": "stale", "last_seq": "1000"}]})]
+    proxy.handler = lambda exchange: json_response({"results": [{**one, "outcome": "tap"} for one in exchange.actions]})
+    asyncio.run(play())
 
 
 def test_a_callback_may_call_the_client(proxy):
@@ -179,6 +205,33 @@ def test_a_closed_idle_connection_is_no_failure(proxy, stack):
 def test_a_response_before_the_end_of_the_body_is_read(node):
     error = raises(Problem, Cairn(node.url, proxies={}).request, "POST", "/hunt", {"text": "a" * 20_000_000})
     assert error.code == "body_too_large", error.members
+
+
+def test_a_resolver_that_hangs_does_not_outlast_the_patience(proxy):
+    with mock.patch("socket.getaddrinfo", side_effect=lambda *_: proxy.released.wait(WAIT_S) and []):
+        began = time.monotonic()
+        raises(Unavailable, Cairn([proxy.url], 0.1, attempt_s=WAIT_S, proxies={}).info, "park")
+        assert time.monotonic() - began < WAIT_S / 2
+
+
+def test_a_node_that_reads_slowly_does_not_outlast_the_patience(folder, stack):
+    """With TLS, a socket's timeout restarts with every record."""
+    certificate, context = make_certificate(folder), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(certificate)
+    listener = stack.enter_context(context.wrap_socket(socket.create_server(("127.0.0.1", 0)), server_side=True))
+    size, received = 40 << 20, []
+
+    def read_slowly():
+        with suppress(OSError), listener.accept()[0] as connection:
+            while data := connection.recv(16384):
+                received.append(len(data))
+                time.sleep(0.002)
+
+    threading.Thread(target=read_slowly, daemon=True).start()
+    client = Cairn([f"https://127.0.0.1:{listener.getsockname()[1]}"], 0.5, proxies={},
+                   ssl_context=ssl.create_default_context(cafile=certificate))
+    raises(Unavailable, client.upload_photo, "park", "shadow", bytes(size), b"")
+    assert sum(received) < size / 2, sum(received)
 
 
 def test_a_limit_on_the_caller_is_not_evaded_at_another_node(proxy, stack):
@@ -304,6 +357,21 @@ def test_waiting_coroutines_hold_few_threads_and_no_default_executor(proxy):
     in_flight = max(sum(other.arrived <= one.arrived < other.answered for other in proxy.exchanges)
                     for one in proxy.exchanges)
     assert in_flight == READS_MAX, in_flight
+
+
+def test_waiting_for_a_turn_does_not_outlast_a_timeout(proxy):
+    client, proxy.handler = connect(proxy, AsyncCairn), proxy.hold
+    proxy.script = [lambda _: json_response({"outcome": "pending", "state": "pending"})]
+
+    async def play():
+        waiting = asyncio.create_task(client.wait_for_prize("park", "anyone", 1, timeout_s=0.5))
+        await until(lambda: proxy.exchanges)
+        reads = asyncio.gather(*(client.info("park") for _ in range(READS_MAX)))
+        assert (await asyncio.wait_for(waiting, WAIT_S / 2))["outcome"] == "pending"
+        proxy.released.set()
+        await reads
+
+    asyncio.run(play())
 
 
 def test_an_async_device_awaits_its_storage(proxy):

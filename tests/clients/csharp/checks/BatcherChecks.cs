@@ -5,6 +5,26 @@ using static Program;
 /// <summary>The batcher under concurrent callers, cancellations and random faults.</summary>
 internal static class BatcherChecks
 {
+    public static async Task AClientRemembersTheNumbersOfAtMost10000Players()
+    {
+        int requests = 0;
+        HttpResponseMessage Judge(IReadOnlyList<JsonValue> claims)
+        {
+            string outcome = Interlocked.Increment(ref requests) == 1 ? Outcome.Stale : Outcome.Tap;
+            return FakeNode.Judge(claims.Select(claim => claim.With("last_seq", 1000)),
+                                  _ => outcome);
+        }
+        using CairnClient client = new FakeNode((_, claims) => Task.FromResult(Judge(claims))).Connect();
+        async Task<long> SeqOf(string player) => (await client.ClaimNextAsync("park", player, Attempt.At(0, 0))).Seq;
+        var seqs = new List<long> { await SeqOf("first") };
+        foreach (int others in new[] { 5000, 10_000 })
+        {
+            await Task.WhenAll(Enumerable.Range(0, others).Select(at => SeqOf($"{others}-{at}")));
+            seqs.Add(await SeqOf("first"));
+        }
+        Program.Check(1000 < seqs[0] && seqs[0] < seqs[1] && seqs[2] <= 64, string.Join(" ", seqs));
+    }
+
     private const int Threads = 4, CallsPerThread = 2500, PlayersPerThread = 100;
 
     // A lost wake-up leaves a call waiting until it is unavailable.

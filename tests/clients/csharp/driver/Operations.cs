@@ -16,6 +16,8 @@ internal static class Operations
             if (args.Has("claims"))
                 return await cairn.ClaimAsync(hunt, args["claims"].Items.Select(ToClaim));
             return await cairn.ClaimAsync(hunt, ToClaim(args["claim"]));
+        case "claim_next":
+            return await cairn.ClaimNextAsync(hunt, player, ToAttempt(args["attempt"]));
         case "react":
             return await cairn.ReactAsync(hunt, ToReaction(args["reaction"]));
         case "receipt":
@@ -48,12 +50,20 @@ internal static class Operations
         case "request":
             JsonValue? body = args.Has("body") ? args["body"] : null;
             return await cairn.RequestAsync(new HttpMethod(args.Text("method")), args.Text("path"), body);
+        case "exchange":
+            var headers = args["headers"].Members.ToDictionary(one => one.Name, one => one.Value.AsString()!);
+            return await cairn.ExchangeAsync(new HttpMethod(args.Text("method")), args.Text("path"),
+                                             args["body"].AsString(), headers);
         case "player_id":
             return PlayerId.FromName(ToGuid(args.Text("namespace")), name);
         case "events":
             return await ReadEvents(cairn, hunt, args);
         case "device":
             return await Drain(cairn, hunt, player, args);
+        case "failing_device":
+            return await FailToDrain(cairn, hunt, player, args);
+        case "progress":
+            return await AwaitEpoch(cairn, hunt, args);
         case "together":
             return await Task.WhenAll(args["calls"].Items.Select(call => Program.Reply(() => Run(cairn, call))));
         case "load":
@@ -86,6 +96,29 @@ internal static class Operations
         while (await device.SendNextAsync() is Result result)
             results.Add(result);
         return JsonValue.FromMembers(("results", Spelling.Of(results)), ("queue", JsonValue.Parse(stored)));
+    }
+
+    private static async Task<JsonValue> FailToDrain(CairnClient cairn, string hunt, string player, JsonValue args)
+    {
+        bool isFull = false;
+        var device = new Device(cairn, hunt, player, null, queue => _ = isFull ? throw new IOException() : queue);
+        foreach (JsonValue attempt in args["attempts"].Items)
+            device.Add(ToAttempt(attempt));
+        isFull = args.Flag("disk_full");
+        long failures = 0;
+        for (int sends = args["attempts"].Items.Count; sends > 0; sends--)
+            failures += (await Task.WhenAny(device.SendNextAsync())).IsFaulted ? 1 : 0;
+        return JsonValue.FromMembers(("failures", failures), ("queue", device.Queue));
+    }
+
+    private static async Task<EventPage> AwaitEpoch(CairnClient cairn, string hunt, JsonValue args)
+    {
+        await foreach (EventPage page in cairn.ReadEventsAsync(hunt, args.Text("cursor"), progress: true))
+        {
+            if (page.ToldThroughEpoch >= (ulong)args.Integer("epoch"))
+                return page;
+        }
+        throw new InvalidOperationException("the feed ended");
     }
 
     private static async Task<JsonValue> Load(CairnClient cairn, string hunt, JsonValue args)
