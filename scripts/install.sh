@@ -286,6 +286,11 @@ install_dotnet() {
         'dotnet-sdk=8.0'
 }
 
+# The runtime of Cloudflare Workers. Its 150 MB are too much for tests/browser/package.json.
+install_workerd() {
+    npm install --prefix build/tools/workerd --ignore-scripts --no-audit --no-fund --loglevel=error workerd@1.20261217.1
+}
+
 # The S3 service of the photo store's tests. Debian packages none.
 get_seaweedfs() {
     if [[ -x build/tools/seaweedfs/bin/weed ]] || command -v weed >/dev/null; then return; fi

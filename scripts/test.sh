@@ -247,7 +247,8 @@ dev_test() {
 soak_tests() {
     get_history
     build release
-    run_ctest release -L '^soak$' -LE '^(lint|package|kubernetes|dotnet)$' -E '^integration_(cluster_large|journey_.*)$'
+    run_ctest release -L '^soak$' -LE '^(lint|package|kubernetes|dotnet|workerd)$' \
+        -E '^integration_(cluster_large|journey_.*)$'
 }
 
 soak_asan() {
@@ -278,7 +279,8 @@ soak_kubernetes() {
 
 soak_clients() {
     install_dotnet
-    test_some '^dotnet_' release
+    install_workerd
+    test_some '^(dotnet|workerd)_' release
 }
 
 # In Debian 13, webkit2gtk-driver is a transitional package for webkitgtk-webdriver.

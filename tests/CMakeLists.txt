@@ -1,6 +1,7 @@
 # Functions that declare tests, and the choice of what ./dev test runs. The tests themselves are declared in the
-# subfolders. Each has a kind (unit, sim, integration, chaos, fuzz, package, kubernetes, dotnet, lint, style) and
-# a tier as its labels, and a target build_NAME that builds what it needs. Test programs go to build/<preset>/tests.
+# subfolders. Each has a kind (unit, sim, integration, chaos, fuzz, package, kubernetes, dotnet, workerd, lint,
+# style) and a tier as its labels, and a target build_NAME that builds what it needs. Test programs go to
+# build/<preset>/tests.
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
@@ -24,7 +25,7 @@ elseif(CAIRN_SANITIZE)
         soak ".*")
 else()
     set(tier_rules
-        soak "(dotnet|kubernetes|package)_.*|.*_long|lint_analyzer"
+        soak "(dotnet|kubernetes|package|workerd)_.*|.*_long|lint_analyzer"
         soak "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
         soak "integration_(bad_clients|cluster_rpc|events_live|overload|proof|public_hunt)_threads"
         soak "integration_(shedding.*_threads|stop_threads|cluster_aged|up_rivals)"
