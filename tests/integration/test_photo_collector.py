@@ -146,6 +146,7 @@ def let_run(node: Node, seconds: int) -> None:
     def epoch() -> int:
         return int(insist(node, "GET", "/v1/epochs/latest", status=200).value["epoch"])
 
+    wait_until("the first epoch", lambda: node.get("/v1/epochs/latest")[0] == 200, pause_s=0.2)
     for _ in range(2):  # the first may be the one before a jump
         until = epoch() + 5 * seconds
         wait_until("some epochs", lambda: epoch() >= until, pause_s=0.2)
