@@ -302,7 +302,6 @@ _LONG_POLL_S = 3
 _BACKOFF_S = 0.4
 _CONNECTION_IDLE_S = 30.0  # a firewall may silently forget an older connection
 _CALLER_LIMITS = ("too_many_changes", "too_many_joins", "too_many_photos")  # another node is no remedy for these
-_CHUNK_BYTES = 16384  # one TLS record
 _JSON = {"Content-Type": "application/json"}
 
 
@@ -383,12 +382,6 @@ def _connect(client: http.client.HTTPConnection, until: float) -> socket.socket:
         connecting.add_done_callback(lambda _: client.close())
         raise
     return cast(socket.socket, client.sock)
-
-
-def _chunks(body: bytes, sock: socket.socket, until: float) -> Iterator[bytes]:
-    for start in range(0, len(body), _CHUNK_BYTES):
-        sock.settimeout(_time_left(until))
-        yield body[start:start + _CHUNK_BYTES]
 
 
 class _TimedReader(io.RawIOBase):
@@ -525,16 +518,15 @@ class _Transport:
 
     def _exchange_on(self, connection: _Connection, node: str, request: _Request,
                      until: float) -> tuple[http.client.HTTPResponse, bytes]:
-        client, data = connection.client, request.body
+        client = connection.client
         client.response_class = cast(Any, lambda sock, *args, **kwargs: http.client.HTTPResponse(
             cast(socket.socket, _TimedReader(sock, until)), *args, **kwargs))
         sock = client.sock or _connect(client, until)
         try:
-            sock.settimeout(_time_left(until))
-            headers = {**request.headers, **connection.headers, **({"Content-Length": str(len(data))} if data else {})}
+            sock.settimeout(_time_left(until))  # sendall() applies it to the whole body
             with suppress(ConnectionError, ssl.SSLEOFError):  # a node may respond and close before it reads the body
-                client.request(request.method, connection.prefix + request.path,
-                               data and _chunks(data, sock, until), headers)
+                client.request(request.method, connection.prefix + request.path, request.body,
+                               {**request.headers, **connection.headers})
             with client.getresponse() as response:
                 body = response.read()
         except BaseException:

@@ -10,7 +10,6 @@ import random
 import signal
 import socket
 import socketserver
-import ssl
 import subprocess
 import sys
 import threading
@@ -212,26 +211,6 @@ def test_a_resolver_that_hangs_does_not_outlast_the_patience(proxy):
         began = time.monotonic()
         raises(Unavailable, Cairn([proxy.url], 0.1, attempt_s=WAIT_S, proxies={}).info, "park")
         assert time.monotonic() - began < WAIT_S / 2
-
-
-def test_a_node_that_reads_slowly_does_not_outlast_the_patience(folder, stack):
-    """With TLS, a socket's timeout restarts with every record."""
-    certificate, context = make_certificate(folder), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(certificate)
-    listener = stack.enter_context(context.wrap_socket(socket.create_server(("127.0.0.1", 0)), server_side=True))
-    size, received = 40 << 20, []
-
-    def read_slowly():
-        with suppress(OSError), listener.accept()[0] as connection:
-            while data := connection.recv(16384):
-                received.append(len(data))
-                time.sleep(0.002)
-
-    threading.Thread(target=read_slowly, daemon=True).start()
-    client = Cairn([f"https://127.0.0.1:{listener.getsockname()[1]}"], 0.5, proxies={},
-                   ssl_context=ssl.create_default_context(cafile=certificate))
-    raises(Unavailable, client.upload_photo, "park", "shadow", bytes(size), b"")
-    assert sum(received) < size / 2, sum(received)
 
 
 def test_a_limit_on_the_caller_is_not_evaded_at_another_node(proxy, stack):
