@@ -2,8 +2,9 @@
 
     photos.py --bin DIR --out DIR [--short]
 
-The phones share one address and the nodes one directory. The other hunt's p99 is that of the claims sent during the
-bursts, beside that of the claims sent in the pauses. --short is a smoke test, whose figures mean nothing.
+The phones share one address and have the lowest priority, and the nodes share one directory. The other hunt's p99 is
+that of the claims sent during the bursts, beside that of the claims sent in the pauses. --short is a smoke test, whose
+figures mean nothing.
 DIR/photos-table.md gets the table. Exit code 1: a bound was missed, or something could not be measured."""
 
 import argparse
@@ -57,6 +58,8 @@ class Upload(NamedTuple):
 
 def upload(node: BenchNode, phone: Phone, treasure: str, body: bytes, start: threading.Barrier) -> Upload:
     """Retries only when and as a response asks for it."""
+    # Real phones take no CPU time from the nodes.
+    os.setpriority(os.PRIO_PROCESS, threading.get_native_id(), 19)
     start.wait()
     until, retries = time.monotonic() + PATIENCE_S, 0
     while (answer := phone.send(node, treasure, body)).status != 200:

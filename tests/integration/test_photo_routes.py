@@ -251,6 +251,23 @@ def test_200_phones_succeed_at_one_node_with_the_retries_that_it_asks_for(nodes:
         list(pool.map(upload, list(pool.map(lambda _: join(nodes[0], "crowd", CODE), range(200)))))
 
 
+def test_uploads_begin_at_a_pace_and_none_is_rejected_for_it(stack: ExitStack) -> None:
+    """At 8 MiB a second, 128 of these fill the longest wait."""
+    node = stack.enter_context(Node(token=ADMIN))
+    phone = new_phone([node], "paced")
+    phone.upload(node, "s0", new_body())
+    head = head_of("POST", phone.target("s0"), [OCTETS, ("Authorization", "Bearer " + phone.token),
+                                                ("Content-Length", BYTES_MAX), ("Expect", "100-continue")])
+    connections = [stack.enter_context(node.connect()) for _ in range(160)]
+    began = time.monotonic()
+    for connection in connections:
+        connection.sendall(head)
+    for connection in connections:
+        connection.settimeout(30)
+        assert (line := connection.recv(100)).startswith(b"HTTP/1.1 100 "), line
+    assert (waited_s := time.monotonic() - began) > 7.5, waited_s
+
+
 def test_a_node_that_may_have_missed_a_version_gives_no_final_refusal(nodes: list[Node]) -> None:
     phone = new_phone(nodes, "stale")
     assert_refused(send_head(nodes[2], phone, "new"), 409, "no_photo_task")

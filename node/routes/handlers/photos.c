@@ -130,6 +130,17 @@ static void on_leader_agreed(struct http_request *request, const struct http_ans
     http_request_read_body(request);
 }
 
+/* Returns false if the request waits for its turn. One that is dispatched again has had it. */
+static bool admit_turn(const struct call *call)
+{
+    if (http_request_received_us(call->request) != http_request_arrived_us(call->request))
+        return true;
+    const uint64_t wait_us = photo_limits_take_turn(call);
+    if (wait_us > 0)
+        routes_postpone(call, wait_us);
+    return wait_us == 0;
+}
+
 static void check_head(const struct call *call, const struct name *treasure)
 {
     const bool own = !http_request_is_inside(call->request);
@@ -140,8 +151,9 @@ static void check_head(const struct call *call, const struct name *treasure)
     const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(&amended) : NULL;
     if (hunt == NULL || !routes_take_token(&amended, hunt, &token))
         return;
-    if (own && !(admit_task(call, hunt, treasure) &&
-                 photo_limits_admit(call, hunt, &token.player) && admit_store(call)))
+    if (own &&
+        !(admit_task(call, hunt, treasure) && photo_limits_admit(call, hunt, &token.player) &&
+          admit_store(call) && admit_turn(call)))
         return;
     if (routes_forward_to_player(&amended, &token.player))
         return;

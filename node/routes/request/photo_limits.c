@@ -16,6 +16,7 @@
 
 struct photo_rates {
     uint64_t seed; /* secret, so that nobody can choose a slot */
+    uint64_t pace_full_us;
     struct hunt_rate {
         uint64_t instance;
         uint64_t full_us; /* cluster/base/rate.h */
@@ -122,4 +123,17 @@ void photo_limits_charge(const struct call *call, const struct hunt *hunt,
     rate_charge(&player_rate, player_balance(call, hunt, player), PHOTO_PLAYER_INTERVAL_S, now_us);
     rate_charge(&rate, hunt_balance(call, hunt),
                 charge_of(1, http_request_body_bytes(call->request)), now_us);
+}
+
+uint64_t photo_limits_take_turn(const struct call *call)
+{
+    static const struct rate pace = {.burst = 1, .per_s = PHOTO_PACE_BYTES_PER_S};
+    uint64_t *full_us = &call->routes->photo_rates->pace_full_us;
+    const uint64_t now_us = node_monotonic_us(call->routes->node);
+    const uint64_t wait_us = rate_wait_us(&pace, *full_us, now_us);
+    const uint64_t bytes = http_request_announced_bytes(call->request);
+    if (wait_us >= PHOTO_PACE_WAIT_MAX_US)
+        return PHOTO_PACE_WAIT_MAX_US;
+    rate_charge(&pace, full_us, bytes < PHOTO_BYTES_MAX ? bytes : PHOTO_BYTES_MAX, now_us);
+    return wait_us;
 }

@@ -16,7 +16,7 @@ struct waiting {
         routes_turn_fn *turn;
         routes_photo_fn *photo;
     } fn;
-    struct loop_event *timer; /* only for a turn */
+    struct loop_event *timer; /* only for a turn or a delay */
     max_align_t state[];
 };
 
@@ -122,18 +122,37 @@ static void on_turn(void *context)
     free(waiting);
 }
 
-void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *state, size_t bytes)
+static void await_timer(const struct call *call, uint64_t delay_us, routes_turn_fn *fn,
+                        const void *state, size_t bytes)
 {
     struct waiting *waiting = hold(call, (union waiting_fn){.turn = fn}, state, bytes);
     if (waiting == NULL)
         return;
     waiting->timer = loop_timer_new(node_base(call->routes->node), LOOP_REQUESTS, on_turn, waiting);
-    if (waiting->timer != NULL) {
+    if (waiting->timer == NULL) {
+        routes_refuse_memory(call->request);
+        free(waiting);
+    } else if (delay_us == 0) {
         loop_timer_now(waiting->timer);
-        return;
+    } else {
+        loop_timer_after(waiting->timer, delay_us);
     }
-    routes_refuse_memory(call->request);
-    free(waiting);
+}
+
+void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *state, size_t bytes)
+{
+    await_timer(call, 0, fn, state, bytes);
+}
+
+static void dispatch_again(const struct call *call, void *state)
+{
+    (void)state;
+    http_request_handle_again(call->request);
+}
+
+void routes_postpone(const struct call *call, uint64_t delay_us)
+{
+    await_timer(call, delay_us, dispatch_again, NULL, 0);
 }
 
 struct waiting *routes_await_photo(const struct call *call, routes_photo_fn *fn, const void *state,

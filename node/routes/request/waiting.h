@@ -43,7 +43,10 @@ typedef void routes_turn_fn(const struct call *call, void *state);
 void routes_await_turn(const struct call *call, routes_turn_fn *fn, const void *state,
                        size_t bytes);
 
-/* Likewise for the photo store (node/photos/photos.h): a put or a get, and a refresh. */
+/* Dispatches the request again after a delay. */
+void routes_postpone(const struct call *call, uint64_t delay_us);
+
+/* The waits for the photo store (node/photos/photos.h): a put or a get, and a refresh. */
 typedef void routes_photo_fn(const struct call *call, void *state,
                              const struct photos_result *result);
 struct waiting *routes_await_photo(const struct call *call, routes_photo_fn *fn, const void *state,
