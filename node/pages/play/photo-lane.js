@@ -13,7 +13,7 @@ import { settled, withQueues } from "./store.js";
 
 /** @typedef {import("./outbox.js").Outbox} Outbox */
 
-/** A node allows 120 s for the body. */
+/** About what the largest body takes at the lowest rate that a node accepts. */
 const PATIENCE_MS = 130000;
 const IDLE_MS = 15000;
 /** Each retry costs the player the whole photo, so the backoff is longer than a claim's. */
