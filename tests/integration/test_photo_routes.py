@@ -254,7 +254,7 @@ def test_200_phones_succeed_at_one_node_with_the_retries_that_it_asks_for(nodes:
 def test_uploads_begin_at_a_pace_and_none_is_rejected_for_it(stack: ExitStack) -> None:
     """At 8 MiB a second, 128 of these fill the longest wait."""
     node = stack.enter_context(Node(token=ADMIN))
-    phone = new_phone([node], "paced")
+    phone, other = new_phone([node], "paced"), new_phone([node], "other")
     phone.upload(node, "s0", new_body())
     head = head_of("POST", phone.target("s0"), [OCTETS, ("Authorization", "Bearer " + phone.token),
                                                 ("Content-Length", BYTES_MAX), ("Expect", "100-continue")])
@@ -262,6 +262,8 @@ def test_uploads_begin_at_a_pace_and_none_is_rejected_for_it(stack: ExitStack) -
     began = time.monotonic()
     for connection in connections:
         connection.sendall(head)
+    other.upload(node, "s0", new_body())
+    assert (waited_s := time.monotonic() - began) < 7.5, f"another hunt waited for this one's turns: {waited_s} s"
     for connection in connections:
         connection.settimeout(30)
         assert (line := connection.recv(100)).startswith(b"HTTP/1.1 100 "), line

@@ -131,11 +131,11 @@ static void on_leader_agreed(struct http_request *request, const struct http_ans
 }
 
 /* Returns false if the request waits for its turn. One that is dispatched again has had it. */
-static bool admit_turn(const struct call *call)
+static bool admit_turn(const struct call *call, const struct hunt *hunt)
 {
     if (http_request_received_us(call->request) != http_request_arrived_us(call->request))
         return true;
-    const uint64_t wait_us = photo_limits_take_turn(call);
+    const uint64_t wait_us = photo_limits_take_turn(call, hunt);
     if (wait_us > 0)
         routes_postpone(call, wait_us);
     return wait_us == 0;
@@ -153,7 +153,7 @@ static void check_head(const struct call *call, const struct name *treasure)
         return;
     if (own &&
         !(admit_task(call, hunt, treasure) && photo_limits_admit(call, hunt, &token.player) &&
-          admit_store(call) && admit_turn(call)))
+          admit_store(call) && admit_turn(call, hunt)))
         return;
     if (routes_forward_to_player(&amended, &token.player))
         return;

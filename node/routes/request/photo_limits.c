@@ -16,7 +16,7 @@
 
 struct photo_rates {
     uint64_t seed; /* secret, so that nobody can choose a slot */
-    uint64_t pace_full_us;
+    uint64_t pace_full_us[HUNTS_MAX];
     struct hunt_rate {
         uint64_t instance;
         uint64_t full_us; /* cluster/base/rate.h */
@@ -125,10 +125,10 @@ void photo_limits_charge(const struct call *call, const struct hunt *hunt,
                 charge_of(1, http_request_body_bytes(call->request)), now_us);
 }
 
-uint64_t photo_limits_take_turn(const struct call *call)
+uint64_t photo_limits_take_turn(const struct call *call, const struct hunt *hunt)
 {
     static const struct rate pace = {.burst = 1, .per_s = PHOTO_PACE_BYTES_PER_S};
-    uint64_t *full_us = &call->routes->photo_rates->pace_full_us;
+    uint64_t *full_us = &call->routes->photo_rates->pace_full_us[hunt->number];
     const uint64_t now_us = node_monotonic_us(call->routes->node);
     const uint64_t wait_us = rate_wait_us(&pace, *full_us, now_us);
     const uint64_t bytes = http_request_announced_bytes(call->request);

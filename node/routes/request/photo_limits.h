@@ -28,12 +28,13 @@ bool photo_limits_admit(const struct call *call, const struct hunt *hunt,
 void photo_limits_charge(const struct call *call, const struct hunt *hunt,
                          const struct player_id *player);
 
-/* Copying a crowd's bodies at once would delay claims, so a node begins uploads at a pace. That
- * rejects none: beyond the longest wait, they begin together. */
+/* Copying a crowd's bodies at once would delay claims, so a node begins a hunt's uploads at a
+ * pace. That rejects none: beyond the longest wait, they begin together. A head without a body also
+ * takes a turn, so hunts must not share one pace. */
 #define PHOTO_PACE_BYTES_PER_S (UINT64_C(8) << 20)
 #define PHOTO_PACE_WAIT_MAX_US UINT64_C(8000000)
 
 /* Gives the upload its turn, and returns the time until then. */
-uint64_t photo_limits_take_turn(const struct call *call);
+uint64_t photo_limits_take_turn(const struct call *call, const struct hunt *hunt);
 
 #endif
