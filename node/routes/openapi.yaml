@@ -14,7 +14,8 @@ info:
 
     **Closed schemas.** The schemas describe exactly what this version returns, so that tests can validate responses
     against them. Later versions may add fields, and clients must ignore those they do not know. An unknown field in a
-    *request* is rejected with 400 and named in `field`; unknown protobuf fields are ignored.
+    *request* is rejected with 400 and named in `field`, and so is an unknown query parameter. Unknown protobuf fields
+    are ignored. In JSON and in protobuf, a duplicate field or a field of the wrong type rejects the request.
 
     **Unused fields.** In a request, an optional field that is `null` counts as absent, so a retry may use either form.
     A required field cannot be `null`. Integers may be written as `30.0`. Empty values count as absent too, unless they
@@ -37,6 +38,21 @@ info:
 
     **Outcomes are not errors.** A judged action returns 200 with an `outcome`, whatever that outcome is. Actions are
     idempotent: retrying with the same `seq` is always safe and returns the stored result, with the current `score`.
+
+    **Elections.** While a range elects a leader, its claims are held for up to three seconds, and then get
+    `unavailable`. Once a node has not reached the range's quorum for two seconds, it answers so at once, and gives the
+    range's other writes 503. `cluster.round_trip_ms` lengthens these deadlines. Writes other than actions are applied
+    at most once, so a name or a ban that is in flight when its leader fails gets 503. It may have taken effect, or may
+    still.
+
+    **Reads of all ranges.** Awards, `leaderboard/around`, and the lists of players, finders and wrong answers query
+    every range's leader, so they wait for an election. If a range stays leaderless, its replicas serve stale reads,
+    marked by `behind_since_ms`. If no replica responds within three seconds, or all are known to be down, the read
+    fails with 503 `no_leader` and `missing_ranges`.
+
+    **Overload.** A node sheds load when too much is queued: actions (`limits.waiting_actions`), bytes waiting for the
+    disk, or a queueing delay of one second. It completes the requests that it has accepted, and rejects new ones with
+    503 `overloaded` before parsing them. `/healthz`, `/readyz` and `/metrics` are never shed.
 
     **HEAD** is supported wherever GET is. **OPTIONS** returns 204 and `Allow` on every path, plus the CORS preflight
     headers if the node's `http.cors` allows the origin (by exact match or `*`). Allowed origins can read every
@@ -983,10 +999,15 @@ paths:
 
         - **A wrong or late answer** on a treasure without a `supply`. If the player has found it since, that find is
           voided and replaced in one step, but only for more points, or equal points and an earlier time. A skip or a
-          failure is always replaced.
+          failure is always replaced. The events are then `voided` and `found`.
         - **A lost claim** on a treasure with a `supply`. The result is a new `pending` claim, which wins at settlement
-          unless an earlier one takes the unit. To pass a prize on, void the award, and retry the grant while it gets
-          `sold_out`. A player who has a pending claim or an award gets that receipt, with `replayed`.
+          unless an earlier one takes the unit. It gets the usual `won` or `lost` event, voucher and proof, and the lost
+          claim stays `lost`. A player who has a pending claim or an award gets that receipt, with `replayed`.
+
+        **To pass a prize on**, as `cairnctl pass-on` does, find the first `lost` claim in the treasure's `finders`
+        whose player has not won it, and is not `banned` or `erased`. Void the award, and send the grant with that
+        claim's `hlc` as `as_of`. Retry while it gets 409 `sold_out`, which lasts until the void's epoch is settled.
+        Stop if `finders` shows that the unit is taken.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1607,14 +1628,17 @@ paths:
         **The cursor** holds the cluster ID and a timestamp up to which every range is complete. An idle range advances
         the timestamp only once per epoch, so a suffix records what has been delivered beyond it. Cutting off the
         suffix, at the second dot, redelivers those events. A cursor is valid only with the same `types`. It has under
-        900 characters with up to 64 ranges. With more, it has under 1900, or at most 6143 with `long_cursors`.
+        900 characters with up to 64 ranges. With more, it has under 1900, or at most 6143 with `long_cursors`. It always stays
+        2 KiB below `limits.header_bytes`. With more than 256 ranges, set `long_cursors`, and let proxies accept a
+        request line of 8 KiB: on pages, the events of a range that does not fit into the cursor wait for their epoch
+        to end. Streams are not affected.
 
         **Long polling and streaming.** With `wait_ms`, a request that would return an empty page waits for events. With
         `Accept: text/event-stream`, the response is an endless stream of Server-Sent Events. It starts with the hunt's
         state, `{"type":"state","play":"open",...}`, which is sent again whenever it changes; each event follows in the
-        same form as on a page. `id:` is a cursor up to which nothing is missing, and browsers send it as
-        `Last-Event-ID` when they reconnect. In a stream, `limit` applies only with `cursor=latest`. A slow consumer is
-        disconnected.
+        same form as on a page, without waiting for other ranges. `id:` is a cursor up to which nothing is missing, so it
+        may lag behind the event. Browsers send it as `Last-Event-ID` when they reconnect. In a stream, `limit` applies
+        only with `cursor=latest`. A slow consumer is disconnected once 256 KB are buffered for it.
 
         **The limit on readers.** A node serves at most `limits.readers` waiting or streaming clients. At that limit, it
         evicts the oldest public reader of the address that has most: its stream ends, or its long poll gets its page
@@ -4164,6 +4188,9 @@ components:
         neighbours: { $ref: "#/components/schemas/Around", description: "On request: a part of the newest complete leaderboard that the caller may see, with its scores and names. `entries` is empty unless the player has points and is in its top 1000. Absent if the node has no such leaderboard." }
     VoucherCode: { type: string, pattern: "^[0-9A-HJKMNP-TV-Z]{8}$", description: "A winner's proof at the desk, in Crockford's base32. It changes if they are erased." }
     Voucher:
+      description: |
+        A winner's voucher. A void removes it, and so does a version without the prize or its `voucher`. Responses with
+        a voucher's code are `private` to caches.
       type: object
       additionalProperties: false
       required: [treasure, code]

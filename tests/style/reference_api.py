@@ -26,6 +26,10 @@ LINE_MAX = 120
 TOKENS = {"desk": "desk", "player": "player", "backend": "back end", "organiser": "organiser", "admin": "admin"}
 # Any request can fail with these statuses, so the page lists them once instead of under every route.
 GENERIC_STATUSES = {"400", "408", "411", "413", "417", "431"}
+# Many routes have these parameters. The page describes them once, and a route only names those that its path does not.
+COMMON_PARAMETERS = ["hunt", "player", "limit", "cursor", "accept_encoding", "if_none_match"]
+# The most frequent response. A route lists it by name, like a shared one.
+UNKNOWN_HUNT = "The hunt does not exist (`unknown_hunt`)."
 BOUNDS = [("minimum", "maximum", ""), ("minLength", "maxLength", "length "), ("minItems", "maxItems", "items: ")]
 
 
@@ -44,6 +48,14 @@ def resolve(api: Node, node: Node) -> Node:
     _, _, section, name = node["$ref"].split("/")
     target: Node = api["components"][section][name]
     return target
+
+
+def share_unknown_hunt(api: Node) -> None:
+    for methods in api["paths"].values():
+        for spec in methods.values():
+            if spec["responses"].get("404", {}).get("description") == UNKNOWN_HUNT:
+                api["components"]["responses"]["UnknownHunt"] = spec["responses"]["404"]
+                spec["responses"]["404"] = {"$ref": "#/components/responses/UnknownHunt"}
 
 
 def operations(api: Node) -> list[Operation]:
@@ -89,6 +101,13 @@ def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
     lines = [line(row) for row in rows]
     if lines:
         yield "\n".join([line(head), "|---" * len(head) + "|", *lines])
+
+
+def compact_table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
+    """A table without its empty columns."""
+    filled = [column for column in zip(head, *rows) if any(column[1:])]
+    if filled:
+        yield from table([column[0] for column in filled], zip(*(column[1:] for column in filled)))
 
 
 # Schemas.
@@ -160,7 +179,7 @@ def schema_blocks(name: str, schema: Node) -> Iterator[str]:
         yield f"One of the {link('Error codes', 'error codes')}."
     elif "properties" not in schema:
         yield from prose(f"{'Values' if 'enum' in schema else 'Type'}: {type_of(schema)}.")
-    yield from table(["Field", "Type", "Required", "Description"], member_rows(schema))
+    yield from compact_table(["Field", "Type", "Required", "Description"], member_rows(schema))
 
 
 # Operations.
@@ -186,6 +205,19 @@ def parameter_row(parameter: Node) -> list[str]:
             parameter.get("description", "")]
 
 
+def parameter_table(parameters: Iterable[Node]) -> Iterator[str]:
+    return compact_table(["Parameter", "In", "Type", "Description"], map(parameter_row, parameters))
+
+
+def parameter_blocks(api: Node, parameters: list[Node]) -> Iterator[str]:
+    common = [parameter for parameter in parameters if "$ref" in parameter and name_of(parameter) in COMMON_PARAMETERS]
+    yield from parameter_table(resolve(api, parameter) for parameter in parameters if parameter not in common)
+    names = [code(parameter["name"]) for parameter in (resolve(api, reference) for reference in common)
+             if parameter["in"] != "path"]
+    if names:
+        yield from prose(f"{link('Common parameters')}: {', '.join(names)}.")
+
+
 def body_blocks(body: Node) -> Iterator[str]:
     optional = "" if body.get("required") else " (optional)"
     yield from prose(f"**Body{optional}:** {content_of(body)}. {body.get('description', '')}")
@@ -196,8 +228,7 @@ def operation_blocks(api: Node, operation: Operation) -> Iterator[str]:
     yield f"### {operation.title}"
     yield from prose(f"{spec['summary']}. **Access:** {access(spec)}.")
     yield from prose(spec.get("description", ""))
-    yield from table(["Parameter", "In", "Type", "Description"],
-                     (parameter_row(resolve(api, parameter)) for parameter in spec.get("parameters", [])))
+    yield from parameter_blocks(api, spec.get("parameters", []))
     if "requestBody" in spec:
         yield from body_blocks(spec["requestBody"])
     responses = spec["responses"].items()
@@ -236,11 +267,12 @@ def error_code_rows(api: Node) -> Iterator[list[str]]:
 
 
 def page_blocks(api: Node) -> Iterator[str]:
+    share_unknown_hunt(api)
     components = api["components"]
     yield "# HTTP API reference"
     yield from prose(f"Generated from [{SOURCE}](../{SOURCE}), version {api['info']['version']}. Do not edit this "
                      f"page: change that file and run `{UPDATE}`. For a guide, see [Connecting an app](back-ends.md).")
-    sections = ["Routes", "Conventions", "Access", "Shared responses", "Error codes", "Schemas"]
+    sections = ["Routes", "Conventions", "Access", "Common parameters", "Shared responses", "Error codes", "Schemas"]
     yield from prose(f"Contents: {', '.join(map(link, sections))}.")
     yield "## Routes"
     yield from table(["Route", "Access", "Summary"],
@@ -252,6 +284,8 @@ def page_blocks(api: Node) -> Iterator[str]:
                      "depends on the node's configuration and on the hunt: see the route's 401 and 403 responses.")
     yield from table(["Token", "Description"],
                      ([TOKENS[name], scheme["description"]] for name, scheme in components["securitySchemes"].items()))
+    yield "## Common parameters"
+    yield from parameter_table(components["parameters"][name] for name in COMMON_PARAMETERS)
     for tag in api["tags"]:
         yield f"## Routes: {tag['name']}"
         for operation in operations(api):
