@@ -167,7 +167,7 @@ endfunction()
 
 # What ./dev up, bench and chaos run.
 add_custom_target(programs DEPENDS
-    cairnd cairnctl cairn-replay cairn-load cairn-follow cairn-bench cairn-attack cairn-sim cairn-rival cairn-syncs)
+    cairnd cairnctl cairn-replay cairn-load cairn-follow cairn-bench cairn-attack cairn-sim cairn-rival)
 
 add_subdirectory(lib)
 add_subdirectory(sim)

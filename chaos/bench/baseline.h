@@ -1,6 +1,6 @@
 /* chaos/bench/baseline.h -- cairn-rival, a load generator for comparisons: it sends cairn-load's
- * claims to a baseline system, Redis Cluster (judged by a server-side function) or etcd (judged by
- * transactions). Open and closed loops work as in load.h.
+ * claims to a Valkey or Redis Cluster, where a server-side function judges them. Open and closed
+ * loops work as in load.h.
  *
  * It measures a healthy system only: a lost connection, an error or a wrong outcome ends the run.
  */
@@ -9,7 +9,6 @@
 
 #include <stdint.h>
 
-#include "chaos/bench/baseline_protocol.h"
 #include "chaos/load/load.h"
 #include "cluster/base/status.h"
 #include "node/http/http_client.h"
@@ -17,9 +16,7 @@
 #define BASELINE_TARGETS_MAX 16
 
 struct baseline_options {
-    const struct baseline_protocol *protocol;
-    /* Redis: the primaries in hash-slot order, each with an equal share of the slots. etcd: the
-     * members. Claims are spread over all targets. */
+    /* The primaries in hash-slot order, each with an equal share of the slots. */
     const struct http_url *targets;
     uint32_t targets_count;
     const char *hunt; /* file with the response to GET /v1/hunts/{hunt} */
@@ -27,9 +24,7 @@ struct baseline_options {
     uint64_t rate; /* total claims per second; 0: closed loop */
     uint32_t seconds;
     uint32_t connections;
-    uint32_t streams; /* requests in flight per connection */
-    uint32_t batch;   /* claims per request; above 1 only for Redis, in a closed loop */
-    uint32_t copies;  /* Redis: replicas that must acknowledge a request */
+    uint32_t batch; /* claims per request */
     uint64_t seed;
 };
 

@@ -17,7 +17,7 @@ static void fail(const struct baseline_link *link, const char *why)
     link->events->failed(link->events->context, why);
 }
 
-void baseline_link_flush(struct baseline_link *link)
+static void flush(struct baseline_link *link)
 {
     while (link->sent < link->out.used) {
         const ssize_t sent =
@@ -39,77 +39,48 @@ static void on_writable(evutil_socket_t fd, short what, void *context)
 {
     (void)fd;
     (void)what;
-    baseline_link_flush(context);
+    flush(context);
 }
 
-static struct baseline_lane *lane_of(const struct baseline_link *link, uint32_t number)
+static void take_replies(struct baseline_link *link)
 {
-    for (uint32_t i = 0; i < link->lanes_count; i++) {
-        if (link->lanes[i].number == number && number != 0)
-            return &link->lanes[i];
-    }
-    return NULL;
-}
-
-/* Handles one reply. Returns false to stop parsing. */
-static bool take_news(struct baseline_link *link, const struct baseline_reply *heard)
-{
-    struct baseline_lane *lane = lane_of(link, heard->number);
-    switch (heard->news) {
-    case BASELINE_PART:
-        return false;
-    case BASELINE_NOTHING:
-        return true;
-    case BASELINE_OUTCOME:
-    case BASELINE_ANSWER:
-        if (lane == NULL) {
-            fail(link, "received a response that matches no request");
-            return false;
+    struct baseline_reply reply;
+    enum status status = STATUS_OK;
+    size_t at = 0;
+    while (status == STATUS_OK && link->outcomes_count < link->claims_count) {
+        const bool is_last = link->outcomes_count + 1 == link->claims_count;
+        status = baseline_redis_reply(link->in_data + at, link->received - at, is_last, &reply);
+        if (status == STATUS_OK) {
+            link->outcomes[link->outcomes_count++] = reply.outcome;
+            at += reply.bytes;
         }
-        CHECK(lane->outcomes_count < link->driver.batch);
-        lane->outcomes[lane->outcomes_count++] = heard->outcome;
-        if (heard->news == BASELINE_ANSWER) {
-            lane->number = 0;
-            link->events->answered(link->events->context, lane);
-        }
-        return true;
-    case BASELINE_ENDED:
-        if (lane != NULL)
-            fail(link, "a claim was rejected");
-        return lane == NULL;
-    case BASELINE_FAULT:
-        fail(link, link->driver.fault);
-        return false;
     }
-    UNREACHABLE();
+    memmove(link->in_data, link->in_data + at, link->received - at);
+    link->received -= at;
+    if (status == STATUS_INVALID)
+        fail(link, reply.fault);
+    else if (link->received == BASELINE_BUFFER)
+        fail(link, "a response exceeds the receive buffer");
+    else if (status == STATUS_OK && link->received > 0)
+        fail(link, "received a response that matches no request");
+    else if (status == STATUS_OK)
+        link->events->answered(link->events->context, link);
 }
 
 static void on_readable(evutil_socket_t fd, short what, void *context)
 {
     struct baseline_link *link = context;
     (void)what;
-    const ssize_t got = recv(fd, link->in_data + link->heard, BASELINE_BUFFER - link->heard, 0);
+    const ssize_t got =
+        recv(fd, link->in_data + link->received, BASELINE_BUFFER - link->received, 0);
     if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR))
         return;
     if (got <= 0) {
         fail(link, got == 0 ? "the connection was closed" : strerror(errno));
         return;
     }
-    link->heard += (size_t)got;
-    size_t at = 0;
-    struct baseline_reply heard;
-    do {
-        heard =
-            link->protocol->hear(&link->driver, link->in_data + at, link->heard - at, &link->out);
-        at += heard.bytes;
-    } while (take_news(link, &heard));
-    memmove(link->in_data, link->in_data + at, link->heard - at);
-    link->heard -= at;
-    if (link->heard == BASELINE_BUFFER)
-        fail(link, "a response exceeds the receive buffer");
-    link->events->heard(link->events->context);
-    if (link->out.used > link->sent)
-        baseline_link_flush(link);
+    link->received += (size_t)got;
+    take_replies(link);
 }
 
 static enum status connect_to(struct baseline_link *link, const struct http_url *url)
@@ -128,16 +99,11 @@ static enum status connect_to(struct baseline_link *link, const struct http_url 
 enum status baseline_link_open(struct baseline_link *link, struct event_base *base,
                                const struct http_url *url)
 {
-    CHECK(link->lanes_count > 0 && link->lanes_count <= BASELINE_STREAMS_MAX);
-    CHECK(link->driver.batch > 0 && link->driver.batch <= BASELINE_BATCH_MAX);
     link->fd = -1;
     link->out_data = malloc(BASELINE_BUFFER);
     link->in_data = malloc(BASELINE_BUFFER);
-    link->lanes = calloc(link->lanes_count, sizeof *link->lanes);
-    if (link->out_data == NULL || link->in_data == NULL || link->lanes == NULL)
+    if (link->out_data == NULL || link->in_data == NULL)
         return STATUS_NO_MEMORY;
-    for (uint32_t i = 0; i < link->lanes_count; i++)
-        link->lanes[i].link = link;
     const enum status status = connect_to(link, url);
     if (status != STATUS_OK)
         return status;
@@ -146,8 +112,6 @@ enum status baseline_link_open(struct baseline_link *link, struct event_base *ba
     if (link->readable == NULL || link->writable == NULL || event_add(link->readable, NULL) != 0)
         return STATUS_NO_MEMORY;
     writer_init(&link->out, link->out_data, BASELINE_BUFFER);
-    link->protocol->greet(&link->driver, &link->out);
-    baseline_link_flush(link);
     return STATUS_OK;
 }
 
@@ -157,23 +121,20 @@ void baseline_link_close(struct baseline_link *link)
         event_free(link->readable);
     if (link->writable != NULL)
         event_free(link->writable);
-    if (link->lanes != NULL && link->fd >= 0) /* a zeroed link was never opened */
+    if (link->in_data != NULL && link->fd >= 0) /* a zeroed link was never opened */
         (void)close(link->fd);
     free(link->out_data);
     free(link->in_data);
-    free(link->lanes);
     *link = (struct baseline_link){.fd = -1};
 }
 
-bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claims)
+void baseline_link_send(struct baseline_link *link, const struct baseline_claim *claims,
+                        uint32_t count)
 {
-    struct baseline_link *link = lane->link;
-    CHECK(lane->number == 0);
-    for (uint32_t i = 0; i < link->driver.batch; i++) {
-        if (!link->protocol->ask(&link->driver, &claims[i], &link->out))
-            return false;
-    }
-    lane->outcomes_count = 0;
-    lane->number = link->driver.asked;
-    return true;
+    CHECK(link->outcomes_count == link->claims_count && count <= BASELINE_BATCH_MAX);
+    baseline_redis_request(&link->out, claims, count);
+    CHECK(writer_ok(&link->out));
+    link->claims_count = count;
+    link->outcomes_count = 0;
+    flush(link);
 }

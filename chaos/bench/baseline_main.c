@@ -1,4 +1,4 @@
-/* cairn-rival: sends cairn-load's workload to Redis or etcd. */
+/* cairn-rival: sends cairn-load's workload to a Valkey or Redis Cluster. */
 #include <argp.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,11 +12,11 @@
 const char *argp_program_version = "cairn-rival " CAIRN_VERSION;
 
 static const char about[] =
-    "Send cairn-load's workload to Redis Cluster or etcd, as a baseline for comparison.\v`./dev "
-    "bench cluster` starts those servers and runs this program. List the Redis primaries in "
-    "hash-slot order; each must own an equal share of the slots and have the function `claim` "
-    "loaded. Open and closed loops and the report are the same as in cairn-load.\n\nExit code: 0 "
-    "if the run completed, 1 if it failed, 2 on a usage error.";
+    "Send cairn-load's workload to a Valkey or Redis Cluster, as a baseline for comparison.\v"
+    "`./dev bench versus` starts those servers and runs this program. List the primaries in "
+    "hash-slot order; each must own an equal share of the slots, and have a replica and the "
+    "function `claim`. Open and closed loops and the report are the same as in cairn-load.\n\n"
+    "Exit code: 0 if the run completed, 1 if it failed, 2 on a usage error.";
 
 struct baseline_arguments {
     struct baseline_options baseline;
@@ -24,28 +24,20 @@ struct baseline_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"redis", 'R', "HOST:PORT[,...]", 0, "Redis primaries", 0},
-    {"etcd", 'E', "HOST:PORT[,...]", 0, "etcd members", 0},
+    {"redis", 'R', "HOST:PORT[,...]", 0, "The primaries", 0},
     {"hunt", 'H', "FILE", 0, "Hunt to play, as returned by GET /v1/hunts/{hunt}", 0},
-    {"copies", 'w', "N", 0, "Redis replicas that must acknowledge each request (default 0)", 0},
     {"players", 'p', "N", 0, "Simulated players (default 20000)", 0},
     {"rate", 'r', "CLAIMS_PER_S", 0, "Total claims per second; 0 for a closed loop (default 0)", 0},
     {"seconds", 's', "S", 0, "Duration in seconds (default 10)", 0},
     {"connections", 'c', "N", 0, "Total connections (default 48)", 0},
-    {"streams", 'm', "N", 0, "Requests in flight per connection (default 1)", 0},
-    {"batch", 'b', "B", 0, "Claims per request: a Redis pipeline with one WAIT (default 1)", 0},
+    {"batch", 'b', "B", 0, "Claims per request: a pipeline with one WAIT (default 1)", 0},
     {0},
 };
 
-static void take_targets(struct baseline_arguments *arguments,
-                         const struct baseline_protocol *protocol, char *text,
-                         struct argp_state *state)
+static void take_targets(struct baseline_arguments *arguments, char *text, struct argp_state *state)
 {
     struct baseline_options *baseline = &arguments->baseline;
     char *rest = NULL;
-    if (baseline->protocol != NULL)
-        argp_error(state, "give only one --redis or --etcd");
-    baseline->protocol = protocol;
     for (const char *at = strtok_r(text, ",", &rest); at != NULL; at = strtok_r(NULL, ",", &rest)) {
         if (baseline->targets_count == BASELINE_TARGETS_MAX)
             argp_error(state, "more than %d targets", BASELINE_TARGETS_MAX);
@@ -57,13 +49,11 @@ static void take_targets(struct baseline_arguments *arguments,
 static void check_whole(const struct baseline_options *baseline, struct argp_state *state)
 {
     if (baseline->targets_count == 0)
-        argp_error(state, "--redis or --etcd is required");
+        argp_error(state, "--redis is required");
     if (baseline->hunt == NULL)
         argp_error(state, "--hunt is required");
     if (baseline->connections < baseline->targets_count)
         argp_error(state, "--connections must be at least the number of targets");
-    if (baseline->batch > 1 && (baseline->protocol != &baseline_redis || baseline->rate != 0))
-        argp_error(state, "--batch needs --redis and a closed loop (--rate 0)");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -72,16 +62,10 @@ static error_t parse(int key, char *text, struct argp_state *state)
     struct baseline_options *baseline = &arguments->baseline;
     switch (key) {
     case 'R':
-        take_targets(arguments, &baseline_redis, text, state);
-        return 0;
-    case 'E':
-        take_targets(arguments, &baseline_etcd, text, state);
+        take_targets(arguments, text, state);
         return 0;
     case 'H':
         baseline->hunt = text;
-        return 0;
-    case 'w':
-        baseline->copies = option_number32(text, 0, 5, state);
         return 0;
     case 'p':
         baseline->players = option_number32(text, 1, LOAD_PLAYERS_MAX, state);
@@ -94,9 +78,6 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'c':
         baseline->connections = option_number32(text, 1, 900, state);
-        return 0;
-    case 'm':
-        baseline->streams = option_number32(text, 1, BASELINE_STREAMS_MAX, state);
         return 0;
     case 'b':
         baseline->batch = option_number32(text, 1, BASELINE_BATCH_MAX, state);
@@ -115,7 +96,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
 int main(int argc, char **argv)
 {
     static struct baseline_arguments arguments = {
-        .baseline = {.players = 20000, .seconds = 10, .connections = 48, .streams = 1, .batch = 1}};
+        .baseline = {.players = 20000, .seconds = 10, .connections = 48, .batch = 1}};
     static struct load_report report;
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     arguments.baseline.targets = arguments.targets;

@@ -1,22 +1,15 @@
-/* Redis driver. A request is a pipeline: one FCALL per claim, of the function loaded by
- * tests/bench/rivals.py, followed by one WAIT. Redis responds in request order. */
+#include "chaos/bench/baseline_redis.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "chaos/bench/baseline_protocol.h"
+#include "cluster/base/check.h"
 
 #define NUMBER_BYTES 24 /* a 64-bit integer with sign and terminator */
 #define ELEMENTS     8  /* in the function's reply; the first is the outcome */
 
-static void greet(struct baseline_driver *driver, struct writer *out)
-{
-    (void)driver;
-    (void)out;
-}
-
-static bool ask(struct baseline_driver *driver, const struct baseline_claim *claim,
-                struct writer *out)
+static void put_claim(struct writer *out, const struct baseline_claim *claim)
 {
     char player[PLAYER_TEXT_LENGTH + 1], seq[16], x[16], y[16], text[512];
     player_id_format(player, &claim->player);
@@ -31,19 +24,16 @@ static bool ask(struct baseline_driver *driver, const struct baseline_claim *cla
                                tag_bytes + 3 + PLAYER_TEXT_LENGTH, claim->tag, player,
                                tag_bytes + 8, claim->tag, tag_bytes + 8, claim->tag,
                                PLAYER_TEXT_LENGTH, player, seq_bytes, seq, x_bytes, x, y_bytes, y);
-    if (bytes < 0 || (size_t)bytes >= sizeof text)
-        return false;
+    CHECK(bytes > 0 && (size_t)bytes < sizeof text);
     put_bytes(out, text, (size_t)bytes);
-    if (++driver->claims_asked < driver->batch)
-        return writer_ok(out);
-    driver->claims_asked = 0;
-    if (driver->copies > 0) {
-        const int wait_bytes = snprintf(
-            text, sizeof text, "*3\r\n$4\r\nWAIT\r\n$1\r\n%u\r\n$1\r\n0\r\n", driver->copies);
-        put_bytes(out, text, (size_t)wait_bytes);
-    }
-    driver->asked++;
-    return writer_ok(out);
+}
+
+void baseline_redis_request(struct writer *out, const struct baseline_claim *claims, uint32_t count)
+{
+    static const char wait[] = "*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$1\r\n0\r\n";
+    for (uint32_t i = 0; i < count; i++)
+        put_claim(out, &claims[i]);
+    put_bytes(out, wait, sizeof wait - 1);
 }
 
 /* A RESP value. The elements of an array follow as separate values. */
@@ -110,59 +100,37 @@ static enum outcome outcome_of(const struct value *value)
     return OUTCOME_NONE;
 }
 
-/* Reads the reply to FCALL, and that to WAIT unless `copies` is 0. On STATUS_INVALID, `ret_odd` is
- * the unexpected value. */
-static enum status read_answer(struct reader *reader, uint32_t copies, enum outcome *ret_outcome,
-                               struct value *ret_odd)
+enum status baseline_redis_reply(const uint8_t *data, size_t bytes, bool is_last,
+                                 struct baseline_reply *ret_reply)
 {
-    struct value value;
-    enum status status = read_value(reader, &value);
+    struct reader reader;
+    struct value value = {0};
+    enum outcome outcome = OUTCOME_NONE;
+    reader_init(&reader, data, bytes);
+    enum status status = read_value(&reader, &value);
     if (status == STATUS_OK && (value.kind != '*' || value.number != ELEMENTS))
         status = STATUS_INVALID;
     for (int i = 0; status == STATUS_OK && i < ELEMENTS; i++) {
-        status = read_value(reader, &value);
+        status = read_value(&reader, &value);
         if (i == 0 && status == STATUS_OK)
-            *ret_outcome = outcome_of(&value);
+            outcome = outcome_of(&value);
     }
-    if (status == STATUS_OK && copies > 0) {
-        status = read_value(reader, &value);
-        if (status == STATUS_OK && (value.kind != ':' || value.number < (int64_t)copies))
+    if (status == STATUS_OK && is_last) {
+        status = read_value(&reader, &value);
+        if (status == STATUS_OK && (value.kind != ':' || value.number < 1))
             status = STATUS_INVALID;
     }
-    if (status == STATUS_INVALID)
-        *ret_odd = value;
+    if (status == STATUS_OK && outcome == OUTCOME_NONE)
+        status = STATUS_INVALID;
+    if (status == STATUS_INVALID) {
+        const int shown = value.kind == '-' && value.bytes < 120 ? (int)value.bytes : 0;
+        (void)snprintf(ret_reply->fault, sizeof ret_reply->fault,
+                       "the server returned no outcome: %.*s", shown, shown > 0 ? value.text : "");
+    }
+    ret_reply->bytes = reader.at;
+    ret_reply->outcome = outcome;
     return status;
 }
-
-static struct baseline_reply hear(struct baseline_driver *driver, const uint8_t *data, size_t bytes,
-                                  struct writer *out)
-{
-    struct reader reader;
-    struct value odd = {0};
-    enum outcome outcome = OUTCOME_NONE;
-    (void)out;
-    reader_init(&reader, data, bytes);
-    const bool is_last = driver->claims_answered + 1 >= driver->batch;
-    const enum status status = read_answer(&reader, is_last ? driver->copies : 0, &outcome, &odd);
-    if (status == STATUS_TRUNCATED)
-        return (struct baseline_reply){.news = BASELINE_PART};
-    if (status != STATUS_OK || outcome == OUTCOME_NONE) {
-        const int shown = odd.kind == '-' && odd.bytes < 120 ? (int)odd.bytes : 0;
-        (void)snprintf(driver->fault, sizeof driver->fault, "Redis returned no outcome: %.*s",
-                       shown, shown > 0 ? odd.text : "");
-        return (struct baseline_reply){.news = BASELINE_FAULT};
-    }
-    const uint32_t number = driver->answered + 1;
-    driver->claims_answered = is_last ? 0 : driver->claims_answered + 1;
-    if (is_last)
-        driver->answered = number;
-    return (struct baseline_reply){.news = is_last ? BASELINE_ANSWER : BASELINE_OUTCOME,
-                                   .bytes = reader.at,
-                                   .number = number,
-                                   .outcome = outcome};
-}
-
-const struct baseline_protocol baseline_redis = {greet, ask, hear};
 
 /* CRC-16/XMODEM, as in the Redis Cluster specification. */
 uint32_t baseline_redis_slot(const char *tag)

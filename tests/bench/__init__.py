@@ -9,7 +9,7 @@ import time
 from bench.node import SHED
 from harness import Failure
 
-HEADINGS = ("figure", "measured", "bound", "", "Redis, same run")
+HEADINGS = ("figure", "measured", "bound", "")
 VERDICTS = {None: "", True: "holds", False: "MISSED"}
 
 
@@ -66,7 +66,7 @@ def cells(row):
         word, limit = row.bound
         bound = ("at least " if word == ">=" else "at most ") + number(
             limit, 0 if limit == int(limit) else len(str(limit).partition(".")[2]))
-    return (row.title, measured, bound, VERDICTS[row.holds()], row.redis)
+    return (row.title, measured, bound, VERDICTS[row.holds()])
 
 
 def without_empty(lines):
@@ -94,7 +94,7 @@ def in_columns(lines, right):
 def markdown(listed):
     """The same for docs/figures.md."""
     lines = without_empty([HEADINGS] + [cells(row) for row in listed])
-    return with_bars(lines, ["---", "--:", "--:", "---", "---"])
+    return with_bars(lines, ["---", "--:", "--:", "---"])
 
 
 def with_bars(lines, rule):

@@ -1,11 +1,11 @@
 """All figures of Cairn, measured on this machine and printed as one table.
 
-    bench --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke | cluster-versus |
-           soak MINUTES] [--growth-max MB]
+    bench --bin DIR --out DIR [full | quick | smoke | cluster | cluster-quick | cluster-smoke | soak MINUTES]
+          [--growth-max MB]
 
 full and quick measure one node, at two lengths. smoke is as short as possible, and its figures mean nothing. The
-cluster modes do the same for three nodes; cluster-versus only compares them with other systems. soak measures only
-memory growth; with --growth-max it fails if memory that no metric accounts for grows by more.
+cluster modes do the same for three nodes. soak measures only memory growth; with --growth-max it fails if memory that
+no metric accounts for grows by more.
 
 DIR/results.json gets all values and DIR/table.md the table, both with the prefix cluster- for three nodes. Exit code 1:
 a bound was missed (except in the quick and smoke modes), something could not be measured, or a node evicted or
@@ -17,22 +17,21 @@ import os
 import sys
 import time
 
-from bench import (cluster, exit_code, in_columns, machine, markdown, measure_all, misses_bound, rows, say, soak, table,
-                   with_bars)
+from bench import cluster, exit_code, machine, markdown, measure_all, misses_bound, rows, say, soak, table
 from harness import Failure
 
 SCALES = {
     "full": {"runs": 3, "seconds": 5, "players": 20000, "open_rate": 20000, "good_rate": 2000,
              "epoch_ms": 10000, "engine_players": (100000, 1000000), "engine_claims": 5000000,
-             "redis_claims": 100000, "soak_players": 100000, "soak_rate": 20000,
+             "soak_players": 100000, "soak_rate": 20000,
              "soak_seconds": 120, "handshake_rate": 1000},
     "quick": {"runs": 1, "seconds": 3, "players": 20000, "open_rate": 20000, "good_rate": 2000,
               "epoch_ms": 1000, "engine_players": (100000, 1000000), "engine_claims": 2000000,
-              "redis_claims": 50000, "soak_players": 100000, "soak_rate": 40000,
+              "soak_players": 100000, "soak_rate": 40000,
               "soak_seconds": 30, "handshake_rate": 1000},
     "smoke": {"runs": 1, "seconds": 1, "players": 200, "open_rate": 300, "good_rate": 100,
               "epoch_ms": 200, "engine_players": (1000, 2000), "engine_claims": 20000,
-              "redis_claims": 2000, "soak_players": 200, "soak_rate": 500, "soak_seconds": 6,
+              "soak_players": 200, "soak_rate": 500, "soak_seconds": 6,
               "handshake_rate": 50},
 }
 
@@ -44,10 +43,9 @@ def run_all(mode, bin_folder, out_folder):
     name = "cluster-" if several else ""
     about = machine()
     bench = kind(bin_folder, out_folder, extent, say)
-    listed = bench.rows if several else rows.ROWS
+    listed = cluster.ROWS if several else rows.ROWS
     began = time.monotonic()
     failed = measure_all(bench.parts())
-    beside = bench.beside if several else []
     results = os.path.join(out_folder, name + "results.json")
     with open(results, "w", encoding="utf-8") as file:
         json.dump({"mode": mode, "machine": about, "seconds": round(time.monotonic() - began),
@@ -55,14 +53,9 @@ def run_all(mode, bin_folder, out_folder):
                    "raw": bench.raw}, file, indent=1)
     with open(os.path.join(out_folder, name + "table.md"), "w", encoding="utf-8") as file:
         file.write(markdown(listed) + "\n")
-        if beside:
-            file.write("\n" + with_bars(beside, ["---"] + ["--:"] * len(beside[0])) + "\n")
-    rounds = f" ({extent['rounds']} against other systems)" if several else ""
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
-          f"load {about['load_before']:.1f} before; medians of {extent['runs']}{rounds}\n")
+          f"load {about['load_before']:.1f} before; medians of {extent['runs']}\n")
     print(table(listed))
-    if beside:
-        print("\n" + in_columns(beside, range(1, len(beside[0]))))
     if about["load_before"] > about["cpus"] / 2:
         print("\nThe machine was busy, so these figures are unreliable.")
     print(f"\nFull results: {results}")

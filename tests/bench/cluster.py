@@ -1,5 +1,4 @@
-"""The figures of a cluster of three nodes on this machine. What is acknowledged is on the disks of
-two of them."""
+"""Failover, joining, epoch boundaries and idle costs of three nodes. versus.py measures their throughput."""
 
 import json
 import os
@@ -7,30 +6,16 @@ import subprocess
 import threading
 import time
 
-from bench import versus
 from bench.node import check_report, load_command, run_json
-from bench.rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Valkey, ValkeyCluster
 from bench.rows import Row
 from bench.running import BenchCluster, answered_again_ms, read_record
 from harness import Failure
 
 SCALES = {
-    "cluster": {"runs": 5, "seconds": 3, "players": 20000, "many": 100000, "rate": 8000,
-                "fill_s": 10, "epochs": 60, "epoch_ms": 1000, "idle_s": 8, "kills": 10,
-                "clusters": 5, "rival_s": 2, "rival_rate": 4000, "rounds": 9, "passes": 2},
-    "cluster-quick": {"runs": 1, "seconds": 3, "players": 20000, "many": 100000, "rate": 8000,
-                      "fill_s": 5, "epochs": 10, "epoch_ms": 1000, "idle_s": 5, "kills": 2,
-                      "clusters": 1, "rival_s": 2, "rival_rate": 4000, "rounds": 1, "passes": 1},
-    "cluster-smoke": {"runs": 1, "seconds": 1, "players": 300, "many": 2000, "rate": 100,
-                      "fill_s": 1, "epochs": 3, "epoch_ms": 1000, "idle_s": 1, "kills": 1,
-                      "clusters": 1, "rival_s": 1, "rival_rate": 100, "rounds": 1, "passes": 0},
+    "cluster": {"runs": 5, "many": 100000, "fill_s": 10, "epochs": 60, "epoch_ms": 1000, "idle_s": 8, "kills": 10},
+    "cluster-quick": {"runs": 1, "many": 100000, "fill_s": 5, "epochs": 10, "epoch_ms": 1000, "idle_s": 5, "kills": 2},
+    "cluster-smoke": {"runs": 1, "many": 2000, "fill_s": 1, "epochs": 3, "epoch_ms": 1000, "idle_s": 1, "kills": 1},
 }
-SCALES["cluster-versus"] = {**SCALES["cluster"], "only_versus": True}
-
-# Regression bounds of the ratios to an fsynced Redis or Valkey Cluster.
-SYNCED_BOUND = (">=", 1.6)
-BATCHES_BOUND = (">=", 7)
-LATENCY_BOUND = ("<=", 1.25)
 
 # Under what load leaders are killed: few enough claims that the held ones leave connections free.
 KILL_LOAD = {"rate": 600, "connections": 500, "players": 5000, "format": "protobuf", "seconds": 4}
@@ -49,23 +34,6 @@ def quantile_99(values):
     return sorted(values)[max(0, -(-99 * len(values) // 100) - 1)]
 
 
-def ratio(key, title, bound=None):
-    return Row(key, title, "", bound, digits=2, shows_range=True)
-
-
-VERSUS_ROWS = [
-    ratio("redis_synced", "throughput ratio, single claims: to Redis Cluster, fsynced", SYNCED_BOUND),
-    ratio("valkey_synced", "  to Valkey Cluster, fsynced", SYNCED_BOUND),
-    ratio("redis_memory", "  to Redis Cluster, in memory", (">=", 1)),
-    ratio("etcd", "  to etcd"),
-    ratio("redis_batches", "throughput ratio, 100 claims per request: to Redis Cluster, fsynced", BATCHES_BOUND),
-    ratio("valkey_batches", "  to Valkey Cluster, fsynced", BATCHES_BOUND),
-    ratio("redis_p50", "latency ratio at 4 000/s to Redis Cluster, fsynced: p50", LATENCY_BOUND),
-    ratio("redis_p99", "  p99", LATENCY_BOUND),
-    ratio("valkey_p50", "  to Valkey Cluster, fsynced: p50"),
-    ratio("valkey_p99", "  p99"),
-    Row("claim_cpu", "CPU time per claim, all nodes, closed loop", "us", ("<=", 90), digits=0),
-]
 ROWS = [
     Row("known", "kill -9 detected by all other nodes", "ms", ("<=", 300), digits=0),
     Row("failover", "failover: a killed leader's ranges answer again", "ms", ("<=", 300), digits=0),
@@ -74,12 +42,6 @@ ROWS = [
     Row("boundary", "end of an epoch to its board on all nodes, 100 000 players", "ms",
         ("<=", 50)),
     Row("boundary_99", "  p99", "ms", ("<=", 500), pick=quantile_99),
-    *VERSUS_ROWS,
-    ratio("redis_one", "throughput ratio of one node over HTTP to one Redis, fsynced", (">=", 1.8)),
-    ratio("valkey_one", "  to one Valkey, fsynced"),
-    Row("single", "single claims over HTTP to all three", "claims/s", (">=", 7000), digits=0),
-    Row("single_p99", "  p99 at 8 000 claims/s", "ms", ("<=", 60)),
-    Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 45000), digits=0),
     Row("idle_cpu", "idle node: CPU", "% of a core", ("<=", 4)),
     Row("idle_memory", "  memory", "MB", ("<=", 40), digits=0),
 ]
@@ -177,15 +139,12 @@ class ClusterBench:
     def __init__(self, bin_folder, out_folder, scale, say):
         self.bin, self.out, self.scale, self.say = bin_folder, out_folder, scale, say
         self.raw = []  # every report, as it came
-        self.beside = []  # Cairn and others: lines of a table
-        self.rows = VERSUS_ROWS if scale.get("only_versus") else ROWS
 
     def note(self, what, report):
         self.raw.append({"what": what, "report": report})
         return report
 
     def load(self, trio, what, **options):
-        options.setdefault("seconds", self.scale["seconds"])
         self.say(what)
         report = self.note(what, run_json(load_command(self.bin, trio.nodes, options),
                                           options["seconds"] + 60))
@@ -194,7 +153,7 @@ class ClusterBench:
 
     def quiet(self):
         """What a new cluster costs before anybody plays."""
-        for _ in range(self.scale["clusters"]):
+        for _ in range(self.scale["runs"]):
             self.say("a new cluster, idle")
             with BenchCluster(self.bin, self.out, self.scale["epoch_ms"]) as trio:
                 for taken_ms in trio.joins_ms:
@@ -204,17 +163,6 @@ class ClusterBench:
                 add("idle_cpu", max(spell.percent()))
                 add("idle_memory", max(node.metrics()["cairn_resident_bytes"]
                                        for node in trio.nodes) / 1e6)
-
-    def claims(self, trio):
-        players = self.scale["players"]
-        for _ in range(self.scale["runs"]):
-            add("single", self.load(trio, "single claims", rate=0, connections=96,
-                                    players=players, format="protobuf")["rate"])
-            add("single_p99", self.load(trio, "open loop", rate=self.scale["rate"],
-                                        connections=96, players=players,
-                                        format="protobuf")["p99_ms"])
-            add("batch", self.load(trio, "100 claims per request", rate=0, connections=12, batch=100,
-                                   players=5 * players, format="protobuf+lz4")["rate"])
 
     def boundaries(self, trio):
         many, epochs = self.scale["many"], self.scale["epochs"]
@@ -291,55 +239,11 @@ class ClusterBench:
             self.say("killing a leader")
             self.kill_once(trio)
 
-    def _contest(self, size, workloads, kinds):
-        """Three nodes or one against these; Cairn's side, and the others by their kinds."""
-        sides = versus.sides(self.bin, self.out, self.scale["epoch_ms"], size, kinds)
-        versus.Contest(self.scale, self.say, self.note).run(sides, workloads)
-        return sides[0], {side.name: side for side in sides[1:]}
-
-    @staticmethod
-    def _compare(key, cairn, other, workload, name):
-        if other is None:
-            BY_KEY[key].missing = "not installed"
-            return
-        BY_KEY[key].values += versus.ratios(cairn, other, workload, name)
-
-    def rivals(self):
-        """Three nodes against clusters of others."""
-        paced = versus.open_loop(self.scale["rival_rate"])
-        workloads = (versus.SINGLE, paced, versus.BATCHES)
-        kinds = [RedisCluster, ValkeyCluster, RedisClusterInMemory, Etcd]
-        cairn, others = self._contest(3, workloads, kinds)
-        redis, valkey, memory, etcd = (others.get(versus.TITLES[kind]) for kind in kinds)
-        for name, synced in (("redis", redis), ("valkey", valkey)):
-            self._compare(f"{name}_synced", cairn, synced, versus.SINGLE, "rate")
-            self._compare(f"{name}_batches", cairn, synced, versus.BATCHES, "rate")
-            self._compare(f"{name}_p50", cairn, synced, paced, "p50_ms")
-            self._compare(f"{name}_p99", cairn, synced, paced, "p99_ms")
-        self._compare("redis_memory", cairn, memory, versus.SINGLE, "rate")
-        self._compare("etcd", cairn, etcd, versus.SINGLE, "rate")
-        BY_KEY["claim_cpu"].values += [trial.cpu_us for trial in cairn.trials[versus.SINGLE]]
-        self.beside = versus.beside([cairn, *others.values()], workloads)
-
-    def one_rival(self):
-        """One node against one Redis and one Valkey."""
-        kinds = {"redis_one": Redis, "valkey_one": Valkey}
-        cairn, others = None, {}
-        if any(kind.is_there() for kind in kinds.values()):
-            cairn, others = self._contest(1, [versus.SINGLE], list(kinds.values()))
-        for key, kind in kinds.items():
-            self._compare(key, cairn, others.get(versus.TITLES[kind]), versus.SINGLE, "rate")
-
     def with_new(self, part):
         """Runs a part in a cluster of its own."""
         with BenchCluster(self.bin, self.out, self.scale["epoch_ms"]) as trio:
             part(trio)
 
     def parts(self):
-        if self.scale.get("only_versus"):
-            return [("clusters of others", self.rivals)]
-        return [("a quiet cluster", self.quiet), ("clusters of others", self.rivals),
-                ("one Redis", self.one_rival)] + [
-            (name, lambda part=part: self.with_new(part))
-            for name, part in (("claims", self.claims), ("boundaries", self.boundaries),
-                               ("kills", self.kills))]
+        return [("a quiet cluster", self.quiet), ("boundaries", lambda: self.with_new(self.boundaries)),
+                ("kills", lambda: self.with_new(self.kills))]

@@ -1,4 +1,4 @@
-"""Nodes as they face the public, with tokens and with hunts that players join, for greedy.py and for
+"""Nodes as they face the public, with tokens and with hunts that players join, for the benchmarks and for
 tests/integration/test_shedding.py."""
 
 import json

@@ -2,7 +2,6 @@
 
 import argparse
 import json
-import operator
 import statistics
 import time
 from collections.abc import Callable, Iterable, Sequence
@@ -21,13 +20,11 @@ Table = list[list[str]]
 class Figure(Row):
     """The median ratio of pairs (baseline, measured), which are in `unit`."""
 
-    compare = staticmethod(operator.truediv)
-
     def __init__(self, title: str, unit: str, pairs: Sequence[tuple[float, float]],
                  bound: tuple[str, float] | None = None, digits: int = 1) -> None:
         super().__init__(title.strip(), title, unit, bound, digits=digits)
         self.pairs = pairs
-        self.values = [self.compare(measured, baseline) for baseline, measured in pairs]
+        self.values = [measured / baseline for baseline, measured in pairs]
 
     def text(self, value: float) -> str:
         return f"{value:.3g}"
@@ -40,15 +37,6 @@ class Figure(Row):
 
     def to_json(self) -> Json:
         return {**super().to_json(), "pairs": self.pairs}
-
-
-class Difference(Figure):
-    """The median difference instead."""
-
-    compare = staticmethod(operator.sub)
-
-    def text(self, value: float) -> str:
-        return f"{value:+.{self.digits}f} {self.unit}"
 
 
 @dataclass

@@ -1,24 +1,28 @@
 """Line charts as SVG, side by side. Like the manual's diagrams they have a background, and so suit any theme."""
 
 import math
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from html import escape
 
 # Of one panel: its size, and the edges of the area within its axes.
 WIDTH, HEIGHT = 390, 290
 LEFT, RIGHT, TOP, BOTTOM = 56, 370, 58, 240
+INSET = 12
 STEPS_MAX = 5
 COLOURS = ("#0969da", "#bc4c00")
 
 
 @dataclass(frozen=True)
 class Panel:
-    """Each line has samples for each category. It joins their `centre`s, and bars show their ranges."""
+    """Each line has samples for each of its x values. It joins their `centre`s, and bars show their ranges. The
+    horizontal axis is logarithmic."""
 
     title: str
-    lines: dict[str, Sequence[Sequence[float]]]  # by the name in the legend
+    lines: Mapping[str, Mapping[int, Sequence[float]]]  # by the name in the legend
     centre: Callable[[Sequence[float]], float]
+    ceiling: float | None = None  # a line ends where it leaves the chart
+    mark: float | None = None  # a dashed horizontal line
 
 
 def ticks(highest: float) -> list[float]:
@@ -32,37 +36,54 @@ def text(x: float, y: float, words: object, anchor: str = "middle", more: str = 
     return f'<text x="{x:.0f}" y="{y:.0f}" text-anchor="{anchor}"{more}>{escape(str(words))}</text>'
 
 
-def shapes(panel: Panel, axis: str, categories: Sequence[object]) -> Iterator[str]:
-    levels = ticks(max(max(samples) for line in panel.lines.values() for samples in line))
-    xs = [LEFT + (RIGHT - LEFT) * (number + 0.5) / len(categories) for number in range(len(categories))]
+def labelled(xs: Sequence[int]) -> list[int]:
+    """The x values that get a label: all, or round ones if there are many."""
+    if len(xs) <= STEPS_MAX:
+        return list(xs)
+    return [x for power in range(9) for factor in (1, 2, 5) if xs[0] <= (x := factor * 10 ** power) <= xs[-1]]
+
+
+def shapes(panel: Panel, axis: str) -> Iterator[str]:
+    levels = ticks(panel.ceiling or max(max(samples) for line in panel.lines.values() for samples in line.values()))
+    xs = sorted(set().union(*panel.lines.values()))
+    top = levels[-1]
+
+    def x(value: int) -> int:
+        return round(LEFT + INSET + (RIGHT - LEFT - 2 * INSET) * math.log(value / xs[0]) / math.log(xs[-1] / xs[0]))
 
     def y(value: float) -> int:
-        return round(BOTTOM - (BOTTOM - TOP) * value / levels[-1])
+        return round(BOTTOM - (BOTTOM - TOP) * min(value, top) / top)
 
     yield text(LEFT, 24, panel.title, "start", ' font-weight="bold"')
     yield text((LEFT + RIGHT) / 2, BOTTOM + 38, axis)
-    yield "".join(text(x, BOTTOM + 20, category) for x, category in zip(xs, categories))
+    yield "".join(text(x(value), BOTTOM + 20, f"{value / 1000:g}k" if value >= 1000 else value)
+                  for value in labelled(xs))
     for level in levels:
         yield f'<path d="M{LEFT} {y(level)}H{RIGHT}" stroke="#d0d7de"/>'
         yield text(LEFT - 8, y(level) + 4, f"{level:g}", "end")
+    if panel.mark:
+        yield f'<path d="M{LEFT} {y(panel.mark)}H{RIGHT}" stroke="#1f2328" stroke-dasharray="4 4"/>'
     for number, ((name, line), colour) in enumerate(zip(panel.lines.items(), COLOURS)):
-        shift = 6 * number - 3 * (len(panel.lines) - 1)  # keeps the lines' bars apart
-        points = [(round(x + shift), y(panel.centre(samples))) for x, samples in zip(xs, line)]
-        path = " ".join(f"{x},{height}" for x, height in points)
-        yield f'<polyline points="{path}" fill="none" stroke="{colour}" stroke-width="2"/>'
-        for (x, height), samples in zip(points, line):
-            yield (f'<path d="M{x} {y(min(samples))}V{y(max(samples))}" stroke="{colour}"/>'
-                   f'<circle cx="{x}" cy="{height}" r="3.5" fill="{colour}"/>')
+        shift = 2 * number - (len(panel.lines) - 1)  # keeps the lines' bars apart
+        points, marks = [], []
+        for value, samples in line.items():
+            at, centre = x(value) + shift, panel.centre(samples)
+            points.append(f"{at},{y(centre)}")
+            if centre > top:
+                break
+            marks.append(f'<path d="M{at} {y(min(samples))}V{y(max(samples))}" stroke="{colour}" opacity="0.4"/>'
+                         f'<circle cx="{at}" cy="{y(centre)}" r="3.5" fill="{colour}"/>')
+        yield f'<polyline points="{" ".join(points)}" fill="none" stroke="{colour}" stroke-width="2"/>'
+        yield from marks
         if name:
             yield text(LEFT + 110 * number, 43, "● " + name, "start", f' fill="{colour}"')
 
 
-def draw(title: str, axis: str, categories: Sequence[object], panels: Sequence[Panel]) -> str:
-    """All panels have the categories, evenly spaced, on their horizontal axis."""
+def draw(title: str, axis: str, panels: Sequence[Panel]) -> str:
     width = WIDTH * len(panels)
     lines = [f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {HEIGHT}" width="{width}" role="img"',
              'font-family="sans-serif" font-size="12" fill="#1f2328">',
              f'<title>{escape(title)}</title><rect width="{width}" height="{HEIGHT}" fill="#f6f8fa"/>']
     for number, panel in enumerate(panels):
-        lines += [f'<g transform="translate({WIDTH * number})">', *shapes(panel, axis, categories), "</g>"]
+        lines += [f'<g transform="translate({WIDTH * number})">', *shapes(panel, axis), "</g>"]
     return "\n".join([*lines, "</svg>"])

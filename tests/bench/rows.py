@@ -7,7 +7,7 @@ import shutil
 import statistics
 import subprocess
 
-from bench import redis_claims, soak
+from bench import soak
 from bench.node import BenchNode, run_json
 from harness import Failure
 
@@ -17,8 +17,7 @@ ATTACK_SPARE_S = 5
 
 
 class Row:
-    """A figure: its values as they were measured, which of them is shown (pick), its bound, and
-    what stands beside it."""
+    """A figure: its values as they were measured, which of them is shown (pick) and its bound."""
 
     def __init__(self, key, title, unit, bound=None, digits=1, pick=statistics.median, counts_errors=False,
                  shows_range=False):
@@ -26,7 +25,7 @@ class Row:
         self.bound = bound  # (">=" or "<=", number)
         self.digits, self.pick, self.shows_range = digits, pick, shows_range
         self.counts_errors = counts_errors  # its bound applies to short runs too
-        self.values, self.missing, self.redis = [], "", ""
+        self.values, self.missing = [], ""
 
     def figure(self):
         return self.pick(self.values) if self.values else None
@@ -41,7 +40,7 @@ class Row:
     def to_json(self):
         return {"key": self.key, "title": self.title, "unit": self.unit, "figure": self.figure(),
                 "values": self.values, "bound": self.bound, "holds": self.holds(),
-                "redis": self.redis, "missing": self.missing}
+                "missing": self.missing}
 
 
 ROWS = [
@@ -109,7 +108,7 @@ class Bench:
         """(name, what measures it)"""
         return [("engine", self.engine), ("HTTP", self.http), ("attack", self.attacked),
                 ("HTTPS", self.secure),
-                ("soak", lambda: self.soak(self.scale["soak_seconds"])), ("Redis", self.redis)]
+                ("soak", lambda: self.soak(self.scale["soak_seconds"]))]
 
     # The engine alone.
 
@@ -235,26 +234,3 @@ class Bench:
             "seconds": seconds}))
         add("resident", found["without_receipts_mb"])
         add("growth", found["growth_mb"])
-
-    # Redis beside it.
-
-    def redis(self):
-        if not redis_claims.is_there():
-            self.say("no redis-server is installed: its column stays empty")
-            return
-        self.say("Redis")
-        runs = self.note("redis", redis_claims.measure(self.out, self.scale["redis_claims"],
-                                                       self.scale["runs"]))
-
-        def middle(*path):
-            values = runs
-            for key in path:
-                values = [value[key] for value in values]
-            return statistics.median(values)
-
-        single = f"{middle('single', 'rate'):,.0f}".replace(",", " ")
-        pipelined = f"{middle('pipelined', 'rate'):,.0f}".replace(",", " ")
-        BY_KEY["single_protobuf"].redis = f"{single}/s, pipelined {pipelined}/s"
-        BY_KEY["engine_100k"].redis = f"{pipelined}/s"
-        BY_KEY["update"].redis = f"{1000 * middle('update_us'):.0f} ns"
-        BY_KEY["rank"].redis = f"{1000 * middle('rank_us'):.0f} ns"

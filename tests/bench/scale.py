@@ -212,9 +212,10 @@ class Results:
         return "\n\n".join(bench.with_bars(lines, ["---"] + ["--:"] * len(lines[0])) for lines in (costs, ratios))
 
     def plot(self) -> str:
-        claims = {title: [self.per_claim(size, route) for size in self.rounds] for route, title in ROUTES.items()}
-        idle = {"": [self.idle_percent(size) for size in self.rounds]}
-        return plot.draw("CPU time by cluster size", "nodes", list(self.rounds), [
+        claims = {title: {size: self.per_claim(size, route) for size in self.rounds}
+                  for route, title in ROUTES.items()}
+        idle = {"": {size: self.idle_percent(size) for size in self.rounds}}
+        return plot.draw("CPU time by cluster size", "nodes", [
             plot.Panel("CPU above idle per claim, µs", claims, statistics.median),
             plot.Panel("CPU of an idle node, % of a core", idle, statistics.mean)])
 

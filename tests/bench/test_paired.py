@@ -11,7 +11,7 @@ from unittest import mock
 
 import bench
 from bench import compare, paired
-from bench.paired import Difference, Figure, Run
+from bench.paired import Figure, Run
 from bench.rows import Row
 from harness import Failure
 from harness.cases import main
@@ -30,10 +30,6 @@ class Figures(unittest.TestCase):
         for bound, expected in ((("<=", 3), ["holds", "holds", "MISSED"]), ((">=", 3), ["MISSED", "holds", "holds"]),
                                 (None, [""] * 3)):
             self.assertEqual([Figure("", "", [(1, value)], bound).cells()[-1] for value in (2, 3, 4)], expected)
-
-    def test_a_difference_has_a_sign_and_a_unit(self):
-        cells = Difference("p50", "ms", [(0.5, 0.75)], ("<=", 0.2), digits=2).cells()
-        self.assertEqual((cells[3], cells[5], cells[6]), ("+0.25 ms", "≤ +0.20 ms", "MISSED"))
 
     def test_the_order_alternates(self):
         self.assertEqual("".join(new_run().turns("ab")), "abbaab")

@@ -1,5 +1,6 @@
 """The parts of ./dev bench scale that need no node: its arithmetic, its checks of the load, and its plot."""
 
+import math
 import statistics
 import unittest
 from xml.etree import ElementTree
@@ -71,10 +72,16 @@ class Plot(unittest.TestCase):
         self.assertEqual(plot.ticks(2.3), [0, 0.5, 1, 1.5, 2, 2.5])
 
     def test_a_point_is_as_high_as_its_value(self) -> None:
-        panel = plot.Panel("a < b", {"line": [[0], [100, 250, 260], [500]]}, statistics.median)
-        picture = ElementTree.fromstring(plot.draw("title", "nodes", [3, 6, 12], [panel]))
+        panel = plot.Panel("a < b", {"line": {3: [0], 6: [100, 250, 260], 12: [500]}}, statistics.median)
+        picture = ElementTree.fromstring(plot.draw("title", "nodes", [panel]))
         self.assertEqual([float(point.attrib["cy"]) for point in picture.iter(SVG + "circle")],
                          [plot.BOTTOM, (plot.BOTTOM + plot.TOP) / 2, plot.TOP])
+
+    def test_a_line_ends_where_it_leaves_the_chart(self) -> None:
+        panel = plot.Panel("", {"": {1: [50], 2: [math.inf], 4: [50]}}, statistics.median, ceiling=100)
+        line, = ElementTree.fromstring(plot.draw("title", "rate", [panel])).iter(SVG + "polyline")
+        self.assertEqual([int(point.split(",")[1]) for point in line.attrib["points"].split()],
+                         [(plot.BOTTOM + plot.TOP) / 2, plot.TOP])
 
     def test_both_routes_and_idle_are_plotted(self) -> None:
         picture = ElementTree.fromstring(results(440, 800, 650).plot())

@@ -2,7 +2,7 @@
 
     test_shedding.py [--tls] [--long]
 
-Without --long the larger loads are scaled down. Nothing here asserts a latency: ./dev bench greedy measures those."""
+Without --long the larger loads are scaled down. Nothing here asserts a latency."""
 
 import asyncio
 import json

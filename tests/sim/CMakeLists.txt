@@ -15,7 +15,7 @@ cairn_cmocka_test(sim checker/checker 60 cairn_checker)
 file(GLOB sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS lib/*.c model/*.c world/*.c)
 list(FILTER sources EXCLUDE REGEX "/test_|/memory[.]c$")
 cairn_library(cairn_sim SYSTEM LINKS cairn_checker cairn_engine_checks cairn_proto m
-    SOURCES exchange.c members_report.c ${sources})
+    SOURCES ${sources})
 set_property(SOURCE world/availability.c APPEND PROPERTY COMPILE_DEFINITIONS
     AVAILABILITY_PATH="${PROJECT_SOURCE_DIR}/chaos/availability.tsv")
 
@@ -50,8 +50,6 @@ cairn_sim_run(sim_broken_links --seed 1 --seeds 6 --nodes 5 --seconds 4 --outage
 cairn_sim_run(sim_system_outage --seed 1 --seeds 6 --nodes 5 --seconds 4 --outage system)
 cairn_sim_run(sim_noisy --seed 1 --nodes 3 --noisy)
 cairn_sim_run(sim_noisy_level_11 --seed 1 --nodes 3 --noisy --level 11)
-cairn_sim_run(sim_members_report --members 8 --seconds 5 --json)
-cairn_sim_run(sim_exchange_report --exchange 100 --players 100000 --json)
 
 # Seeds that once failed. Each line has the arguments of cairn-sim, then # and the bug that it showed.
 file(STRINGS seeds.txt seeds REGEX "^--")

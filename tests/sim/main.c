@@ -12,8 +12,6 @@
 #include "cluster/base/hash.h"
 #include "cluster/values/record.h"
 #include "node/base/option.h"
-#include "tests/sim/exchange.h"
-#include "tests/sim/members_report.h"
 #include "tests/sim/world/world.h"
 
 #define WORKERS_MAX 64
@@ -27,8 +25,6 @@ struct options {
     uint32_t level;
     enum world_outage outage;
     enum world_photo_choice photos;
-    uint32_t members;                 /* 0: simulate whole clusters */
-    struct exchange_options exchange; /* unused if its `nodes` is 0 */
 };
 
 /* A process that runs one seed. No two seeds share one, because the memory that a world is measured
@@ -71,22 +67,6 @@ static const struct argp_option choices[] = {
      0},
     {"trace", 'T', NULL, 0, "Print a trace of the run", 0},
     {"json", 'j', NULL, 0, "Print the report as one JSON object", 0},
-    {NULL, 0, NULL, 0, "Membership benchmark:", 1},
-    {"members", 'm', "N", 0,
-     "Simulate only the membership of N nodes (2 to 1000). Measures idle traffic for --seconds, "
-     "and the time to converge after a kill -9, a silent failure, a join and a partition. 1000 "
-     "nodes take 2 GB and several minutes",
-     1},
-    {NULL, 0, NULL, 0, "Cost estimate for exchanging one epoch's summaries:", 2},
-    {"exchange", 'x', "N", 0,
-     "Compare all-to-all with a grid of merged rows for N nodes (2 to 1024), using real summary "
-     "sizes",
-     2},
-    {"ranges", 'R', "R", 0, "Ranges, up to 1024 (default: one per node)", 2},
-    {"players", 'P', "P", 0, "Players, with up to 20 finds each (default: 1000000)", 2},
-    {"latency-us", 'L', "US", 0, "One-way latency in microseconds (default: 500)", 2},
-    {"megabits", 'M', "MBIT", 0,
-     "Bandwidth of each node in Mbit/s, in each direction (default: 1000)", 2},
     {0},
 };
 
@@ -103,27 +83,6 @@ static enum world_outage parse_outage(const char *text, struct argp_state *state
     }
     argp_error(state, "unknown outage '%s'", text);
     return OUTAGE_NONE;
-}
-
-static error_t parse_exchange(int key, const char *text, struct argp_state *state)
-{
-    struct exchange_options *exchange = &((struct options *)state->input)->exchange;
-    switch (key) {
-    case 'R':
-        exchange->ranges = (uint32_t)option_number(text, 1, RANGES_MAX, state);
-        return 0;
-    case 'P':
-        exchange->players = (uint32_t)option_number(text, 0, PLAYERS_MAX_LIMIT, state);
-        return 0;
-    case 'L':
-        exchange->latency_us = (uint32_t)option_number(text, 0, 10000000, state);
-        return 0;
-    case 'M':
-        exchange->megabits = (uint32_t)option_number(text, 1, 1000000, state);
-        return 0;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -176,12 +135,6 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 'j':
         options->json = true;
         return 0;
-    case 'm':
-        options->members = (uint32_t)option_number(text, 2, MEMBERS_REPORT_NODES_MAX, state);
-        return 0;
-    case 'x':
-        options->exchange.nodes = (uint32_t)option_number(text, 2, EXCHANGE_NODES_MAX, state);
-        return 0;
     case ARGP_KEY_END:
         if (options->nodes == 2 || ((options->nodes % 2 == 0 || options->nodes > REPLICAS_MAX) &&
                                     (options->plain || options->level != 0)))
@@ -196,7 +149,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         argp_error(state, "unexpected argument '%s'", text);
         return 0;
     default:
-        return parse_exchange(key, text, state);
+        return ARGP_ERR_UNKNOWN;
     }
 }
 
@@ -493,26 +446,6 @@ static bool run(const struct options *options, struct world_report *ret_total)
     return done == options->seeds;
 }
 
-/* Runs --members or --exchange, which simulate only one component. */
-static void run_part(const struct options *options)
-{
-    if (options->members > 0) {
-        const struct members_report_options members = {.seed = options->seed,
-                                                       .seeds = options->seeds,
-                                                       .nodes = options->members,
-                                                       .seconds = options->seconds,
-                                                       .json = options->json};
-        members_report(&members);
-        return;
-    }
-    struct exchange_options exchange = options->exchange;
-    exchange.seed = options->seed;
-    exchange.json = options->json;
-    if (exchange.ranges == 0)
-        exchange.ranges = exchange.nodes;
-    exchange_report(&exchange);
-}
-
 int main(int argc, char **argv)
 {
     struct options options = {
@@ -522,7 +455,6 @@ int main(int argc, char **argv)
         .seconds = 30,
         .outage = OUTAGE_ANY,
         .photos = PHOTOS_ANY,
-        .exchange = {.players = 1000000, .latency_us = 500, .megabits = 1000},
     };
     const struct argp argp = {
         .options = choices,
@@ -535,10 +467,6 @@ int main(int argc, char **argv)
     };
     option_parse(&argp, argc, argv, &options);
 
-    if (options.members > 0 || options.exchange.nodes > 0) {
-        run_part(&options);
-        return 0;
-    }
     struct world_report total = {0};
     const bool passed = run(&options, &total);
     if (options.json)

@@ -1,1 +1,0 @@
-"""The benchmark of worker threads: see __main__.py."""
