@@ -39,7 +39,7 @@ MISSES_MAX = 2
 EPOCH_MS = 1000
 # A side gets the connections for this long a response, as far as the usual limit of 1024 descriptors allows.
 RESPONSE_S = 0.03
-CONNECTIONS = (12, 896)
+CONNECTIONS_MAX = 894
 # Regression bound of the ratio to another build.
 BASELINE_BOUND = (">=", 0.85)
 
@@ -117,7 +117,7 @@ def climb(rates: Sequence[int], trial: Callable[[int], float]) -> Curve:
 
 def play(run: Run, name: str, side: Side, workload: Workload) -> Curve:
     def trial(rate: int) -> float:
-        connections = min(max(round(rate / workload.batch * RESPONSE_S), CONNECTIONS[0]), CONNECTIONS[1])
+        connections = min(3 * math.ceil(rate / workload.batch * RESPONSE_S / 3), CONNECTIONS_MAX)  # for three servers
         report = offer({"rate": rate, "batch": workload.batch, "connections": connections, "seconds": run.seconds,
                         "players": workload.players})
         return p99_ms(run.note(f"{name}, {workload.title}, {rate} claims/s", report))
