@@ -141,7 +141,7 @@ static void run_job(void *context)
     }
     collector_pass_sweep(&collector->pass, collector->store, collector->deletes);
     if (collector->source != NULL &&
-        photo_store_list(collector->source, collector->own_marker, "", note_own_marker,
+        photo_store_list(collector->source, collector->own_marker, note_own_marker,
                          &collector->source_is_store, &error) != STATUS_OK)
         collector->source_error = error;
 }

@@ -108,7 +108,7 @@ void collector_pass_sweep(struct collector_pass *pass, struct photo_store *store
     struct photo_error error;
     sort_rows(pass);
     pass->unlisted = pass->count;
-    if (photo_store_list(store, "", "", sweep_key, &sweep, &error) != STATUS_OK)
+    if (photo_store_list(store, "", sweep_key, &sweep, &error) != STATUS_OK)
         pass->error = error;
 }
 

@@ -168,8 +168,7 @@ static bool list_folder(const struct directory_store *self, const char *name,
     char key[2 * 256], path[PATH_BYTES];
     struct dirent **entries = NULL;
     const size_t length = (size_t)snprintf(key, sizeof key, "%s/", name);
-    if (name[0] == '.' || strncmp(key, listing->after, length) < 0 ||
-        strncmp(key, listing->prefix, strnlen(listing->prefix, length)) != 0)
+    if (name[0] == '.' || strncmp(key, listing->prefix, strnlen(listing->prefix, length)) != 0)
         return true;
     path_of(path, self, key);
     const int count = scandir(path, &entries, NULL, by_name);

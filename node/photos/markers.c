@@ -47,7 +47,7 @@ static enum status list_markers(struct marker_list *list, struct photo_store *st
                                 struct photo_error *error)
 {
     *list = (struct marker_list){.count = 0};
-    const enum status status = photo_store_list(store, FOLDER, "", add_marker, list, error);
+    const enum status status = photo_store_list(store, FOLDER, add_marker, list, error);
     if (status != STATUS_OK || !list->overflowed)
         return status;
     (void)snprintf(error->text, sizeof error->text,

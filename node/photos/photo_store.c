@@ -174,17 +174,15 @@ enum status photo_store_delete(struct photo_store *store, const char *key,
 
 void photo_listing_offer(struct photo_listing *listing, const char *name)
 {
-    if (!listing->ended && is_key(name) && strcmp(name, listing->after) > 0 &&
+    if (!listing->ended && is_key(name) &&
         strncmp(name, listing->prefix, strlen(listing->prefix)) == 0)
         listing->ended = !listing->fn(listing->context, name);
 }
 
-enum status photo_store_list(struct photo_store *store, const char *prefix, const char *after,
-                             photo_key_fn *fn, void *context, struct photo_error *error)
+enum status photo_store_list(struct photo_store *store, const char *prefix, photo_key_fn *fn,
+                             void *context, struct photo_error *error)
 {
-    char start[PHOTO_KEY_BYTES]; /* `fn` may overwrite `after` */
-    (void)snprintf(start, sizeof start, "%s", after);
-    struct photo_listing listing = {prefix, start, fn, context, false};
+    struct photo_listing listing = {prefix, fn, context, false};
     enum status status = admit(store, false, error);
     if (status == STATUS_OK)
         status = store->backend->list(store, &listing, error);

@@ -75,12 +75,11 @@ MUST_USE enum status photo_store_delete(struct photo_store *store, const char *k
 /* Returns false to end the listing. It may call the other operations. */
 typedef bool photo_key_fn(void *context, const char *key);
 
-/* Calls `fn` for each key that begins with `prefix` and sorts after `after`. Either may be "".
+/* Calls `fn` for each key that begins with `prefix`, which may be "".
  * The order is that of strcmp(), as long as no folder's name begins with another's. Names that are
  * no keys are skipped. A failure may follow some calls. */
 MUST_USE enum status photo_store_list(struct photo_store *store, const char *prefix,
-                                      const char *after, photo_key_fn *fn, void *context,
-                                      struct photo_error *error);
+                                      photo_key_fn *fn, void *context, struct photo_error *error);
 
 /* The parts of a photo's key. */
 struct photo_key {

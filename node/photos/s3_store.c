@@ -249,9 +249,7 @@ static bool address_page(char url[URL_BYTES], const struct s3_store *self,
     (void)snprintf(url, URL_BYTES, "%s?", self->bucket);
     return (first || add_parameter(url, "continuation-token=", "", token)) &&
            add_parameter(url, first ? "list-type=2&prefix=" : "&list-type=2&prefix=", self->folder,
-                         listing->prefix) &&
-           (!first || listing->after[0] == '\0' ||
-            add_parameter(url, "&start-after=", self->folder, listing->after));
+                         listing->prefix);
 }
 
 static enum status list_pages(struct s3_store *self, struct photo_listing *listing,

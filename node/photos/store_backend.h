@@ -9,7 +9,7 @@
 #define HEX_DIGITS "0123456789abcdef"
 
 struct photo_listing {
-    const char *prefix, *after;
+    const char *prefix;
     photo_key_fn *fn;
     void *context;
     bool ended; /* by `fn` */

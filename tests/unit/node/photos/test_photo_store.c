@@ -142,16 +142,16 @@ static bool note_key(void *context, const char *name)
 }
 
 /* `most` is 0 for all. */
-static enum status list(const char *prefix, const char *after, unsigned most)
+static enum status list(const char *prefix, unsigned most)
 {
     memset(&keys, 0, sizeof keys);
     keys.most = most;
-    return photo_store_list(store, prefix, after, note_key, NULL, &error);
+    return photo_store_list(store, prefix, note_key, NULL, &error);
 }
 
-static void assert_lists(const char *prefix, const char *after, const char *expected)
+static void assert_lists(const char *prefix, const char *expected)
 {
-    assert_ok(list(prefix, after, 0));
+    assert_ok(list(prefix, 0));
     assert_string_equal(keys.text, expected);
 }
 
@@ -159,7 +159,7 @@ static void assert_all_fail(const char *cause)
 {
     assert_fails(put_photo(), STATUS_IO, cause);
     assert_fails(get_photo(), STATUS_IO, cause);
-    assert_fails(list("", "", 0), STATUS_IO, cause);
+    assert_fails(list("", 0), STATUS_IO, cause);
     assert_fails(photo_store_delete(store, key, &error), STATUS_IO, cause);
 }
 
@@ -174,26 +174,25 @@ TEST(a_listing_continues_beyond_one_page)
         assert_ok(photo_store_put(store, name, NULL, 0, &error));
         length += (size_t)snprintf(expected + length, sizeof expected - length, "%s ", name);
     }
-    assert_lists("", "", expected);
-    assert_lists("", "0/0001", expected + 2 * strlen("0/0000 "));
-    assert_ok(list("", "", 2));
+    assert_lists("", expected);
+    assert_ok(list("", 2));
     assert_string_equal(keys.text, "0/0000 0/0001 ");
 }
 
 TEST(a_photo_reads_back_until_it_is_deleted)
 {
-    assert_lists("", "", "");
+    assert_lists("", "");
     assert_fails(get_photo(), STATUS_NOT_FOUND, "cannot read from the photo store: ");
     for (int round = 0; round < 2; round++) {
         assert_ok(put_photo());
         assert_ok(get_photo());
         assert_ok(put_photo());
         assert_ok(get_photo());
-        assert_lists("", "", text("%s ", key));
+        assert_lists("", text("%s ", key));
         assert_ok(photo_store_delete(store, key, &error));
         assert_ok(photo_store_delete(store, key, &error));
         assert_int_equal(get_photo(), STATUS_NOT_FOUND);
-        assert_lists("", "", "");
+        assert_lists("", "");
     }
 }
 
@@ -217,23 +216,19 @@ TEST(a_listing_is_ordered_and_filtered)
     static const char *const names[] = {"b/1", "a/b", "_/1", "a/B", "B.b/1", "a/b-", "-/1"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         assert_ok(photo_store_put(store, names[i], NULL, 0, &error));
-    assert_lists("", "", "-/1 B.b/1 _/1 a/B a/b a/b- b/1 ");
-    assert_lists("a", "B.b/1", "a/B a/b a/b- ");
-    assert_lists("a/", "", "a/B a/b a/b- ");
-    assert_lists("a/b", "", "a/b a/b- ");
-    assert_lists("a/", "a/b", "a/b- ");
-    assert_lists("B.", "", "B.b/1 ");
-    assert_lists("", "a/b", "a/b- b/1 ");
-    assert_lists("", "b/1", "");
-    assert_lists("a/ +&=%é?#", "", "");
-    assert_lists("a/", "a/B +&=%é", "a/b a/b- ");
+    assert_lists("", "-/1 B.b/1 _/1 a/B a/b a/b- b/1 ");
+    assert_lists("a", "a/B a/b a/b- ");
+    assert_lists("a/", "a/B a/b a/b- ");
+    assert_lists("a/b", "a/b a/b- ");
+    assert_lists("B.", "B.b/1 ");
+    assert_lists("a/ +&=%é?#", "");
 }
 
 TEST(a_cluster_sees_and_deletes_only_its_own_objects)
 {
     assert_ok(put_photo());
     reopen_at(location, cluster + 1);
-    assert_lists("", "", "");
+    assert_lists("", "");
     assert_int_equal(get_photo(), STATUS_NOT_FOUND);
     assert_ok(photo_store_delete(store, key, &error));
     reopen_at(location, cluster);
@@ -247,7 +242,7 @@ TEST(a_source_of_copies_is_read_only)
     assert_fails(photo_store_put(store, "a/b", "x", 1, &error), STATUS_FORBIDDEN, "source");
     assert_fails(photo_store_delete(store, key, &error), STATUS_FORBIDDEN, "source");
     assert_ok(get_photo());
-    assert_lists("", "", text("%s ", key));
+    assert_lists("", text("%s ", key));
 }
 
 TEST(a_missing_store_is_down_and_not_empty)
@@ -272,7 +267,7 @@ TEST_IF(a_bucket_needs_no_prefix, on_s3)
     reopen_at(bucket, cluster);
     assert_ok(put_photo());
     assert_ok(get_photo());
-    assert_lists("", "", text("%s ", key));
+    assert_lists("", text("%s ", key));
 }
 
 /* --- A directory ------------------------------------------------------------------------------ */
@@ -298,7 +293,7 @@ TEST_IF(a_put_needs_every_fsync_and_leaves_no_temporary_file, on_directory)
     for (size_t i = 0; i < sizeof synced / sizeof synced[0]; i++) {
         fsync_fault_set("%s%s", folder, synced[i]);
         assert_fails(put_photo(), STATUS_IO, "Input/output error");
-        assert_lists("", "", i == 0 ? "" : text("%s ", key));
+        assert_lists("", i == 0 ? "" : text("%s ", key));
     }
 }
 
@@ -322,7 +317,7 @@ TEST_IF(a_listing_shows_temporary_files_but_no_foreign_names, on_directory)
     assert_int_equal(mkdir(path_of("00000000000000ab/folder"), 0700), 0);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         assert_int_equal(mknod(path_of(names[i]), S_IFREG | 0600, 0), 0);
-    assert_lists("", "", text("%s %s ", key, temporary));
+    assert_lists("", text("%s %s ", key, temporary));
     assert_true(photo_key_parse(&parts, key) && !parts.temporary && parts.instance == INSTANCE);
     assert_true(photo_key_parse(&parts, temporary) && parts.temporary);
     assert_int_equal(photo_stored_ms(&parts.id), UINT64_C(1790000000000));
@@ -469,7 +464,7 @@ TEST_IF(a_doubtful_listing_is_a_failure, on_directory)
     for (size_t i = 0; i < sizeof bodies / sizeof bodies[0]; i++) {
         struct server server;
         serve(&server, "200 OK", bodies[i]);
-        assert_fails(list("", "", 0), STATUS_IO, "not a valid S3 listing");
+        assert_fails(list("", 0), STATUS_IO, "not a valid S3 listing");
         server_close(&server);
     }
 }
