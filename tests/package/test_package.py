@@ -91,6 +91,8 @@ def check_files(machine: Machine) -> None:
 
 def check_keys(machine: Machine) -> None:
     """The file has every key that the program has, and shows its true default."""
+    explained = machine.run("cat", "/etc/cairn/cairnd.yaml")
+    assert "[::]" in explained and "](" not in explained, explained
     plain = machine.run("cairnd", "--config", "/etc/cairn/cairnd.yaml", "--set", "node.name=n1", "--print-config")
     text = (machine.root / CONFIGURATION).read_text()
     shown = re.sub(r"(?m)^  #([a-z_]+:)", r"  \1", re.sub(r"For(?: |\n  # )example:\n  #.*", "", text))
