@@ -558,8 +558,8 @@ static enum rig_fate lose_chunks_of_range_1(const struct message *message)
                                                                              : RIG_ARRIVES;
 }
 
-/* The first node leads all groups. Its transfer of range 1 stands for a large or slow one. */
-TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_groups)
+/* The first node leads all groups. The last is off, and needs a snapshot of both ranges. */
+static void leave_last_behind_one_leader(void)
 {
     memset(&play, 0, sizeof play);
     rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
@@ -575,6 +575,37 @@ TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_group
              stored(0, 0)->compacted > stored(2, 0)->count &&
                  stored(0, 1)->compacted > stored(2, 1)->count,
              AWAY_MS, 100);
+}
+
+static uint32_t failing_range;
+
+/* Damages every transfer of the range that is sent first. */
+static enum rig_fate damage_first_range(const struct message *message)
+{
+    if (!is_chunk(message) || message->snapshot.group == GROUP_SYSTEM)
+        return RIG_ARRIVES;
+    if (failing_range == RIG_NO_GROUP)
+        failing_range = message->snapshot.group;
+    return message->snapshot.group == failing_range ? damaging(message) : RIG_ARRIVES;
+}
+
+TEST(a_range_whose_transfers_fail_does_not_starve_the_others)
+{
+    leave_last_behind_one_leader();
+    faults = 0;
+    failing_range = RIG_NO_GROUP;
+    rig->fate = damage_first_range;
+    rig_restart(rig, 2);
+    RIG_POLL(rig, faults > 0, CAUGHT_UP_MS, 1);
+    RIG_POLL(rig, equals_leader(2, 1 - failing_range), 1000, 10);
+    assert_false(equals_leader(2, failing_range));
+    play_fini(&play);
+}
+
+/* The transfer of range 1 stands for a large or slow one. */
+TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_groups)
+{
+    leave_last_behind_one_leader();
     rig->fate = lose_chunks_of_range_1;
     rig->nodes[2].deaf_to = 0;
     rig_restart(rig, 2);
