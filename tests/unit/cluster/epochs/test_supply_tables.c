@@ -111,6 +111,12 @@ TEST(a_cut_ledger_lowers_the_supply_of_its_own_epoch_only)
     ASSERT_SETTLES(3, 6, {.epoch = 1, .version = 6}, {.epoch = 1, .range = 1, .cut_at = 3});
 }
 
+TEST(the_lowest_cut_of_an_epoch_counts_in_whichever_range_it_is)
+{
+    ASSERT_SETTLES(1, 0, {.epoch = 1, .cut_at = 1}, {.epoch = 1, .range = 1, .cut_at = 2});
+    ASSERT_SETTLES(1, 0, {.epoch = 1, .cut_at = 2}, {.epoch = 1, .range = 1, .cut_at = 1});
+}
+
 static enum status check_bytes(const struct ledger *ledger, size_t back, uint8_t value)
 {
     size_t size;
