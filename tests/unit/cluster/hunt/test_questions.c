@@ -179,6 +179,19 @@ TEST(the_beginning_of_a_wrong_answer_is_another_guess)
     stage_fini(&quiz.stage);
 }
 
+TEST(a_full_stop_makes_no_new_guess_for_the_second_matcher)
+{
+    quiz_init(&quiz)[0].tries = 3;
+    quiz.stage.treasures[0].match = MATCH_AUTO;
+    quiz.stage.definition.matcher = MATCHER_SECOND;
+    stage_activate(&quiz.stage);
+    assert_miss(quiz_answer(&quiz, 1, 0, "49. ."), true);
+    assert_miss(quiz_answer(&quiz, 1, 0, "49"), false);
+    assert_miss(quiz_answer(&quiz, 1, 0, "49."), false);
+    assert_miss(quiz_answer(&quiz, 1, 0, "4"), true);
+    stage_fini(&quiz.stage);
+}
+
 TEST(padding_neither_hides_guesses_nor_blurs_a_number)
 {
     struct treasure *treasures = quiz_init(&quiz);
@@ -537,15 +550,12 @@ TEST(being_seen_changes_no_digest_and_ends_with_an_erasure)
     stage_fini(&quiz.stage);
 }
 
-TEST(a_snapshot_has_the_attempts_of_its_moment)
+/* Begins a snapshot of the ended quiz, and restores all but its lists. */
+static struct engine_restore begin_restore(void)
 {
-    play_a_little();
-    end_quiz(LEVEL_LATE_ANSWERS);
-    answer_late(1, 0, "slow");
     struct engine *engine = quiz.stage.engine;
-    const uint64_t digest = engine_digest(engine);
     struct engine_restore restore = {.engine = quiz_engine(),
-                                     .rules = LEVEL_LATE_ANSWERS,
+                                     .rules = quiz.stage.rules,
                                      .ranges = 1,
                                      .last_hlc = quiz.stage.hlc,
                                      .last_index = quiz.stage.log_index};
@@ -556,14 +566,31 @@ TEST(a_snapshot_has_the_attempts_of_its_moment)
     assert_int_equal(engine_restore_hunt(&restore, read_back()), STATUS_OK);
     assert_int_equal(engine_restore_active(&restore, STAGE_HUNT, 2, &quiz.stage.definition),
                      STATUS_OK);
+    return restore;
+}
+
+static enum status restore_lists(struct engine_restore *restore)
+{
+    enum status status = STATUS_OK;
+    for (enum engine_list list = 0; list < ENGINE_LISTS && status == STATUS_OK; list++) {
+        if (engine_cut_left(quiz.stage.engine, list) == 0)
+            continue;
+        engine_put_block(quiz.stage.engine, list, start_writing());
+        status = engine_restore_block(restore, list, read_back());
+    }
+    return status;
+}
+
+TEST(a_snapshot_has_the_attempts_of_its_moment)
+{
+    play_a_little();
+    end_quiz(LEVEL_LATE_ANSWERS);
+    answer_late(1, 0, "slow");
+    const uint64_t digest = engine_digest(quiz.stage.engine);
+    struct engine_restore restore = begin_restore();
     erase(1, 9);
     answer_late(2, 1, "later");
-    for (enum engine_list list = 0; list < ENGINE_LISTS; list++) {
-        if (engine_cut_left(engine, list) == 0)
-            continue;
-        engine_put_block(engine, list, start_writing());
-        assert_int_equal(engine_restore_block(&restore, list, read_back()), STATUS_OK);
-    }
+    assert_int_equal(restore_lists(&restore), STATUS_OK);
     assert_int_equal(engine_restore_finish(&restore), STATUS_OK);
     assert_true(engine_digest(restore.engine) == digest);
     assert_string_equal(listed(restore.engine, NULL), "zebra yak ox ");
@@ -572,6 +599,32 @@ TEST(a_snapshot_has_the_attempts_of_its_moment)
     assert_int_equal(engine_restore_block(&restore, ENGINE_ATTEMPTS, read_back()), STATUS_CORRUPT);
     engine_free(restore.engine);
     stage_fini(&quiz.stage);
+}
+
+/* Restores a snapshot in which player 1's wrong answer at treasure 1 has become a late one. */
+static enum status restore_as_late(uint32_t rules, uint16_t treasure, uint32_t cost)
+{
+    play_a_little();
+    end_quiz(rules);
+    answer_late(1, 0, "slow");
+    struct attempt *row = &quiz.stage.engine->attempts.list[3];
+    row->kind = ATTEMPT_LATE;
+    row->treasure = treasure;
+    row->cost = cost;
+    struct engine_restore restore = begin_restore();
+    const enum status status = restore_lists(&restore);
+    engine_free(restore.engine);
+    stage_fini(&quiz.stage);
+    return status;
+}
+
+TEST(a_snapshot_with_an_impossible_late_answer_is_corrupt)
+{
+    assert_int_equal(restore_as_late(LEVEL_LATE_ANSWERS, 1, 0), STATUS_OK);
+    assert_int_equal(restore_as_late(LEVEL_LATE_ANSWERS, 0, 0), STATUS_CORRUPT); /* the second */
+    assert_int_equal(restore_as_late(LEVEL_LATE_ANSWERS, 1, 1), STATUS_CORRUPT);
+    assert_int_equal(restore_as_late(LEVEL_LATE_ANSWERS, QUIZ_TREASURES, 0), STATUS_CORRUPT);
+    assert_int_equal(restore_as_late(LEVEL_LATE_ANSWERS - 1, 1, 0), STATUS_CORRUPT);
 }
 
 TEST(deleting_a_hunt_frees_its_attempts_and_keeps_the_others)
