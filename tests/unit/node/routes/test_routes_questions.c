@@ -125,6 +125,15 @@ TEST(a_page_shows_a_tip_once_it_is_taken_and_after_once_the_treasure_is_held)
     assert_false(body_has("Carry"));
 }
 
+TEST(a_backdated_grant_for_an_unknown_player_is_not_found)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, QUIZ);
+    call_with(stage, "PUT", PATH "/players/" PLAYER "/finds/cup", NULL, "{\"as_of\":\"1\"}");
+    assert_status(404);
+    assert_body_has("unknown_player");
+}
+
 TEST(a_page_as_of_a_freeze_has_no_after_and_no_later_skip)
 {
     struct stage *stage = *state;
