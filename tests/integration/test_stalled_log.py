@@ -1,6 +1,7 @@
 """A real node whose standard error is not being read: a pipe, a socket like journald's, and a terminal."""
 
 import contextlib
+import fcntl
 import os
 import pty
 import re
@@ -67,6 +68,13 @@ def assert_drops_lines_and_serves(stack: ExitStack, reader: int, writer: int) ->
 
 def test_a_pipe(stack: ExitStack) -> None:
     assert_drops_lines_and_serves(stack, *os.pipe())
+
+
+def test_a_pipe_that_another_process_has_made_non_blocking(stack: ExitStack) -> None:
+    reader, writer = os.pipe()
+    os.set_blocking(writer, False)
+    fcntl.fcntl(writer, fcntl.F_SETPIPE_SZ, 4096)  # fills sooner
+    assert_drops_lines_and_serves(stack, reader, writer)
 
 
 def test_a_socket(stack: ExitStack) -> None:
