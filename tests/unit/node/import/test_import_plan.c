@@ -309,6 +309,14 @@ TEST(each_feature_of_a_map_is_a_table_of_one_row)
                 "1 [oak] [elm] <elm> at 2.51234 1.51234\n1 [2] [1] <1> at 2.51234 1.51234\n");
 }
 
+TEST(a_key_with_a_separator_names_one_choice_unless_keys_are_labels)
+{
+    static const char text[] = NUMBERED "1;2;1|2;1|2";
+    assert_plan(text, WITH(.key = "text"), ROLES "(text)\n2 [1] [2] [1|2] <1|2>\n");
+    assert_plan(text, WITH(.key = "any"), ROLES "(any)\n2 [1] [2] [1|2] <1|2>\n");
+    assert_plan(text, WITH(.key = "number1"), ROLES "(number1)\n2 [1] [2] [1|2] <1> <2>\n");
+}
+
 TEST(a_list_of_labels_loses_none)
 {
     static const char *const lists[] = {
