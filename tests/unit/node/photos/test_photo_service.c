@@ -290,18 +290,33 @@ TEST(too_many_markers_are_no_listing)
     assert_non_null(strstr(status.why, "more than 256 markers"));
 }
 
-/* The pipe stays open, so the abandoned threads never return. */
-TEST(closing_answers_all_requests_and_abandons_stuck_threads)
+static unsigned count_threads(void)
 {
+    struct stat about;
+    assert_int_equal(stat("/proc/self/task", &about), 0);
+    return (unsigned)about.st_nlink - 2;
+}
+
+/* AddressSanitizer checks that the threads use nothing that the closing has freed. */
+TEST(closing_answers_all_requests_and_abandons_stuck_threads_which_may_return)
+{
+    static struct photos *volatile abandoned; /* keeps it from counting as a leak */
     start(PHOTO_STORE_TIMEOUT_MS);
     AWAIT(status.state == PHOTOS_READY);
-    (void)make_stuck();
+    const int fd = make_stuck();
     get(first, &stuck, JOB_POOL_THREADS + 2);
     AWAIT(count_opened() == 1 + JOB_POOL_THREADS);
     photos_stop(stage.photos);
     put(first);
     assert_int_equal(results.failed, JOB_POOL_THREADS + 3);
     assert_string_equal(results.why, "the node is stopping");
-    assert_false(photos_close(stage.photos));
+    abandoned = stage.photos;
     stage.photos = NULL;
+    assert_false(photos_close(abandoned));
+
+    const unsigned others = count_threads() - JOB_POOL_THREADS;
+    assert_int_equal(close(fd), 0);
+    for (int waited_ms = 0; count_threads() > others && waited_ms < WAIT_MS; waited_ms++)
+        (void)poll(NULL, 0, 1);
+    assert_in_range(count_threads(), 1, others);
 }
