@@ -272,6 +272,24 @@ TEST(a_photo_needs_no_upload_and_a_link_comes_with_its_hint)
     assert_false(body_has("photo"));
 }
 
+#define THREE_STATIONS(ahead)                                                                      \
+    HEAD "route: { order: rotate, ahead: " #ahead ", stations: [a, b, c] }\ntreasures:\n"          \
+         "- { id: a, answers: [oak], points: 1 }\n- { id: b, answers: [elm], points: 1 }\n"        \
+         "- { id: c, answers: [ash], points: 1 }\n"
+
+TEST(a_hunt_is_preloaded_only_if_its_route_opens_all_stations_at_once)
+{
+    static const char *const others[] = {THREE_STATIONS(2), HEAD CARD};
+    begin(THREE_STATIONS(3));
+    assert_plays(*state, "\"preloaded\":true");
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        begin(others[i]);
+        json_decref(play(*state));
+        if (body_has("preloaded"))
+            fail_msg("this hunt is preloaded:\n%s", others[i]);
+    }
+}
+
 static void assert_rejects(struct stage *stage, int status, const char *code, const char *field)
 {
     post_json(stage, PATH, game);
