@@ -97,7 +97,7 @@ def works(probe: Probe) -> bool:
 
 def fails(probe: Probe) -> bool:
     """A backup ends with an error and leaves no file. It names a lost range if nothing else is missing."""
-    named = re.search(r"range (\d+)", probe.body.get("detail", ""))
+    named = re.search(r"ranges? (\d+)", probe.body.get("detail", ""))
     return "detail" in probe.body and not probe.record["files"] and (
         probe.lost["fault"] != "R" or (named is not None and int(named[1]) in probe.lost["ranges"]))
 

@@ -225,7 +225,7 @@ class Probes:
             self._change("delete", node, "DELETE", "spare", "")
 
     def _backup_round(self, turn: int) -> None:
-        """One is enough: it takes a minute to give up on a range."""
+        """One is enough, and it can take a minute to fail."""
         if turn == 0:
             self._probe_backup(self.nodes[-1])
 
