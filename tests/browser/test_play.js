@@ -236,7 +236,12 @@ export const tests = {
     await old.context().setOffline(true); // or a poll might notice the new token first
     const { token } = await home.ask("PUT", `/v1/hunts/park/players/${player}/token`);
     const next = await (await stage.profile()).newPage();
+    const held = new Promise((resolve) => void next.route(/consistent=true/, resolve, { times: 1 }));
     await next.goto(`${other.url}/play/park#t=${token}`);
+    // The link stays in the address while it is checked, so that a reload does not lose it.
+    const check = await held;
+    assert.equal(await next.evaluate(() => location.hash), `#t=${token}`);
+    await check.continue();
     await next.locator(".score strong").getByText("10").waitFor();
     assert.equal(new URL(next.url()).hash, "");
     await next.getByRole("button", { name: "I am here" }).tap();
