@@ -113,7 +113,7 @@ class Safari {
     return (await this.node.ask("GET", `${team.path}?consistent=true`)).score;
   }
 
-  /** Removes the object of the team's first photo from the store. */
+  /** Removes the object of the team's first photo from the store. Resolves to its id. */
   async lose(team) {
     const [{ id }] = await this.photosOf(team);
     const store = join(this.stage.cluster.folder, "photos");
@@ -123,6 +123,7 @@ class Safari {
         readdirSync(store, { recursive: true }).find((file) => file.endsWith(`${id}.jpg`)),
       ),
     );
+    return id;
   }
 
   /** The gallery, with a record of its requests for photos and of the object URLs that it holds. */
@@ -275,7 +276,8 @@ export const tests = {
     assert.equal(await page.getByRole("img", { name: "picked" }).count(), 3);
 
     // The picks outlast a reload, and the banned team's is left out.
-    await safari.lose(otherTwin);
+    const lostId = await safari.lose(otherTwin);
+    page.requests.length = 0;
     await page.reload();
     await thumbnail(page, "Photo missing Twins").waitFor();
     await press(page, "Slideshow (2)");
@@ -289,6 +291,8 @@ export const tests = {
     await stage.accessible(page);
     await stage.picture(page, "gallery-slideshow");
     await press(slideshow, "Close");
+    // The slideshow has outlasted the first backoff, and a missing photo is not retried.
+    assert.equal(page.requests.filter((url) => url.includes(lostId)).length, 1);
 
     await press(page, "By team");
     const twins = [twin, otherTwin].map(({ player }) => `Twins (${player.slice(0, 4)})`);
