@@ -1,7 +1,7 @@
 /** The pages beside nodes that are starting or shedding load. */
 import assert from "node:assert/strict";
 
-import { huntOf, join, Player, poll, recordFrames, said, visit } from "./harness/steps.js";
+import { huntOf, join, Player, poll, recordFrames, said, visit, visitAdmin } from "./harness/steps.js";
 
 const API = /\/v1\//;
 
@@ -24,6 +24,33 @@ function complaints() {
 }
 
 const newFind = (page, treasure) => page.locator(".finds li", { hasText: treasure }).waitFor();
+
+/** Runs in /admin. Polls once for each outcome, and resolves to what a component shows after each. */
+async function pollThrough(outcomes) {
+  const { html, render } = await import("/pages/vendor/preact.js");
+  const { usePolled } = await import("/pages/admin-parts.js");
+  const { Silence } = await import("/pages/cluster.js");
+  let outcome, polled;
+  const read = async () => {
+    if (outcome === "shed") throw new Silence(outcome, true);
+    if (outcome === "rejected") throw new Error(outcome);
+    return outcome;
+  };
+  const Probe = () => void (polled = usePolled(read, 3_600_000, []));
+  const root = document.createElement("div");
+  const draw = () => render(html`<${Probe} />`, root);
+  // The second rendering runs the first one's effects.
+  draw();
+  draw();
+  const shown = [];
+  for (outcome of outcomes) {
+    await polled.again();
+    draw();
+    shown.push([polled.value, polled.trouble?.message].filter(Boolean).join(" "));
+  }
+  render(null, root);
+  return shown;
+}
 
 export const tests = {
   async "a player joins and finds through throttling, overload and evicted connections"(stage) {
@@ -73,6 +100,27 @@ export const tests = {
 
     const nowhere = await visit(stage, context, "/screen/nowhere");
     await nowhere.getByText("Hunt “nowhere” not found").waitFor();
+  },
+
+  async "the organiser is warned of two shed polls in a row, but never of a single one"(stage) {
+    const page = await visitAdmin(stage, "/");
+    const steps = [
+      ["first", "first"],
+      ["shed", "first"],
+      ["second", "second"],
+      ["shed", "second"],
+      ["shed", "second shed"],
+      ["third", "third"],
+      ["rejected", "third rejected"],
+    ];
+    const shown = await page.evaluate(
+      pollThrough,
+      steps.map(([outcome]) => outcome),
+    );
+    assert.deepEqual(
+      shown,
+      steps.map(([, expected]) => expected),
+    );
   },
 };
 
