@@ -319,6 +319,13 @@ export const tests = {
     await desk.colours();
     await Promise.all([desk.waitForResponse(/corrections\?/), release(desk)]);
     assert.ok(!(await desk.colours()).includes("valid"));
+
+    // The same desk is shown the voucher a second time.
+    await desk.enter("");
+    await desk.locator(".verdict").waitFor({ state: "detached" });
+    await desk.enter(ben.code);
+    await desk.locator(".prize", { hasText: "Ben" }).waitFor();
+    assert.equal(await colourOf(desk), "stop");
   },
 
   async "without a quorum no voucher is green, and the organiser gets one lasting warning in their language"(stage) {
