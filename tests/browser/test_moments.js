@@ -151,7 +151,7 @@ export const tests = {
     await answer(cardOf(owls, POND.title), "frog");
     await scoreIs(owls, "20");
     for (const [at, { player }] of teams.slice(2).entries())
-      await home.ask("PUT", `/v1/hunts/day/players/${player}/adjustments/bonus`, { points: 15 - at });
+      await home.ask("PUT", `/v1/hunts/day/players/${player}/adjustments/bonus`, { points: 15 - 3 * at });
     await playToTheEnd(foxes, () => {});
     await waitUntil("the stored result's screen", () =>
       foxes.evaluate(async () => !!(await caches.match("/pages/words/result-en.js"))),
@@ -190,8 +190,15 @@ export const tests = {
       await owls.getByText("Owls (your team)").waitFor();
 
       const award = await showResult(foxes);
-      assert.deepEqual(await award.locator("p").allTextContents(), ["1 of 4 solved", "Rank 5 of 5"]);
+      assert.deepEqual(await award.locator("p").allTextContents(), ["1 of 4 solved", "Rank 4 of 5"]);
       await look(stage, foxes, "result-rosette");
+      const hares = await open(
+        await stage.profile({ reducedMotion: "reduce" }),
+        `${home.url}/play/day#t=${teams[3].token}`,
+      );
+      await hares.locator(".finale").waitFor();
+      assert.equal(await (await showResult(hares)).locator(".medal").getAttribute("class"), "medal bronze");
+      await hares.close();
       assert.equal(await foxes.getByRole("button", { name: "Solutions" }).count(), 0);
       assert.equal(await askForSolutions(foxes, "day", teams[1]), 403);
       await cluster.play(rally("day", { closes_at, solutions: instance }));
