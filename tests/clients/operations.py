@@ -189,6 +189,8 @@ def test_any_other_route_can_be_requested(driver, proxy):
     expect(read(client, proxy, "request", method="GET", path=path + "?consistent=true"), {"score": "15"})
     client.call("request", method="DELETE", path=path + "/adjustments/bonus")
     expect(page_of(proxy.node, "park", player.id), {"score": "10"})
+    client.call("request", method="DELETE", path=path + "/adjustments/bonus", body={})
+    assert [one.body for one in proxy.exchanges[-2:]] == [b"", b"{}"], proxy.exchanges[-2:]
 
 
 def test_an_exchange_has_headers_and_an_etag(driver, proxy):
