@@ -218,6 +218,12 @@ export const tests = {
       teams.push(await Player.join(home, "widened", name));
       for (const text of texts) await teams.at(-1).claim({ treasure: ZOO, answer: text });
     }
+    // Moles' answer has been accepted earlier, and their find voided since.
+    const moles = await Player.join(home, "widened", "Moles");
+    await moles.claim({ treasure: ZOO, answer: "30" });
+    await stage.cluster.play(rallyOf("widened", [{ ...steps, answers: ["12", "30"] }]));
+    const { seq } = await home.ask("PUT", `${moles.path}/finds/${ZOO}`, {});
+    await home.ask("PUT", `${moles.path}/actions/${seq}/void`, {});
     const page = await phoneAt(stage, await inviteOrganiser(stage, "widened"), "/hunt/widened/stations");
     const station = stationOf(page, "Steps");
     await station.getByText("2 out of tries").waitFor();
@@ -231,6 +237,8 @@ export const tests = {
     await page.getByRole("dialog").getByText("Request failed").waitFor();
     await page.unrouteAll();
     await confirm(page, "Accept this answer");
+    await said(page, "finds counted.");
+    assert.equal((await pageOf(moles)).score, "0");
     await said(page, "3 finds counted.");
     assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["10", "10", "10", "0"]);
     await station.locator("li", { hasText: "14,5" }).getByText("accepted").waitFor();
@@ -244,7 +252,7 @@ export const tests = {
     await press(page, "Prepare files");
     const [head, ...rows] = (await downloadWorkbook(page, "widened")).Ranking;
     const tries = Object.fromEntries(rows.map((row) => [row[0], row[head.indexOf("Wrong tries")]]));
-    assert.deepEqual(tries, { Foxes: 1, Owls: 1, Hares: 2, Wrens: 2 });
+    assert.deepEqual(tries, { Foxes: 1, Owls: 1, Hares: 2, Wrens: 2, Moles: 1 });
   },
 
   "accepting an answer long after the find keeps the points, and wins the tie": (stage) =>
