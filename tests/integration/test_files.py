@@ -302,10 +302,9 @@ def restore_and_serve(backup, files):
     with Cluster(1) as cluster:
         cluster.nodes[0].restore(backup)
         nodes = grow_to_five(cluster)
-        wait_until("three replicas", lambda: sum(has_replica(node) for node in nodes) == 3)
+        others = without_replica(nodes)
         all_serve(nodes, files)
         # Without a quorum, one replica is enough.
-        others = [node for node in nodes if not has_replica(node)]
         left = next(node for node in reversed(nodes) if node not in caching(nodes))
         others[0].restart()
         wait_until("a copy", lambda: metric(others[0], "cairn_files_bytes") > 0)
@@ -315,8 +314,14 @@ def restore_and_serve(backup, files):
         all_serve([left, others[0]], files[:4])
 
 
-def has_replica(node):
-    return any(group["group"] == "system" for group in node.get("/v1/backup")[1]["groups"])
+def without_replica(nodes):
+    """Returns the two of five nodes without the system group. A node omits its replica while it waits for its disk."""
+    def two():
+        others = [node for node in nodes
+                  if all(one["group"] != "system" for one in node.get("/v1/backup")[1]["groups"])]
+        return len(others) == 2 and others
+
+    return wait_until("three replicas", two)
 
 
 @only_if(ARGUMENTS)
@@ -336,8 +341,8 @@ def test_five_upgraded_nodes_serve_every_picture(folder):
         if full:
             answer = insist(nodes[4], "PUT", target_of("rush", PNG), PNG)
             assert answer.status == 422 and b"a cluster has at most 64 MiB" in answer.body, answer.body
-        others = [node for node in nodes if not has_replica(node)]
-        assert len(others) == 2 and all(node in caching(nodes) for node in others)
+        others, cached = without_replica(nodes), caching(nodes)
+        assert all(node in cached for node in others), [[node.name for node in some] for some in (others, cached)]
         following_is_cheap(nodes, others[0])
         the_group_moves(nodes, files)
         back_up(nodes[4], folder + "/backup.cairn")

@@ -183,12 +183,16 @@ def a_rejoined_node_deletes_its_old_data(stack):
 
 def begin_a_backup_whose_purge_stalls(stack, nodes):
     publish(nodes[0], "park", "HAFEN", "gate")
-    ask(nodes[0], "DELETE", "/v1/hunts/park/players/" + play(nodes[0], "park", "HAFEN", "Erasmus Forgotten"))
+    player = play(nodes[0], "park", "HAFEN", "Erasmus Forgotten")
+    # A player who is on no retained board is purged at once.
+    wait_until("the board", lambda: ask(nodes[0], "GET", "/v1/hunts/park/leaderboard").get("entries"))
+    ask(nodes[0], "DELETE", "/v1/hunts/park/players/" + player)
     command = [os.path.join(BIN, "cairnctl"), "--node", "127.0.0.1:%d" % nodes[0].port, "backup",
                nodes[0].folder + "/stalled.cairn"]
     backup = stack.enter_context(subprocess.Popen(command, stderr=subprocess.PIPE, text=True))
     stack.callback(backup.kill)
-    assert "Waiting until erased players" in backup.stderr.readline()
+    said = backup.stderr.readline()
+    assert "Waiting until erased players" in said, said
     for node in nodes[1:]:
         node.kill()
     return backup

@@ -15,6 +15,8 @@ def differences(old, new, place=""):
     """Where the new answer lacks something of the old one, or says something else."""
     if isinstance(old, dict) and isinstance(new, dict):
         for name, value in old.items():
+            if name == "seen_ms":  # only a leader's memory has it, and reading the player's page advances it
+                continue
             if name not in new:
                 yield "%s.%s is gone" % (place, name)
             else:
