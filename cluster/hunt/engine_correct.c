@@ -69,9 +69,12 @@ static struct board_change change_of(const struct engine *engine, const struct p
 /* Notes that the player's rank or ban, already updated, differs on boards from the stamp `from`. */
 static void note_change(struct engine *engine, struct player *player, uint64_t from)
 {
+    struct hunt_state *hunt = engine_hunt(engine, player->hunt);
     players_touch(&engine->players, player);
     if (from > player->score_from)
         player->score_from = from;
+    if (from > hunt->score_from)
+        hunt->score_from = from;
     engine_rank_moved(engine, player);
 }
 

@@ -169,7 +169,10 @@ void engine_gain(struct engine *engine, struct player *player, const struct gain
     player->score_hlc = hlc;
     if (gain->from > player->score_from)
         player->score_from = gain->from;
-    board_score(engine_hunt(engine, player->hunt)->board, &change);
+    struct hunt_state *hunt = engine_hunt(engine, player->hunt);
+    if (gain->from > hunt->score_from)
+        hunt->score_from = gain->from;
+    board_score(hunt->board, &change);
     engine_rank_moved(engine, player);
 }
 

@@ -464,6 +464,8 @@ enum status engine_restore_finish(struct engine_restore *restore)
     for (uint32_t slot = 0; slot < engine->players.count; slot++) {
         const struct player *player = &engine->players.records[slot];
         struct hunt_state *hunt = engine_hunt(engine, player->hunt);
+        if (player->score_from > hunt->score_from)
+            hunt->score_from = player->score_from;
         hunt->holders += player_holds_place(player);
         if (player->banned)
             continue;

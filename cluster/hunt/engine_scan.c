@@ -269,3 +269,9 @@ void engine_read_photo(const struct engine *engine, uint32_t at, struct engine_p
     };
     (void)engine_name_at(engine, attempt->player, &ret_photo->name);
 }
+
+bool engine_counts_all(const struct engine *engine, uint16_t hunt, uint64_t before)
+{
+    const struct hunt_state *found = engine_hunt(engine, hunt);
+    return found == NULL || found->score_from < before;
+}

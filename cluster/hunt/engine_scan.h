@@ -99,4 +99,7 @@ struct engine_photo {
 };
 void engine_read_photo(const struct engine *engine, uint32_t at, struct engine_photo *ret_photo);
 
+/* Returns true if a board that ends at `before` counts every score that the hunt has here now. */
+bool engine_counts_all(const struct engine *engine, uint16_t hunt, uint64_t before);
+
 #endif

@@ -43,6 +43,7 @@ struct settled_awards {
 struct hunt_state {
     struct intern_pool *pool; /* NULL: nothing is shared */
     struct board *board;
+    uint64_t score_from;      /* stamp after which boards count all of its players' points */
     uint32_t entered;         /* players who have, or had, a token */
     uint32_t holders;         /* of these, the ones who are neither banned nor erased */
     uint32_t unbans;          /* of any player */

@@ -4568,7 +4568,7 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         epoch: { $ref: "#/components/schemas/Quoted", description: The epoch of the leaderboard that the list reflects. }
-        final: { type: boolean, description: The leaderboard of `epoch` is final. }
+        final: { type: boolean, description: "The leaderboard of `epoch` is final, and no score has been corrected since." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         players:
           type: array

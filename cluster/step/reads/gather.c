@@ -226,7 +226,7 @@ struct query_reply *gather_list(struct cluster *cluster, struct scatter *scatter
     reply->behind_since_ms = scatter->behind_since_ms;
     reply->list = lines_page(lines, scatter->query.limit);
     reply->list.epoch = view->epoch;
-    reply->list.final = scatter->query.kind == QUERY_PLAYERS &&
+    reply->list.final = scatter->query.kind == QUERY_PLAYERS && lines->final &&
                         cluster_board_final(cluster, view->board, scatter->query.hunt);
     for (uint32_t i = 0; scatter->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
         struct list_line *line = &lines->list[i];

@@ -22,6 +22,7 @@ void lines_init(struct lines *lines, uint32_t capacity, void *memory)
                             .list = list,
                             .spare = list + capacity,
                             .through = LIST_END,
+                            .final = true,
                             .applied = UINT64_MAX};
     lines->treasures = (uint16_t *)(void *)(list + 2 * (size_t)capacity);
     lines->spare_treasures = lines->treasures + LIST_TREASURES_MAX;
@@ -82,6 +83,7 @@ static void lines_merge(struct lines *lines, const struct list_line *more, uint3
 void lines_take(struct lines *lines, const struct query_reply_message *response)
 {
     lines->through = earlier(lines->through, response->through);
+    lines->final &= response->final;
     lines->full |= response->full;
     if (response->applied < lines->applied)
         lines->applied = response->applied;
@@ -296,13 +298,20 @@ static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, st
     return false;
 }
 
-/* A node of an earlier release takes the flag from the responses, not from its own board. */
-static bool is_final_for_older_node(const struct cluster *cluster, const struct query_message *ask)
+/* A final board can lack a correction that has been acknowledged since, and the list then is not
+ * final. A node of an earlier release takes the whole flag from the responses, not from its board.
+ */
+static bool may_be_final(const struct cluster *cluster, const struct query_message *ask,
+                         struct range_set left)
 {
+    for (uint32_t range = 0; range_set_take(&left, &range);) {
+        if (!engine_counts_all(engine_of(cluster, range), ask->hunt, ask->before))
+            return false;
+    }
+    if (cluster_level(cluster) >= LEVEL_ENDED_LISTS)
+        return true;
     const uint64_t next = epoch_of(ask->before, cluster_settings(cluster)->epoch_ms);
-    struct global_board *board = cluster_level(cluster) < LEVEL_ENDED_LISTS && next > 0
-                                     ? cluster_board(cluster, next - 1)
-                                     : NULL;
+    struct global_board *board = next > 0 ? cluster_board(cluster, next - 1) : NULL;
     const bool final = board != NULL && cluster_board_final(cluster, board, ask->hunt);
     global_board_release(board);
     return final;
@@ -327,7 +336,7 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
     response->lines = lines.list;
     response->line_count = lines.count;
     response->through = lines.through;
-    response->final = ask->kind == ASK_PLAYERS && is_final_for_older_node(cluster, ask);
+    response->final = ask->kind == ASK_PLAYERS && may_be_final(cluster, ask, response->ranges);
     response->full = ask->kind == ASK_WRONG_ANSWERS &&
                      cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS &&
                      has_stopped_keeping(cluster, ask->hunt, response->ranges);

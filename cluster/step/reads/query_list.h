@@ -16,6 +16,7 @@ struct lines {
     struct list_line *list, *spare;        /* `capacity` each */
     uint16_t *treasures, *spare_treasures; /* LIST_TREASURES_MAX each; rows point into them */
     struct list_place through;             /* the list is complete up to here */
+    bool final;                            /* in every response */
     bool full;                             /* as in list_answer */
     uint64_t applied;                      /* likewise */
 };

@@ -377,6 +377,26 @@ TEST(a_list_is_final_when_all_is_counted)
     assert_true(scores == points);
 }
 
+TEST(a_list_is_not_final_until_it_counts_a_correction)
+{
+    const struct correction bonus = {.kind = CORRECTION_ADJUST,
+                                     .hunt = PLAY_HUNT,
+                                     .player = play.players[0][0],
+                                     .key = {.text = "bonus"},
+                                     .points = 7};
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    rig_event(rig, rig_leader(rig, 0),
+              &(struct cluster_event){.kind = EVENT_CORRECT,
+                                      .correct = {.token = ++play.token, .correction = &bonus}});
+    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
+    assert_int_equal(rig->answer.corrected.status, STATUS_OK);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(is_final(node));
+    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(is_final(node));
+}
+
 TEST(a_list_is_not_final_once_a_reopening_is_published)
 {
     play_run_to_epoch(&play, rig_epoch(rig) + 1);
