@@ -98,6 +98,8 @@ export const tests = {
     await expectNotFinal(stage, "grace", size);
     await stage.cluster.play(huntOf("grace", size, closesMs, 1));
     await waitUntil("the final list", async () => (await listOf(stage, "grace")).final);
+    // The phone was offline, without a find, when it first needed the result's screen.
+    await showResult(phone.page);
   },
 };
 

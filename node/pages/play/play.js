@@ -65,10 +65,14 @@ function ChangeName() {
   return module && html`<${module.ChangeName} />`;
 }
 
-/** @type {typeof import("./finale.js") | "failed" | undefined} The result's screen is loaded on demand, too. */
+/** @type {typeof import("./finale.js") | "loading" | "failed" | undefined} The result's screen is loaded on demand, too. */
 let finale;
 
+/** A browser never repeats a failed import, so without a signal it is left for the next poll. */
 async function loadFinale() {
+  finale = "loading";
+  const response = await fetch(new URL("play-finale.js", import.meta.url)).catch(() => undefined);
+  if (!response?.ok) return void (finale = undefined);
   try {
     const module = await import("./finale.js");
     await module.loadFinale();
@@ -101,9 +105,8 @@ function Photos() {
 }
 
 function Ending() {
-  useEffect(() => void (finale ?? loadFinale()), []);
+  useEffect(() => void (finale ?? loadFinale()), [game.page]);
   if (typeof finale === "object") return html`<${finale.Finale} />`;
-  // A browser never repeats a failed import.
   const reload = html`<p class="next"><button onClick=${() => location.reload()}>${words.reloadForResult}</button></p>`;
   return html`<${Score} />${finale === "failed" && reload}`;
 }
