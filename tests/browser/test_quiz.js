@@ -331,7 +331,7 @@ export const longTests = {
     await cardOf(page, "Gate").waitFor();
     await context.setOffline(true);
     await answer(cardOf(page, "Gate"), "1798");
-    await waiting(page, 1);
+    await said(page, "Answer saved."); // the first attempt has failed, so the result will be a late one
     const { player } = await storedMe(page, "overtaken");
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/overtaken/players/${player}/finds/gate`, {});
     await context.setOffline(false);

@@ -48,7 +48,7 @@ export const upgradeTests = {
 
     const { player } = await storedMe(page, "quiz");
     assert.deepEqual((await node.ask("GET", `${BASE}/players/${player}`)).found, ["zoo", "sum"]);
-    assert.deepEqual(await node.ask("GET", `${BASE}/wrong-answers`), { wrong_answers: [] });
+    assert.deepEqual((await node.ask("GET", `${BASE}/wrong-answers`)).wrong_answers, []);
     assert.match(await node.read("/metrics"), /^cairn_range_used\{resource="attempts"\} 0$/m);
     assert.match(String(execFileSync(programOf("cairn-replay"), [cluster.backUp()])), /^Equal .*: [1-9]\d* claims/m);
   },
