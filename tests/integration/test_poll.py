@@ -70,7 +70,9 @@ def it_equals_the_separate_routes(node):
         separate = get(node, "/v1/hunts/crowd/info")
         if ("instance" in info) != ("instance" in separate):  # see instance(), and the test of it below
             del (info if "instance" in info else separate)["instance"]
-        assert info == separate
+        if ARGUMENTS:  # the leader writes the poll, and 0.4.0 lacks this member
+            del separate["codeless"]
+        assert info == separate, (info, separate)
         assert page == get(node, "/v1/hunts/crowd/players/" + one)
         assert (around["players"], around.get("rank"), len(around["entries"])) == (CROWD, rank, 5 if rank else 0)
     assert poll(node, "crowd", player(CROWD))["rank"] == 1001
