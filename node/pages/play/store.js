@@ -77,14 +77,26 @@ export async function transact(name, stores, work) {
       .then(resolve, reject)
       .finally(() => clearTimeout(timer));
   });
+  /** @type {IDBTransaction} */
+  let transaction;
+  // Safari suspends a page for the Back button with its transaction, which would block the next page's for good.
+  const abort = () => {
+    try {
+      transaction.abort();
+    } catch {
+      // It is committing already.
+    }
+  };
   try {
-    const transaction = database.transaction([...database.objectStoreNames], "readwrite", { durability: "strict" });
+    transaction = database.transaction([...database.objectStoreNames], "readwrite", { durability: "strict" });
+    addEventListener("pagehide", abort);
     const committed = new Promise((resolve, reject) => {
       transaction.oncomplete = resolve;
       transaction.onabort = () => reject(transaction.error);
     });
     return (await Promise.all([work(transaction), committed]))[0];
   } finally {
+    removeEventListener("pagehide", abort);
     database.close();
   }
 }

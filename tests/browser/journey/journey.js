@@ -174,6 +174,16 @@ function stepsOf(phone, node, proxy) {
       await expectScore(page, node, 63);
       await waitUntil("an empty queue", () => page.evaluate(() => !/finds? to send/.test(document.body.innerText)));
     },
+    async "leave the page while it writes to its queue"() {
+      await page.evaluate(async () => {
+        const { withQueues } = await import(new URL("/pages/play-store.js", location.href).href);
+        const readOn = (/** @type {IDBObjectStore} */ queues) => (queues.count().onsuccess = () => readOn(queues));
+        await new Promise((begun) => withQueues(async (/** @type {any} */ one) => begun(readOn(one))).catch(() => {}));
+      });
+      await driver.goto(`${node.url}/`);
+      await driver.goto(`${link}#c=${CODES.tower}`);
+      await said(page, "You already have this one.");
+    },
     async "continue in a second tab"() {
       await driver.openTab();
       await driver.goto(`${link}#c=${CODES.stable}`);
@@ -195,6 +205,8 @@ async function previewInEditor({ driver, page }, node, token) {
     waitUntil(text, () =>
       page.evaluate((text) => document.querySelector("iframe")?.contentDocument?.body?.innerText.includes(text), text),
     );
+  // Firefox reports a file that is still loading through the service worker as an error, if the page is left.
+  await page.locator(".leaflet-container").waitFor();
   await page.evaluate((token) => sessionStorage.setItem("cairn-admin-token", token), token);
   await driver.goto(`${node.url}/admin#/edit/${HUNT.hunt}/times`);
   await page.getByRole("button", { name: "Preview" }).tap();
