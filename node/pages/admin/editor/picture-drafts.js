@@ -52,16 +52,24 @@ function transact(mode, work) {
     opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
     opening.onerror = reject;
     opening.onsuccess = () => resolve(opening.result);
-  }).then(
-    (/** @type {IDBDatabase} */ database) =>
-      new Promise((resolve, reject) => {
-        const transaction = database.transaction(STORE, mode);
-        database.close();
-        const request = work(transaction.objectStore(STORE));
-        transaction.oncomplete = () => resolve(request.result);
-        transaction.onabort = reject;
-      }),
-  );
+  }).then((/** @type {IDBDatabase} */ database) => {
+    const transaction = database.transaction(STORE, mode);
+    database.close();
+    // Safari suspends a page for the Back button with its transaction, which would block the next page's for good.
+    const abort = () => {
+      try {
+        transaction.abort();
+      } catch {
+        // It is committing already.
+      }
+    };
+    addEventListener("pagehide", abort);
+    return new Promise((resolve, reject) => {
+      const request = work(transaction.objectStore(STORE));
+      transaction.oncomplete = () => resolve(request.result);
+      transaction.onabort = reject;
+    }).finally(() => removeEventListener("pagehide", abort));
+  });
 }
 
 /** @returns {Promise<Entry[]>} */
