@@ -88,6 +88,16 @@ def reject(node: Node, photo: Photo) -> None:
            status=200)
 
 
+def remove(node: Node, *words: str) -> None:
+    """Runs cairnctl, and repeats it during an election, which can follow a jump of the clocks."""
+    def is_done() -> bool:
+        result = cairnctl(node, *words, "--yes", code=None)
+        assert result.returncode == 0 or "no leader is available" in result.stderr, result
+        return result.returncode == 0
+
+    wait_until("a leader", is_done, pause_s=0.2)
+
+
 def assert_readable(node: Node, photos: Iterable[Photo]) -> None:
     for photo in photos:
         assert insist(node, "GET", f"/v1/hunts/{photo.phone.hunt}/photos/{photo.id}", status=200).body == photo.picture
@@ -183,14 +193,14 @@ def test_removed_photos_go_and_the_others_stay(stack: ExitStack, folder: str) ->
     pass_after(clock, nodes, PERIOD_S)
     assert stored(folder) == left, (stored(folder), left)
     reject(node, rejected)
-    cairnctl(node, "erase", "park", erased.phone.player, "--yes")
+    remove(node, "erase", "park", erased.phone.player)
     newer = [take(node, phone, number) for number in (2, 3)]  # so that the hunt's count does not fall
     left |= ids(*newer)
     assert_gone(rejected, erased)
 
     pass_after(clock, nodes, PERIOD_S)
-    cairnctl(node, "hunts", "rerun", "again", "--yes")
-    cairnctl(node, "hunts", "delete", "gone", "--yes")
+    remove(node, "hunts", "rerun", "again")
+    remove(node, "hunts", "delete", "gone")
     assert_gone(rerun, deleted)
 
     pass_after(clock, nodes, 25 * 3600)
@@ -292,7 +302,7 @@ def test_a_restored_cluster_copies_the_live_photos_and_deletes_only_its_own(stac
     assert_readable(restored, [first, lost])
     wait_until("the warning to clear", lambda: warnings(restored) == {}, pause_s=0.2)
 
-    cairnctl(restored, "hunts", "delete", "park", "--yes")
+    remove(restored, "hunts", "delete", "park")
     within_five_minutes(clock, [restored], "its own photos to go", lambda: not stored(own))
     assert_readable(live, [first, lost, later])
 
@@ -314,7 +324,7 @@ def test_a_copy_of_the_data_directory_deletes_no_live_photo(stack: ExitStack, fo
     with stopped(live):  # so that the copy sees no marker but its own
         copy.start()
         copy.wait_ready()
-        cairnctl(copy, "hunts", "delete", "park", "--yes")
+        remove(copy, "hunts", "delete", "park")
         clock.advance(30)
         let_run(copy, 3)
         assert len(list(Path(folder).glob("*/nodes/*"))) == 1 and stored(folder) == ids(first, later)
