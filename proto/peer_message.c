@@ -48,6 +48,7 @@ size_t peer_message_bytes_max(const struct message *message)
     case MESSAGE_WATERMARK:
         return NUMBERS_BYTES + strlen(message->watermark.address);
     case MESSAGE_REACH:
+    case MESSAGE_DETOURED_REACH:
         return NUMBERS_BYTES + message->reach.count * sizeof(struct reach_entry);
     case MESSAGE_QUERY:
         return peer_query_bytes(message->query);
@@ -161,6 +162,7 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
     case MESSAGE_REACH:
+    case MESSAGE_DETOURED_REACH:
         peer_nodes_write(message, writer);
         return;
     case MESSAGE_SYSTEM_PULL:
@@ -275,6 +277,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
     case MESSAGE_REACH:
+    case MESSAGE_DETOURED_REACH:
         return peer_nodes_read(message, arena, reader);
     case MESSAGE_SYSTEM_PULL:
     case MESSAGE_SYSTEM_CHANGES:
@@ -305,7 +308,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
 static bool is_known(uint8_t kind)
 {
     return (kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL) ||
-           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_REACH);
+           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_DETOURED_REACH);
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,

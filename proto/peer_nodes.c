@@ -209,6 +209,7 @@ void peer_nodes_write(const struct message *message, struct writer *writer)
         write_watermark(&message->watermark, writer);
         return;
     case MESSAGE_REACH:
+    case MESSAGE_DETOURED_REACH:
         write_reach(&message->reach, writer);
         return;
     default:
@@ -230,6 +231,7 @@ bool peer_nodes_read(struct message *message, struct arena *arena, struct reader
     case MESSAGE_WATERMARK:
         return read_watermark(&message->watermark, arena, reader);
     case MESSAGE_REACH:
+    case MESSAGE_DETOURED_REACH:
         return read_reach(&message->reach, arena, reader);
     default:
         UNREACHABLE();

@@ -172,6 +172,7 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
     case MESSAGE_REACH:
+    case MESSAGE_DETOURED_REACH:
         UNREACHABLE(); /* handled by receive_message() */
     }
     return STATUS_OK;
@@ -187,7 +188,7 @@ enum status receive_message(struct cluster *cluster, const struct cluster_event 
             level_received(cluster, event);
         return STATUS_OK;
     }
-    if (message->kind == MESSAGE_REACH) {
+    if (message->kind == MESSAGE_REACH || message->kind == MESSAGE_DETOURED_REACH) {
         detours_received(cluster, event);
         return STATUS_OK;
     }

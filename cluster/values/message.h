@@ -362,6 +362,7 @@ enum message_kind {
     MESSAGE_READ_INDEX_ECHO = 33,
     MESSAGE_ERASED_START = 34,
     MESSAGE_REACH = 35,
+    MESSAGE_DETOURED_REACH = 36, /* a reach_message, of which only the list counts */
 };
 
 /* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */

@@ -35,7 +35,7 @@ static void check_limits(const struct message *message)
         CHECK(i < RANGES_MAX && message->range_sizes.list[i].range < RANGES_MAX);
     if (message->kind == MESSAGE_READ_INDEX || message->kind == MESSAGE_READ_INDEX_ECHO)
         CHECK(message->read_index.round >= 1);
-    if (message->kind == MESSAGE_REACH)
+    if (message->kind == MESSAGE_REACH || message->kind == MESSAGE_DETOURED_REACH)
         CHECK(message->reach.count <= NODES_MAX);
     if (message->kind == MESSAGE_QUERY)
         CHECK(message->query->limit >= 1 && message->query->limit <= ASK_LIMIT_MAX);

@@ -189,6 +189,18 @@ static void send_reach(struct cluster *cluster, bool to_all)
     }
 }
 
+static void send_detoured_reach(struct cluster *cluster)
+{
+    struct message message = {.kind = MESSAGE_DETOURED_REACH};
+    for (uint32_t i = 0; i < cluster->links.count; i++) {
+        if (!cluster->links.list[i].reach.broken)
+            continue;
+        if (message.reach.list == NULL)
+            message.reach = describe(cluster);
+        cluster_send(cluster, cluster->links.list[i].node, &message);
+    }
+}
+
 void detours_tick(struct cluster *cluster)
 {
     struct detours *detours = &cluster->detours;
@@ -209,11 +221,13 @@ void detours_tick(struct cluster *cluster)
         detours->any |= link->reach.detour.via != 0;
         note_broken(cluster, link);
     }
-    if (!effects_have_space(cluster->effects, LINKS_MAX + GROUP_EFFECTS_MAX))
+    if (!effects_have_space(cluster->effects, 2 * LINKS_MAX + GROUP_EFFECTS_MAX))
         return;
-    if (to_all)
-        detours->send_ms = cluster_next_second_ms(cluster);
     send_reach(cluster, to_all);
+    if (to_all) {
+        detours->send_ms = cluster_next_second_ms(cluster);
+        send_detoured_reach(cluster);
+    }
 }
 
 void detours_received(struct cluster *cluster, const struct cluster_event *event)
@@ -223,14 +237,17 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     if (at == cluster->links.count || event->received.boot < cluster->links.list[at].reach.boot)
         return;
     struct reach *reach = &cluster->links.list[at].reach;
+    reach->listed_ms = cluster_now_ms(cluster);
+    reach->count = message->count;
+    memcpy(reach->list, message->list, message->count * sizeof *message->list);
+    if (event->received.message->kind == MESSAGE_DETOURED_REACH)
+        return;
     if (message->stalled || reach->boot != event->received.boot)
         reach->stalled_ms = cluster_now_ms(cluster);
     reach->boot = event->received.boot;
     reach->heard_ms = cluster_now_ms(cluster);
     reach->hears_us = message->hears;
     reach->avoids_link = message->avoids;
-    reach->count = message->count;
-    memcpy(reach->list, message->list, message->count * sizeof *message->list);
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
@@ -263,7 +280,7 @@ void cluster_broken_links(const struct cluster *cluster, uint64_t ret_rows[NODES
         if (link->reach.broken)
             mark(cluster, cluster->config.node, link->node, ret_rows);
         for (uint32_t j = 0; j < link->reach.count; j++) {
-            if (link->reach.list[j].broken && is_heard(cluster, &link->reach))
+            if (link->reach.list[j].broken && is_recent(cluster, link->reach.listed_ms))
                 mark(cluster, link->node, link->reach.list[j].node, ret_rows);
         }
     }

@@ -7,7 +7,8 @@
  * linked while each hears the other, so a one-way fault unlinks both ends. A node that is not
  * linked to a peer picks the middle node with the shortest round trips; a hash spreads ties. It
  * keeps the detour for a while after the link has returned, because links flap, unless a stall
- * or restart of either end explains the gap.
+ * or restart of either end explains the gap. While the link is broken, a copy of each REACH takes
+ * the detour, so that the peer still learns of the sender's other broken links.
  *
  * The driver asks cluster_detour() for every frame, and relays the frames of others without
  * stepping its core. Nothing is replicated, so any three nodes that support LEVEL_DETOURS can form
@@ -36,6 +37,7 @@ struct reach {
     uint64_t gap_ms;         /* the part of that since it was last linked */
     uint64_t stalled_ms;     /* when it last showed that it had stalled or restarted */
     struct cluster_detour detour;
+    uint64_t listed_ms; /* when the list last came, directly or through a detour */
     uint32_t count;
     struct reach_entry list[NODES_MAX];
 };

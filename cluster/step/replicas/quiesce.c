@@ -30,7 +30,8 @@ void quiesce_wake(struct cluster *cluster)
 static bool is_sign_of_life(const struct message *message)
 {
     if (message->kind == MESSAGE_GOSSIP || message->kind == MESSAGE_LEVEL ||
-        message->kind == MESSAGE_WATERMARK || message->kind == MESSAGE_REACH)
+        message->kind == MESSAGE_WATERMARK || message->kind == MESSAGE_REACH ||
+        message->kind == MESSAGE_DETOURED_REACH)
         return true;
     return message->kind == MESSAGE_GROUP &&
            (message->group.type == GROUP_APPEND_RESULT ||

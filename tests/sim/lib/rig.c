@@ -173,6 +173,17 @@ static void count_chunk(struct rig *rig, const struct message *message)
     CHECK(rig->turn_chunks <= 1);
 }
 
+static bool is_muted(const struct rig *rig, uint32_t from, uint32_t to, enum message_kind kind)
+{
+    const struct rig_node *sender = &rig->nodes[from];
+    const uint64_t via =
+        rig->relays ? cluster_detour(sender->core, rig->members[to].id, (uint8_t)kind).via : 0;
+    if (via == 0)
+        return sender->mute_to[to];
+    const uint32_t middle = find_node(rig, via);
+    return middle == RIG_NO_NODE || sender->mute_to[middle] || rig->nodes[middle].mute_to[to];
+}
+
 static void post(struct rig *rig, uint32_t from, const struct effect *effect)
 {
     const struct message *message = effect->send.message;
@@ -188,7 +199,7 @@ static void post(struct rig *rig, uint32_t from, const struct effect *effect)
     const char *address = address_of(rig, from, effect);
     const uint32_t to =
         address != NULL ? find_address(rig, address) : find_node(rig, effect->send.node);
-    if (to == RIG_NO_NODE || rig->nodes[from].mute || rig->nodes[from].mute_to[to] ||
+    if (to == RIG_NO_NODE || rig->nodes[from].mute || is_muted(rig, from, to, message->kind) ||
         rig->nodes[to].deaf || (address == NULL && !reaches(rig, from, to)))
         return;
     if (message->kind == MESSAGE_GROUP && message->group.group == rig->nodes[to].deaf_to)

@@ -102,6 +102,7 @@ struct rig {
     uint32_t level_wait_ms;   /* for later boots */
     uint32_t round_trip_ms;   /* cluster_config, for later boots, and the founding value */
     uint32_t trips_ms[RIG_NODES_MAX][RIG_NODES_MAX]; /* added round trip between two nodes */
+    bool relays; /* messages take the detours that their senders choose, around `mute_to` */
     uint32_t silent_group; /* all its messages are lost; or RIG_NO_GROUP */
     bool pushes_lost;      /* summaries arrive only when pulled */
     /* Unanswered pulls, by the node that must answer and the node that asked. */

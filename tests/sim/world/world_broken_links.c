@@ -101,7 +101,6 @@ void broken_links_end(struct world *world)
     links_look_again(world);
 }
 
-/* A node hears of a link from either end, and need not if it has no link to them itself. */
 static bool reports_faults(struct world *world, const struct node *node)
 {
     struct cluster_member members[NODES_MAX];
@@ -113,8 +112,7 @@ static bool reports_faults(struct world *world, const struct node *node)
         const struct node *b = probes_node(world, members[i % count].id);
         const bool reported = (rows[i / count] >> i % count & 1) != 0;
         const bool faulty = a != NULL && b != NULL && is_faulty(world, a->number, b->number);
-        if (reported != faulty && (reported || !is_faulty(world, node->number, a->number) ||
-                                   !is_faulty(world, node->number, b->number)))
+        if (reported != faulty)
             return false;
     }
     return true;

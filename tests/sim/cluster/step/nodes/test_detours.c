@@ -86,3 +86,25 @@ TEST(a_restart_of_one_end_keeps_the_detour_after_a_single_flap)
     assert_detours(rig.members[2].id);
     rig_fini(&rig);
 }
+
+TEST(a_node_names_a_broken_link_although_it_has_no_link_to_either_end)
+{
+    const uint32_t nodes = 5, apart = 3; /* the first three reach each other only through others */
+    rig_init(&rig, nodes, 1, 10000);
+    rig.relays = true;
+    rig_settle(&rig);
+    rig_run(&rig, CALM_MS);
+    for (uint32_t i = 0; i < apart * apart; i++)
+        rig.nodes[i / apart].mute_to[i % apart] = true;
+    rig_run(&rig, 3 * CALM_MS);
+    for (uint32_t ms = 0; ms < 3 * REACH_MS; ms += PHASE_MS) {
+        for (uint32_t node = 0; node < nodes; node++) {
+            uint64_t rows[NODES_MAX];
+            cluster_broken_links(rig.nodes[node].core, rows);
+            for (uint32_t i = 0; i < nodes; i++)
+                assert_int_equal(i < apart ? 7 & ~(1U << i) : 0, rows[i]);
+        }
+        rig_run(&rig, PHASE_MS);
+    }
+    rig_fini(&rig);
+}
