@@ -270,14 +270,11 @@ class Reset(Fault):
     LINKED_S = 2.0
 
     def _cut(self, node: Node) -> int:
-        cut = 0
-        for other in self.cluster.nodes:
-            if other is not node:
-                done = subprocess.run(
-                    [*node.place.prefix, "ss", "-KHtn", "state", "established", "dst",
-                     other.place.host], capture_output=True, text=True, check=False)
-                cut += len(done.stdout.splitlines())
-        return cut
+        """With one call of ss, which can take a tenth of a second."""
+        peers = " or ".join(f"dst {other.place.host}" for other in self.cluster.nodes if other is not node)
+        done = subprocess.run([*node.place.prefix, "ss", "-KHtn", "state", "established", f"( {peers} )"],
+                              capture_output=True, text=True, check=False)
+        return len(done.stdout.splitlines())
 
     def begin(self) -> None:
         """Others may have just gone, or be about to come back."""
