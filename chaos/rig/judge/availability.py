@@ -44,6 +44,7 @@ class Probe:
     facts: Json  # about the probes' hunts
     begun_us: int
     epoch_us: int
+    restarts: list[Json]  # during the outage
 
     @property
     def body(self) -> Json:
@@ -103,7 +104,10 @@ def fails(probe: Probe) -> bool:
 
 
 def stale(probe: Probe) -> bool:
-    if probe.record["consistent"] or not set(probe.lost["voters"][probe.record["range"]]) & set(probe.lost["serving"]):
+    """A restarted replica of a lost range stays stopped, because no quorum confirms that its directory is current."""
+    replicas = set(probe.lost["voters"][probe.record["range"]]) & set(probe.lost["serving"])
+    replicas -= {one["node"] for one in probe.restarts if one["begun_us"] < probe.record["invoked_us"]}
+    if probe.record["consistent"] or not replicas:
         return probe.status == 503
     return probe.status == 200 and "behind_since_ms" in probe.body
 
@@ -214,7 +218,8 @@ class Outage:
         self.table = availability_table.read()
         self.expectations = {operation: row[self.lost["fault"]].expectation for operation, row in self.table.items()
                              if row[self.lost["fault"]].expectation != "none"}
-        self.probes = [Probe(record, self.lost, fault["probed"], fault["begun_us"], 1000 * evidence.run["epoch_ms"])
+        self.probes = [Probe(record, self.lost, fault["probed"], fault["begun_us"], 1000 * evidence.run["epoch_ms"],
+                             restarts)
                        for record in fault["probes"] if any(period.contains(record) for period in self.periods)]
 
     def _title(self, operation: str) -> str:

@@ -273,12 +273,15 @@ enum service probe_prize(struct outage *outage, struct node *node)
 
 /* --- Players' pages --------------------------------------------------------------------------- */
 
+/* A restarted replica of a lost range stays stopped: no quorum confirms its data directory. */
 static bool reaches_replica(const struct outage *outage, const struct node *node, uint32_t group)
 {
     const struct world *world = outage->world;
+    const uint32_t stopped = set_has(outage->lost, group) ? outage->restarted : 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct node *other = &world->nodes[i];
-        if (probes_reach(outage, node, other) && cluster_voters(other->core, group) > 0)
+        if (!set_has(stopped, i) && probes_reach(outage, node, other) &&
+            cluster_voters(other->core, group) > 0)
             return true;
     }
     return false;
@@ -293,13 +296,11 @@ static enum service read_page(struct outage *outage, struct node *node, uint32_t
                                 .consistent = consistent};
     const struct call_answer answer = ask_holder(
         outage, node, &query.player, (struct cluster_event){.kind = EVENT_QUERY, .query = query});
-    /* A replica that has restarted knows only its snapshot until its range has a leader. */
-    const bool intact = outage->restarted == 0 || !set_has(outage->lost, range);
     if (answer.status != STATUS_OK)
-        return consistent || !intact || !reaches_replica(outage, node, range)
+        return consistent || !reaches_replica(outage, node, range)
                    ? classify(outage->world, &answer, STATUS_OK)
                    : SERVICE_WRONG;
-    if (intact && answer.reply.player.page.found_count != 1)
+    if (answer.reply.player.page.found_count != 1)
         return SERVICE_WRONG;
     return answer.reply.behind_since_ms != 0 ? SERVICE_STALE
                                              : classify(outage->world, &answer, STATUS_OK);
