@@ -447,6 +447,19 @@ static bool has_risen(struct world *world)
     return levels_risen(world);
 }
 
+/* A lowered cap admits only a few of the waiting reactions in each epoch. */
+static uint64_t reactions_us(const struct world *world)
+{
+    const uint32_t cap = world->caps.core.epoch_reactions;
+    uint64_t waiting = 0;
+    for (const struct request *request = world->requests; request != NULL;
+         request = request->next) {
+        for (uint32_t i = 0; i < request->count; i++)
+            waiting += !request->done[i] && request->actions[i].kind == ACTION_REACTION;
+    }
+    return cap == 0 ? 0 : waiting / cap * world->settings.epoch_ms * 1000;
+}
+
 /* The rise to the newest level brings uploads of its own. */
 static void drain(struct world *world)
 {
@@ -455,13 +468,14 @@ static void drain(struct world *world)
         fail_if_not_ready(world);
         world_fail(world, "liveness: the level has not risen");
     }
-    if (world_await(world, is_drained, QUIET_US_MAX))
+    const uint64_t draining_us = QUIET_US_MAX + reactions_us(world);
+    if (world_await(world, is_drained, draining_us))
         return;
     const char *what = world->requests != NULL ? "a player's request" : "a hunt upload";
     fail_if_not_ready(world);
     world_fail(world, "liveness: %s is still unanswered %llu ms after the last fault",
                clients_quiet(world) ? "a player command" : what,
-               (unsigned long long)(QUIET_US_MAX / 1000));
+               (unsigned long long)(draining_us / 1000));
 }
 
 /* Runs until the epoch is complete on every node, and nothing is left to do. */
