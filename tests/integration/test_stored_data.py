@@ -21,6 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from harness import run, send, wait_until
 from harness.cases import ARGUMENTS, main, only_if
+from harness.fake_time import FakeTime
 from integration.prizes import Prize
 from integration.upgrades import has_risen
 from stored import park
@@ -29,6 +30,7 @@ from stored.directory import player, stored_cluster
 from stored.make import PRIZES, put
 
 LATEST = "twelfth_level"
+PHOTOS = "thirteenth_level"
 LONG = "--long" in ARGUMENTS
 
 # It is a long time since the newest entry in the log.
@@ -51,14 +53,17 @@ def claim(node, seq):
     return json.loads(answer.body)["results"][0]["outcome"]
 
 
+def read_answers(release, name="answers.json"):
+    with open(os.path.join(STORED, release, name), encoding="utf-8") as file:
+        return json.load(file)
+
+
 @contextlib.contextmanager
 def unpacked(release):
-    with open(os.path.join(STORED, release, "answers.json"), encoding="utf-8") as file:
-        answers = json.load(file)
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
         with tarfile.open(os.path.join(STORED, release, "data.tar.xz")) as archive:
             archive.extractall(folder)
-        yield folder, answers
+        yield folder, read_answers(release)
 
 
 def open_release(release):
@@ -112,6 +117,21 @@ def test_the_third_release_rises_to_the_newest_level():
     """Its tokens, starts and pause are then used under the new rules."""
     with risen("third_release") as ((node,), answers):
         play_on(node, answers)
+
+
+def test_photos_and_a_desk_link_are_kept_until_they_expire(stack):
+    """An hour after the sample was made, and then after its photos' year."""
+    folder, lasting = stack.enter_context(unpacked(PHOTOS))
+    expiring = read_answers(PHOTOS, "expiring.json")
+    made_s = expiring["/v1/hunts/fair-photos/photos"][1]["photos"][-1]["time_ms"] // 1000
+    clock = FakeTime(stack, made_s + 3600 - int(time.time()))
+    with stored_cluster(folder, arguments=LATE, new_node=clock.new_node) as (node, *_):
+        compare(node, expiring, "before they expire,", retry=True)
+    clock.advance(366 * 86400)
+    with stored_cluster(folder, arguments=LATE, new_node=clock.new_node) as (node, *_):
+        gone = {question: [401, "unauthorized"] for question in expiring if " as " in question}
+        gone |= {question: [200, {"photos": []}] for question in expiring if question.endswith("/photos")}
+        compare(node, gone | lasting, "after they expired,", retry=True)
 
 
 def every_level_has_a_sample(samples):

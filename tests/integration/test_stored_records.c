@@ -40,19 +40,29 @@ static struct {
 
 /* --- Counting --------------------------------------------------------------------------------- */
 
-static void count_keys(bool *seen, const struct hunt_key *keys, const void *owner)
+static bool is_displayed(const struct hunt_key *key, const char *display)
+{
+    char member[32];
+    (void)snprintf(member, sizeof member, "\"%s\":", hunt_key_name(key));
+    return display != NULL && strstr(display, member) != NULL;
+}
+
+static void count_keys(bool *seen, const struct hunt_key *keys, const void *owner,
+                       const char *display)
 {
     for (size_t i = 0; keys[i].path != NULL; i++)
-        seen[i] |= keys[i].level != 0 && hunt_key_is_set(&keys[i], owner);
+        seen[i] |= keys[i].level != 0 && (keys[i].display ? is_displayed(&keys[i], display)
+                                                          : hunt_key_is_set(&keys[i], owner));
 }
 
 static void count_definition(struct census *census, const uint8_t *data, size_t bytes)
 {
     struct definition *definition = NULL;
     assert_int_equal(definition_decode(&definition, data, bytes), STATUS_OK);
-    count_keys(census->hunt_keys, hunt_keys, definition);
+    count_keys(census->hunt_keys, hunt_keys, definition, definition->display);
     for (uint16_t i = 0; i < definition->treasure_count; i++)
-        count_keys(census->treasure_keys, treasure_keys, &definition->treasures[i]);
+        count_keys(census->treasure_keys, treasure_keys, &definition->treasures[i],
+                   definition->treasures[i].display);
     definition_free(definition);
 }
 
@@ -233,7 +243,7 @@ TEST(the_logs_after_the_snapshots_have_the_new_records_and_every_request)
         if (kind_exists(kind, sample.level) && !kind_exists(kind, sample.level - 1))
             missing += lacks(sample.logs.kinds[kind] == 0, "record kind", kind);
     }
-    for (unsigned request = REQUEST_NONE; request <= REQUEST_TIP; request++)
+    for (unsigned request = REQUEST_NONE; request <= REQUEST_PHOTO; request++)
         missing += lacks(!sample.logs.requests[request], "claim request", request);
     assert_int_equal(missing, 0);
 }

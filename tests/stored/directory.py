@@ -19,21 +19,23 @@ CORRECTED_PLAYERS = 7
 PASSING = {"epoch", "settled_through_epoch", "rank_epoch", "told_through_epoch", "next_cursor", "join_full"}
 
 
-def stored_node(folder, **options):
+def stored_node(folder, new_node=Node, **options):
     """A node on `folder`/data, with only keys that every release knows."""
-    return Node(folder=folder, defaults=DEFAULTS, threads=None, **options)
+    return new_node(folder=folder, defaults=DEFAULTS, threads=None, **options)
 
 
 @contextlib.contextmanager
 def stored_cluster(folder, **options):
-    """The running nodes of a sample, which has either `data` or a folder for each node."""
+    """The running nodes of a sample, which has either `data`, or a folder for each node and perhaps their `photos`."""
     if os.path.exists(folder + "/data"):
         with stored_node(folder, **options) as node:
             yield [node]
         return
     with contextlib.ExitStack() as stack:
         nodes = []
-        for name in sorted(os.listdir(folder)):
+        if os.path.exists(folder + "/photos"):
+            options["config"] = {"photos.store": folder + "/photos"}
+        for name in sorted(set(os.listdir(folder)) - {"photos"}):
             node = stored_node(f"{folder}/{name}", name=name, join=nodes[0].peer if nodes else None, **options)
             stack.callback(node.close)
             node.reserve_ports()

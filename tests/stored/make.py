@@ -1,11 +1,13 @@
 #!/usr/bin/env tests/python
 """Makes the sample of a level: a cluster with a bit of everything, and what its nodes and cairn-replay say of it.
 
-    make.py CAIRND OUT LEVEL      writes data.tar.xz, backup.cairn, archive.tar.xz and answers.json to OUT
+    make.py CAIRND OUT LEVEL      writes data.tar.xz, backup.cairn, archive.tar.xz and the answers to OUT
 
 It is run once for a release, with that release's cairnd, and its cairnctl and cairn-replay beside it. With every later
 build, tests/integration/test_stored_data.py opens the directories and test_backup.py restores the backup, and both
 compare the answers. test_replay.py replays the archive, and test_stored_records.c checks that nothing is missing.
+
+answers.json holds for ever. expiring.json is about photos and a desk's link, and is asked with the clock set back.
 """
 
 import itertools
@@ -18,7 +20,7 @@ import tempfile
 import time
 
 from harness import Cluster, insist, metric, send, wait_until
-from stored import club, crowded, island, members, park, quiz, school, teams
+from stored import club, crowded, festival, island, members, park, quiz, school, teams
 from stored.directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, everything, player, stored_node, targets,
                               wait_for_boards)
 
@@ -216,19 +218,25 @@ def take_snapshots(nodes):
 
 
 def play_everything(cluster, back_up, level):
-    """Returns the questions. The newest features are played twice: for the snapshots, and for the logs after them."""
+    """Returns the lasting questions, and the expiring ones.
+
+    The newest features are played twice: for the snapshots, and for the logs after them."""
     node = cluster.nodes[0]
     questions, drained = members.play(cluster, put, level)
     questions += crowded.play(node, put)
     park.succeed(node, "PATCH", "/v1/cluster/settings", players_max=3000, round_trip_ms=60)
     questions += [*play_levels_1_to_11(node), *quiz.play_dusk(node, put, "dusk"), *quiz.play(node, put, "quiz")]
+    lasting, expiring = festival.play_photos(node, put, "fete-photos")
+    questions += [*festival.play(node, put, "fete"), *lasting]
     take_snapshots(cluster.nodes[:3])
     members.remove(node, drained)
     questions += quiz.play_dusk(node, put, "dawn")
     back_up("first.cairn")  # which also defers the next purge
-    questions += [*quiz.play(node, put, "pub"), "/v1/usage"]
+    lasting, more = festival.play_photos(node, put, "fair-photos")
+    questions += [*quiz.play(node, put, "pub"), *festival.play(node, put, "fair"), *lasting]
     wait_for_boards(node)
-    return [target for target in targets() if CORRECTED in target or "/actions/" not in target] + questions
+    questions += [target for target in targets() if CORRECTED in target or "/actions/" not in target]
+    return questions, [*expiring, *more, "/v1/usage"]
 
 
 def pack(folder, file, *names):
@@ -244,18 +252,26 @@ def store_archive(replay, folder, out):
     pack(folder, os.path.join(out, "archive.tar.xz"), "archive", "backup.cairn", "replayed.json")
 
 
+def store_answers(path, answers):
+    lines = ["%s: %s" % (json.dumps(target), json.dumps(answer, ensure_ascii=False, sort_keys=True))
+             for target, answer in answers.items()]
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("{\n" + ",\n".join(lines) + "\n}\n")
+
+
 def make(program, out, level):
     os.makedirs(out, exist_ok=True)
     programs = os.path.dirname(program)
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
-        os.mkdir(folder + "/archive", 0o700)
+        for name in ("archive", "photos"):
+            os.mkdir(f"{folder}/{name}", 0o700)
 
         def new_node(name, **options):
             os.mkdir(f"{folder}/{name}")
             node = stored_node(f"{folder}/{name}", name=name, program=program, level=members.FOUNDING_LEVEL,
                                players_max=crowded.PLAYERS_MAX, **options)
             node.config |= {"archive.directory": folder + "/archive", "disk.snapshot_bytes": 1 << 24,
-                            "http.public": f"https://{name}.example.org"}
+                            "http.public": f"https://{name}.example.org", "photos.store": folder + "/photos"}
             node.reserve_ports(PEER_HOST)
             return node
 
@@ -264,15 +280,12 @@ def make(program, out, level):
                             f"{folder}/{name}"], check=True)
 
         with Cluster(3, new_node=new_node) as cluster:
-            answers = everything(cluster.nodes[0], play_everything(cluster, back_up, int(level)))
+            for name, questions in zip(("answers", "expiring"), play_everything(cluster, back_up, int(level))):
+                store_answers(f"{out}/{name}.json", everything(cluster.nodes[0], questions))
             back_up("backup.cairn")
         shutil.copyfile(folder + "/backup.cairn", os.path.join(out, "backup.cairn"))
-        pack(folder, os.path.join(out, "data.tar.xz"), "n1/data", "n2/data", "n3/data")
+        pack(folder, os.path.join(out, "data.tar.xz"), "n1/data", "n2/data", "n3/data", "photos")
         store_archive(programs + "/cairn-replay", folder, out)
-    with open(os.path.join(out, "answers.json"), "w", encoding="utf-8") as file:
-        lines = ["%s: %s" % (json.dumps(target), json.dumps(answer, ensure_ascii=False, sort_keys=True))
-                 for target, answer in answers.items()]
-        file.write("{\n" + ",\n".join(lines) + "\n}\n")
 
 
 if __name__ == "__main__":

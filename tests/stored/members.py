@@ -4,6 +4,7 @@ import json
 
 from harness import insist, stopped, wait_until
 from stored.directory import player
+from stored.festival import FIVE
 from stored.park import succeed
 from stored.quiz import OAK
 
@@ -11,8 +12,15 @@ FOUNDING_LEVEL = 11  # the last at which LEARN, RESOLVE and CANCEL are logged
 BASE = "/v1/hunts/relic"
 
 
-def relic(points):
-    return {"hunt": "relic", "plane": "flat", "treasures": [{**OAK, "points": points}]}
+def relic(points, *more):
+    return {"hunt": "relic", "plane": "flat", "treasures": [{**OAK, "points": points}, *more]}
+
+
+def answer_by_the_first_edition(node, number):
+    """The hunt was created before the rise, so it accepts what the second edition rejects."""
+    claim = {"player": player(number), "seq": 1, "time_ms": 0, "treasure": "five", "answer": "5 million"}
+    results = succeed(node, "POST", "/hunt", hunt="relic", claims=[claim])["results"]
+    assert [one["outcome"] for one in results] == ["found"], results
 
 
 def replicas_of(node):
@@ -62,7 +70,8 @@ def play(cluster, publish, level):
             assert succeed(founder, "PUT", BASE + "?allow_missing=true", **relic(points))["missing_ranges"]
     fourth.config["http.public"] = "https://other.example.org"
     fourth.restart()
-    publish(founder, "relic", json.dumps(relic(4)))
+    publish(founder, "relic", json.dumps(relic(4, FIVE)))
+    answer_by_the_first_edition(founder, 9)
     drain(founder, fourth)
     remove(founder, fourth)
     fifth = add(cluster)
