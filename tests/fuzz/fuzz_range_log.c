@@ -317,7 +317,7 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
     uint8_t *raw = how >= 192 ? fuzz_bytes(input, fuzz_u8(input), &record.body_bytes) : NULL;
     if (raw != NULL)
         record.body = raw;
-    record.rules = 3;
+    record.rules = correction_level(&correction);
     record.stamp = stamp_after(lab, fuzz_u16(input));
     apply_record(lab, &record);
     free(raw);
