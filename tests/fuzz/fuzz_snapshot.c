@@ -174,7 +174,7 @@ static void write_items(struct range_state *state, const struct settings *settin
 }
 
 /* Returns NULL if the items are rejected. Checks that the head describes the restored state. */
-static struct range_state *read_items(const struct items *items)
+static struct range_state *read_items(const struct items *items, struct settings *ret_settings)
 {
     struct snapshot_info info;
     const bool tells = snapshot_info_read(&info, &items->list[0]);
@@ -183,10 +183,9 @@ static struct range_state *read_items(const struct items *items)
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i < items->count && status == STATUS_OK; i++)
         status = range_restore_item(restore, &items->list[i]);
-    struct settings settings;
     struct group_base base;
     struct range_state *state =
-        status == STATUS_OK ? range_restore_take(restore, &settings, &base) : NULL;
+        status == STATUS_OK ? range_restore_take(restore, ret_settings, &base) : NULL;
     range_restore_free(restore);
     if (state != NULL) {
         CHECK(tells);
@@ -218,7 +217,8 @@ static void use(struct range_state *state, const struct settings *settings)
     const uint64_t digest = engine_digest(range_state_engine(state));
     struct items items = {0};
     write_items(state, settings, &items);
-    struct range_state *again = read_items(&items);
+    struct settings same;
+    struct range_state *again = read_items(&items, &same);
     CHECK(again != NULL);
     CHECK(engine_digest(range_state_engine(again)) == digest);
     CHECK(range_state_digest(again) == range_state_digest(state));
@@ -251,9 +251,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct items items = {0};
     write_items(state, &settings, &items);
     change_items(&items, &input);
-    struct range_state *made = read_items(&items);
+    struct settings changed;
+    struct range_state *made = read_items(&items, &changed);
     if (made != NULL)
-        use(made, &settings);
+        use(made, &changed);
     range_state_free(made);
     items_clear(&items);
     range_state_free(state);
