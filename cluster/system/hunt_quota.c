@@ -135,7 +135,7 @@ bool hunt_quota_apply_counts(struct system_state *state, const struct record *re
 
 void hunt_quota_begin(const struct system_state *state, struct hunt *hunt)
 {
-    if (!state->founded || hunt_quota_granted(state, hunt))
+    if (hunt_quota_granted(state, hunt))
         return;
     for (uint32_t i = 0; i < state->settings.ranges; i++)
         hunt->quotas.ranges[i].places =

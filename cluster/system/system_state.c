@@ -163,7 +163,7 @@ static bool read_member(const struct record *record, struct member *ret_member)
 static enum status apply_join(struct system_state *state, const struct record *record)
 {
     struct member member;
-    if (!state->founded || !read_member(record, &member) || system_state_removed(state, member.id))
+    if (!read_member(record, &member) || system_state_removed(state, member.id))
         return STATUS_INVALID;
     const enum status status = system_state_admits(state, &member);
     if (status == STATUS_OK)
@@ -178,7 +178,7 @@ static bool read_place(const struct system_state *state, const struct record *re
     struct reader reader;
     uint32_t group;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!state->founded || !place_decode(&group, ret_what, &reader) ||
+    if (!place_decode(&group, ret_what, &reader) ||
         (group != UINT32_MAX && group >= state->settings.ranges))
         return false;
     *ret_place = group == UINT32_MAX ? state->settings.ranges : group;
@@ -276,8 +276,6 @@ static bool apply_member_state(struct system_state *state, const struct record *
 /* Backups can finish out of order, so keep the newest epoch. */
 static bool apply_backup(struct system_state *state, const struct record *record)
 {
-    if (!state->founded)
-        return false;
     if (record->epoch > state->backed_up)
         state->backed_up = record->epoch;
     return true;
@@ -286,7 +284,7 @@ static bool apply_backup(struct system_state *state, const struct record *record
 /* The first secret wins: two leaders may each have generated one. */
 static bool apply_secret(struct system_state *state, const struct record *record)
 {
-    if (!state->founded || state->has_secret || record->body_bytes != sizeof state->secret)
+    if (state->has_secret || record->body_bytes != sizeof state->secret)
         return false;
     memcpy(state->secret, record->body, sizeof state->secret);
     state->has_secret = true;
@@ -297,7 +295,7 @@ static bool apply_settings(struct system_state *state, const struct record *reco
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    return state->founded && change_settings(&state->live, &reader);
+    return change_settings(&state->live, &reader);
 }
 
 /* The new level is the record's version, which the caller has already stored. Exclusion is
@@ -307,8 +305,7 @@ static bool apply_level(struct system_state *state, const struct record *record,
     struct reader reader;
     struct left_out left_out;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!state->founded || record->rules <= before || !left_out_decode(&left_out, &reader) ||
-        !reader_done(&reader))
+    if (record->rules <= before || !left_out_decode(&left_out, &reader) || !reader_done(&reader))
         return false;
     state->left_out = left_out;
     return true;
@@ -388,6 +385,9 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
         return;
 
     ret_change->kind = record.kind;
+    /* Every log begins with the founding, and later records depend on its settings. */
+    if (!state->founded && record.kind != RECORD_FOUND)
+        return;
     const uint32_t rules_before = state->rules;
     if (record.rules > state->rules)
         state->rules = record.rules;
