@@ -246,20 +246,20 @@ dev_test() {
 
 soak_tests() {
     get_history
-    build release
+    build release all soak
     run_ctest release -L '^soak$' -LE '^(lint|package|kubernetes|dotnet|workerd)$' \
         -E '^integration_(cluster_large|journey_.*)$'
 }
 
 soak_asan() {
-    build asan
+    build asan all soak
     start_background_tests asan -L '^sim$' -L '^soak$'
     run_ctest asan -L '^soak$' -LE '^sim$'
     await_background_tests asan
 }
 
 soak_tsan() {
-    build tsan
+    build tsan all soak
     run_ctest tsan -L '^threads$' -L '^soak$'
 }
 
