@@ -345,10 +345,13 @@ export const longTests = {
     await context.route("**/leaflet.js", (route) => route.abort());
     const page = await visit(stage, context, "/play/mapless");
     await join(page, "Anna", "TENT");
+    // This notice is smaller than the map, so it moves the buttons below it.
+    const reload = page.getByRole("button", { name: "The map could not be loaded" });
+    await reload.waitFor();
     await press(page, "Claim: Crane");
     await said(page, "Found: Crane.");
     await context.unroute("**/leaflet.js");
-    await page.getByRole("button", { name: "The map could not be loaded" }).tap();
+    await reload.tap();
     await markOf(page, "Pier").locator(".map-pin").waitFor();
   },
 };
