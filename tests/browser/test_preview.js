@@ -99,6 +99,9 @@ export const tests = {
     await page.keyboard.press("Enter");
     await scoreIs(phone, "135");
     await phone.getByText("Goodbye").waitFor();
+    await press(page, "Skip to the end");
+    await press(phone, "Show our result");
+    await phone.locator(".medal.gold").waitFor();
 
     await press(page, "Try another team");
     await heading(phone, "Oak");

@@ -17,11 +17,14 @@ function replace(owner, members) {
   for (const [name, value] of Object.entries(members)) Object.defineProperty(owner, name, { value });
 }
 
+const realFetch = window.fetch;
+
 /**
- * @param {string} url
- * @param {{ body?: string }} request
+ * @param {string | URL} url
+ * @param {{ body?: string }} [request]
  */
-async function fetch(url, { body }) {
+async function fetch(url, { body } = {}) {
+  if (String(url).startsWith(new URL(".", import.meta.url).href)) return realFetch(url); // one of the page's own files
   const path = new URL(url).pathname;
   const [, file] = /\/files\/(\w+)$/.exec(path) ?? [];
   if (file !== undefined) {
