@@ -49,6 +49,21 @@ uint64_t backups_epoch(const struct world *world, uint32_t nodes)
     return newest;
 }
 
+bool backups_await_purge(const struct world *world, uint32_t nodes)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct node *node = &world->nodes[i];
+        if ((nodes >> i & 1) == 0 || !node_responds(world, node))
+            continue;
+        for (uint32_t range = 0; range < world->settings.ranges; range++) {
+            struct cluster_backup offer;
+            if (cluster_backup(node->core, range, 0, &offer) && offer.purge_epoch != 0)
+                return true;
+        }
+    }
+    return false;
+}
+
 /* A snapshot that was just installed is in its file before the log's write names it. */
 static bool is_on_disk(const struct node *node, uint32_t group, uint64_t index)
 {

@@ -764,6 +764,8 @@ void backups_wake(struct world *world);
 void backups_hold(struct world *world);
 /* Returns the epoch that `cairnctl backup` chooses: the newest that these nodes have begun. */
 uint64_t backups_epoch(const struct world *world, uint32_t nodes);
+/* Returns true if a range on one of these nodes has yet to purge an erasure or a deletion. */
+bool backups_await_purge(const struct world *world, uint32_t nodes);
 /* Reads the groups that one of these nodes has up to the end of the epoch, and notes them in *read,
  * which starts as 0. Returns true once it has all. */
 bool backups_read(struct world *world, uint32_t nodes, uint64_t epoch, uint64_t *read);

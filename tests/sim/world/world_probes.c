@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
 #include "cluster/hunt_numbers.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/replicas/replicas.h"
@@ -273,7 +274,7 @@ enum service probe_prize(struct outage *outage, struct node *node)
 
 /* --- Players' pages --------------------------------------------------------------------------- */
 
-/* A restarted replica of a lost range stays stopped: no quorum confirms its data directory. */
+/* A restarted replica of a lost range does not count: it has only its last snapshot, if any. */
 static bool reaches_replica(const struct outage *outage, const struct node *node, uint32_t group)
 {
     const struct world *world = outage->world;
@@ -300,10 +301,13 @@ static enum service read_page(struct outage *outage, struct node *node, uint32_t
         return consistent || !reaches_replica(outage, node, range)
                    ? classify(outage->world, &answer, STATUS_OK)
                    : SERVICE_WRONG;
-    if (answer.reply.player.page.found_count != 1)
+    const uint64_t behind_since_ms = answer.reply.behind_since_ms;
+    const bool may_lack_find =
+        outage->restarted != 0 && behind_since_ms != 0 &&
+        behind_since_ms <= hlc_us(outage->scored_hlc[range][ROLE_RENAMED]) / 1000;
+    if (answer.reply.player.page.found_count != 1 && !may_lack_find)
         return SERVICE_WRONG;
-    return answer.reply.behind_since_ms != 0 ? SERVICE_STALE
-                                             : classify(outage->world, &answer, STATUS_OK);
+    return behind_since_ms != 0 ? SERVICE_STALE : classify(outage->world, &answer, STATUS_OK);
 }
 
 enum service probe_page(struct outage *outage, struct node *node)
@@ -440,24 +444,33 @@ static bool has_intact_system_replica(const struct outage *outage)
     return false;
 }
 
-enum service probe_backup(struct outage *outage, struct node *node)
+static bool back_up(struct world *world, uint32_t nodes)
 {
-    struct world *world = outage->world;
     const uint64_t until_us = world->now_us + probes_lag_us(world);
-    const uint32_t nodes =
-        is_cut_off(outage, node) ? UINT32_C(1) << node->number : ~outage->victims;
-    if (outage->system_lost && outage->lost == 0 && !is_cut_off(outage, node) &&
-        !has_intact_system_replica(outage))
-        return SERVICE_NOT_POSSIBLE;
     backups_hold(world);
     const uint64_t epoch = backups_epoch(world, nodes);
     uint64_t read = 0;
     while (!backups_read(world, nodes, epoch, &read)) {
         if (world->now_us > until_us || world->report->failed)
-            return SERVICE_UNAVAILABLE;
+            return false;
         world_wait(world, BACKOFF_US);
     }
-    return SERVICE_WORKS;
+    return true;
+}
+
+/* A snapshot that purges may overtake the backup's epoch. Like cairnctl, this then starts over. */
+enum service probe_backup(struct outage *outage, struct node *node)
+{
+    struct world *world = outage->world;
+    const uint32_t nodes =
+        is_cut_off(outage, node) ? UINT32_C(1) << node->number : ~outage->victims;
+    if (outage->system_lost && outage->lost == 0 && !is_cut_off(outage, node) &&
+        !has_intact_system_replica(outage))
+        return SERVICE_NOT_POSSIBLE;
+    const bool may_repeat =
+        outage->lost == 0 && !is_cut_off(outage, node) && backups_await_purge(world, nodes);
+    return back_up(world, nodes) || (may_repeat && back_up(world, nodes)) ? SERVICE_WORKS
+                                                                          : SERVICE_UNAVAILABLE;
 }
 
 static bool holds_lost_group(const struct outage *outage, const struct node *node)
