@@ -15,6 +15,9 @@ from pod import REPOSITORY
 from release import NODES, UPGRADE, Release, new_release, step
 from sandbox import BIN, say, wait_until
 
+# Helm 4's default wait can return while the StatefulSet still exists. The next installation would then adopt it.
+UNINSTALL = "helm uninstall cairn --wait=legacy --cascade=foreground"
+
 
 class Shop(http.server.ThreadingHTTPServer):
     """Receives the relay's webhooks."""
@@ -198,7 +201,7 @@ def the_cron_job_backs_up(release, manual, players):
 
 def a_new_installation_resumes_the_cluster(release, manual):
     secret = release.secret()
-    manual.shell("helm uninstall cairn --wait --cascade=foreground")
+    manual.shell(UNINSTALL)
     manual.shell(manual.find("helm install") + " --values values.yaml")
     release.settle()
     assert release.secret() == secret
@@ -224,7 +227,7 @@ def without_the_job_failed_pods_are_replaced_by_hand(release, manual):
     def images():
         return [pod.spec["containers"][0]["image"].partition(":")[0] for pod in release.pods()]
 
-    manual.shell("helm uninstall cairn --wait --cascade=foreground")
+    manual.shell(UNINSTALL)
     manual.shell("helm install cairn packaging/helm/cairn --set image.repository=mistyped,replaceFailedPods=false")
     wait_until("the pods", lambda: images() == ["mistyped"] * 3)
     notes = manual.shell(UPGRADE + "--no-hooks --set image.repository=" + REPOSITORY)
@@ -237,7 +240,7 @@ def without_the_job_failed_pods_are_replaced_by_hand(release, manual):
 
 
 def an_installation_of_seven_founds_one_cluster(release, manual):
-    manual.shell("helm uninstall cairn --wait --cascade=foreground && kubectl delete pvc " + NODES)
+    manual.shell(UNINSTALL + " && kubectl delete pvc " + NODES)
     release.cluster_id = None
     manual.shell(manual.find("helm install") + " --set replicas=7")
     release.settle(7)
