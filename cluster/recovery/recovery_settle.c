@@ -1,6 +1,7 @@
 /* Closes and settles all epochs through the last stamp, from the surviving ledgers. */
 #include <stdlib.h>
 
+#include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"
@@ -108,6 +109,7 @@ static enum status add_ledger(struct deciding *deciding, const struct summary *s
 
 static enum status gather(struct deciding *deciding)
 {
+    CHECK(ranges_of(deciding) > 0);
     deciding->tables = malloc((size_t)ranges_of(deciding) * HUNTS_MAX * sizeof *deciding->tables);
     if (deciding->tables == NULL)
         return STATUS_NO_MEMORY;
