@@ -91,6 +91,7 @@ async function importFile(id, { body, headers }, plan) {
 function useImport(id, file, plan) {
   const [state, set] = useState(/** @type {{ plan?: Plan, imported?: Imported, trouble?: string }} */ ({}));
   const packed = useMemo(() => pack(file), [file]);
+  packed.catch(() => {}); // it may fail before the effect awaits it and shows why
   const last = useRef(Promise.resolve());
   useEffect(() => {
     let current = true;
