@@ -16,7 +16,7 @@ const require = createRequire(import.meta.url);
 async function servePage() {
   const imports = { "cairn-client": "/cairn.js" };
   const modules = {
-    "/cairn.js": require.resolve("cairn-client"),
+    "/cairn.js": new URL(import.meta.resolve("cairn-client")),
     "/operations.js": require.resolve("./operations.js"),
   };
   const server = createServer(({ url }, response) => {
