@@ -100,6 +100,7 @@ def test_the_folder_of_a_fresh_checkout_can_be_installed(project, folder):
     manifest = json.loads((package / "package.json").read_bytes())
     manifest["devDependencies"]["typescript"] = f"file:{COMPILER}"
     (package / "package.json").write_text(json.dumps(manifest))
+    (package / ".npmrc").write_text("install-links=false\n")  # npm 9 would copy the compiler, without its binary
     Path(folder, "package.json").write_text("{}")
     run_step(["npm", "install", package], Path(folder), project.env)
     run_step(["node", "-e", 'require("cairn-client").Cairn.name, import("cairn-client")'], Path(folder), project.env)
