@@ -161,7 +161,7 @@ class Node {
     return new Promise((resolve, reject) => {
       const asked = request({ ...options, ca: readFileSync(this.certificate.cert) }, (answer) => {
         let got = "";
-        answer.on("data", (part) => (got += part));
+        answer.setEncoding("utf8").on("data", (part) => (got += part));
         answer.on("end", () => {
           if (answer.statusCode < 300) resolve(got);
           else if (answer.statusCode === 503) resolve(undefined);
