@@ -21,7 +21,7 @@ const realFetch = window.fetch;
 
 /**
  * @param {string | URL} url
- * @param {{ body?: string }} [request]
+ * @param {{ body?: string }} request
  */
 async function fetch(url, { body } = {}) {
   if (String(url).startsWith(new URL(".", import.meta.url).href)) return realFetch(url); // one of the page's own files
