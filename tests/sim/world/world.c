@@ -547,7 +547,7 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     if (world->noisy.happens && !ret_report->failed)
         noisy_run(world);
     quotas_fill(world);
-    const uint64_t epoch = world_epoch(world);
+    const uint64_t epoch = final_last_epoch(world);
     converge(world, epoch);
     if (!ret_report->failed)
         observer_check(world, epoch);

@@ -37,6 +37,21 @@ static uint64_t ended_from(const struct world *world, const struct hunt *hunt)
     return held && hunt->pause.until_epoch > epoch ? hunt->pause.until_epoch : epoch;
 }
 
+uint64_t final_last_epoch(const struct world *world)
+{
+    uint64_t last = world_epoch(world);
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct cluster *core = world->nodes[i].core;
+        for (uint32_t n = 0; core != NULL && n < system_state_hunts(cluster_system(core)); n++) {
+            const struct hunt *hunt = system_state_hunt(cluster_system(core), n);
+            const uint64_t ended = ended_from(world, hunt);
+            if (ended != UINT64_MAX && ended > last && ended == hunt->pause.until_epoch)
+                last = ended;
+        }
+    }
+    return last;
+}
+
 struct global_board *final_complete_board(const struct cluster *core)
 {
     uint64_t complete;

@@ -983,6 +983,8 @@ void final_choose(struct world *world, struct played_hunt *hunt);
 struct global_board *final_complete_board(const struct cluster *core);
 /* Returns true if the hunts that had ended by `epoch` are final on every node. */
 bool final_reached(const struct world *world, uint64_t epoch);
+/* The present epoch, or a later one in which a resumption lets a hunt end. */
+uint64_t final_last_epoch(const struct world *world);
 
 /* world_system_reads.c */
 void system_reads_draw(struct world *world);
