@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 
 import { waitUntil } from "./harness/nodes.js";
 import { withProxy } from "./harness/proxies.js";
+import { replaceWorker } from "./harness/service_worker.js";
 import { eventually, huntOf, join, open, poll, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
 const CODES = { gate: "K7QXM2PLRA", frog: "W3HJD9TNCF" };
@@ -107,13 +108,8 @@ export const upgradeTests = {
       await eventually(offline, offline.getByRole("application"));
       await scoreIs(offline, "10");
       const tag = await servedTag(offline, base);
-      await waitUntil("the new worker and its cache", async () => {
-        const settled = await offline.evaluate(async () => {
-          const { installing, waiting } = await (await navigator.serviceWorker.ready).update();
-          return installing === null && waiting === null;
-        });
-        return settled && (await releasesOf(offline)).every((name) => name.endsWith(tag));
-      });
+      await replaceWorker(offline);
+      await waitUntil("the new cache", async () => (await releasesOf(offline)).every((name) => name.endsWith(tag)));
 
       // The new page starts without a network, and delivers what the old one has queued.
       proxy.down = true;

@@ -1,7 +1,7 @@
 /** Phones that have cached /play of release 0.2.0, while their cluster is upgraded to this build. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./harness/nodes.js";
+import { replaceWorker } from "./harness/service_worker.js";
 import { huntOf, join, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 const OLD = {
@@ -50,17 +50,6 @@ async function playOnWithTheOldPage({ context, page }) {
   await page.getByRole("button", { name: "Save proof of my finds" }).waitFor();
 }
 
-/** Resolves once the new worker has been installed, and has replaced the cached page. */
-function newPageIsCached(page) {
-  return waitUntil("the new page in the cache", () =>
-    page.evaluate(async () => {
-      const registration = await navigator.serviceWorker.ready;
-      await registration.update();
-      return registration.installing === null && (await caches.match("/pages/play-store.js")) !== undefined;
-    }),
-  );
-}
-
 /** Neither the page nor its worker reaches a node meanwhile. */
 async function whileAllAreDown(cluster, act) {
   await Promise.all(cluster.nodes.map((node) => cluster.kill(node)));
@@ -86,7 +75,7 @@ export const upgradeTests = {
     await isOld(page);
     await claimOnOld(page, "Lighthouse");
     await said(page, "Found: Lighthouse.");
-    await newPageIsCached(page);
+    await replaceWorker(page);
     await whileAllAreDown(cluster, async () => {
       await sendCode(page, "K7QXM2PLRA", OLD);
       await sendCode(page, "WRONG", OLD);

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
-import { waitUntil } from "./harness/nodes.js";
 import { answer, cardOf, choose, scan, showResult } from "./harness/play_steps.js";
+import { isCached, replaceWorker } from "./harness/service_worker.js";
 import { eventually, huntOf, join, press, scoreIs, storedMe, visit, waiting } from "./harness/steps.js";
 
 const BASE = "/v1/hunts/rally";
@@ -34,16 +34,6 @@ async function cachedPhone(stage) {
   return context;
 }
 
-/** Resolves once the new worker has replaced the cached page. */
-function newPageIsCached(page) {
-  return waitUntil("the new page in the cache", () =>
-    page.evaluate(async () => {
-      const { installing, waiting } = await (await navigator.serviceWorker.ready).update();
-      return installing === null && waiting === null && (await caches.match("/pages/play-verdict.js")) !== undefined;
-    }),
-  );
-}
-
 export const upgradeTests = {
   async "the cached page takes a new team card, and plays a rally to the end, partly offline"(stage) {
     const { cluster } = stage;
@@ -63,7 +53,8 @@ export const upgradeTests = {
     await oak.getByText("2 tries left").first().waitFor();
     await answer(oak, "Oak");
     await scoreIs(page, "1");
-    await newPageIsCached(page);
+    await replaceWorker(page);
+    assert.ok(await isCached(page, "/pages/play-verdict.js"), "the cache lacks a module of the new page");
 
     await context.setOffline(true);
     await scan(page, "GYM4K7QX");
