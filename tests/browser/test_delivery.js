@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./harness/nodes.js";
+import { isCached } from "./harness/service_worker.js";
 import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 const claim = (page, treasure) => page.getByRole("button", { name: `Claim: ${treasure}`, exact: true }).tap();
@@ -194,6 +195,18 @@ export const tests = {
     await claim(page, "Lighthouse");
     await said(page, "Not saved: too many finds are waiting");
   },
+
+  async "the service worker serves a module that its successor has added to the cache"(stage) {
+    await stage.cluster.play(huntOf("successor"));
+    const { page } = await phoneIn(stage, "successor", "Jo");
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    const served = await page.evaluate(async () => {
+      const name = (await caches.keys()).find((one) => one.startsWith("cairn-play-"));
+      await (await caches.open(name)).put("/pages/play-later.js", new Response("export {};"));
+      return (await fetch("/pages/play-later.js")).text();
+    });
+    assert.equal(served, "export {};");
+  },
 };
 
 export const longTests = {
@@ -274,14 +287,13 @@ export const longTests = {
   async "the service worker completes a release that an older worker has cached in part"(stage) {
     await stage.cluster.play(huntOf("cached"));
     const { context, page } = await phoneIn(stage, "cached", "Jo");
-    const isCached = () => page.evaluate(async () => (await caches.match("/pages/play-store.js")) !== undefined);
-    await waitUntil("the cached page", isCached);
+    await waitUntil("the cached page", () => isCached(page, "/pages/play-store.js"));
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready;
       for (const name of await caches.keys()) await (await caches.open(name)).delete("/pages/play-store.js");
     });
     await page.reload();
-    await waitUntil("the missing file", isCached);
+    await waitUntil("the missing file", () => isCached(page, "/pages/play-store.js"));
     await context.setOffline(true);
     await page.reload();
     await page.getByRole("heading", { name: "Stations to find" }).waitFor();

@@ -193,14 +193,17 @@ async function answer(request) {
  */
 const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
-/** @param {string} path */
-const isPart = (path) =>
-  [...FILES, ...MAP_FILES, ...QR_FILES, ...FINALE_FILES, ...PHOTO_FILES, GUEST_FILE].includes(path) ||
-  path.startsWith(WORDS);
+/**
+ * Includes files that this worker does not list: it can stay in control for minutes after its successor has filled the
+ * cache with a later release.
+ *
+ * @param {string} path
+ */
+const isPart = (path) => path.startsWith(`${BASE_PATH}/pages/`);
 
 /*
  * The page names its language during the first renewal, and the installation waits for that one too. The worker then
- * takes over from its predecessor at once, which would serve only those files of the new cache that it knows.
+ * takes over as soon as it can, because those of 0.4.0 and earlier serve only the files that they list.
  */
 worker.addEventListener("install", (/** @type {any} */ event) => {
   worker.skipWaiting();
