@@ -97,8 +97,9 @@ static bool is_well(const struct world *world, const struct node *node)
 /* A node starts only once it has the system state, for which it may need another node. */
 static bool takes_part(const struct world *world, const struct node *node)
 {
-    const bool may_wait =
-        world->moves.happen || world->rough.grows || world->rough.every_us[FAULT_SYSTEM_CUT] != 0;
+    const bool may_wait = world->moves.happen || world->rough.grows ||
+                          world->rough.every_us[FAULT_SYSTEM_CUT] != 0 ||
+                          node->system_cut_until_us > world->now_us;
     return is_well(world, node) && node->stopping_us == 0 &&
            (!may_wait || (cluster_settings(node->core) != NULL && cluster_may_use_id(node->core)));
 }
