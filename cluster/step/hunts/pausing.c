@@ -55,20 +55,33 @@ static void report(struct cluster *cluster, const struct range_replica *local,
         pausing_received(cluster, &paused);
 }
 
+static bool is_to_report(const struct cluster *cluster, const struct range_replica *local,
+                         const struct hunt *hunt)
+{
+    return hunt->ended_from == 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH &&
+           range_state_pause(local->state, hunt->number) >= hunt->pause.number &&
+           is_awaited(cluster, hunt);
+}
+
 void pausing_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    const bool due = now_ms >= local->pauses_due_ms;
-    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
-        const struct hunt *hunt = system_state_hunt(cluster->system, i);
-        pausing_catch_up(cluster, local, hunt);
-        if (due && hunt->ended_from == 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH &&
-            range_state_pause(local->state, hunt->number) >= hunt->pause.number &&
-            is_awaited(cluster, hunt) && cluster_has_capacity(cluster)) {
-            report(cluster, local, hunt);
-            local->pauses_due_ms = now_ms + REPORT_MS;
-        }
+    const uint32_t hunts = system_state_hunts(cluster->system);
+    for (uint32_t i = 0; i < hunts; i++)
+        pausing_catch_up(cluster, local, system_state_hunt(cluster->system, i));
+    if (local->pauses_next == 0 && now_ms < local->pauses_due_ms)
+        return;
+    /* A turn may be too full for all, so the next one continues. */
+    for (; local->pauses_next < hunts; local->pauses_next++) {
+        const struct hunt *hunt = system_state_hunt(cluster->system, local->pauses_next);
+        if (!is_to_report(cluster, local, hunt))
+            continue;
+        if (!cluster_has_capacity(cluster))
+            return;
+        report(cluster, local, hunt);
+        local->pauses_due_ms = now_ms + REPORT_MS;
     }
+    local->pauses_next = 0;
 }
 
 void pausing_received(struct cluster *cluster, const struct paused_message *message)

@@ -44,6 +44,7 @@ struct range_replica {
     uint64_t spread_after_ms; /* the earliest transfer to the preferred leader */
     uint64_t reports_due_ms;  /* when to resend rollout promises */
     uint64_t pauses_due_ms;   /* when to resend pause reports */
+    uint32_t pauses_next;     /* the hunt with which an unfinished round of them continues */
     struct range_joins joins;
     /* What this node has proposed in one term. Reset in each term, as the proposals may be lost. */
     struct range_term {

@@ -113,6 +113,29 @@ TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
     play_fini(&play);
 }
 
+TEST(every_pause_is_confirmed_although_the_reports_exceed_one_step)
+{
+    enum { STEP_EFFECTS = 4, HUNTS = 2 * STEP_EFFECTS };
+    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
+    rig->caps.step_effects = STEP_EFFECTS;
+    rig->spread_after_ms = 100;
+    rig_found(rig, 3);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t i = 1; i < HUNTS; i++) {
+        struct definition *hunt = play_hunt(1);
+        snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "other-%u", i);
+        play_define(&play, hunt);
+    }
+    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    for (uint16_t hunt = 0; hunt < HUNTS; hunt++) {
+        const struct rig_defined *defined =
+            play_ordered(&play, &(struct hunt_command){.kind = HUNT_PAUSE, .hunt = hunt});
+        assert_int_equal(defined->status, STATUS_OK);
+        assert_int_equal(defined->missing_count, 0);
+    }
+    play_fini(&play);
+}
+
 TEST(a_pause_survives_leader_changes_and_restarts)
 {
     rig_init_taking(rig, 3, RANGES, EPOCH_MS, 4096);
