@@ -89,9 +89,9 @@ void leaders_fill_hint(const struct cluster *cluster, uint32_t range,
 uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
 {
     /* Without a local replica the route cache is updated only by responses and may be stale, so
-     * prefer gossip. */
-    const bool here = replicas_group(cluster, range) != NULL;
-    if (cluster_applied(cluster, range) > 0 && cluster_behind_since_ms(cluster, range) != 0)
+     * prefer gossip. A replica that is still empty may not have heard of its leader. */
+    const bool here = cluster_applied(cluster, range) > 0;
+    if (here && cluster_behind_since_ms(cluster, range) != 0)
         return cluster->config.node;
     /* Replicas that were placed during the outage are empty, so ask the oldest. */
     if (cluster_range_lost(cluster, range))

@@ -1,6 +1,8 @@
 /* tests/sim/cluster/step/requests/test_holders.c -- Request routing on a node without replicas: the
  * last of four nodes, with three replicas per range. */
+#include "cluster/step/replicas/replicas.h"
 #include "tests/lib/test.h"
+#include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    4
@@ -94,6 +96,30 @@ TEST(a_new_leader_is_found_without_a_claim)
     RIG_POLL(rig, rig_leader(rig, range) == home, GROWN_MS, 10);
     rig_run(rig, HEARD_MS);
     assert_int_equal(cluster_range_holder(stranger(), range), id_of(home));
+    play_fini(&play);
+}
+
+/* Returns the first range with a replica on the last node, or RANGES. */
+static uint32_t first_held(void)
+{
+    uint32_t range = 0;
+    while (range < RANGES && replicas_group(stranger(), range) == NULL)
+        range++;
+    return range;
+}
+
+TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
+{
+    begin(rig_init_alone);
+    assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
+    RIG_AWAIT(rig, first_held() < RANGES, GROWN_MS);
+    const uint32_t range = first_held();
+    rig->nodes[STRANGER].deaf_to = range;
+    for (uint32_t ms = 0; ms < AWAY_MS; ms += 10) {
+        assert_int_equal(cluster_range_holder(stranger(), range), id_of(rig_leader(rig, range)));
+        rig_run(rig, 10);
+    }
+    assert_int_equal(cluster_applied(stranger(), range), 0);
     play_fini(&play);
 }
 
