@@ -203,8 +203,7 @@ void following_tick_range(struct cluster *cluster, struct range_replica *local)
 
 bool following_awaits_system(const struct cluster *cluster, uint32_t range)
 {
-    return stale_reads_returned_within(cluster, range, cluster->timeouts.attempt_ms) &&
-           !cluster_system_current(cluster);
+    return stale_reads_just_returned(cluster, range) && !cluster_system_current(cluster);
 }
 
 static bool catch_up_version(struct cluster *cluster, struct range_replica *local,

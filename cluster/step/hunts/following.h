@@ -44,8 +44,8 @@ const struct hunt_version *following_whole(const struct cluster *cluster,
 void following_proposed(struct range_replica *local, uint16_t hunt,
                         const struct hunt_version *version);
 
-/* Returns true while a range that has just returned waits, for at most one attempt, until this
- * node's system state is current. It may have missed a pause or a version. */
+/* Returns true while a range that has just returned waits until this node's system state is
+ * current. It may have missed a pause or a version. */
 bool following_awaits_system(const struct cluster *cluster, uint32_t range);
 
 /* Proposes what the range has missed of the hunt, if it can. Returns false if an action that the

@@ -123,10 +123,13 @@ bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range)
     return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= stale_after_ms(cluster);
 }
 
-bool stale_reads_returned_within(const struct cluster *cluster, uint32_t range, uint64_t ms)
+/* While the system group has a quorum the state will come, but a node whose system replica was
+ * replaced asks for it only after moves_system_replica_isolated(), which takes over an attempt. */
+bool stale_reads_just_returned(const struct cluster *cluster, uint32_t range)
 {
-    return cluster_now_ms(cluster) - cluster->stale_reads.led[range].returned_ms < ms ||
-           stale_reads_cut_off(cluster, range);
+    const uint64_t ms = cluster_now_ms(cluster) - cluster->stale_reads.led[range].returned_ms;
+    return ms < cluster->timeouts.attempt_ms || stale_reads_cut_off(cluster, range) ||
+           (ms < stale_after_ms(cluster) && reaches_system_quorum(cluster));
 }
 
 /* Without a quorum of the system group, there is no election to wait for. A node has the newest

@@ -35,8 +35,9 @@ void stale_reads_tick(struct cluster *cluster);
 bool stale_reads_system_within(const struct cluster *cluster, uint64_t ms);
 /* Returns true if no leader has been known for longer than an election takes, or since boot. */
 bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range);
-/* Returns true if the range is cut off, or was within the last `ms`. */
-bool stale_reads_returned_within(const struct cluster *cluster, uint32_t range, uint64_t ms);
+/* Returns true if the range is cut off, or was so recently that the system state may be on its way.
+ * The settings must be known. */
+bool stale_reads_just_returned(const struct cluster *cluster, uint32_t range);
 /* Returns true if a range has just stopped being cut off, or the process was paused. */
 bool stale_reads_reconnected(const struct cluster *cluster);
 

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/hunts/test_following.c -- Hunt changes that wait for no range: ranges that
  * are lost, leaders that have not heard, and a system group that fails halfway. */
 #include "cluster/ranges/version_record.h"
+#include "cluster/step/nodes/system.h"
 #include "tests/sim/lib/late_leader.h"
 
 #define OTHER 1 /* the number of the second hunt */
@@ -39,28 +40,43 @@ static bool loses_quorum(uint32_t group)
            (replicas_group(core(down[1]), group) != NULL);
 }
 
-/* Stops two of five nodes so that some ranges lose their quorum, and the system group does not. */
-static void lose_a_range(struct definition *hunt)
+static void grow_to_five(struct definition *hunt, uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
     rig_init_alone(rig, 5, 3, RANGES, EPOCH_MS);
+    rig->snapshot_bytes = snapshot_bytes; /* for all but the founder */
     play_begin(&play, hunt);
     play_grow(&play, 5);
     rig_run(rig, 20000);
-    for (uint32_t pair = 0;; pair++) {
-        assert_true(pair < 25);
-        down[0] = pair / 5;
-        down[1] = pair % 5;
-        late_range = prompt_range = RANGES;
-        for (uint32_t range = 0; range < RANGES; range++)
-            *(loses_quorum(range) ? &late_range : &prompt_range) = range;
-        if (down[0] != down[1] && !loses_quorum(GROUP_SYSTEM) && late_range < RANGES &&
-            prompt_range < RANGES)
-            break;
-    }
+}
+
+/* Returns true if some ranges would lose their quorum with this pair of nodes, and the system group
+ * would not. */
+static bool choose_down(uint32_t pair)
+{
+    assert_in_range(pair, 0, 24);
+    down[0] = pair / 5;
+    down[1] = pair % 5;
+    late_range = prompt_range = RANGES;
+    for (uint32_t range = 0; range < RANGES; range++)
+        *(loses_quorum(range) ? &late_range : &prompt_range) = range;
+    return down[0] != down[1] && !loses_quorum(GROUP_SYSTEM) && late_range < RANGES &&
+           prompt_range < RANGES;
+}
+
+static void stop_down(void)
+{
     rig_off(rig, down[0]);
     rig_off(rig, down[1]);
     rig_run(rig, 5000);
+}
+
+static void lose_a_range(struct definition *hunt)
+{
+    grow_to_five(hunt, 0);
+    for (uint32_t pair = 0; !choose_down(pair);)
+        pair++;
+    stop_down();
 }
 
 /* Returns as soon as the range has a leader. */
@@ -149,6 +165,33 @@ TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed)
     assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
     regain_the_range();
     assert_int_equal(WHY_PAUSED, claim_until_judged(0, PLAY_OWN).why);
+}
+
+TEST(a_returning_range_waits_for_a_leader_whose_system_replica_was_replaced)
+{
+    /* With a snapshot of the system state, the node can serve before it hears from a peer. */
+    grow_to_five(play_hunt(1), 1024);
+    for (uint32_t pair = 0; !choose_down(pair) || down[0] == 0 || !system_is_ours(core(down[0]));)
+        pair++;
+    stop_down();
+    rig_run(rig, rig->settings.replace_after_ms + 10000);
+    assert_int_equal(STATUS_OK, publish(play_hunt(2), true)->status);
+    run_until_in_force(PLAY_HUNT);
+
+    /* The range's third voter knows the version, and would win the election. */
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (!rig->nodes[node].off && replicas_group(core(node), late_range) != NULL)
+            rig_off(rig, node);
+    }
+    regain_the_range();
+    for (uint32_t tries = 0; rig_leader(rig, late_range) != down[0]; tries++) {
+        assert_in_range(tries, 0, 20);
+        stop_down();
+        regain_the_range();
+    }
+    assert_true(system_is_ours(core(down[0])));
+    assert_int_equal(1, range_state_learned(leading(late_range), PLAY_HUNT));
+    assert_int_equal(2, claim_until_judged(0, PLAY_OWN).definition_version);
 }
 
 static struct definition *decaying_hunt(uint32_t supply)
