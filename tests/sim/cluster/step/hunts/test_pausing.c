@@ -123,13 +123,13 @@ TEST(every_pause_is_confirmed_although_the_reports_exceed_one_step)
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 1; i < HUNTS; i++) {
         struct definition *hunt = play_hunt(1);
-        snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "other-%u", i);
+        (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "other-%u", i);
         play_define(&play, hunt);
     }
     play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
-    for (uint16_t hunt = 0; hunt < HUNTS; hunt++) {
+    for (uint32_t i = 0; i < HUNTS; i++) {
         const struct rig_defined *defined =
-            play_ordered(&play, &(struct hunt_command){.kind = HUNT_PAUSE, .hunt = hunt});
+            play_ordered(&play, &(struct hunt_command){.kind = HUNT_PAUSE, .hunt = (uint16_t)i});
         assert_int_equal(defined->status, STATUS_OK);
         assert_int_equal(defined->missing_count, 0);
     }
