@@ -167,7 +167,8 @@ TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed)
     assert_int_equal(WHY_PAUSED, claim_until_judged(0, PLAY_OWN).why);
 }
 
-TEST(a_returning_range_waits_for_a_leader_whose_system_replica_was_replaced)
+/* The range misses version 2, and returns with a leader whose system replica was replaced. */
+static void regain_a_range_with_an_outdated_leader(void)
 {
     /* With a snapshot of the system state, the node can serve before it hears from a peer. */
     grow_to_five(play_hunt(1), 1024);
@@ -191,7 +192,29 @@ TEST(a_returning_range_waits_for_a_leader_whose_system_replica_was_replaced)
     }
     assert_true(system_is_ours(core(down[0])));
     assert_int_equal(1, range_state_learned(leading(late_range), PLAY_HUNT));
+}
+
+TEST(a_returning_range_waits_for_a_leader_whose_system_replica_was_replaced)
+{
+    regain_a_range_with_an_outdated_leader();
     assert_int_equal(2, claim_until_judged(0, PLAY_OWN).definition_version);
+}
+
+static enum rig_fate lose_system_copies(const struct message *message)
+{
+    const bool copy = message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == GROUP_SYSTEM;
+    return copy ? RIG_LOST : RIG_ARRIVES;
+}
+
+TEST(a_returning_range_serves_after_three_seconds_if_the_system_state_does_not_come)
+{
+    regain_a_range_with_an_outdated_leader();
+    rig->fate = lose_system_copies;
+    const uint64_t began_us = rig->now_us;
+    const struct result result = claim_until_judged(0, PLAY_OWN);
+    assert_int_equal(OUTCOME_FOUND, result.outcome);
+    assert_int_equal(1, result.definition_version);
+    assert_in_range((rig->now_us - began_us) / 1000, 2500, 3500);
 }
 
 static struct definition *decaying_hunt(uint32_t supply)
