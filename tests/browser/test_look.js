@@ -6,6 +6,7 @@ import { basename, join } from "node:path";
 
 import { publishIsland } from "./harness/island.js";
 import { waitUntil } from "./harness/nodes.js";
+import { isCached } from "./harness/service_worker.js";
 import { eventually, huntOf, phoneIn, said, visit } from "./harness/steps.js";
 
 const PAGE_BYTES_MAX = 125_000;
@@ -69,7 +70,7 @@ export const tests = {
       await heading(page, JOIN[language]);
       await joinAs(page, "Anna");
       await isKept(page, language);
-      await waitUntil("the stored encoder", () => page.evaluate(async () => !!(await caches.match("/pages/qr.js"))));
+      await waitUntil("the stored encoder", () => isCached(page, "/pages/qr.js"));
       const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
       console.log(`        ${language}: ${bytes} bytes`);
       assert.ok(bytes > PAGE_BYTES_MAX / 2 && bytes < PAGE_BYTES_MAX, `${bytes} bytes in ${language}`);
@@ -160,7 +161,7 @@ export const longTests = {
     const { context, page } = await phoneIn(stage, "release", "Rita");
     await page.getByRole("button", { name: "Français" }).tap();
     await isKept(page, "fr");
-    await waitUntil("the stored map", () => page.evaluate(async () => !!(await caches.match("/pages/map.js"))));
+    await waitUntil("the stored map", () => isCached(page, "/pages/map.js"));
     const names = async () => (await page.evaluate(() => caches.keys())).filter((one) => one.startsWith("cairn-play-"));
     const filesIn = (name) =>
       page.evaluate(async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url).sort(), name);

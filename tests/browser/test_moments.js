@@ -18,6 +18,7 @@ import {
   showResult,
   skip,
 } from "./harness/play_steps.js";
+import { isCached } from "./harness/service_worker.js";
 import {
   eventually,
   huntOf,
@@ -153,9 +154,7 @@ export const tests = {
     for (const [at, { player }] of teams.slice(2).entries())
       await home.ask("PUT", `/v1/hunts/day/players/${player}/adjustments/bonus`, { points: 15 - 3 * at });
     await playToTheEnd(foxes, () => {});
-    await waitUntil("the stored result's screen", () =>
-      foxes.evaluate(async () => !!(await caches.match("/pages/words/result-en.js"))),
-    );
+    await waitUntil("the stored result's screen", () => isCached(foxes, "/pages/words/result-en.js"));
     await cluster.kill(doomed);
     try {
       const { instance } = await home.ask("GET", "/v1/hunts/day/info");

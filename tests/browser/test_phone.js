@@ -5,6 +5,7 @@ import { ISLAND_CODE, publishIsland } from "./harness/island.js";
 import { pictureOf, upload } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { inLobby, showVoucher } from "./harness/play_steps.js";
+import { isCached } from "./harness/service_worker.js";
 import {
   eventually,
   huntOf,
@@ -55,7 +56,7 @@ export const tests = {
     await eventually(page, page.getByRole("heading", { name: "All prizes are gone or yours" }));
     await page.getByText("1 of 2 found").waitFor();
 
-    await waitUntil("the stored encoder", () => page.evaluate(async () => !!(await caches.match("/pages/qr.js"))));
+    await waitUntil("the stored encoder", () => isCached(page, "/pages/qr.js"));
     await context.setOffline(true);
     await page.reload();
     await page.getByRole("img", { name: "QR code of your voucher" }).waitFor();
