@@ -514,7 +514,7 @@ static int64_t first_activation_us(const struct model *model, const struct model
     for (uint32_t i = 0; i < model->version_count; i++) {
         const struct version *version = &model->versions[i];
         if (version->what.range != active->range || version->what.hunt != active->hunt ||
-            version->what.active_from_epoch >= first)
+            version->replaced || version->what.active_from_epoch >= first)
             continue;
         for (uint32_t j = 0; j < version->definition.treasure_count; j++)
             if (version->definition.treasures[j].number == number)

@@ -115,6 +115,7 @@ struct version {
     struct name *groups; /* storage for each treasure's `one_of` */
     uint64_t logged;     /* the range's last stamp before it had the version */
     uint64_t purge_from; /* a tombstone: the epochs before this one must be settled first */
+    bool replaced;       /* while it waited, so it never became active */
 };
 
 struct treasure_date {

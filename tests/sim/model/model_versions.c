@@ -23,6 +23,16 @@ uint64_t model_first_epoch(const struct model *model, uint16_t hunt, uint16_t tr
     return UINT64_MAX;
 }
 
+void model_replace_waiting(struct model *model, const struct model_version *version)
+{
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct model_version *earlier = &model->versions[i].what;
+        if (earlier->range == version->range && earlier->hunt == version->hunt &&
+            earlier->active_from_epoch >= version->active_from_epoch + version->late)
+            model->versions[i].replaced = true;
+    }
+}
+
 static uint32_t supply_of(const struct definition *definition, uint16_t treasure)
 {
     for (uint16_t i = 0; i < definition->treasure_count; i++) {

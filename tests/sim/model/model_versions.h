@@ -11,6 +11,9 @@
 void model_date_treasures(struct model *model, uint16_t hunt, const struct definition *definition,
                           uint64_t epoch);
 
+/* Call before a range logs a VERSION: it replaces the waiting ones that it leaves no epoch. */
+void model_replace_waiting(struct model *model, const struct model_version *version);
+
 /* Returns the epoch in which a range activates a version that is logged in its epoch `open`. */
 uint64_t model_activation(const struct model *model, const struct model_version *version,
                           const struct definition *definition, uint64_t open);

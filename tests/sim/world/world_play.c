@@ -208,7 +208,8 @@ static void open_versions(struct play *play)
             continue;
         play->definitions[i] = definition_for(play, known, newest[known->hunt]);
         newest[known->hunt] = play->definitions[i];
-        model_date_treasures(play->model, known->hunt, play->definitions[i], known->from);
+        if (known->dates_treasures)
+            model_date_treasures(play->model, known->hunt, play->definitions[i], known->from);
     }
 }
 
@@ -240,6 +241,8 @@ static void schedule(struct play *play, const struct reading *reading, const str
         model_activation(play->model, &version, definition, reading->open_epoch);
     version.late = version.active_from_epoch <= reading->open_epoch;
     play->world->report->late_versions += record->epoch <= reading->open_epoch;
+    if (record->kind == RECORD_VERSION)
+        model_replace_waiting(play->model, &version);
     model_version(play->model, &version, definition);
     if (reading->rules >= LEVEL_VERSIONS)
         model_await_drop(play->model, reading->range, reading->open_epoch + 1);

@@ -117,6 +117,7 @@ static void note_version(struct world *world, const struct hunt *hunt,
     if (known->from == RECORD_NO_EPOCH && known->amends && known->definition->paused_at_ms != 0)
         check_extended(world, known, version);
     known->from = version->active_from_epoch;
+    known->dates_treasures = version->confirmed_from != 0;
     if (hunt_version_confirmed(version))
         known->takeover = hunt_version_takeover(version);
 }
