@@ -492,12 +492,17 @@ uint64_t cluster_all_behind_since_ms(const struct cluster *cluster);
  * failover takes. Requests for it then fail at once. */
 bool cluster_range_lost(const struct cluster *cluster, uint32_t range);
 
+/* Returns true if this node serves the range, and is not about to give up its leadership. */
+bool cluster_keeps_leading(const struct cluster *cluster, uint32_t range);
+
 /* The number of forwarded actions that are in flight or waiting for a leader. */
 uint32_t cluster_forwards(const struct cluster *cluster);
 
 /* The presumed leader of the system group, or else a live peer with a replica; 0 if there is none.
  */
 uint64_t cluster_system_leader(const struct cluster *cluster);
+/* The same for a forwarded request, which has one hop left to reach the leader itself. */
+uint64_t cluster_system_second_hop(const struct cluster *cluster);
 
 /* A live node that can serve scatter queries (below level 3, one that holds all ranges). Prefers
  * this node, and returns `but` (may be 0) only as a last resort. 0 if there is none. */

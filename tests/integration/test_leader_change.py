@@ -1,4 +1,4 @@
-"""Claims, and reads of a player's page, receipt and corrections, succeed at every node while drains transfer
+"""Claims, bans, and reads of a player's page, receipt and corrections, succeed at every node while drains transfer
 leaderships."""
 
 import collections
@@ -16,14 +16,14 @@ from stored.make import act, put
 
 HUNT = "hunt: park\nplane: flat\ntreasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 10, points: 10 }]\n"
 PLAYERS = [player(number) for number in range(1, 33)]
-READS = ("", "?consistent=true", "/actions/1", "/corrections")
+REQUESTS = (("GET", ""), ("GET", "?consistent=true"), ("GET", "/actions/1"), ("GET", "/corrections"), ("PUT", "/ban"))
 
 
-def read_until(done: threading.Event, node: Node, suffix: str) -> collections.Counter[str]:
+def request_until(done: threading.Event, node: Node, method: str, suffix: str) -> collections.Counter[str]:
     results: collections.Counter[str] = collections.Counter()
     with node.connect() as connection:
         for one in itertools.takewhile(lambda _: not done.is_set(), itertools.cycle(PLAYERS)):
-            answer = send(node, "GET", f"/v1/hunts/park/players/{one}{suffix}", connection=connection)
+            answer = send(node, method, f"/v1/hunts/park/players/{one}{suffix}", connection=connection)
             results["ok" if answer.status == 200 else f"{answer.status} {json.loads(answer.body)['code']}"] += 1
     return results
 
@@ -60,9 +60,9 @@ def test_no_request_fails_while_leaderships_move() -> None:
         assert set(act(nodes[0], "park", claims)) == {"found"}
 
         done = threading.Event()
-        pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(len(nodes) * (len(READS) + 1)))
+        pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(len(nodes) * (len(REQUESTS) + 1)))
         stack.callback(done.set)
-        clients = [pool.submit(read_until, done, node, suffix) for node in nodes for suffix in READS]
+        clients = [pool.submit(request_until, done, node, *request) for node in nodes for request in REQUESTS]
         clients += [pool.submit(claim_until, done, node) for node in nodes]
         for _ in range(2):
             drain_leader(nodes[0])

@@ -2,6 +2,7 @@
 the survivors keep taking traffic when the group loses its quorum."""
 
 import json
+import os
 import time
 from contextlib import ExitStack
 from typing import Any
@@ -53,6 +54,28 @@ def test_every_node_gets_a_confirmed_answer(nodes: dict[str, Node]) -> None:
     for node in nodes.values():
         wait_until("the quota", lambda: get(node, PARK + "/organiser").get("players_max") == 50)
         wait_until("a rejection", lambda: send(node, "GET", PARK, WRONG_TOKEN).status == 401)
+
+
+def test_changes_succeed_while_a_followers_replica_moves(nodes: dict[str, Node]) -> None:
+    """A node without a replica forwards to any holder, including one whose replica is still empty."""
+    treasures = [{"id": f"t{n}", "at": {"x": n, "y": 0}, "radius": 1, "points": 1, "hint": os.urandom(100).hex()}
+                 for n in range(1000)]
+    for number in range(12):  # so that a new replica waits a while for its snapshot
+        put(nodes["n1"], f"/v1/hunts/large{number}", {"hunt": f"large{number}", "plane": "flat", "treasures": treasures})
+    for _ in range(4):
+        voters = await_named_leader(nodes)
+        leader = get(nodes["n1"], "/v1/cluster")["system"]["leader"]
+        leaving = next(name for name in voters if name != leader)
+        drain = f"/v1/cluster/nodes/{leaving}/drain"
+        assert send(nodes[leader], "POST", drain).status == 200
+
+        def moved() -> bool:
+            for node in nodes.values():
+                answer = send(node, "DELETE", PARK + "/message")
+                assert answer.status == 200, f"{node.name}: {answer.status} {answer.body!r}"
+            return leaving not in get(nodes[leader], "/v1/cluster")["system"]["voters"]
+        wait_until("the replica to move", moved, pause_s=0)
+        assert send(nodes[leader], "DELETE", drain).status == 200
 
 
 def test_the_survivors_of_a_lost_quorum_take_traffic(nodes: dict[str, Node]) -> None:

@@ -100,6 +100,15 @@ uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
     return hinted != 0 ? hinted : find_holder(cluster, range);
 }
 
+bool cluster_keeps_leading(const struct cluster *cluster, uint32_t range)
+{
+    if (cluster->stopping || !cluster_serves(cluster, range))
+        return false;
+    struct group_view view;
+    group_view(replicas_group(cluster, range), &view);
+    return !view.transferring;
+}
+
 uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range)
 {
     uint64_t term;
@@ -134,4 +143,13 @@ uint64_t cluster_system_leader(const struct cluster *cluster)
     if (leader != 0 || cluster_settings(cluster) == NULL)
         return leader;
     return leaders_live_holder(cluster, GROUP_SYSTEM, cluster_now_ms(cluster) / JOIN_ASK_MS);
+}
+
+/* The sender cannot tell a follower from a replica that is still empty, or was just removed. */
+uint64_t cluster_system_second_hop(const struct cluster *cluster)
+{
+    const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
+    const bool follows = group != NULL && (group_votes(group) || group_leader_node(group) != 0);
+    const uint64_t hinted = follows ? 0 : membership_hint(cluster, GROUP_SYSTEM);
+    return hinted != 0 ? hinted : cluster_system_leader(cluster);
 }

@@ -1,7 +1,7 @@
 /* The sending end of HTTP request forwarding between nodes; forwarder.c is the other.
  *
  * A request is forwarded once: a node that receives it because of a wrong hint replies 503. The
- * exception is a follower of the system group, which forwards it to its leader (may_forward()).
+ * exception is a second hop to the system group's leader (may_forward()).
  * Requests travel as RPCs over the peer connections (rpc.h).
  *
  * A read is retried once if the RPC or its response is lost. A write is not, even if it is
@@ -16,7 +16,8 @@
  *
  * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
- * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. A request for a
+ * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. So does a
+ * correction that a node has declined, because that has certainly had no effect. A request for a
  * lost range (cluster_range_lost()) is not retried, and only a read of it is forwarded. */
 #include "node/routes/request/forward.h"
 
@@ -52,6 +53,9 @@
 #define RETRY_MS   1000
 #define BACKOFF_MS 10
 
+/* The detail by which the forwarding node recognises a declined correction. */
+#define DECLINED "the player's range is changing leaders, and nothing was changed; retry shortly"
+
 /* Maximum forwarded body, leaving space for the head. A valid hunt file is far smaller. */
 #define FORWARDED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
 
@@ -72,6 +76,7 @@ struct forwarded_request {
     uint64_t retry_at_ms, retry_until_ms;
     uint64_t lost_by; /* the node that lost an earlier attempt, or 0 */
     struct confirmation confirmation;
+    bool corrects;     /* it is retried only if it was declined */
     bool checks_token; /* the RPC carries only the token; a retry means that it was accepted */
 };
 /* --- Choosing the node */
@@ -90,6 +95,11 @@ static bool is_read(const struct http_request *request)
 {
     const enum http_verb verb = http_request_verb(request);
     return verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD;
+}
+
+static bool is_correction(const struct call *call)
+{
+    return call->method != NULL && call->method->owner == OWNER_PLAYER && !is_read(call->request);
 }
 
 /* Gets the range of the path's player. Returns false if the id is malformed, or the number of
@@ -122,7 +132,9 @@ static uint64_t player_node(const struct call *call)
 
 uint64_t routes_system_node(const struct call *call)
 {
-    return unless_own(call, cluster_system_leader(core_of(call)));
+    const struct cluster *core = core_of(call);
+    return unless_own(call, http_request_is_inside(call->request) ? cluster_system_second_hop(core)
+                                                                  : cluster_system_leader(core));
 }
 
 static uint64_t lost_by(const struct call *call)
@@ -174,7 +186,7 @@ uint64_t routes_retry_deadline_ms(const struct call *call)
     if (forwarder->again == call->request)
         return forwarder->retry_until_ms;
     const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
-    const uint32_t retry_ms = is_read(call->request) ? RETRY_MS : write_ms;
+    const uint32_t retry_ms = is_read(call->request) || is_correction(call) ? RETRY_MS : write_ms;
     if (retry_ms == 0 || http_request_is_inside(call->request) || is_for_lost_range(call))
         return 0;
     return forwarder_now_ms(call->routes) +
@@ -213,6 +225,20 @@ void routes_retry_leaderless(const struct call *call, uint64_t until_ms)
         routes_refuse_leaderless(call->request);
     else
         retry_later(call, BACKOFF_MS, until_ms, (struct confirmation){0});
+}
+
+/* Returns false if this node can take the correction, or has to reject it for good. */
+static bool decline_correction(const struct call *call)
+{
+    uint32_t range;
+    if (!is_correction(call) || !player_range(call, &range) || is_for_lost_range(call) ||
+        cluster_keeps_leading(core_of(call), range))
+        return false;
+    if (http_request_is_inside(call->request))
+        routes_refuse(call->request, 503, "no_leader", NULL, DECLINED);
+    else
+        routes_retry_leaderless(call, routes_retry_deadline_ms(call));
+    return true;
 }
 
 void routes_retry_at_once(const struct call *call)
@@ -276,8 +302,15 @@ static bool starts_with(const char *answer, size_t bytes, const char *text)
     return bytes >= strlen(text) && memcmp(answer, text, strlen(text)) == 0;
 }
 
-/* Returns true if another node's response is 503 `no_leader`. */
-static bool is_leaderless(const char *answer, size_t bytes)
+static bool has_text(const json_t *object, const char *key, const char *text)
+{
+    const char *found = json_string_value(json_object_get(object, key));
+    return found != NULL && strcmp(found, text) == 0;
+}
+
+/* Returns true if another node's response is 503 `no_leader`, with this detail unless it is NULL.
+ */
+static bool is_leaderless(const char *answer, size_t bytes, const char *detail)
 {
     struct http_scan scan = {0};
     size_t head_bytes = 0;
@@ -285,8 +318,8 @@ static bool is_leaderless(const char *answer, size_t bytes)
         http_head_scan(&scan, answer, bytes, &head_bytes) != STATUS_OK)
         return false;
     json_t *problem = json_loadb(answer + head_bytes, bytes - head_bytes, 0, NULL);
-    const char *code = json_string_value(json_object_get(problem, "code"));
-    const bool leaderless = code != NULL && strcmp(code, "no_leader") == 0;
+    const bool leaderless = has_text(problem, "code", "no_leader") &&
+                            (detail == NULL || has_text(problem, "detail", detail));
     json_decref(problem);
     return leaderless;
 }
@@ -346,8 +379,10 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
         queue_retry(forwarded, 0);
         return;
     }
-    if ((end == RPC_LOST || (end == RPC_ANSWERED && is_leaderless(answer, bytes))) &&
-        forwarder_now_ms(forwarder->routes) < forwarded->retry_until_ms) {
+    const bool may_retry = end == RPC_ANSWERED
+                               ? is_leaderless(answer, bytes, forwarded->corrects ? DECLINED : NULL)
+                               : end == RPC_LOST && !forwarded->corrects;
+    if (may_retry && forwarder_now_ms(forwarder->routes) < forwarded->retry_until_ms) {
         queue_retry(forwarded, BACKOFF_MS);
         return;
     }
@@ -408,6 +443,7 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
                                             .node = node,
                                             .retry_until_ms = routes_retry_deadline_ms(call),
                                             .lost_by = lost_by(call),
+                                            .corrects = is_correction(call),
                                             .checks_token = checks_token};
     outgoing.text.head = head;
     outgoing.until_ms =
@@ -433,7 +469,7 @@ static bool may_forward(const struct call *call, uint64_t node)
         return false;
     if (!http_request_is_inside(call->request))
         return true;
-    return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
+    return node == routes_system_node(call) &&
            http_request_header(call->request, RPC_SECOND_HOP) == NULL;
 }
 
@@ -472,7 +508,7 @@ bool routes_forward_to_owner(const struct call *call)
     case OWNER_ANY:
         return false;
     case OWNER_PLAYER:
-        return routes_forward(call, player_node(call));
+        return routes_forward(call, player_node(call)) || decline_correction(call);
     case OWNER_SYSTEM:
         return routes_forward(call, routes_system_node(call));
     case OWNER_ALL_RANGES:

@@ -12,7 +12,8 @@ bool routes_forward(const struct call *call, uint64_t node);
  * body, `node` first checks the token alone, and the request is dispatched again if that is valid.
  */
 bool routes_forward_unknown_token(const struct call *call, uint64_t node);
-/* Forwards to the owner that the call's method names. Returns false if it is this node. */
+/* Forwards to the owner that the call's method names. Returns false if it is this node, which
+ * then has to handle the call. A correction waits for a second if its range changes leaders. */
 bool routes_forward_to_owner(const struct call *call);
 /* Likewise to the leader of a player whom the path does not name. */
 bool routes_forward_to_player(const struct call *call, const struct player_id *player);
@@ -32,7 +33,8 @@ bool routes_require_system_leader(const struct call *call);
 void routes_refuse_unknown_hunt(const struct call *call);
 
 /* Returns the monotonic time until which the call is retried if it finds no leader. That is 0 for a
- * write without `retry_ms`, and for a request from another node, which retries it itself. */
+ * write without `retry_ms` that is no correction, and for a request from another node, which
+ * retries it itself. */
 uint64_t routes_retry_deadline_ms(const struct call *call);
 /* Handles a call that the core rejected for lack of a leader: dispatches it again after a backoff,
  * or replies 503 once the deadline from routes_retry_deadline_ms() has passed. */

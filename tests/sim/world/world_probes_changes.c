@@ -14,7 +14,9 @@ static struct node *system_leader_from(struct outage *outage, struct node *node)
     if (outage->deaf != NULL && world_system_leader(outage->world) != NULL)
         return world_system_leader(outage->world);
     for (uint32_t hop = 0; hop < 2; hop++) {
-        struct node *next = probes_node(outage->world, cluster_system_leader(node->core));
+        const uint64_t id =
+            hop == 0 ? cluster_system_leader(node->core) : cluster_system_second_hop(node->core);
+        struct node *next = probes_node(outage->world, id);
         if (!probes_reach(outage, node, next))
             break;
         node = next;

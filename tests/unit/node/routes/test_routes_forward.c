@@ -23,6 +23,7 @@
 #define WAIT_S     20
 
 #define SYSTEM_PATH "/v1/hunts/a/message"
+#define BAN_PATH    "/v1/hunts/a/players/b/ban"
 
 /* A frame sent to the other node. */
 struct frame {
@@ -98,9 +99,15 @@ static void forward_all(struct http_request *request, void *context)
 {
     waits_since_us = http_request_received_us(request);
     static const struct route_method of_system = {.owner = OWNER_SYSTEM};
-    const bool to_system = strcmp(http_request_path(request), SYSTEM_PATH) == 0;
-    const struct call call = {
-        .routes = context, .request = request, .method = to_system ? &of_system : NULL};
+    static const struct route_method of_player = {.owner = OWNER_PLAYER};
+    static const struct http_path ban = {.segments = {[4] = "b"}};
+    const char *path = http_request_path(request);
+    const struct call call = {.routes = context,
+                              .request = request,
+                              .path = &ban,
+                              .method = strcmp(path, SYSTEM_PATH) == 0 ? &of_system
+                                        : strcmp(path, BAN_PATH) == 0  ? &of_player
+                                                                       : NULL};
     if (!(routes_has_organiser_token(&call) ? routes_forward_unknown_token(&call, OTHER_NODE)
                                             : routes_forward(&call, OTHER_NODE)))
         routes_refuse_leaderless(request);
@@ -469,12 +476,32 @@ TEST(other_rejections_and_writes_are_not_retried)
     say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, UNAVAILABLE("overloaded"));
     end(stage, fd);
     assert_problem(503, "overloaded", "");
-    fd = begin(stage, &(struct asking){.method = "DELETE", .path = "/v1/hunts/a/players/b/ban"});
+    fd = begin(stage, &(struct asking){.method = "DELETE", .path = BAN_PATH});
     wait_for_frames(stage, 2);
     say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, UNAVAILABLE("no_leader"));
     end(stage, fd);
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 2);
+}
+
+TEST(a_declined_correction_is_retried_for_a_second)
+{
+    static const char declined[] =
+        "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\n\r\n"
+        "{\"code\":\"no_leader\",\"detail\":\"the player's range is changing leaders, and nothing "
+        "was changed; retry shortly\"}";
+    struct stage *stage = *state;
+    const time_t since = time(NULL);
+    const int fd = begin(stage, &(struct asking){.method = "PUT", .path = BAN_PATH});
+    for (uint32_t sent = 0; sent < 3; sent++) {
+        while (frame_count == sent)
+            spin(stage, since);
+        say_text(stage, RPC_FRAME_RESPONSE, frames[sent].number, declined);
+        stage_pass(&stage->node, 500 * UINT64_C(1000));
+    }
+    end(stage, fd);
+    assert_status(503);
+    assert_int_equal(frame_count, 3);
 }
 
 TEST(a_rejected_rpc_is_not_retried)
@@ -505,8 +532,7 @@ TEST(a_lost_write_has_an_unknown_outcome)
 TEST(a_lost_correction_is_not_resent)
 {
     struct stage *stage = *state;
-    end(stage,
-        begin(stage, &(struct asking){.method = "PUT", .path = "/v1/hunts/a/players/b/ban"}));
+    end(stage, begin(stage, &(struct asking){.method = "PUT", .path = BAN_PATH}));
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 1);
 }

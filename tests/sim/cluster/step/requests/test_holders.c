@@ -123,6 +123,31 @@ TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
     play_fini(&play);
 }
 
+static void assert_second_hop_reaches_the_leader(void)
+{
+    for (uint32_t ms = 0; ms < AWAY_MS; ms += 10) {
+        assert_int_equal(cluster_system_second_hop(stranger()),
+                         id_of(rig_leader(rig, GROUP_SYSTEM)));
+        rig_run(rig, 10);
+    }
+}
+
+TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
+{
+    begin(rig_init_alone);
+    assert_null(replicas_group(stranger(), GROUP_SYSTEM));
+    assert_second_hop_reaches_the_leader();
+
+    const uint32_t follower = (rig_leader(rig, GROUP_SYSTEM) + 1) % STRANGER;
+    assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
+    rig->nodes[STRANGER].deaf_to = GROUP_SYSTEM;
+    assert_int_equal(roster_order(&play, follower, MEMBER_STATE_DRAINING, false), STATUS_OK);
+    RIG_AWAIT(rig, replicas_group(stranger(), GROUP_SYSTEM) != NULL, GROWN_MS);
+    assert_second_hop_reaches_the_leader();
+    assert_int_equal(cluster_applied(stranger(), GROUP_SYSTEM), 0);
+    play_fini(&play);
+}
+
 /* Applies while the cluster's level allows nodes that do not support queries to single ranges. */
 TEST(queries_go_to_a_live_node_that_holds_every_range)
 {
