@@ -66,3 +66,8 @@ def run(jobs: list[Job], options: list[str], parallel: int) -> list[int]:
               for word in (*ENDED.values(), INCOMPLETE, "could not run")}
     print(f"{len(ended)} runs: " + ", ".join(f"{count} {word}" for word, count in counts.items() if count))
     return [one.code for one in ended]
+
+
+def worst(codes: list[int]) -> int:
+    """A spoiled run must not hide a failed one."""
+    return max(codes, key=lambda code: (ENDED.get(code) not in ("held", "spoiled"), code))

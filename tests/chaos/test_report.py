@@ -150,6 +150,10 @@ class Command(unittest.TestCase):
         self.assertRegex(page.text, r"(?s)Your hunt file has 1 warning\. .*Line 3: rate is missing: add rate.*Checks")
         self.assertIn("warning: park.yaml:3: rate: is missing", terminal)
 
+    def test_a_spoiled_run_does_not_hide_a_failed_one(self):
+        for codes, expected in (([0, 0], 0), ([0, 77], 77), ([77, 1, 0], 1), ([3, 77, 1], 3)):
+            self.assertEqual(several.worst(codes), expected, codes)
+
     def test_the_text_of_users_and_nodes_stays_text(self):
         evidence = with_fault(recording(), HOSTILE, effect=HOSTILE, nodes=[HOSTILE])
         evidence.run.update(
