@@ -61,7 +61,8 @@ def test_changes_succeed_while_a_followers_replica_moves(nodes: dict[str, Node])
     treasures = [{"id": f"t{n}", "at": {"x": n, "y": 0}, "radius": 1, "points": 1, "hint": os.urandom(100).hex()}
                  for n in range(1000)]
     for number in range(12):  # so that a new replica waits a while for its snapshot
-        put(nodes["n1"], f"/v1/hunts/large{number}", {"hunt": f"large{number}", "plane": "flat", "treasures": treasures})
+        name = f"large{number}"
+        put(nodes["n1"], f"/v1/hunts/{name}", {"hunt": name, "plane": "flat", "treasures": treasures})
     for _ in range(4):
         voters = await_named_leader(nodes)
         leader = get(nodes["n1"], "/v1/cluster")["system"]["leader"]

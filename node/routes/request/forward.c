@@ -308,8 +308,7 @@ static bool has_text(const json_t *object, const char *key, const char *text)
     return found != NULL && strcmp(found, text) == 0;
 }
 
-/* Returns true if another node's response is 503 `no_leader`, with this detail unless it is NULL.
- */
+/* Returns true if another node's response is 503 `no_leader`. `detail` must match, unless NULL. */
 static bool is_leaderless(const char *answer, size_t bytes, const char *detail)
 {
     struct http_scan scan = {0};
