@@ -13,8 +13,8 @@ struct known_hunt_version {
     uint32_t version;
     struct definition *definition; /* as defined: a pause has yet to shift its times */
     bool amends;
-    /* It was decided from LEVEL_VERSIONS on, so its treasures count as active from `from` even in a
-     * range that skips it. */
+    /* The system group still had it at LEVEL_VERSIONS, so its treasures count as active from `from`
+     * even in a range that skips it. */
     bool dates_treasures;
     uint64_t from;     /* its first epoch; RECORD_NO_EPOCH: it is undecided or cancelled */
     uint64_t takeover; /* no older version judges from here on; RECORD_NO_EPOCH: unconfirmed */
