@@ -462,9 +462,13 @@ static bool compare_remarks(const struct result *expected, const struct result *
          given->first.treasure == right->first.treasure &&
          given->first.points == right->first.points))
         return true;
-    return differs(why, size, "remark: got last seq %u and first %s, expected %u and %s",
-                   given->last_seq, outcome_name(given->first.outcome), right->last_seq,
-                   outcome_name(right->first.outcome));
+    return differs(why, size,
+                   "remark: got last seq %u and first %s (final %d, treasure %u, %u points), "
+                   "expected %u and %s (%d, %u, %u)",
+                   given->last_seq, outcome_name(given->first.outcome), given->first.final,
+                   given->first.treasure, given->first.points, right->last_seq,
+                   outcome_name(right->first.outcome), right->first.final, right->first.treasure,
+                   right->first.points);
 }
 
 bool model_compare_result(const struct result *expected, const struct result *actual, char *why,

@@ -88,7 +88,7 @@ static void shift_times(struct definition *definition, int64_t paused_at_ms, int
         if (treasure->has_window) {
             treasure->window_from_ms += by_ms;
             treasure->window_to_ms += by_ms;
-        } else if (treasure->decay_per_ms > 0 && !definition->has_opens_at) {
+        } else if (treasure->decay_per_ms > 0 && !definition->has_opens_at && !definition->lobby) {
             treasure->decay_delay_ms += by_ms;
         }
     }
