@@ -75,6 +75,12 @@ uint64_t system_known_index(const struct cluster *cluster)
                                    : cluster->system_index;
 }
 
+uint64_t system_held_index(const struct cluster *cluster)
+{
+    const bool waits = system_is_ours(cluster) && !group_started(cluster->system_replica->group);
+    return waits ? group_base_index(cluster->system_replica->group) : system_known_index(cluster);
+}
+
 uint64_t cluster_system_index(const struct cluster *cluster)
 {
     return system_known_index(cluster);
@@ -163,7 +169,7 @@ enum status system_replica_made(struct cluster *cluster)
 void system_replica_dropped(struct cluster *cluster)
 {
     if (cluster->system_next == NULL)
-        cluster->system_index = group_applied(cluster->system_replica->group);
+        cluster->system_index = system_held_index(cluster);
     system_state_free(cluster->system_next);
     cluster->system_next = NULL;
     cluster->system_replica = NULL;

@@ -24,6 +24,8 @@ void system_enter_term(struct cluster *cluster);
 
 /* Returns the system log index that `cluster->system` reflects, or 0. */
 uint64_t system_known_index(const struct cluster *cluster);
+/* The same, but includes the snapshot of a replica that has yet to start. */
+uint64_t system_held_index(const struct cluster *cluster);
 
 /* Installs the state from a stored snapshot as of `index`, before the start. */
 void system_restored(struct cluster *cluster, struct system_state *state, uint64_t index);

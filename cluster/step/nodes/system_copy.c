@@ -266,7 +266,8 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
 {
     struct system_copy *copy = &cluster->system_copy;
     if ((system_is_ours(cluster) && !can_do_without_ours(cluster)) ||
-        message->index <= system_known_index(cluster))
+        message->index <= system_known_index(cluster) ||
+        message->index < system_held_index(cluster))
         return STATUS_OK;
     /* A transfer starts again only if it has stalled, or its sender has replaced the state. */
     if (message->chunk == 0 && ((node == copy->giver && message->index > copy->reading_index) ||
