@@ -298,3 +298,35 @@ TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
     }
     assert_true(system_state_digest(system_of(0)) == system_state_digest(system_of(4)));
 }
+
+/* Otherwise it would later send the entries between the two as empty ones. */
+TEST(a_replica_that_waits_to_start_ignores_a_copy_older_than_its_snapshot)
+{
+    rig->snapshot_bytes = 500;
+    found(0);
+    network = CUT;
+    for (uint32_t i = 0; i < 40; i++) {
+        change_a_setting();
+        rig_run(rig, 30);
+    }
+    rig_off(rig, 1);
+    rig_off(rig, 2);
+    rig_off(rig, 4);
+    rig_restart(rig, 0);
+    rig_run(rig, 5000);
+    network = CLEAN;
+    rig_run(rig, 5000);
+    assert_int_equal(cluster_applied(core(0), GROUP_SYSTEM), 0);
+    assert_int_not_equal(seen.copies, 0);
+
+    network = CUT;
+    rig_restart(rig, 1);
+    rig_restart(rig, 2);
+    change_a_setting();
+    rig_run(rig, 3000);
+    rig_off(rig, 1);
+    rig_off(rig, 2);
+    network = CLEAN;
+    RIG_AWAIT(rig, cluster_system_index(core(3)) == cluster_system_index(core(0)), PATIENCE_MS);
+    assert_int_equal(system_state_digest(system_of(3)), system_state_digest(system_of(0)));
+}
