@@ -30,14 +30,19 @@ void purge_note(struct local_replica *replica, uint64_t epoch)
 }
 
 /* Returns true if a deletion that an earlier step admitted is not applied yet. Admitting more while
- * the log is slow would make them commit together. */
+ * the log is slow would make them commit together. The range's later settlements do not count: if a
+ * commit takes longer than an epoch, one of them is always in flight. */
 static bool awaits_deletion(const struct cluster *cluster)
 {
-    const struct range_replica *last = cluster_range_replica(cluster, cluster->purges.last_range);
-    return cluster->purges.last_us != cluster->now.monotonic_us && last != NULL &&
-           group_leads(last->replica.group) &&
-           (last->logged.settle_run.index > group_applied(last->replica.group) ||
-            (last->state != NULL && range_state_is_deleting(last->state)));
+    const struct purges *purges = &cluster->purges;
+    const struct range_replica *last = cluster_range_replica(cluster, purges->last_range);
+    if (purges->last_us == cluster->now.monotonic_us || last == NULL ||
+        !group_leads(last->replica.group))
+        return false;
+    const struct settle_run *run = &last->logged.settle_run;
+    const bool in_flight =
+        run->through == purges->last_through && run->index > group_applied(last->replica.group);
+    return in_flight || (last->state != NULL && range_state_is_deleting(last->state));
 }
 
 bool purge_admit_settlement(struct cluster *cluster, const struct range_replica *local,
@@ -50,6 +55,7 @@ bool purge_admit_settlement(struct cluster *cluster, const struct range_replica 
     if (now_us < purges->paced_us || awaits_deletion(cluster))
         return false;
     purges->last_range = local->replica.number;
+    purges->last_through = through;
     purges->last_us = now_us;
     if (now_us - purges->paced_us > burst_us)
         purges->paced_us = now_us - burst_us;

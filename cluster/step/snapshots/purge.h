@@ -65,8 +65,8 @@ struct replica_purge {
 struct purges {
     uint64_t deletions;  /* as in cluster/purge.h */
     uint64_t paced_us;   /* no range led here may delete a hunt before then */
-    uint32_t last_range; /* the last that was admitted, and when */
-    uint64_t last_us;
+    uint32_t last_range; /* the last that was admitted: through which epoch, and when */
+    uint64_t last_through, last_us;
 };
 
 /* Records a removal that the replica has applied. */

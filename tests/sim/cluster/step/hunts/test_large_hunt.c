@@ -236,3 +236,9 @@ TEST(the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk)
 {
     delete_a_few_at_a_time(250, 5);
 }
+
+/* A range that has deleted the hunt then always has a later settlement in its log. */
+TEST(all_ranges_delete_a_hunt_even_if_a_commit_takes_longer_than_an_epoch)
+{
+    delete_a_few_at_a_time(3 * EPOCH_MS / 2, 20);
+}
