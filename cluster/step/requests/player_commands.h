@@ -5,7 +5,8 @@
  *                           -- another node leads -> [ sent ] ----- response --> replied
  *
  * A command returns to waiting if it is known to have had no effect: its entry was overwritten or
- * ignored, or it was redirected. Otherwise it is in doubt (leader_retry.h):
+ * ignored, or it was redirected. Otherwise it is in doubt (leader_retry.h), unless a late redirect
+ * arrives for its only other copy:
  *
  *   NAME, BAN_JOINED      are never sent again, since a second copy could undo a later write. They
  *                         wait for the first copy's response

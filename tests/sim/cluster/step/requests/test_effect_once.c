@@ -23,7 +23,7 @@
 static struct {
     enum message_kind kind;
     uint32_t count;
-    bool withholds;
+    bool withholds, loses_second;
     struct mail withheld;
     struct group_message ack; /* the last acknowledgement that the range's leader was sent */
 } net;
@@ -33,8 +33,10 @@ static enum rig_fate intercept(const struct message *message)
     if (message->kind == MESSAGE_GROUP && message->group.group == RANGE &&
         message->group.type == GROUP_APPEND_RESULT)
         net.ack = message->group;
-    if (message->kind != net.kind || ++net.count > 1 || !net.withholds)
+    if (message->kind != net.kind)
         return RIG_ARRIVES;
+    if (++net.count > 1 || !net.withholds)
+        return net.count == 2 && net.loses_second ? RIG_LOST : RIG_ARRIVES;
     mail_init(&net.withheld, message);
     return RIG_LOST;
 }
@@ -358,6 +360,30 @@ TEST(the_refusal_of_a_resent_command_is_not_passed_on)
     withhold_first(MESSAGE_PLAYER_COMMAND);
     assert_int_equal(await_status(send_command(follower(), &command)), STATUS_NOT_LEADER);
     assert_int_equal(net.count, 2);
+}
+
+/* Returns the status of an erasure that the leader refuses. Just as copy number `copies` is sent,
+ * the first reaches a node that does not lead, and is redirected. */
+static enum status redirect_first_copy_late(uint32_t copies)
+{
+    const struct player_command command = play_erasure(player(), &play.players[RANGE][59]);
+    assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
+    withhold_first(MESSAGE_PLAYER_COMMAND);
+    const uint64_t token = send_command(follower(), &command);
+    RIG_AWAIT(rig, net.count == copies, HELD_MS);
+    deliver(follower(), OUTSIDER, &net.withheld.message);
+    return await_status(token);
+}
+
+TEST(a_refusal_is_passed_on_after_a_late_redirect_of_the_only_other_copy)
+{
+    assert_int_equal(redirect_first_copy_late(2), STATUS_CONFLICT);
+}
+
+TEST(a_late_redirect_does_not_clear_the_doubt_about_another_copy)
+{
+    net.loses_second = true;
+    assert_int_equal(redirect_first_copy_late(3), STATUS_NOT_LEADER);
 }
 
 /* --- Claims ----------------------------------------------------------------------------------- */
