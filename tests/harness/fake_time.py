@@ -1,6 +1,7 @@
 """Nodes whose clocks all jump ahead together, as when their machine is suspended (libfaketime)."""
 
 import glob
+import os
 import tempfile
 from contextlib import ExitStack
 from pathlib import Path
@@ -28,6 +29,9 @@ class FakeTime:
 
     def new_node(self, name: str = "n1", **options: Any) -> Node:
         node = Node(name, **options)
+        # AddressSanitizer's allocator reads the clock to time its releases of memory. That starts libfaketime, which
+        # allocates, and the node deadlocks before main().
+        asan_options = os.environ.get("ASAN_OPTIONS", "") + ":allocator_release_to_os_interval_ms=-1"
         node.environment = {"LD_PRELOAD": self.library, "FAKETIME_TIMESTAMP_FILE": str(self.file),
-                            "FAKETIME_NO_CACHE": "1"}
+                            "FAKETIME_NO_CACHE": "1", "ASAN_OPTIONS": asan_options}
         return node
