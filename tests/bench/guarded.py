@@ -72,9 +72,11 @@ class GuardedNode(BenchNode):
 
 
 @contextmanager
-def three_nodes(bin_folder: str, out_folder: str, secure: bool) -> Iterator[GuardedNode]:
+def three_nodes(bin_folder: str, out_folder: str, secure: bool,
+                settings: dict[str, Any] | None = None) -> Iterator[GuardedNode]:
     """Yields the first."""
-    with BenchCluster(bin_folder, out_folder, 1000, new_node=partial(GuardedNode, secure=secure)) as cluster:
+    new_node = partial(GuardedNode, secure=secure, settings=settings)
+    with BenchCluster(bin_folder, out_folder, 1000, new_node=new_node) as cluster:
         cluster.nodes[0].open_club()
         yield cluster.nodes[0]
 

@@ -343,7 +343,10 @@ class Reads(Case):
         self.assertGreaterEqual(node.metric(evicted("readers")), 100)
 
     async def test_queries_to_all_ranges_are_shared_fairly(self) -> None:
-        node = self.enterContext(three_nodes(BIN, self.folder, TLS))
+        # A sanitized node on a busy machine can fall behind by more than the default election timeout. It then loses
+        # its ranges, and a claim that is in flight gets `unavailable`.
+        settings = {"cluster.round_trip_ms": 500} if SANITIZED else {}
+        node = self.enterContext(three_nodes(BIN, self.folder, TLS, settings))
         honest, count = await node.join(Y), size(30, 200)
         # A sanitized node may need over a second for 4800 requests, and then sheds them before they reach their share.
         with greedy(Queries(node.path(X), 600, HUNT, per_s=50000, pipelined=1 if SANITIZED else 8)) as running:
