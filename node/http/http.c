@@ -349,6 +349,7 @@ static struct http_server *server_new(const struct http_settings *settings, stru
     server->settings.certificate = NULL; /* not owned */
     server->base = base;
     server->front = front != NULL ? front : server;
+    (void)pthread_mutex_init(&server->evicting, NULL);
     (void)pthread_mutex_init(&server->mutex, NULL);
     server->fd = -1;
     server->timer_due_us = UINT64_MAX;
@@ -491,6 +492,7 @@ void http_server_close(struct http_server *server)
     free_event(&server->timer);
     free_event(&server->resume);
     free_event(&server->recount);
+    (void)pthread_mutex_destroy(&server->evicting);
     (void)pthread_mutex_destroy(&server->mutex);
     free(server);
 }

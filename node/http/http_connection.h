@@ -185,7 +185,8 @@ struct http_server {
     http_prepare_fn *prepare;
     void *prepare_context;
     atomic_bool draining;
-    pthread_mutex_t mutex; /* guards the certificate and the warnings */
+    pthread_mutex_t evicting; /* held while a worker evicts for buffers; taken before `mutex` */
+    pthread_mutex_t mutex;    /* guards the certificate and the warnings */
     struct certificate certificate;
     struct log_limit connections_warning, reserve_warning, buffers_warning;
     struct http_usage usage;

@@ -253,10 +253,15 @@ static bool is_over_budget(const struct http_server *server)
     return server->slots.usage->bytes > budget_of(server);
 }
 
+/* One worker at a time, or several would evict for the same excess. A thread without buffers, such
+ * as the core's when there are workers, does not wait for that. */
 size_t http_limits_enforce_here(struct http_server *server)
 {
+    if (server->slots.bytes == 0)
+        return 0;
     size_t evicted = 0;
     server->enforcing = true;
+    (void)pthread_mutex_lock(&server->front->evicting);
     http_server_update_time(server);
     for (;;) {
         /* In this order: another worker may free the largest client's buffer meanwhile, and the
@@ -267,6 +272,7 @@ size_t http_limits_enforce_here(struct http_server *server)
         evict_buffers(http_connection_of(seat));
         evicted++;
     }
+    (void)pthread_mutex_unlock(&server->front->evicting);
     server->enforcing = false;
     return evicted;
 }

@@ -62,6 +62,7 @@ struct world {
     char *big;
     atomic_uint sharing;        /* references to the shared body */
     atomic_size_t orphan_bytes; /* not 0 once its owner has dropped it */
+    atomic_uint release_us;     /* how long it takes to release a reference */
     struct loop_event *beat;
     unsigned handled_at_beat;
     struct http_stream stream;
@@ -110,6 +111,8 @@ static inline void share_big(void *context)
 static inline void release_big(void *context)
 {
     struct world *world = context;
+    if (world->release_us > 0)
+        (void)usleep(world->release_us);
     world->sharing--;
 }
 

@@ -1019,9 +1019,13 @@ TEST(one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end)
     expect_big(y);
     WAIT_UNTIL(world, counters(world)->buffer_bytes == 0);
     (void)get_unread(y, "/shared");
+    /* While one worker evicts, the other recounts. It must not evict for the same excess. */
+    world->release_us = 250000;
     (void)get_unread(arrive(world, Y), "/shared");
-    WAIT_UNTIL(world, world->sharing == 1);
+    WAIT_UNTIL(world, world->sharing < 2);
+    world->release_us = 0;
     assert_int_equal(counters(world)->evicted_buffers, 1);
+    assert_int_equal(world->sharing, 1);
 }
 
 /* Each would keep its body in memory, however little of it is unsent. */
