@@ -80,16 +80,19 @@ static void note_write(const struct checker_write *write, uint64_t end_us, uint6
 }
 
 /* Returns when the first write was sent that may change the board. A publication settles the fate
- * of the changes before it, and a pause changes no board. */
+ * of the changes before it. A pause admits no claim, but one that began before the end and took
+ * effect later lets players join and rename themselves again, so it counts `with_pauses`. */
 static uint64_t stands_until_us(const struct checker_history *history,
-                                const struct checker_board *board)
+                                const struct checker_board *board, bool with_pauses)
 {
     const uint64_t end_us = epoch_end_us(history, board);
     const uint32_t settled = last_acknowledged(history, CHECKER_PUBLISH, end_us);
     uint64_t first_us = CHECKER_NEVER;
     for (uint32_t i = settled == NO_CHANGE ? 0 : settled; i < history->change_count; i++) {
-        if (history->changes[i].kind != CHECKER_PAUSE)
-            note_write(&history->changes[i].write, end_us, &first_us);
+        const struct checker_write *write = &history->changes[i].write;
+        if (history->changes[i].kind != CHECKER_PAUSE ||
+            (with_pauses && write->sent_us < end_us + write->clock_error_us))
+            note_write(write, end_us, &first_us);
     }
     for (uint32_t i = 0; i < history->write_count; i++)
         note_write(&history->writes[i], end_us, &first_us);
@@ -99,16 +102,17 @@ static uint64_t stands_until_us(const struct checker_history *history,
 static void check_stands(const struct checker_history *history, const struct checker_board *board,
                          struct checker_verdict *verdict)
 {
-    const uint64_t until_us = stands_until_us(history, board);
+    const uint64_t closed_until_us = stands_until_us(history, board, false);
     for (uint32_t i = 0; i < history->receipt_count; i++) {
         const struct checker_receipt *receipt = &history->receipts[i];
-        if (checker_accepted(receipt) && receipt->read_us < until_us &&
+        if (checker_accepted(receipt) && receipt->read_us < closed_until_us &&
             checker_epoch(history, receipt->hlc) > board->epoch)
             checker_reject(verdict, CHECKER_P3,
                            "n%u calls the board of epoch %" PRIu64
                            " final, but a claim was accepted in epoch %" PRIu64,
                            board->node, board->epoch, checker_epoch(history, receipt->hlc));
     }
+    const uint64_t until_us = stands_until_us(history, board, true);
     bool compared = false;
     for (uint32_t i = 0; i < history->board_count; i++) {
         const struct checker_board *later = &history->boards[i];

@@ -268,6 +268,19 @@ TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
     assert_accepted();
 }
 
+TEST(an_unanswered_pause_from_before_the_end_explains_another_board_but_no_claim)
+{
+    publish(0, 100, 0, 5000);
+    struct checker_change *pause = change(CHECKER_PAUSE, 8000, NO_REPLY);
+    board(6, true, 1);
+    board(9, false, 2);
+    assert_verdict("P3", "that of epoch 9 at n0 differs");
+    pause->write.sent_us = us(4900);
+    assert_accepted();
+    claim(8100, CHECKER_FOUND);
+    assert_verdict("P3", "a claim was accepted in epoch 8");
+}
+
 TEST(a_hunt_that_has_ended_must_become_final)
 {
     publish(0, 100, 0, 5000);
