@@ -2462,7 +2462,8 @@ paths:
             Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, treasures'
             windows, and the time at which their points start to decay. Publishing the old file again reverts this. A
             `frozen_at` that had passed when the pause began stays; below level 7, such a request is rejected with 501.
-            From level 12, a pause that began during `late_ms` only lengthens that, and a later one changes nothing.
+            From level 12, a pause that began during a started hunt's `late_ms` only lengthens that, and one after the
+            end changes nothing.
           schema: { type: boolean, default: false }
       responses:
         "200":

@@ -98,7 +98,10 @@ void model_extend(struct definition *definition, int64_t paused_at_ms, int64_t r
 {
     const int64_t by_ms = resumed_ms > paused_at_ms ? resumed_ms - paused_at_ms : 0;
     const int64_t late_ms = definition->late_ms + by_ms;
-    if (!definition->has_closes_at || paused_at_ms < definition->closes_at_ms)
+    /* A hunt in its lobby has no late phase: it waits until its end. */
+    const int64_t shifts_until_ms =
+        definition->closes_at_ms + (definition->lobby ? definition->late_ms : 0);
+    if (!definition->has_closes_at || paused_at_ms < shifts_until_ms)
         shift_times(definition, paused_at_ms, by_ms);
     else if (paused_at_ms - definition->closes_at_ms < definition->late_ms)
         definition->late_ms = late_ms > LATE_MS_MAX ? LATE_MS_MAX : (uint32_t)late_ms;

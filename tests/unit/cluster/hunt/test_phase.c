@@ -134,6 +134,18 @@ TEST(a_pause_in_the_lobby_moves_the_end_but_does_not_delay_decay)
     }
 }
 
+/* No find was made, so moving `closes_at` cannot make a late one count. */
+TEST(a_pause_in_the_lobby_moves_a_past_close_until_the_hunt_has_ended)
+{
+    for (int64_t paused_ms = 19; paused_ms <= 25; paused_ms++) {
+        struct definition hunt = hunt_with(NONE, 20, 5);
+        hunt.lobby = true;
+        definition_extend(&hunt, paused_ms, (uint64_t)paused_ms + 100, LEVEL_EXTEND_PHASE);
+        assert_int_equal(hunt.closes_at_ms, paused_ms < 25 ? 120 : 20);
+        assert_int_equal(hunt.late_ms, 5);
+    }
+}
+
 TEST(late_ms_grows_only_to_its_limit)
 {
     struct definition hunt = hunt_with(NONE, 20, 5);
