@@ -173,6 +173,15 @@ static void carry_out(struct world *world, struct node *node, struct reads *read
         carry_out_one(world, node, &world->effects.list[i], reads);
 }
 
+/* Group commit. The real store syncs all queued turns at once. Separate syncs give more
+ * interleavings, but a long queue of them is a stall, which only a faulty disk may have. */
+static bool shares_sync(const struct world *world, uint64_t queue_us)
+{
+    if (world->noisy.phase != NULL)
+        return queue_us > world->climate.sync_us_max;
+    return world->quiet && queue_us > UINT64_C(1000) * GROUP_HEARTBEAT_MS;
+}
+
 /* Queues this turn's writes behind those already pending. */
 static void end_turn(struct world *world, struct node *node)
 {
@@ -181,8 +190,7 @@ static void end_turn(struct world *world, struct node *node)
     if (!world->quiet && rng_chance(&world->rng, climate->slow_sync_percent, 100))
         sync_us *= 50;
     const uint64_t begin = node->disk_free_us > world->now_us ? node->disk_free_us : world->now_us;
-    /* Group commit, without which a flood of requests would stall the disk for seconds. */
-    if (world->noisy.phase != NULL && begin > world->now_us + climate->sync_us_max)
+    if (shares_sync(world, begin - world->now_us))
         sync_us = 0;
     if (disk_submit(&node->disk, cluster_ticket(node->core), begin + sync_us))
         node->disk_free_us = begin + sync_us;
