@@ -54,6 +54,7 @@ struct delays {
     uint32_t adopted[WORLD_NODES_MAX];        /* snapshots installed, at the last check */
     uint32_t received[WORLD_NODES_MAX];       /* the most chunks acknowledged since the last one */
     uint64_t received_us[WORLD_NODES_MAX];    /* when either of those rose */
+    uint32_t refused[WORLD_NODES_MAX];        /* snapshots lost to a full disk, at the last check */
     struct timed_query *queries[QUERY_LISTS]; /* by token */
 };
 
@@ -287,29 +288,31 @@ static uint32_t chunks_taken(const struct world *world, const struct node *recei
     return taken;
 }
 
-/* Returns the nodes that have installed a snapshot since the last check. */
+/* Returns the nodes that have installed a snapshot since the last check, or whose disk has refused
+ * one. */
 static uint32_t look_at_transfers(struct world *world)
 {
     struct delays *delays = world->delays;
-    uint32_t installed = 0;
+    uint32_t ended = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct node *node = &world->nodes[i];
         const bool installs = node->disk.adopted > delays->adopted[i];
         const uint32_t taken = installs ? 0 : chunks_taken(world, node);
-        installed |= (uint32_t)installs << i;
+        ended |= (uint32_t)(installs || node->disk.refused > delays->refused[i]) << i;
+        delays->refused[i] = node->disk.refused;
         delays->adopted[i] = node->disk.adopted;
         if (installs || taken > delays->received[i]) {
             delays->received[i] = taken;
             delays->received_us[i] = world->now_us;
         }
     }
-    return installed;
+    return ended;
 }
 
 static void look_at_leaders(struct world *world)
 {
     struct delays *delays = world->delays;
-    const uint32_t installed = look_at_transfers(world);
+    const uint32_t ended = look_at_transfers(world);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (is_led(world, range)) {
             delays->led_us[range] = world->now_us;
@@ -320,7 +323,7 @@ static void look_at_leaders(struct world *world)
         /* A node receives one snapshot at a time, so the bound applies to each transfer to it.
          * Under message loss this range's own can take longer, but it must get further than before.
          */
-        if (electorate.since_us == NEVER || (installed & electorate.stranded) != 0 ||
+        if (electorate.since_us == NEVER || (ended & electorate.stranded) != 0 ||
             electorate.chunks > delays->chunks[range])
             delays->led_us[range] = world->now_us;
         delays->chunks[range] = electorate.since_us == NEVER
