@@ -26,7 +26,6 @@ struct metrics {
     uint64_t snapshot_bytes;     /* total size of the stored files */
     uint64_t snapshot_stored_us; /* monotonic time of the latest; 0: none since startup */
     struct histogram snapshot;   /* from a snapshot's start to its durability */
-    bool purge_pending;          /* the data directory may still hold removed data */
     uint64_t purges;             /* completed since startup */
     struct histogram apply;      /* steps of the core that commit entries and apply them */
     struct histogram completion; /* from an epoch's end to its complete board */

@@ -155,12 +155,13 @@ bool node_measure_archive(const struct node *node, struct archive_measures *ret_
 
 void node_measure_peers(const struct node *node, struct peers_measures *ret_measures);
 
-/* The live snapshots, and the state of the disk reserve. */
+/* The live snapshots, and the state of the disk reserve and of purging. */
 struct node_disk {
     uint32_t snapshots;
     uint64_t snapshot_bytes;
     uint64_t reserve_bytes; /* with less free, requests that grow the log are rejected */
     bool full;              /* they are being rejected */
+    bool purge_pending;     /* the data directory may still hold removed data */
 };
 struct node_disk node_disk(const struct node *node);
 

@@ -73,6 +73,7 @@ struct node_purge {
     bool marked;        /* cluster_directory.purging, including pending writes */
     bool has_aside;     /* the directory holds expiring old data (rejoin.h) */
     bool deletes_aside; /* the current rewrite deletes that too */
+    bool announced;     /* "purge pending" was logged, and "purge complete" not yet */
     uint64_t opened_us, looked_us, began_us, next_us;
 
     struct worker worker; /* one thread per rewrite; its mutex guards the fields below */
@@ -306,6 +307,8 @@ void node_purge_close(struct node *node);
 /* Call after adding a compaction or a drop to the turn. */
 void node_purge_deleting(struct node *node);
 void node_purge_tick(struct node *node, uint64_t now_us);
+/* Returns true if the data directory may still hold removed data. Valid before the first tick. */
+bool node_purge_pending(const struct node *node);
 
 /* node_alarms.c */
 

@@ -63,10 +63,22 @@ static bool needs_rewrite(const struct node_purge *purge, const struct cluster_p
     return purge->unfinished || core->deletions != purge->deletions;
 }
 
+/* Returns true if the snapshots or the log store may hold removed data. */
+static bool stores_removed(const struct node_purge *purge, const struct cluster_purge *core)
+{
+    return core->replicas > 0 || needs_rewrite(purge, core);
+}
+
+bool node_purge_pending(const struct node *node)
+{
+    const struct cluster_purge core = cluster_purge(node->cluster);
+    return stores_removed(&node->purge, &core) || node->purge.has_aside;
+}
+
 void node_purge_deleting(struct node *node)
 {
     const struct cluster_purge core = cluster_purge(node->cluster);
-    if (node->purge.marked || (core.replicas == 0 && !needs_rewrite(&node->purge, &core)))
+    if (node->purge.marked || !stores_removed(&node->purge, &core))
         return;
     identity_put_purging(node->store, true);
     node->purge.marked = true;
@@ -156,13 +168,13 @@ void node_purge_tick(struct node *node, uint64_t now_us)
         collect(node, now_us);
     else
         begin(node, &core, now_us);
-    const bool stored = core.replicas > 0 || needs_rewrite(purge, &core);
+    const bool stored = stores_removed(purge, &core);
     if (purge->marked && !stored) {
         identity_put_purging(node->store, false); /* with the next write */
         purge->marked = false;
     }
     const bool pending = stored || purge->has_aside;
-    if (pending != node->metrics.purge_pending)
+    if (pending != purge->announced)
         log_write(LOG_LEVEL_INFO, pending ? "purge pending" : "purge complete", NULL);
-    node->metrics.purge_pending = pending;
+    purge->announced = pending;
 }

@@ -324,7 +324,11 @@ bool node_disk_full(const struct node *node)
 
 struct node_disk node_disk(const struct node *node)
 {
-    struct node_disk disk = {.reserve_bytes = reserve(node), .full = node->disk_full};
+    struct node_disk disk = {
+        .reserve_bytes = reserve(node),
+        .full = node->disk_full,
+        .purge_pending = node_purge_pending(node),
+    };
     for (uint32_t i = 0; i < node->held.count; i++) {
         disk.snapshots += node->held.list[i].reference.index > 0;
         disk.snapshot_bytes += node->held.list[i].reference.bytes;

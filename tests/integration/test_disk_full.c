@@ -242,8 +242,8 @@ TEST(a_purge_waits_for_free_space)
 {
     struct test *test = *state;
     /* With a reserve, the node would reject the deletion once it noticed the lack of space. */
-    process_launch(&test->single.process,
-                   (const char *const[]){"--set=disk.reserve_bytes=0", NULL});
+    const char *const no_reserve[] = {"--set=disk.reserve_bytes=0", NULL};
+    process_launch(&test->single.process, no_reserve);
     process_wait_ready(&test->single.process);
     load_put_hunt(&test->single.process);
     leave_free(test, STORE_MEMTABLE_BYTES);
@@ -252,12 +252,19 @@ TEST(a_purge_waits_for_free_space)
     assert_int_equal(metric(test, "cairn_purge_pending"), 1);
     assert_int_equal(metric(test, "cairn_purges_total"), 0);
 
+    /* A single node is usually ready before its first tick. */
+    link_close(&test->link);
+    process_kill(&test->single.process);
+    process_launch(&test->single.process, no_reserve);
+    process_wait_ready(&test->single.process);
+    assert_int_equal(metric(test, "cairn_purge_pending"), 1);
+
     leave_free(test, 2 * RESERVE_BYTES);
     link_close(&test->link);
     process_kill(&test->single.process); /* instead of waiting half a minute for the retry */
     start(test);
     wait_for_metric(test, "cairn_purge_pending", 0);
-    assert_true(metric(test, "cairn_purges_total") > 0);
+    assert_int_not_equal(metric(test, "cairn_purges_total"), 0);
 }
 
 #define LARGE_TREASURES 1000

@@ -141,7 +141,7 @@ static void write_disk(const struct metrics_page *page)
                   "Time since the last snapshot was stored, or since startup if none was.");
     durations(page, "cairn_snapshot_duration_seconds", &metrics->snapshot,
               "Time from a snapshot's first byte until it is durable.");
-    gauge(page, "cairn_purge_pending", metrics->purge_pending,
+    gauge(page, "cairn_purge_pending", disk.purge_pending,
           "1 while the data directory may still hold an erased player or a deleted hunt.");
     counter(page, "cairn_purges_total", metrics->purges,
             "Rewrites of the log store that removed deleted entries from disk.");
