@@ -22,7 +22,7 @@ const rallyOf = (hunt, treasures, more) => ({
   ...more,
 });
 
-const confirm = (page, name) => press(page.getByRole("dialog").last(), name);
+const confirm = (page, name) => press(page.getByRole("dialog"), name);
 const rowOf = (page, name) => page.locator(".standings li", { hasText: name });
 const scoresOf = (teams) =>
   Promise.all(teams.map(async ({ node, path }) => (await node.ask("GET", `${path}?consistent=true`)).score));
@@ -202,7 +202,7 @@ export const tests = {
       await waitUntil("a fourth phone", async () => (await requestAs(page, squirrels)) === 200);
       await said(projector, "4 of 5 teams ready");
       await press(projector.getByRole("dialog"), "Start now");
-      await confirm(projector, "Start now");
+      await press(projector.getByRole("dialog", { name: "Start the hunt now?" }), "Start now");
       await projector.getByRole("dialog").getByRole("timer").waitFor();
       await look(stage, projector, "countdown");
 
