@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 13
+#define RULES_NEWEST 14
 
 /* The level that every peer must support, whatever the cluster's level: that of release 0.4.0. */
 #define LEVEL_PEERS_MIN 12
@@ -110,5 +110,9 @@
 #define LEVEL_DESK           13 /* desk tokens */
 #define LEVEL_KEPT_TEAMS     13 /* a player of an earlier run joins under the same id */
 #define LEVEL_PHOTOS         13 /* photo treasures and claims, their lists and quotas; `link` */
+
+/* Level 14. */
+#define LEVEL_LATE_PAUSES 14 /* a pause that a range logs after the end holds nothing there */
+#define LEVEL_LINK_PROBES 14 /* of peers only: bulk connections are probed */
 
 #endif
