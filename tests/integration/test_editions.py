@@ -81,7 +81,7 @@ def test_a_hunt_keeps_its_edition_when_the_level_rises(node: Node) -> None:
     publish(node, quiz("old"))
     assert_edition(node, "old", FIRST)
     insist(node, "POST", "/v1/cluster/level/raise", status=200)
-    wait_until("level 13", lambda: has_risen(node))
+    wait_until("the newest level", lambda: has_risen(node))
     assert_drafts(node, "new", SECOND)
     for hunt in (quiz("old", ["Rome", "Roma"]), quiz("new"), {**quiz("new"), "closes_at": "2099-01-01T00:00:00Z"}):
         publish(node, hunt)

@@ -1,8 +1,9 @@
 """Pages of players, boards, awards, epochs, and the cluster."""
 
+import re
 import time
 
-from harness import send, wait_until
+from harness import run, send, wait_until
 from integration.contract.asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, player, tag_of
 
 
@@ -192,7 +193,8 @@ def settings_are_shown_and_changed(contract):
 def the_level_rises_when_told_to(contract):
     """The crowded node founded its cluster with the first level."""
     level, node = "/v1/cluster/level", contract.crowded
-    expect(contract.get(level).value, {"level": 13, "known": 13, "held": False})
+    newest = int(re.search(r"level (\d+)", run("cairnd", "--version", code=0).stdout)[1])
+    expect(contract.get(level).value, {"level": newest, "known": newest, "held": False})
     contract.refused("POST", level + "/raise", 409, "newest_level", body=b"")
     contract.refused("POST", level + "/hold?minutes=0", 422, "out_of_range", body=b"")
     contract.refused("POST", level + "/hold?minutes=x", 400, "malformed", body=b"")
