@@ -34,7 +34,7 @@ else()
         full "sim__level_1_.*"
         soak "sim__.*"
         # The gate upgrades from the latest release, and opens stored data of all.
-        soak "integration_(first_release|level_(5|11)_.*|poll_upgrade|relay_upgrade|upgrade)"
+        soak "integration_(first_release|level_[0-9]+_.*|poll_upgrade|relay_upgrade|upgrade)"
         fast "integration_browser_(finale|import|play|rally|riddles)"
         fast "integration_(cluster_(hunts|kill|rpc|status)|contract)"
         fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|tls|tools_ctl|transport)"

@@ -16,7 +16,7 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
 `contests 1`: so are short hunts whose supplies and closing times change (play/contest.py).
 `photos 1`: a photo hunt is played meanwhile (play/safari.py). `deletions 1`: the run then waits for its deletions.
-`release 3` is accepted, and has no effect: upgrades begin with release 0.4.0.
+`release 3` is accepted, and has no effect: upgrades begin with release 0.5.0.
 `after NAME`: the scenario NAME of the same folder is played first, as a prelude on the same cluster.
 
 A fault is its kind, whom it hits (any, busiest, all, two, others, n2), and then, in seconds: `from`

@@ -352,7 +352,7 @@ export const longTests = {
 };
 
 export const upgradeTests = {
-  async "a tab of the previous release leaves a waiting photo alone"(stage) {
+  async "a tab of release 0.4.0 leaves a waiting photo alone"(stage) {
     await play(stage, "tabs", [GATE], { look: undefined });
     const { context, page: old } = await phoneIn(stage, "tabs", "Anna", { serviceWorkers: "block" });
     await stage.cluster.upgradeAndRise();

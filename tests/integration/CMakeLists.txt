@@ -248,10 +248,12 @@ else()
     cairn_earlier_release(first_release f6ad2cb)
     cairn_earlier_release(level_5_release bb513f9 ${tools})
     cairn_earlier_release(level_11_release 065bc301 ${tools})
-    cairn_earlier_release(latest_release e120b04f ${tools})
+    cairn_earlier_release(level_12_release e120b04f ${tools})
+    cairn_earlier_release(latest_release a16455e0 ${tools})
     set(level_5 "${earlier}/bb513f9")
     set(level_11 "${earlier}/065bc301")
-    set(latest "${earlier}/e120b04f")
+    set(level_12 "${earlier}/e120b04f")
+    set(latest "${earlier}/a16455e0")
 
     # cairn_earlier_tools(NAME FOLDER LEVEL [SUFFIX]): a release's tools and clients, at the newest level and at LEVEL,
     # if any.
@@ -268,7 +270,8 @@ else()
     if(TARGET cairn-relay)
         cairn_earlier_tools(level_5 "${level_5}" "" _long)
         cairn_earlier_tools(level_11 "${level_11}" 11 _long)
-        cairn_earlier_tools(latest "${latest}" 12)
+        cairn_earlier_tools(level_12 "${level_12}" 12 _long)
+        cairn_earlier_tools(latest "${latest}" 13)
         cairn_python_test(integration_relay_upgrade integration 240 integration/test_relay_erasure.py
             upgrade "${level_5}/bin/cairn-relay" NEEDS cairnd cairn-relay)
         set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_release)
@@ -276,8 +279,7 @@ else()
 
     set(browser "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js")
     cairn_test(integration_upgrade_page integration 300
-        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade upgrade_rally photo_phone
-        NEEDS cairnd cairnctl)
+        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_page PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_test(integration_upgrade_page_long integration 300
         COMMAND ${browser} "--earlier=${level_5}/bin/cairnd" upgrade NEEDS cairnd cairnctl)
@@ -313,6 +315,24 @@ else()
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_image integration 120 package/test_image.py "${latest}/bin/cairnd" NEEDS cairnd cairnctl)
     set_tests_properties(integration_image PROPERTIES FIXTURES_REQUIRED latest_release)
+
+    # The oldest release whose nodes work beside this build's: its pages, its image's volume, and the rise to level 13.
+    set(oldest_peer "${level_12}/bin/cairnd")
+    cairn_test(integration_level_12_page integration 300
+        COMMAND ${browser} "--earlier=${oldest_peer}" rolling_upgrade upgrade_rally photo_phone NEEDS cairnd cairnctl)
+    foreach(name IN ITEMS upgrade_boards upgrade_results files poll)
+        cairn_python_test(integration_level_12_${name} integration 240 integration/test_${name}.py "${oldest_peer}"
+            NEEDS cairnd cairnctl cairn-replay)
+        set_tests_properties(integration_level_12_${name} PROPERTIES FIXTURES_REQUIRED level_12_release)
+    endforeach()
+    cairn_python_test(integration_level_12_image integration 120 package/test_image.py "${oldest_peer}"
+        --only a_volume_of_the_previous_image NEEDS cairnd cairnctl)
+    cairn_python_test(chaos_level_12_long chaos 600 chaos/test_short.py
+        "${PROJECT_SOURCE_DIR}/chaos/scenarios/upgrade-under-faults" --earlier "${oldest_peer}"
+        --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/chaos-level-12" NEEDS programs)
+    set_tests_properties(integration_level_12_page integration_level_12_image chaos_level_12_long
+        PROPERTIES FIXTURES_REQUIRED level_12_release)
+
     cairn_python_test(integration_upgrade_outdated_long integration 240 integration/test_upgrade_outdated.py
         "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" "${level_11}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_outdated_long PROPERTIES
@@ -325,8 +345,9 @@ else()
     cairn_test(integration_upgrade_five_long integration 900
         COMMAND integration_upgrade_five --long NEEDS integration_upgrade_five)
     set_tests_properties(integration_upgrade_five_long PROPERTIES
-        FIXTURES_REQUIRED "first_release;level_5_release;level_11_release;latest_release")
+        FIXTURES_REQUIRED "first_release;level_5_release;level_11_release;level_12_release;latest_release")
     set_property(TEST integration_upgrade integration_upgrade_five integration_upgrade_five_long APPEND PROPERTY ENVIRONMENT
         "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd"
-        "CAIRN_LEVEL_11_RELEASE=${level_11}/bin/cairnd" "CAIRN_LATEST_RELEASE=${latest}/bin/cairnd")
+        "CAIRN_LEVEL_11_RELEASE=${level_11}/bin/cairnd" "CAIRN_LEVEL_12_RELEASE=${oldest_peer}"
+        "CAIRN_LATEST_RELEASE=${latest}/bin/cairnd")
 endif()

@@ -2,7 +2,7 @@
 routes. Requests go to a node that leads no range.
 
     test_poll.py           this build leads all ranges
-    test_poll.py CAIRND    that program, of the previous release, does
+    test_poll.py CAIRND    that program, of an earlier release, does
 """
 
 import gzip
@@ -70,7 +70,7 @@ def it_equals_the_separate_routes(node):
         separate = get(node, "/v1/hunts/crowd/info")
         if ("instance" in info) != ("instance" in separate):  # see instance(), and the test of it below
             del (info if "instance" in info else separate)["instance"]
-        if ARGUMENTS:  # the leader writes the poll, and 0.4.0 lacks this member
+        if ARGUMENTS and "codeless" not in info:  # the leader writes the poll, and 0.4.0 lacks this member
             del separate["codeless"]
         assert info == separate, (info, separate)
         assert page == get(node, "/v1/hunts/crowd/players/" + one)
@@ -165,7 +165,7 @@ def test_the_leader_adds_the_extras():
 
 
 @only_if(ARGUMENTS)
-def test_a_leader_of_the_previous_release_adds_the_extras_at_the_first_level():
+def test_a_leader_of_an_earlier_release_adds_the_extras_at_the_first_level():
     with Node(level=1, players_max=10000, program=ARGUMENTS[0]) as leader, Node(name="n2", join=leader.peer) as node:
         it_equals_the_separate_routes(node)
         http_works_as_on_the_plain_page(node)

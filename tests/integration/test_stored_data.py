@@ -29,7 +29,7 @@ from stored.answers import STORED, compare, differences, play_on
 from stored.directory import player, stored_cluster
 from stored.make import PRIZES, put
 
-LATEST = "twelfth_level"
+LATEST = "thirteenth_level"
 PHOTOS = "thirteenth_level"
 LONG = "--long" in ARGUMENTS
 
@@ -100,9 +100,9 @@ def risen(release):
             yield nodes, answers
 
 
-def test_the_latest_release_rises_and_awards_prizes_up_to_their_supply():
+def rises_and_awards_prizes_up_to_their_supply(release):
     """Nobody has played `party`. The five rings of `prizes` were won before, and count towards a higher supply."""
-    with risen(LATEST) as (nodes, answers):
+    with risen(release) as (nodes, answers):
         if LONG:
             play_on(nodes[0], answers)
         Prize("party", "cup", 0).award(nodes, 3)
@@ -110,6 +110,15 @@ def test_the_latest_release_rises_and_awards_prizes_up_to_their_supply():
         ring.winners = ring.listed_winners(nodes[0])
         put(nodes[0], "prizes", PRIZES.replace("supply: 5", "supply: 7"))
         ring.award(nodes, 7)
+
+
+def test_the_latest_release_rises_and_awards_prizes_up_to_their_supply():
+    rises_and_awards_prizes_up_to_their_supply(LATEST)
+
+
+@only_if(LONG)
+def test_level_12_rises_and_awards_prizes_up_to_their_supply():
+    rises_and_awards_prizes_up_to_their_supply("twelfth_level")
 
 
 @only_if(LONG)

@@ -9,6 +9,7 @@ import csv
 import json
 import re
 import subprocess
+import time
 from pathlib import Path
 
 from harness import Cluster, send, wait_until
@@ -21,7 +22,8 @@ from stored.make import put
 
 EARLIER, RISES_FIRST = Path(ARGUMENTS[0]).resolve(), ARGUMENTS[1] == "newest"
 OWN_LEVEL, TABLE, COMMANDS = {"bb513f9": (5, "main.c", 41), "065bc301": (11, "command_table.c", 57),
-                              "e120b04f": (12, "command_table.c", 63)}[EARLIER.name]
+                              "e120b04f": (12, "command_table.c", 63),
+                              "a16455e0": (13, "command_table.c", 64)}[EARLIER.name]
 HAS_QUESTIONS = RISES_FIRST or OWN_LEVEL >= 12
 
 
@@ -214,6 +216,23 @@ def test_a_hunt_is_copied_judged_by_hand_and_run_again(ctl):
     ctl.shows("board fete", "Hal")
     ctl("hunts", "rerun", "fete", "--yes")
     wait_until("the new run", lambda: ctl.node.get("/v1/hunts/fete/leaderboard")[1].get("players") == 0)
+
+
+@only_if(OWN_LEVEL >= 13)
+def test_a_prize_is_passed_on(ctl):
+    put(ctl.node, "race", (club.CLUB % "race").replace("supply: 2", "supply: 1"))
+    claims = [{"player": player(number), "seq": 1, "time_ms": int(time.time() * 1000), **club.PRIZE}
+              for number in range(1, 9)]
+    park.succeed(ctl.node, "POST", "/hunt", hunt="race", claims=claims)
+
+    def settled():
+        finders = ctl.node.get("/v1/hunts/race/treasures/prize/finders")[1]["finders"]
+        return [one["outcome"] for one in finders[:2]] == ["won", "lost"] and [one["player"] for one in finders[:2]]
+
+    winner, heir = wait_until("the settlement", settled)
+    ctl("pause", "race")
+    assert ctl("pass-on", "race", winner, "prize", "--yes") == f"passed on to {heir} for 100 points\n"
+    ctl.shows("awards race", heir)
 
 
 def test_a_backup_is_restored_by_this_build(ctl):

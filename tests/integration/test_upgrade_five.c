@@ -4,7 +4,7 @@
  * With --long, every release is upgraded, those before 0.4.0 by restarting all nodes together, and
  * the features that came later are used.
  *
- * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_5_RELEASE, CAIRN_LEVEL_11_RELEASE and CAIRN_LATEST_RELEASE:
+ * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_N_RELEASE for N of 5, 11 and 12, and CAIRN_LATEST_RELEASE:
  * their cairnd, which tests/earlier/build makes; without it a test is skipped. */
 #include <spawn.h>
 #include <stdio.h>
@@ -246,12 +246,20 @@ TEST_IF(level_11_is_upgraded_and_keeps_its_features, is_long)
     upgrade_and_use_the_new_features(fleet, 11);
 }
 
+TEST_IF(level_12_is_upgraded_and_keeps_its_features, is_long)
+{
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_LEVEL_12_RELEASE");
+    aged_build(fleet, AGED_REPLACED_NODE);
+    upgrade_and_use_the_new_features(fleet, 12);
+}
+
 TEST_IF(the_latest_release_is_upgraded_and_keeps_its_features, is_long)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LATEST_RELEASE");
     aged_build(fleet, AGED_REPLACED_NODE);
-    upgrade_and_use_the_new_features(fleet, 12);
+    upgrade_and_use_the_new_features(fleet, 13);
 }
 
 int main(int argc, char **argv)

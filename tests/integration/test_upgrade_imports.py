@@ -19,26 +19,7 @@ from harness.cases import ARGUMENTS, main
 CORPUS = Path(__file__).parent.parent / "fuzz" / "corpus"
 
 # Cases and seeds with an input that the release misreads or cannot read, that is ambiguous, or that exceeds a new cap.
-CORRECTED = {
-    "a_course_file_gives_scores_but_no_start_finish_or_crossing",
-    "a_course_may_name_more_controls_than_a_hunt_has_places",
-    "an_answer_that_fits_two_choices_is_asked_about",
-    "ods_formats",
-    "ods_has_limits",
-    "ods_numbers_are_read_as_they_were_typed",
-    "ods_spans_may_be_nested",
-    "quiz_marks",
-    "quiz_unclear",
-    "the_layers_of_a_umap_backup_may_be_grouped",
-    "xlsx_formats",
-    "xlsx_has_limits",
-    "xlsx_merged_headings_apply_to_each_of_their_columns",
-    "xlsx_merges_of_whole_columns_or_rows_are_ignored",
-    "xlsx_numbers_are_read_as_they_were_typed",
-    "xlsx_parts_are_found_through_their_relationships",
-    "xlsx_raised_text_is_kept_or_pointed_out",
-    "xlsx_values",
-}
+CORRECTED: set[str] = set()
 
 
 @dataclass(frozen=True)

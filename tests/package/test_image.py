@@ -1,7 +1,7 @@
 """The image's command, environment, user and modes, without the network or a package: this machine's files and this
 build's programs stand in for the Dockerfile's base and its packages. test_package.py builds it on a bare system.
 
-    test_image.py CAIRND    CAIRND: that of release 0.4.0
+    test_image.py CAIRND    CAIRND: that of an earlier release
 """
 
 import os
@@ -26,7 +26,8 @@ NODE = Endpoint(7801)
 TOKEN = "the-token-of-a-test"
 HUNT = {"hunt": "park", "plane": "flat",
         "treasures": [{"id": "gate", "at": {"x": 0, "y": 0}, "radius": 9, "points": 1}]}
-OLD_COMMAND = ("cairnd-0.4.0", "--config", "/etc/cairn/local/n1.yaml", "--set", "node.data=/var/lib/cairn/n1", "--set",
+# The default command in the image of release 0.4.0.
+OLD_COMMAND = ("cairnd-older", "--config", "/etc/cairn/local/n1.yaml", "--set", "node.data=/var/lib/cairn/n1", "--set",
                "http.listen=0.0.0.0:7801")
 DEFAULTS = {"node.name": "n1", "node.data": "/var/lib/cairn/n1", "http.listen": "0.0.0.0:7801", "cluster.found": "true"}
 

@@ -107,7 +107,7 @@ class Cluster:
             if self.store:
                 settings = self.store.open(self.network.store)
                 for node in self.nodes:
-                    node.store_settings = settings
+                    node.settings.update(settings)
             self._found()
         except BaseException:
             self._end()

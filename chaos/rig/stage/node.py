@@ -31,7 +31,6 @@ class Node(Process, Server):
         self.disk: Disk | None = None
         self.zone = ""
         self.settings: dict[str, Any] = {}  # for --set
-        self.store_settings: dict[str, str] = {}  # which the earlier release does not know
         self.earlier: Path | None = None  # cairnd of the release that upgrades begin with
 
     def configure(self, cluster: dict[str, Any], key: Path, name: str = "") -> None:
@@ -45,9 +44,8 @@ class Node(Process, Server):
         }, indent=1) + "\n", encoding="utf-8")
 
     def command(self) -> list[str]:
-        settings = {**self.settings, **(self.store_settings if self.program != self.earlier else {})}
         return [*self.place.prefix, str(self.program), "--config", str(self.folder / "config.yaml"),
-                *(f"--set={key}={value}" for key, value in settings.items())]
+                *(f"--set={key}={value}" for key, value in self.settings.items())]
 
     # --- Its process ------------------------------------------------------------------------------
 
