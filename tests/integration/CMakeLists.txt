@@ -113,6 +113,7 @@ cairn_python_test(integration_environment integration 240 integration/test_envir
 cairn_python_test(integration_tokens integration 240 integration/test_tokens.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_stalled_log integration 240 integration/test_stalled_log.py NEEDS cairnd)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_resends integration 240 integration/test_resends.py NEEDS cairnd)
 cairn_python_test(integration_rescue integration 240 integration/test_rescue.py NEEDS cairnd)
 cairn_python_test(integration_event_end integration 240 integration/test_event_end.py NEEDS cairnd)
 cairn_python_test(integration_photo_routes integration 240 integration/test_photo_routes.py NEEDS cairnd cairnctl)
@@ -295,6 +296,9 @@ else()
         "${latest}/bin/cairnd" 5 NEEDS cairnd)
     cairn_python_test(integration_upgrade_results integration 240 integration/test_upgrade_results.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
+    cairn_python_test(integration_upgrade_resends integration 240 integration/test_resends.py
+        "${latest}/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_upgrade_resends PROPERTIES FIXTURES_REQUIRED latest_release)
     set(importers unit_import unit_import_maps unit_import_notations unit_import_quiz unit_import_tables
         unit_import_workbooks)
     list(TRANSFORM importers REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE importer_files)

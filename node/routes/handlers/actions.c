@@ -44,6 +44,14 @@ static bool any_old_token(const struct result *results, uint32_t count)
     return false;
 }
 
+/* Any other `not_open` has a reason or is stored. `definition_version` cannot tell, because a
+ * replayed refusal lacks it too. */
+static bool found_no_version(const struct result *result)
+{
+    return result->outcome == OUTCOME_NOT_OPEN && result->why == WHY_NONE &&
+           !result_consumes_seq(result);
+}
+
 /* Detects a range that had no version of a hunt that should have had one: the hunt was deleted, and
  * its id may belong to a new hunt. The client would wrongly take the `not_open` as final. */
 static bool any_of_ended_hunt(const struct call *call, const struct submission *submission,
@@ -52,7 +60,7 @@ static bool any_of_ended_hunt(const struct call *call, const struct submission *
     const struct system_state *system = routes_system_state(call->routes);
     const struct hunt *hunt = system_state_hunt(system, submission->hunt);
     for (uint32_t i = 0; i < count; i++) {
-        if (results[i].outcome == OUTCOME_NOT_OPEN && results[i].definition_version == 0 &&
+        if (found_no_version(&results[i]) &&
             (hunt == NULL || hunt->ended_from != 0 || !name_equal(&hunt->name, &submission->name) ||
              hunt_active_in(hunt, results[i].epoch) != NULL))
             return true;
