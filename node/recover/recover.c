@@ -323,7 +323,9 @@ static bool is_confirmed(const struct recover_work *work)
 
 static int write_cluster(struct recover_work *work)
 {
-    const enum status status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
+    enum status status = survivor_allow_writes(&work->list[0]);
+    if (status == STATUS_OK)
+        status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
     if (status != STATUS_OK)
         return fail(status == STATUS_FULL
                         ? "the disk is full and nothing was changed: free some space and run the "

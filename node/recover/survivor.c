@@ -76,7 +76,7 @@ static enum status open_store(struct survivor *survivor)
     if (length < 0 || (size_t)length >= sizeof path || stat(path, &about) != 0)
         return refuse(survivor, STATUS_NOT_FOUND, "it is not a data directory, or was never used");
     const struct store_settings settings = {
-        .path = path, .level = RULES_NEWEST, .completed = on_written};
+        .path = path, .level = RULES_NEWEST, .read_only = true, .completed = on_written};
     const enum status status = store_open(&survivor->store, &settings, &error);
     if (status == STATUS_CONFLICT)
         return refuse(survivor, status, "another process is using it: stop that process first");
@@ -111,6 +111,16 @@ enum status survivor_open(struct survivor *survivor, const char *data, snapshot_
     struct survivor_scan scan = {.survivor = survivor};
     status = store_each_group(survivor->store, &scan.error, scan_group, &scan);
     return status == STATUS_OK ? status : refuse(survivor, status, scan.error.text);
+}
+
+enum status survivor_allow_writes(struct survivor *survivor)
+{
+    struct store_error error = {.text = ""};
+    const enum status status = store_allow_writes(survivor->store, &error);
+    if (status != STATUS_OK)
+        log_write(LOG_LEVEL_ERROR, "cannot write to this data directory",
+                  LOG_FIELDS(log_text("data", survivor->data), log_text("why", error.text)));
+    return status;
 }
 
 void survivor_close(struct survivor *survivor)

@@ -17,12 +17,14 @@ struct survivor {
     struct recovery_directory summary;
 };
 
-/* Opens the directory and finds the end of each log. `report` receives the progress of snapshots
- * written to it. Logs failures. STATUS_NOT_FOUND: not a data directory; STATUS_CONFLICT: in use by
- * another process; or an error of store_open() or snapshots_open(). Call survivor_close() even
- * after a failure. */
+/* Opens the directory read-only, and finds the end of each log. `report` receives the progress of
+ * snapshots written to it. Logs failures. STATUS_NOT_FOUND: not a data directory; STATUS_CONFLICT:
+ * in use by another process; or an error of store_open() or snapshots_open(). Call survivor_close()
+ * even after a failure. */
 MUST_USE enum status survivor_open(struct survivor *survivor, const char *data,
                                    snapshot_report_fn *report, void *context);
+/* Must precede rebuild(). Logs failures, which are those of store_open(). */
+MUST_USE enum status survivor_allow_writes(struct survivor *survivor);
 /* Accepts a zeroed struct. */
 void survivor_close(struct survivor *survivor);
 

@@ -42,6 +42,7 @@ struct store_settings {
     size_t backlog_bytes_max;    /* limit for one turn, and for all queued; 0: the default */
     size_t memtable_bytes;       /* 0: the default */
     uint32_t level;              /* the highest level that this program supports; 0: RULES_FIRST */
+    bool read_only;              /* no file changes, and no turns, until store_allow_writes() */
     struct write_budget *budget; /* for flushes and compactions, told of each write; may be NULL */
     void (*completed)(void *context, uint64_t ticket, enum status status);
     void *context;
@@ -59,6 +60,10 @@ struct store_error {
  * - STATUS_IO, STATUS_NO_MEMORY. */
 MUST_USE enum status store_open(struct store **ret_store, const struct store_settings *settings,
                                 struct store_error *error);
+
+/* Reopens a read-only store for writing, and keeps its lock meanwhile. Nothing may be reading it.
+ * Fails like store_open(), and the store can then only be closed. */
+MUST_USE enum status store_allow_writes(struct store *store, struct store_error *error);
 
 /* Writes all submitted turns and closes the store. Discards an unsubmitted turn. Accepts NULL. */
 void store_close(struct store *store);

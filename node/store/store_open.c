@@ -119,9 +119,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_env_destroy(threads); /* only the handle */
     rocksdb_options_set_create_if_missing(options, 1);
     rocksdb_options_set_paranoid_checks(options, 1);
-    /* store_recovery.c has verified the logs, so every remaining byte must be recovered. */
-    rocksdb_options_set_wal_recovery_mode(options, rocksdb_absolute_consistency_recovery);
-    /* That verification needs fresh files (a recycled log holds old records) and one write call
+    /* store_recovery.c needs fresh files (a recycled log holds old records) and one write call
      * before each fsync. */
     rocksdb_options_set_recycle_log_file_num(options, 0);
     rocksdb_options_set_manual_wal_flush(options, 0);
@@ -229,23 +227,30 @@ static enum status read_flushed(const char *path, uint64_t *ret_write, struct st
     return status;
 }
 
-static enum status open_database(struct store *store, size_t memtable_bytes,
-                                 struct store_error *error)
+/* store_recovery.c has verified the logs. If it has also truncated their fill and a torn tail,
+ * every remaining byte must be recovered. Otherwise those are all that RocksDB can find to skip. */
+static enum status open_rocksdb(struct store *store, bool read_only, struct store_error *error)
+{
+    char *message = NULL;
+    rocksdb_options_set_wal_recovery_mode(store->options,
+                                          read_only ? rocksdb_skip_any_corrupted_records_recovery
+                                                    : rocksdb_absolute_consistency_recovery);
+    store->db = read_only ? rocksdb_open_for_read_only(store->options, store->path, 0, &message)
+                          : rocksdb_open(store->options, store->path, &message);
+    return store_rocksdb_status(message, "opening the log store", error);
+}
+
+static enum status open_database(struct store *store, bool read_only, struct store_error *error)
 {
     struct store_verdict verdict;
-    enum status status = store_recovery_verify(store->path, read_flushed, &verdict, error);
+    enum status status = read_only ? STATUS_OK : probe_disk_space(store, error);
+    if (status == STATUS_OK)
+        status = store_recovery_verify(store->path, read_only, read_flushed, &verdict, error);
     /* Sync even an existing directory: the process that created it may have crashed first. */
     if (status == STATUS_OK)
         status = sync_parent(store, error);
-    if (status != STATUS_OK)
-        return status;
-    set_options(store, memtable_bytes != 0 ? memtable_bytes : STORE_MEMTABLE_BYTES);
-    status = set_named_options(store, error);
-    if (status != STATUS_OK)
-        return status;
-    char *message = NULL;
-    store->db = rocksdb_open(store->options, store->path, &message);
-    status = store_rocksdb_status(message, "opening the log store", error);
+    if (status == STATUS_OK)
+        status = open_rocksdb(store, read_only, error);
     if (status != STATUS_OK)
         return status;
     uint64_t newest = 0;
@@ -306,13 +311,15 @@ enum status store_open(struct store **ret_store, const struct store_settings *se
 
     sigset_t before;
     worker_block_signals(&before); /* RocksDB starts threads of its own */
+    set_options(store,
+                settings->memtable_bytes != 0 ? settings->memtable_bytes : STORE_MEMTABLE_BYTES);
     enum status status = make_directory(store, error);
     if (status == STATUS_OK)
         status = lock_directory(store, error);
     if (status == STATUS_OK)
-        status = probe_disk_space(store, error);
+        status = set_named_options(store, error);
     if (status == STATUS_OK)
-        status = open_database(store, settings->memtable_bytes, error);
+        status = open_database(store, settings->read_only, error);
     if (status == STATUS_OK)
         status =
             store_read_level(store, settings->level != 0 ? settings->level : RULES_FIRST, error);
@@ -326,6 +333,17 @@ enum status store_open(struct store **ret_store, const struct store_settings *se
     }
     *ret_store = store;
     return STATUS_OK;
+}
+
+enum status store_allow_writes(struct store *store, struct store_error *error)
+{
+    sigset_t before;
+    rocksdb_close(store->db);
+    store->db = NULL;
+    worker_block_signals(&before);
+    const enum status status = open_database(store, false, error);
+    worker_restore_signals(&before);
+    return status;
 }
 
 static void close_database(struct store *store)

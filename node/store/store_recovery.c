@@ -463,7 +463,7 @@ static enum status truncate_and_sync(struct verifier *verifier, const struct log
     return status;
 }
 
-enum status store_recovery_verify(const char *path, store_flushed_fn *flushed,
+enum status store_recovery_verify(const char *path, bool read_only, store_flushed_fn *flushed,
                                   struct store_verdict *ret_verdict, struct store_error *error)
 {
     CHECK(path != NULL);
@@ -476,7 +476,7 @@ enum status store_recovery_verify(const char *path, store_flushed_fn *flushed,
     framing_crc_init(&verifier->crc);
     enum status status = check_all(verifier);
     const struct store_verdict verdict = {.last_write = verifier->last_write};
-    for (size_t i = 0; status == STATUS_OK && i < verifier->logs_count; i++)
+    for (size_t i = 0; status == STATUS_OK && !read_only && i < verifier->logs_count; i++)
         status = truncate_and_sync(verifier, &verifier->logs[i]);
     if (status == STATUS_OK)
         *ret_verdict = verdict;

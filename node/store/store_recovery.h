@@ -18,11 +18,12 @@ typedef enum status store_flushed_fn(const char *path, uint64_t *ret_write,
                                      struct store_error *error);
 
 /* Verifies the database in `path`, which must be locked by the caller and not open; an empty
- * directory is valid. Truncates a torn tail, so that RocksDB can be strict about the rest.
- * `flushed` is called only if the logs alone cannot show that no write is missing. STATUS_CORRUPT:
- * acknowledged writes may be damaged; nothing was changed. STATUS_TOO_LARGE: more log files than
- * RocksDB would leave. STATUS_IO, STATUS_NO_MEMORY. */
-MUST_USE enum status store_recovery_verify(const char *path, store_flushed_fn *flushed,
+ * directory is valid. Unless `read_only`, truncates a torn tail, so that RocksDB can be strict
+ * about the rest. `flushed` is called only if the logs alone cannot show that no write is missing.
+ * STATUS_CORRUPT: acknowledged writes may be damaged; nothing was changed. STATUS_TOO_LARGE: more
+ * log files than RocksDB would leave. STATUS_IO, STATUS_NO_MEMORY. */
+MUST_USE enum status store_recovery_verify(const char *path, bool read_only,
+                                           store_flushed_fn *flushed,
                                            struct store_verdict *ret_verdict,
                                            struct store_error *error);
 

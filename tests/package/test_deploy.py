@@ -20,6 +20,7 @@ import yaml  # type: ignore[import]
 
 from harness import SOURCE, wait_until
 from harness.cases import ARGUMENTS, fixture, main, needs, skip
+from harness.manual import blocks
 from internet import ADDRESS, DIRECTORY, Internet
 from machine import CONFIGURATION, Machine, enter_namespaces
 from server import PATIENCE_S, Server
@@ -29,14 +30,6 @@ HOST = "hunt.example.org"
 ROUTER = "192.0.2.1"
 RALLY = """{ hunt: rally, plane: geo, join: { code: TENT },
   treasures: [{ id: fountain, at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10, shown: true }] }"""
-
-
-def blocks(page: str, heading: str, language: str = "sh") -> list[str]:
-    text = (SOURCE / "docs" / page).read_text(encoding="utf-8")
-    section = re.search(rf"(?ms)^#+ {heading}\n(.*?)(?=^##+ |\Z)", text)
-    assert section, f"{page} has no section {heading!r}"
-    return re.findall(rf"(?ms)^```{language}\n(.*?)^```", section[1])
-
 
 BUILD, INSTALL, SET_UP = blocks("deploy.md", "One server")
 INSTALL_COPY, ACCEPT_PEERS, JOIN = blocks("deploy.md", "Three machines")

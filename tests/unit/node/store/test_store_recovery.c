@@ -1,5 +1,6 @@
 /* tests/unit/node/store/test_store_recovery.c -- Recovery across several log files: no write may
  * follow a torn tail. Single files are tested in tests/integration/test_store_flip.c. */
+#include <glob.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -107,23 +108,56 @@ static void put_writes(const struct fixture *fixture, unsigned nth, size_t first
 
 static void assert_refused(const struct fixture *fixture, const char *why)
 {
-    struct store *store = NULL;
-    struct store_error error = {.text = ""};
-    assert_int_equal(store_open(&store, &fixture->scratch.settings, &error), STATUS_CORRUPT);
-    if (strstr(error.text, why) == NULL)
-        fail_msg("not '%s' but: %s", why, error.text);
+    struct store_settings settings = fixture->scratch.settings;
+    for (int pass = 0; pass < 2; pass++) {
+        struct store *store = NULL;
+        struct store_error error = {.text = ""};
+        settings.read_only = pass == 0;
+        assert_int_equal(store_open(&store, &settings, &error), STATUS_CORRUPT);
+        if (strstr(error.text, why) == NULL)
+            fail_msg("not '%s' but: %s", why, error.text);
+    }
 }
 
+static void assert_last_turn(struct store *store, uint64_t expected)
+{
+    uint64_t turn = 0;
+    size_t bytes = 0;
+    assert_int_equal(store_get_meta(store, "turn", &turn, sizeof turn, &bytes), STATUS_OK);
+    assert_int_equal(turn, expected);
+}
+
+static off_t folder_bytes(const struct fixture *fixture)
+{
+    char pattern[128];
+    glob_t files;
+    off_t bytes = 0;
+    (void)snprintf(pattern, sizeof pattern, "%s/*", fixture->scratch.path);
+    assert_int_equal(glob(pattern, 0, NULL, &files), 0);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        struct stat about;
+        assert_int_equal(stat(files.gl_pathv[i], &about), 0);
+        bytes += about.st_size;
+    }
+    globfree(&files);
+    return bytes;
+}
+
+/* A read-only store has the same writes, although it leaves fill and torn tails in the files. */
 static void assert_holds(const struct fixture *fixture, uint64_t turns)
 {
     struct store *store = NULL;
     struct store_error error = {.text = ""};
-    uint64_t turn = 0;
-    size_t bytes = 0;
-    if (store_open(&store, &fixture->scratch.settings, &error) != STATUS_OK)
+    struct store_settings settings = fixture->scratch.settings;
+    const off_t bytes = folder_bytes(fixture);
+    settings.read_only = true;
+    if (store_open(&store, &settings, &error) != STATUS_OK)
         fail_msg("%s", error.text);
-    assert_int_equal(store_get_meta(store, "turn", &turn, sizeof turn, &bytes), STATUS_OK);
-    assert_int_equal(turn, turns);
+    assert_last_turn(store, turns);
+    assert_int_equal(folder_bytes(fixture), bytes);
+    if (store_allow_writes(store, &error) != STATUS_OK)
+        fail_msg("%s", error.text);
+    assert_last_turn(store, turns);
     store_close(store);
 }
 
@@ -184,6 +218,17 @@ static void put_with_lost_sectors(const struct fixture *fixture, unsigned nth, s
     put_fill(log, hole, hole_end);
     put_fill(log, size, sizeof log);
     put_log(fixture, nth, log, sizeof log);
+}
+
+TEST(an_older_log_may_end_with_fill)
+{
+    const struct fixture *fixture = *state;
+    uint8_t log[LOG_BYTES];
+    memcpy(log, fixture->log, fixture->ends[2]);
+    put_fill(log, fixture->ends[2], sizeof log);
+    put_log(fixture, 0, log, sizeof log);
+    put_writes(fixture, 1, 3, TURNS, 0);
+    assert_holds(fixture, TURNS);
 }
 
 /* Opening a store moves the writes of its logs into tables. Later logs need higher numbers. */
@@ -286,7 +331,7 @@ static void assert_cut_at(const struct fixture *fixture, const uint8_t file[FILE
     struct stat about;
     char path[128];
     put_log(fixture, 0, file, FILE_BYTES);
-    if (store_recovery_verify(fixture->scratch.path, NULL, &verdict, &error) != STATUS_OK)
+    if (store_recovery_verify(fixture->scratch.path, false, NULL, &verdict, &error) != STATUS_OK)
         fail_msg("%s", error.text);
     log_path(path, fixture, LOGS_FROM);
     assert_int_equal(stat(path, &about), 0);
