@@ -15,7 +15,6 @@ from crowd.player import open_hunt
 from faults import KINDS, MIX, greedy
 from faults.distances import Distances
 from faults.injector import Injector
-from faults.scarcity import remove_leftovers
 from host import Failure
 from judge.photos import PHOTOS_LEVEL
 from live.view import LiveView
@@ -190,7 +189,6 @@ class Run:
         limits["http.threads"] = settings["threads"]
         weed = self.options.programs.weed if any(kind.needs_store for kind in kinds) else None
         store = Store(folder / "store", weed) if settings["photos"] or self.options.hunt_file else None
-        remove_leftovers()
         thaw_leftovers()
         self._begin(f"{settings['nodes']} nodes")
         with Cluster(folder, self.options.programs, settings["nodes"],

@@ -1,27 +1,22 @@
-"""A real node in a memory cgroup, which the test creates below its own. Skipped if it cannot."""
+"""A real node in a memory cgroup of version 1 or 2. Skipped if the test cannot create one."""
 
 import os
-import re
-from pathlib import Path
 
-from harness import Node, cairnctl, metric, wait_until
+from harness import Failure, Node, cairnctl, metric, wait_until
 from harness.cases import main, skip
+from host import cgroups
 
 LIMIT = 1 << 30
 
 
 def make_cgroup(stack):
-    own = Path("/proc/self/cgroup").read_text()
-    v1, v2 = re.search(r"(?m)^\d+:memory:(.*)$", own), re.search(r"(?m)^0::(.*)$", own)
-    group = Path("/sys/fs/cgroup" + ("/memory" + v1[1] if v1 else v2[1] if v2 else "/none"), f"cairn-{os.getpid()}")
     try:
-        group.mkdir()
-        stack.callback(group.rmdir)
-        with open(group / ("memory.limit_in_bytes" if v1 else "memory.max"), "r+") as file:
-            file.write(str(LIMIT))
-    except OSError as error:
-        skip(f"cannot create a memory cgroup: {error}")
-    return group
+        group = stack.enter_context(cgroups.Cgroup("memory"))
+    except Failure as failure:
+        skip(str(failure))
+    print(f"cgroup v{group.version}: {group.path}")
+    cgroups.write(group.path, {cgroups.MEMORY_LIMIT[group.version]: str(LIMIT)})
+    return group.path
 
 
 def test_a_node_warns_while_its_ranges_could_exceed_its_limit(stack):

@@ -1,91 +1,61 @@
 """Too little of something: processor, descriptors; or too much of others' requests."""
 
+import contextlib
 import os
 import random
 import signal
 import socket
 import subprocess
 import threading
-import time
-from pathlib import Path
 
 from faults.fault import Cannot, Fault, await_start, exit_after_shortage
+from host import Failure, cgroups
 from stage.facilities import CGROUPS
 from stage.node import Node
 from stage.tools import PRLIMIT
 
-GROUPS = Path("/sys/fs/cgroup")
-PREFIX = "cairn-chaos-"
-FILLED_S = 30.0
-EMPTY_S = 2.0
 DYING_S = 30.0
 
 
-def remove_leftovers() -> None:
-    """Of a rig that was ended by force: its groups are empty then, and only those can be removed. One
-    that was just made belongs to another rig, which is about to fill it."""
-    for group in GROUPS.glob(f"*/{PREFIX}*"):
-        try:
-            if time.time() - group.stat().st_mtime > FILLED_S:
-                group.rmdir()
-        except OSError:
-            pass
-
-
-def remove(group: Path) -> None:
-    """The kernel lets go of what was in there a moment later; what it keeps is removed at the next start."""
-    until = time.monotonic() + EMPTY_S
-    while time.monotonic() < until:
-        try:
-            group.rmdir()
-            return
-        except OSError:
-            time.sleep(0.05)
-
-
 class Limited(Fault):
-    """A control group (version 1) for each node, with little of something."""
+    """A control group for each node, with a low limit."""
 
     needs = (CGROUPS,)
-    kind = ""
-    limits: dict[str, str] = {}
+    controller = ""
+    limits: dict[int, dict[str, str]] = {}  # the files to write, by cgroup version
+
+    def __init__(self, *given: object) -> None:
+        super().__init__(*given)  # type: ignore[arg-type]
+        self.groups: list[tuple[Node, cgroups.Cgroup]] = []
+        self.resources = contextlib.ExitStack()
 
     def begin(self) -> None:
         for node in self.nodes:
-            group = self.group(node.name)
+            assert node.process is not None
             try:
-                group.mkdir()
-                for name, value in self.limits.items():
-                    (group / name).write_text(value)
-                assert node.process is not None
-                (group / "cgroup.procs").write_text(str(node.process.pid))
-            except OSError as refused:
+                group = self.resources.enter_context(cgroups.Cgroup(self.controller))
+                self.groups.append((node, group))
+                cgroups.write(group.path, {**self.limits[group.version], "cgroup.procs": str(node.process.pid)})
+            except (Failure, OSError) as refused:
                 raise Cannot(f"control groups: {refused}") from refused
 
-    def group(self, name: str) -> Path:
-        return GROUPS / self.kind / f"{PREFIX}{self.step.seed}-{name}"
-
-    def hits(self, group: Path) -> int:
+    def hits(self, group: cgroups.Cgroup) -> int:
         """How often the limit was felt."""
         raise NotImplementedError
 
-    def await_victim(self, node: Node, group: Path) -> None:
+    def await_victim(self, node: Node, group: cgroups.Cgroup) -> None:
         """If the limit has killed the node, which takes a while to exit on a busy machine."""
 
     def end(self) -> None:
         hits = 0
-        for node in self.nodes:
-            group = self.group(node.name)
-            if not group.is_dir():
-                continue
-            if node.process is not None and node.runs:
-                try:
-                    (GROUPS / self.kind / "cgroup.procs").write_text(str(node.process.pid))
-                except ProcessLookupError:
-                    pass  # it has just been killed
-            hits += self.hits(group)
-            self.await_victim(node, group)
-            remove(group)
+        with self.resources:
+            while self.groups:
+                node, group = self.groups.pop()
+                if node.process is not None and node.is_running():
+                    with contextlib.suppress(ProcessLookupError):  # it has just been killed
+                        cgroups.write(group.origin, {"cgroup.procs": str(node.process.pid)})
+                hits += self.hits(group)
+                self.await_victim(node, group)
         if hits:
             self.effect = f"the node hit the limit {hits} times"
 
@@ -93,25 +63,26 @@ class Limited(Fault):
 class Starved(Limited):
     """A fiftieth of a core is all it gets."""
 
-    kind = "cpu"
-    limits = {"cpu.cfs_period_us": "100000", "cpu.cfs_quota_us": "2000"}
+    controller = "cpu"
+    limits = {1: {"cpu.cfs_period_us": "100000", "cpu.cfs_quota_us": "2000"}, 2: {"cpu.max": "2000 100000"}}
 
-    def hits(self, group: Path) -> int:
-        told = (group / "cpu.stat").read_text().split()
-        return int(told[told.index("nr_throttled") + 1])
+    def hits(self, group: cgroups.Cgroup) -> int:
+        return cgroups.counter(group.path, "cpu.stat", "nr_throttled")
 
 
 class Memory(Limited):
     """It gets hardly any new memory, and the kernel kills it when it needs some."""
 
-    kind = "memory"
-    limits = {"memory.limit_in_bytes": "262144"}
+    controller = "memory"
+    limits = {version: {file: "262144"} for version, file in cgroups.MEMORY_LIMIT.items()}
 
-    def hits(self, group: Path) -> int:
-        return int((group / "memory.failcnt").read_text())
+    def hits(self, group: cgroups.Cgroup) -> int:
+        if group.version == 1:
+            return int(cgroups.read(group.path, "memory.failcnt"))
+        return cgroups.counter(group.path, "memory.events", "max")
 
-    def await_victim(self, node: Node, group: Path) -> None:
-        if "oom_kill 0" not in (group / "memory.oom_control").read_text():
+    def await_victim(self, node: Node, group: cgroups.Cgroup) -> None:
+        if cgroups.counter(group.path, "memory.oom_control" if group.version == 1 else "memory.events", "oom_kill"):
             node.ends_within(DYING_S)
 
     def end(self) -> None:

@@ -16,6 +16,7 @@ from host.waiting import Failure, wait_until
 
 PREFIX = "cairn-test-"
 V1_NAMES = {"io": "blkio"}
+MEMORY_LIMIT = {1: "memory.limit_in_bytes", 2: "memory.max"}  # the file in each version
 EMPTY_S = 10
 LOCKED_S = 30  # a new group is locked well within this time
 
@@ -52,6 +53,12 @@ def _inside(mount: Path, path: str) -> Path:
 
 def read(group: Path, file: str) -> str:
     return (group / file).read_text(encoding="ascii")
+
+
+def counter(group: Path, file: str, key: str) -> int:
+    """Reads a file whose lines are "KEY N"."""
+    words = read(group, file).split()
+    return int(words[words.index(key) + 1])
 
 
 def write(group: Path, files: Mapping[str, str]) -> None:

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
+from host import Failure, cgroups
 from stage import network, tools
 from stage.programs import EARLIER_NAME, Programs
 
@@ -34,8 +35,11 @@ def _disks(programs: Programs) -> str:
 
 
 def _cgroups(_: Programs) -> str:
-    usable = all(os.access(f"/sys/fs/cgroup/{controller}/tasks", os.W_OK) for controller in ("cpu", "memory"))
-    return "" if usable else "needs root, and control groups of version 1"
+    try:
+        usable = all(os.access(cgroups.find_parent(controller)[1], os.W_OK) for controller in ("cpu", "memory"))
+    except Failure as failure:
+        return f"needs control groups: {failure}"
+    return "" if usable else "needs root, and a writable cgroup file system"
 
 
 def _tracing(_: Programs) -> str:
