@@ -32,13 +32,14 @@ CLAIMS = [{"player": player(number), "seq": 1, "x": 0, "y": 0, "time_ms": int(ti
 
 
 def typed(command: str, code: int, replaced: Mapping[str, str] = {}, **variables: str) -> str:
-    """Returns what the terminal shows. A command that asks a question gets no answer, and times out."""
+    """Returns what the terminal shows. A question is answered with the Enter key."""
     for old, new in replaced.items():
         assert old in command, (old, command)
         command = command.replace(old, new)
     screen, terminal = pty.openpty()
     shown = b""
-    with open(screen, "rb", 0) as output:
+    with open(screen, "r+b", 0) as output:
+        output.write(b"\n")
         with open(terminal, "r+b", 0) as device:
             done = subprocess.run(["bash", "-ec", command], stdin=device, stdout=device, stderr=device, timeout=60,
                                   env={**os.environ, "PATH": BIN + ":" + os.environ["PATH"], **variables}, check=False)
