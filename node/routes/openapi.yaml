@@ -643,7 +643,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: The hunt does not exist (`unknown_hunt`), or has no such player (`unknown_player`).
+          description: The hunt does not exist (`unknown_hunt`), or the player is unknown or was erased (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:

@@ -187,6 +187,12 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_OK});
         return false;
     }
+    /* Below that level, lists do not mark erased players, so tools ask for their cards too. */
+    if (command->kind == RECORD_RENEW && cluster_level(cluster) >= LEVEL_GRANTS &&
+        engine_is_replacement(engine, command->hunt, &command->player)) {
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_FOUND});
+        return false;
+    }
     /* A join waits for its player's erasure, so that their name cannot follow that into the log. */
     if (protects_quota(cluster, engine, waiting) ||
         (command->kind == RECORD_ENTER && erasure_in_flight(cluster, command)))

@@ -292,6 +292,34 @@ TEST(an_erasure_is_an_event_with_a_hash_of_the_old_id)
     assert_problem(401, "unauthorized", "");
 }
 
+TEST(an_erased_players_anonymous_id_gets_no_token)
+{
+    begin(HARBOUR(""));
+    const struct phone anna = join(1);
+    ask_about("DELETE", anna.player, "", NULL, NULL);
+    json_t *root = get_json(stage, PATH "/events?types=erased");
+    const char *anonymous = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
+    ask_about("PUT", anonymous, "/token?keep=true", NULL, "");
+    assert_problem(404, "unknown_player", "player");
+    ask_about("PUT", anonymous, "/token", NULL, "");
+    assert_problem(404, "unknown_player", "player");
+    json_decref(root);
+}
+
+/* There, `cairnctl teams cards` cannot tell them from the others. */
+TEST(below_level_12_an_erased_player_gets_a_token)
+{
+    stage_level = stage_level_known = LEVEL_GRANTS - 1;
+    begin(HARBOUR(""));
+    const struct phone anna = join(1);
+    ask_about("DELETE", anna.player, "", NULL, NULL);
+    json_t *root = get_json(stage, PATH "/events?types=erased");
+    const char *anonymous = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
+    ask_about("PUT", anonymous, "/token?keep=true", NULL, "");
+    assert_status(200);
+    json_decref(root);
+}
+
 /* The documented exception to idempotent retries. */
 TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
 {
