@@ -276,6 +276,10 @@ TEST(xlsx_gives_its_first_visible_sheet_with_places)
         (struct xlsx_parts){.rows = OAK, .sheets = TWO_SHEETS("state='hidden'"), .other_rows = elm},
         "<oak>");
     assert_xlsx((struct xlsx_parts){.rows = OAK,
+                                    .sheets = TWO_SHEETS("state='veryHidden'"),
+                                    .other_rows = elm},
+                "<oak>");
+    assert_xlsx((struct xlsx_parts){.rows = OAK,
                                     .sheets = TWO_SHEETS(""),
                                     .other_rows = ROW(TEXT("Notes")) ROW(TEXT("Bring a pen"))},
                 "<oak>\n(XLSX)\n0? only the sheet 'Quiz' is read");
