@@ -143,8 +143,10 @@ def test_a_desk_token_opens_no_other_route(event: Event) -> None:
         unread = send(node, "PUT", zoo.path, [("Authorization", f"Bearer {token}"), ("Content-Length", 500000)])
         assert unread.status == 403, unread.status
     for target in ("/v1/hunts", zoo.path + "/awards", zoo.path + "/leaderboard"):
-        secret, public = (ask(event.nodes[0], one, "GET", target).body for one in (ADMIN, token))
-        assert len(secret) > len(public), (target, secret, public)
+        public = ask(event.nodes[0], token, "GET", target).body
+        # The newest board can be partial for a moment.
+        wait_until(f"{target} to show more than {public!r}",
+                   lambda: len(ask(event.nodes[0], ADMIN, "GET", target).body) > len(public))
 
 
 @needs(test_a_desk_token_opens_no_other_route)
