@@ -54,6 +54,7 @@ cairn_unit_tests(node/turn admission memory_limit node_peers node_purge node_req
 cairn_unit_tests(node/turn contacts identity LINKS cairn_scratch)
 cairn_unit_tests(node/turn metrics LINKS cairn_node m)
 cairn_unit_tests(node/photos collector_pass LINKS cairn_scratch)
+cairn_unit_tests(node/photos collector LINKS cairn_node)
 cairn_unit_tests(node/photos photo_store LINKS cairn_fsync_fault cairn_node)
 cairn_unit_tests(node/photos photo_service LINKS cairn_node)
 cairn_unit_tests(node/backup backup_file LINKS cairn_node)
@@ -63,6 +64,7 @@ cairn_unit_tests(node/routes body_reader claim_answers file_cache json_actions j
     routes_formats routes_forward routes_frozen routes_join routes_limits routes_pages routes_pause routes_prefix
     routes_preview routes_proof routes_questions routes_remote routes_rules routes_site routes_starts routes_stream
     routes_versions routes_workers LINKS cairn_node)
+cairn_unit_tests(node/routes routes_access routes_team_codes LINKS cairn_node)
 cairn_unit_tests(node/routes routes_large routes_metrics LINKS cairn_node m)
 cairn_unit_tests(node/ctl csv_file roster typed_time watch LINKS cairn_ctl)
 cairn_unit_tests(node/replay against joined LINKS cairn_engine_checks cairn_replay)

@@ -78,6 +78,16 @@ TEST(a_token_stays_as_it_is)
     assert_int_equal(read.instance, 0);
 }
 
+/* To the core, that generation means a caller who may act for any player. */
+TEST(a_token_of_generation_zero_is_invalid)
+{
+    const struct player_keys keys = keys_of(0);
+    struct player_token token = {.player = player_of(0, &PARK, KEY)};
+    char text[PLAYER_TOKEN_BYTES];
+    player_token_write(text, &keys, &PARK, &token);
+    assert_int_equal(player_token_read(&token, text), STATUS_INVALID);
+}
+
 TEST(a_bound_token_stays_as_it_is)
 {
     const struct player_keys keys = keys_of(0);

@@ -84,6 +84,7 @@ struct stage {
     struct photos *photos; /* not started */
     struct routes *routes;
     uint16_t port;
+    struct loop_event *alarm; /* see routes_clock.h; otherwise NULL */
 };
 
 /* --- The node --------------------------------------------------------------------------------- */
@@ -609,6 +610,7 @@ static void stage_close(struct stage *stage)
     assert_true(photos_close(stage->photos));
     http_server_close(stage->server);
     routes_free(stage->routes);
+    loop_event_free(stage->alarm);
     loop_free(stage->base);
     cluster_free(stage->node.cluster);
     free(stage->node.effects);
@@ -642,6 +644,8 @@ static void stage_turn(struct stage *stage)
     /* The clock is stopped while a worker thread parses a body or writes a list. */
     const bool reads =
         routes_bodies_waiting(stage->routes) > 0 || proofs_writing(stage->routes->proofs);
+    if (stage->alarm != NULL && !reads)
+        loop_timer_at(stage->alarm, 1);
     assert_true(event_base_loop(stage->base, reads ? EVLOOP_ONCE : EVLOOP_NONBLOCK) >= 0);
     stage_pass(&stage->node, STEP_US);
 }

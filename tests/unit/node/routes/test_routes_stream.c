@@ -187,6 +187,24 @@ TEST(a_long_poll_respects_a_later_freeze)
     hear_end(&listener);
 }
 
+TEST(a_public_stream_respects_a_later_freeze_and_ends_with_the_public_finds)
+{
+    struct stage *stage = *state;
+    struct listener public, trusted;
+    play_harbour(stage, "public: [finds]\nfrozen_at: 2026-09-21T14:13:40Z\n" HARBOUR);
+    claim_at(stage, PLAYER, 1, 0, 0);
+    listen_to(&public, stage, EVENTS, STREAM "X-Forwarded-For: 192.0.2.7\r\n");
+    hear_until(&public, "\"treasure\":\"gate\"");
+    listen_to(&trusted, stage, EVENTS, STREAM);
+    pass_epochs(stage, 20);
+    claim_at(stage, PLAYER, 2, 100, 0);
+    hear_until(&trusted, "\"treasure\":\"mast\"");
+    play_harbour(stage, "frozen_at: 2026-09-21T14:13:40Z\n" HARBOUR);
+    hear_end(&public);
+    assert_null(strstr(public.text, "mast"));
+    assert_int_equal(close(trusted.fd), 0);
+}
+
 static int open_harbour_of(void **state, uint32_t ranges)
 {
     stage_ranges = ranges;

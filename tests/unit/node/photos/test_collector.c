@@ -1,0 +1,283 @@
+/* The collector's waiting times and doubts, on a manual clock. Each case begins with an orphan: an
+ * old object that no row names, which the first pass that may delete will delete. */
+#include <sys/stat.h>
+
+#include "node/photos/collector.h"
+#include "tests/lib/capture.h"
+#include "tests/unit/node/photos/photos_stage.h"
+
+#define OTHER_BOOT  "nodes/1234567890abcdef-0000000000000002"
+#define STRANGER    "nodes/0000000000000007-0000000000000001"
+#define PEER_MARKER "nodes/0000000000000002-0000000000000005"
+#define PEER        2
+#define INSTANCE    "000000000000000a"
+
+#define MINUTE_S 60
+/* The longest pause between two listings of the markers, and the collector's tick. */
+#define LISTING_S 12
+
+static struct collector *collector;
+static char orphan[PHOTO_KEY_BYTES];
+
+uint64_t node_boot(const struct node *node)
+{
+    (void)node;
+    return 1;
+}
+
+void node_set_photo_alarm(struct node *node, enum alarm_kind kind, const char *text)
+{
+    (void)node;
+    (void)kind;
+    (void)text;
+}
+
+static const char *path_of(const char *key)
+{
+    static char path[256];
+    (void)snprintf(path, sizeof path, "%s/000000000000feed/%s", store_folder, key);
+    return path;
+}
+
+static bool exists(const char *key)
+{
+    return access(path_of(key), F_OK) == 0;
+}
+
+static void touch(const char *key)
+{
+    assert_int_equal(mknod(path_of(key), S_IFREG | 0600, 0), 0);
+}
+
+/* In steps of 100 ms, which is enough for one node. */
+static void run_s(unsigned seconds)
+{
+    for (unsigned i = 0; i < 10 * seconds; i++) {
+        stage.node.now.monotonic_us += 100000 - STEP_US;
+        stage.node.now.physical_us += 100000 - STEP_US;
+        stage_turn(&stage);
+    }
+}
+
+static void start(char *source)
+{
+    start_photos(source);
+    collector = collector_start(&stage.node, stage.photos);
+    assert_non_null(collector);
+}
+
+static int setup(void **state)
+{
+    static const uint8_t hash[PHOTO_HASH_BYTES];
+    const struct photo_id id = photo_id_make(STAGE_START_US / 1000 - 2 * PHOTO_CLAIM_MS, hash);
+    (void)state;
+    folder_make(store_folder, "collector");
+    open_clocked_stage();
+    photo_key_format(orphan, 0xa, &id);
+    assert_int_equal(mkdir(path_of(""), 0700), 0);
+    assert_int_equal(mkdir(path_of("nodes"), 0700), 0);
+    assert_int_equal(mkdir(path_of(INSTANCE), 0700), 0);
+    touch(orphan);
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    (void)state;
+    assert_true(photos_close(stage.photos));
+    stage.photos = NULL;
+    collector_close(collector, true);
+    stage_close(&stage);
+    return folder_remove(store_folder);
+}
+
+TEST_FIXTURE(setup, teardown);
+
+static void assert_deletion_resumes_after_a_minute(void)
+{
+    run_s(MINUTE_S - 2);
+    assert_true(exists(orphan));
+    run_s(2 + 2 * LISTING_S);
+    assert_false(exists(orphan));
+}
+
+TEST(nothing_is_deleted_in_the_first_minute)
+{
+    start(stage_no_text);
+    assert_deletion_resumes_after_a_minute();
+}
+
+TEST(nothing_is_deleted_until_a_minute_after_a_strangers_marker_has_gone)
+{
+    touch(STRANGER);
+    start(stage_no_text);
+    run_s(2 * MINUTE_S);
+    assert_int_equal(unlink(path_of(STRANGER)), 0);
+    assert_deletion_resumes_after_a_minute();
+}
+
+TEST(nothing_is_deleted_until_a_minute_after_a_store_has_stopped_hanging)
+{
+    start(stage_no_text);
+    run_s(1);
+    set_store_hangs(true);
+    run_s(2 * MINUTE_S);
+    set_store_hangs(false);
+    assert_deletion_resumes_after_a_minute();
+}
+
+/* Returns once the first pass has asked for its rows, which the core does not get yet. */
+static void begin_slow_pass(void)
+{
+    start(stage_no_text);
+    stage.node.deaf = true;
+    run_s(MINUTE_S + 2 * LISTING_S);
+    stage.node.deaf = false;
+    assert_int_equal(stage.node.kept.kind, QUERY_PHOTOS);
+}
+
+static void end_slow_pass(void)
+{
+    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    run_s(1);
+    assert_int_equal(stage.node.metrics.photo_passes, 1);
+}
+
+TEST(a_copy_that_appears_during_a_pass_stops_its_deletions)
+{
+    begin_slow_pass();
+    touch(OTHER_BOOT);
+    run_s(LISTING_S);
+    end_slow_pass();
+    assert_true(exists(orphan));
+    assert_int_equal(unlink(path_of(OTHER_BOOT)), 0);
+    assert_deletion_resumes_after_a_minute();
+}
+
+TEST(a_pass_that_was_suspended_does_not_rely_on_its_old_listing)
+{
+    begin_slow_pass();
+    touch(OTHER_BOOT);
+    set_store_hangs(true);
+    stage_pass(&stage.node, 2 * MINUTE_S * UINT64_C(1000000));
+    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    run_s(1);
+    set_store_hangs(false);
+    run_s(1);
+    assert_int_equal(stage.node.metrics.photo_passes, 1);
+    assert_true(exists(orphan));
+}
+
+TEST(a_pass_whose_rows_cannot_be_read_deletes_nothing_and_is_repeated)
+{
+    begin_slow_pass();
+    stage_fail_query(&stage.node);
+    run_s(1);
+    assert_true(exists(orphan));
+    assert_int_equal(stage.node.metrics.photo_passes, 0);
+    run_s(MINUTE_S);
+    assert_false(exists(orphan));
+}
+
+/* --- Copying ---------------------------------------------------------------------------------- */
+
+/* Returns what the node logs in that time. */
+static const char *log_of_s(unsigned seconds)
+{
+    static char log[8192];
+    struct capture capture;
+    capture_begin(&capture);
+    run_s(seconds);
+    capture_end(&capture, log, sizeof log);
+    return log;
+}
+
+static void assert_logs(const char *log, const char *text, bool expected)
+{
+    if ((strstr(log, text) != NULL) != expected)
+        fail_msg("'%s' is %s in: %s", text, expected ? "not" : "unexpected", log);
+}
+
+TEST(a_source_that_cannot_be_read_is_not_reported_as_copied)
+{
+    static char source[FOLDER_BYTES + 16];
+    (void)snprintf(source, sizeof source, "%s/unmounted", store_folder);
+    start(source);
+    const char *log = log_of_s(5 * MINUTE_S);
+    assert_logs(log, "cannot read photos.copy_from", true);
+    assert_logs(log, "photos copied", false);
+}
+
+/* Its uploads may have gone to the source, and can still be claimed. */
+TEST(the_copy_is_not_complete_until_a_live_member_has_shared_the_store_for_long_enough)
+{
+    static char source[FOLDER_BYTES + 16];
+    (void)snprintf(source, sizeof source, "%s/old", store_folder);
+    assert_int_equal(mkdir(source, 0700), 0);
+    start(source);
+    assert_logs(log_of_s(PHOTO_CLAIM_MS / 1000), "photos copied", false);
+    add_silent_member(PEER);
+    assert_logs(log_of_s(4 * MINUTE_S), "photos copied", false);
+    touch(PEER_MARKER);
+    assert_logs(log_of_s(PHOTO_CLAIM_MS / 1000), "photos copied", false);
+    assert_logs(log_of_s(2 * MINUTE_S), "photos copied", true);
+}
+
+/* --- Other members ---------------------------------------------------------------------------- */
+
+static struct photos_status status_after_s(unsigned seconds)
+{
+    struct photos_status status;
+    run_s(seconds);
+    photos_status(stage.photos, &status);
+    return status;
+}
+
+TEST(the_marker_of_a_members_earlier_boot_does_not_count)
+{
+    touch("nodes/0000000000000002-0000000000000004");
+    start(stage_no_text);
+    add_silent_member(PEER);
+    const struct photos_status status = status_after_s(1);
+    assert_int_equal(status.state, PHOTOS_SPLIT);
+    assert_true(status.markers.collects);
+}
+
+TEST(the_lowest_live_member_with_a_marker_collects)
+{
+    touch(PEER_MARKER);
+    start(stage_no_text);
+    add_silent_member(PEER);
+    assert_false(status_after_s(1).markers.collects);
+    assert_true(status_after_s(20).markers.collects);
+    assert_int_equal(unlink(path_of(PEER_MARKER)), 0);
+    assert_string_equal(status_after_s(LISTING_S).markers.split, "");
+}
+
+TEST(the_marker_of_a_removed_member_is_deleted_and_is_no_sign_of_a_copy)
+{
+    touch(PEER_MARKER);
+    start(stage_no_text);
+    add_silent_member(PEER);
+    run_s(20);
+    call(&stage, "DELETE", "/v1/cluster/nodes/n2");
+    assert_status(200);
+    assert_string_equal(status_after_s(0).markers.copy, "");
+    run_s(2 * LISTING_S);
+    assert_false(exists(PEER_MARKER));
+}
+
+TEST(a_start_that_cannot_reach_the_store_deletes_its_earlier_markers_later)
+{
+    char unmounted[FOLDER_BYTES + 8];
+    (void)snprintf(unmounted, sizeof unmounted, "%s.away", store_folder);
+    touch(OTHER_BOOT);
+    assert_int_equal(rename(store_folder, unmounted), 0);
+    start(stage_no_text);
+    const struct photos_status down = status_after_s(2 * MINUTE_S);
+    assert_int_equal(rename(unmounted, store_folder), 0);
+    assert_int_equal(down.state, PHOTOS_DOWN);
+    assert_int_equal(down.listed_us, 0);
+    assert_deletion_resumes_after_a_minute();
+    assert_false(exists(OTHER_BOOT));
+}

@@ -1,0 +1,548 @@
+/* Access rules in their rarer states: a node that may be behind, a forwarded request, and a token
+ * or a hunt that is replaced while a request waits. integration_access has the common ones. */
+#include "node/routes/request/caller.h"
+#include "node/routes/request/desk.h"
+#include "node/routes/request/join_budget.h"
+#include "node/routes/request/photo_limits.h"
+#include "node/routes/request/token_budget.h"
+#include "proto/organiser_token.h"
+#include "tests/unit/node/photos/photos_stage.h"
+#include "tests/unit/node/routes/routes_callers.h"
+
+#define HUNT(join)                                                                                 \
+    "hunt: harbour\nplane: flat\njoin: { code: HAFEN, max: 9" join " }\ntreasures:\n"              \
+    "  - { id: cup, title: Silver cup, code: CUP, points: 5, supply: 9, voucher: true }\n"         \
+    "  - { id: chest, title: Oak chest, code: CHEST, points: 5, supply: 9 }\n"
+#define HARBOUR HUNT("")
+#define WITHOUT_JOIN                                                                               \
+    "hunt: harbour\nplane: flat\ntreasures: [{ id: gate, code: GATE, points: 1 }]\n"
+
+/* The stage begins at 14:13:20, and a case three seconds later. */
+#define FROZEN "frozen_at: 2026-09-21T14:13:24Z\n"
+#define CLOSED "closes_at: 2026-09-21T14:13:25Z\n"
+
+#define BEARER(token) "Authorization: Bearer " token "\r\n"
+#define NEW_KEY       "{\"key\":\"0000000000000000000002\"}"
+
+static struct caller team;
+
+static int setup(void **state)
+{
+    (void)state;
+    folder_make(store_folder, "access");
+    open_clocked_stage();
+    play_harbour(&stage, HARBOUR);
+    team = add_team(1);
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    (void)state;
+    stage_close(&stage);
+    return folder_remove(store_folder);
+}
+
+TEST_FIXTURE(setup, teardown);
+
+static struct caller issue_organiser_token(void)
+{
+    ask("PUT", PATH "/organiser", NULL, "{\"players_max\":9}");
+    return take_caller();
+}
+
+static struct caller issue_desk_token(void)
+{
+    ask("POST", PATH "/desk", NULL, "{\"hours\":1}");
+    return take_caller();
+}
+
+static const char *claim_of(const char *code)
+{
+    static char text[512];
+    return format_into(text,
+                       "{\"claims\":[{\"player\":\"%s\",\"seq\":1,\"code\":\"%s\",\"time_ms\":0}]}",
+                       team.player, code);
+}
+
+static void win(const char *code)
+{
+    ask("POST", PATH "/claims", NULL, claim_of(code));
+    assert_true(body_has("pending"));
+    pass_epochs(&stage, 4);
+}
+
+/* --- A node that may be behind ---------------------------------------------------------------- */
+
+TEST(a_node_that_may_have_missed_a_freeze_shows_results_only_to_trusted_callers)
+{
+    const char *const reads[] = {PATH "/awards", PATH "/proof", PATH "/events",
+                                 TEXT(PATH "/leaderboard/around/%s", team.player)};
+    const char *page = TEXT(PATH "/players/%s?neighbours=1", team.player);
+    play_harbour(&stage, "public: [finds]\n" HARBOUR);
+    ask("GET", page, PUBLICLY, NULL);
+    assert_true(body_has("neighbours"));
+    ask("GET", "/metrics", PUBLICLY, NULL);
+    assert_true(body_has("harbour"));
+    wake_after_s(4);
+    /* The ranges have leaders again, but the disk has yet to store the end of an epoch. */
+    stage_step_once(&stage.node, &(struct cluster_event){.kind = EVENT_TICK});
+    cluster_turn_end(stage.node.cluster);
+    stage.node.wrote = false;
+    assert_false(cluster_freezes_known(stage.node.cluster));
+    for (size_t i = 0; i < sizeof reads / sizeof reads[0]; i++) {
+        ask("GET", reads[i], PUBLICLY, NULL);
+        assert_problem(503, "not_ready", "");
+    }
+    ask("GET", page, PUBLICLY, NULL);
+    assert_status(200);
+    assert_false(body_has("neighbours"));
+    ask("GET", "/metrics", PUBLICLY, NULL);
+    assert_false(body_has("harbour"));
+    get(&stage, page);
+    assert_true(body_has("neighbours"));
+    get(&stage, PATH "/awards");
+}
+
+TEST(a_node_that_may_be_behind_does_not_say_that_a_hunt_takes_no_players)
+{
+    play_harbour(&stage, WITHOUT_JOIN);
+    ask("POST", PATH "/join", NULL, NEW_KEY);
+    assert_problem(403, "no_join", "hunt");
+    wake_after_s(4);
+    ask("POST", PATH "/join", NULL, NEW_KEY);
+    assert_problem(503, "unavailable", "");
+}
+
+TEST(a_node_that_may_have_missed_a_new_run_serves_no_hunt)
+{
+    wake_after_s(BOARDS_KEPT);
+    ask("GET", TEXT(PATH "/players/%s", team.player), team.headers, NULL);
+    assert_problem(503, "no_leader", "");
+}
+
+/* --- Solutions -------------------------------------------------------------------------------- */
+
+static void release_solutions(const char *keys)
+{
+    json_t *info = get_json(&stage, PATH "/info");
+    play_harbour(&stage, TEXT("%ssolutions: \"%s\"\n" HARBOUR, keys, text_of(info, "instance")));
+    json_decref(info);
+    pass_epochs(&stage, 4);
+}
+
+static void ask_solutions(void)
+{
+    ask("GET", TEXT(PATH "/players/%s/solutions", team.player), NULL, NULL);
+}
+
+TEST(released_solutions_wait_for_a_final_and_revealed_result_on_a_current_node)
+{
+    release_solutions("closes_at: 2027-01-01T00:00:00Z\n");
+    ask_solutions();
+    assert_problem(403, "not_released", "");
+    release_solutions(CLOSED FROZEN);
+    ask_solutions();
+    assert_problem(403, "not_released", "");
+    play_harbour(&stage, CLOSED HARBOUR);
+    ask_solutions();
+    assert_problem(403, "not_released", "");
+    release_solutions(CLOSED);
+    ask_solutions();
+    assert_status(200);
+    wake_after_s(4);
+    ask_solutions();
+    assert_problem(403, "not_released", "");
+}
+
+TEST(a_slow_read_shows_no_solutions_of_a_hunt_that_was_deleted_meanwhile)
+{
+    release_solutions(CLOSED);
+    stage.node.deaf = true;
+    const int fd =
+        begin_request("GET", TEXT(PATH "/players/%s/solutions", team.player), NULL, NULL);
+    stage.node.deaf = false;
+    call(&stage, "DELETE", PATH);
+    assert_status(200);
+    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    finish_request(fd);
+    assert_problem(403, "not_released", "");
+}
+
+/* --- Forwarded requests ----------------------------------------------------------------------- */
+
+static void on_forwarded_reply(void *context, const void *head, size_t head_bytes, const void *body,
+                               size_t body_bytes)
+{
+    (void)context;
+    (void)snprintf(reply.head, sizeof reply.head, "%.*s", (int)head_bytes, (const char *)head);
+    (void)snprintf(reply.body, sizeof reply.body, "%.*s", (int)body_bytes,
+                   body != NULL ? (const char *)body : "");
+    assert_int_equal(sscanf(reply.head, "HTTP/1.1 %d", &reply.status), 1);
+}
+
+/* Dispatches the request at once, without a turn of the event loop. */
+static void begin_forwarded(const char *method, const char *path, const char *headers,
+                            const char *body)
+{
+    const char *text = TEXT("%s %s HTTP/1.1\r\nHost: localhost\r\n%sContent-Type: "
+                            "application/json\r\nContent-Length: %zu\r\n\r\n%s",
+                            method, path, headers, strlen(body), body);
+    reply.status = 0;
+    assert_int_equal(
+        http_server_take_inside(stage.server, text, strlen(text), on_forwarded_reply, NULL),
+        STATUS_OK);
+}
+
+static void finish_forwarded(void)
+{
+    for (unsigned i = 0; i < PATIENCE && reply.status == 0; i++)
+        stage_turn(&stage);
+}
+
+/* As from a node that does not know the hunt yet, and so has not checked the caller. */
+static void forward_join(const char *headers, const char *body)
+{
+    begin_forwarded("POST", PATH "/join", headers, body);
+    finish_forwarded();
+}
+
+TEST(a_forwarded_join_needs_the_code_or_the_organisers_token)
+{
+    const char *const bodies[] = {NEW_KEY, TEXT("{\"token\":\"%s\"}", team.token)};
+    const struct caller revoked = issue_organiser_token(), organiser = issue_organiser_token();
+    for (size_t i = 0; i < 2; i++) {
+        forward_join("", bodies[i]);
+        assert_status(i == 0 ? 400 : 401);
+        forward_join("Cairn-Sees-All: 1\r\n", bodies[i]); /* which may be a back end */
+        assert_status(503);
+        forward_join(revoked.headers, bodies[i]);
+        assert_status(401);
+        forward_join(organiser.headers, bodies[i]);
+        assert_status(200);
+    }
+}
+
+TEST(forwarded_claims_need_the_mark_of_a_trusted_caller)
+{
+    const char *claims = claim_of("CUP");
+    stage.routes->backend = stage_token("poppy");
+    begin_forwarded("POST", PATH "/claims", "Cairn-Sees-All: 1\r\n", claims);
+    finish_forwarded();
+    assert_status(200);
+    begin_forwarded("POST", PATH "/claims", "", claims);
+    finish_forwarded();
+    assert_status(401);
+}
+
+/* --- Admin and back-end tokens ---------------------------------------------------------------- */
+
+TEST(a_back_end_on_loopback_is_not_the_administrator)
+{
+    stage.routes->backend = stage_token("poppy");
+    ask("POST", PATH "/join", BEARER("poppy"), NEW_KEY);
+    assert_problem(400, "missing_field", "code");
+    ask("POST", PATH "/join", team.headers, NEW_KEY);
+    assert_problem(400, "missing_field", "code");
+    ask("POST", PATH "/join", BEARER("poppy"), TEXT("{\"token\":\"%s\"}", team.token));
+    assert_problem(403, "admin_only", "");
+}
+
+TEST(a_kept_team_has_neither_a_key_nor_a_code)
+{
+    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\",\"key\":\"\"}", team.token));
+    assert_problem(400, "malformed", "token");
+    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\",\"code\":\"\"}", team.token));
+    assert_problem(400, "malformed", "token");
+}
+
+TEST(only_the_admin_or_organiser_token_takes_a_code_past_a_closed_entrance)
+{
+    static const char body[] = "{\"key\":\"0000000000000000000002\",\"code\":\"HAFEN\"}";
+    play_harbour(&stage, HUNT(", closed: true"));
+    const struct caller organiser = issue_organiser_token();
+    stage.routes->backend = stage_token("poppy");
+    ask("POST", PATH "/join", NULL, body); /* any local browser */
+    assert_problem(403, "join_closed", "hunt");
+    ask("POST", PATH "/join", BEARER("poppy"), body);
+    assert_problem(403, "join_closed", "hunt");
+    ask("POST", PATH "/join", organiser.headers, body);
+    assert_status(200);
+}
+
+TEST(an_admin_token_may_begin_like_an_organisers_or_a_desks)
+{
+    static const char *const tokens[] = {ORGANISER_TOKEN_PREFIX "x", DESK_TOKEN_PREFIX "x"};
+    for (size_t i = 0; i < 2; i++) {
+        token_set_free(stage.routes->admin);
+        stage.routes->admin = stage_token(tokens[i]);
+        ask("GET", "/v1/usage", TEXT(BEARER("%s"), tokens[i]), NULL);
+        assert_status(200);
+    }
+}
+
+TEST(a_hunt_without_join_takes_a_back_ends_claims_and_no_made_up_player_token)
+{
+    play_harbour(&stage, WITHOUT_JOIN);
+    stage.routes->backend = stage_token("poppy");
+    ask("POST", PATH "/claims", BEARER(PLAYER_TOKEN_PREFIX "x"), claim_of("CUP"));
+    assert_problem(401, "unauthorized", "");
+    ask("POST", PATH "/claims", BEARER("poppy"), claim_of("CUP"));
+    assert_status(200);
+    /* The forwarding node may have no back-end token. */
+    begin_forwarded("POST", PATH "/claims", "", claim_of("CUP"));
+    finish_forwarded();
+    assert_status(200);
+}
+
+static void use_up_wrong_tokens(void)
+{
+    for (unsigned i = 0; i < 2 * TOKEN_WRONG_SLOT_BURST && reply.status != 429; i++)
+        ask("POST", PATH "/claims", BEARER("a-wrong-token-that-is-long"), "{}");
+    assert_problem(429, "too_many_wrong_tokens", "");
+}
+
+/* The budget refills by one token in about fifty requests. */
+static bool is_throttled(const char *path, const char *headers)
+{
+    bool throttled = false;
+    for (unsigned i = 0; i < 3; i++) {
+        ask("GET", path, headers, NULL);
+        throttled |= reply.status == 429;
+    }
+    return throttled;
+}
+
+TEST(a_wrong_token_is_throttled_only_where_the_response_can_confirm_a_guess)
+{
+    stage.routes->backend = stage_token("poppy");
+    use_up_wrong_tokens();
+    assert_true(is_throttled("/v1/hunts", PUBLICLY BEARER("short")));
+    assert_false(is_throttled("/v1/hunts", PUBLICLY BEARER("a-wrong-token-that-is-long")));
+    assert_true(is_throttled(PATH, PUBLICLY BEARER("a-wrong-token-that-is-long")));
+    assert_false(is_throttled(PATH, BEARER("a-wrong-token-that-is-long"))); /* loopback suffices */
+}
+
+TEST(a_back_ends_wrong_codes_are_not_charged_to_its_address)
+{
+    stage.routes->backend = stage_token("poppy");
+    for (unsigned i = 0; i < 2 * JOIN_WRONG_SLOT_BURST; i++) {
+        ask("POST", "/v1/enter", BEARER("poppy"), "{\"code\":\"X\"}");
+        assert_problem(403, "wrong_code", "code");
+    }
+    for (unsigned i = 0; i < 10; i++) {
+        ask("POST", "/v1/enter", PUBLICLY, "{\"code\":\"X\"}");
+        assert_problem(403, "wrong_code", "code");
+    }
+}
+
+/* --- Organisers ------------------------------------------------------------------------------- */
+
+TEST(a_token_that_is_revoked_while_its_body_is_parsed_gets_no_result)
+{
+    const struct caller organiser = issue_organiser_token();
+    begin_forwarded("POST", PATH "/preview", organiser.headers, "{}");
+    begin_forwarded("DELETE", PATH "/organiser", "", "");
+    for (unsigned i = 0; i < PATIENCE && reply.status == 0; i++)
+        stage_pass(&stage.node, STEP_US);
+    assert_status(200);
+    reply.status = 0;
+    finish_forwarded();
+    assert_status(401);
+}
+
+TEST(a_hunt_that_is_named_like_an_epoch_does_not_open_that_epoch_to_its_organiser)
+{
+    play_harbour(&stage, FROZEN HARBOUR);
+    put_hunt(&stage, "/v1/hunts/latest", TEXT("hunt: latest%s", strchr(HARBOUR, '\n')));
+    pass_epochs(&stage, 3);
+    ask("PUT", "/v1/hunts/latest/organiser", NULL, "{\"players_max\":9}");
+    const struct caller organiser = take_caller();
+    ask("GET", "/v1/epochs/latest", organiser.headers, NULL);
+    assert_status(200);
+    assert_false(body_has("harbour"));
+    get(&stage, "/v1/epochs/latest");
+    assert_true(body_has("harbour"));
+}
+
+/* --- Public views ----------------------------------------------------------------------------- */
+
+TEST(the_public_metrics_omit_a_frozen_hunt)
+{
+    play_harbour(&stage, FROZEN HARBOUR);
+    ask("GET", "/metrics", PUBLICLY, NULL);
+    assert_false(body_has("harbour"));
+    get(&stage, "/metrics");
+    assert_true(body_has("harbour"));
+}
+
+TEST(the_public_page_of_a_winner_has_no_voucher)
+{
+    const char *page = TEXT(PATH "/players/%s", team.player);
+    win("CUP");
+    get(&stage, page);
+    assert_true(body_has("\"vouchers\""));
+    ask("GET", page, PUBLICLY, NULL);
+    assert_status(200);
+    assert_false(body_has("\"vouchers\""));
+}
+
+TEST(the_awards_name_a_prize_only_once_it_is_won_or_if_an_open_hunt_advertises_it)
+{
+    get(&stage, PATH "/awards");
+    assert_false(body_has("Silver cup") || body_has("Oak chest"));
+    play_harbour(&stage, HUNT(", open: true"));
+    get(&stage, PATH "/awards");
+    assert_true(body_has("Silver cup") && !body_has("Oak chest"));
+    win("CHEST");
+    get(&stage, PATH "/awards");
+    assert_true(body_has("Oak chest") && !body_has("\"voucher\""));
+}
+
+/* --- Desks ------------------------------------------------------------------------------------ */
+
+TEST(a_desk_token_expires)
+{
+    const struct caller desk = issue_desk_token();
+    const char *page = TEXT(PATH "/players/%s", team.player);
+    stage_pass(&stage.node, UINT64_C(3590) * 1000000);
+    ask("GET", page, desk.headers, NULL);
+    assert_status(200);
+    pass_epochs(&stage, 10);
+    ask("GET", page, desk.headers, NULL);
+    assert_status(401);
+    assert_true(body_has("\"why\":\"expired\""));
+}
+
+#define HANDOVER PATH "/players/%s/adjustments/handed-cup"
+
+TEST(a_desk_withdraws_a_handover_whatever_other_keys_have)
+{
+    const struct caller desk = issue_desk_token();
+    ask("PUT", TEXT(HANDOVER, team.player), desk.headers, "{\"points\":0}");
+    ask("PUT", TEXT(PATH "/players/%s/adjustments/bonus", team.player), NULL, "{\"points\":3}");
+    ask("DELETE", TEXT(HANDOVER, team.player), desk.headers, NULL);
+    assert_status(200);
+}
+
+TEST(a_desk_withdraws_nothing_unless_it_has_read_the_current_corrections)
+{
+    const struct caller desk = issue_desk_token();
+    ask("PUT", TEXT(HANDOVER, team.player), NULL, "{\"points\":3}");
+    stage.node.deaf = true;
+    const int fd = begin_request("DELETE", TEXT(HANDOVER, team.player), desk.headers, NULL);
+    stage.node.deaf = false;
+    assert_true(stage.node.kept.consistent);
+    stage_fail_query(&stage.node);
+    finish_request(fd);
+    assert_problem(503, "no_leader", "");
+}
+
+/* --- Earlier levels --------------------------------------------------------------------------- */
+
+static int setup_at_level_12(void **state)
+{
+    stage_level = stage_level_known = LEVEL_DESK - 1;
+    const int failed = setup(state);
+    stage_level = stage_level_known = 0;
+    return failed;
+}
+
+/* A node of that release would take a forwarded desk's request as the organiser's. */
+TEST_WITH(below_level_13_even_a_genuine_desk_token_opens_nothing, setup_at_level_12, teardown)
+{
+    char token[DESK_TOKEN_BYTES];
+    const struct desk_scope scope =
+        desk_scope_of(system_state_find_hunt(cluster_system(stage.node.cluster), "harbour"));
+    desk_token_write(token, routes_player_keys(&(struct call){.routes = stage.routes}), &scope,
+                     2 * STAGE_START_US / 1000);
+    const char *page = TEXT(PATH "/players/%s", team.player);
+    ask("GET", page, TEXT(BEARER("%s"), token), NULL);
+    assert_problem(401, "unauthorized", "");
+    wake_after_s(4); /* the level may have risen */
+    ask("GET", page, TEXT(BEARER("%s"), token), NULL);
+    assert_problem(503, "unavailable", "");
+}
+
+TEST_WITH(below_level_13_there_are_no_codes_searches_or_kept_teams, setup_at_level_12, teardown)
+{
+    assert_string_equal(team.code, "");
+    ask("GET", PATH "/awards?voucher=00000000", NULL, NULL);
+    assert_problem(501, "not_supported", "voucher");
+    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
+    assert_problem(501, "not_supported", "token");
+}
+
+/* --- Photos ----------------------------------------------------------------------------------- */
+
+#define WITH_PHOTO HARBOUR "  - { id: owl, photo: true, points: 1 }\n"
+
+/* The headers of a picture of one pixel, which serves as its own thumbnail. */
+#define JPEG   "\xff\xd8\xff\xc0\0\x0b\x08\0\1\0\1\1\1\x11\0\xff\xda\0\2\xff\xd9"
+#define UPLOAD JPEG JPEG "\0\x15"
+
+/* Sends an upload's head, and returns the connection. */
+static int begin_upload(void)
+{
+    return begin_request("POST", PATH "/photos?treasure=owl",
+                         TEXT("%sContent-Type: application/octet-stream\r\nContent-Length: %zu\r\n",
+                              team.headers, sizeof UPLOAD - 1),
+                         NULL);
+}
+
+static void finish_upload(int fd)
+{
+    assert_int_equal(send(fd, UPLOAD, sizeof UPLOAD - 1, MSG_NOSIGNAL), sizeof UPLOAD - 1);
+    finish_request(fd);
+}
+
+static void allow_photos(void)
+{
+    start_photos(stage_no_text);
+    play_harbour(&stage, WITH_PHOTO);
+    finish_upload(begin_upload());
+    assert_status(200);
+}
+
+TEST(an_upload_whose_task_or_hunt_goes_before_its_body_arrives_gets_no_ticket)
+{
+    allow_photos();
+    int fd = begin_upload();
+    put_hunt(&stage, PATH, CLOSED WITH_PHOTO);
+    assert_status(200);
+    finish_upload(fd);
+    assert_problem(409, "hunt_ended", "");
+
+    play_harbour(&stage, WITH_PHOTO);
+    fd = begin_upload();
+    call(&stage, "DELETE", PATH);
+    put_hunt(&stage, PATH, WITH_PHOTO);
+    assert_status(200);
+    finish_upload(fd);
+    assert_problem(503, "unavailable", "");
+}
+
+TEST(uploads_that_began_together_cannot_exceed_the_players_burst)
+{
+    allow_photos();
+    for (unsigned i = 2; i < PHOTO_PLAYER_BURST; i++)
+        finish_upload(begin_upload());
+    const int last = begin_upload(), excess = begin_upload();
+    finish_upload(last);
+    assert_status(200);
+    finish_upload(excess);
+    assert_status(429);
+}
+
+TEST(a_token_that_is_replaced_while_the_store_reads_gets_no_photo)
+{
+    allow_photos();
+    const struct caller organiser = issue_organiser_token();
+    set_store_hangs(true);
+    const int fd =
+        begin_request("GET", TEXT(PATH "/photos/%013d-%064d", 1, 0), organiser.headers, NULL);
+    (void)issue_organiser_token();
+    set_store_hangs(false);
+    finish_request(fd);
+    assert_problem(401, "unauthorized", "");
+}

@@ -1,0 +1,153 @@
+/* Entering with a team's code while the list of players is slow, incomplete or stale. */
+#include "node/routes/request/join_budget.h"
+#include "node/routes/request/team_codes.h"
+#include "tests/unit/node/routes/routes_callers.h"
+
+#define HARBOUR                                                                                    \
+    "hunt: harbour\nplane: flat\njoin: { code: HAFEN }\n"                                          \
+    "treasures: [{ id: gate, code: GATE, points: 1 }]\n"
+
+static struct caller team;
+
+/* A page of the list that the core has read, and that has not reached the route yet. */
+static struct {
+    struct asked asked;
+    struct query_reply reply;
+    struct list_line lines[4];
+} page;
+
+static int setup(void **state)
+{
+    (void)state;
+    open_clocked_stage();
+    play_harbour(&stage, HARBOUR);
+    team = add_team(1);
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    (void)state;
+    stage_close(&stage);
+    return 0;
+}
+
+TEST_FIXTURE(setup, teardown);
+
+static int begin_entering(const char *code)
+{
+    return begin_request("POST", "/v1/enter", PUBLICLY, TEXT("{\"code\":\"%s\"}", code));
+}
+
+static void enter(const char *code)
+{
+    ask("POST", "/v1/enter", PUBLICLY, TEXT("{\"code\":\"%s\"}", code));
+}
+
+static struct caller replace_card(void)
+{
+    ask("PUT", TEXT(PATH "/players/%s/token", team.player), NULL, "");
+    return take_caller();
+}
+
+static void keep_page(void *context, const struct query_reply *answer)
+{
+    (void)context;
+    assert_int_equal(answer->status, STATUS_OK);
+    assert_in_range(answer->list.count, 1, 4);
+    page.reply = *answer;
+    page.reply.list.lines =
+        memcpy(page.lines, answer->list.lines, answer->list.count * sizeof *page.lines);
+}
+
+/* Enters the code, and holds back the list that this begins. Returns the connection. */
+static int begin_slow_list(const char *code)
+{
+    run_ms(TEAM_CODES_PAUSE_MS);
+    stage.node.deaf = true;
+    const int fd = begin_entering(code);
+    stage.node.deaf = false;
+    struct asked *asked = stage_find(&stage.node, stage.node.kept.token);
+    page.asked = *asked;
+    asked->on_answer = keep_page;
+    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    run_ms(50);
+    assert_int_equal(asked->token, 0);
+    return fd;
+}
+
+static void deliver_page(void)
+{
+    page.asked.on_answer(page.asked.context, &page.reply);
+}
+
+TEST(a_list_that_began_before_a_card_was_replaced_judges_no_later_request)
+{
+    const int earlier = begin_slow_list(team.code);
+    const struct caller next = replace_card();
+    const int replaced = begin_entering(team.code), current = begin_entering(next.code);
+    deliver_page();
+    finish_request(earlier);
+    assert_status(200);
+    finish_request(replaced);
+    assert_problem(403, "wrong_code", "code");
+    finish_request(current);
+    assert_string_equal(take_caller().token, next.token);
+}
+
+TEST(a_failed_or_stale_list_calls_no_code_wrong)
+{
+    (void)replace_card();
+    int fd = begin_slow_list(team.code);
+    page.reply.status = STATUS_NOT_LEADER;
+    deliver_page();
+    finish_request(fd);
+    assert_problem(503, "unavailable", "");
+    fd = begin_slow_list(team.code);
+    page.reply.behind_since_ms = 1;
+    deliver_page();
+    finish_request(fd);
+    assert_problem(503, "unavailable", "");
+    enter(team.code);
+    assert_problem(403, "wrong_code", "code");
+}
+
+TEST(a_page_after_the_deadline_is_the_requests_last)
+{
+    const int fd = begin_slow_list(team.code);
+    run_ms(TEAM_CODES_PAUSE_MS + cluster_timeouts(stage.node.cluster)->request_ms);
+    page.reply.list.more = true;
+    deliver_page();
+    finish_request(fd);
+    assert_problem(503, "no_leader", "");
+}
+
+/* Its 503 tells a wrong code from a right one as well as a 403 would. */
+static void assert_guesses_are_limited(const char *path, const char *body)
+{
+    unsigned guesses = 0;
+    wake_after_s(4);
+    const uint64_t began_ms = clock_monotonic_ms();
+    for (ask("POST", path, PUBLICLY, body); reply.status == 503 && guesses < 1000; guesses++)
+        ask("POST", path, PUBLICLY, body);
+    assert_problem(429, "too_many_joins", "");
+    const uint64_t refills = (clock_monotonic_ms() - began_ms) / 1000 * JOIN_WRONG_SLOT_PER_S;
+    assert_in_range(guesses, JOIN_WRONG_SLOT_BURST, JOIN_WRONG_SLOT_BURST + refills + 1);
+}
+
+TEST(a_node_that_may_be_behind_limits_guesses_at_team_codes)
+{
+    assert_guesses_are_limited("/v1/enter", "{\"code\":\"0000-0000-0000\"}");
+}
+
+TEST(a_node_that_may_be_behind_limits_guesses_at_join_codes)
+{
+    assert_guesses_are_limited(PATH "/join", "{\"key\":\"0000000000000000000002\",\"code\":\"X\"}");
+}
+
+TEST(a_node_that_may_have_missed_a_new_run_gives_no_token)
+{
+    wake_after_s(BOARDS_KEPT);
+    enter(team.code);
+    assert_problem(503, "unavailable", "");
+}
