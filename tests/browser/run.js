@@ -9,6 +9,7 @@
  * `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
  * A file that exports `Cluster` runs on that kind of cluster.
  */
+import { spawnSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -30,6 +31,9 @@ if (missing !== undefined) {
   console.log(`skipped: ${missing} is missing (./dev install brings it)`);
   process.exit(SKIPPED);
 }
+// Chromium's and playwright's threads exchange thousands of small messages. Under the batch policy, which child
+// processes inherit, a message does not preempt its sender, and that saves an eighth of the CPU time.
+spawnSync("chrt", ["--batch", "--all-tasks", "--pid", "0", String(process.pid)]);
 const require = createRequire(join(TOOLS, "any.js"));
 const { chromium } = require("playwright-core");
 
@@ -45,6 +49,9 @@ function launch(cluster) {
     args: [
       "--no-proxy-server",
       "--disable-gpu",
+      // Two processes fewer, as in Android's WebView. This list replaces playwright's, so it repeats its feature.
+      "--in-process-gpu",
+      "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
       `--host-resolver-rules=${[...names, "MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1"].join(", ")}`,
       `--ignore-certificate-errors-spki-list=${key}`,
     ],
@@ -105,10 +112,13 @@ class Stage {
 
   /** Nothing that would keep somebody from using the page: WCAG 2.2, as axe reads it. */
   async accessible(page) {
-    const source = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
     /* The page's policy forbids a script that is not its own; the debugger's is. */
     const session = await page.context().newCDPSession(page);
-    await session.send("Runtime.evaluate", { expression: source });
+    const loaded = await session.send("Runtime.evaluate", { expression: "typeof globalThis.axe?.run" });
+    if (loaded.result.value !== "function") {
+      const source = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
+      await session.send("Runtime.evaluate", { expression: source });
+    }
     const { result } = await session.send("Runtime.evaluate", {
       expression: `axe.run(document, { resultTypes: ["violations"] }).then(({ violations }) => JSON.stringify(violations
         .filter(({ impact }) => impact === "serious" || impact === "critical")
