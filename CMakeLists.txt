@@ -22,7 +22,10 @@ include(CheckPIESupported)
 check_pie_supported(LANGUAGES C CXX)
 enable_testing()
 
-find_program(CAIRN_CCACHE ccache)
+# Only once: a ccache that is installed later would change every command, and so rebuild everything.
+if(NOT DEFINED CAIRN_CCACHE)
+    find_program(CAIRN_CCACHE ccache)
+endif()
 foreach(language IN ITEMS C CXX)
     if(CAIRN_CCACHE AND NOT CMAKE_${language}_COMPILER_LAUNCHER)
         set(CMAKE_${language}_COMPILER_LAUNCHER "${CAIRN_CCACHE}")

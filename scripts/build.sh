@@ -4,6 +4,10 @@
 # On a cache miss, ccache would otherwise preprocess each file twice.
 export CCACHE_DEPEND=1
 
+# Compilers spend a sixth of their time in page faults, which huge pages and a heap that grows in large steps avoid.
+COMPILER_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216
+COMPILER_TUNABLES+=:glibc.malloc.mmap_threshold=33554432:glibc.malloc.trim_threshold=268435456
+
 # The largest files take about 300 MB each to compile.
 JOB_MEMORY_MB=400
 
@@ -19,19 +23,18 @@ configure() { # preset
     CONFIGURED[$1]=yes
 }
 
-# Prints how many compilers to run at once: one more than there are cores, unless memory is short.
-build_jobs() { # cores meminfo-file
-    local available_mb jobs=$(($1 + 1))
+# Prints how many of the wanted jobs fit into the available memory, but at least 1.
+jobs_that_fit() { # wanted megabytes-each meminfo-file
+    local available_mb jobs=$1
     # A bare chroot has no /proc.
-    available_mb=$(awk '$1 == "MemAvailable:" { print int($2 / 1024) }' "$2" 2>/dev/null) || true
-    if [[ -n $available_mb ]] && ((available_mb / JOB_MEMORY_MB < jobs)); then
-        jobs=$((available_mb / JOB_MEMORY_MB))
-    fi
+    available_mb=$(awk '$1 == "MemAvailable:" { print int($2 / 1024) }' "$3" 2>/dev/null) || true
+    if [[ -n $available_mb ]] && ((available_mb / $2 < jobs)); then jobs=$((available_mb / $2)); fi
     say $((jobs > 0 ? jobs : 1))
 }
 
+build_jobs() { say "${CMAKE_BUILD_PARALLEL_LEVEL:-$(jobs_that_fit $(($(nproc) + 1)) $JOB_MEMORY_MB /proc/meminfo)}"; }
+
 build() { # preset [target...]
     configure "$1"
-    cmake --build --preset "$1" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(build_jobs "$(nproc)" /proc/meminfo)}" \
-        ${2+--target "${@:2}"}
+    GLIBC_TUNABLES=$COMPILER_TUNABLES cmake --build --preset "$1" --parallel "$(build_jobs)" ${2+--target "${@:2}"}
 }

@@ -310,6 +310,8 @@ get_history() {
     git fetch --quiet --unshallow || say "git failed: the upgrade tests will be skipped"
 }
 
+install_build_tools() { install_missing "${BUILD_PACKAGES[@]}"; }
+
 install_lint_tools() {
     install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}"
     get_browser_tools
@@ -341,7 +343,7 @@ dev_install() {
         install_missing "${PACKAGING_PACKAGES[@]}"
         get_proxies
         ;;
-    build) install_missing "${BUILD_PACKAGES[@]}" ;;
+    build) install_build_tools ;;
     *) die "install takes 'build' or nothing" ;;
     esac
 }

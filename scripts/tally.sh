@@ -6,7 +6,7 @@ FAILURES=()
 SKIPS=()
 SKIPS_FAIL=
 
-# The name and the seconds of each test that has passed, latest last.
+# The name, wall time and CPU time of each test that has passed, latest last.
 DURATIONS=build/durations.txt
 
 # The end of each failed test's output. The summary repeats it, because CI shows only the end of a log.
@@ -19,25 +19,28 @@ tally_forbid_skips() { SKIPS_FAIL=yes; }
 # although ctest reports its program as passed.
 tally_ctest() { # preset exit-code ctest-output LastTest.log
     local before=${#FAILURES[@]} result name seconds
+    local -A cpu=()
     while read -r result name seconds; do
         case $result in
+        used) cpu[$name]=$seconds ;;
         passed)
             PASSED=$((PASSED + 1))
             if [[ ($1 == release || $name == lint_*) && -z ${CAIRN_ONLY-} ]]; then
-                say "$name $seconds" >>"$DURATIONS"
+                say "$name $seconds ${cpu[$name]-}" >>"$DURATIONS"
             fi
             ;;
         skipped) if [[ -n $SKIPS_FAIL ]]; then FAILURES+=("$name ($1) was skipped"); else SKIPS+=("$name ($1)"); fi ;;
         failed) FAILURES+=("$name ($1)") ;;
         esac
     done <<<"$(
+        if [[ -f $4 ]]; then
+            awk '/^[0-9]+\/[0-9]+ Test: / { test = $3 }
+                 /^CPU time: [0-9.]+ s$/ { print "used", test, $3 }
+                 /^\[  SKIPPED \] [a-z_][a-z0-9_]*$/ && !seen[test, $4]++ { print "skipped", test ":" $4 }' "$4"
+        fi
         awk '/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: / {
             print (/ Passed +[0-9.]+ sec$/ ? "passed" : /\*\*\*Skipped/ ? "skipped" : "failed"), $4, $(NF - 1)
         }' "$3"
-        if [[ -f $4 ]]; then
-            awk '/^[0-9]+\/[0-9]+ Test: / { test = $3 }
-                 /^\[  SKIPPED \] [a-z_][a-z0-9_]*$/ && !seen[test, $4]++ { print "skipped", test ":" $4 }' "$4"
-        fi
     )"
     if (($2 != 0 && ${#FAILURES[@]} == before)); then FAILURES+=("ctest ($1)"); fi
     FAILURE_OUTPUT+=$(awk '

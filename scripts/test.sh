@@ -1,11 +1,11 @@
 # shellcheck shell=bash
 # ./dev test, lint and soak. tests/CMakeLists.txt gives each test its tier. Sourced by ./dev.
 
-CORES=$(nproc)
 STEP=
 STEP_COUNT=
 STEP_TIMES=()
 declare -A BACKGROUND_PIDS=()
+LAST_BACKGROUND_PID=
 
 clock() { printf '%2d:%02d' $(($1 / 60)) $(($1 % 60)); }
 
@@ -40,6 +40,12 @@ begin() { # installer
 
 last_test_log() { say "build/$1/Testing/Temporary/LastTest.log"; }
 
+# ctest's parallel level: 100 slots for each core, as tests/schedule.cmake explains. One core's tests take up to 1.5 GB.
+# All tests sync to one disk, and beyond eight cores the longest test decides the duration anyway.
+test_slots() { # cores meminfo-file
+    say $((100 * $(jobs_that_fit $(($1 < 8 ? $1 : 8)) 1500 "$2")))
+}
+
 run_ctest() { # preset arguments...
     local preset=$1 log=build/$1.ctest prefix=() code=0
     # ThreadSanitizer's fixed shadow memory collides with the address randomisation of newer kernels.
@@ -47,20 +53,28 @@ run_ctest() { # preset arguments...
     if [[ $preset =~ san|fuzz && ! -r /proc/self/maps ]]; then
         die "the sanitizers need /proc: mount -t proc proc /proc"
     fi
-    "${prefix[@]}" ctest --preset "$preset" -j "$CORES" "${@:2}" 2>&1 | tee "$log" || code=$?
+    "${prefix[@]}" ctest --preset "$preset" -j "$(test_slots "$(nproc)" /proc/meminfo)" --no-label-summary \
+        "${@:2}" 2>&1 | tee "$log" || code=$?
     tally_ctest "$preset" "$code" "$log" "$(last_test_log "$preset")"
 }
 
-# Linters, simulations and builds do not depend on the clock. They run at the lowest priority, on the CPU
-# time that tests with real nodes leave while they wait. Each job has a process group of its own.
-start_background() { # job command...
-    set -m
-    (
-        renice -n 19 -p $BASHPID >/dev/null
-        "${@:2}"
-    ) >"build/$1.log" 2>&1 </dev/null &
+# Linters, simulations and builds do not depend on the clock. They run one job after another, at the lowest priority, on
+# the CPU time that tests with real nodes leave. Where Linux shares the CPU among sessions (autogroup), a process's
+# priority counts only within its session, so each job has a session of its own, and lowers that one's priority too.
+start_background() { # job program [argument...]
+    # shellcheck disable=SC2016 # for the other shell
+    setsid nice -n 19 sh -c '
+        [ -z "$0" ] || tail -f -s 0.2 --pid="$0" /dev/null
+        echo 19 2>/dev/null >/proc/self/autogroup
+        exec "$@"' "$LAST_BACKGROUND_PID" "${@:2}" >"build/$1.log" 2>&1 </dev/null &
     BACKGROUND_PIDS[$1]=$!
-    set +m
+    LAST_BACKGROUND_PID=$!
+}
+
+start_background_build() { # preset target
+    configure "$1"
+    GLIBC_TUNABLES=$COMPILER_TUNABLES start_background "$1-build" \
+        cmake --build --preset "$1" --parallel "$(build_jobs)" --target "$2"
 }
 
 # Prints a job's output until it ends, and returns its exit code.
@@ -74,7 +88,8 @@ await_background() { # job
 
 # ctest keeps its logs in the folder that it runs in, so this is not the preset's own.
 start_background_tests() { # preset arguments...
-    start_background "$1" ctest --test-dir "build/$1/tests" --output-on-failure --no-tests=error -j "$CORES" "${@:2}"
+    start_background "$1" ctest --test-dir "build/$1/tests" --output-on-failure --no-tests=error \
+        -j "$(test_slots "$(nproc)" /proc/meminfo)" --no-label-summary "${@:2}"
 }
 
 await_background_tests() { # preset...
@@ -110,40 +125,43 @@ test_some() { # name preset
     build_and_run "$2" -R "$pattern"
 }
 
-# Tests with real nodes mostly wait, so more of them run at once than there are cores.
-INTEGRATION=(-L '^integration$' -j $((2 * CORES)))
+UNIT=(-L '^(unit|fuzz|style)$')
+INTEGRATION=(-L '^integration$')
 
-run_integration_tests() { run_ctest release "${INTEGRATION[@]}" "$@"; }
+test_quick() {
+    step 'build' build release quick
+    step 'tests' run_ctest release -L '^quick$'
+}
 
 test_fast() {
     step 'build' build release fast
     start_background_tests release -L '^(lint|sim)$' -L '^fast$'
-    step 'unit tests' run_ctest release -L '^(unit|fuzz|style)$' -L '^fast$'
-    step 'real clusters and browsers' run_integration_tests -L '^fast$'
+    step 'unit tests' run_ctest release "${UNIT[@]}" -L '^fast$'
+    step 'real clusters and browsers' run_ctest release "${INTEGRATION[@]}" -L '^fast$'
     step 'linters and simulator' await_background_tests release
 }
 
-build_slow_tests() {
-    build release full
+build_gate() {
+    build release fast full
     build dev build_lint_tidy
+    # Later steps wait for the builds. clang-tidy comes last, because it uses every core until it ends.
+    start_background_build tsan full
+    start_background_build asan-quick full
+    start_background_tests release -L '^(lint|sim)$' -LE '^soak$' -E '^lint_tidy$'
+    start_background_tests dev -R '^lint_tidy$'
 }
 
 # The whole gate on one machine. It runs the tests of all parts, in an order that keeps every core busy.
 test_full() {
-    test_fast
-    say "The tests of ./dev test took $(clock $SECONDS)."
-    step 'build the slow tests' build_slow_tests
-    start_background_tests dev -L '^lint$' -L '^full$'
-    start_background_tests release -L '^sim$' -L '^full$'
-    start_background tsan-build build tsan full
-    start_background asan-build build asan-quick full
+    step 'build' build_gate
+    step 'unit tests' run_ctest release "${UNIT[@]}" -LE '^soak$'
     step 'chaos' run_ctest release -L '^chaos$' -LE '^soak$'
-    step 'slow tests with real clusters and browsers' run_integration_tests -L '^full$'
+    step 'real clusters and browsers' run_ctest release "${INTEGRATION[@]}" -LE '^soak$'
     step 'build with ThreadSanitizer' await_background tsan-build
     step 'ThreadSanitizer' run_ctest tsan -L '^full$'
-    step 'build with AddressSanitizer and UBSan' await_background asan-build
+    step 'build with AddressSanitizer and UBSan' await_background asan-quick-build
     step 'AddressSanitizer and UBSan' run_ctest asan-quick -L '^full$'
-    step 'slow linters and simulations' await_background_tests release dev
+    step 'linters and simulator' await_background_tests release dev
 }
 
 # The gate in parts, for several machines. style_gate checks that each of its tests is in exactly one.
@@ -194,7 +212,7 @@ dev_gate() { # [part...] [--no-skips]
     done
     case ${chosen[*]} in
     '')
-        STEP_COUNT=13
+        STEP_COUNT=10
         begin install_gate_tools
         test_full
         ;;
@@ -225,7 +243,11 @@ dev_test() {
         test_fast
         ;;
     full | all) dev_gate "${@:2}" ;;
-    quick) dev_gate unit lint ;;
+    quick)
+        STEP_COUNT=3
+        begin install_build_tools
+        test_quick
+        ;;
     thorough) dev_gate cluster browser upgrade tsan asan ;;
     parts) printf '%s\n' "${GATE_PARTS[@]}" ;;
     durations) record_durations ;;
@@ -321,7 +343,7 @@ soak_recovery() {
 # The gate runs these with a fixed seed.
 soak_faults() {
     build release fast full
-    run_integration_tests -L '^seeded$' -LE '^soak$'
+    run_ctest release "${INTEGRATION[@]}" -L '^seeded$' -LE '^soak$'
 }
 
 soak_chaos() { tally_command ./dev chaos --all; }

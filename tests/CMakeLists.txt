@@ -6,6 +6,7 @@ pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
 find_program(nodejs node NO_CACHE)
+find_program(python python3 HINTS /usr/bin NO_CACHE)
 
 # --- Tiers --------------------------------------------------------------------------------------
 
@@ -44,18 +45,19 @@ else()
         full "sim_(backlog|chaos_.*|churn|organiser_limits|regions|replace|rollout|tokens|zones)"
         fast ".*")
 endif()
-foreach(tier IN ITEMS fast full soak)
+foreach(tier IN ITEMS quick fast full soak)
     add_custom_target(${tier})
 endforeach()
 
-# ctest starts the longest tests first, and knows no durations in a fresh clone. A test that has not been measured counts
-# as long as its timeout.
+# ./dev test quick runs a part of `fast` that needs only the packages of ./dev up: these, and the unit tests that are
+# C programs, apart from unit_against, which needs Lua and Redis.
+set(quick_tests "fuzz_.*|sim_three_nodes|integration_(kill|results)")
+
+# --- Scheduling ---------------------------------------------------------------------------------
+
+include(schedule.cmake)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS durations.txt)
-file(STRINGS durations.txt durations REGEX "^[a-z]")
-foreach(line IN LISTS durations)
-    separate_arguments(line)
-    set(seconds_of_${line})
-endforeach()
+cairn_read_durations(durations.txt)
 
 # --- Build time ---------------------------------------------------------------------------------
 
@@ -109,7 +111,16 @@ set(environment
 # cairn_test(NAME KIND TIMEOUT_S COMMAND command... [NEEDS targets...]). Exit code 77 means skipped.
 function(cairn_test name kind timeout_s)
     cmake_parse_arguments(PARSE_ARGV 3 arg "" "" "COMMAND;NEEDS")
-    add_test(NAME ${name} COMMAND ${arg_COMMAND})
+    list(POP_FRONT arg_COMMAND program)
+    set(launcher "${python}" -I -S "${PROJECT_SOURCE_DIR}/tests/measure.py")
+    if(kind MATCHES "^(integration|chaos)$")
+        list(APPEND launcher --session)
+    endif()
+    if(TARGET "${program}")
+        add_test(NAME ${name} COMMAND ${launcher} $<TARGET_FILE:${program}> ${arg_COMMAND})
+    else()
+        add_test(NAME ${name} COMMAND ${launcher} "${program}" ${arg_COMMAND})
+    endif()
     add_custom_target(build_${name})
     if(arg_NEEDS)
         add_dependencies(build_${name} ${arg_NEEDS})
@@ -121,17 +132,22 @@ function(cairn_test name kind timeout_s)
         endif()
     endwhile()
     add_dependencies(${tier} build_${name})
-    if(NOT DEFINED seconds_of_${name})
-        set(seconds_of_${name} ${timeout_s})
+    set(labels ${kind} ${tier})
+    if(name MATCHES "^(${quick_tests})$" OR
+       (kind STREQUAL "unit" AND TARGET "${program}" AND NOT name MATCHES "^unit_against$|_long$"))
+        list(APPEND labels quick)
+        add_dependencies(quick build_${name})
     endif()
+    cairn_schedule(${name} ${kind} ${timeout_s} cost slots)
     math(EXPR timeout_s "${timeout_s} * ${slowdown}")
     # The gate runs these at the lowest priority, so they may wait for the CPU until its other tests have ended.
     if(kind MATCHES "^(lint|sim)$")
         math(EXPR timeout_s "${timeout_s} + 3000")
     endif()
     set_tests_properties(${name} PROPERTIES
-        LABELS "${kind};${tier}"
-        COST ${seconds_of_${name}}
+        LABELS "${labels}"
+        COST ${cost}
+        PROCESSORS ${slots}
         TIMEOUT ${timeout_s}
         SKIP_RETURN_CODE 77
         WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"

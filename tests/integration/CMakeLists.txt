@@ -66,9 +66,7 @@ foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools_ctl tools_l
     add_dependencies(integration_${name} ${all_programs})
 endforeach()
 
-# These bound a latency, so they leave room for fewer tests beside them.
-set_tests_properties(integration_cluster_kill integration_cluster_pause integration_overload integration_snapshot_kill
-    PROPERTIES PROCESSORS 2)
+cairn_bounds_latency(integration_cluster_kill integration_cluster_pause integration_overload integration_snapshot_kill)
 
 cairn_fewer_rounds(cluster_kill CAIRN_KILLS=8)
 cairn_fewer_rounds(kill CAIRN_KILLS=25)
@@ -78,7 +76,7 @@ if(CAIRN_SANITIZE STREQUAL "thread")
     cairn_test(integration_snapshot_kill_long integration 240
         COMMAND integration_snapshot_kill NEEDS integration_snapshot_kill)
     set_property(TEST integration_snapshot_kill_long APPEND PROPERTY LABELS threads)
-    set_tests_properties(integration_snapshot_kill_long PROPERTIES PROCESSORS 2)
+    cairn_bounds_latency(integration_snapshot_kill_long)
 endif()
 
 # It opens the store a hundred thousand times: a minute on a quiet machine, many on a busy one.
@@ -218,7 +216,7 @@ foreach(name IN LISTS with_threads)
     set_property(TEST integration_${name} integration_${name}_threads APPEND PROPERTY LABELS threads)
 endforeach()
 
-set_tests_properties(integration_overload_threads PROPERTIES PROCESSORS 2)
+cairn_bounds_latency(integration_overload_threads)
 
 # Other tests in which threads and nodes interact, for ThreadSanitizer.
 foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_parted cluster_pause cluster_peers
